@@ -1,11 +1,11 @@
-// Base64 as Go's StdEncoding reads it: line breaks are skipped, anything else outside the alphabet is an error with its offset.
+// Base64 as in Go's StdEncoding. Line breaks are skipped; any other character outside the alphabet is an error.
 
 export type BytesOutcome = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly offset: number };
 
 const canonical = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/;
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Checks base64 and returns its canonical text; `offset` of a failure is the byte that Go names. */
+/** Validates base64 and returns its canonical form. On failure, `offset` is the byte offset that Go would report. */
 export function decodeBytes(text: string): BytesOutcome {
   if (canonical.test(text)) return { ok: true, text };
   const digits: number[] = [];
@@ -30,7 +30,7 @@ export function decodeBytes(text: string): BytesOutcome {
   return rest === 0 ? { ok: true, text: encodeDigits(digits) } : { ok: false, offset: text.length - rest };
 }
 
-/** Canonical base64 of bytes. */
+/** Encodes bytes as canonical base64. */
 export function encodeBytes(bytes: Uint8Array): string {
   const digits: number[] = [];
   for (let at = 0; at < bytes.length; at += 3) {
@@ -69,7 +69,7 @@ export function latin1Text(text: string): string {
   return [...bytesOf(text)].map((byte) => String.fromCharCode(byte)).join('');
 }
 
-/** Base64 for URLs and tokens (RFC 4648, 5), without padding. */
+/** Converts base64 to its unpadded, URL-safe form (RFC 4648, section 5). */
 export function toUrlSafe(base64: string): string {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
@@ -95,7 +95,7 @@ function skipBreaks(text: string, at: number): number {
   return next;
 }
 
-/** Writes sextets again, with bits that fall outside whole bytes cleared. */
+/** Encodes 6-bit digits as base64, clearing trailing bits that do not form a whole byte. */
 function encodeDigits(digits: readonly number[]): string {
   const rest = digits.length % 4;
   let out = '';

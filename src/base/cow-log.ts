@@ -17,7 +17,7 @@ const CHUNK = 256;
  */
 export class CowLog<T> {
   private chunks: Chunk<T>[] = [];
-  /** Number of the first chunk that is still held. */
+  /** The index of the oldest chunk that has not been trimmed. */
   private firstChunk = 0;
   private owner: Owner = { owner: true };
   private first = 0;
@@ -53,7 +53,7 @@ export class CowLog<T> {
     return this.next++;
   }
 
-  /** Forgets everything before `position`. */
+  /** Discards all entries before `position`. */
   trim(position: number): void {
     this.first = Math.max(this.first, Math.min(position, this.next));
     const drop = Math.floor(this.first / CHUNK) - this.firstChunk;
@@ -62,7 +62,7 @@ export class CowLog<T> {
     this.firstChunk += drop;
   }
 
-  /** Forgets everything from `position` on; what is appended next gets that position. */
+  /** Discards all entries from `position` on. The next appended entry gets that position. */
   cut(position: number): void {
     if (position >= this.next) return;
     assert(position >= this.first, `log cannot be cut at ${position}`);

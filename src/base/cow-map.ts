@@ -20,8 +20,8 @@ interface Shard<V> {
 const ENTRIES_PER_SHARD = 32;
 
 /**
- * A map from strings that clones in O(size / 32): shards are shared until one side writes to them. Checkpoints of a
- * world with 10,000 pods cost little because of it. Iteration order is deterministic but not insertion order.
+ * A string-keyed map that clones in O(size / 32), because shards are shared until one side writes to them. This makes checkpoints of large
+ * clusters cheap. Iteration order is deterministic, but is not insertion order.
  */
 export class CowMap<V> {
   private shards: (Shard<V> | undefined)[] = [undefined];
@@ -102,7 +102,7 @@ export class CowMap<V> {
   }
 }
 
-/** Goes through shards one after the other. A generator would do the same, several times slower. */
+/** Iterates over the shards in order. A generator would be several times slower. */
 class ShardIterator<V, T> implements IterableIterator<T> {
   private readonly shards: readonly (Shard<V> | undefined)[];
   private readonly open: (entries: Map<string, V>) => Iterator<T>;
@@ -134,7 +134,7 @@ interface Bucket<V> {
   readonly entries: CowMap<V>;
 }
 
-/** An index: buckets of keyed values, cloned as cheaply as a CowMap. Empty buckets disappear. */
+/** A map from keys to buckets of keyed values, used for indexes. Clones as cheaply as a CowMap. Empty buckets are removed. */
 export class CowMultiMap<V> {
   private buckets = new CowMap<Bucket<V>>();
   private owner: Owner = { owner: true };

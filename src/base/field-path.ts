@@ -1,6 +1,6 @@
-// Paths of fields as Kubernetes writes them in its errors.
+// Parses field paths as they appear in Kubernetes error messages.
 
-/** A key of a map, an index of a list, or an entry of a list found by its own fields, as in `containers[name="web"]`. */
+/** A map key, a list index, or a list entry selected by its fields, as in `containers[name="web"]`. */
 export type PathStep =
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'index'; readonly index: number }
@@ -18,8 +18,8 @@ function bracket(inside: string): PathStep {
 }
 
 /**
- * The steps of `spec.containers[0].image`, `metadata.labels[app.kubernetes.io/name]` or `.spec.ports[port=80,protocol="TCP"]`.
- * Never fails: what cannot be read as a bracket is a key.
+ * Splits a path such as `spec.containers[0].image`, `metadata.labels[app.kubernetes.io/name]` or `.spec.ports[port=80,protocol="TCP"]` into
+ * steps. Never fails: text that is not a valid bracket expression is treated as a key.
  */
 export function parseFieldPath(path: string): readonly PathStep[] {
   const steps: PathStep[] = [];

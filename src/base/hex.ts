@@ -12,7 +12,7 @@ const ID_PLACES = Array.from({ length: 64 }, (_, digit) => digit);
 const uuid = Array.from({ length: 36 }, () => DASH);
 const id = Array.from({ length: 64 }, () => DASH);
 
-/** Four words as a UUID. */
+/** Formats four 32-bit words as a UUID. */
 export function uuidOf(words: readonly [number, number, number, number]): string {
   return formatHex(words, uuid, UUID_PLACES);
 }
@@ -22,7 +22,7 @@ export function randomUuid(random: Prng): string {
   return uuidOf([random.uint32(), (random.uint32() & 0xffff0fff) | 0x4000, (random.uint32() & 0x3fffffff) | 0x80000000, random.uint32()]);
 }
 
-/** 64 random hexadecimal digits, as containers have for an id. */
+/** Returns 64 random hex digits, the format of a container ID. */
 export function randomId(random: Prng): string {
   const words = [random.uint32(), random.uint32(), random.uint32(), random.uint32()];
   return formatHex([...words, random.uint32(), random.uint32(), random.uint32(), random.uint32()], id, ID_PLACES);

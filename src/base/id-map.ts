@@ -1,8 +1,8 @@
 const INITIAL_CAPACITY = 1024;
 
 /**
- * A map from positive 31-bit integers to 32-bit integers by open addressing in typed arrays: no entry is an object, so that
- * millions of short-lived ids cost the garbage collector nothing.
+ * An open-addressing map from positive 31-bit integers to 32-bit integers. Entries live in typed arrays, so millions of short-lived IDs
+ * create no garbage.
  */
 export class IdMap {
   private mask = INITIAL_CAPACITY - 1;
@@ -14,7 +14,6 @@ export class IdMap {
     return this.count;
   }
 
-  /** The value of `id`; undefined if there is none. */
   get(id: number): number | undefined {
     const at = this.find(id);
     return this.keys[at] === id ? this.values[at] : undefined;
@@ -44,7 +43,7 @@ export class IdMap {
     keys[hole] = 0;
   }
 
-  /** Where `id` is, or the empty place where it would go. */
+  /** Returns the slot that holds `id`, or the empty slot where it would be inserted. */
   private find(id: number): number {
     const { keys, mask } = this;
     let at = homeOf(id) & mask;

@@ -1,6 +1,6 @@
 import { CowMap } from './cow-map.ts';
 
-/** The smallest key that does not begin with `prefix` (clientv3.GetPrefixRangeEnd). */
+/** Returns the first key after all keys that begin with `prefix` (models clientv3.GetPrefixRangeEnd). */
 export function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 }
@@ -49,7 +49,7 @@ export class KeySpace<V> {
       parts.push(this.keysOf(path, from, to));
     }
     const keys = parts.length === 1 ? (parts[0] as readonly string[]) : parts.flat();
-    // A directory inside another one breaks the order of directories; it is rare.
+    // Nested directories can leave the keys out of order. That is rare, so only sort when it happens.
     for (let i = 1; i < keys.length; i++) if ((keys[i] as string) < (keys[i - 1] as string)) return keys.toSorted();
     return keys;
   }
@@ -87,7 +87,7 @@ export class KeySpace<V> {
   }
 }
 
-/** `/registry/pods/default/`: the key up to its last slash. */
+/** Returns the key up to its last slash, such as `/registry/pods/default/`. */
 function directoryOf(key: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1);
 }

@@ -11,9 +11,8 @@ interface Box<K, V> {
 const EMPTY_BOX: Box<never, never> = { owner: { owner: true }, entries: new Map<never, never>() };
 
 /**
- * A map that clones in O(1): the entries are shared until one side writes, which then copies them all. For maps that
- * are small, or that most clones never write to; large ones that are written all the time are better as a CowMap.
- * Iterates in insertion order. Values must be immutable.
+ * A map that clones in O(1). Entries are shared until one side writes, which copies them all. Suits small or rarely written maps; use
+ * CowMap for large maps that change often. Iterates in insertion order. Values must be immutable.
  */
 export class LazyMap<K, V> implements Iterable<[K, V]> {
   private owner: Owner;
@@ -40,7 +39,7 @@ export class LazyMap<K, V> implements Iterable<[K, V]> {
     this.writable().set(key, value);
   }
 
-  /** True if the key was there. */
+  /** Returns true if the key existed. */
   delete(key: K): boolean {
     return this.box.entries.has(key) && this.writable().delete(key);
   }

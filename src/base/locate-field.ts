@@ -4,7 +4,7 @@ import { parseFieldPath, type PathStep } from './field-path.ts';
 import { rangeOf, type TextRange } from './text-range.ts';
 
 export interface FieldLocation extends TextRange {
-  /** False where the field itself is not in the text and its nearest parent is marked. */
+  /** False if the field is missing from the text, so that the range marks its nearest parent. */
   readonly exact: boolean;
 }
 
@@ -14,7 +14,7 @@ interface Slice {
   readonly end: number;
 }
 
-/** Beyond this, parsing one document would make the page wait; its first line is marked instead. */
+/** Parsing a longer document would block the page, so only its first line is marked. */
 const PARSE_LIMIT = 1_000_000;
 
 /**
@@ -39,7 +39,7 @@ export function splitDocuments(text: string): readonly Slice[] {
 
 interface NodeMatch {
   readonly node: Node | null;
-  /** The key that leads to the node, absent for entries of lists and the root. */
+  /** The node's key in its parent map. Absent for list entries and the root. */
   readonly key?: Node;
 }
 
@@ -51,7 +51,7 @@ function matches(entry: unknown, fields: Readonly<Record<string, string>>): bool
   return isMap(entry) && Object.entries(fields).every(([name, value]) => String(entry.get(name)) === value);
 }
 
-/** One step down from a node; undefined where there is nothing of that name. */
+/** Follows one path step from a node. Returns undefined if there is no such child. */
 function step(node: Node | null, next: PathStep): NodeMatch | undefined {
   switch (next.kind) {
     case 'key': {
@@ -118,7 +118,7 @@ export function lineOfField(text: string, fieldPath: string): number {
   return locateField(text, 0, fieldPath, true)?.startLine ?? 1;
 }
 
-/** Counted from 1, both ends included. */
+/** A 1-based, inclusive range of lines. */
 interface Lines {
   readonly start: number;
   readonly end: number;

@@ -1,4 +1,4 @@
-/** A flag that does not exist, or a value that it does not take; the message says which and what it takes. */
+/** An unknown flag or an invalid flag value. The message names the flag and the accepted values. */
 export class OptionError extends Error {
   override readonly name = 'OptionError';
 }

@@ -9,7 +9,7 @@ export function by<T>(key: (item: T) => string | bigint): (a: T, b: T) => number
   return (a, b) => compare(key(a), key(b));
 }
 
-/** For the entries of maps and objects. */
+/** Compares map or object entries by key. */
 export function byKey([a]: readonly [string, ...unknown[]], [b]: readonly [string, ...unknown[]]): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -1,8 +1,8 @@
 const WARM_UP = 12;
 
 /**
- * A seeded integer generator (sfc32: 128 bits of state, passes PractRand). One stream per actor, so that a new
- * component draws from its own stream and changes nothing for the others.
+ * A seeded integer generator (sfc32: 128 bits of state, passes PractRand). Each actor has its own stream, so adding a component does not
+ * change the random numbers of the others.
  */
 export class Prng {
   private a: number;
@@ -17,7 +17,7 @@ export class Prng {
     this.d = d;
   }
 
-  /** The stream called `name` of the world with this seed. */
+  /** Creates the stream for a world seed and a name. */
   static stream(seed: number, name: string): Prng {
     const prng = new Prng(seed | 0, fnv1a(name), 0x9e3779b9, 1);
     for (let i = 0; i < WARM_UP; i++) prng.uint32();

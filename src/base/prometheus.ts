@@ -6,7 +6,7 @@ export type Labels = Readonly<Record<string, string>>;
 export interface Sample {
   readonly labels: Labels;
   readonly value: number;
-  /** When it was measured; left out: now. */
+  /** The time of the measurement. Defaults to now. */
   readonly unixUs?: number;
 }
 
@@ -20,7 +20,7 @@ export function metricText(type: 'gauge' | 'counter', name: string, help: string
   return lines.length === 0 ? '' : `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${lines.sort().join('')}`;
 }
 
-/** %g of Go, with as many digits as the number has: from a million on it has an exponent. */
+/** Formats a number like Go's %g: with the fewest digits needed, and with an exponent from one million up. */
 function numberText(value: number): string {
   const size = Math.abs(value);
   if (size === 0 || (size >= 1e-4 && size < 1e6)) return String(value);

@@ -8,7 +8,7 @@ export interface TextRange {
   readonly endColumn: number;
 }
 
-/** Offsets of a range that ends in the line where it begins. */
+/** Converts a single-line range to start and end offsets. */
 export function offsetsOf(text: string, range: TextRange): readonly [number, number] {
   let lineStart = 0;
   for (let line = 1; line < range.startLine; line++) lineStart = text.indexOf('\n', lineStart) + 1;
@@ -16,7 +16,7 @@ export function offsetsOf(text: string, range: TextRange): readonly [number, num
   return [start, start + (range.endColumn - range.startColumn)];
 }
 
-/** Line and column of an offset, without a table of all lines. */
+/** Converts an offset to a line and column, without building a line table. */
 function positionAt(text: string, offset: number): { readonly line: number; readonly column: number } {
   let line = 1;
   let lineStart = 0;

@@ -1,8 +1,8 @@
-// Calendar arithmetic without Date: the simulator must not read a clock, and a formatter that cannot is easier to trust.
+// Calendar arithmetic that avoids Date, so that the simulator cannot read the real clock by accident.
 
 const DAY_S = 86_400;
 
-/** Days since 1970-01-01 to [year, month 1–12, day 1–31] in the proleptic Gregorian calendar. */
+/** Converts days since 1970-01-01 to [year, month 1–12, day 1–31] in the proleptic Gregorian calendar. */
 export function civilFromDays(days: number): readonly [number, number, number] {
   const z = days + 719_468;
   const era = Math.floor(z / 146_097);
@@ -51,7 +51,7 @@ export function formatMicroTime(unixUs: number): string {
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** As date(1) prints it: `Mon Jan  5 09:00:07 UTC 2026`. */
+/** Formats a time like date(1): `Mon Jan  5 09:00:07 UTC 2026`. */
 export function formatDate(unixUs: number): string {
   const { weekday, day, month, clock, year } = partsOf(unixUs);
   return `${weekday} ${month} ${String(day).padStart(2)} ${clock} UTC ${year}`;
@@ -92,7 +92,7 @@ function formatSecond(second: number): string {
 
 const RFC3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?([Zz]|[+-]\d\d:\d\d)$/;
 
-/** RFC 3339 to microseconds since 1970; undefined if it is not such a time. */
+/** Parses an RFC 3339 time to microseconds since 1970. Returns undefined if it is invalid. */
 export function parseTime(text: string): number | undefined {
   if (text !== lastParsed) {
     lastParsed = text;

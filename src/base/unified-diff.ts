@@ -23,7 +23,7 @@ export function unifiedDiff(before: string, after: string, placement: 'last' | '
 
 const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
-/** How many lines at the start are equal. */
+/** Counts the leading lines that are equal. */
 function equalRun(a: readonly string[], b: readonly string[]): number {
   const index = a.findIndex((line, i) => line !== b[i]);
   return index < 0 ? a.length : index;
@@ -32,7 +32,7 @@ function equalRun(a: readonly string[], b: readonly string[]): number {
 function formatHunk(oldStart: number, newStart: number, lines: readonly string[]): string {
   const range = (start: number, otherMark: string): string => {
     const count = lines.filter((line) => !line.startsWith(otherMark)).length;
-    // An empty range names the line before it.
+    // In a unified diff, an empty range is numbered by the line before it.
     return count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`;
   };
   return `@@ -${range(oldStart, '+')} +${range(newStart, '-')} @@\n${lines.join('\n')}\n`;

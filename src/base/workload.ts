@@ -29,5 +29,5 @@ export function isSystemNamespace(namespace: string): boolean {
 
 const BUILT_IN = /^kube-system\/(?:kube-proxy|coredns)(?:-|$)/;
 
-/** Whether a workload or a pod (`namespace/name`) is one that new clusters start with. Overviews leave these out. */
+/** Whether a workload or pod (`namespace/name`) is preinstalled in new clusters. Overviews omit these. */
 export const isBuiltInWorkload = (name: string): boolean => BUILT_IN.test(name);

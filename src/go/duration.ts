@@ -39,7 +39,7 @@ export function parseGoDuration(text: string): GoDuration {
   return { ok: true, us: negative ? -us : us };
 }
 
-/** A duration as Go prints it: `10s`, `1m20s`, `5m0s`, `1.234s`, `250ms`; whole milliseconds. */
+/** Formats a duration like Go, truncated to milliseconds: `10s`, `1m20s`, `5m0s`, `1.234s`, `250ms`. */
 export function formatDuration(us: number): string {
   const ms = Math.floor(us / 1000);
   if (ms === 0) return '0s';

@@ -14,7 +14,7 @@ export const GO_ESCAPES: Readonly<Record<string, string>> = {
   '\u0007': '\\a',
 };
 const plain = /^[\x20\x21\x23-\x5b\x5d-\x7e]*$/;
-// Characters that strconv.Quote writes as escapes: controls, separators other than the space, unassigned and private ones.
+// Characters that strconv.Quote escapes: control, separator (except space), unassigned and private-use characters.
 const unprintable = /[\p{C}\p{Z}]/u;
 
 /** %q: a double-quoted Go string literal (strconv.Quote). */
@@ -60,7 +60,7 @@ export function goUnquote(text: string, quote: string): string | undefined {
   return isWrong ? undefined : value;
 }
 
-/** %v of JSON decoded into interfaces: `map[a:1 b:[x y]]`, keys sorted, strings bare, null as `<nil>`. */
+/** Formats a JSON value like Go's %v: `map[a:1 b:[x y]]`. Keys are sorted, strings are unquoted and null is `<nil>`. */
 export function goValue(value: Json | undefined): string {
   if (value === null || value === undefined) return '<nil>';
   if (typeof value !== 'object') return String(value);
@@ -72,7 +72,7 @@ export function goValue(value: Json | undefined): string {
     .join(' ')}]`;
 }
 
-/** %#v of the same: `map[string]interface {}{"a":1}`. */
+/** Formats a JSON value like Go's %#v: `map[string]interface {}{"a":1}`. */
 export function goSyntax(value: Json | undefined): string {
   if (value === null || value === undefined) return 'interface {}(nil)';
   if (typeof value === 'string') return goQuote(value);
@@ -93,7 +93,7 @@ const htmlEscapes: Readonly<Record<string, string>> = {
   '\u2029': '\\u2029',
 };
 
-/** encoding/json.Marshal (with `indent`: MarshalIndent) of a value whose members are already in Go's order: like JSON.stringify, with <, > and & escaped. */
+/** Serializes like Go's json.Marshal, or MarshalIndent if `indent` is set, escaping <, > and &. Keys must already be in Go's order. */
 export function goJson(value: unknown, indent = 0): string {
   return JSON.stringify(value, undefined, indent).replace(/[<>&\u2028\u2029]/g, (c) => htmlEscapes[c] ?? c);
 }

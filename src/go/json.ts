@@ -1,5 +1,5 @@
-// Reads JSON as Go does: same errors, duplicate keys noticed, numbers that JavaScript would change kept as text.
-// The fast path is JSON.parse; the exact parser below runs only when something needs it.
+// Parses JSON as Go does: reports the same errors, detects duplicate keys, and preserves the text of numbers that JavaScript would alter.
+// Uses JSON.parse where possible and falls back to the exact parser below.
 import type { Json, JsonObject } from '../base/json.ts';
 import { GO_ESCAPES } from './format.ts';
 
@@ -23,7 +23,7 @@ export type ParsedJson =
 
 export interface ParsedDocument {
   readonly value: ParsedJson;
-  /** All members, in order, of the objects that have a key twice. */
+  /** For each object with a duplicate key, all of its members in source order. */
   readonly duplicates: ReadonlyMap<object, readonly (readonly [string, ParsedJson])[]>;
 }
 
@@ -35,7 +35,7 @@ export type ParseOutcome =
 export const noDuplicates: ReadonlyMap<object, readonly (readonly [string, ParsedJson])[]> = new Map();
 const maxDepth = 1_000;
 
-/** Wraps a value that did not come from text. */
+/** Wraps an already parsed value as a document. */
 export function documentOf(value: Json): ParsedDocument {
   return { value, duplicates: noDuplicates };
 }
@@ -54,7 +54,7 @@ export function parseGoJson(text: string): ParseOutcome {
   return { ok: true, document: { value, duplicates: noDuplicates } };
 }
 
-/** Replaces number texts by numbers, for free-form JSON. */
+/** Converts NumberText values to plain numbers, for free-form JSON. */
 export function plainJson(value: ParsedJson): Json {
   if (value instanceof NumberText) return Number(value.text);
   if (Array.isArray(value)) return mapUnchanged(value, plainJson);
@@ -73,7 +73,7 @@ export function plainJson(value: ParsedJson): Json {
   return out ?? (object as JsonObject);
 }
 
-/** `duplicate field "spec.replicas"` for every member that a JSON text has twice, in the order of the text. */
+/** Returns a message such as `duplicate field "spec.replicas"` for each duplicate key, in source order. */
 export function duplicateFields({ value, duplicates }: ParsedDocument): readonly string[] {
   if (duplicates.size === 0) return [];
   const found: string[] = [];
@@ -133,7 +133,7 @@ interface Survey {
   readonly oddNumbers: boolean;
 }
 
-/** One pass over valid JSON: how many members it has, how deep it is, and whether a number is more than a plain integer. */
+/** Scans valid JSON once to find its member count, its depth, and whether any number is not a plain integer. */
 function surveyText(text: string): Survey {
   let colons = 0;
   let depth = 0;
@@ -343,7 +343,7 @@ function isDigit(c: string): boolean {
   return c >= '0' && c <= '9' && c.length === 1;
 }
 
-/** Go looks at bytes: of a character beyond ASCII it sees the first byte of its UTF-8 form. */
+/** Returns the first UTF-8 byte of a character, because Go's JSON errors name bytes rather than characters. */
 function firstByte(text: string, at: number): string {
   const code = text.codePointAt(at) ?? 0;
   if (code < 0x80) return String.fromCharCode(code);

@@ -1,4 +1,4 @@
-// Regular expressions of API objects: RE2 syntax and, whatever the pattern, linear time.
+// Regular expressions in API objects. They use RE2 syntax and always match in linear time.
 import { RE2JS, RE2JSException } from 're2js';
 
 const compiled = new Map<string, RE2JS | string>();

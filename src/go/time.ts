@@ -1,4 +1,4 @@
-// Times as Go's time package reads them for metav1.Time and metav1.MicroTime: the same texts stored, the same errors.
+// Parses metav1.Time and metav1.MicroTime values with the same results and errors as Go's time package.
 import { formatMicroTime, formatTime, parseTime } from '../base/time.ts';
 
 export type TimeOutcome = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly message: string };
@@ -48,7 +48,7 @@ const zoneStep: Step = { prefix: '', element: 'Z07:00', pattern: /^(?:Z|[+-]\d\d
 const fraction = /^[.,]\d+/;
 const daysInMonth = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
-/** Walks the layout as time.Parse does; undefined if the text fits. */
+/** Checks a text against a layout as time.Parse does. Returns Go's error message, or undefined if the text is valid. */
 function layoutError(text: string, layout: string, micro: boolean): string | undefined {
   let rest = text;
   const cannotParse = (value: string, element: string): string =>

@@ -17,7 +17,7 @@ const WORDS = new Map<string, boolean | number | null>([
 const PREFIXED_INTEGER = /^([-+]?)(0x[\da-f]+|0b[01]+|0o?[0-7]+)$/i;
 const DECIMAL = /^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i;
 
-/** Returns the text itself if it is neither null, a boolean nor a number. */
+/** Converts a plain scalar to null, a boolean or a number. Returns any other text unchanged. */
 export function plainScalarValue(text: string): string | number | boolean | null {
   const word = WORDS.get(text);
   if (word !== undefined) return word;

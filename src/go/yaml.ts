@@ -1,4 +1,4 @@
-// Prints JSON values as `kubectl get -o yaml` does, byte for byte. The `yaml` library cannot be configured to quote, fold and order so.
+// Prints JSON values exactly as `kubectl get -o yaml` does. The `yaml` library cannot reproduce its quoting, folding and key order.
 import { plainScalarValue } from './yaml-scalars.ts';
 
 const INDENT = 2;
@@ -7,7 +7,7 @@ const FOLD_COLUMN = 80;
 /** Longer keys are written in the explicit form, `? key`. */
 const MAX_KEY_BYTES = 128;
 
-/** The text of a JSON value, with a line break at its end. Members that are undefined are left out. */
+/** Formats a JSON value as YAML with a trailing newline. Omits undefined members. */
 export function goYaml(value: unknown): string {
   const text = entriesOf(value, 0)?.join('\n') ?? inline(value, 0, INDENT);
   return text.endsWith('\n') ? text : `${text}\n`;
@@ -31,22 +31,22 @@ function entriesOf(value: unknown, indent: number): readonly string[] | undefine
 function mapEntry(key: string, value: unknown, indent: number): string {
   const isExplicit = key.includes('\n') || new TextEncoder().encode(key).length > MAX_KEY_BYTES;
   const name = isExplicit ? `? ${inline(key, indent + 2, Math.max(indent, INDENT))}${newLine(indent)}` : inline(key, -Infinity, 0);
-  // A list starts in the column of its key.
+  // A list is not indented relative to its key.
   const inner = Array.isArray(value) ? indent : indent + INDENT;
   const entries = entriesOf(value, inner);
   if (entries) return `${name}:${newLine(inner)}${entries.join(newLine(inner))}`;
   return `${name}: ${inline(value, indent + (isExplicit ? 0 : name.length) + 2, inner)}`;
 }
 
-/** Characters that only an escape can show. Those outside the Basic Multilingual Plane are among them. */
+/** Characters that must be escaped, including all those outside the Basic Multilingual Plane. */
 const UNPRINTABLE = /[^\n -~\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u;
-/** Texts that would be read as YAML syntax, or lose a space, without quotes. */
+/** Strings that need quotes, because they would otherwise be read as YAML syntax or lose a space. */
 const SYNTAX = /^(?:[ #,[\]{}&*!|>'"%@`]|---|\.\.\.|[?-](?:\s|$))|:(?:\s|$)|\s#| $/;
-/** Texts that other YAML 1.1 readers take for a merge key, a base-60 number or a timestamp. */
+/** Strings that other YAML 1.1 parsers would read as a merge key, a base-60 number or a timestamp. */
 const AMBIGUOUS =
   /^(?:<<|[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?|\d{4}-\d\d?-\d\d?(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(?:\.\d+)?)?)$/;
 
-/** A scalar or an empty collection that starts at `column` and continues at `indent`. */
+/** Formats a scalar or an empty collection that starts at `column`. Continuation lines start at `indent`. */
 function inline(value: unknown, column: number, indent: number): string {
   if (typeof value !== 'string')
     return typeof value === 'number' ? String(value) : Array.isArray(value) ? '[]' : isMap(value) ? '{}' : JSON.stringify(value ?? null);
@@ -61,7 +61,7 @@ function inline(value: unknown, column: number, indent: number): string {
 
 const isMap = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
-/** Wraps a text at the spaces that `gap` matches. A line that would start with a space protects it with a backslash. */
+/** Wraps text at the spaces that `gap` matches. A leading space on a continuation line is escaped with a backslash. */
 function fold(text: string, gap: RegExp, start: number, indent: number): string {
   if (start + text.length <= FOLD_COLUMN) return text;
   let column = start;
@@ -93,7 +93,7 @@ function escape(character: string): string {
   return `\\${letter}${code.toString(16).toUpperCase().padStart(digits, '0')}`;
 }
 
-/** Natural order, decided where two keys first differ: punctuation, then numbers by value, then letters. */
+/** Compares keys in natural order. At the first difference, punctuation sorts first, then numbers by value, then letters. */
 function compareKeys(a: string, b: string): number {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at++;

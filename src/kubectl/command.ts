@@ -18,7 +18,7 @@ export interface Command {
   run(shell: Shell): Task | void;
 }
 
-/** Every command has these. */
+/** The flags that every command accepts. */
 export const GLOBAL_FLAGS: readonly Flag[] = [
   flag('namespace', 'string', { short: 'n' }),
   flag('context'),
@@ -59,7 +59,7 @@ export const flagsOf = (command: Command): readonly Flag[] => [
 ];
 
 export interface FoundCommand {
-  /** undefined: kubectl itself. */ readonly command: Command | undefined;
+  /** Undefined if no subcommand was named. */ readonly command: Command | undefined;
   /** The arguments after the command's name. */ readonly args: readonly string[];
 }
 

@@ -22,7 +22,7 @@ export interface ContextEntry {
   readonly namespace?: string;
 }
 
-/** Entries by their names, in the order in which they were added. */
+/** Entries are keyed by name, in insertion order. */
 export interface KubeConfig {
   readonly clusters: Readonly<Record<string, ClusterEntry>>;
   readonly users: Readonly<Record<string, UserEntry>>;
@@ -45,7 +45,7 @@ export const DEFAULT_CONFIG: KubeConfig = {
   currentContext: 'kubernetes-admin@kubernetes',
 };
 
-/** An entry with a token is authenticated by the API server; one without is the administrator. */
+/** Returns the user for a kubeconfig entry. A token is authenticated by the API server; an entry without a token is the administrator. */
 export function userOf({ token }: UserEntry): User {
   return typeof token === 'string' ? { user: '', groups: [], token } : ADMINISTRATOR;
 }
@@ -100,7 +100,7 @@ export function requestTimeoutUs(flags: Flags): number {
   return duration.us === 0 ? Infinity : duration.us;
 }
 
-/** Only the servers of the kubeconfig's clusters are reachable. For any other, throws the real kubectl's connection error. */
+/** Throws the real kubectl's connection error unless the server belongs to one of the kubeconfig's clusters. */
 export function checkConnection(config: KubeConfig, { server }: Context, flags: Flags, unixUs: number): void {
   requestTimeoutUs(flags);
   if (Object.values(config.clusters).some((cluster) => cluster.server === server)) return;

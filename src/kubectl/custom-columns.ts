@@ -33,7 +33,7 @@ export function pathOf(relaxed: string): Path {
 
 const columnOf = (name: string, path: string): PathColumn => ({ name, path: pathOf(relaxedPath(path)) });
 
-/** `NAME:.metadata.name,NODE:.spec.nodeName`. */
+/** Parses a column spec such as `NAME:.metadata.name,NODE:.spec.nodeName`. */
 export function columnsIn(spec: string): readonly PathColumn[] {
   return spec.split(',').map((part) => {
     const at = part.indexOf(':');
@@ -42,7 +42,7 @@ export function columnsIn(spec: string): readonly PathColumn[] {
   });
 }
 
-/** A line of names above a line of paths. */
+/** Parses a custom-columns file: one line of column names, then one line of paths. */
 export function columnsInFile(text: string): readonly PathColumn[] {
   const lines = text
     .replace(/\n$/, '')

@@ -21,7 +21,7 @@ export class KubectlError extends Error {
   readonly exitCode: number;
   /** The error's locations in input files. */
   readonly problems: readonly FieldProblem[];
-  /** Printed without `error: ` before it. */
+  /** If true, the message is printed without the `error: ` prefix. */
   readonly isPlain: boolean;
   /** The stream on which to print the command's help before the message. */
   readonly help: 'stdout' | 'stderr' | undefined;
@@ -101,16 +101,16 @@ export function finalText(errors: readonly KubectlError[]): string {
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-/** An error of the parser or the API server, pointing into a file. `line` and `column` count from 1; 0 is unknown. */
+/** A parser or API server error, with its position in a file. `line` and `column` are 1-based; 0 means unknown. */
 export interface FieldProblem {
   readonly file: string;
-  /** Index of the document in the file; -1 where nothing is wrong with the file. */
+  /** The index of the document in the file, or -1 if the file is not at fault. */
   readonly document: number;
-  /** Index of the object where the document is a List. */
+  /** The index of the item, if the document is a List. */
   readonly item?: number;
-  /** `deployment.apps/web`; '' before it is known. */
+  /** The object's name, such as `deployment.apps/web`. Empty if not yet known. */
   readonly object: string;
-  /** `spec.template.spec.containers[0].image`; '' when the whole object is meant. */
+  /** The field path, such as `spec.template.spec.containers[0].image`. Empty if the error concerns the whole object. */
   readonly field: string;
   readonly message: string;
   readonly line: number;

@@ -1,4 +1,4 @@
-// The objects in the files of a command line (models cli-runtime's FilenameParam and StreamVisitor).
+// Reads objects from the files named on a command line (models cli-runtime's FilenameParam and StreamVisitor).
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { decodeValue } from '../sim/api/decode.ts';
 import { goJson } from '../go/format.ts';
@@ -114,7 +114,7 @@ function allFiles(shell: Shell, paths: readonly string[]): readonly FileText[] {
 }
 
 export interface ReadOptions {
-  /** An object without a name but with generateName is fine. */
+  /** Accept objects that have generateName instead of a name. */
   readonly canBeUnnamed?: boolean;
   /** Validate the kind first, as create, apply and replace do unless validation is turned off. */
   readonly validates?: boolean;
@@ -159,7 +159,7 @@ export function* fileItems(shell: Shell, reading: ReadOptions = {}): Task<readon
   return items;
 }
 
-/** An error in apiVersion or kind that prevents schema validation. It stops the reading of the file. */
+/** Returns an error if apiVersion or kind prevents schema validation. Such an error stops the reading of the file. */
 function kindProblem({ object, ...place }: ManifestDocument): KubectlError | undefined {
   const requiredFieldProblem = (name: 'apiVersion' | 'kind'): string | undefined =>
     object[name] === undefined || object[name] === null
@@ -179,7 +179,7 @@ function mappingWithoutVersion(kindName: string): Mapping | undefined {
   return kind && { ...kind, version: '' };
 }
 
-/** kubectl leaves kind-specific validation to the server, but checks the metadata, which is common to all kinds. */
+/** Validates the metadata. kubectl leaves all kind-specific validation to the server. */
 function metadataProblem({ metadata = null }: JsonObject): { readonly message: string; readonly field: string } | undefined {
   const decoded = decodeValue({ metadata }, schemaOf(schemaName('core.v1', 'ConfigMap')), false);
   if (decoded.ok) return undefined;

@@ -1,4 +1,4 @@
-// Flags as the real kubectl reads them (models spf13/pflag): long, short, joined, with and without a value.
+// Parses long and short command-line flags as the real kubectl does (models spf13/pflag).
 import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError, usageError } from './errors.ts';
 
@@ -13,13 +13,12 @@ export type FlagType =
   /** Multiple values from repeating the flag; commas are part of a value. */
   | 'array';
 
-/** One flag of a command. */
 export interface Flag {
   readonly name: string;
   readonly short?: string;
   readonly type: FlagType;
   readonly initial?: string;
-  /** The value of `--name` without one, where that is allowed. */
+  /** The value used when the flag is given as a bare `--name`. If unset, the flag requires a value. */
   readonly bare?: string;
   /** The command fails without this flag. */
   readonly required?: boolean;
@@ -87,7 +86,7 @@ export class Flags {
     return Number(this.text(name));
   }
 
-  /** In microseconds; 0 if unset. */
+  /** Returns a duration flag in microseconds, or 0 if it is unset. */
   durationUs(name: string): number {
     const duration = parseGoDuration(this.text(name));
     return duration.ok ? duration.us : 0;
@@ -101,8 +100,8 @@ export class Flags {
 export interface ParsedLine {
   readonly words: readonly string[];
   readonly flags: Flags;
-  /** How many words stood before `--`; -1 without one. */ readonly dash: number;
-  /** All of it with every value, the flags last. */ readonly written: string;
+  /** The number of positional arguments before `--`, or -1 if there is no `--`. */ readonly dash: number;
+  /** The whole command line as text, with the flags and their values last. */ readonly written: string;
 }
 
 /** Parses a command line. `command` is the name used in errors: `rollout status`. */
@@ -137,7 +136,7 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
     return { words: all, flags: new Flags(known, given), dash, written: ['kubectl', command, ...all].join(' ') + written };
   }
 
-  /** Returns how many further arguments it took. */
+  /** Parses a long flag. Returns the number of extra arguments consumed. */
   function readLong(arg: string, next: string | undefined): number {
     const equals = arg.indexOf('=');
     const name = equals < 0 ? arg.slice(2) : arg.slice(2, equals);
@@ -149,7 +148,7 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
     return Number(value === undefined);
   }
 
-  /** `-A`, `-n web`, `-nweb`, `-n=web` and `-Aw`. */
+  /** Parses short flags: `-A`, `-n web`, `-nweb`, `-n=web` or `-Aw`. */
   function readShort(arg: string, next: string | undefined): number {
     for (let rest = arg.slice(1); rest !== '';) {
       const letter = rest.charAt(0);

@@ -11,7 +11,7 @@ const EMPTY = configOf({});
 const DEFAULT_PATH_SUFFIX = CONFIG_FILE.slice(CONFIG_FILE.indexOf('.kube'));
 const isDefaultPath = (path: string): boolean => path.endsWith(DEFAULT_PATH_SUFFIX);
 
-/** `named`: the value of --kubeconfig. */
+/** Loads the kubeconfig for a command. `named` is the value of --kubeconfig. */
 export function kubeconfigAt(own: KubeConfig, named: string, files: readonly FileText[]): KubeConfig {
   const paths = named.split(':').filter((path) => path !== '');
   if (paths.length === 0 || (paths.length === 1 && isDefaultPath(paths[0] ?? ''))) return own;

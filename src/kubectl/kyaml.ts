@@ -21,7 +21,7 @@ const AMBIGUOUS =
   /^(?:null|true|false|y|yes|on|n|no|off|t|f|[+-]?inf(?:inity)?|nan|[+-]?(?:\d[\d_]*(?:\.[\d_]*)?|\.\d[\d_]*)(?:e[+-]?\d+)?|0[xob][\da-f_]+|\d{4}-\d\d?-\d\d?(?:[t ].*)?)$/i;
 const BARE = /^[\p{L}\p{N}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u;
 
-/** Keeps the value's key order. */
+/** Formats a value as KYAML, preserving its key order. */
 export function kyamlText(value: unknown): string {
   return `---\n${nodeText(value, 0)}\n`;
 }

@@ -16,15 +16,15 @@ export interface Manifest {
   readonly problems: readonly FieldProblem[];
 }
 
-/** Far above any real manifest; the API server itself refuses objects over 3 MiB. */
+/** Far larger than any real manifest. The API server itself rejects objects over 3 MiB. */
 const MAX_TEXT_BYTES = 8 * 1024 * 1024;
 const MAX_DOCUMENTS = 20_000;
 const MAX_NESTING = 200;
 
 /**
- * Parses a file as kubectl does. With `validates`, kinds are checked before decoding. Documents before the first broken one are kept, since
- * kubectl applies them, and the broken one becomes a problem with a line and column. Follows YAML 1.1 as in sigs.k8s.io/yaml, where `y`,
- * `on` and `0777` are not strings. kustomize passes `words`, which keeps the first two as strings.
+ * Parses a file as kubectl does. With `validates`, kinds are checked before decoding. The first invalid document is reported with its line
+ * and column; earlier documents are still returned, since kubectl applies them. Follows YAML 1.1 as in sigs.k8s.io/yaml, where `y`, `on`
+ * and `0777` are not strings. kustomize passes `'words'` to read `y` and `on` as strings.
  */
 export function parseManifest({ name, text }: FileText, validates = true, answers: 'booleans' | 'words' = 'booleans'): Manifest {
   const documents: ManifestDocument[] = [];

@@ -40,7 +40,7 @@ export interface DiscoveredResource {
   readonly subresources?: readonly { readonly subresource: SubresourceName }[];
 }
 
-/** The custom kinds in an answer to DISCOVERY, preferred versions first. */
+/** Extracts the custom kinds from a discovery response, preferred versions first. */
 export function customMappings(body: unknown): readonly Mapping[] {
   const all = ((body as DiscoveryList).items ?? []).flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) => resources.map((each) => mappingOf(name, version, each))),
@@ -122,7 +122,7 @@ export function mappingNamed(text: string, custom: readonly Mapping[]): Mapping 
   );
 }
 
-/** Other resources that share the short name that matched. */
+/** Returns the other resources that have the same short name as `found`. */
 export function shadowedMappings(found: Mapping, word: string, custom: readonly Mapping[]): readonly Mapping[] {
   const alike = found.shortNames.includes(word)
     ? [...allKinds, ...custom].filter(

@@ -2,7 +2,7 @@
 import { KubectlError } from './errors.ts';
 import type { CommandLine, FileText } from './messages.ts';
 
-/** `./a//b/` is `a/b`; the directory itself is ''. */
+/** Normalizes a path: `./a//b/` becomes `a/b`, and the working directory becomes ''. */
 const clean = (path: string): string =>
   path
     .split('/')
@@ -25,7 +25,7 @@ export function filesIn({ files }: Pick<CommandLine, 'files'>, path: string, dee
   return below.filter(({ name }) => deep || !name.slice(start).includes('/')).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The text of a file that a flag names. */
+/** Reads the file named by a flag. */
 export function readFileText(shell: Pick<CommandLine, 'files'>, path: string, refusal: (problem: string) => string): string {
   const file = fileNamed(shell, path);
   if (!file) throw new KubectlError(refusal('no such file or directory'));

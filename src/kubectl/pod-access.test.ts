@@ -30,7 +30,7 @@ it("a pod calls the API server with its service account's permissions", () => {
       `curl -sk ${TOKEN} -X POST -H "Content-Type: application/json" -d '{}' -o /dev/null -w "%{http_code}" ${API}/api/v1/namespaces/default/pods`,
     ),
   ).toBe('403');
-  // Programs read their token only once, so it is valid for a year.
+  // Programs read their token only once, so the token stays valid for a year.
   cluster.run(7_200);
   const review =
     '{"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": {"namespace": "default", "verb": "list", "resource": "pods"}}}';

@@ -10,7 +10,7 @@ import type { Shell } from './shell.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods' };
 
-/** `subresource`: `log`, `exec` or `attach`. */
+/** Builds a request for a pod's `log`, `exec` or `attach` subresource. */
 export const podRequest = (
   { metadata: { namespace = '', name = '' } }: Pod,
   subresource: string,
@@ -31,7 +31,9 @@ export function* runStream(shell: Shell, request: RequestSpec, hear: (chunk: Str
   }
 }
 
-/** For a failed upgrade, kubectl only has the error text. Errors from beyond the API server arrive through the stream. */
+/**
+ * Formats a failed connection upgrade, for which kubectl only has the error text. Errors from behind the API server arrive in the stream.
+ */
 function upgradeError({ message, status }: KubectlError): KubectlError {
   return new KubectlError(status?.reason === 'InternalError' ? message : `unable to upgrade connection: ${message}`);
 }

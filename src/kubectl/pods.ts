@@ -22,7 +22,7 @@ export const containersOf = ({ spec }: Pod): readonly AnyContainer[] => [
   ...(spec?.ephemeralContainers ?? []),
 ];
 
-/** `web, log (init)` */
+/** Lists a pod's containers: `web, log (init)`. */
 const allNames = ({ spec }: Pod): string =>
   [
     ...(spec?.containers ?? []).map(({ name }) => name),
@@ -30,7 +30,10 @@ const allNames = ({ spec }: Pod): string =>
     ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),
   ].join(', ');
 
-/** The named container, else the pod's default container, else the first, with a notice unless `isQuiet`. Throws KubectlError. */
+/**
+ * Selects the named container, else the pod's default container, else the first. Prints a notice when defaulting, unless `isQuiet`. Throws
+ * KubectlError.
+ */
 export function containerOf(shell: Shell, pod: Pod, wanted: string, isQuiet: boolean, context = ''): AnyContainer {
   const name = wanted || (pod.metadata.annotations?.[DEFAULT_CONTAINER] ?? '');
   const found = name === '' ? pod.spec?.containers[0] : containersOf(pod).find((each) => each.name === name);
@@ -72,7 +75,7 @@ export function podSelector({ target: { kind, name }, object }: NamedObject, ref
   return formatLabelSelector(isPlain ? { matchLabels: selector as Readonly<Record<string, string>> } : (selector as LabelSelector));
 }
 
-/** The pods of a selector, the best first; waits for the first one if there is none. Throws KubectlError. */
+/** Lists the pods that match a selector, sorted by `order`. If there are none, waits for one to appear. Throws KubectlError. */
 export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: Pod) => number): Task<readonly Pod[]> {
   const { namespace } = shell;
   const list = yield* fetch<ListOf<Pod> & { readonly metadata: { readonly resourceVersion?: string } }>(
@@ -89,7 +92,7 @@ export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: P
   return [next.event.object as Pod];
 }
 
-/** The named pod, or the best pod of the named object. */
+/** Returns the named pod, or the highest-ranked pod of the named object. */
 export function* resolvePod(shell: Shell, words: readonly string[], namespace = ''): Task<Pod> {
   const found = yield* objectNamed(shell, words, namespace);
   if (found.target.kind.kind === 'Pod') return found.object;

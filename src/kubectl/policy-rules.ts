@@ -46,7 +46,7 @@ export function ruleRows(rules: readonly Partial<PolicyRule>[]): readonly (reado
     ]);
 }
 
-/** `deployments.apps/scale` */
+/** Formats a resource with its group and subresource: `deployments.apps/scale`. */
 function qualifyResource(resource: string, group: string): string {
   const [name = '', ...subresource] = resource.split('/');
   return [group === '' ? name : `${name}.${group}`, ...subresource].join('/');

@@ -16,7 +16,7 @@ function orderKeys(body: JsonObject): JsonObject {
   return items ? { kind, apiVersion, ...rest, items: items.map(inGoFieldOrder) } : inGoFieldOrder(body);
 }
 
-/** GET of a path with its query; prints what comes back. */
+/** Sends a GET request for a path and query, and prints the response. */
 export function* getRaw(shell: Shell, url: string): Task {
   const translated = translate({ method: 'GET', url, headers: { accept: 'application/json' }, body: '', credentials: shell.user }, () => ({
     ok: false,

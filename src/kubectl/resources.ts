@@ -32,11 +32,11 @@ export const LABEL_SELECTOR: Flag = flag('selector', 'string', { short: 'l' });
 export const SELECTOR_FLAGS: readonly Flag[] = [LABEL_SELECTOR, flag('field-selector')];
 export const ALL_NAMESPACES: Flag = bool('all-namespaces', 'A');
 
-/** `deployment.apps`, as kubectl names kinds, and `deployment.apps/web`. */
+/** Formats a kind as kubectl prints it: `deployment.apps`. */
 export const printedKind = ({ kind, group }: Pick<Mapping, 'kind' | 'group'>): string => `${kind.toLowerCase()}${group ? `.${group}` : ''}`;
 export const printedName = ({ kind, name }: Target): string => `${printedKind(kind)}/${name}`;
 
-/** The custom kinds. Discovery runs at most once per command, and only for a name that is not built in. */
+/** Discovers the custom kinds. Runs at most once per command, and only for a name that is not built in. */
 export function* customKinds(shell: Shell): Task<readonly Mapping[]> {
   if (shell.custom) return shell.custom;
   const response = yield* send(shell, DISCOVERY);
@@ -126,7 +126,7 @@ export function* targets(shell: Shell, given: readonly string[], everything: boo
 
 const NAME_WITH_ALL_NAMESPACES = 'a resource cannot be retrieved by name across all namespaces';
 
-/** `pods,svc a b` means each of the names in each of the types. */
+/** Expands `pods,svc a b` to every combination of type and name. */
 function withEachType(words: readonly string[]): readonly string[] {
   const [first = '', ...names] = words;
   const types = [...new Set(first.split(','))];

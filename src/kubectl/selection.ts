@@ -76,7 +76,7 @@ export function* visit(shell: Shell, words: readonly string[], how: SelectOption
   return count;
 }
 
-/** Processes one item. An error is reported at the end, with its position in the file, and does not stop the others. */
+/** Processes one item. An error is reported at the end, with its position in the file, and does not stop the other items. */
 export function* attempt(shell: Shell, item: Item, work: (item: Item) => Task | void): Task {
   try {
     const steps = work(item);

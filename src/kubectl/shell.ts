@@ -20,13 +20,13 @@ export class Shell {
   /** The number of arguments before `--`; -1 if there is none. */
   readonly dash: number;
   readonly files: readonly FileText[];
-  /** The command line, as --record notes it. */
+  /** The command line as recorded by --record. */
   readonly written: string;
   /** True if the namespace comes from -n rather than the context. */
   readonly isNamespaceGiven: boolean;
-  /** The kubeconfig to keep when the command ends. */
+  /** The kubeconfig to save when the command ends. */
   config: KubeConfig;
-  /** -v */
+  /** The log level set by -v. */
   readonly verbosity: number;
   /** Microseconds since 1970. */
   unixUs: number;
@@ -40,7 +40,7 @@ export class Shell {
   progress: Progress | undefined;
   /** The number of warnings from the API server. */
   warnings = 0;
-  /** Whether the printer of -o yaml has printed an object: the next is then separated from it. */
+  /** True once -o yaml has printed an object, so that the next object needs a separator. */
   hasPrinted = false;
   private streams = 0;
   private known: Context | undefined;
@@ -87,7 +87,7 @@ export class Shell {
     this.stdout += `${line}\n`;
   }
 
-  /** A line on stderr that is no error. */
+  /** Prints a line to stderr without failing the command. */
   printStderr(line: string): void {
     this.stderr += `${line}\n`;
   }

@@ -10,7 +10,7 @@ import { KubectlError } from './errors.ts';
 import type { Shell } from './shell.ts';
 import { logLine } from './writes.ts';
 
-/** Throws KubectlError if none of the objects has such a field, or if it cannot be sorted by. */
+/** Sorts objects by a field. Throws KubectlError if no object has the field or its values are not comparable. */
 export function sortByField<T>(shell: Shell, objects: readonly T[], field: string): readonly T[] {
   return sortByPath(shell, objects, relaxedPath(field), pathOf(relaxedPath(field)), '*unstructured.Unstructured');
 }
@@ -29,7 +29,10 @@ export function sortedRows<T>(shell: Shell, rows: readonly T[], field: string): 
 
 class MissingField extends KubectlError {}
 
-/** Also the error for several tables, whatever their rows contain, because kubectl then looks for the field in the tables themselves. */
+/**
+ * The error for a missing sort field. kubectl also reports it when sorting several tables, because it then looks for the field in the
+ * tables rather than in their rows.
+ */
 export const fieldMissing = (field: string): KubectlError => missingFieldError(relaxedPath(field));
 
 const missingFieldError = (relaxed: string): MissingField =>

@@ -12,7 +12,7 @@ export interface TableFormat {
   readonly withNamespace: boolean;
   /** The kind prefix for names, such as `deployment.apps`, if one is shown. */
   readonly prefix: string;
-  /** Labels that are columns of their own. */
+  /** The labels to show as separate columns. */
   readonly labelColumns: readonly string[];
   readonly allLabels: boolean;
   /** The watch event type, for the EVENT column. */
@@ -29,7 +29,7 @@ export function tableHeader({ columns }: Pick<Kind, 'columns'>, look: TableForma
   ];
 }
 
-/** Objects of one kind as rows of cells. */
+/** Converts objects of one kind to rows of cells. */
 export function tableRows(
   table: Pick<Kind, 'columns' | 'row'>,
   objects: readonly ApiObject[],
@@ -57,7 +57,7 @@ export function tableRows(
 }
 
 const LABEL_COLUMN = { name: '', priority: 0 };
-/** `MODIFIED`, the longest. */
+/** The length of `MODIFIED`, the longest event type. */
 const EVENT_WIDTH = 8;
 
 /** A table that is printed incrementally. Its columns never get narrower. */

@@ -4,7 +4,7 @@ import { goJson, goValue } from '../go/format.ts';
 import { JsonPathError, evaluatePath, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 
-type TemplatePart = { readonly path: Path; /** Undefined but for a range. */ readonly parts: readonly TemplatePart[] | undefined };
+type TemplatePart = { readonly path: Path; /** Only set for a range. */ readonly parts: readonly TemplatePart[] | undefined };
 
 /** Parses a template and returns a function that executes it. Both throw JsonPathError. `asJson` prints each result as a JSON array. */
 export function jsonPathTemplate(template: string, allowsMissing: boolean, asJson: boolean): (value: Json) => string {
@@ -22,7 +22,7 @@ export function jsonPathTemplate(template: string, allowsMissing: boolean, asJso
 
 const isWord = (path: Path, name: string): boolean => path[0]?.kind === 'word' && path[0].word === name;
 
-/** Up to the range's end, or the template's. */
+/** Parses up to the {end} of the current {range}, or to the end of the template. */
 function partsFrom(
   paths: readonly Path[],
   from: number,

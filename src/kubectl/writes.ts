@@ -30,7 +30,7 @@ export function withChangeCause({ flags, written }: Shell, object: JsonObject): 
   };
 }
 
-/** Most commands look at these flags before they do anything. */
+/** Validates the --dry-run, --output and --validate flags. */
 export function checkWriteFlags(shell: Shell): void {
   dryRunOf(shell);
   warnOfOldDryRun(shell);
@@ -47,7 +47,7 @@ export function logWarning(shell: Shell, place: string, text: string): void {
   shell.printStderr(logLine(shell, 'W', place, text));
 }
 
-/** --dry-run was once a boolean. */
+/** Warns about the deprecated boolean forms of --dry-run. */
 function warnOfOldDryRun(shell: Shell): void {
   const value = shell.flags.text('dry-run');
   const isBare = value === 'unchanged';

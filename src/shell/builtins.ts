@@ -13,7 +13,7 @@ export function echoText(args: readonly string[]): string {
 
 const nameAndValue = (word: string): [string, string] => word.split(/=(.*)/s) as [string, string];
 
-/** Runs `export`, `unset` and their like. Returns false for other names. */
+/** Runs `export`, `unset` and similar built-ins. Returns false for other commands. */
 export function changeVariables(name: string, args: readonly string[], variables: Variables): boolean {
   switch (name) {
     case 'shift':
@@ -47,7 +47,7 @@ function compilePattern(pattern: string): RegExp | undefined {
   }
 }
 
-/** `[[ TEXT == PATTERN ]]`, and `[[ TEXT =~ REGEX ]]`, which sets BASH_REMATCH. Returns undefined for other tests. */
+/** Evaluates `[[ TEXT == PATTERN ]]` and `[[ TEXT =~ REGEX ]]`; the latter sets BASH_REMATCH. Returns undefined for other tests. */
 export function matchPattern(words: readonly string[], variables: Variables): number | undefined {
   const [text = '', operator = '', pattern = ''] = words;
   if (operator === '==' || operator === '=' || operator === '!=') return globOf(pattern).test(text) === (operator !== '!=') ? 0 : 1;

@@ -20,7 +20,7 @@ function compareOperands(first: string, operator: string, second: string | undef
   return compare(first, second);
 }
 
-/** `A -o B`, `A -a B`, `! A`, `( A )`, and the unary and binary tests. */
+/** Evaluates `A -o B`, `A -a B`, `! A`, `( A )`, and the unary and binary tests. */
 class Condition {
   private at = 0;
   private readonly words: readonly string[];
@@ -131,7 +131,7 @@ function applyOperator(a: string, operator: string, b: string): string {
   return String(operator === '/' ? Math.trunc(x / y) : x % y);
 }
 
-/** `expr 2 \* 3 + 1`: each operator is a word. */
+/** Evaluates `expr 2 \* 3 + 1`. Each operator is a separate argument. */
 export function evaluateExpr(args: readonly string[]): FilterResult {
   let at = 0;
   const operand = (): string => {

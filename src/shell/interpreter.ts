@@ -16,7 +16,7 @@ export interface LoopControl {
 
 /** Lets a host resume a list at an item, and observe the progress through it. */
 export interface ListControl {
-  /** Earlier items are skipped, and this one runs whatever its condition. */
+  /** The index to resume at. Earlier items are skipped, and this item runs regardless of its condition. */
   readonly resumeAt: number | undefined;
   onItem(index: number): void;
 }
@@ -26,11 +26,11 @@ export interface InterpreterHost {
   functions: ReadonlyMap<string, ShellNode>;
   /** Set by `exit`, or by a failure after `set -e`. */
   exitCode: number | undefined;
-  /** Set by the built-in of that name until the loop or function has been left. */
+  /** Set by `break`, `continue` or `return`, and cleared once the loop or function has been exited. */
   leaving: 'break' | 'continue' | 'return' | undefined;
-  /** How many conditions are being evaluated. */
+  /** The nesting depth of the conditions being evaluated. */
   conditionDepth: number;
-  /** Whether no further command may run, for one of the reasons above or for the host's own. */
+  /** True if no more commands may run, because the script is exiting or unwinding, or because the host has stopped it. */
   readonly over: boolean;
   /** Runs a child node, usually through the interpreter again. */
   run(node: ShellNode): Awaitable<number>;
@@ -93,7 +93,7 @@ function* interpret(node: ShellNode, host: InterpreterHost): Steps<number> {
   }
 }
 
-/** A condition that fails does not end a script that has `set -e`. */
+/** Evaluates a condition. Its failure does not end the script, even with `set -e`. */
 function* evaluateCondition(condition: ShellNode, host: InterpreterHost): Steps<boolean> {
   host.conditionDepth++;
   const code = yield host.run(condition);

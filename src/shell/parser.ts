@@ -119,7 +119,7 @@ class Parser {
     this.expect('do');
     const body = this.sequence();
     this.expect('done');
-    // Without `in` it goes through the script's arguments.
+    // Without `in`, the loop iterates over the script's arguments.
     return { kind: 'for', variable, words: words[0] === 'in' ? words.slice(1) : ['$@'], body };
   }
 
@@ -138,7 +138,7 @@ class Parser {
     return { kind: 'if', condition, body, otherwise };
   }
 
-  /** `case WORD in a|b) …;; esac` */
+  /** Parses `case WORD in a|b) …;; esac`. */
   private choice(): ShellNode {
     const word = this.tokens[this.at + 1] ?? '';
     this.at += 2;
@@ -155,7 +155,7 @@ class Parser {
     return { kind: 'case', word, branches };
   }
 
-  /** `name() { …; }` */
+  /** Parses a function definition: `name() { …; }`. */
   private definition(): ShellNode {
     const name = this.peek();
     this.at += 3;
@@ -231,7 +231,7 @@ class Parser {
   }
 }
 
-/** A shell runs the lines before a syntax error, so they stay in the tree. */
+/** Parses up to the first syntax error. Earlier lines stay in the tree, because a real shell runs them. */
 function parseUntilError(script: string, dialect: Dialect): ShellNode {
   try {
     return new Parser(script, dialect).script();
@@ -252,7 +252,7 @@ function parseUntilError(script: string, dialect: Dialect): ShellNode {
 const CACHED_MAX = 1_000;
 const caches: Readonly<Record<Dialect, Map<string, ShellNode>>> = { bash: new Map(), container: new Map() };
 
-/** Parses a script that is run as it is. The result is cached by its text. */
+/** Parses a complete script. Results are cached by script text. */
 export function parseShell(script: string, dialect: Dialect = 'container'): ShellNode {
   const cache = caches[dialect];
   let node = cache.get(script);

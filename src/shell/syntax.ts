@@ -37,7 +37,7 @@ export interface Redirects {
   readonly errors: { readonly path: string; readonly append: boolean } | undefined;
   readonly errorsToOutput: boolean;
   readonly outputToErrors: boolean;
-  /** `2>&1 >FILE`: the stream was duplicated before any file was named. */
+  /** True for `2>&1 >FILE`, where the stream is duplicated before the redirection to a file. */
   readonly duplicatesFirst?: boolean;
 }
 

@@ -50,7 +50,7 @@ const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=^|\s)#[^\n]*/gs;
 const COMPOUND =
   /(?<=(?:^|[\n;&|(){!]|\b(?:do|then|else|elif|if|while|until))\s*)(?:(for|while|until|if|case|\{)|done|fi|esac|\})(?=[\s;&|)]|$)/g;
 
-/** Whether a container's shell waits for more lines: of a here-document, a quote or a loop, or after an operator. */
+/** Whether a container's shell needs more input, because a here-document, quote or loop is open or the text ends with an operator. */
 export function isUnfinished(text: string): boolean {
   const bare = withHereStrings(text).replaceAll(QUOTED, ' ');
   if (text.endsWith('\\\n') || /['"]|(?<![<\d])<<(?!<)|(?:&&|\|)\s*$/.test(bare)) return true;
@@ -64,7 +64,7 @@ function joinLines(word: string): string {
   );
 }
 
-/** How these must be written when a here-document is put in double quotes. */
+/** The escapes needed to put a here-document in double quotes. */
 const IN_DOUBLE_QUOTES: Readonly<Record<string, string>> = { '"': '\\"', '\\"': '\\\\\\"', '\\\n': '' };
 
 class Tokenizer {
@@ -150,7 +150,7 @@ class Tokenizer {
   }
 }
 
-/** Throws ShellSyntaxError. */
+/** Splits a script into tokens. Throws ShellSyntaxError. */
 export function tokenize(script: string, dialect: Dialect): readonly string[] {
   return new Tokenizer(script, dialect).readAll();
 }

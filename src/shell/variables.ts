@@ -73,7 +73,7 @@ export class Variables {
     return this.own.get(name) ?? this.environment.get(name);
   }
 
-  /** `-eux` and `+x`; they are kept among the variables. */
+  /** Applies options such as `-eux` or `+x`. Options are stored as variables. */
   setOptions(word: string): void {
     for (const letter of 'eux') {
       if (!word.includes(letter)) continue;
@@ -82,7 +82,7 @@ export class Variables {
     }
   }
 
-  /** Whether these belong to a shell, which sets SHLVL. */
+  /** Whether the process is a shell, detected by the presence of SHLVL. */
   get isShell(): boolean {
     return this.environment.has('SHLVL');
   }

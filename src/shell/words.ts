@@ -11,7 +11,7 @@ export interface ShellScope {
   /** Runs the script of a `$(…)` and returns its output. */
   outputOf(script: string): string;
   assign(name: string, value: string): void;
-  /** Whether an option of the shell is set: `-u`. */
+  /** Whether a shell option such as `-u` is set. */
   has(option: string): boolean;
   /** Reports that the word cannot be expanded. */
   fail(message: string): void;
@@ -103,13 +103,13 @@ function itemsOf(array: string, scope: ShellScope): readonly string[] {
   return items;
 }
 
-/** After `set -u`, an unset variable is an error. */
+/** Expands an unset variable, which is an error after `set -u`. */
 function unset(name: string, scope: ShellScope): string {
   if (scope.has('-u') && !/^[@*]$/.test(name)) scope.fail(`${name}: parameter not set`);
   return '';
 }
 
-/** `${x%.txt}`, `${x#a}`, `${x/a/b}`, `${x:1:2}`. */
+/** Evaluates the substring forms `${x%.txt}`, `${x#a}`, `${x/a/b}` and `${x:1:2}`. */
 function partOf(value: string, operator: string, rest: string, scope: ShellScope): string {
   if (operator === '') return value;
   if (operator === ':') {
@@ -169,7 +169,7 @@ const OPERATIONS: Readonly<Record<string, (a: number, b: number) => number>> = {
 
 const CHANGE = /^\s*([A-Za-z_]\w*)\s*([-+*/%]?)=(?!=)(.*)$/s;
 
-/** `i + 1`, `i += 2`, `i++`: whole numbers and variables. */
+/** Evaluates integer arithmetic such as `i + 1`, `i += 2` or `i++`. */
 function arithmetic(expression: string, scope: ShellScope): number {
   const [, changed, operation = '', right = ''] = CHANGE.exec(expression) ?? [];
   if (changed !== undefined) {
@@ -217,7 +217,7 @@ function arithmetic(expression: string, scope: ShellScope): number {
   return problem === undefined ? value : 0;
 }
 
-/** As in C: `0x10` and `010`. */
+/** Parses an integer as C does: `0x10` is hexadecimal and `010` is octal. */
 const numberOf = (digits: string): number => Number.parseInt(digits, digits.startsWith('0x') ? 16 : digits.startsWith('0') ? 8 : 10);
 
 /** Returns the value of `i`, and applies `i++` or `i--` afterwards. */

@@ -29,7 +29,7 @@ export function install<T>(client: ApiClient<T | Install>, wanted: Install, ctx:
   client.request(ctx, createRequest(gvrOf(kind), wanted.object, metadata.namespace ?? ''), wanted, IDENTITY);
 }
 
-/** The API server may not have been ready yet. */
+/** Retries a failed create, because the API server may not have been ready yet. */
 export function afterInstall(wanted: Install, code: number, ctx: Context): void {
   if (code !== CREATED && code !== EXISTS) ctx.after(RETRY_US, wanted);
 }

@@ -52,7 +52,7 @@ function stateOf({ status }: Pod, container: string): ContainerState | undefined
   return [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses].find(({ name }) => name === container)?.state;
 }
 
-/** Waits for the container, reporting why, then attaches. If it has already terminated, prints its log instead. */
+/** Waits for the container to start, then attaches. If it has already terminated, prints its log instead. */
 export function* attachWhenRunning(shell: Shell, { metadata }: Pod, name: string): Task {
   const pod = yield* waitForPod(shell, metadata, Infinity, (each) => {
     const { running, terminated, waiting } = stateOf(each, name) ?? {};

@@ -69,7 +69,9 @@ export function withHostAccess(spec: PodSpec, { seesFiles, sharesHost }: Profile
   };
 }
 
-/** Strips labels, probes and similar fields from a pod copy, unless a flag keeps them, so that it is not treated as the original. */
+/**
+ * Removes labels, probes and similar fields from a pod copy, so that it is not mistaken for the original. The --keep-* flags preserve them.
+ */
 export function stripPodCopy({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
   const { labels, annotations, ...named } = metadata;
   const isLegacy = flags.text('profile') === 'legacy';

@@ -126,12 +126,12 @@ const printUnlessQuiet = (shell: Shell, text: string): void => {
   if (!shell.flags.on('quiet')) shell.print(text);
 };
 
-/** `a=b,c=d`, which may be given several times. */
+/** Parses the `a=b,c=d` values of a repeatable flag. */
 const pairsOf = (texts: readonly string[]): readonly (readonly [string, string])[] =>
   texts.flatMap((text) => text.split(',')).map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]);
 const imagesOf = ({ flags }: Shell): ReadonlyMap<string, string> => new Map(pairsOf(flags.all('set-image')));
 
-/** A five-character suffix for `debugger-` that no container of the pod uses. */
+/** Picks a five-character suffix for `debugger-` that no container of the pod uses yet. */
 function suffix({ unixUs }: Shell, pod?: Pod): string {
   for (let number = unixUs; ; number++) {
     const text = safeEncodeString(String(number).slice(-5));

@@ -61,10 +61,10 @@ export const remove: Command = {
 };
 
 interface DeleteTarget extends Target {
-  /** The file that names it. */ readonly file?: string;
+  /** The manifest file that names the object. */ readonly file?: string;
 }
 
-/** The objects to delete. Named objects need no lookup; selectors need a list request. */
+/** Resolves the objects to delete. Named objects need no lookup; selectors need a list request. */
 function* resolveTargets(shell: Shell): Task<readonly DeleteTarget[]> {
   const { flags } = shell;
   if (flags.on('all') && (flags.text('selector') !== '' || flags.text('field-selector') !== ''))

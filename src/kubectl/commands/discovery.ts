@@ -72,7 +72,7 @@ const apiResources: Command = {
 
 const compare = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
-/** Each resource once, in the first version that has it. */
+/** Lists each resource once, under the first API version that serves it. */
 function preferredResources(all: NonNullable<DiscoveryList['items']>): readonly ServedResource[] {
   return all.flatMap(({ metadata: { name: group = '' }, versions }) => {
     const found = versions.flatMap(({ version, resources }) => resources.map((each): ServedResource => ({ ...each, group, version })));

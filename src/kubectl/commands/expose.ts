@@ -77,7 +77,7 @@ function* exposeItem(shell: Shell, item: Item): Task {
   );
 }
 
-/** `a=b,c=d`. */
+/** Parses labels of the form `a=b,c=d`. */
 export function parseLabels(text: string): Labels {
   return Object.fromEntries(
     text.split(',').map((pair) => {
@@ -127,7 +127,7 @@ function portsOf({ kind, object }: Item): readonly Port[] {
   return containers.flatMap(({ ports = [] }) => ports.map(({ containerPort, protocol = 'TCP' }) => ({ port: containerPort, protocol })));
 }
 
-/** Multiple ports need names. A port exposed over two protocols becomes two ports. */
+/** Builds the Service's ports, naming them if there are several. A port exposed over two protocols becomes two ports. */
 function portList(texts: readonly string[], protocol: string, present: readonly Port[]): readonly JsonObject[] {
   return texts
     .filter((text) => text !== '')

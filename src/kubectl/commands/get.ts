@@ -110,7 +110,7 @@ function* fetchTarget(shell: Shell, target: Target): Task<readonly ApiObject[] |
   return undefined;
 }
 
-/** A single object requested by name is printed alone; anything else is printed as a List. */
+/** Prints a single object requested by name on its own, and anything else as a List. */
 function printObjects(shell: Shell, wanted: readonly Target[], found: readonly FetchResult[]): void {
   const { flags } = shell;
   const objects = found.flatMap((each) => each.objects);

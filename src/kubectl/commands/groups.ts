@@ -2,7 +2,7 @@
 import type { Command } from '../command.ts';
 import { KubectlError, usageError } from '../errors.ts';
 
-/** `to` is the stream for the help when no subcommand follows. That is still an error, unless the command is `lenient` and never fails. */
+/** Builds a command group. Without a subcommand, it prints its help to the stream `to` and fails, unless it is `lenient`. */
 export function group(
   name: string,
   about: string,

@@ -26,7 +26,7 @@ interface Field {
   readonly what: 'label' | 'annotation';
   readonly about: string;
   parse(pairs: readonly string[]): Changes;
-  /** Errors for keys that cannot be overwritten. */
+  /** Returns errors for keys that cannot be overwritten. */
   readonly taken: (present: StringMap, set: StringMap) => readonly string[];
   /** The result message for a change from `present` to `next`. */
   resultMessage(present: StringMap, next: StringMap): string;

@@ -65,7 +65,7 @@ export const patch: Command = {
   },
 };
 
-/** A JSON patch text is parsed only when applied, after the object is fetched. Anything else is YAML and is parsed up front. */
+/** Returns a function that supplies the parsed patch. JSON text is parsed lazily, after the object is fetched; YAML is parsed up front. */
 function readerOf(shown: string, text: string, type: PatchType): (isHere: boolean) => Json {
   if (/^\s*\{/.test(text)) {
     const parsed = parseGoJson(text);

@@ -13,14 +13,14 @@ import type { Connection, Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
 import { podRequest } from '../pod-streams.ts';
 
-/** `8080:80`, or one port for both. */
+/** Parses `LOCAL:REMOTE`. A single port is used for both. */
 const portsIn = (text: string): readonly [local: string, remote: string] => {
   const [local = '', remote, ...more] = text.split(':');
   return remote === undefined || more.length > 0 ? [local, local] : [local, remote];
 };
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 
-/** The port of a container, by its number or name. Throws KubectlError. */
+/** Resolves a port number or name to a container port. Throws KubectlError. */
 function containerPort({ metadata, spec }: Pod, name: string | number): number {
   if (typeof name === 'number' || isNumber(name)) return Number(name);
   const port = (spec?.containers ?? []).flatMap(({ ports = [] }) => ports).find((each) => each.name === name);

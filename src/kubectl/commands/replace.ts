@@ -39,7 +39,7 @@ export const replace: Command = {
 
 const withSavedConfig = ({ flags }: Shell, { object }: Item): JsonObject => (flags.on('save-config') ? withLastApplied(object) : object);
 
-/** Replaces unconditionally: the object takes the live resourceVersion unless it specifies one. */
+/** Replaces an object. If the manifest has no resourceVersion, uses the live one, so the replace is unconditional. */
 function* replaceItem(shell: Shell, item: Item): Task {
   const object = withSavedConfig(shell, item);
   if (dryRunOf(shell) === 'client') return report(shell, 'replaced', object);

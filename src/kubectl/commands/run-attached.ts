@@ -1,5 +1,4 @@
-// kubectl run --attach: waits for the pod, connects its output and input, and exits with it (models handleAttachPod and what follows it in
-// kubectl's pkg/cmd/run).
+// kubectl run --attach: waits for the pod, connects to its input and output, and exits when it does (models kubectl's pkg/cmd/run).
 import type { JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { KubectlError } from '../errors.ts';

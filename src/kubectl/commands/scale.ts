@@ -69,7 +69,7 @@ const scaleOf = ({ kind, namespace, name }: Item): ReturnType<typeof getRequest>
   subresource: 'scale',
 });
 
-/** Returns the resulting replica count, or undefined after a conflict, which needs a retry. */
+/** Scales an object. Returns the resulting replica count, or undefined after a conflict, which the caller must retry. */
 function* resize(shell: Shell, item: Item, replicas: number): Task<number | undefined> {
   const { flags } = shell;
   const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];

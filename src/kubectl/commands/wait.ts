@@ -140,7 +140,7 @@ interface WithConditions {
   };
 }
 
-/** A condition only counts if the controller has observed the current generation. */
+/** Builds a check for a status condition. The condition only counts if the controller has observed the current generation. */
 function statusCondition(name: string, value: string): Check {
   return (object) => {
     const { metadata, status } = object as WithConditions;
@@ -153,7 +153,7 @@ function statusCondition(name: string, value: string): Check {
 
 const PATH_FORMAT = "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'";
 
-/** `{.status.phase}=Running`, or a path alone: then any value will do. */
+/** Builds a check for a JSONPath condition such as `{.status.phase}=Running`. A path without a value matches any value. */
 function pathCondition(text: string): Check {
   const [expression = '', value, ...more] = text
     .replaceAll('==', '\0')

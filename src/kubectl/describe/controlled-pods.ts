@@ -8,7 +8,7 @@ import type { Task } from '../program.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 
-/** `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`, of the pods that an object controls. */
+/** Counts the pods that an object controls: `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`. */
 export function* podCounts(shell: Shell, { metadata }: ApiObject, selector: LabelSelector | undefined): Task<string> {
   const { items } = yield* fetch<ListOf<Pod>>(
     shell,

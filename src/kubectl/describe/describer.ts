@@ -6,9 +6,9 @@ import type { Lines } from './page.ts';
 
 /** Describes one kind. Each describer has a file in describe/ and an entry in its index. */
 export interface Describer<T = ApiObject, More = unknown> {
-  /** `Pod`, `Deployment.apps`. */
+  /** The kind, qualified by its group if it has one: `Pod`, `Deployment.apps`. */
   readonly kind: string;
-  /** The API version to fetch, regardless of the one named; defaults to v1. */
+  /** The API version to fetch, regardless of the version on the command line. Defaults to v1. */
   readonly version?: string;
   /** Fetches related data from the API server. */
   more?(shell: Shell, object: T): Task<More>;

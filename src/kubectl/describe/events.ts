@@ -24,7 +24,7 @@ export function referenceTo({ kind, metadata: { name = '', namespace = '', uid =
   return { kind, name, namespace, uid };
 }
 
-/** Returns no events if listing them is forbidden. */
+/** Lists the events of an object. Returns an empty list if the request is forbidden. */
 export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Reference): Task<readonly Event[]> {
   const fields = Object.entries({ kind, name, namespace, uid }).filter(
     ([field, value]) => value !== undefined && (field !== 'uid' || value !== ''),
@@ -36,7 +36,7 @@ export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Refer
   return events instanceof KubectlError ? [] : events.items;
 }
 
-/** The age of an event. For a repeated event: the last occurrence, the count and the first occurrence. */
+/** Formats the age of an event. For a repeated event, shows the last occurrence, the count and the first occurrence. */
 export function intervalOf({ eventTime, firstTimestamp, lastTimestamp, series, count = 0 }: Event, nowMs: number): string {
   const first = age(eventTime ?? firstTimestamp, nowMs);
   if (series) return `${age(series.lastObservedTime, nowMs)} (x${series.count ?? 0} over ${first})`;
@@ -45,7 +45,7 @@ export function intervalOf({ eventTime, firstTimestamp, lastTimestamp, series, c
 
 export function eventLines(events: readonly Event[], nowMs: number): Lines {
   if (events.length === 0) return ['Events:\t<none>'];
-  // Those without a last timestamp, such as the scheduler's, come first.
+  // Events without a lastTimestamp, such as the scheduler's, sort first.
   const sorted = events.toSorted(by((event) => event.lastTimestamp ?? ''));
   return [
     'Events:',

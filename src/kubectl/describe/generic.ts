@@ -46,7 +46,7 @@ function fieldLines(object: JsonObject, path: string): Lines {
 
 const isObject = (value: Json): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `creationTimestamp` as `Creation Timestamp`, `nonResourceURLs` as `Non Resource URLs`. */
+/** Converts a field name to a title: `creationTimestamp` → `Creation Timestamp`, `nonResourceURLs` → `Non Resource URLs`. */
 function titleOf(field: string): string {
   if (/[^\p{L}-]/u.test(field)) return field;
   const words = field.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-+/gu) ?? [];

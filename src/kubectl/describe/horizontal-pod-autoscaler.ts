@@ -70,7 +70,7 @@ function valuePair(isAverage: boolean, target: MetricTarget, current: MetricValu
   return `${current ? (current[part] ?? (isAverage ? UNKNOWN : '0')) : UNKNOWN} / ${target[part] ?? '<nil>'}`;
 }
 
-/** An average value per pod, or a percentage of the pods' requests. */
+/** Formats the current and target values, as an average per pod or as a percentage of the pods' requests. */
 function resourcePair(target: MetricTarget, current: MetricValueStatus | undefined): string {
   if (target.averageValue !== undefined) return `:\t${valuePair(true, target, current)}`;
   const share = current?.averageUtilization === undefined ? UNKNOWN : `${current.averageUtilization}% (${current.averageValue ?? '<nil>'})`;

@@ -75,7 +75,7 @@ export function datedConditionLines(conditions: readonly DatedCondition[]): Line
       ];
 }
 
-/** undefined: the server has no such resource. */
+/** Lists a resource in a namespace. Returns undefined if the server does not serve that resource. */
 function* listIn<T>(shell: Shell, name: string, resource: string): Task<readonly T[] | undefined> {
   const found = yield* attempt<ListOf<T>>(shell, listRequest({ group: '', version: 'v1', resource }, name, {}));
   if (!(found instanceof KubectlError)) return found.items;

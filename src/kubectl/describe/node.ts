@@ -126,7 +126,7 @@ function statusLines({ spec = {}, status = {} }: Node, slices: readonly Resource
 
 const MAX_POOLS = 10;
 
-/** Devices of the node, by driver and pool. */
+/** Lists the node's devices, grouped by driver and pool. */
 function sliceLines(slices: readonly ResourceSlice[]): Lines {
   const pools = new Map<string, readonly ResourceSlice[]>();
   for (const slice of slices) {

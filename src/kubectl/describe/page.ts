@@ -11,7 +11,7 @@ const INDENT = '  ';
 const MAX_ANNOTATION_LENGTH = 140;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** Control characters must not reach a terminal (cli-runtime's terminalEscaper). */
+/** Escapes control characters so that they do not reach the terminal (models cli-runtime's terminalEscaper). */
 const escapeTerminal = (text: string): string => text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r');
 
 export function pageText(lines: Lines): string {
@@ -25,12 +25,12 @@ function indentLines(lines: Lines, indent: string): string {
   return lines.map((line) => (typeof line === 'string' ? `${indent}${line}\n` : indentLines(line, indent + INDENT))).join('');
 }
 
-/** `Title:` with the first value beside it and the others below that. */
+/** Formats `Title:` with the first value on the same line and the other values aligned below. */
 export function column(title: string, values: readonly string[]): readonly string[] {
   return values.length === 0 ? [`${title}:\t<none>`] : values.map((value, i) => `${i === 0 ? `${title}:` : ''}\t${value}`);
 }
 
-/** A line that is omitted if the value is empty. */
+/** Formats a titled line, or nothing if the value is empty. */
 export function ifAny(title: string, value: string | number | boolean | undefined, unit = ''): readonly string[] {
   return value === undefined || value === '' ? [] : [`${title}:\t${value}${unit}`];
 }
@@ -73,7 +73,7 @@ const ZERO_TIME_US = -62_135_596_800_000_000;
 
 export const yesOrNo = (value: boolean | undefined): string => (value === undefined ? '<unset>' : value ? 'True' : 'False');
 
-/** A table below its heading, which is underlined. */
+/** Formats a table with an underlined heading. */
 export function table(heading: readonly string[], rows: readonly (readonly unknown[])[]): readonly string[] {
   return [heading.join('\t'), heading.map((title) => '-'.repeat(title.length)).join('\t'), ...rows.map((row) => row.join('\t'))];
 }

@@ -68,7 +68,7 @@ function portLines(
   ];
 }
 
-/** The first ready endpoints of a named port, and the count of the remaining ones. */
+/** Formats the first few ready endpoints of a named port, followed by a count of the rest. */
 export function endpointsText(slices: readonly EndpointSlice[], portName: string): string {
   if (slices.length === 0) return '<none>';
   const shown: string[] = [];

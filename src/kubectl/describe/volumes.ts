@@ -55,7 +55,7 @@ const scaleIO: Source = {
   ],
 };
 
-/** In the order in which kubectl checks them. */
+/** Volume sources, in the order in which kubectl checks them. */
 const SOURCES: Readonly<Record<string, Source>> = {
   hostPath: { type: 'HostPath (bare host directory volume)', fields: [stringField('Path', 'path'), ['HostPathType', 'type', '<none>']] },
   emptyDir: {
@@ -225,7 +225,7 @@ function sourceLines(from: unknown, sources: Readonly<Record<string, Source>>): 
   ];
 }
 
-/** Two titles are misprinted in the real kubectl. */
+/** Reproduces two titles that the real kubectl misprints. */
 const formatTitle = (title: string): string => (title === 'ISCSIInterface' ? title : title === 'Kind' ? 'Kind: ' : `${title}:`);
 
 /** References are printed as Go prints pointers to them. */

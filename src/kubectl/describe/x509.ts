@@ -11,7 +11,7 @@ interface Value {
 }
 
 export interface CertificateRequest {
-  /** By object identifier: `2.5.4.3` is the common name. */
+  /** `type` is an object identifier, such as `2.5.4.3` for the common name. */
   readonly subject: readonly { readonly type: string; readonly value: string }[];
   readonly names: Readonly<Record<'dns' | 'email' | 'uri' | 'ip', readonly string[]>>;
 }
@@ -20,7 +20,7 @@ const ATTRIBUTES = 0xa0;
 const OCTETS = 4;
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 const ALTERNATIVE_NAMES = '2.5.29.17';
-/** Tags of a general name. */
+/** The ASN.1 tags of the X.509 GeneralName variants. */
 const NAME_TAGS = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 } as const;
 
 const NO_BYTES = new Uint8Array();
@@ -69,7 +69,7 @@ function valuesIn(bytes: Uint8Array): readonly Value[] {
   for (let at = 0; at + 1 < bytes.length;) {
     const tag = bytes[at] ?? 0;
     const first = bytes[at + 1] ?? 0;
-    // From 0x80 on, the low bits give the number of length bytes that follow.
+    // If the first length byte is 0x80 or more, its low bits give the number of length bytes that follow.
     const more = first < 0x80 ? 0 : first - 0x80;
     const start = at + 2 + more;
     const length = more === 0 ? first : bytes.slice(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);

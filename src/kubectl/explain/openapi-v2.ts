@@ -83,7 +83,7 @@ function fields(document: JsonObject, schema: Schema): readonly string[] {
   ]);
 }
 
-/** Recursive references are not followed again. */
+/** Lists fields recursively. Skips references in `seen`, so that recursive schemas terminate. */
 function deepFields(document: JsonObject, schema: Schema, indent: number, seen: ReadonlySet<string>): readonly string[] {
   if (schema.$ref !== undefined && seen.has(schema.$ref)) return [];
   const inner = innerOf(document, schema);

@@ -69,7 +69,7 @@ export class Explainer {
     const parts = [...(resolved.allOf ?? []), resolved.items, valuesOf(resolved)].filter((part) => part !== undefined);
     const own = resolved.description ? `${resolved.description}\n` : '';
     const inner = parts.map((part) => this.descriptionOf(part)).join('');
-    // A field without a description of its own carries that of its type.
+    // A field without its own description inherits its type's description, so avoid printing it twice.
     return own === inner ? own : own + inner;
   }
 
@@ -92,7 +92,7 @@ export class Explainer {
     return `${head}${indentText(wrapText(field.description || '<no description>', 78 - indent), indent + 2)}\n${documentation === '' ? '' : `\n${documentation}`}\n`;
   }
 
-  /** `[]Container`, `map[string]string`, `Object`. */
+  /** Returns a schema's type name, such as `[]Container`, `map[string]string` or `Object`. */
   private typeOf(schema: Schema): string {
     const { items, allOf, properties, $ref, type } = schema;
     const values = valuesOf(schema);

@@ -1,4 +1,4 @@
-// kubectl kustomize and -k: puts the layers of a kustomization together (models kustomize's KustTarget and its legacy order).
+// kubectl kustomize and -k: builds a kustomization and its bases (models kustomize's KustTarget and its legacy sort order).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { fileNamed } from '../paths.ts';
@@ -78,7 +78,7 @@ function buildLayer(shell: Shell, directory: string, asked: string, above: reado
   return withReplacements(named, kustomization.replacements);
 }
 
-/** The objects of a directory's kustomization. Throws KubectlError. */
+/** Builds the kustomization in a directory and returns its objects. Throws KubectlError. */
 export function buildKustomization(shell: Shell, directory: string): readonly JsonObject[] {
   return withHashes(buildLayer(shell, joinPath('', directory), directory, []))
     .toSorted(compare)

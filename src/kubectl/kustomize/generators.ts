@@ -1,4 +1,4 @@
-// ConfigMaps and Secrets that a kustomization makes (models kustomize's configMapGenerator and secretGenerator).
+// Generates a kustomization's ConfigMaps and Secrets (models kustomize's configMapGenerator and secretGenerator).
 import { encodeBytes } from '../../base/base64.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
@@ -41,7 +41,7 @@ function dataOf(shell: Shell, directory: string, { literals = [], files = [], en
       throw new KubectlError(
         `loading KV pairs: literal sources: [${literals.join(' ')}]: invalid literal source ${literal}, expected key=value`,
       );
-    // Quotes around a value are not part of it.
+    // Remove the quotes around the value.
     data[literal.slice(0, at)] = literal.slice(at + 1).replace(/^(["'])(.*)\1$/s, '$2');
   }
   return data;

@@ -170,7 +170,7 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
   return object as Kustomization;
 }
 
-/** The objects of a file that a kustomization names. */
+/** Reads the objects from a file listed in a kustomization. */
 export function readResources(shell: Shell, directory: string, path: string): readonly JsonObject[] {
   const place = joinPath(directory, path);
   const file = fileNamed(shell, place);

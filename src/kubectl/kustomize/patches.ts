@@ -18,7 +18,7 @@ function applyMergePatchTo({ object }: Resource, patch: JsonObject): JsonObject 
   const schema = builtInMapping(object)?.schema;
   const { name, namespace } = metaOf({ object });
   const changed = schema === undefined ? applyMergePatch(object, patch) : applyStrategicMergePatch(object, patch, schemaOf(schema));
-  // A patch's name only selects its target; it does not rename it.
+  // The name in a patch only selects the target, so restore the original name.
   const metadata = { ...((changed as JsonObject)['metadata'] as JsonObject), ...(name && { name }), ...(namespace && { namespace }) };
   return { ...(changed as JsonObject), kind: object['kind'] ?? '', metadata };
 }
@@ -49,7 +49,7 @@ function apply(resources: readonly Resource[], patch: Json, target: PatchRule['t
   );
 }
 
-/** A list is a JSON patch. It is wrapped in an object, which the manifest parser requires. */
+/** Parses a patch. A top-level list is a JSON patch; it is wrapped in an object because the manifest parser only accepts objects. */
 function readPatch(name: string, text: string): readonly Json[] {
   const isList = /^\s*(?:#[^\n]*\n\s*)*(?:-(?!--)|\[)/.test(text);
   const { documents, problems } = parseManifest({ name, text: isList ? `patch:\n${text.replaceAll(/^/gm, '  ')}` : text }, false, 'words');

@@ -1,4 +1,4 @@
-// replacements: a field of one object is copied into fields of others (models kustomize's filters/replacement).
+// Implements `replacements`, which copy a field of one object into other objects (models kustomize's filters/replacement).
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { isObject } from './fields.ts';

@@ -5,7 +5,7 @@ import { builtInMapping } from '../mapping.ts';
 /** An object being transformed by the kustomization layers. */
 export interface Resource {
   readonly object: JsonObject;
-  /** Every name that it has had, since references may use any of them. */
+  /** All current and former names of the object, since a reference may use any of them. */
   readonly names: readonly string[];
   /** A generated object whose name gets a content hash. */
   readonly isHashed: boolean;
@@ -26,7 +26,7 @@ export function groupVersionOf({ object }: Pick<Resource, 'object'>): { readonly
   return second === undefined ? { group: '', version: first } : { group: first, version: second };
 }
 
-/** `Deployment.v1.apps/web.prod`, as errors name it. */
+/** Formats a resource ID for error messages: `Deployment.v1.apps/web.prod`. */
 export function idOf(resource: Pick<Resource, 'object'>): string {
   const { group, version } = groupVersionOf(resource);
   const { name = '', namespace } = metaOf(resource);

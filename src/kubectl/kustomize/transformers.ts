@@ -1,5 +1,5 @@
-// The small changes that a kustomization makes to all its resources: namespace, labels, annotations, replicas and images (models
-// kustomize's builtin transformers and their field specs).
+// Transformers that apply to all resources of a kustomization: namespace, labels, annotations, replicas and images (models kustomize's
+// builtin transformers and their field specs).
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { CONTAINERS, changeAt, inPods, isObject } from './fields.ts';
 import type { ImageRule, Kustomization, LabelRule, Pairs } from './kustomization.ts';
@@ -27,7 +27,7 @@ function selectorsOf(kind: string): readonly string[] {
   return kind === 'Service' || kind === 'ReplicationController' ? ['spec/selector'] : [];
 }
 
-/** Selectors that only get the labels if they already exist. */
+/** Selectors that receive the labels only if the selector is already present. */
 const FOUND_SELECTORS: Readonly<Record<string, readonly string[]>> = {
   Job: ['spec/selector/matchLabels'],
   PodDisruptionBudget: ['spec/selector/matchLabels'],

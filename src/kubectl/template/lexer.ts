@@ -22,7 +22,7 @@ export interface Token {
 
 /** A template error with its position, worded as in Go's template package. */
 export class TemplateError extends Error {
-  /** The output written before the error. */
+  /** The output written before the error occurred. */
   readonly written: string;
   constructor(message: string, written = '') {
     super(message);
@@ -49,7 +49,7 @@ const PATTERNS: readonly (readonly [TokenType, RegExp])[] = [
   ['mark', /^(?::=|[=|,().])/],
 ];
 
-/** Ends with a token of type 'end'. Throws TemplateError. */
+/** Tokenizes a template. The last token has type 'end'. Throws TemplateError. */
 export function tokensOf(template: string): readonly Token[] {
   const tokens: Token[] = [];
   let isTrimmed = false;
@@ -73,7 +73,7 @@ export function tokensOf(template: string): readonly Token[] {
 
 interface End {
   readonly at: number;
-  /** ` -}}`: the space that follows does not count. */ readonly isTrimmed: boolean;
+  /** True for ` -}}`, which trims the whitespace that follows. */ readonly isTrimmed: boolean;
 }
 
 function commentEnd(template: string, from: number): End {

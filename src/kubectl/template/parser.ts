@@ -39,7 +39,7 @@ export interface Template {
   /** The templates declared by `define` and `block`. */ readonly named: ReadonlyMap<string, readonly Node[]>;
 }
 
-/** A block that waits for its `{{end}}`. */
+/** A block whose `{{end}}` has not been parsed yet. */
 interface OpenBlock {
   readonly type: 'if' | 'with' | 'range' | 'define';
   readonly body: Node[];
@@ -52,7 +52,7 @@ interface OpenBlock {
   hasElse?: boolean;
 }
 
-/** Throws TemplateError. */
+/** Parses a template. Throws TemplateError. */
 export function parseTemplate(source: string, functions: ReadonlySet<string>): Template {
   return new Parser(source, functions).parse();
 }
@@ -195,7 +195,7 @@ class Parser {
     return { at, text, variables, assigns, commands };
   }
 
-  /** `$x :=`, `$i, $x :=` and `$x =`. */
+  /** Parses a variable declaration or assignment: `$x :=`, `$i, $x :=` or `$x =`. */
   private declared(where: string): Pick<Pipe, 'variables' | 'assigns'> {
     const from = this.next;
     const variables: string[] = [];

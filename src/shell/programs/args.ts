@@ -5,13 +5,13 @@ export interface Args {
   readonly words: readonly string[];
   /** Whether an option is set, by letter or long name. Pass '' if it has no letter. */
   has(letter: string, long?: string): boolean;
-  /** The value of the first of these options that has one; the last where it was given more than once. */
+  /** Returns the value of the first listed option that has a value. If that option was repeated, the last value wins. */
   value(...names: readonly string[]): string | undefined;
   /** All values of an option. */
   all(...names: readonly string[]): readonly string[];
 }
 
-/** `letters` and `longs` take a value: `-qO-`, `-O -`, `--tries 3` and `--tries=3`. */
+/** Parses arguments. The options in `letters` and `longs` take a value: `-qO-`, `-O -`, `--tries 3` or `--tries=3`. */
 export function readArgs(given: readonly string[], letters: string, longs: readonly string[]): Args {
   const words: string[] = [];
   const options = new Map<string, readonly string[]>();

@@ -36,7 +36,7 @@ export const FUNCTIONS: Readonly<Record<string, AwkFunction | undefined>> = {
   ...Object.fromEntries(Object.entries(MATHS).map(([name, of]): [string, AwkFunction] => [name, ([x]) => fromNumber(of(x?.number ?? 0))])),
 };
 
-/** `split(TEXT, ARRAY, SEPARATOR)`: how many parts there are. */
+/** Implements `split(TEXT, ARRAY, SEPARATOR)`. Returns the number of parts. */
 export function splitInto(array: Map<string, Value>, text: string, separator: string | undefined, memory: AwkMemory): Value {
   const parts = memory.split(text, separator ?? memory.get('FS').text);
   array.clear();

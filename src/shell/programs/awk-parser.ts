@@ -71,7 +71,7 @@ class Parser {
     return program;
   }
 
-  /** `PATTERN { … }`; two patterns are a range. */
+  /** Parses `PATTERN { … }`. Two comma-separated patterns form a range. */
   private rule(): Statement {
     const from = this.next === '{' ? undefined : this.expression();
     const to = this.take(',') ? this.expression() : undefined;
@@ -200,7 +200,7 @@ class Parser {
     return this.loopBody(holds, undefined);
   }
 
-  /** The rest of a loop: its body. */
+  /** Parses a loop's body and builds the loop. */
   private loopBody(holds: Expression | undefined, after: Statement | undefined): Statement {
     this.skipLines();
     const body = this.statement();
@@ -372,7 +372,7 @@ class Parser {
     return (memory) => fromNumber(value(memory).number ** power(memory).number);
   }
 
-  /** `i++`, `--i`. */
+  /** Parses `i++` and `--i`. */
   private increment(): Expression {
     const isBefore = this.next === '++' || this.next === '--';
     const sign = isBefore ? this.tokens[this.at++] : undefined;
@@ -482,5 +482,5 @@ class Parser {
   }
 }
 
-/** The statements of a program; throws AwkError where it cannot be read. */
+/** Parses a program. Throws AwkError on a syntax error. */
 export const parseProgram = (program: string): Program => new Parser(tokensOf(program)).program();

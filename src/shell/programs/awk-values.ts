@@ -28,7 +28,7 @@ export const fromInput = (text: string): Value => ({
 
 export const isTrue = ({ text, number, isNumber }: Value): boolean => (isNumber ? number !== 0 : text !== '');
 
-/** Below 0, 0 or above it, as for a sort. */
+/** Compares two values as numbers if both are numeric, otherwise as strings. */
 export function compare(a: Value, b: Value): number {
   if (a.isNumber && b.isNumber) return a.number - b.number;
   return a.text < b.text ? -1 : Number(a.text > b.text);

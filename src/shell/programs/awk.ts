@@ -31,7 +31,7 @@ export function runAwk(program: string, given: readonly (readonly [string, strin
       for (const run of end) if (run(memory) === 'exit') break;
     }
   } catch (error) {
-    // A text that grows without end is a RangeError.
+    // A string that grows without bound throws a RangeError.
     if (!(error instanceof AwkError || error instanceof SyntaxError || error instanceof RangeError)) throw error;
     return { text: memory.output, exitCode: 1, error: `awk: cmd. line:1: ${error.message}` };
   }

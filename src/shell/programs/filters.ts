@@ -41,7 +41,7 @@ export function seq(numbers: readonly number[]): string {
   return Array.from({ length: Math.max(0, Math.min(10_000, count)) }, (_, i) => `${first + i * step}\n`).join('');
 }
 
-/** The last lines, or with `-n +5` all from the fifth on. */
+/** Returns the last lines. With `-n +5`, returns everything from line 5 on. */
 function tail(args: readonly string[], text: string): string {
   const from = /^\+(\d+)$/.exec(valueOf(args, 'n') ?? '')?.[1];
   if (from !== undefined) return join(linesOf(text).slice(Math.max(0, Number(from) - 1)));
@@ -138,7 +138,7 @@ function uniq(args: readonly string[], text: string): FilterResult {
   return ok(join(groups.map(({ line, count }) => (has(args, 'c') ? `${String(count).padStart(7)} ${line}` : line))));
 }
 
-/** The characters of a set: ranges and the classes that people use. */
+/** Expands a `tr` character set, including ranges and the common character classes. */
 function setOf(text: string): readonly string[] {
   const named = text
     .replaceAll('[:upper:]', 'A-Z')
@@ -247,7 +247,7 @@ export const filters: Readonly<Record<string, Filter | undefined>> = {
   rev: (_, text) => ok(join(linesOf(text).map((line) => Array.from(line).reverse().join('')))),
 };
 
-/** Which of a filter's arguments are files: not its options, their values, nor its pattern. */
+/** Returns a filter's file arguments, skipping options, option values and the pattern. */
 export function filesOf(name: string, args: readonly string[]): readonly string[] {
   const valued =
     name === 'head' || name === 'tail'

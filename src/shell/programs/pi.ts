@@ -1,4 +1,4 @@
-/** The first digits of pi, the last one rounded (Machin: pi = 16 arctan 1/5 - 4 arctan 1/239). */
+/** Computes pi to `digits` digits, rounding the last, with Machin's formula: pi = 16 arctan(1/5) - 4 arctan(1/239). */
 export function piTo(digits: number): string {
   const GUARD = 10;
   const one = 10n ** BigInt(digits - 1 + GUARD);

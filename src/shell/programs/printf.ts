@@ -1,4 +1,4 @@
-// printf's directives and escapes, as C, shells and awk know them.
+// printf directives and escapes, as used by C, shells and awk.
 
 const DIRECTIVE = /%(?:%|([-+ 0#]*)(\d*|\*)(?:\.(\d*|\*))?([a-zA-Z]))/g;
 
@@ -19,7 +19,7 @@ export function general(number: number, digits: number): string {
   return exponential(Number(number.toPrecision(digits)).toExponential());
 }
 
-/** The exponent has two digits. */
+/** Pads the exponent to two digits, as C does. */
 const exponential = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2');
 
 /** Limits on field width and precision; larger values are of no practical use. */
@@ -55,7 +55,7 @@ function formatDirective(letter: string, precision: number | undefined, value: s
   }
 }
 
-/** Fills a format once; `take` gives the next value, '' when there are no more. */
+/** Applies the format once. `take` returns the next value, or '' when none are left. */
 export function formatOnce(format: string, take: () => string): string {
   return format.replaceAll(DIRECTIVE, (whole, flags: string, width: string, precision: string | undefined, letter: string) => {
     if (whole === '%%') return '%';

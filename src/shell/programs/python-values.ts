@@ -1,4 +1,4 @@
-// The values of small Python programs, and the functions that such programs call.
+// Values and built-in functions for the Python subset.
 
 export type Value = string | number | boolean | null | readonly Value[];
 
@@ -11,9 +11,9 @@ export interface PythonHost {
 
 /** The program uses unsupported Python. */
 export class UnknownPython extends Error {}
-/** An exception that nobody catches. */
+/** An uncaught Python exception. */
 export class PythonError extends Error {}
-/** `sys.exit()`, which is an exception too. */
+/** Thrown by `sys.exit()`. */
 export class PythonExit extends Error {
   readonly exitCode: number;
 

@@ -4,7 +4,7 @@ import type { Expression, Scope } from './python-expressions.ts';
 import { isTrue, PythonError, PythonExit, pythonStr, UnknownPython } from './python-values.ts';
 import type { PythonHost, Value } from './python-values.ts';
 
-/** A program that runs, and can be stopped between two steps. */
+/** A running program, which can be stopped between steps. */
 export interface PythonProcess extends PythonHost {
   readonly over: boolean;
   /** Marks the process as running forever. */
@@ -47,7 +47,7 @@ class Reader {
     this.lines = linesOf(program);
   }
 
-  /** Statements that are indented as the first one. */
+  /** Parses a block of statements at the same indentation. */
   block(): Statement {
     const depth = this.lines[0]?.depth ?? 0;
     const statements: Statement[] = [];

@@ -1,7 +1,7 @@
 // A subset of sed: addresses, ranges, and the commands s, p, d, q, a, i and c.
 import { linearPattern } from './linear-pattern.ts';
 
-/** A basic regular expression, or an extended one, as JavaScript reads it. */
+/** Converts a basic or extended regular expression to JavaScript syntax. */
 export function expressionSource(pattern: string, isExtended: boolean): string {
   if (isExtended) return pattern;
   return pattern.replaceAll(BASIC, (found, escaped: string | undefined) =>
@@ -89,7 +89,7 @@ class Reader {
   }
 }
 
-/** `&` and `\1`, as String.replace knows them. */
+/** Converts `&` and `\1` in a replacement to the syntax of String.replace. */
 function replacementOf(text: string): string {
   return text
     .replaceAll('$', '$$$$')

@@ -1,6 +1,6 @@
 import { readArgs } from './args.ts';
 
-/** xargs exits with this if any command failed. */
+/** The exit code of xargs if any command failed. */
 export const EXIT_CODE_XARGS_FAILED = 123;
 
 /** Builds the commands to run: one with all words, one for every `-n` words, or with `-I` one for each line. */

@@ -23,11 +23,11 @@ const CHANGE_US = 400_000;
 const READ_US = 50_000;
 
 interface Balancer extends Omit<EnsureLoadBalancer, 'type'>, LoadBalancerStatusResult {
-  /** When creation completes and it starts accepting connections. */
+  /** The time at which the load balancer is ready to accept connections. */
   readonly fromUs: number;
 }
 export interface LoadBalancerState {
-  /** By name. */
+  /** Load balancers by name. */
   readonly balancers: Map<string, Balancer>;
   /** Connections waiting for a health check to find the nodes with endpoints. */
   readonly waiting: Map<number, NetDial>;

@@ -5,14 +5,14 @@ interface Condition {
   readonly status?: string;
 }
 
-/** meta.FindStatusCondition. */
+/** Models meta.FindStatusCondition. */
 export function findCondition<C extends Condition>(conditions: readonly C[] | undefined, type: string): C | undefined {
   if (!conditions) return undefined;
   for (const condition of conditions) if (condition.type === type) return condition;
   return undefined;
 }
 
-/** meta.IsStatusConditionTrue. */
+/** Models meta.IsStatusConditionTrue. */
 export function isConditionTrue(conditions: readonly Condition[] | undefined, type: string): boolean {
   return findCondition(conditions, type)?.status === 'True';
 }

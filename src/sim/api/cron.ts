@@ -5,7 +5,7 @@ import { parseGoDuration } from '../../go/duration.ts';
 /** The values that one schedule field matches. */
 export interface CronField {
   readonly values: ReadonlySet<number>;
-  /** Written as `*` or `?`. Day of month and day of week are then combined with AND rather than OR. */
+  /** True if written as `*` or `?`. Day of month and day of week are then combined with AND rather than OR. */
   readonly any: boolean;
 }
 
@@ -18,7 +18,7 @@ export type CronSchedule =
       readonly month: CronField;
       readonly dayOfWeek: CronField;
     }
-  /** `@every 30s`, at least one second. */
+  /** A fixed interval of at least one second, such as `@every 30s`. */
   | { readonly kind: 'every'; readonly seconds: number };
 
 export type CronResult = { readonly ok: true; readonly schedule: CronSchedule } | { readonly ok: false; readonly message: string };

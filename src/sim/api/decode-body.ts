@@ -22,14 +22,14 @@ export type BodyResult =
   /** The message of a 400 BadRequest. */
   | { readonly ok: false; readonly message: string };
 
-/** A JSON body, or one that a YAML reader has parsed already (`yamlErrors`: keys that it saw twice). */
+/** A JSON body, or a YAML body that has already been parsed. `yamlErrors` reports duplicate YAML keys. */
 export interface BodyText {
   readonly text: string;
   readonly document?: ParsedDocument;
   readonly yamlErrors?: readonly string[];
 }
 
-/** Decodes a request body for a kind. The object comes back with the kind's own apiVersion and kind. */
+/** Decodes a request body as the expected kind. The result has that kind's apiVersion and kind. */
 export function decodeBody(body: BodyText, expected: ExpectedKind, fieldValidation: FieldValidation): BodyResult {
   let document = body.document;
   if (document === undefined) {
@@ -76,7 +76,7 @@ function decodeMatching(
   return { ok: true, object, warnings: [...yamlErrors, ...strictErrors] };
 }
 
-/** Why a kind that was sent does not suit the kind that is expected; undefined if it does. */
+/** Returns an error message if the body's kind is incompatible with the expected kind. */
 function kindMismatch(group: string, version: string, kind: string, expected: ExpectedKind): string | undefined {
   if (group === expected.group && version === expected.version && kind === expected.kind) return undefined;
   const sentVersion = apiVersionOf(group, version);
@@ -94,7 +94,7 @@ function kindMismatch(group: string, version: string, kind: string, expected: Ex
   return wrongVersion;
 }
 
-/** The message for a body that cannot be read at all. */
+/** Builds the error for a body that cannot be parsed. */
 export function unrecognizedBody(body: BodyText, expected: ExpectedKind, why: string): BodyResult {
   return { ok: false, message: `the object provided is unrecognized (must be of type ${expected.kind}): ${why} (${summary(body.text)})` };
 }

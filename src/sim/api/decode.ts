@@ -1,7 +1,7 @@
-// Decodes JSON into the stored form of a type in one walk, as the API server's decoder and Go's encoder together do:
-// wrong types fail with Go's words, unknown and duplicate fields are noted, nulls and empty optional values disappear,
-// quantities, times and base64 become canonical, and fields that Go always writes are filled in.
-// Values that are already in that form are returned as they are, so an object from a cache costs almost nothing.
+// Decodes JSON into a type's stored form in one pass, like the API server's decoder followed by Go's encoder. Wrong types fail with Go's
+// error messages, and unknown and duplicate fields are recorded. Nulls and empty optional values are dropped; quantities, times and base64
+// become canonical; fields that Go always writes are filled in. Values already in stored form are returned unchanged, so decoding a cached
+// object is nearly free.
 import { unreachable } from '../../base/assert.ts';
 import type { Json, JsonObject } from './generated/types.ts';
 import { decodeBytes } from '../../base/base64.ts';
@@ -127,7 +127,7 @@ function zeroOf(field: Field): Json {
 class DecodeFault extends Error {}
 
 const maxStrictErrors = 100;
-/** As a double: the largest int64 rounds up to 2^63. */
+/** The largest int64, which rounds up to 2^63 as a double. */
 const maxInt64 = 2 ** 63;
 
 class Walk {
@@ -138,7 +138,7 @@ class Walk {
   remember = false;
   private readonly duplicates: ParsedDocument['duplicates'];
   private readonly strict: boolean;
-  /** Keys and indices from the top; `owners` has the struct for a struct's field and undefined for keys and indices. */
+  /** The current path, as keys and indices. `owners` holds the struct for each struct field, and undefined for map keys and indices. */
   private readonly keys: (string | number)[] = [];
   private readonly owners: (Schema | undefined)[] = [];
   private depth = 0;
@@ -214,7 +214,7 @@ class Walk {
     return result;
   }
 
-  /** One member of a struct; undefined if it is not stored. */
+  /** Decodes one field of a struct. Returns undefined if the field is not stored. */
   private field(key: string, raw: ParsedJson, schema: Schema): Json | undefined {
     const field = schema.fields.get(key);
     if (field === undefined) {
@@ -232,7 +232,7 @@ class Walk {
     return Array.isArray(value) && keepsEmptyLists(schema) ? value : zeroOf(field);
   }
 
-  /** Go decodes every occurrence of a key: reports the second and later ones, and what is wrong inside the earlier ones. */
+  /** Reports duplicate keys, and also errors inside the overwritten values, because Go decodes every occurrence. */
   private duplicateEntries(entries: readonly (readonly [string, ParsedJson])[], schema: Schema): void {
     const seen = new Set<string>();
     for (const [key, value] of entries) {
@@ -402,7 +402,7 @@ class Walk {
     throw new DecodeFault(this.typeError(found, goType));
   }
 
-  /** Models json.UnmarshalTypeError with its field context: only the names of struct fields make the path. */
+  /** Formats Go's json.UnmarshalTypeError. Its path contains only struct field names, not map keys or indices. */
   private typeError(found: string, goType: string): string {
     let path = '';
     let struct = '';

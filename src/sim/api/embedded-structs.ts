@@ -2,7 +2,7 @@
 
 interface EmbeddedStruct {
   readonly name: string;
-  /** Fields that the outer struct has itself; all others are the embedded one's. */
+  /** The outer struct's own fields. All other fields belong to the embedded struct. */
   readonly own?: readonly string[];
   /** The embedded struct's fields, used instead of `own` when this list is shorter. */
   readonly fields?: readonly string[];

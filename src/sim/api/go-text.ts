@@ -12,7 +12,7 @@ interface Field {
 
 const NIL = '<nil>';
 const NO_TIME = '{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}';
-/** Names of types that are maps. */
+/** Named Go map types and their underlying types. */
 const MAPS: Readonly<Record<string, string>> = { 'v1.ResourceList': 'map[v1.ResourceName]resource.Quantity' };
 const ZEROS: Readonly<Record<string, string>> = { bool: 'false', int32: '0', int64: '0' };
 

@@ -1,4 +1,4 @@
-// Hashes of pod templates and controller revisions, and the alphabet they are written in.
+// Hashes of pod templates and controller revisions, and their encoding in names.
 import { bytesOfText } from '../../base/byte-text.ts';
 import { byKey } from '../../base/order.ts';
 import type { JsonObject, PodTemplateSpec } from './generated/types.ts';
@@ -6,10 +6,10 @@ import { goTextOf } from './go-text.ts';
 
 const fnvOffset = 0x811c9dc5;
 const fnvPrime = 0x01000193;
-/** Without vowels and look-alikes. */
+/** The alphabet for generated names, which has no vowels or look-alike characters. */
 export const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
-/** FNV-1a, 32 bits, unsigned, after `hash`. */
+/** Computes the unsigned 32-bit FNV-1a hash, continuing from `hash`. */
 export function fnv1a32(bytes: Iterable<number>, hash: number = fnvOffset): number {
   let value = hash;
   for (const byte of bytes) value = Math.imul(value ^ byte, fnvPrime);
@@ -27,7 +27,7 @@ export function canonicalJson(value: unknown): string {
   return `{${members.join(',')}}`;
 }
 
-/** Writes a string in the alphabet without vowels and look-alikes (models apimachinery rand.SafeEncodeString). */
+/** Encodes a string in SAFE_ALPHABET (models apimachinery's rand.SafeEncodeString). */
 export function safeEncodeString(text: string): string {
   let out = '';
   for (let i = 0; i < text.length; i++) out += SAFE_ALPHABET[text.charCodeAt(i) % SAFE_ALPHABET.length] ?? '';

@@ -1,4 +1,4 @@
-// Names of container images (models distribution/reference as far as Kubernetes looks at them).
+// Parses container image names (models the parts of distribution/reference that Kubernetes uses).
 
 const maxNameLength = 255;
 const domainPart = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
@@ -10,16 +10,16 @@ const reference = new RegExp(
 
 export interface ImageName {
   readonly repository: string;
-  /** Empty if there is none. */
+  /** Empty if the image has no tag. */
   readonly tag: string;
-  /** With its algorithm, `sha256:…`; empty if there is none. */
+  /** The digest with its algorithm, such as `sha256:…`. Empty if the image has no digest. */
   readonly digest: string;
 }
 
 const parseCache = new Map<string, ImageName | undefined>();
 const cacheLimit = 5_000;
 
-/** Splits `registry/repository:tag@digest`; undefined if the text is no image name. */
+/** Splits `registry/repository:tag@digest`. Returns undefined for an invalid image name. */
 export function parseImageName(image: string): ImageName | undefined {
   if (parseCache.has(image)) return parseCache.get(image);
   if (parseCache.size >= cacheLimit) parseCache.clear();
@@ -31,7 +31,7 @@ export function parseImageName(image: string): ImageName | undefined {
   return name;
 }
 
-/** The tag that decides about imagePullPolicy: `latest` if an image names neither tag nor digest; empty if it is no image name. */
+/** Returns the tag used to default imagePullPolicy: `latest` if the image has neither tag nor digest, and '' for an invalid name. */
 export function imageTag(image: string): string {
   const name = parseImageName(image);
   if (name === undefined) return '';

@@ -1,5 +1,5 @@
-// The internal Go form of objects, which a few validation errors print: `field is immutable` with the whole value, and
-// the difference between two pod specs. Every field is written, under its Go name, in Go's order.
+// Converts objects to their internal Go form, which appears in `field is immutable` errors and in pod spec diffs. All fields are included,
+// with their Go names and in Go's order.
 import { isObject } from '../../base/is-object.ts';
 import { sortedMembers } from '../../base/order.ts';
 import internalDocument from './generated/internal.json';
@@ -8,7 +8,7 @@ import { goJson } from '../../go/format.ts';
 
 interface InternalField {
   readonly name: string;
-  /** Member of the API form, compared without case; `Name=member` in the document where it differs. */
+  /** The corresponding API field, matched case-insensitively. The source document writes `Name=member` where the names differ. */
   readonly member: string;
   readonly modifiers: string;
   readonly type: string;
@@ -53,7 +53,7 @@ function member(object: JsonObject, name: string): unknown {
   return undefined;
 }
 
-/** The internal form of an API value of a type such as `core.PodSpec`, ready for goJson. */
+/** Converts an API value to the internal form of a type such as `core.PodSpec`, ready for goJson. */
 export function internalForm(value: unknown, type: string): unknown {
   switch (type) {
     case 'metav1.LabelSelector':
@@ -85,7 +85,7 @@ export function internalForm(value: unknown, type: string): unknown {
   }
 }
 
-/** A JSON schema or something else. */
+/** Converts a union field, which holds either a JSON schema or another type. */
 function schemaUnionForm(value: unknown, type: string): unknown {
   const schema = isObject(value) ? internalForm(value, 'apiextensions.JSONSchemaProps') : null;
   const list = Array.isArray(value) ? (value as readonly unknown[]) : null;
@@ -174,12 +174,12 @@ function sortKeys(value: unknown): unknown {
   return isObject(value) ? sortedMembers(value) : value;
 }
 
-/** Indented by one space a level, as the differences are shown. */
+/** Formats the internal form for diffs, indented by one space per level. */
 export function indentedInternal(value: unknown, type: string): string {
   return JSON.stringify(internalForm(value, type), null, 1);
 }
 
-/** One line, as values in errors are shown. */
+/** Formats the internal form on one line, for error messages. */
 export function internalText(value: unknown, type: string): string {
   return goJson(internalForm(value, type));
 }

@@ -6,9 +6,9 @@ import { goUnquote, goValue } from '../../go/format.ts';
 
 export type Path = readonly Step[];
 export type Step =
-  /** A text or number in the template itself. */
+  /** A string or number literal. */
   | { readonly kind: 'value'; readonly value: Json }
-  /** `range` and `end`. */
+  /** A keyword: `range` or `end`. */
   | { readonly kind: 'word'; readonly word: string }
   | { readonly kind: 'field'; readonly name: string }
   | { readonly kind: 'all' | 'descend' }
@@ -71,7 +71,7 @@ class Reader {
     this.at = at;
   }
 
-  /** Up to the closing brace and past it. */
+  /** Parses a path and consumes its closing brace. */
   path(): Path {
     const steps: Step[] = [];
     while (!this.take('}')) steps.push(...this.step(steps.at(-1)));

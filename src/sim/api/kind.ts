@@ -1,5 +1,5 @@
-// One description per kind. Storage, routes, discovery, OpenAPI, tables and admission all follow from it;
-// a new kind is one file under kinds/ and one line in kinds/index.ts.
+// Describes a kind. Storage, routes, discovery, OpenAPI, tables and admission are all derived from this description. To add a kind, add a
+// file under kinds/ and a line in kinds/index.ts.
 import type { ApiObject, FieldError, GroupVersionResource } from './meta.ts';
 
 export type Verb = 'create' | 'delete' | 'deletecollection' | 'get' | 'list' | 'patch' | 'update' | 'watch';
@@ -22,7 +22,7 @@ export type SubresourceName =
 /** Context passed to a strategy. Times are RFC 3339 in UTC, in whole seconds. */
 export interface StrategyContext {
   readonly now: string;
-  /** True for writes that the API server refuses to persist (dryRun=All). */
+  /** True for writes that are not persisted (dryRun=All). */
   readonly dryRun: boolean;
   /** The user who creates the object. */
   readonly user?: {
@@ -43,8 +43,8 @@ export interface Column {
 export type Cell = string | number | boolean | null;
 
 /**
- * Models a kind's REST strategy (registry/…/strategy.go), its scheme defaults and its table printer.
- * All functions are pure: they return a new object where something changes and the same one where nothing does.
+ * Models a kind's REST strategy (registry/…/strategy.go), its scheme defaults and its table printer. All functions are pure, and return the
+ * same object if nothing changes.
  */
 export interface Kind {
   readonly group: string;
@@ -70,11 +70,11 @@ export interface Kind {
   readonly hasGeneration: boolean;
 
   /**
-   * For versions that share the objects of another kind: HorizontalPodAutoscaler v1, Events of events.k8s.io. All functions
-   * of the kind take and return objects of its own version; only what is stored and watched has the other kind's form.
+   * Set for versions that are stored as another kind: HorizontalPodAutoscaler v1 and events.k8s.io Events. The kind's functions still take
+   * and return its own version; only storage and watches use the other kind's form.
    */
   readonly storedAs?: {
-    /** The kind whose storage serves this one. */
+    /** The kind under which these objects are stored. */
     readonly apiVersion: string;
     readonly kind: string;
     toStored(object: ApiObject): ApiObject;
@@ -88,7 +88,7 @@ export interface Kind {
   applyDefaults(object: ApiObject, stored?: ApiObject): ApiObject;
   prepareForCreate(object: ApiObject, ctx: StrategyContext): ApiObject;
   prepareForUpdate(next: ApiObject, old: ApiObject, ctx: StrategyContext): ApiObject;
-  /** Defaults that depend on what prepareForCreate did: the real server applies them when it decodes what it has stored. */
+  /** Applies defaults that depend on the result of prepareForCreate. The real server applies them when it decodes the stored object. */
   asRead?(object: ApiObject): ApiObject;
   /** Validates the whole object, including metadata. Called on create. */
   validate(object: ApiObject): readonly FieldError[];
@@ -108,7 +108,7 @@ export interface Kind {
       }
     >
   >;
-  /** Where the scale subresource reads and writes; `selector` returns the printed selector. */
+  /** Accessors for the scale subresource. `selector` returns the selector as a string. */
   readonly scale?: {
     /** Path of the desired replica count: `['spec', 'replicas']`. */
     readonly path: readonly string[];
@@ -118,9 +118,9 @@ export interface Kind {
     selector(object: ApiObject): string;
     withReplicas(object: ApiObject, replicas: number): ApiObject;
   };
-  /** Seconds of grace for a DELETE, or undefined when the kind deletes at once (all but Pods). */
+  /** Returns the grace period of a DELETE. Undefined means immediate deletion, which applies to all kinds but Pods. */
   gracePeriodSeconds?(object: ApiObject, requested: number | undefined): number | undefined;
-  /** Why an object of this name may not be deleted; undefined if it may. */
+  /** Returns the reason why the named object may not be deleted, if any. */
   deletionForbiddenReason?(name: string): string | undefined;
   /** An object created without a name is given a UUID as its name. */
   readonly namesItself?: true;
@@ -130,11 +130,11 @@ export interface Kind {
   /** Values for field selectors, `metadata.name` and `metadata.namespace` included. */
   selectableFields(object: ApiObject): Readonly<Record<string, string>>;
   readonly columns: readonly Column[];
-  /** Cells in the order of `columns`; `nowMs` is for ages. */
+  /** Returns the cells in the order of `columns`. `nowMs` is used to compute ages. */
   row(object: ApiObject, nowMs: number): readonly Cell[];
   /** Sort order of table rows, if not by name. */
   rowOrder?(a: ApiObject, b: ApiObject): number;
-  /** The row's condition of type Completed: finished pods. */
+  /** Returns the row's Completed condition, which is set for finished pods. */
   rowCondition?(object: ApiObject): { readonly reason: string; readonly message: string } | undefined;
 }
 

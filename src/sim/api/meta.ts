@@ -1,5 +1,5 @@
-// The shapes that every Kubernetes object has in common. Objects are immutable plain JSON, shared by reference
-// between etcd, caches, informers and the trace: a write makes a new object and reuses the parts that stay.
+// Types common to all Kubernetes objects. Objects are immutable plain JSON, shared by reference between etcd, caches, informers and the
+// trace. A write creates a new object that reuses the unchanged parts.
 import { extend } from '../../base/extend.ts';
 import type { ObjectMeta, OwnerReference } from './generated/types.ts';
 
@@ -10,7 +10,7 @@ export interface ApiObject {
   readonly metadata: ObjectMeta;
 }
 
-/** One problem of one field, as apimachinery's field.Error: `path` is `spec.containers[0].image`. */
+/** A validation error for one field (models apimachinery's field.Error). `path` looks like `spec.containers[0].image`. */
 export interface FieldError {
   readonly type:
     | 'FieldValueRequired'
@@ -24,7 +24,7 @@ export interface FieldError {
     | 'FieldValueTypeInvalid'
     | 'InternalError';
   readonly path: string;
-  /** Printed as Kubernetes prints it: `Invalid value: "x": must be …`, without the path. */
+  /** The message without the path, such as `Invalid value: "x": must be …`. */
   readonly message: string;
 }
 
@@ -38,7 +38,7 @@ export function apiVersionOf(group: string, version: string): string {
   return group === '' ? version : `${group}/${version}`;
 }
 
-/** `pods`, `deployments.apps`: a resource or a kind with its group, as messages name it (GroupResource.String). */
+/** Qualifies a resource or kind with its group, as in `pods` or `deployments.apps` (models GroupResource.String). */
 export function qualifiedName(name: string, group: string): string {
   return group === '' ? name : `${name}.${group}`;
 }
@@ -56,7 +56,7 @@ export function withMeta<T extends ApiObject>(object: T, metadata: Partial<Objec
   return extend(object, { metadata: extend(object.metadata, metadata) });
 }
 
-/** metav1.GetControllerOf. */
+/** Models metav1.GetControllerOf. */
 export function controllerOf(object: ApiObject): OwnerReference | undefined {
   const owners = object.metadata.ownerReferences;
   if (!owners) return undefined;

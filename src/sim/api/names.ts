@@ -1,4 +1,4 @@
-// Names that the server or a controller makes up (models apiserver/pkg/storage/names and controller naming helpers).
+// Generated object names (models apiserver/pkg/storage/names and the controllers' naming helpers).
 import type { Prng } from '../../base/prng.ts';
 import { SAFE_ALPHABET } from './hash.ts';
 
@@ -14,7 +14,7 @@ export function generateName(base: string, random5: string): string {
   return (base.length > maxGeneratedNameLength ? base.slice(0, maxGeneratedNameLength) : base) + random5;
 }
 
-/** Five characters without vowels and look-alikes (utilrand.String). */
+/** Returns five random characters from SAFE_ALPHABET (models utilrand.String). */
 export function randomSuffix(random: Prng): string {
   let text = '';
   for (let i = 0; i < randomLength; i++) text += SAFE_ALPHABET.charAt(random.below(SAFE_ALPHABET.length));

@@ -1,4 +1,4 @@
-// Which objects of the API a pod needs (models pkg/api/pod).
+// Finds the API objects that a pod references (models pkg/api/pod).
 import type { PodSpec, Volume, VolumeProjection } from './generated/types.ts';
 
 export function secretsOf(spec: PodSpec): ReadonlySet<string> {

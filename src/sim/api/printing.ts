@@ -1,4 +1,4 @@
-// How tables show ages, containers, selectors and the like (models apimachinery/pkg/util/duration and pkg/printers).
+// Formats ages, containers, selectors and other table cells (models apimachinery/pkg/util/duration and pkg/printers).
 import { parseTime } from '../../base/time.ts';
 import type { Container, OwnerReference } from './generated/types.ts';
 import columnsDocument from './generated/columns.json';
@@ -7,7 +7,7 @@ import type { Column } from './kind.ts';
 type ColumnRow = readonly [string, Column['type'], string, number];
 const columnRows = columnsDocument.kinds as unknown as Readonly<Record<string, readonly ColumnRow[] | undefined>>;
 
-/** The columns of a kind's table; those of a kind without a printer if there are none. */
+/** Returns a kind's table columns, or the default columns if it has no printer. */
 export function columnsOf(kind: string): readonly Column[] {
   const rows = columnRows[kind] ?? columnRows[''] ?? [];
   return rows.map(([name, type, format, priority]) => ({ name, type, format, priority, description: '' }));
@@ -36,7 +36,7 @@ function formatTwoUnits(large: number, largeUnit: string, small: number, smallUn
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }
 
-/** How long ago a time was; `<unknown>` without one. */
+/** Formats the time elapsed since `time`, or `<unknown>` if it is not set. */
 export function age(time: string | null | undefined, nowMs: number): string {
   const unixUs = time ? parseTime(time) : undefined;
   return unixUs === undefined ? '<unknown>' : humanDuration(nowMs - unixUs / 1000);
@@ -61,7 +61,7 @@ export function formatLabels(labels: Readonly<Record<string, string>> | undefine
   return pairs.length === 0 ? '<none>' : pairs.join(',');
 }
 
-/** `ReadWriteOnce,ReadOnlyMany` as `RWO,ROX`, without repeats. */
+/** Abbreviates and deduplicates access modes: `ReadWriteOnce,ReadOnlyMany` → `RWO,ROX`. */
 export function accessModes(modes: readonly string[] | undefined): string {
   const has = new Set(modes ?? []);
   const shown: string[] = [];

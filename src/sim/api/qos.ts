@@ -27,7 +27,7 @@ function add(totals: Totals, list: ResourceList | undefined): boolean {
   return found === qosResources.length;
 }
 
-/** Guaranteed if every container has cpu and memory limits equal to its requests; BestEffort if none asks for anything. */
+/** Returns Guaranteed if every container has cpu and memory limits equal to its requests, BestEffort if none sets any, else Burstable. */
 export function qosClass(spec: PodSpec): QosClass {
   const requests: Totals = {};
   const limits: Totals = {};
@@ -52,7 +52,7 @@ export function qosClass(spec: PodSpec): QosClass {
   return guaranteed && equal ? 'Guaranteed' : 'Burstable';
 }
 
-/** The class that the API server recorded. A static pod has none, and is classed by its containers alone. */
+/** Returns the class recorded by the API server. A static pod has none, so its class is computed from its containers. */
 export function qosClassOf({ spec, status }: Pod): QosClass {
   return status?.qosClass ?? (spec ? qosClass({ ...spec, resources: undefined }) : 'BestEffort');
 }

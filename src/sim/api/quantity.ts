@@ -1,5 +1,5 @@
-// Quantities of Kubernetes ("100m", "1.5Gi", "12e6"): exact to one billionth, as apimachinery's resource.Quantity.
-// A Quantity is immutable; parsing is memoised by text because the same few strings come back all the time.
+// Kubernetes quantities such as "100m", "1.5Gi" or "12e6", exact to one billionth (models resource.Quantity). Quantities are immutable.
+// Parsing is memoised, because the same few strings recur constantly.
 
 /** How a quantity is printed: the family of suffixes it was written with. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
@@ -10,7 +10,7 @@ export interface Quantity {
   readonly format: QuantityFormat;
 }
 
-/** The text of a quantity as it stands in an object: JSON allows a bare number too. */
+/** A quantity as it appears in an object. JSON also allows a bare number. */
 export type QuantityText = string | number;
 
 /** Thrown by parseQuantity; the message is the one that the API server prints. */
@@ -23,7 +23,7 @@ const MAX_INT64 = 9_223_372_036_854_775_807n;
 const ERR_FORMAT = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const ERR_NUMERIC = 'unable to parse numeric part of quantity';
 const ERR_SUFFIX = "unable to parse quantity's suffix";
-// Digits before the point, digits after it, suffix letters, signed digits of an exponent.
+// Captures the sign, the integer digits, the fraction digits, and the suffix or exponent.
 const SHAPE = /^([+-]?)([0-9]*)(?:\.([0-9]*))?((?:(?:[eEinumkKMGTP]+[-+]?|[-+])[0-9]*)?)$/;
 /** Larger exponents would only waste memory; they are far outside any representable amount. */
 const MAX_EXPONENT = 4096;
@@ -124,7 +124,7 @@ export function quantityError(text: QuantityText): string | undefined {
   }
 }
 
-/** Splits off all factors of `factor`; `value` is not zero. */
+/** Divides out all factors of `factor`. `value` must not be zero. */
 function factorOut(value: bigint, factor: bigint): { readonly mantissa: bigint; readonly exponent: number } {
   let mantissa = value;
   let exponent = 0;
@@ -145,7 +145,7 @@ function formatDecimal(nano: bigint, format: 'DecimalSI' | 'DecimalExponent'): s
   return exponent === 0 ? `${mantissa}` : `${mantissa}e${exponent}`;
 }
 
-/** Prints the canonical form (Quantity.String): no fraction, no loss, the largest suffix. */
+/** Formats the canonical form: an exact integer with the largest possible suffix (models Quantity.String). */
 export function formatQuantity(quantity: Quantity): string {
   const { nano, format } = quantity;
   if (nano === 0n) return '0';
@@ -166,12 +166,12 @@ export function compareQuantities(a: Quantity, b: Quantity): number {
   return a.nano < b.nano ? -1 : a.nano > b.nano ? 1 : 0;
 }
 
-/** a + b, printed like `a` unless `a` is zero (Quantity.Add). */
+/** Returns a + b in the format of `a`, or of `b` if `a` is zero (Quantity.Add). */
 export function addQuantities(a: Quantity, b: Quantity): Quantity {
   return { nano: a.nano + b.nano, format: a.nano === 0n ? b.format : a.format };
 }
 
-/** a − b, printed like `a` unless `a` is zero (Quantity.Sub). */
+/** Returns a − b in the format of `a`, or of `b` if `a` is zero (Quantity.Sub). */
 export function subtractQuantities(a: Quantity, b: Quantity): Quantity {
   return { nano: a.nano - b.nano, format: a.nano === 0n ? b.format : a.format };
 }
@@ -200,13 +200,13 @@ export function quantityValue(quantity: Quantity): number {
   return divideAwayFromZero(quantity.nano, NANO);
 }
 
-/** Thousandths of a quantity's text, memoised for hot paths: "1.5" → 1500. Throws QuantityError. */
+/** Parses a quantity to thousandths: "1.5" → 1500. Memoised for hot paths. Throws QuantityError. */
 export function milliValue(text: QuantityText): number {
   const key = typeof text === 'string' ? text : String(text);
   return milliValues.get(key) ?? remember(milliValues, key, quantityMilliValue(parseQuantity(key)));
 }
 
-/** Units of a quantity's text, memoised for hot paths: "1Ki" → 1024, "1500m" → 2. Throws QuantityError. */
+/** Parses a quantity to whole units: "1Ki" → 1024, "1500m" → 2. Memoised for hot paths. Throws QuantityError. */
 export function value(text: QuantityText): number {
   const key = typeof text === 'string' ? text : String(text);
   return values.get(key) ?? remember(values, key, quantityValue(parseQuantity(key)));

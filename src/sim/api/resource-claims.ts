@@ -2,7 +2,7 @@
 import type { Pod, PodResourceClaim, ResourceResourceClaim } from './generated/types.ts';
 import { keyFor, keyOf } from './meta.ts';
 
-/** Keeps a claim while it is allocated. */
+/** The finalizer that prevents deletion of an allocated claim. */
 export const CLAIM_FINALIZER = 'resource.kubernetes.io/delete-protection';
 /** How many pods can share a claim. */
 const MAX_CONSUMERS = 256;
@@ -10,11 +10,11 @@ const MAX_CONSUMERS = 256;
 export interface ClaimReference {
   /** Undefined if the pod turned out not to need a claim. */
   readonly name: string | undefined;
-  /** Made for this pod from a template: it must be owned by it. */
+  /** True if the claim was generated from a template, in which case the pod must own it. */
   readonly isGenerated: boolean;
 }
 
-/** The claim behind an entry of `spec.resourceClaims`; undefined while the one from a template is not made yet. */
+/** Resolves an entry of `spec.resourceClaims` to its claim. Returns undefined if the claim has not been generated yet. */
 export function claimOf({ status }: Pod, { name, resourceClaimName }: PodResourceClaim): ClaimReference | undefined {
   if (resourceClaimName !== undefined) return { name: resourceClaimName, isGenerated: false };
   const generated = status?.resourceClaimStatuses?.find((each) => each.name === name);
@@ -45,7 +45,7 @@ export function withReservation(claim: ResourceResourceClaim, { metadata: { name
   return { ...claim, status: { ...claim.status, reservedFor: consumers } };
 }
 
-/** Keys of the claims that a pod uses, as far as they exist. */
+/** Returns the keys of a pod's claims, skipping those not generated yet. */
 export function claimKeysOf(pod: Pod): readonly string[] {
   return (pod.spec?.resourceClaims ?? []).flatMap((entry) => {
     const name = claimOf(pod, entry)?.name;

@@ -9,12 +9,12 @@ export type ResourceList = { readonly [name: string]: QuantityText };
 /** The requests assumed in scoring for a container that sets none (GetNonzeroRequests). */
 const DEFAULT_REQUESTS = { cpu: 100, memory: 200 * 1024 * 1024 } as const;
 type DefaultedResource = keyof typeof DEFAULT_REQUESTS;
-/** Count 100m and 200Mi for every container that names no cpu or memory request. */
+/** The resources that default to 100m and 200Mi for a container without a request. */
 export const CPU_AND_MEMORY: readonly DefaultedResource[] = ['cpu', 'memory'];
 
 const NATIVE = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods']);
 
-/** Extended, huge page and attachable-volume resources: what the scheduler counts as plain integers. */
+/** Whether the scheduler counts a resource as a scalar: extended resources, huge pages and attachable volumes. */
 export function isScalarResource(name: string): boolean {
   if (NATIVE.has(name)) return false;
   if (name.startsWith('hugepages-') || name.startsWith('attachable-volumes-')) return true;
@@ -82,13 +82,13 @@ export class Resources {
   }
 }
 
-/** A quantity in the unit that the scheduler counts that resource in. */
+/** Converts a quantity to the scheduler's unit for that resource: millicores for cpu, whole units otherwise. */
 export function amountOf(name: string, quantity: QuantityText): number {
   return name === 'cpu' ? milliValue(quantity) : value(quantity);
 }
 
 export interface RequestOptions {
-  /** Resources for which containers without a request count a default. */
+  /** The resources that get a default request in containers that set none. */
   readonly nonMissing: readonly DefaultedResource[];
   /** Let the pod's own spec.resources replace the sum of its containers. */
   readonly podLevel: boolean;
@@ -124,7 +124,7 @@ function isUnresized({ resources, allocatedResources }: ContainerStatus, contain
   return resources === container.resources && (allocatedResources === undefined || allocatedResources === resources?.requests);
 }
 
-/** Whether a pod asks for what its spec says and nothing else: no container's status holds other resources. */
+/** Whether the spec alone determines a pod's requests, because no status reports different resources. */
 export function requestsFollowSpec({ spec, status }: Pod): boolean {
   if (status?.resources !== undefined) return false;
   for (const each of status?.initContainerStatuses ?? []) if (each.resources !== undefined) return false;

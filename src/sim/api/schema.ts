@@ -1,11 +1,11 @@
-// Compact, resolved view of the OpenAPI schemas (generated/schemas.json), for decoding, patching and server-side apply.
-// Types are resolved on first use and once; recursion is fine because a type's fields are filled in after it is registered.
+// A compact, resolved view of the OpenAPI schemas (generated/schemas.json), for decoding, patching and server-side apply. Each type is
+// resolved once, on first use. Recursive types work because a type is registered before its fields are filled in.
 import schemasDocument from './generated/schemas.json';
 import wireDocument from './generated/wire.json';
 import type { Json, JsonObject } from './generated/types.ts';
 import type { ParsedDocument } from '../../go/json.ts';
 
-/** How a value is read: Go's kinds plus the types with their own JSON form. `any` is free-form JSON. */
+/** The decoding category of a value: a Go kind, or a type with a custom JSON form. `any` is free-form JSON. */
 export type SchemaType =
   | 'struct'
   | 'map'
@@ -27,7 +27,7 @@ export type Decoder = (document: ParsedDocument, strict: boolean) => DecodeResul
 
 export type DecodeResult =
   | { readonly ok: true; readonly value: JsonObject; readonly strictErrors: readonly string[] }
-  /** `message` is what follows `cannot be handled as a Pod: `; `field` is where, if one field is to blame. */
+  /** `message` is the text after `cannot be handled as a Pod: `. `field` is the path of the invalid field, if known. */
   | { readonly ok: false; readonly message: string; readonly field?: string };
 
 export interface Schema {
@@ -36,7 +36,7 @@ export interface Schema {
   readonly type: SchemaType;
   /** As Go's decoder prints it: `v1.PodSpec`, `[]v1.Container`, `map[string]string`. */
   readonly goType: string;
-  /** Last part of the Go type: what errors call the struct. */
+  /** The unqualified Go type name, used in error messages. */
   readonly structName: string;
   /** Fields of a struct by JSON name; empty for the other types. */
   readonly fields: ReadonlyMap<string, Field>;
@@ -53,9 +53,9 @@ export interface Field {
   readonly schema: Schema;
   /** The type that decode errors print. */
   readonly goType: string;
-  /** A pointer in Go: an explicit false, 0 or "" is kept. */
+  /** True for Go pointer fields, which preserve an explicit false, 0 or "". */
   readonly pointer: boolean;
-  /** Written even when empty. */
+  /** True if Go's encoder writes the field even when it is empty. */
   readonly present: boolean;
   /** Written as null when absent (only with `present`). */
   readonly nullWhenAbsent: boolean;
@@ -104,7 +104,7 @@ const specialTypes: Readonly<Record<string, SchemaType | undefined>> = {
 };
 
 const schemaProps = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps';
-/** Either a JSON schema or something else; free-form with the schema's type as `items`. */
+/** Union types that hold either a JSON schema or another value. They are treated as free-form, with the schema's type as `items`. */
 const schemaUnions = new Set([`${schemaProps}OrArray`, `${schemaProps}OrBool`, `${schemaProps}OrStringArray`]);
 
 const noFields: ReadonlyMap<string, Field> = new Map();
@@ -256,7 +256,6 @@ const scalarTypes: Readonly<Record<string, readonly [SchemaType, string] | undef
   'boolean/': ['bool', 'bool'],
 };
 
-/** Plain strings. */
 export const textSchema: Schema = scalarSchema('string', '');
 
 function anonymous(type: SchemaType, goType: string, items: Schema | undefined, mapType: 'atomic' | 'granular'): Schema {

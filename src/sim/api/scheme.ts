@@ -4,7 +4,7 @@ import { apiVersionOf } from './meta.ts';
 
 const legacyScheme = 'pkg/api/legacyscheme/scheme.go:30';
 
-/** The source line that "no kind … is registered" names. */
+/** Returns the Go source location that appears in "no kind … is registered" errors. */
 export function schemeOf(group: string): string {
   if (group === 'apiextensions.k8s.io') return 'k8s.io/apiextensions-apiserver/pkg/apiserver/apiserver.go:55';
   if (group === 'apiregistration.k8s.io') return 'k8s.io/kube-aggregator/pkg/apiserver/scheme/scheme.go:28';

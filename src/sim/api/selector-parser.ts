@@ -147,7 +147,7 @@ function takeList(cursor: Cursor): Set<string> {
       throw requirementError(`found '${following.text}', expected: ',' or ')'`);
     }
     if (!isSymbol(token, ',')) throw requirementError(`found '${token.text}', expected: ',', or identifier`);
-    // An empty place between commas is the empty value.
+    // An empty slot between commas means the empty string.
     if (values.size === 0) values.add('');
     if (isSymbol(peek(cursor), ')')) return values.add('');
     if (isSymbol(peek(cursor), ',')) {
@@ -163,7 +163,7 @@ function takeSet(cursor: Cursor): readonly string[] {
   const first = peek(cursor);
   if (isSymbol(first, ')')) {
     take(cursor);
-    // `()` means the set of the empty value.
+    // `()` is the set that contains only the empty string.
     return [''];
   }
   if (first.kind !== 'identifier' && !isSymbol(first, ','))

@@ -62,8 +62,8 @@ function convert(selector: LabelSelector | undefined): Selector {
 const selectorCache = new WeakMap<LabelSelector, Selector>();
 
 /**
- * metav1.LabelSelectorAsSelector, memoised by object: undefined selects nothing, an empty one everything.
- * Throws SelectorError for an operator that labels do not have.
+ * Converts a LabelSelector (models metav1.LabelSelectorAsSelector). Undefined selects nothing and `{}` selects everything. Memoised by
+ * object. Throws SelectorError for an unsupported operator.
  */
 export function selectorOf(selector: LabelSelector | undefined): Selector {
   if (selector === undefined) return MATCH_NOTHING;
@@ -80,7 +80,7 @@ export function selectorOfLabels(labels: Labels | undefined): Selector {
   return labels === undefined ? EVERYTHING : convert({ matchLabels: labels });
 }
 
-/** Both must match. */
+/** Returns a selector that matches only what both selectors match. */
 export function intersectSelectors(a: Selector, b: Selector): Selector {
   if (a.nothing || b.nothing) return MATCH_NOTHING;
   return { nothing: false, requirements: [...a.requirements, ...b.requirements].sort(byLabel) };
@@ -160,7 +160,7 @@ function formatRequirement({ key, operator, values }: Requirement): string {
   }
 }
 
-/** Selector.String: `a=b,c in (d,e),!f`; empty both for everything and for nothing. */
+/** Formats a selector as `a=b,c in (d,e),!f` (Selector.String). Returns '' for both the match-all and the match-nothing selector. */
 export function formatSelector(selector: Selector): string {
   return selector.requirements.map(formatRequirement).join(',');
 }
@@ -172,7 +172,7 @@ export function formatLabelSelector(selector: LabelSelector | undefined): string
 
 // ---- node selectors (spec.affinity.nodeAffinity, PersistentVolumes) ----
 
-/** matchFields know one field, metadata.name, and one value each. */
+/** matchFields supports only metadata.name, with exactly one value. */
 function matchesField(requirement: NodeSelectorRequirement, nodeName: string): boolean {
   const { values } = requirement;
   if (values === undefined || values.length !== 1) return false;
@@ -200,7 +200,7 @@ function matchesExpression(requirement: NodeSelectorRequirement, labels: Labels)
   }
 }
 
-/** One term: all expressions and all fields must hold; a term without any matches no node. Without a name, only labels count. */
+/** Whether all of a term's expressions and fields match. An empty term matches no node. If `nodeName` is empty, only labels are checked. */
 export function matchesNodeSelectorTerm(term: NodeSelectorTerm, labels: Labels | undefined, nodeName: string): boolean {
   const { matchExpressions = [], matchFields = [] } = term;
   if (matchExpressions.length === 0 && matchFields.length === 0) return false;
@@ -209,7 +209,7 @@ export function matchesNodeSelectorTerm(term: NodeSelectorTerm, labels: Labels |
   return true;
 }
 
-/** Terms are alternatives; no terms match no node (nodeaffinity.NodeSelector.Match). */
+/** Whether any term matches the node. A selector without terms matches nothing (nodeaffinity.NodeSelector.Match). */
 export function matchesNodeSelector(selector: NodeSelector, node: Node): boolean {
   for (const term of selector.nodeSelectorTerms) {
     if (matchesNodeSelectorTerm(term, node.metadata.labels, node.metadata.name ?? '')) return true;
@@ -289,7 +289,7 @@ export function hasLabels(labels: Labels, wanted: Labels): boolean {
   return true;
 }
 
-/** Also for annotations. */
+/** Whether two label or annotation maps are equal. */
 export function sameLabels(a: Labels = NO_LABELS, b: Labels = NO_LABELS): boolean {
   return a === b || (hasLabels(a, b) && Object.keys(a).length === Object.keys(b).length);
 }

@@ -1,4 +1,4 @@
-// Status objects with the texts of apimachinery/pkg/api/errors.
+// Builds Status objects with the messages of apimachinery/pkg/api/errors.
 import type { JsonObject } from './generated/types.ts';
 import type { FieldError } from './meta.ts';
 import { qualifiedName } from './meta.ts';
@@ -17,7 +17,7 @@ export interface StatusDetails {
   readonly retryAfterSeconds?: number;
 }
 
-/** metav1.Status as it is sent: empty members are left out. */
+/** The wire form of metav1.Status. Empty fields are omitted. */
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
@@ -29,7 +29,7 @@ export interface Status {
   readonly code?: number;
 }
 
-/** Ends the handling of a request: `status` is the answer. */
+/** Aborts a request and responds with `status`. */
 export class StatusError extends Error {
   readonly status: Status;
   constructor(status: Status) {
@@ -38,7 +38,7 @@ export class StatusError extends Error {
   }
 }
 
-/** No server knows the path: the answer is not a Status but plain text. */
+/** An unknown path. The response is plain text rather than a Status. */
 export class NoSuchPath extends Error {}
 
 /** Requests a retry because a dependency does not exist yet. After `attempts` in total, `status` is returned. */
@@ -69,7 +69,7 @@ export function failure(code: number, reason: string, message: string, details?:
   };
 }
 
-/** `pods`, `deployments.apps`: how errors name a resource (GroupResource.String). */
+/** A resource as named in errors, such as `pods` or `deployments.apps` (GroupResource.String). */
 export interface GroupResource {
   readonly group: string;
   readonly resource: string;
@@ -91,7 +91,7 @@ export function alreadyExists(of: GroupResource, name: string): Status {
   return failure(409, 'AlreadyExists', `${formatResource(of)} "${name}" already exists`, detailsOf(of, name));
 }
 
-/** A generated name was taken eight times in a row. */
+/** The error when name generation collides with an existing name eight times in a row. */
 export function generateNameConflict(of: GroupResource, name: string): Status {
   const message = `${formatResource(of)} "${name}" already exists, the server was not able to generate a unique name for the object`;
   return failure(409, 'AlreadyExists', message, { ...detailsOf(of, name), retryAfterSeconds: 1 });
@@ -121,7 +121,7 @@ export function methodNotAllowed(): Status {
   return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
 }
 
-/** A body or patch of a type that is not read there. */
+/** The error for a body or patch with an unsupported content type. */
 export function unsupportedMedia(accepted: readonly string[]): Status {
   return failure(
     415,
@@ -156,7 +156,7 @@ export function tooManyRequests(message: string, details: StatusDetails): Status
   return failure(429, 'TooManyRequests', message, details);
 }
 
-/** storage.NewTooLargeResourceVersionError. */
+/** Models storage.NewTooLargeResourceVersionError. */
 export function tooLargeResourceVersion(asked: number, current: number): Status {
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
   return failure(504, 'Timeout', `Timeout: Too large resource version: ${asked}, current: ${current}`, { causes, retryAfterSeconds: 1 });

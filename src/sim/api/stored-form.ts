@@ -83,7 +83,7 @@ function storedMember(member: Json, field: Field, known: Json | undefined, zeroO
   }
 }
 
-/** An element of a list or a map, which may be empty. */
+/** Returns the stored form of a list or map element. Unlike a struct field, it may be empty. */
 function storedValue(value: Json, schema: Schema, known: Json | undefined, zeroOf: ZeroOf): Json | undefined {
   switch (schema.type) {
     case 'string':

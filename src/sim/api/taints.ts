@@ -20,7 +20,7 @@ export function toleratedByAny(tolerations: readonly Toleration[] | undefined, t
   return tolerations !== undefined && tolerations.some((toleration) => tolerates(toleration, taint));
 }
 
-/** Whether some taint keeps new pods away and is not tolerated. */
+/** Whether an untolerated taint prevents new pods from being scheduled. */
 export function hasForbiddingTaint(taints: readonly Taint[] | undefined, tolerations: readonly Toleration[] | undefined): boolean {
   if (taints === undefined) return false;
   for (const taint of taints) {

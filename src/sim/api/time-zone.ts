@@ -1,4 +1,4 @@
-// Local times of the zones that a CronJob can name.
+// UTC offsets of the time zones that a CronJob can use.
 import offsetsDocument from './generated/zone-offsets.json';
 import zonesDocument from './generated/time-zones.json';
 

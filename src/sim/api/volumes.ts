@@ -1,4 +1,4 @@
-// Claims and volumes as every component reads them (models component-helpers storage/volume and storage/ephemeral).
+// Shared helpers for reading claims and volumes (models component-helpers storage/volume and storage/ephemeral).
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from './generated/types.ts';
 import { controllerOf } from './meta.ts';
 import { compareQuantities, parseQuantity, ZERO_QUANTITY } from './quantity.ts';
@@ -10,7 +10,7 @@ export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 /** The annotation that predates storageClassName. */
 export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
-/** The claim behind a volume: its name, and whether it is made for the pod (generic ephemeral volume). */
+/** The claim that a pod volume uses. `ephemeral` is true for the generated claim of a generic ephemeral volume. */
 export interface ClaimReference {
   readonly name: string;
   readonly ephemeral: boolean;
@@ -39,18 +39,18 @@ export function claimOwnerError(pod: Pod, claim: PersistentVolumeClaim): string 
   return `PVC ${claim.metadata.namespace ?? ''}/${claim.metadata.name ?? ''} was not created for pod ${namespace}/${name} (pod is not owner)`;
 }
 
-/** The name of its class; '' for none. */
+/** Returns the storage class name, or '' if there is none. */
 export function storageClassOf({ metadata, spec }: Pick<PersistentVolume | PersistentVolumeClaim, 'metadata' | 'spec'>): string {
   return metadata.annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '';
 }
 
-/** The amount of storage among requests or capacities. */
+/** Returns the `storage` entry of a request or capacity list. */
 export function storageOf(amounts: Readonly<Record<string, string | number>> | undefined): Quantity {
   const text = amounts?.['storage'];
   return text === undefined ? ZERO_QUANTITY : parseQuantity(text);
 }
 
-/** The volume's claimRef names this claim; without a uid it is reserved for it by name. */
+/** Whether the volume's claimRef names this claim. A claimRef without a UID matches by name. */
 export function isBoundTo(volume: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   const reference = volume.spec?.claimRef;
   if (!reference || reference.name !== metadata.name || reference.namespace !== metadata.namespace) return false;

@@ -1,4 +1,4 @@
-// Words YAML syntax errors as kubectl does, and finds the few things that kubectl rejects although the `yaml` library accepts them.
+// Formats YAML syntax errors as kubectl does, and detects the few errors that kubectl reports but the `yaml` library does not.
 import type { ErrorCode } from 'yaml';
 import { closesFlow, isMarker, isUnclosedQuote, opensFlow } from './yaml-tokens.ts';
 import type { Token } from './yaml-tokens.ts';
@@ -23,7 +23,7 @@ const BAD_START = 'found character that cannot start any token';
 const UNKNOWN_ESCAPE = 'found unknown escape character';
 const MISPLACED_COLON = 'mapping values are not allowed in this context';
 
-/** Formats a problem of a document. kubectl never names the first line. */
+/** Formats a syntax error. kubectl omits the line number for errors on the first line. */
 export function formatProblem(text: string, { offset, message, lineBase }: YamlProblem): string {
   const line = text.slice(0, offset).split('\n').length - 1;
   return lineBase === undefined || line === 0 ? `yaml: ${message}` : `yaml: line ${line + lineBase}: ${message}`;
@@ -37,7 +37,7 @@ const linePrefix = (text: string, offset: number): string => text.slice(offset =
 /** The column of the key on the line of `offset`, after any dashes. */
 const keyColumn = (text: string, offset: number): number => linePrefix(text, offset).search(/[^- ]|-[^ ]|$/);
 
-/** The tokens of a document, without spaces and comments, and questions about their layout. */
+/** Answers layout queries about a document's tokens, ignoring spaces and comments. */
 class Layout {
   readonly text: string;
   readonly tokens: readonly Token[];
@@ -70,7 +70,10 @@ class Layout {
     return open.at(-1);
   }
 
-  /** The block collection that a token at `offset` would have to continue. A list in the column of its key counts as that key's map. */
+  /**
+   * Finds the block collection that a token at `offset` belongs to. A list that is not indented under its key counts as part of the key's
+   * map.
+   */
   enclosingBlock(offset: number): { readonly column: number; readonly isList: boolean } | undefined {
     const prefix = linePrefix(this.text, offset);
     let limit = prefix.trim() === '' ? prefix.length : Infinity;
@@ -97,7 +100,9 @@ interface Context {
   readonly layout: () => Layout;
   /** The last token that is not white space. */
   previous?: Token;
-  /** Whether `previous` is on the same line, and whether a key's colon is. A multi-line value counts as one line. */
+  /**
+   * `isMidLine`: `previous` is on the same line. `isAfterKey`: a key's colon is on the same line. A multi-line value counts as one line.
+   */
   isMidLine: boolean;
   isAfterKey: boolean;
   hasExplicitKey: boolean;
@@ -168,7 +173,7 @@ function contentProblem(token: Token, context: Context): YamlProblem | undefined
     const after = /^.[\w-]+(.?)/.exec(source)?.[1];
     if (after !== '') return lexical(offset, after === ':' ? MISPLACED_COLON : 'did not find expected alphabetic or numeric character');
   }
-  // Only a text that is JSON may use JSON's escapes for a slash and for half a surrogate pair.
+  // Escaped slashes and surrogate halves are only allowed if the whole text is JSON.
   if (type !== 'double-quoted-scalar' || !source.includes('\\') || context.isJson) return undefined;
   for (const { 0: escape, index } of source.matchAll(/\\(?:u[dD][89a-fA-F]|.)/g)) {
     if (escape === '\\/') return lexical(offset + index, UNKNOWN_ESCAPE);
@@ -229,7 +234,7 @@ function translate(layout: Layout, { offset, code, message }: LibraryError): Yam
 function translateInFlow(layout: Layout, index: number): YamlProblem {
   const { tokens } = layout;
   const isValueDue = (at: number): boolean => opensFlow(tokens[at - 1]?.type ?? null) || [',', ':'].includes(tokens[at - 1]?.source ?? '');
-  // The library may point at a scalar that is fine itself; kubectl stops at what follows it.
+  // The library may blame a valid scalar, whereas kubectl reports the token after it.
   const at = isValueDue(index) && /text|quoted/.test(tokens[index]?.type ?? '') ? index + 1 : index;
   const isEmptyValue = tokens[at - 1]?.source === ':' && closesFlow(tokens[at]?.type ?? null);
   return isValueDue(at) && !isEmptyValue ? expected(layout.offsetOf(at), 'node content') : flowProblem(layout, at, layout.offsetOf(at));

@@ -27,12 +27,12 @@ export function isUnclosedQuote({ type, source }: Token): boolean {
 /** Takes the next token, and returns false to stop. */
 type Accept = (token: Token) => boolean;
 
-/** Deeper brackets are not held back, so that the parser's depth limit stops them early. */
+/** Brackets nested deeper than this are not buffered, so that the parser's depth limit can stop them early. */
 const MAX_HELD_DEPTH = 10_000;
 
 /**
- * The library cuts off a node at a line that is indented too little. A new lexer, started at that node, sees it as the root, where no
- * indentation is required. So the tokens between brackets are held back until the outermost one closes.
+ * Tokenizes YAML. The library truncates a node at an under-indented line, so a new lexer is started at that node; it treats the node as the
+ * root, which needs no indentation. To allow this restart, tokens inside brackets are buffered until the outermost bracket closes.
  */
 export function tokenize(text: string, accept: Accept): void {
   let restart = tokenizeFrom(text, undefined, accept);
@@ -52,7 +52,7 @@ function tokenizeFrom(text: string, restart: number | undefined, accept: Accept)
     const nodeStart = held[0]?.offset ?? offset;
     if ((type === 'flow-error-end' || isUnclosedQuote(token)) && nodeStart !== restart) return nodeStart;
     if (depth > 0 && /^[-:][,\]}]/.test(text.slice(offset, offset + 2)) && source.length === 1) holdBeforeBracket(held, token);
-    // The lexer gives such a colon an empty value, which text does not have.
+    // The lexer adds an empty value after a colon. Drop it if the colon was reclassified as text.
     else if (source === '' && held.at(-2)?.type === 'text') held.pop();
     else held.push(token);
     if (!isMarker(type)) offset += source.length;
@@ -67,7 +67,7 @@ function tokenizeFrom(text: string, restart: number | undefined, accept: Accept)
   return undefined;
 }
 
-/** To kubectl, a dash or colon right before a comma or closing bracket is text: `[cat, -]`, `[chown, root:]`. */
+/** kubectl treats a dash or colon right before a comma or closing bracket as text: `[cat, -]`, `[chown, root:]`. */
 function holdBeforeBracket(held: Token[], token: Token): void {
   const last = held.at(-1);
   if (token.type === 'seq-item-ind') held.push({ ...token, type: 'scalar', source: CST.SCALAR }, { ...token, type: 'text' });

@@ -6,7 +6,7 @@ import { goSyntax } from '../../go/format.ts';
 import { plainScalarValue } from '../../go/yaml-scalars.ts';
 import type { Json } from './generated/types.ts';
 
-/** Aliases may add this many nodes to a document. A string counts as one more for each hundred characters. */
+/** The maximum number of nodes that aliases may add to a document. Every 100 characters of a string count as one more node. */
 const MAX_ALIASED_NODES = 400_000;
 
 export class YamlValueError extends Error {

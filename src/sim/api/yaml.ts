@@ -55,12 +55,12 @@ function parseTree(text: string, maxDepth: number): Tree | YamlProblem {
     return nodes.at(-1)?.type !== 'error' && !isTooDeep();
   });
   const tooDeep = { offset: tokens.at(-1)?.offset ?? 0, message: `exceeded max depth of ${maxDepth === MAX_DEPTH ? 10_000 : maxDepth}` };
-  // Syntax errors can pile up as nesting, and are then the better answer.
+  // Excessive nesting is often caused by a syntax error, so report that error if there is one.
   if (isTooDeep()) return findProblem(text, tokens, undefined) ?? tooDeep;
   return { tokens, nodes: [...nodes, ...parser.end()] };
 }
 
-/** kubectl also knows the escape `\'`. Spaces make up for the removed backslashes, so that offsets stay right. */
+/** kubectl also accepts the escape `\'`. The removed backslashes are replaced with spaces to preserve offsets. */
 function lexemesOf({ type, source }: Token): readonly string[] {
   if (type !== 'double-quoted-scalar' || !source.includes("\\'")) return [source];
   const standard = source.replace(/\\./gs, (escape) => (escape === "\\'" ? "'" : escape));
@@ -86,7 +86,7 @@ function compose(nodes: readonly CST.Token[]): { readonly document?: Document.Pa
   return { ...(document && { document }), ...(error && { error }) };
 }
 
-/** Reads a request body or a static pod: the document as JSON and its duplicate keys, or why it cannot be read. */
+/** Parses a request body or static pod manifest. Returns the JSON document and its duplicate keys, or an error. */
 export type YamlReader = (
   text: string,
 ) =>

@@ -1,4 +1,4 @@
-// Aggregated API groups (models kube-aggregator): requests are authenticated and authorized here, then answered by a backend.
+// Aggregated API groups (models kube-aggregator). Requests are authenticated and authorized here, then proxied to a backend.
 import { apiVersionOf } from '../api/meta.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { METRICS_SERVER } from '../wire/actors.ts';

@@ -32,7 +32,7 @@ const flowControl = (kind: string, name: string, spec: object): ApiObject =>
 const PRIORITY_LEVELS = DEFAULT_PRIORITY_LEVELS.map(({ name, spec }) => flowControl('PriorityLevelConfiguration', name, spec));
 const FLOW_SCHEMAS = DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('FlowSchema', name, spec));
 
-/** The `kubernetes` Service and its endpoints. It has none if the advertised address is not a valid endpoint address. */
+/** Builds the `kubernetes` Service and its endpoints. The endpoints are omitted if the advertised address is not valid for one. */
 function kubernetesService(config: ServerConfig): readonly ApiObject[] {
   const { host, port: targetPort } = hostAndPort(config);
   const address = kubernetesServiceIp(config);

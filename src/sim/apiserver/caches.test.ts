@@ -1,4 +1,4 @@
-// The clients' view while a cache is being replaced or is catching up with etcd.
+// Tests what clients see while a cache is being replaced or is catching up with etcd.
 import { describe, expect, it } from 'vitest';
 import { allKinds } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -38,7 +38,7 @@ function newWorld(): TestWorld {
 
 const ROUNDS = 200;
 
-/** Sends requests faster than they are answered, and returns their tags. */
+/** Sends requests without waiting for the responses, and returns their tags. */
 function burst(world: TestWorld, send: (round: number) => number): readonly number[] {
   const tags = Array.from({ length: ROUNDS }, (_, round) => {
     world.kernel.runUntil(world.kernel.nowUs + 300);

@@ -1,4 +1,4 @@
-// How the caches are filled from etcd and kept up to date, and how they recover.
+// Fills the watch caches from etcd, keeps them up to date, and recovers from lost events.
 import { prefixEnd } from '../../base/key-space.ts';
 import type { EtcdCancelWatch, EtcdResponse, EtcdWatch, EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';

@@ -1,4 +1,4 @@
-// GET componentstatuses: whether scheduler, controller manager and etcd answer (models registry/core/componentstatus).
+// GET componentstatuses: reports the health of the scheduler, controller manager and etcd (models registry/core/componentstatus).
 import { instanceOf } from '../../base/actor-id.ts';
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
@@ -35,7 +35,7 @@ export function componentStatuses(server: Server, call: Call, ctx: Context): voi
   call.warnings = [WARNING];
   record(call, { stage: 'etcd', outcome: 'skipped', code: 'notStored', params: {} });
   if (verb === 'list') {
-    // Items of a list have no type of their own.
+    // List items omit apiVersion and kind.
     const items = statusesOf(server, ctx).map(({ metadata, conditions }) => ({ metadata, conditions }));
     return finish(
       server,

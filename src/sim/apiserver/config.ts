@@ -39,7 +39,7 @@ type Distribution = (typeof DISTRIBUTIONS)[number];
 const AUTHORIZATION_MODES = ['Node', 'RBAC', 'AlwaysAllow', 'AlwaysDeny'] as const;
 export type AuthorizationMode = (typeof AUTHORIZATION_MODES)[number];
 
-/** With priority and fairness only their sum matters. */
+/** The default in-flight limits. With API Priority and Fairness, only their sum matters. */
 const INFLIGHT = { 'max-requests-inflight': 400, 'max-mutating-requests-inflight': 200 };
 
 const NO_PLUGINS: ReadonlySet<string> = new Set();

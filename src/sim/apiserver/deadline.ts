@@ -33,7 +33,7 @@ function isLongRunning({ verb, subresource }: ApiRequest): boolean {
   return verb === 'watch' || subresource === 'proxy' || isPodStream(subresource);
 }
 
-/** Starts the timers of a request with a timeout. Returns false if the request has already been answered. */
+/** Starts the timers for a request with a timeout. Returns false if a response has already been sent. */
 export function startDeadline(server: Server, request: ApiRequest, client: ActorId, ctx: Context): boolean {
   if (isLongRunning(request)) return true;
   const asked = parseGoDuration(request.options.timeout ?? '');
@@ -48,7 +48,7 @@ export function startDeadline(server: Server, request: ApiRequest, client: Actor
     return false;
   }
   const { requestId } = request;
-  // Priority and fairness lets a request queue for a quarter of its time.
+  // API Priority and Fairness lets a request queue for a quarter of its timeout.
   const queue: RequestDeadline = { type: 'queue-deadline', client, requestId };
   const end: RequestDeadline = { type: 'request-deadline', client, requestId };
   if (allottedUs < LONGEST_US) ctx.after(allottedUs / 4, queue);

@@ -1,10 +1,10 @@
-// Discovery documents: which groups, versions and resources there are (models endpoints/discovery and its aggregated form).
+// Discovery documents, which list the served groups, versions and resources (models endpoints/discovery and its aggregated form).
 import type { JsonObject } from '../api/generated/types.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { Catalog, Group, ResourceEntry } from './catalog.ts';
 import data from './data/discovery.json';
 
-/** The names of the health checks in the order in which they are made: `/readyz/poststarthook/…`. */
+/** Returns the names of an endpoint's health checks, in the order in which they run. */
 export function healthChecks(path: 'healthz' | 'livez' | 'readyz'): readonly string[] {
   const [ping = '', log = '', ...hooks] = data.checks;
   return path === 'readyz'
@@ -45,7 +45,7 @@ export function apiResourceList({ resources }: Catalog, group: string, version: 
   };
 }
 
-/** /api or /apis as one document with everything (apidiscovery.k8s.io). */
+/** The aggregated discovery document for /api or /apis (apidiscovery.k8s.io). */
 export function aggregatedDiscovery({ groups, resources }: Catalog, legacy: boolean, version: string): JsonObject {
   const items = groups
     .filter(({ name }) => (name === '') === legacy)
@@ -84,7 +84,7 @@ function kindOf({ group = '', version = '', kind }: ResourceEntry): object {
   return { group, version, kind };
 }
 
-/** / : every path there is. */
+/** The response for `/`, which lists all paths. */
 export function rootPaths({ groups }: Catalog): JsonObject {
   const paths = new Set([
     '/.well-known/openid-configuration',

@@ -25,7 +25,7 @@ export interface DocumentSource {
   readonly definitions: readonly CustomResourceDefinition[];
 }
 
-/** Returns undefined for an unknown API version, which the caller answers with a Status. */
+/** Returns the response for a path, or undefined for an unknown API version, for which the caller sends a Status. */
 export function documentAt(
   path: string,
   { discovery: accept, verbose = false }: Pick<RequestOptions, 'discovery' | 'verbose'>,

@@ -82,7 +82,7 @@ function groupsText({ groups }: User): string {
   return groups.length === 0 ? '' : ` (groups=[${groups.map(goQuote).join(' ')}])`;
 }
 
-/** One rule for each combination of group, resource, verb and name. */
+/** Splits a rule into one rule per combination of group, resource, verb and name. */
 export function breakdown(rule: PolicyRule): readonly PolicyRule[] {
   const names = rule.resourceNames?.length ? rule.resourceNames.map((name) => [name]) : [undefined];
   const single: PolicyRule[] = [];

@@ -9,7 +9,7 @@ import type { ActorId, Context } from '../kernel/actor.ts';
 type EtcdRequest = EtcdTxn | EtcdRange | EtcdCompact | EtcdLeaseGrant;
 interface InFlightRequest {
   readonly question: EtcdRequest;
-  /** '' while there is no connection. */
+  /** The member that the request was sent to, or '' while there is no connection. */
   readonly to: ActorId;
   readonly atUs: number;
 }

@@ -36,6 +36,6 @@ export interface MutationStep {
 export interface RequestExplanation {
   readonly about: 'request';
   readonly stages: readonly StageOutcome[];
-  /** 0 while the answer waits for a seat or for etcd. */
+  /** The HTTP status code, or 0 while the request waits for a seat or for etcd. */
   readonly code: number;
 }

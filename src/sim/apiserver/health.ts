@@ -16,7 +16,7 @@ export interface HealthTimeout {
 const TIMEOUT_US = 2_000_000;
 const OF_ETCD: readonly string[] = ['etcd', 'etcd-readiness'];
 
-/** The checks behind a path, by name; undefined for other paths. */
+/** Returns the names of the checks for a health path, or undefined for other paths. */
 function checksAt(path: string): readonly string[] | undefined {
   const [, endpoint, check] = path.split('/');
   if (endpoint !== 'healthz' && endpoint !== 'livez' && endpoint !== 'readyz') return undefined;

@@ -10,14 +10,14 @@ export function identityOf(object: ApiObject): string {
   return `${object.apiVersion}/${object.kind}/${namespace}/${name || `${generateName}*${pinnedNodeOf(object)}`}`;
 }
 
-/** A DaemonSet's pods differ by their node, and may be created in any order. */
+/** Returns the node that a pod is pinned to. This identifies DaemonSet pods, which may be created in any order. */
 function pinnedNodeOf(object: ApiObject): string {
   if (object.kind !== 'Pod') return '';
   const required = (object as Pod).spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required?.nodeSelectorTerms?.[0]?.matchFields?.[0]?.values?.[0] ?? '';
 }
 
-/** For an object that is being created. Worlds without stable randomness share the API server's stream. */
+/** Returns the random stream for a new object. Without stable randomness, this is the API server's shared stream. */
 export function randomForNew(object: ApiObject, purpose: string, ctx: Context): Prng {
   return ctx.stable?.streamFor(identityOf(object), purpose) ?? ctx.random;
 }

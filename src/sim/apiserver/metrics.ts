@@ -8,7 +8,7 @@ import { dumpPriorityLevels, flowControlMetrics } from './flow-control/report.ts
 import type { Server } from './server.ts';
 import { buildInfo } from '../api/version.ts';
 
-/** The answer of a path below /metrics or /debug; undefined for other paths. */
+/** Returns the response for a path under /metrics or /debug, or undefined for other paths. */
 export function metricsAt(path: string, server: Server): Document | undefined {
   if (path === '/debug/api_priority_and_fairness/dump_priority_levels')
     return { code: 200, body: { plainText: dumpPriorityLevels(server.flowControl) } };

@@ -1,4 +1,4 @@
-// Options of requests: DeleteOptions from a body, selectors and resource versions from a query.
+// Parses request options: DeleteOptions from the body, and selectors and resource versions from the query.
 import { isObject } from '../../base/is-object.ts';
 import { decodeBody, splitGroupVersion } from '../api/decode-body.ts';
 import { parseGoJson } from '../../go/json.ts';
@@ -106,7 +106,7 @@ const customFieldErrors: Readonly<Record<string, ((field: string) => string) | u
   'resourceslices.resource.k8s.io': (field) => `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
 };
 
-/** The error text depends on whether the kind has its own field label conversion function. */
+/** Rejects an unsupported field selector. The message depends on whether the kind has its own field label conversion function. */
 function checkField(call: Call, field: string): void {
   const resource = resourceOf(call);
   const known = selectableFieldsOf(resource.kind);
@@ -128,7 +128,7 @@ function convertLegacyField<T extends { readonly field: string }>(resource: stri
   return resource === 'pods' && term.field === 'spec.host' ? { ...term, field: 'spec.nodeName' } : term;
 }
 
-/** A resourceVersion as a number: 0 for '' too. Throws StatusError for anything but an unsigned integer. */
+/** Parses a resourceVersion, treating '' as 0. Throws StatusError unless it is an unsigned integer. */
 export function parseResourceVersion(text: string | undefined): number {
   if (text === undefined || text === '') return 0;
   if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);

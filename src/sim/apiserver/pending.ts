@@ -7,7 +7,7 @@ import type { DeleteOptions } from '../rest/query-options.ts';
 import type { ListPlan } from './storage/list-plan.ts';
 import type { Scope } from './watch-cache.ts';
 
-/** A create waiting for etcd. `attempt` counts generated names. */
+/** A create waiting for etcd. `attempt` counts the tries at generating a unique name. */
 export interface CreatePending {
   readonly step: 'create';
   readonly call: Call;
@@ -71,7 +71,7 @@ export interface DeleteMarkPending {
   readonly object: ApiObject;
   readonly goOn: boolean;
 }
-/** `answer` is the response to an update that removed the last finalizer; undefined for a DELETE. */
+/** A removal waiting for etcd. `answer` is the response to send if an update removed the last finalizer; it is undefined for a DELETE. */
 export interface DeletePending {
   readonly step: 'delete';
   readonly call: Call;

@@ -48,7 +48,7 @@ const CHAIN = [
   { stage: 'impersonation', run: impersonation },
 ] as const;
 
-/** Handles a request until it is queued, sent to etcd or answered. */
+/** Handles a request until it is queued, sent to etcd or completed. */
 export function handle(server: Server, request: ApiRequest, client: ActorId, ctx: Context): void {
   const call = newCall(request, client, ctx.nowUs);
   guard(server, call, ctx, () => {
@@ -146,7 +146,7 @@ function checkScope({ verb, namespace, name }: ApiRequest, namespaced: boolean):
     throw new StatusError(name === '' ? methodNotAllowed() : noSuchResource());
 }
 
-/** POST namespaces/x/bindings, the old way of binding a pod: the pod's name is the binding's. */
+/** Whether this is the legacy POST namespaces/x/bindings, which binds the pod with the same name as the Binding. */
 function isLegacyBinding({ group, version, resource, namespace }: ApiRequest): boolean {
   return resource === 'bindings' && group === '' && version === 'v1' && namespace !== '';
 }
@@ -192,7 +192,7 @@ function serveUnstored(server: Server, call: Call, ctx: Context): void {
   else serveReview(server, call, ctx);
 }
 
-/** Only the binding subresource uses uid and resourceVersion as preconditions; here they are treated as on any new object. */
+/** Serves a legacy binding. Unlike in the binding subresource, uid and resourceVersion are not preconditions here. */
 function bindByName(server: Server, call: Call, ctx: Context): void {
   const binding = decode(call, bindingKind);
   const { uid: _, resourceVersion: __, ...metadata } = binding.metadata;
@@ -307,7 +307,7 @@ export function onRetry(server: Server, { id }: RequestRetry, ctx: Context): voi
 
 const TIMED_OUT = timeout('request did not complete within requested timeout - context deadline exceeded', 0);
 
-/** Times out a call that etcd did not answer. */
+/** Times out a call that got no response from etcd. */
 export function expire(server: Server, pending: CallPending, ctx: Context): void {
   rejectCall(server, resetForRetry(pending.call), TIMED_OUT, 0, ctx);
 }

@@ -8,7 +8,7 @@ import { closeStreams } from './storage/pod-streams.ts';
 
 const CLOSED: ApiClosed = { type: 'api-closed' };
 
-/** Connected clients notice immediately. A restart creates a new incarnation of the actor, which gets none of this one's messages. */
+/** Ends the process, closing all client connections. A restart creates a new actor instance, which gets none of the old one's messages. */
 export function endProcess(server: Server, ctx: Context): void {
   for (const watchId of server.etcdWatches.keys()) {
     const cancel: EtcdCancelWatch = { type: 'etcd-cancel-watch', watchId };

@@ -15,13 +15,13 @@ export interface FieldIndex {
 export interface Resource {
   readonly kind: Kind;
   readonly group: string;
-  /** Plural. */
+  /** The plural name. */
   readonly resource: string;
-  /** `deployments.apps`: names the resource in errors and caches. */
+  /** The qualified name used in errors and caches, such as `deployments.apps`. */
   readonly name: string;
-  /** In etcd: `/registry/deployments/`. */
+  /** The etcd key prefix, such as `/registry/deployments/`. */
   readonly prefix: string;
-  /** A DELETE answers with the object and not with a Status (ReturnDeletedObject). */
+  /** Whether a DELETE returns the object rather than a Status (ReturnDeletedObject). */
   readonly returnsDeleted: boolean;
   /** The TTL in etcd; 0 for none. Only Events have one. */
   readonly ttlSeconds: number;
@@ -30,7 +30,7 @@ export interface Resource {
   readonly custom: boolean;
 }
 
-/** Where storage differs from `/registry/<plural>/` (kubeapiserver.NewStorageFactory and the generic registry's paths). */
+/** The etcd prefixes that differ from `/registry/<plural>/` (kubeapiserver.NewStorageFactory and the generic registry's paths). */
 const prefixes: Readonly<Record<string, string>> = {
   nodes: '/registry/minions/',
   services: '/registry/services/specs/',
@@ -61,7 +61,7 @@ const returnDeleted = new Set([
   'resourceslices.resource.k8s.io',
 ]);
 
-/** Whether a DELETE of such a resource (`pods`, `csinodes.storage.k8s.io`) answers with the object. */
+/** Whether a DELETE of this resource, such as `pods` or `csinodes.storage.k8s.io`, returns the object. */
 export function returnsDeleted(name: string): boolean {
   return returnDeleted.has(name);
 }
@@ -119,7 +119,7 @@ export class Scheme {
     return undefined;
   }
 
-  /** By `deployments.apps`. Throws for a resource that is not served: a programming error. */
+  /** Looks up a resource by a name such as `deployments.apps`. Throws if it is not served, which indicates a bug. */
   byName(name: string): Resource {
     const resource = this.resources.find((candidate) => candidate.name === name);
     if (!resource) throw new Error(`no resource ${name}`);
@@ -127,14 +127,14 @@ export class Scheme {
   }
 }
 
-/** The etcd key of an object; of all objects in a namespace when `name` is ''. */
+/** Returns an object's etcd key, or the key prefix of the namespace if `name` is ''. */
 export function keyIn(resource: Resource, namespace: string, name: string): string {
   return resource.kind.namespaced && namespace !== '' ? `${resource.prefix}${namespace}/${name}` : resource.prefix + name;
 }
 
 const fieldNames = new WeakMap<Kind, readonly string[]>();
 
-/** Which field selectors a kind knows. */
+/** Returns the fields that a kind supports in field selectors. */
 export function selectableFieldsOf(kind: Kind): readonly string[] {
   let names = fieldNames.get(kind);
   if (!names) {

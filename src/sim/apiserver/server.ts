@@ -41,9 +41,9 @@ export interface EventLease {
 export interface Server {
   readonly config: ServerConfig;
   scheme: Scheme;
-  /** By uid. */
+  /** CRDs by UID. */
   definitions: ReadonlyMap<string, KnownDefinition>;
-  /** By Resource.prefix: versions of one resource share a cache. */
+  /** Watch caches by Resource.prefix, so all versions of a resource share one cache. */
   caches: ReadonlyMap<string, WatchCache>;
   readonly etcd: EtcdClient;
   readonly flowControl: FlowControl;
@@ -61,12 +61,12 @@ export interface Server {
   /** The impersonation mode that last succeeded for each user. */
   impersonationModes: Map<string, string>;
   phase: 'starting' | 'ready' | 'stopped';
-  /** Requests that came before the caches were filled. */
+  /** Requests that arrived before the caches were filled. */
   early: { readonly request: ApiRequest; readonly client: ActorId }[];
   /** The latest revision reported by etcd. A gap means that messages were lost. */
   revision: number;
   eventLease: EventLease | undefined;
-  /** The revision that the next compaction goes to; 0 before the first one. */
+  /** The target revision of the next compaction, or 0 before the first. */
   compactTo: number;
   allocator: ServiceAllocator;
   /** Cluster IP changes still to be recorded as IPAddress objects; empty between messages. */
@@ -78,14 +78,14 @@ export interface Server {
   results: { readonly parent: number; readonly response: ApiResponse }[];
 }
 
-/** Throws NoSuchPath for a custom resource whose definition has gone since the request was routed. */
+/** Returns a resource's cache. Throws NoSuchPath if its CRD was deleted after the request was routed. */
 export function cacheOf(server: Server, resource: Resource): WatchCache {
   const cache = server.caches.get(resource.prefix);
   if (!cache) throw resource.custom ? new NoSuchPath() : new Error(`no cache for ${resource.name}`);
   return cache;
 }
 
-/** The cache of `pods` or `resourcequotas`, for admission and the like; undefined where the kind is not served. */
+/** Returns the cache for a resource name such as `pods`, or undefined if it is not served. */
 export function cacheNamed(server: Server, name: string): WatchCache | undefined {
   return server.caches.get(server.scheme.prefixes.get(name) ?? '');
 }
@@ -145,7 +145,7 @@ export function sendTxn(
   sendToEtcd(server, message, ctx, processingUs);
 }
 
-// ---- answers ----
+// ---- responses ----
 
 /** Responds to a call and records the outcomes of its stages. */
 export function finish(
@@ -214,7 +214,7 @@ function retryLater(server: Server, call: Call, delayUs: number, ctx: Context): 
 /** Records the progress of a call that is now waiting for a seat or for etcd. */
 export function explainWaiting(call: Call, ctx: Context): void {
   if (call.client === '') return;
-  // Copy to drop the spare capacity (sixteen slots) of a grown array, since this one is retained.
+  // This array is retained, so copy it to drop its spare capacity.
   call.stages = call.stages.slice();
   const explanation: RequestExplanation = { about: 'request', stages: call.stages, code: 0 };
   ctx.explain(explanation);

@@ -1,4 +1,4 @@
-// Conversion between API versions that share storage. etcd and the cache hold the storage version; requests see their own.
+// Converts between API versions that share storage. etcd and the cache hold the storage version; clients get the version they requested.
 import type { Kind } from '../api/kind.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Resource } from './scheme.ts';

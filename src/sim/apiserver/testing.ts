@@ -108,12 +108,12 @@ export class TestWorld {
     return this.kernel.stateOf(API_SERVER) as Server;
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   run(seconds: number): void {
     this.kernel.runUntil(this.kernel.nowUs + seconds * 1_000_000);
   }
 
-  /** Makes a request and waits for the answer (at most `seconds` of virtual time). */
+  /** Sends a request and waits up to `seconds` of virtual time for the response. */
   call(spec: RequestSpec, identity: Identity = ADMIN, seconds = 10): ApiResponse {
     const tag = ++this.tags;
     this.send(spec, identity, tag);
@@ -124,7 +124,7 @@ export class TestWorld {
     return answer;
   }
 
-  /** Makes a request without waiting; the answer comes out of `answer`. */
+  /** Sends a request without waiting. Returns a tag to pass to `answer`. */
   send(spec: RequestSpec, identity: Identity = ADMIN, tag = ++this.tags): number {
     const body: RequestInput = { type: 'ask', spec, tag, identity };
     this.kernel.input('client', body);

@@ -10,7 +10,7 @@ import type { Credentials } from '../wire/api.ts';
 import { cacheNamed } from './server.ts';
 import type { Server } from './server.ts';
 
-/** The audience of tokens that name none: the API server itself. */
+/** The default token audience, which is the API server itself. */
 export const AUDIENCE = 'https://kubernetes.default.svc';
 const ISSUER = 'https://kubernetes.default.svc.cluster.local';
 const HEADER = '{"alg":"RS256","kid":"wheelhouse"}';
@@ -110,7 +110,7 @@ export type TokenResult =
 const LEEWAY_S = 60;
 const NOT_OURS: TokenResult = { ok: false, error: '' };
 
-/** Models the union of --token-auth-file and the service account authenticators. `unixUs` is the time that a token must be valid at. */
+/** Authenticates a static token (--token-auth-file) or a service account token. The token must be valid at `unixUs`. */
 export function authenticateToken(server: Server, token: string, unixUs: number, audiences: readonly string[] = [AUDIENCE]): TokenResult {
   const known = server.config.tokens[token];
   if (known) return { ok: true, user: userOf(known), audiences: audiences.includes(AUDIENCE) ? [AUDIENCE] : [] };
@@ -130,12 +130,12 @@ export function authenticateToken(server: Server, token: string, unixUs: number,
   return { ok: true, user: { ...serviceAccountUser(namespace, name, uid), extra: extraOf(claims) }, audiences: common };
 }
 
-/** As Go prints a list of strings with %q. */
+/** Formats a list of strings like Go's %q. */
 function quoteList(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`;
 }
 
-/** Models serviceaccount.validator and legacyValidator: time, account, and what the token is bound to. */
+/** Checks a token's validity period, service account and bound object (models serviceaccount.validator and legacyValidator). */
 function claimError(server: Server, claims: Claims, namespace: string, name: string, unixUs: number): string | undefined {
   const nowS = unixUs / 1_000_000;
   if (claims.nbf !== undefined && nowS + LEEWAY_S < claims.nbf) return 'service account token is not valid yet';

@@ -34,7 +34,7 @@ export interface Watcher extends Scope {
   readonly fromRevision: number;
 }
 
-/** `name`: by the etcd key of the one object; `field`: by the value of the indexed field. */
+/** A watcher's index bucket. `value` is the object's etcd key for `name`, and the indexed field's value for `field`. */
 export interface WatcherIndexKey {
   readonly by: 'all' | 'namespace' | 'name' | 'field';
   readonly value: string;
@@ -97,7 +97,7 @@ export class WatchCache {
     return this.objects.get(key);
   }
 
-  /** Objects in the order of their keys. */
+  /** Lists the objects in scope, sorted by key. */
   list(scope: Scope): readonly ApiObject[] {
     const candidates = this.candidates(scope);
     if (!scope.labels && !scope.fields) return candidates;
@@ -123,7 +123,7 @@ export class WatchCache {
     this.ready = true;
   }
 
-  /** Applies a change that etcd reports and tells the watchers. */
+  /** Applies an etcd event and notifies the watchers. */
   apply({ type, kv, previous }: EtcdEvent, nowUs: number, deliver: Deliver): void {
     if (kv.modRevision <= this.revision && this.alreadyHas(kv.key, type, kv.modRevision)) return;
     const old = previous?.value;
@@ -155,7 +155,7 @@ export class WatchCache {
     this.watchers.remove(watcher);
   }
 
-  /** Visits all watchers; for bookmarks and timeouts. */
+  /** Visits all watchers, to send bookmarks and check timeouts. */
   forEachWatcher(visit: (watcher: Watcher) => void): void {
     this.watchers.forEach(visit);
   }
@@ -291,7 +291,7 @@ export class WatchCache {
     if (watchers) for (const watcher of watchers) this.sendIfMatching(watcher, event, deliver);
   }
 
-  /** A change of labels or fields makes an object appear or vanish for a watcher with a selector. */
+  /** Sends an event if it matches the watcher's selector. An object that starts or stops matching is sent as ADDED or DELETED. */
   private sendIfMatching(watcher: Watcher, event: CacheEvent, deliver: Deliver): void {
     if (event.revision <= watcher.fromRevision) return;
     const now = event.type !== 'DELETED' && this.matches(watcher, event.object);

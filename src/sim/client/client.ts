@@ -125,7 +125,7 @@ export class ApiClient<T> {
     this.sendAfter(ctx, 0, { spec, identity, tag, informer: '', retries: 0 });
   }
 
-  /** Handles one message of the API server or one of the client's own timers. */
+  /** Handles a message from the API server or one of the client's own timers. */
   receive(ctx: Context, message: ClientMessage): readonly ClientEvent<T>[] {
     switch (message.type) {
       case 'watch-event':
@@ -218,7 +218,7 @@ export class ApiClient<T> {
     return bucket;
   }
 
-  /** LIST and WATCH of informers are not held back by the rate limiter. */
+  /** Sends an informer's LIST or WATCH, bypassing the rate limiter. */
   private sendForInformer(ctx: Context, informer: Informer, spec: RequestSpec): number {
     return this.send(ctx, { spec, identity: this.identity, tag: undefined, informer: informer.spec.name, retries: 0 });
   }

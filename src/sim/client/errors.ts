@@ -1,7 +1,7 @@
 import type { ApiResponse } from '../wire/api.ts';
 import { failure } from '../api/status.ts';
 
-/** Returns the body of an error response as a Status, even if the server answered in plain text. */
+/** Returns the body of an error response as a Status, even if the server sent plain text. */
 export function statusOf({ code, body }: ApiResponse): ApiResponse['body'] {
   const { plainText } = body as { readonly plainText?: string };
   return plainText === undefined ? body : (failure(code, ...genericErrorFor(code, plainText.trim())) as unknown as ApiResponse['body']);

@@ -50,7 +50,7 @@ interface SeriesEvent {
 
 const NO_SOURCE = {};
 
-/** A write of an event; plain data, to be kept as the tag of the request. */
+/** An attempt to write an event. Plain data, so that it can be stored as the request's tag. */
 export interface EventAttempt {
   readonly key: string;
   readonly spec: RequestSpec;

@@ -11,7 +11,7 @@ export interface InformerSpec {
   /** The name that the owner looks it up by, usually the resource's plural. */
   readonly name: string;
   readonly gvr: GroupVersionResource;
-  /** Absent: all namespaces. */
+  /** The namespace to watch. Defaults to all namespaces. */
   readonly namespace?: string;
   readonly options?: RequestOptions;
   readonly indexers?: Readonly<Record<string, Indexer>>;
@@ -39,7 +39,7 @@ export class Informer {
   /** The id of the LIST or WATCH in flight. */
   requestId = 0;
   resourceVersion = '';
-  /** True after the first LIST: before it the component must not act. */
+  /** True after the first LIST. The component must not act before then. */
   synced = false;
   failures = 0;
   objects = new CowMap<ApiObject>();
@@ -50,7 +50,7 @@ export class Informer {
     this.indexes = Object.entries(spec.indexers ?? {}).map(([name, indexer]) => ({ name, indexer, keys: new CowMultiMap<true>() }));
   }
 
-  /** By `namespace/name` (or `name`). */
+  /** Gets an object by `namespace/name`, or by `name` if it is cluster-scoped. */
   get(key: string): ApiObject | undefined {
     return this.objects.get(key);
   }

@@ -10,7 +10,7 @@ const EPOCH_US = 1_767_225_600_000_000;
 const S = 1_000_000;
 const random = Prng.stream(1, 'leases');
 
-/** Candidates that share one Lease; a request is answered at once. */
+/** Candidates that compete for one Lease. Requests complete immediately. */
 class Race {
   lease: Lease | undefined;
   version = 0;

@@ -33,8 +33,8 @@ export type ElectionStep =
 const JITTER = 1.2;
 
 /**
- * One candidate. Call `attempt`, then pass every response to `onAnswer`; after a 'wait', call `attempt` again. 'stop' means that it was the
- * leader and failed to renew in time.
+ * A leader election candidate. Call `attempt` and pass every response to `onAnswer`; after a 'wait', call `attempt` again. 'stop' means
+ * that the candidate was the leader but failed to renew in time.
  */
 export class LeaderElector {
   readonly config: LeaderElectionConfig;
@@ -58,7 +58,7 @@ export class LeaderElector {
     return this.observed;
   }
 
-  /** Begins one attempt to get or keep the lease. */
+  /** Starts an attempt to acquire or renew the lease. */
   attempt(clock: Clock): RequestSpec {
     if (this.leading && this.observed && this.holder === this.config.identity) return this.update(clock, this.observed);
     this.step = 'get';

@@ -60,7 +60,7 @@ export function patchRequest(
   return spec('patch', gvr, namespace, name, patch, subresource, NO_OPTIONS, patchType);
 }
 
-/** `deleteOptions` as in the API: gracePeriodSeconds, preconditions, propagationPolicy. */
+/** `deleteOptions` is the API's DeleteOptions: gracePeriodSeconds, preconditions and propagationPolicy. */
 export function deleteRequest(gvr: GroupVersionResource, namespace: string, name: string, deleteOptions?: unknown): RequestSpec {
   return spec('delete', gvr, namespace, name, deleteOptions);
 }

@@ -1,5 +1,5 @@
-// Client-side rate limits in a whole cluster with default flags. A real kube-controller-manager that was given the same
-// Deployment created the Job's pod within a second and renewed its lease every two seconds throughout.
+// Tests client-side rate limits in a whole cluster with default flags. With the same Deployment, a real kube-controller-manager created the
+// Job's pod within a second and kept renewing its lease every two seconds.
 import { expect, it } from 'vitest';
 import { TestCluster, deployment } from '../../testing/clusters.ts';
 import type { Lease } from '../api/generated/types.ts';

@@ -92,7 +92,7 @@ export class WorkQueue {
     this.add(timer.key, cause);
   }
 
-  /** Takes the next key; call `done` when it has been worked on. */
+  /** Takes the next key. Call `done` after processing it. */
   take(): { readonly key: string; readonly cause: MessageId } | undefined {
     if (this.line.size === 0) return undefined;
     const [key, cause] = this.line.entries().next().value as [string, MessageId];

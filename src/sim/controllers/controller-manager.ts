@@ -64,7 +64,7 @@ export class ControllerManagerState {
   readonly args: ControllerManagerArgs;
   readonly options: Options;
   readonly client: ApiClient<Tag>;
-  /** By controller name, in the order of the list. */
+  /** Controller runs by name, in the order of the program's controller list. */
   readonly runs = new Map<string, ControllerRun>();
   leader: LeaderLoop | undefined;
   leaseEvents: EventRecorder;

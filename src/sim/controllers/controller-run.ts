@@ -15,7 +15,7 @@ export type Tag =
   | { readonly kind: 'event'; readonly controller: string }
   | { readonly kind: 'lease'; readonly attempt: number };
 
-/** Sent to itself by the manager when a worker takes a key, so that the sync has its own entry and time in the trace. */
+/** The manager sends this to itself when a worker takes a key, so that the sync gets its own timed entry in the trace. */
 export interface SyncMessage {
   readonly type: 'sync';
   readonly controller: string;
@@ -25,7 +25,7 @@ export interface PeriodTimer {
   readonly type: 'period';
   readonly controller: string;
 }
-/** The pause before a round's writes is over. */
+/** Timer that ends the pause before a round's writes. */
 export interface PauseTimer {
   readonly type: 'pause-over';
   readonly controller: string;
@@ -39,7 +39,7 @@ export interface EventRetryTimer {
 /** Simulated processing time from taking a key to the first write. */
 const SYNC_US = 1000;
 
-/** A sync between two rounds: `results` fills up as answers arrive. */
+/** A sync between two rounds. `results` fills up as responses arrive. */
 interface OpenSync {
   readonly writes: readonly (Write | CloudCall)[];
   readonly results: (WriteResult | undefined)[];
@@ -51,7 +51,7 @@ interface OpenSync {
 export interface RunSettings {
   readonly identity: Identity;
   readonly workers: number;
-  /** 0: no periodic sync. */
+  /** The interval of the periodic sync, or 0 if there is none. */
   readonly periodUs: number;
 }
 
@@ -100,7 +100,7 @@ export class ControllerRun {
     else this.queue.add(key, ctx.messageId);
   }
 
-  /** Gives waiting keys to idle workers. */
+  /** Assigns queued keys to idle workers. */
   dispatchKeys({ ctx, scope }: RunContext): void {
     if (!this.started) return;
     while (this.busy < this.settings.workers) {

@@ -76,19 +76,16 @@ export interface Round<P> {
 
 export type Enqueue = (key: string, delayUs?: number) => void;
 
-/**
- * `S` is the controller's own state between syncs (expectations, timers due), plain data; `P` is the progress of one
- * sync between rounds, plain data.
- */
+/** `S` is the controller's state between syncs, such as expectations. `P` is a sync's progress between rounds. Both are plain data. */
 export interface Controller<S = unknown, P = unknown> {
-  /** `deployment-controller`: its name in events, its service account in kube-system, and its queue's name. */
+  /** A name such as `deployment-controller`, used for the event source, the service account in kube-system and the queue. */
   readonly name: string;
   /**
    * Overrides for controllers whose real service account (`node-controller`; '' for the manager's own) or event source differs from `name`.
    */
   readonly serviceAccount?: string;
   readonly eventSource?: string;
-  /** Plurals of the shared informers it listens to. */
+  /** The shared informers that the controller listens to, by plural name. */
   readonly watches: readonly string[];
   /** Also watches every custom resource, each through an informer named like `widgets.example.org`. */
   readonly followsCustomResources?: boolean;
@@ -102,7 +99,7 @@ export interface Controller<S = unknown, P = unknown> {
   /** Enqueues '' at startup and at this interval, for loops that scan everything. `periodOption` names the flag that sets it. */
   readonly periodUs?: number;
   readonly periodOption?: string;
-  /** A key is dropped after this many failures, until it is enqueued again. Absent: retry forever. */
+  /** A key is dropped after this many failures, until it is enqueued again. If unset, keys are retried forever. */
   readonly maxRetries?: number;
   /**
    * Extra processing time of a sync in µs, for controllers that scan many objects. Changes that arrive meanwhile are batched into the next

@@ -62,7 +62,7 @@ export function customInformer({ group, resource: plural }: GroupVersionResource
 
 const byKind = new Map(allKinds.map((kind) => [`${apiVersionOf(kind.group, kind.version)}/${kind.kind}`, resource(kind)]));
 
-/** The resource of a built-in kind in its preferred version, whatever version is asked for. */
+/** Returns a built-in kind's resource in its preferred version. */
 export function resourceOfKind(group: string, kind: string): Resource | undefined {
   const found = allKinds.find((each) => each.group === group && each.kind === kind);
   return found && resource(found);

@@ -27,7 +27,7 @@ import { END, write } from './writes.ts';
 const MANAGER = 'endpointslicemirroring-controller.k8s.io';
 const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
 const LEADER = 'control-plane.alpha.kubernetes.io/leader';
-/** Annotations that mean something for the Endpoints object only. */
+/** Annotations that only apply to the Endpoints object, and so are not copied to slices. */
 const NOT_COPIED = new Set([TRIGGER_TIME, 'kubectl.kubernetes.io/last-applied-configuration']);
 
 export interface State {

@@ -2,7 +2,7 @@
 import { parseGoDuration } from '../../go/duration.ts';
 import { OptionError } from '../../base/option-error.ts';
 
-/** `duration` in Go's notation (`1m30s`), held as microseconds; `boolean` as 0 or 1. */
+/** A `duration` is written in Go's notation (`1m30s`) and stored as microseconds. A `boolean` is stored as 0 or 1. */
 type FlagType = 'duration' | 'number' | 'boolean' | 'text';
 interface Flag {
   readonly type: FlagType;
@@ -59,7 +59,7 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'mirroring-concurrent-service-endpoint-syncs': number(5),
   'mirroring-endpointslice-updates-batch-period': duration('0s'),
   'mirroring-max-endpoints-per-subset': number(1000),
-  // 0: not set.
+  // 0 means not set.
   'node-cidr-mask-size': number(0),
   'node-cidr-mask-size-ipv4': number(0),
   'node-eviction-rate': number(0.1),
@@ -72,11 +72,11 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'service-cluster-ip-range': stringFlag(''),
   'terminated-pod-gc-threshold': number(12_500),
   'unhealthy-zone-threshold': number(0.55),
-  // As kubeadm sets it; the program's own default is false.
+  // kubeadm sets this to true, although the binary's default is false.
   'use-service-account-credentials': boolean(true),
 };
 
-/** Real flags that tune something which is not simulated, so that the command line of a real cluster can be used. */
+/** Flags that have no effect in the simulation. They are accepted so that a real cluster's command line can be reused. */
 const INEFFECTIVE: ReadonlyMap<string, string> = new Map([
   ['attach-detach-reconcile-sync-period', 'attached volumes are not verified periodically'],
   ['cluster-name', 'nothing is named after the cluster'],
@@ -87,7 +87,7 @@ const INEFFECTIVE: ReadonlyMap<string, string> = new Map([
   ['route-reconciliation-period', 'there is no route controller'],
 ]);
 
-/** One line for each of the flags that is accepted but changes nothing. */
+/** Returns a warning for each given flag that has no effect. */
 export function flagWarnings(flags: Readonly<Record<string, string>>): readonly string[] {
   return [...INEFFECTIVE].filter(([name]) => name in flags).map(([name, why]) => `flag --${name} has no effect: ${why}`);
 }

@@ -56,7 +56,7 @@ export function enqueueConcerned({ type, object, old }: Change, owners: Informer
   return owner;
 }
 
-/** The reference that a controller puts into what it creates or adopts (metav1.NewControllerRef). */
+/** Builds the owner reference that a controller sets on objects it creates or adopts (metav1.NewControllerRef). */
 export function controllerRef(owner: ApiObject): OwnerReference {
   return {
     apiVersion: owner.apiVersion,
@@ -89,7 +89,7 @@ export function adoptPatch(owner: ApiObject, dependent: ApiObject, finalizer?: s
   };
 }
 
-/** The strategic patch by which an object that the selector no longer matches is released. */
+/** Builds the strategic merge patch that releases an object which no longer matches the selector. */
 export function releasePatch(owner: ApiObject, dependent: ApiObject, finalizer?: string): unknown {
   const withoutFinalizer = finalizer === undefined ? {} : { '$deleteFromPrimitiveList/finalizers': [finalizer] };
   return {

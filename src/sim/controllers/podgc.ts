@@ -16,7 +16,7 @@ const PERIOD_US = 20_000_000;
 const QUARANTINE_US = 40_000_000;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-/** When the quarantine of a missing node ends. */
+/** The time at which each missing node's quarantine ends. */
 export interface State {
   readonly quarantine: Map<string, number>;
 }
@@ -111,7 +111,7 @@ function expireQuarantine(missing: ReadonlySet<string>, { quarantine }: State, {
   return over.filter((name) => missing.has(name));
 }
 
-/** Pods of the nodes that the API server says do not exist. */
+/** Returns the pods of nodes that the API server confirmed as deleted. */
 function orphans(names: readonly string[], results: readonly WriteResult[], scope: Scope): readonly PodDeletion[] {
   const gone = names.filter((_, i) => results[i]?.code === 404);
   return gone.flatMap((name) =>

@@ -17,7 +17,7 @@ export function readySinceUs(pod: Pod): number {
   return condition?.status === 'True' && condition.lastTransitionTime ? (parseTime(condition.lastTransitionTime) ?? 0) : 0;
 }
 
-/** Ready, and for at least minReadySeconds. */
+/** Whether the pod has been ready for at least minReadySeconds. */
 export function isAvailable(pod: Pod, minReadySeconds: number, unixUs: number): boolean {
   if (!isReady(pod)) return false;
   if (minReadySeconds === 0) return true;
@@ -35,7 +35,7 @@ export function isActive(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp === undefined && !isTerminal(pod);
 }
 
-/** Being deleted, and its containers may still run. */
+/** Whether the pod is being deleted but has not finished yet. */
 export function isTerminating(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp !== undefined && !isTerminal(pod);
 }

@@ -47,7 +47,7 @@ function ranges(scope: Scope): readonly ServiceCIDR[] {
   return [...scope.informer('servicecidrs').objects.values()] as ServiceCIDR[];
 }
 
-/** The ranges that an address of a Service is in. */
+/** Returns the ServiceCIDRs that contain an address. */
 function rangesContaining({ metadata }: IPAddress, scope: Scope): readonly ServiceCIDR[] {
   const ip = parseIp(metadata.name ?? '');
   if (!ip || metadata.labels?.[MANAGED_BY] !== 'ipallocator.k8s.io') return [];

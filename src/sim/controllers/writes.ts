@@ -3,7 +3,7 @@ import type { RequestSpec } from '../client/requests.ts';
 import { errorText, isSuccess } from './api-errors.ts';
 import type { Round, Write, WriteResult } from './controller.ts';
 
-/** Ends a sync: nothing to write, nothing to wait for. */
+/** The empty round, which ends a sync. */
 export const END: Round<never> = {};
 
 export function write(purpose: string, spec: RequestSpec): Write {

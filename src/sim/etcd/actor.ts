@@ -27,7 +27,7 @@ export type EtcdMessage =
   | EtcdConnection
   | MemberMessage;
 
-/** The write-ahead log reached the disk: the transactions that waited for it are committed. */
+/** Signals that the write-ahead log is on disk, so that the waiting transactions can be committed. */
 const SYNCED: EtcdSynced = { type: 'etcd-synced' };
 
 /**
@@ -69,7 +69,7 @@ export interface EtcdArguments {
   readonly options?: Readonly<Record<string, string>>;
 }
 
-/** Throws OptionError. */
+/** Creates the initial state. Throws OptionError for invalid arguments. */
 function newEtcd(id: ActorId, args: unknown): EtcdState {
   const { snapshot = [], flags = {}, options = {} } = (args ?? {}) as EtcdArguments;
   const members = membersOf(options);

@@ -35,7 +35,7 @@ export interface Member {
   asked: Map<number, PendingWrite>;
   reading: ReadBatch | undefined;
   nextReads: readonly Read[];
-  /** Watches that begin at a revision which this member does not have yet. */
+  /** Watches that start at a revision that this member has not reached yet. */
   early: readonly { readonly watch: EtcdWatch; readonly client: ActorId }[];
   /** Disconnected peers. Messages to them are dropped, as rafthttp does. */
   gone: ReadonlySet<ActorId>;

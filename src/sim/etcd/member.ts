@@ -45,7 +45,7 @@ function countOf(flags: Flags, name: string, usual: number): number {
   return Number(value);
 }
 
-/** Throws OptionError. */
+/** Creates a cluster member. Throws OptionError for invalid flags. */
 export function newMember(id: ActorId, members: readonly ActorId[], flags: Flags): Member {
   return {
     raft: newRaft(id, members),

@@ -7,7 +7,7 @@ export interface EtcdSnapshot {
   readonly compactRevision: number;
   readonly keys: number;
   readonly watches: number;
-  /** Transactions that wait for the disk. */
+  /** The number of transactions waiting for an fsync. */
   readonly waiting: number;
   readonly lastChanges: readonly EtcdChange[];
 }

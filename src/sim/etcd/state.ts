@@ -28,7 +28,7 @@ export interface EtcdState {
 const SYNC_MIN_US = 1_000;
 const SYNC_SPREAD_US = 1_000;
 
-/** How long a write of the log takes to reach the disk. */
+/** Returns the duration of one fsync of the log. */
 export function syncUs(ctx: Context): number {
   // With stable randomness a disk has one speed, so that an extra write does not change the timing of later ones.
   const random = ctx.stable?.streamFor(ctx.self, 'disk') ?? ctx.random;

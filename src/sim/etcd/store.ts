@@ -50,8 +50,8 @@ const PUT_RESULT: OperationResult = { op: 'put' };
 const ONE_PUT: readonly OperationResult[] = [PUT_RESULT];
 
 /**
- * etcd's MVCC store: every write transaction makes a revision, and the store can be read and watched as it was at any
- * revision since the last compaction. Values are objects by reference, stamped with their revision. An empty store is at revision 1, as etcd's is.
+ * etcd's MVCC store. Every write transaction creates a revision, and any revision since the last compaction can be read or watched. Values
+ * are objects held by reference and stamped with their revision. As in etcd, an empty store is at revision 1.
  */
 export class EtcdStore {
   revision = 1;
@@ -96,7 +96,7 @@ export class EtcdStore {
     return { succeeded, results, events, error: undefined };
   }
 
-  /** All changes from `startRevision` on of keys that begin with `prefix`; undefined if they have been compacted. */
+  /** Returns all changes to keys under `prefix` since `startRevision`, or undefined if they have been compacted. */
   eventsSince(prefix: string, startRevision: number): readonly EtcdEvent[] | undefined {
     if (startRevision < this.compactRevision) return undefined;
     const events: EtcdEvent[] = [];
@@ -168,7 +168,7 @@ export class EtcdStore {
     return this.leases.keepAlive(id, nowUs);
   }
 
-  /** Ends a lease: its keys are deleted in one revision. undefined if there is no such lease. */
+  /** Revokes a lease and deletes its keys in one revision. Returns undefined if there is no such lease. */
   revokeLease(id: number): readonly EtcdEvent[] | undefined {
     const keys = this.leases.revoke(id);
     if (!keys) return undefined;

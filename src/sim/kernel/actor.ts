@@ -69,8 +69,8 @@ export interface Context<Sent extends Body = RegisteredMessage> {
 }
 
 /**
- * A component. `receive` is synchronous and runs to completion; state is plain data (CowMap for what is large), so that
- * `clone` can copy containers and share everything immutable. The kind is the part of the id before the slash.
+ * A simulated component. `receive` is synchronous and runs to completion. State is plain data, with CowMap for large collections, so that
+ * `clone` can copy the containers and share everything immutable. `kind` is the part of the id before the slash.
  */
 export interface Actor<S = unknown, M extends Body = Body, Sent extends Body = RegisteredMessage> {
   readonly kind: string;

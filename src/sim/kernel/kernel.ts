@@ -21,8 +21,8 @@ export interface KernelConfig {
   /** Deep-freezes every message (development and tests), so that mutating shared data throws. */
   readonly freeze?: boolean;
   /**
-   * Keeps unrelated messages from changing random values: actors get `Context.stable` and one stream for each message type,
-   * and every link has a fixed latency.
+   * Keeps unrelated messages from changing random values: actors get `Context.stable` and one stream per message type, and link latencies
+   * are fixed.
    */
   readonly stableRandom?: boolean;
 }
@@ -130,7 +130,7 @@ export class Kernel {
     return this.queue.peekTimeUs();
   }
 
-  /** Cause of the next event: a fan-out is the run of events with one cause, one time and one type. */
+  /** Returns the cause of the next event. Consecutive events with the same cause, time and type form a fan-out. */
   nextCause(): MessageId {
     return this.queue.peekCause();
   }

@@ -1,7 +1,7 @@
 import type { Prng } from '../../base/prng.ts';
 import type { LinkFault } from './actor.ts';
 
-/** One way, in microseconds: base plus a uniform jitter in [0, jitterUs). */
+/** One-way latency in microseconds: `baseUs` plus a uniform jitter in [0, jitterUs). */
 export interface Latency {
   readonly baseUs: number;
   readonly jitterUs: number;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EventQueue } from './queue.ts';
 
-/** Few different times, so that many events tie. */
+/** Use few distinct times, so that many events tie. */
 const step = fc.oneof(
   { weight: 6, arbitrary: fc.record({ delayUs: fc.nat(6), isTimer: fc.boolean() }) },
   { weight: 3, arbitrary: fc.constant('pop' as const) },

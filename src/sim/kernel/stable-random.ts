@@ -2,8 +2,8 @@ import { CowMap } from '../../base/cow-map.ts';
 import { Prng } from '../../base/prng.ts';
 
 /**
- * Random values that depend only on the seed and on an identity, such as `pods/default/web`, and not on what else was drawn
- * before. Names, UIDs and addresses come from here, so that they survive changes to the simulator (docs/formats.md).
+ * Random values that depend only on the seed and an identity such as `pods/default/web`, not on earlier draws. Names, UIDs and addresses
+ * come from here, so that they stay the same when the simulator changes (docs/formats.md).
  */
 export class StableRandom {
   private readonly seed: number;
@@ -20,7 +20,7 @@ export class StableRandom {
     return Prng.keyed(this.seed, `${purpose} ${this.generations.get(identity) ?? 0} ${identity}`);
   }
 
-  /** Gives the next object with this identity other values: the next replica, or a pod that is created again. */
+  /** Advances an identity, so that its next object (another replica, or a recreated pod) gets different values. */
   advance(identity: string): void {
     this.generations.set(identity, (this.generations.get(identity) ?? 0) + 1);
   }

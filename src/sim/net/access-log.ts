@@ -1,7 +1,7 @@
 // Access log lines of nginx and Apache.
 import { dateParts } from './http-text.ts';
 
-/** A request in a server's log. */
+/** An access log entry. */
 export interface Access {
   readonly unixUs: number;
   readonly client: string;

@@ -17,7 +17,7 @@ export interface Range {
   readonly last: number;
 }
 
-/** host-local's range of an IPv4 CIDR: the first usable address is the gateway's. */
+/** Computes the host-local IPAM range of an IPv4 CIDR. The first usable address is reserved for the gateway. */
 export function rangeOf(cidr: string): Range | undefined {
   const [base = '', bits = ''] = cidr.split('/');
   const prefix = Number(bits);

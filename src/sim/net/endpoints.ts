@@ -32,7 +32,7 @@ const isReady = ({ endpoint: { conditions } }: PortEndpoint): boolean => conditi
 const isServingTerminating = ({ endpoint: { conditions } }: PortEndpoint): boolean =>
   conditions?.serving !== false && conditions?.terminating === true;
 
-/** The endpoints behind a port, which the slices know by its name and protocol. */
+/** Returns the endpoints of a Service port, matched by port name and protocol. */
 export function usableEndpoints(
   slices: readonly EndpointSlice[],
   port: Pick<ServicePort, 'name' | 'protocol'>,
@@ -50,7 +50,7 @@ export function usableEndpoints(
   };
 }
 
-/** Nodes with an endpoint that takes connections, whatever the port. */
+/** Returns the nodes that have a ready endpoint on any port. */
 export function readyNodes(slices: readonly EndpointSlice[]): readonly string[] {
   const ready = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
   return [...new Set(ready.map(({ nodeName = '' }) => nodeName))];
@@ -64,7 +64,7 @@ export function countReadyOnNode(slices: readonly EndpointSlice[], node: string)
   return new Set(there.flatMap(({ addresses }) => addresses)).size;
 }
 
-/** `10.244.1.2:80`, `[fd00::2]:80` */
+/** Formats `10.244.1.2:80` or `[fd00::2]:80`. */
 export function joinHostPort({ address, port }: Pick<Target, 'address' | 'port'>): string {
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
 }
@@ -80,7 +80,7 @@ export function readyAddresses(slices: readonly EndpointSlice[], { name = '' }: 
   return [...new Set(ready)].sort();
 }
 
-/** Sorted as strings, which is the order of kube-proxy's rules. A pod moving between slices can appear in two of them. */
+/** Returns a port's endpoints, sorted as strings like kube-proxy's rules. A pod moving between slices can appear in both. */
 function portEndpoints(
   slices: readonly EndpointSlice[],
   { name = '', protocol = 'TCP' }: Pick<ServicePort, 'name' | 'protocol'>,
@@ -101,7 +101,7 @@ function portEndpoints(
   return [...known].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, target]) => target);
 }
 
-/** Hints hold only if every ready endpoint has one and at least one is for this node, or else for its zone. */
+/** Filters by topology hints. They only apply if every ready endpoint has a hint and at least one names this node, or else its zone. */
 function applyTopologyHints(ready: readonly PortEndpoint[], { node, zone }: TrafficOrigin): readonly PortEndpoint[] {
   for (const [list, name] of [
     ['forNodes', node],

@@ -16,7 +16,7 @@ export function headerOf({ headers }: RawHttpRequest, name: string): string {
   return headers.find(([each]) => each.toLowerCase() === name)?.[1] ?? '';
 }
 
-/** Whether the connection stays open after the answer. */
+/** Whether the connection stays open after the response. */
 export function isKeepAlive(asked: RawHttpRequest): boolean {
   const connection = headerOf(asked, 'connection').toLowerCase();
   return asked.version === 'HTTP/1.1' ? connection !== 'close' : connection === 'keep-alive';
@@ -57,7 +57,7 @@ function bodyEnd(text: string, asked: RawHttpRequest): string | undefined {
   return bytes.length < length ? undefined : textOfBytes(bytes.subarray(length));
 }
 
-/** A request as its client writes it. */
+/** Serializes a request as HTTP text. */
 export function requestText({ method, path, version, headers, body = '' }: RawHttpRequest): string {
   const length = body === '' ? [] : [['Content-Length', String(bytesOfText(body).length)] as const];
   return `${method} ${path} ${version}\r\n${[...headers, ...length].map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
@@ -116,7 +116,7 @@ export function nginxPage(title: string, server: string): string {
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** Day, month's name, year and time of day. */
+/** Splits a time into day, month name, year and time of day. */
 export function dateParts(unixUs: number): {
   readonly day: string;
   readonly month: string;

@@ -28,7 +28,7 @@ function resolverOf(text: string): Resolver {
   };
 }
 
-/** In the order in which they are tried. */
+/** Returns the names to look up for a host, in the order in which the resolver tries them. */
 export function candidateNames(host: string, { searches, ndots }: Resolver): readonly string[] {
   const name = host.toLowerCase();
   if (name.endsWith('.')) return [name.slice(0, -1)];

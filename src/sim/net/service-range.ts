@@ -1,16 +1,16 @@
-// The addresses that Services get: --service-cluster-ip-range of one IPv4 network (models ipallocator's bounds).
+// The Service IP range, from a single IPv4 --service-cluster-ip-range (models ipallocator's bounds).
 import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../api/validation/ip.ts';
 import type { IpRange } from '../api/validation/ip.ts';
 import { OptionError } from '../../base/option-error.ts';
 
 export interface ServiceRange {
-  /** `10.96.0.0/16`. */
+  /** The range in CIDR notation, such as `10.96.0.0/16`. */
   readonly cidr: string;
   /** The network's own address, as a number. */
   readonly network: number;
   /** Number of allocatable addresses: all but the network and broadcast addresses. */
   readonly size: number;
-  /** The lower part is for addresses that users choose. */
+  /** The size of the lower band, which is set aside for addresses that users choose. */
   readonly staticSize: number;
 }
 

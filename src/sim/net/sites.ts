@@ -20,7 +20,7 @@ export function siteNamed(host: string): Site | undefined {
 
 export const siteAt = (address: string): Site | undefined => SITES.find((site) => site.address === address);
 
-/** Its only page. */
+/** Returns the response for a site's only page. */
 export function pageOf({ title }: Site, asked: RawHttpRequest | undefined, unixUs: number): string {
   const body = `<html><head><title>${title}</title></head>\n<body><h1>${title}</h1>\n<p>This page stands in for the real one: Wheelhouse does not simulate the network outside the cluster.</p>\n</body></html>\n`;
   return asked ? writeHttp({ status: 200, type: 'text/html', body }, asked, '', unixUs) : '';

@@ -1,9 +1,9 @@
 import type { BodyText } from '../api/decode-body.ts';
 
-/** A request body as it came over HTTP, still to be decoded; `document` where a reader other than JSON's has parsed it. */
+/** An undecoded HTTP request body. `content.document` is set if a non-JSON parser has already parsed it. */
 export class EncodedBody {
   readonly content: BodyText;
-  /** Why the text cannot be read at all, in the reader's words. */
+  /** The parser's error message, if the text could not be parsed. */
   readonly unreadable: string | undefined;
   constructor(content: BodyText, unreadable?: string) {
     this.content = content;

@@ -6,7 +6,7 @@ import type { NodeMetrics, PodMetrics } from '../api/metrics.ts';
 
 const column = (name: string, format: string, description = ''): Column => ({ name, type: 'string', format, description, priority: 0 });
 
-/** Sums over containers. */
+/** Returns a node's usage, or the sum over a pod's containers. */
 function total(metrics: NodeMetrics | PodMetrics, resource: 'cpu' | 'memory'): Cell {
   const used = 'usage' in metrics ? [metrics.usage] : metrics.containers.map(({ usage }) => usage);
   return formatQuantity(used.reduce((sum, usage) => addQuantities(sum, parseQuantity(usage[resource])), ZERO_QUANTITY));

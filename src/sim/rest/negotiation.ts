@@ -2,7 +2,7 @@
 import { failure, unsupportedMedia } from '../api/status.ts';
 import type { Status } from '../api/status.ts';
 
-/** `as` is what a client asked to have the object converted to: Table, PartialObjectMetadata, PartialObjectMetadataList. */
+/** `as` is the conversion that the client requested: Table, PartialObjectMetadata or PartialObjectMetadataList. */
 export interface OutputForm {
   readonly media: 'json' | 'yaml';
   readonly as: string;
@@ -38,7 +38,7 @@ function parseAccept(header: string): readonly MediaRange[] {
   return ranges.toSorted((a, b) => quality(b) - quality(a));
 }
 
-/** The form of an answer, or the 406. `streams` is true for lists, which can be watched. */
+/** Chooses the response format, or returns a 406 Status. `streams` is true for lists, which can be watched. */
 export function negotiate(accept: string | undefined, streams: boolean): OutputForm | Status {
   if (accept === undefined || accept === '') return JSON_FORM;
   const ranges = parseAccept(accept);
@@ -68,7 +68,7 @@ export function isPretty(wish: string | undefined, userAgent: string | undefined
 
 /** Returns an error if a discovery or version document cannot be served in the requested format. */
 export function documentFormatError(path: string, accept: string | undefined, negotiated: OutputForm | Status): Status | undefined {
-  // A client that takes nothing but protobuf gets JSON rather than nothing.
+  // A client that only accepts protobuf gets JSON rather than an error.
   if (accept?.includes('protobuf')) return undefined;
   const parts = path.split('/').filter((part) => part !== '');
   if (parts[0] === 'version') return 'kind' in negotiated || negotiated.media === 'yaml' ? unroutable(['application/json']) : undefined;
@@ -89,7 +89,7 @@ export function notAcceptable(): Status {
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${ACCEPTED_TYPES.join(', ')}`);
 }
 
-/** Streams are not written as YAML. */
+/** The error for a stream requested as YAML, which is not supported. */
 export function notStreamable(): Status {
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${STREAM_TYPES.join(', ')}`);
 }
@@ -114,10 +114,10 @@ export function unsupportedPatch(): Status {
   return failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
 }
 
-/** The version of apidiscovery.k8s.io that a client takes. */
+/** The version of apidiscovery.k8s.io that a client accepts. */
 export type AggregatedForm = 'v2';
 
-/** Whether an Accept header takes discovery as one document; kubectl prefers that. */
+/** Returns the aggregated discovery version that an Accept header requests, if any. kubectl prefers this form. */
 export function aggregatedForm(accept: string | undefined): AggregatedForm | undefined {
   const first = (accept ?? '').split(',')[0] ?? '';
   if (!first.includes('as=APIGroupDiscoveryList')) return undefined;

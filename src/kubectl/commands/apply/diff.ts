@@ -70,7 +70,7 @@ function* compare(shell: Shell): Task<boolean> {
     });
   const [first] = shell.errors;
   if (first) {
-    // Only the first error is printed, but the page also marks the locations of the others.
+    // kubectl prints only the first error. Keep the locations of all errors so that the page can mark them.
     const problems = shell.errors.flatMap((error) => error.problems);
     shell.errors.length = 0;
     throw first.copyWith({ problems });
@@ -96,7 +96,7 @@ function* pairOf(shell: Shell, item: Item, seen: Set<string>): Task<Pair> {
   return { name: fileName(item.kind, merged), live: from === undefined ? '' : toYaml(shell, from), merged: toYaml(shell, to) };
 }
 
-/** The merged object, without updating the last-applied annotation, which would always differ. */
+/** Computes the merged object. Leaves the last-applied annotation unchanged, because it would show up in every diff. */
 function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): Task<JsonObject> {
   if (shell.flags.on('server-side')) {
     const request = applyRequest(shell, item);

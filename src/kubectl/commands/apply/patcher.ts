@@ -23,7 +23,7 @@ import { deleteOptions } from '../delete.ts';
 
 const schemaFor = ({ kind }: Item): Schema | undefined => (kind.schema === undefined ? undefined : schemaOf(kind.schema));
 
-/** The live object, or undefined where there is none. */
+/** Fetches the live object. Returns undefined if it does not exist. */
 export function* liveObject(shell: Shell, item: Item): Task<JsonObject | undefined> {
   const failed = `error when retrieving current configuration of:\n${resourceLines(item)}\nfrom server for: "${item.file}": `;
   if (item.name === '') throw new KubectlError(`${failed}resource name may not be empty`);
@@ -39,7 +39,9 @@ export function* createLive(shell: Shell, item: Item, object: JsonObject, option
   return response.body as JsonObject;
 }
 
-/** The three-way merge patch from the last-applied, desired and live objects. With `noted`, it also updates the annotation. */
+/**
+ * Computes the three-way merge patch from the last-applied, desired and live objects. If `noted`, the patch also updates the annotation.
+ */
 export function patchFor(item: Item, live: JsonObject, noted = true): JsonObject {
   const text = lastApplied(live);
   return threeWayMergePatch(

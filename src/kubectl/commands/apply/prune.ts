@@ -50,7 +50,7 @@ export function* prunedKinds(shell: Shell): Task<readonly Mapping[]> {
   return found;
 }
 
-/** Previously applied objects of these kinds that this apply did not include. */
+/** Finds previously applied objects of these kinds that the current apply did not include. */
 export function* findPrunable(
   shell: Shell,
   kinds: readonly Mapping[],

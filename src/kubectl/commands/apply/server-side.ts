@@ -86,7 +86,7 @@ function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Task<Js
   return isErrorResponse(response) ? applied : (response.body as JsonObject);
 }
 
-/** Transfers the fields of client-side apply to the new manager; undefined if there is nothing to transfer. */
+/** Transfers the fields owned by client-side apply to the new manager. Returns undefined if there are none. */
 function movedFields(object: JsonObject, manager: string): readonly Entry[] | undefined {
   const entries = entriesOf(object);
   const isOld = (entry: Entry): boolean => entry.operation === 'Update' && (entry.subresource ?? '') === '' && names.has(entry.manager);

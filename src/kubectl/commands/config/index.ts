@@ -56,7 +56,7 @@ const renameContext: Command = {
   },
 };
 
-/** The flags that were given, as fields. */
+/** Converts the flags that were set to kubeconfig fields. */
 const fieldsFromFlags = ({ flags }: Shell, names: readonly string[]): JsonObject =>
   Object.fromEntries(names.filter((name) => flags.has(name)).map((name) => [name, flags.text(name)]));
 
@@ -86,7 +86,7 @@ const setContext: Command = {
 
 const EMBED_CERTS: Flag = bool('embed-certs');
 
-/** The field for a file flag: the path, or the file's content with --embed-certs. */
+/** Returns the kubeconfig field for a file flag: the path, or the file's content with --embed-certs. */
 function certificate(shell: Shell, name: string): JsonObject {
   const { flags, files } = shell;
   if (!flags.has(name)) return {};

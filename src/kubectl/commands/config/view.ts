@@ -12,7 +12,7 @@ import { CLUSTER_FIELDS, CONTEXT_FIELDS, USER_FIELDS } from './fields.ts';
 type Entries = Readonly<Record<string, object>>;
 const OMITTED = 'DATA+OMITTED';
 
-/** Entries sorted by name, with their fields in Go struct order; `null` if there are none. */
+/** Lists the entries sorted by name, with their fields in Go struct order. Returns null if there are none. */
 function namedEntries(entries: Entries, word: string, fields: Readonly<Record<string, unknown>>, isRaw: boolean): readonly object[] | null {
   const names = Object.keys(entries).sort();
   if (names.length === 0) return null;

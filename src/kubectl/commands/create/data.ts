@@ -1,4 +1,4 @@
-// The data of config maps and secrets: literals, files, and files of variables (models kubectl's pkg/cmd/create/create_configmap.go).
+// Collects ConfigMap and Secret data from literals, files and env files (models kubectl's pkg/cmd/create/create_configmap.go).
 import { goJson } from '../../../go/format.ts';
 import { configMapKey, regexMessage } from '../../../sim/api/validation/names.ts';
 import { sha256Hex } from '../../../base/sha256.ts';

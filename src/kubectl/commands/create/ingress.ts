@@ -4,7 +4,7 @@ import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
 import type { Generator } from './generator.ts';
 
-/** `host/path=service:port`, then perhaps `,tls` or `,tls=secret`. */
+/** Matches `host/path=service:port`, optionally followed by `,tls` or `,tls=secret`. */
 const RULE = /^[\w*\-.]*\/.*=[\w-]+:[\w-]+(?:,tls=?(?:[\w-]+)?)?/;
 
 function backend(text: string): JsonObject {

@@ -13,7 +13,7 @@ function blocksIn(text: string): readonly Block[] {
     .filter(({ base64 }) => base64.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(base64));
 }
 
-/** A DER sequence begins with 0x30, in base64 with an M. */
+/** A DER sequence starts with the byte 0x30, so its base64 form starts with `M`. */
 const isSequence = ({ base64 }: Block): boolean => base64.startsWith('M');
 
 export function requireKeyPair(certificate: string, key: string): void {

@@ -22,7 +22,7 @@ const serviceAccount: Generator = {
   make: (name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
 };
 
-/** `cpu=1,memory=1Gi` as quantities by name. */
+/** Parses `cpu=1,memory=1Gi` into a map from resource name to quantity. */
 export function resourceList(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
     (text === '' ? [] : text.split(',')).map((statement) => {

@@ -152,7 +152,10 @@ const clusterRole: Generator = {
 const NO_ACCOUNT = 'serviceaccount must be <namespace>:<name>';
 export const SUBJECT_FLAGS: readonly Flag[] = [flag('user', 'array'), flag('group', 'array'), flag('serviceaccount', 'array')];
 
-/** The subjects from --user, --group and --serviceaccount. `home` is the default namespace of accounts; if undefined, each needs one. */
+/**
+ * Builds the subjects from --user, --group and --serviceaccount. `home` is the default namespace for service accounts; without it, each
+ * must name its namespace.
+ */
 export function subjectsOf({ flags }: Shell, home?: string): readonly JsonObject[] {
   const subjectsOfKind = (kind: string, names: readonly string[]): readonly JsonObject[] =>
     names.map((name) => ({ apiGroup: GROUP, kind, name }));

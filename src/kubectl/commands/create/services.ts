@@ -8,7 +8,7 @@ import type { Generator } from './generator.ts';
 
 type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName';
 
-/** `80` or `80:8080`; the second may be a port's name. */
+/** Parses `PORT` or `PORT:TARGET_PORT`. The target port may be a name. */
 function portOf(text: string, nodePort: number): object {
   const [first = '', second] = text.split(':');
   if (!/^\+?\d+$/.test(first)) throw new KubectlError(`strconv.ParseUint: parsing ${JSON.stringify(first)}: invalid syntax`);

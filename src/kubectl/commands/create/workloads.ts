@@ -12,7 +12,10 @@ import type { Generator } from './generator.ts';
 /** The container command that follows the name: `-- sleep 60`. */
 const commandOf = ({ words }: Shell): JsonObject => (words.length > 1 ? { command: words.slice(1) } : {});
 
-/** `nginx` for `registry.example/team/nginx:1.27`. If invalid characters have to be replaced with dashes, a random suffix is added. */
+/**
+ * Derives a container name from an image: `registry.example/team/nginx:1.27` gives `nginx`. Adds a random suffix if invalid characters had
+ * to be replaced.
+ */
 function containerName(image: string, { unixUs }: Shell): string {
   const name = (image.split('/').at(-1) ?? '').split(/[:@]/)[0] ?? '';
   return /[_.]/.test(name) ? `${name.replaceAll(/[_.]/g, '-')}-${safeEncodeString(String(unixUs).slice(-5))}` : name;

@@ -15,7 +15,7 @@ import type { Shell } from '../../shell.ts';
 
 export const NODE_FLAGS: readonly Flag[] = [DRY_RUN, flag('selector', 'string', { short: 'l' })];
 
-/** The nodes named on the command line. Fails if any of them cannot be fetched. */
+/** Fetches the nodes named on the command line. Fails if any of them cannot be fetched. */
 export function* namedNodes(shell: Shell, command: string): Task<readonly Item[]> {
   const { flags, words } = shell;
   if (words.length === 0 && !flags.has('selector')) throw usageError(command, `USAGE: ${command} NODE [flags]`);
@@ -37,7 +37,7 @@ export function* namedNodes(shell: Shell, command: string): Task<readonly Item[]
   return nodes;
 }
 
-/** Errors are printed immediately and do not stop the remaining nodes. */
+/** Cordons or uncordons the nodes. An error is printed immediately and does not stop the remaining nodes. */
 export function* setSchedulable(shell: Shell, nodes: readonly Item[], isWanted: boolean): Task {
   const word = isWanted ? 'uncordon' : 'cordon';
   for (const { kind, name, object } of nodes) {

@@ -55,7 +55,7 @@ function requireSelector(selector: string): void {
   }
 }
 
-/** Returns the errors that prevented the drain. */
+/** Drains a node. Returns the errors that prevented the drain. */
 function* drainNode(shell: Shell, node: string): Task<readonly string[]> {
   try {
     const { taken, warnings, errors } = yield* podsOn(shell, node);

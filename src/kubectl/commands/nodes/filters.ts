@@ -89,7 +89,7 @@ export function isPastDeleteTimeout({ flags, unixUs }: Shell, { metadata }: PodO
 export const joinErrors = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] ?? '') : `[${[...new Set(errors)].join(', ')}]`;
 
-/** The message of a failed list request, which is then the only error. */
+/** Returns the message of a KubectlError, such as a failed list request. Rethrows other errors. */
 export const messageOf = (error: unknown): string => {
   if (error instanceof KubectlError) return error.message;
   throw error;

@@ -72,7 +72,7 @@ function parseTaints(specs: readonly string[]): Changes {
   return { add, remove };
 }
 
-/** `key=value:Effect`, `key:Effect` or `key`. */
+/** Parses `key=value:Effect`, `key:Effect` or `key`. */
 function parseTaint(spec: string): Taint {
   const invalid = (problems: readonly string[] = []): KubectlError =>
     usageError('taint', `invalid taint spec: ${spec}${problems.length > 0 ? `, ${problems.join('; ')}` : ''}`);

@@ -31,7 +31,7 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const isControlledBy = ({ metadata }: ApiObject, uid: string | undefined): boolean =>
   (metadata.ownerReferences ?? []).some((owner) => owner.controller === true && owner.uid === uid);
 
-/** Sorted by revision number. */
+/** Fetches a workload's revisions, sorted by revision number. */
 export function* revisionsOf(shell: Shell, item: Item): Task<readonly Revision[]> {
   const { kind, namespace, object } = item;
   const { metadata, spec } = object as unknown as ApiObject & { readonly spec: { readonly selector: LabelSelector } };

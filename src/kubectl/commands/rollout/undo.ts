@@ -22,7 +22,7 @@ import { revisionsOf, templateToPrint } from './history.ts';
 import type { Revision } from './history.ts';
 
 const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
-/** Kinds that kubectl knows to have pods, but no history. */
+/** Kinds that have pods but no rollout history. */
 const KINDS_WITHOUT_HISTORY = ['Job', 'Pod', 'ReplicaSet', 'ReplicationController', 'CronJob'];
 
 function requireHistory({ kind: { kind, group } }: Item, what: 'history' | 'rollbacker', tool: string): void {
@@ -83,7 +83,7 @@ function* undoItem(shell: Shell, item: Item): Task {
   report(resetPrinter(shell), 'rolled back', item.object, true);
 }
 
-/** Revision 0 means the previous one. */
+/** Finds the revision to roll back to. Revision 0 means the previous revision. */
 function chosen({ kind, name }: Item, revisions: readonly Revision[], wanted: number): Revision | undefined {
   if (wanted > 0) return revisions.find(({ number }) => number === wanted);
   const previous = revisions.at(-2);
@@ -101,7 +101,7 @@ function withoutHash(template: PodTemplateSpec): JsonObject {
   return { ...template, metadata: { ...template.metadata, labels } } as unknown as JsonObject;
 }
 
-/** Annotations of the Deployment itself or its controller, which a rollback keeps. */
+/** Annotations that a rollback leaves unchanged, because they belong to the Deployment itself or its controller. */
 const KEPT = [
   LAST_APPLIED,
   'deployment.kubernetes.io/revision',

@@ -30,7 +30,7 @@ Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'`;
 
-/** The objects named on the command line; undefined if any could not be read. */
+/** Loads the objects named on the command line. Returns undefined if any could not be read. */
 export function* chosen(shell: Shell, words: readonly string[]): Task<readonly Item[] | undefined> {
   const isLocal = shell.flags.on('local');
   if (isLocal && (words.length > 0 || !hasFiles(shell))) throw new KubectlError(LOCAL_NEEDS_FILES);
@@ -92,7 +92,7 @@ function plan(shell: Shell, item: Item, { change }: Change): JsonObject | undefi
   }
 }
 
-/** `web`, `*` or `web-*`. */
+/** Matches a name against a pattern such as `web`, `*` or `web-*`. */
 export function matchesWildcard(name: string, pattern: string): boolean {
   return (
     pattern === '*' ||
@@ -105,7 +105,7 @@ export function matchesWildcard(name: string, pattern: string): boolean {
   );
 }
 
-/** The spec with some of its containers changed, the init containers too. */
+/** Applies `change` to the containers and init containers whose names match `pattern`. */
 export function withContainers(spec: PodSpec, pattern: string, change: (container: Container) => Container): PodSpec {
   const changeIfSelected = (container: Container): Container => (matchesWildcard(container.name, pattern) ? change(container) : container);
   return {

@@ -52,7 +52,7 @@ function fieldOf({ metadata }: ApiObject, path: string): string | KubectlError {
   }
 }
 
-/** `limits.cpu` in whole units of the divisor, rounded up. */
+/** Returns a resource field such as `limits.cpu` in units of the divisor, rounded up. */
 function amountOf({ resources = {} }: Container, field: string, divisor: string | number = '1'): string | KubectlError {
   const [list = '', ...rest] = field.split('.');
   const name = rest.join('.');

@@ -6,7 +6,7 @@ import type { Shell } from '../../shell.ts';
 import { alignedLines } from '../../table-text.ts';
 
 type Resource = 'cpu' | 'memory' | 'swap';
-/** CPU in millicores, the rest in bytes. */
+/** CPU is in millicores; the other resources are in bytes. */
 type ResourceUsage = Readonly<Record<Resource, number>>;
 /** metrics-server does not report swap, but other providers may. */
 type Usage = NodeMetrics['usage'] & { readonly swap?: string };
@@ -44,7 +44,7 @@ function sortRows<T extends Row>(rows: readonly T[], by: string): readonly T[] {
   return rows.toSorted((a, b) => (by === 'cpu' || by === 'memory' ? compare(b.used[by], a.used[by]) : compare(a.key, b.key)));
 }
 
-/** Each cell ends with a tab, so the last column is as wide as the others. */
+/** Prints aligned rows. As in kubectl, every cell ends with a tab, so the last column is padded too. */
 function printRows(shell: Shell, rows: readonly (readonly string[])[]): void {
   for (const line of alignedLines(rows.map((row) => [...row, '']))) shell.print(line);
 }
@@ -126,7 +126,7 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
   ]);
 }
 
-/** With --no-headers the real kubectl undercounts the columns, which shifts the sum to the left. */
+/** Builds the rows for --sum. With --no-headers the real kubectl undercounts the columns, which shifts the sum to the left. */
 function sumRows(shell: Shell, used: ResourceUsage, columns: number): readonly (readonly string[])[] {
   const resources = resourcesOf(shell);
   const width = shell.flags.on('no-headers') ? resources.length + 1 : columns;

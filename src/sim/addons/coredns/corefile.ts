@@ -19,7 +19,7 @@ export interface ServerBlock {
 }
 export type Corefile = { readonly ok: true; readonly servers: readonly ServerBlock[] } | { readonly ok: false; readonly message: string };
 
-/** plugin.cfg of CoreDNS. */
+/** The plugin names from CoreDNS's plugin.cfg. */
 const PLUGINS = new Set(
   'root metadata geoip cancel tls quic grpc_server https https3 timeouts multisocket reload nsid bufsize bind debug trace ready health pprof prometheus errors log dnstap local dns64 any chaos loadbalance tsig rewrite autopath acl cache header dnssec minimal template transfer hosts route53 azure clouddns k8s_external kubernetes file auto secondary etcd loop forward grpc erratic whoami on sign view nomad'.split(
     ' ',

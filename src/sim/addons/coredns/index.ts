@@ -1,5 +1,5 @@
-// CoreDNS, running in ordinary pods. It reads its Corefile, watches the cluster's named objects with its service account's permissions, and
-// answers queries.
+// CoreDNS, running in ordinary pods. It reads its Corefile, watches the API with its service account's permissions, and answers DNS
+// queries.
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { Service } from '../../api/generated/types.ts';
 import { NAMESPACES, SERVICES } from '../../api/resources.ts';
@@ -43,7 +43,7 @@ interface CoreDnsState {
   /** The -conf flag, or '' if it is not set. */
   readonly file: string;
   readonly client: ApiClient<never>;
-  /** The Corefile as last read, and the servers from the last valid one. */
+  /** The most recently read Corefile text. `servers` comes from the most recent valid Corefile. */
   text: string | undefined;
   servers: readonly ServerBlock[];
   /** Deadline for the servers to start answering. Undefined once they have started. */
@@ -153,7 +153,7 @@ function startServing(state: CoreDnsState, ctx: Context): void {
   reportListeners(state, ctx);
 }
 
-/** An invalid Corefile is ignored on reload. It only causes a failure when a pod starts with it. */
+/** Reloads the Corefile. An invalid Corefile is ignored here, and only causes a failure when a pod starts with it. */
 function reload(state: CoreDnsState, text: string | undefined, ctx: Context): void {
   const corefile = text === undefined || text === state.text ? undefined : readCorefile(text, state.file || DEFAULT_COREFILE_PATH);
   if (corefile) {
@@ -168,7 +168,7 @@ function reload(state: CoreDnsState, text: string | undefined, ctx: Context): vo
   startInformers(state, ctx);
 }
 
-/** Tells the runtime which ports are open, and the responses of the health and ready plugins. */
+/** Reports the open ports to the runtime, along with the responses of the health and ready plugins. */
 function reportListeners(state: CoreDnsState, ctx: Context): void {
   const at = (plugin: string, path: string, usual: number, status: number): Answers =>
     Object.fromEntries(

@@ -1,4 +1,4 @@
-// Attaches volumes to nodes as VolumeAttachments ask (models the sidecar external-attacher).
+// Attaches and detaches volumes according to VolumeAttachments (models the external-attacher sidecar).
 import { formatTime } from '../../../base/time.ts';
 import type { CSINode, PersistentVolume, VolumeAttachment } from '../../api/generated/types.ts';
 import { VOLUME_ATTACHMENTS } from '../../api/resources.ts';
@@ -11,7 +11,7 @@ import type { Caches } from './provisioner.ts';
 const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
 const MULTI_NODE_ACCESS_MODES = new Set(['ReadWriteMany', 'ReadOnlyMany']);
 
-/** Returns the finalizer, such as `external-attacher/csi-example-dev`, that is on an attachment and its volume while it may be attached. */
+/** Returns the finalizer, such as `external-attacher/csi-example-dev`, that protects an attachment and its volume while attached. */
 export function finalizerOf(driver: string): string {
   return `external-attacher/${driver.replaceAll('.', '-')}`;
 }

@@ -39,7 +39,7 @@ const VOLUME = 'volume/';
 const RELEASE = 'release/';
 const RESIZE = 'resize/';
 const ATTACHMENT = 'attachment/';
-/** --retry-interval-start and -max of the sidecars. */
+/** The sidecars' --retry-interval-start and --retry-interval-max. */
 const RETRY_US = 1_000_000;
 const RETRY_MAX_US = 300_000_000;
 const QUEUE = 'csi-controller';
@@ -88,7 +88,7 @@ export interface CsiExplanation extends Explanation {
   readonly error: string;
 }
 
-/** A sync under way. */
+/** A sync in progress. */
 interface SyncOperation {
   readonly flow: FlowState;
   readonly subject: ApiObject;

@@ -1,4 +1,4 @@
-// Makes and deletes volumes for claims (models the sidecar external-provisioner).
+// Creates and deletes volumes for claims (models the external-provisioner sidecar).
 import { formatQuantity, parseQuantity, quantityFromValue, quantityValue } from '../../api/quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, VolumeAttachment } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -13,7 +13,7 @@ const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
 
-/** Reads of the sidecars' caches. */
+/** Read access to the sidecars' informer caches. */
 export interface Caches {
   get<T extends ApiObject>(informer: string, key: string): T | undefined;
   all<T extends ApiObject>(informer: string): readonly T[];

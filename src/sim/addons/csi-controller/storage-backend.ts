@@ -29,14 +29,14 @@ const GIB = 2 ** 30;
 /** The capacity of the backend's single storage pool. */
 const POOL_BYTES = 64 * 1024 * GIB;
 
-/** Immutable. */
+/** A volume in the backend. Immutable. */
 interface StoredVolume {
   readonly id: string;
   readonly bytes: number;
   readonly nodes: readonly string[];
-  /** Whether several nodes may attach it at once. */
+  /** Whether several nodes may attach the volume at once. */
   readonly isShared: boolean;
-  /** Its contents, as the latest event for each path. */
+  /** The volume's contents, stored as the latest event for each path. */
   readonly files: readonly FileEvent[];
 }
 
@@ -161,7 +161,7 @@ function write(state: BackendState, { requestId, volumeId, files }: WriteStorage
   if (requestId !== 0) respond(ctx, { type: 'storage-write-response', requestId, volumeId }, 0);
 }
 
-/** A volume never becomes smaller. */
+/** Expands a volume. Never shrinks it. */
 function expand(state: BackendState, { requestId, volumeId, requiredBytes }: ControllerExpandVolumeRequest, ctx: Context): void {
   const volume = state.volumes.get(volumeId);
   const bytes = Math.max(volume?.bytes ?? 0, roundUpToGib(requiredBytes));

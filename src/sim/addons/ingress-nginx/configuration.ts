@@ -55,7 +55,7 @@ class Builder {
     this.source = source;
   }
 
-  /** Makes the servers of an Ingress, with its default backend if it has one. */
+  /** Creates the nginx servers for an Ingress, using its default backend if it has one. */
   open({ metadata: { namespace = '' }, spec }: Ingress): void {
     const rest = spec?.defaultBackend?.service && this.upstreamOf(namespace, spec.defaultBackend.service);
     const hosts = (spec?.rules ?? []).map(({ host }) => host || CATCH_ALL);

@@ -47,7 +47,7 @@ interface IngressControllerState {
   readonly client: ApiClient<Tag>;
   recorder: EventRecorder;
   leader: LeaderLoop;
-  /** The last configuration sent to nginx as JSON, when it was sent, and whether a sync is scheduled. */
+  /** The last configuration sent to nginx, as JSON. `toldUs` is when it was sent, and `isDue` is true if a sync is scheduled. */
   told: string;
   toldUs: number;
   isDue: boolean;
@@ -178,7 +178,7 @@ function sync(state: IngressControllerState, ctx: Context): void {
   ctx.send(runtimeId(instanceOf(ctx.self)), message);
 }
 
-// ---- the status of Ingresses ----
+// ---- Ingress status ----
 
 function publishStatuses(state: IngressControllerState, ctx: Context): void {
   if (!state.leader.elector.leading) return;

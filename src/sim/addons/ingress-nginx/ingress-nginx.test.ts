@@ -1,4 +1,4 @@
-// ingress-nginx, installed from its manifest and requested from outside the cluster.
+// Tests ingress-nginx by installing its manifest and sending requests from outside the cluster.
 import { describe, expect, it } from 'vitest';
 import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
 import { TestCluster } from '../../../testing/clusters.ts';

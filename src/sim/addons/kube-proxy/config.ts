@@ -7,7 +7,7 @@ import type { IpvsScheduler, ProxyMode } from '../../wire/proxy.ts';
 export interface ProxyConfig {
   readonly mode: ProxyMode;
   readonly scheduler: IpvsScheduler;
-  /** The least time between two syncs. */
+  /** The minimum interval between syncs. */
   readonly minSyncPeriodUs: number;
 }
 

@@ -12,7 +12,7 @@ import type { NodeRules, ProxyMode, ProxySuspend, ProxySync } from '../../wire/p
 import { parseProxyConfig } from './config.ts';
 import type { ProxyConfig } from './config.ts';
 
-/** The time to run iptables-restore or its counterpart: a fixed part and a part for each Service. */
+/** The time to run iptables-restore or its equivalent: a fixed cost plus a cost per Service. */
 const SYNC_US = 30_000;
 const SYNC_PER_SERVICE_US = 500;
 const HEALTH_PORT = 10_256;
@@ -102,7 +102,7 @@ function start(state: KubeProxyState, config: ProxyConfig | string, ctx: Context
   state.client.watch(ctx, { name: 'endpointslices', gvr: ENDPOINT_SLICES });
 }
 
-/** Changes that arrive within the minimum sync period are written together. */
+/** Schedules a sync. Changes that arrive within the minimum sync period are batched. */
 function requestSync(state: KubeProxyState, ctx: Context): void {
   if (!state.config || state.isSuspended || state.pendingCause !== undefined || !state.client.allSynced) return;
   state.pendingCause = ctx.messageId;

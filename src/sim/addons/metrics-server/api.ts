@@ -46,7 +46,7 @@ export function answerRequest(
   }
 }
 
-/** Throws StatusError. */
+/** Builds the response to a metrics API request. Throws StatusError. */
 function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { kind, objects, metricsOf }: Source): object {
   switch (verb) {
     case 'get': {

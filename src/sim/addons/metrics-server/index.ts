@@ -19,11 +19,11 @@ import type { Measurements, Rounds } from './usage.ts';
 
 /** --kubelet-request-timeout. */
 const SCRAPE_TIMEOUT_US = 10_000_000;
-/** Scrapes are staggered. Each node adds this much to the window over which they are spread. */
+/** Scrapes are spread over a time window, which grows by this much per node. */
 const DELAY_PER_NODE_MS = 8;
 const DELAY_MAX_MS = 4000;
 const ANSWER_US = 1000;
-/** Startup delay for scheduling its pod, pulling the image and starting it. */
+/** The time it takes to schedule the metrics-server pod, pull its image and start it. */
 const START_US = 6_000_000;
 
 interface Tick {
@@ -133,7 +133,7 @@ function onClientMessage(state: MetricsServerState, message: ClientMessage, ctx:
   scrape(state, ctx);
 }
 
-/** In a real cluster, the API server detects the Service's availability itself. */
+/** Marks the APIService as available. In a real cluster, the API server detects this itself. */
 function reportAvailable({ client }: MetricsServerState, ctx: Context): void {
   const condition = {
     type: 'Available',

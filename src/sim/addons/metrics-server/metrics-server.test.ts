@@ -97,7 +97,7 @@ it('a HorizontalPodAutoscaler scales on the measured usage', () => {
     cluster.run(5);
     sizes.add(cluster.stored<HorizontalPodAutoscaler>('horizontalpodautoscalers')[0]?.status?.desiredReplicas ?? 0);
   }
-  // ceil(1 × 200 / 50) = 4; then 16, of which 6 are allowed.
+  // The first step is ceil(1 × 200 / 50) = 4 replicas. The next would be 16, but is capped at 6.
   expect([...sizes].filter((size) => size > 0)).toEqual([4, 6]);
   expect(kubectlOutput(cluster, 'get', 'hpa', '--no-headers')).toMatch(/^web +Deployment\/web +cpu: 200%\/50% +1 +6 +6 /);
 });

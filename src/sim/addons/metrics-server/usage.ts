@@ -41,7 +41,7 @@ export function nodeMetrics({ last, previous }: Rounds, { metadata }: Node, nowU
   return { ...measured(metadata, now.unixUs, windowUs, nowUs), usage: usageBetween(now.machine, before.machine, windowUs) };
 }
 
-/** undefined until each running container of the pod has been measured twice. */
+/** Computes a pod's metrics. Returns undefined until each running container has been sampled twice. */
 export function podMetrics({ last, previous }: Rounds, { metadata, spec }: Pod, nowUs: number): PodMetrics | undefined {
   const node = spec?.nodeName ?? '';
   const now = last.get(node);

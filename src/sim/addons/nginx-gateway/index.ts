@@ -165,7 +165,7 @@ function onClientEvent(state: GatewayControllerState, event: ClientEvent<Tag>, c
     const change = state.leader.onAnswer(tag.attempt, response.code, response.body as ApiObject, ctx, sendLease(state, ctx));
     return onLeadership(state, change, ctx);
   }
-  // On a conflict, sync again once the caches have the other write.
+  // After a conflict, sync again so that the caches can catch up with the competing write.
   return response.code === 409 ? scheduleSync(state, ctx) : undefined;
 }
 

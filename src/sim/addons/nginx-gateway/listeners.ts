@@ -13,7 +13,7 @@ export interface CheckedListener {
   readonly isAttachable: boolean;
 }
 
-/** Kinds of routes that are served here. */
+/** The route kinds that this controller supports. */
 export const ROUTE_KINDS = ['HTTPRoute'];
 const PROTOCOLS = ['HTTP', 'HTTPS'];
 

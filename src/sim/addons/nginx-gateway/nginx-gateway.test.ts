@@ -1,4 +1,4 @@
-// The Gateway API with NGINX Gateway Fabric, installed from its manifest and requested from outside the cluster.
+// Tests the Gateway API by installing NGINX Gateway Fabric and sending requests from outside the cluster.
 import { describe, expect, it } from 'vitest';
 import { nginxGateway } from '../../../lessons/content/nginx-gateway.ts';
 import { TestCluster } from '../../../testing/clusters.ts';

@@ -1,4 +1,4 @@
-// Which routes belong to which listeners of a Gateway, and which of their backends exist.
+// Attaches routes to a Gateway's listeners and resolves their backends.
 import { matchesLabelSelector } from '../../api/selectors.ts';
 import { ROUTE_ACCEPTED, ROUTE_REJECTED, ROUTE_RESOLVED, falseCondition } from './conditions.ts';
 import type { CheckedListener } from './listeners.ts';
@@ -11,7 +11,7 @@ import type { GatewaySource } from './source.ts';
 export interface Attachment {
   readonly parentRef: ParentReference;
   readonly accepted: Condition;
-  /** The hosts that it answers for, by listener. */
+  /** The hostnames that the route serves, by listener. */
   readonly hosts: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -66,7 +66,7 @@ function allows({ allowedRoutes }: Listener, { metadata }: HttpRoute, gateway: G
   return selector !== undefined && labels !== undefined && matchesLabelSelector(selector, labels);
 }
 
-/** Any host. */
+/** Matches any host. */
 export const ANY_HOST = '';
 
 /** Intersects a listener's hostname with a route's hostnames, keeping the more specific of each pair. */

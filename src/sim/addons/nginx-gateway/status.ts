@@ -28,7 +28,7 @@ export function withClassStatus(gatewayClass: GatewayClass, isServed: boolean, u
   return isSameStatus(status?.conditions, conditions) ? undefined : { ...gatewayClass, status: { ...status, conditions } };
 }
 
-/** @param service the one in front of the Gateway's nginx */
+/** @param service the Service that exposes the Gateway's nginx */
 export function withGatewayStatus(
   gateway: Gateway,
   listeners: readonly CheckedListener[],

@@ -25,7 +25,7 @@ const texts = 'list<string>';
 const textMap = 'map<string, string>';
 const timestamp = 'google.protobuf.Timestamp';
 
-/** In this order: a type may use those before it. */
+/** Order matters: a type may only refer to earlier types. */
 const types: readonly (readonly [name: string, fields: Readonly<Record<string, string>>])[] = [
   ['GroupVersionKind', kindFields],
   ['GroupVersionResource', resourceFields],
@@ -92,7 +92,7 @@ interface Names {
   readonly authorizer: boolean;
   /** Whether expressions may construct objects and patches. */
   readonly patches?: boolean;
-  /** Types of the variables by name; undefined where there are none. */
+  /** The types of the policy's variables, by name. Undefined if there are no variables. */
   readonly variables: Readonly<Record<string, string>> | undefined;
 }
 
@@ -105,7 +105,7 @@ function environmentOf({ params, authorizer, variables }: Names): Environment {
   return env;
 }
 
-/** `wanted`: the allowed result types; empty allows any. */
+/** Compiles an expression. `wanted` lists the allowed result types; an empty list allows any. */
 function compile(names: Names, text: string, wanted: readonly string[]): CelCompilation {
   const env = environmentOf(names);
   const { source, types: made } = names.patches === true ? readInitialisers(text) : { source: text, types: undefined };
@@ -169,7 +169,7 @@ export const compileMutatingPolicy = once(({ mutations = [], ...rest }: Mutating
   };
 });
 
-/** The match conditions of a webhook. */
+/** Compiles a webhook's match conditions. */
 export const compileConditions = once(({ matchConditions }: { readonly matchConditions?: readonly MatchCondition[] }): CompiledCommon =>
   compileCommon(matchConditions ? { matchConditions } : {}),
 );
@@ -198,7 +198,7 @@ function compileCommon({
   };
 }
 
-/** A variable may use those before it. */
+/** Compiles variables in order. Each may refer to earlier variables. */
 function compileVariables(variables: readonly Variable[], params: boolean): readonly CompiledVariable[] {
   const compiled: CompiledVariable[] = [];
   for (const { name, expression } of variables)

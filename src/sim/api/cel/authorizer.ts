@@ -1,9 +1,9 @@
-// The `authorizer` of CEL expressions: may the user, or a service account, do this? (models apiserver/pkg/cel/library/authz.go)
+// The CEL `authorizer`, which checks the permissions of the user or a service account (models apiserver/pkg/cel/library/authz.go).
 import type { Environment } from '@marcbachmann/cel-js';
 
 /** An authorization query. Non-resource requests set `path` instead of a resource. */
 export interface AuthorizerQuery {
-  /** undefined: the user of the request. */
+  /** The service account to check. If undefined, the requesting user is checked. */
   readonly serviceAccount: { readonly namespace: string; readonly name: string } | undefined;
   readonly verb: string;
   readonly path: string;

@@ -27,7 +27,7 @@ const cost = (expression: string, self: Props = props): number => {
 it.each([
   // An identifier, a field selection and a comparison cost 1 each.
   ['self.count > 1', 3],
-  // Equality is charged by length, and numbers have none.
+  // Equality is charged by operand length, so comparing numbers is free.
   ['has(self.name) && self.count == 2', 3],
   // Strings cost a tenth of their bytes: 10 characters take up to 40 bytes.
   ['self.name == self.name', 8],

@@ -15,7 +15,7 @@ const MAP_COST = exactly(30);
 
 type Variables = ReadonlyMap<string, Estimate>;
 
-/** The most that an expression about `self`, a value of the schema, can cost. */
+/** Returns the worst-case cost of an expression whose `self` has the schema `props`. */
 export function maxCost(root: CelNode, props: Props): number {
   return new Estimator(props).estimate(root, new Map()).cost.max;
 }
@@ -185,7 +185,7 @@ class Estimator {
     return this.estimateCall(node, callCost(name === matchMethod ? 'matches' : name, object, args, items), [object, ...args]);
   }
 
-  /** The size of a list's items; undefined where they count as one. */
+  /** Returns the size range of a list's items, or undefined if each item counts as size 1. */
   private elements(list: CelNode, estimate: Estimate): Range | undefined {
     if (!couldBe(list, 'list<string>', 'list<bytes>')) return undefined;
     const place = this.childSchema(estimate, true, false);

@@ -67,7 +67,7 @@ const MAX_PROGRAMS = 100;
 /** Results cached per device and expression. This is safe because a device is immutable and has one driver. */
 const resultCache = new WeakMap<Device, Map<string, CelOutcome>>();
 
-/** Whether the expression of a selector is true of a device. */
+/** Evaluates a selector expression against a device. */
 export function selectsDevice(expression: string, driver: string, device: Device): CelOutcome {
   const known = resultCache.get(device) ?? new Map<string, CelOutcome>();
   resultCache.set(device, known);

@@ -1,4 +1,4 @@
-// Errors of CEL expressions in cel-go's words: `ERROR: <input>:1:5: undefined field 'b'`, the line and a caret.
+// Formats CEL errors as cel-go does: `ERROR: <input>:1:5: undefined field 'b'`, followed by the source line and a caret.
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { ParseError, TypeError as CelTypeError } from '@marcbachmann/cel-js';
 import { matchMethod } from './cel-go-compat.ts';

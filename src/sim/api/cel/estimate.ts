@@ -1,7 +1,7 @@
 import type { Props } from '../custom/props.ts';
 import type { Range } from './ranges.ts';
 
-/** Sizes of the members of a list or map that an expression makes. */
+/** The key and value sizes of a list or map built by an expression. */
 export interface EntrySizes {
   readonly key: Range;
   readonly value: Range;
@@ -10,7 +10,7 @@ export interface EntrySizes {
 /** The estimated cost and size of a subexpression. */
 export interface Estimate {
   readonly cost: Range;
-  /** Items, members or characters; undefined: unknown. */
+  /** The number of items, members or characters. Undefined if unknown. */
   readonly size: Range | undefined;
   readonly entries?: EntrySizes | undefined;
   readonly place?: SchemaPosition | undefined;

@@ -1,4 +1,4 @@
-// CEL expressions, compiled and run.
+// Compiles and evaluates CEL expressions.
 import type { Environment, ParseResult } from '@marcbachmann/cel-js';
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
@@ -13,7 +13,7 @@ import { plainSource } from './source.ts';
 
 export type CelOutcome = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
 
-/** A part of a parsed expression, as the library has it: `args` depends on `op`. */
+/** A node of the library's syntax tree. The shape of `args` depends on `op`. */
 export interface CelNode {
   readonly op: string;
   readonly args: unknown;
@@ -21,12 +21,12 @@ export interface CelNode {
 }
 
 export interface CelProgram {
-  /** As CEL names it: `bool`, `list<int>`. */
+  /** The CEL type name, such as `bool` or `list<int>`. */
   readonly outputType: string;
   readonly root: CelNode;
   /** Names of the variables that the expression reads. */
   readonly variables: ReadonlySet<string>;
-  /** The message of a failure is cel-go's. */
+  /** Evaluates the expression. Error messages match cel-go's. */
   run(variables: Readonly<Record<string, unknown>>): CelOutcome;
 }
 
@@ -99,7 +99,7 @@ const conversions: Readonly<Record<string, string | undefined>> = {
   invalid_duration: 'google.protobuf.Duration',
 };
 
-/** Why Go cannot compile a regular expression; undefined if it can. */
+/** Returns Go's error for an invalid regular expression, or undefined if it compiles. */
 function regexProblem(pattern: string): string | undefined {
   try {
     RE2JS.compile(pattern);

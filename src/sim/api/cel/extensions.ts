@@ -1,5 +1,5 @@
-// Functions of CEL about addresses, URLs, sets and formats (models apiserver/pkg/cel/library: ip, cidr, urls; cel-go's sets
-// and strings extensions).
+// CEL functions for IP addresses, URLs, sets and string formatting (models apiserver/pkg/cel/library: ip, cidr, urls; and cel-go's sets and
+// strings extensions).
 import type { Environment } from '@marcbachmann/cel-js';
 import { byKey } from '../../../base/order.ts';
 import { isUri } from '../custom/formats.ts';
@@ -236,14 +236,14 @@ function spanText({ seconds, nanos }: CelSpan): string {
   return `${Number(seconds) + nanos / 1e9}s`;
 }
 
-/** Conversions that the library leaves out. */
+/** Declares the time conversions that the library lacks. */
 function declareTimes(env: Environment): void {
   env.registerFunction('string(google.protobuf.Timestamp): string', timeText);
   env.registerFunction('int(google.protobuf.Timestamp): int', (time: CelTime) => BigInt(Math.floor(time.getTime() / 1000)));
   env.registerFunction('string(google.protobuf.Duration): string', spanText);
 }
 
-/** A value as `%s` shows it. */
+/** Formats a value for the `%s` directive. */
 function formatString(value: unknown): string {
   if (typeof value === 'string') return value;
   if (Array.isArray(value)) return `[${(value as List).map(formatString).join(', ')}]`;

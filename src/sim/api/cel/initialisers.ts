@@ -25,7 +25,7 @@ const TOKEN =
 const FIELD = /^(\??)\s*([A-Za-z_]\w*)$/;
 const TYPE = /^(?:Object(?:\.\w+)*|JSONPatch)$/;
 
-/** Reads the initialisers of an expression; `types` are those that it names, in the order of their functions. */
+/** Rewrites an expression's initialisers to function calls. `types` lists the type names used, in the order of those functions. */
 export function readInitialisers(written: string): { readonly source: CelSource; readonly types: readonly string[] } {
   const types: string[] = [];
   const edits: Edit[] = [];
@@ -58,7 +58,7 @@ function functionOf(index: number): string {
 
 class JsonPatchNamespace {}
 
-/** Lets an environment make objects of these types, and paths to them. */
+/** Declares the constructors for these types, and `jsonpatch.escapeKey` for building JSON patch paths. */
 export function declareInitialisers(env: Environment, types: readonly string[]): void {
   env.registerType('JSONPatchNamespace', JsonPatchNamespace);
   env.registerConstant('jsonpatch', 'JSONPatchNamespace', new JsonPatchNamespace());
@@ -77,7 +77,7 @@ export function declareInitialisers(env: Environment, types: readonly string[]):
   }
 }
 
-/** `?name: value` sets a field only if the optional value is there. */
+/** Returns the fields to set. `?name: value` is skipped if the optional value is empty. */
 function presentFields(fields: object): readonly (readonly [string, unknown])[] {
   const entries =
     fields instanceof Map ? [...(fields as ReadonlyMap<string, unknown>)] : (Object.entries(fields) as (readonly [string, unknown])[]);

@@ -150,7 +150,7 @@ class CelQuantity {
   }
 }
 
-/** A quantity as a value for CEL. */
+/** Converts a quantity to a CEL value. */
 export function celQuantity(text: QuantityText): unknown {
   return new CelQuantity(parseQuantity(text));
 }

@@ -1,4 +1,4 @@
-// The formats that expressions can ask about: `format.dns1123Label().validate(name)` (models apiserver/pkg/cel/library: format).
+// Named formats for CEL, as in `format.dns1123Label().validate(name)` (models apiserver/pkg/cel/library: format).
 import type { Environment } from '@marcbachmann/cel-js';
 import { Optional } from '@marcbachmann/cel-js';
 import { hasFormat, isUri } from '../custom/formats.ts';
@@ -24,7 +24,7 @@ const simple =
   (text) =>
     hasFormat(text, format) === true ? [] : [problem];
 
-/** A trailing dash is fine where a suffix follows. */
+/** Adapts a rule to name prefixes, which may end with a dash. */
 const prefixOf =
   (rule: TextRule): TextRule =>
   (text) =>

@@ -24,7 +24,7 @@ export function times(a: Range, b: Range): Range {
   return { min: product(a.min, b.min), max: product(a.max, b.max) };
 }
 
-/** Costs by the size, rounded up. */
+/** Multiplies a size range by a per-unit cost, rounding up. */
 export function scaleRange({ min, max }: Range, factor: number = PER_CHARACTER): Range {
   return { min: Math.ceil(min * factor), max: Math.ceil(max * factor) };
 }

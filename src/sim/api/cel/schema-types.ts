@@ -1,4 +1,4 @@
-// Custom resources in CEL: the types of a schema's parts and their values (models apiserver/pkg/cel/common/schemas.go).
+// Converts custom resource schemas and values to CEL types and values (models apiserver/pkg/cel/common/schemas.go).
 import type { Environment, ParseResult } from '@marcbachmann/cel-js';
 import { latin1Text } from '../../../base/base64.ts';
 import { isObject } from '../../../base/is-object.ts';
@@ -24,7 +24,7 @@ function propertiesOf(props: Props, isResource: boolean): PropsMap {
   return isResource ? { ...props.properties, ...metaProps } : (props.properties ?? noProps);
 }
 
-/** The property that CEL knows by this name. */
+/** Finds a schema property by its escaped CEL name. */
 export function propertyCalled({ properties = noProps }: Props, field: string): Props | undefined {
   return Object.hasOwn(properties, field) ? properties[field] : Object.entries(properties).find(([name]) => celName(name) === field)?.[1];
 }
@@ -47,7 +47,7 @@ function classOf(props: Props): StructClass {
   return known;
 }
 
-/** Names of the types of objects that an environment knows already. */
+/** The object types already declared in an environment, with their names. */
 type DeclaredTypes = Map<Props, string>;
 
 /** Declares a schema's types and returns the name of its root type; undefined if the value is not accessible from CEL. */
@@ -113,7 +113,7 @@ function objectType(env: Environment, props: Props, isResource: boolean, name: s
   return name;
 }
 
-/** A value as CEL sees it by its schema. */
+/** Converts a JSON value to a CEL value according to its schema. */
 export function celValue(value: Json, props: Props, isResource: boolean): unknown {
   if (props['x-kubernetes-int-or-string'] === true) return celDynamic(value);
   if (typeof value === 'number') return props.type === 'integer' && Number.isInteger(value) ? BigInt(value) : value;
@@ -134,7 +134,7 @@ export function celValue(value: Json, props: Props, isResource: boolean): unknow
   return out;
 }
 
-/** A value without a schema: whole numbers are integers. */
+/** Converts a JSON value that has no schema. Whole numbers become integers. */
 export function celDynamic(value: Json | undefined): unknown {
   if (value === undefined) return null;
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;

@@ -34,7 +34,7 @@ function parse(text: string, isLoose: boolean): SemanticVersion | undefined {
   );
 }
 
-/** Numbers come before words. */
+/** Compares prerelease identifiers. Numeric identifiers sort before alphanumeric ones. */
 function comparePart(a: bigint | string, b: bigint | string): number {
   return typeof a === typeof b ? compare(a, b) : typeof a === 'bigint' ? -1 : 1;
 }
@@ -58,7 +58,7 @@ function toVersion(text: string, isLoose: boolean): SemanticVersion {
   return version;
 }
 
-/** A version as a value for CEL. */
+/** Parses a version into a CEL value. */
 export function celVersion(text: string): unknown {
   return toVersion(text, false);
 }

@@ -2,7 +2,7 @@
 import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
 
-/** The largest request that the API server takes. */
+/** The API server's request size limit. */
 export const MAX_REQUEST_BYTES = 3 * 1024 * 1024;
 /** A character has up to 4 bytes. */
 const BYTES_PER_CHARACTER = 4;
@@ -14,7 +14,7 @@ const formats: Readonly<Record<string, { readonly longest: number; readonly shor
   'date-time': { longest: 32, shortest: 21 },
 };
 
-/** The fewest bytes that a value has as JSON. */
+/** Returns the minimum size of a value's JSON encoding, in bytes. */
 export function minJsonBytes(props: Props): number {
   if (props['x-kubernetes-int-or-string'] === true) return 1;
   switch (props.type) {

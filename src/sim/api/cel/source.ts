@@ -6,7 +6,7 @@ export interface CelSource {
   readonly offsetOf: (offset: number) => number;
 }
 
-/** An expression that is read as it is written. */
+/** Wraps an expression that needs no rewriting. */
 export function plainSource(text: string): CelSource {
   return { written: text, text, offsetOf: (offset) => offset };
 }

@@ -31,14 +31,14 @@ function membersOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   return isPlain ? new Map(Object.entries(value)) : undefined;
 }
 
-/** The library cannot compare optional values. */
+/** Declares equality for optional values, which the library lacks. */
 export function declareOptionalEquality(env: Environment): void {
   env.registerOperator('optional<V> == optional<V>', (a: Optional, b: Optional) => {
     return a.hasValue() === b.hasValue() && (!a.hasValue() || sameValue(a.value(), b.value()));
   });
 }
 
-/** Equality of CEL: numbers by value, lists, maps and objects member by member. */
+/** CEL equality: compares numbers by value, and lists, maps and objects member by member. */
 export function sameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => sameValue(item, b[i]));

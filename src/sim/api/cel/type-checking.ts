@@ -8,13 +8,16 @@ import { environmentWithoutObjects } from './admission.ts';
 import { compileCel } from './expression.ts';
 import { declareType } from './schema-types.ts';
 
-/** A type that objects of a policy can have; `name` as in `apps/v1, Kind=Deployment`. */
+/** A kind that a policy can match. `name` has the form `apps/v1, Kind=Deployment`. */
 export interface CheckedType {
   readonly name: string;
   readonly props: Props;
 }
 
-/** Warnings for `status.typeChecking`; `params` is the type of the parameters, null where that is not known, undefined where there are none. */
+/**
+ * Returns the warnings for `status.typeChecking`. `params` is the parameter type: null if unknown, undefined if the policy has no
+ * parameters.
+ */
 export function checkTypes(
   { validations = [], variables = [] }: ValidatingAdmissionPolicySpec,
   types: readonly CheckedType[],
@@ -59,7 +62,7 @@ function withVariables(env: Environment, fields: Readonly<Record<string, string>
 
 const known = new WeakMap<Schema, Props>();
 
-/** The type of a built-in kind as a JSON schema. */
+/** Converts a built-in kind's schema to a JSON schema. */
 export function propsOf(schema: Schema): Props {
   let props = known.get(schema);
   if (!props) known.set(schema, (props = newProps(schema)));
@@ -70,7 +73,7 @@ export function propsOf(schema: Schema): Props {
 const uncheckedProps: Props = { 'x-kubernetes-int-or-string': true };
 
 function newProps({ structName, type, fields, items }: Schema): Props {
-  // JSONSchemaProps is recursive.
+  // JSONSchemaProps is recursive, so leave its contents unchecked.
   if (structName === 'JSONSchemaProps') return uncheckedProps;
   switch (type) {
     case 'struct':

@@ -76,7 +76,7 @@ function readObject(
   return { ok: true, value: stored as JsonObject, strictErrors: [...duplicates, ...unknownErrors] };
 }
 
-/** The keys that a document has twice. */
+/** Returns the paths of a document's duplicate keys. */
 function duplicatePaths({ value, duplicates }: ParsedDocument): readonly string[] {
   if (duplicates.size === 0) return [];
   const found: string[] = [];
@@ -105,7 +105,7 @@ const scalarTypes: Readonly<Record<string, SchemaType | undefined>> = {
 };
 const noFields: ReadonlyMap<string, Field> = new Map();
 
-/** The type that server-side apply merges by. */
+/** Converts a JSON schema to the type that server-side apply uses for merging. */
 function typeOf(props: Props, isResource: boolean): Schema {
   const mapType = props['x-kubernetes-map-type'] === 'atomic' ? 'atomic' : 'granular';
   const base: Schema = {

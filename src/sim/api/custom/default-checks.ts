@@ -1,5 +1,4 @@
-// Defaults in schemas of custom resources must be valid values (models apiextensions-apiserver's
-// pkg/apiserver/schema/defaulting/validation.go).
+// Validates the default values in custom resource schemas (models apiextensions-apiserver's pkg/apiserver/schema/defaulting/validation.go).
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -15,9 +14,9 @@ import { validateValue } from './values.ts';
 interface DefaultContext {
   /** Wraps a default in an otherwise empty object, at the default's path. */
   wrapInObject(value: Json): Json;
-  /** The schema of that object. */
+  /** The schema of the object that `wrapInObject` returns. */
   readonly root: Props;
-  /** Inside apiVersion, kind or metadata of an object. */
+  /** True inside an object's apiVersion, kind or metadata. */
   readonly insideMeta: boolean;
 }
 
@@ -100,7 +99,7 @@ function checkValue(value: Json, props: Props, isResource: boolean, path: Path, 
   if (errors.length === before) runRulesOnDefault(value, props, isResource, path.toString(), errors);
 }
 
-/** Whether a default has fields that its schema does not know. */
+/** Whether a default has fields that are not in its schema. */
 export function hasUnprunedDefault(props: Props | undefined): boolean {
   if (props === undefined) return false;
   if (props.default !== undefined && !jsonEqual(prune(props.default, props, isEmbedded(props), []), props.default)) return true;

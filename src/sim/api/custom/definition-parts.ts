@@ -1,4 +1,4 @@
-// Names, columns, subresources, selectable fields and conversion of CustomResourceDefinitions.
+// Validates the names, columns, subresources, selectable fields and conversion settings of CustomResourceDefinitions.
 import type {
   CustomResourceColumnDefinition,
   CustomResourceConversion,

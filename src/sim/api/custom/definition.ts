@@ -45,7 +45,7 @@ interface Options extends SchemaOptions {
   readonly requirePrunedDefaults: boolean;
   readonly requireKnownReviewVersion: boolean;
   readonly allowInvalidCaBundle: boolean;
-  /** Names of versions (or '' for the top) that may keep too many selectable fields. */
+  /** The versions that are exempt from the limit on selectable fields. '' stands for the top level. */
   readonly tooManySelectable: ReadonlySet<string>;
 }
 

@@ -1,5 +1,5 @@
-// Objects inside custom resources (x-kubernetes-embedded-resource), and custom resources themselves: apiVersion, kind and
-// metadata are read as those of any object (models apiextensions-apiserver's pkg/apiserver/schema/objectmeta).
+// Decodes and validates the apiVersion, kind and metadata of custom resources and of the objects embedded in them
+// (x-kubernetes-embedded-resource). Models apiextensions-apiserver's pkg/apiserver/schema/objectmeta.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject, ObjectMeta } from '../generated/types.ts';
 import type { Errors } from '../validation/field.ts';

@@ -1,5 +1,5 @@
-// Paths to fields of a schema, as rules and selectable fields name them: `.spec.size`, `.spec['a.b']`
-// (models apiextensions-apiserver's cel.ValidFieldPath).
+// Resolves the field paths used by rules and selectable fields, such as `.spec.size` or `.spec['a.b']` (models apiextensions-apiserver's
+// cel.ValidFieldPath).
 import type { Props } from './props.ts';
 import { additionalOf } from './props.ts';
 
@@ -11,7 +11,7 @@ function fail(message: string): FieldPathOutcome {
   return { ok: false, message };
 }
 
-/** Delimiters, quoted strings and the text between them. */
+/** Splits a path into delimiters, quoted strings and the text between them. */
 function tokensOf(text: string): readonly string[] {
   return text.match(/'(?:[^'\\]|\\.)*'|[.[\]]|[^.[\]']+|'.*$/gs) ?? [];
 }

@@ -43,7 +43,7 @@ function isDateTime(text: string): boolean {
   return hours !== '' && hours <= '23' && minutes <= '59' && seconds <= '59';
 }
 
-/** Go's durations, and Scala's: `22 ns`, `3 days`. */
+/** Accepts Go durations and Scala-style durations such as `22 ns` or `3 days`. */
 function isDuration(text: string): boolean {
   if (parseGoDuration(text).ok) return true;
   for (const [, , unit = ''] of text.matchAll(durationPart)) {
@@ -95,7 +95,7 @@ function isEmail(text: string): boolean {
   return /^[^\s@<>()[\]\\,;:"]+(?<!\.)@[^\s@<>()\\,;:"]+$/.test(address) && !address.startsWith('.') && !address.includes('..');
 }
 
-/** By name without dashes. */
+/** Format checks, keyed by the format name with its dashes removed. */
 const checks: Readonly<Record<string, ((text: string) => boolean) | undefined>> = {
   bsonobjectid: (text) => /^[0-9a-f]{24}$/i.test(text),
   uri: isUri,
@@ -130,7 +130,7 @@ export function hasFormat(text: string, format: string): boolean | undefined {
   return checks[format.replaceAll('-', '')]?.(text);
 }
 
-/** The format of a schema if the server knows it for the schema's type, else ''. */
+/** Returns the schema's format, or '' if the server does not support that format for the schema's type. */
 export function knownFormat({ format = '', type = '' }: Props): string {
   if (format === '') return '';
   switch (type) {

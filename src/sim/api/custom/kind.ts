@@ -1,5 +1,5 @@
-// The kinds that a CustomResourceDefinition makes: one for each version, with its strategy (models
-// apiextensions-apiserver's pkg/registry/customresource).
+// Builds a kind and its strategy for each version of a CustomResourceDefinition (models apiextensions-apiserver's
+// pkg/registry/customresource).
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
@@ -34,7 +34,7 @@ interface Version {
   readonly namespaced: boolean;
   readonly definition: CustomResourceDefinitionVersion;
   readonly props: Props;
-  /** Unknown fields stay wherever they are (spec.preserveUnknownFields of old definitions). */
+  /** Disables pruning of unknown fields (spec.preserveUnknownFields in old definitions). */
   readonly preservesUnknown: boolean;
   readonly apiVersion: string;
   readonly hasStatus: boolean;
@@ -42,7 +42,7 @@ interface Version {
 
 const openSchema: Props = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
-/** All versions; those that are not served have no verbs. All are stored in the form of the storage version. */
+/** Returns one kind per version. Versions that are not served have no verbs. All versions are stored as the storage version. */
 export function customKinds({ spec, status }: CustomResourceDefinition): readonly Kind[] {
   const storage = spec.versions.find((version) => version.storage)?.name ?? '';
   const names = status?.acceptedNames ?? spec.names;
@@ -206,7 +206,7 @@ function validateCustomObject(
   });
 }
 
-/** These errors skip the CEL rules, which would only repeat them or fail. */
+/** If one of these errors occurs, the CEL rules are skipped, since they would only repeat it or fail. */
 const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -223,7 +223,7 @@ function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { pro
   return unchanged.list.map(({ path, message }) => `${path}: ${message}`);
 }
 
-// ---- the rest ----
+// ---- helpers ----
 
 const standardFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion'];
 

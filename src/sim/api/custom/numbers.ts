@@ -1,10 +1,10 @@
-// Limits of numbers in custom resources (models numberValidator of kube-openapi).
+// Validates numeric limits in custom resources (models kube-openapi's numberValidator).
 import type { Props } from './props.ts';
 import type { ValueProblem } from './problems.ts';
 import { problem, problemAt } from './problems.ts';
 
 const int32Max = 2_147_483_647;
-/** As a double: the largest int64 rounds up to 2^63. */
+/** The largest int64, which rounds up to 2^63 as a double. */
 const int64Max = 2 ** 63;
 const float32Max = 3.402_823_466_385_288_6e38;
 
@@ -20,7 +20,7 @@ function fitsType(value: number, type: string, format: string): boolean {
   return Number.isInteger(value) && value <= max && value >= -max - 1;
 }
 
-/** %v of a float64. */
+/** Formats a float64 like Go's %v. */
 function goFloat(value: number): string {
   const text = String(value);
   if (!text.includes('e') && (value === 0 || Math.abs(value) >= 1e-4)) return text;

@@ -17,7 +17,7 @@ function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** The members with some changed (`undefined`: removed); the same object where nothing changes. */
+/** Maps an object's members, removing those for which `change` returns undefined. Returns the same object if nothing changes. */
 export function mapMembers(object: JsonObject, change: (value: Json, name: string) => Json | undefined): JsonObject {
   let out: Record<string, Json> | undefined;
   for (const name of Object.keys(object)) {
@@ -43,7 +43,7 @@ export function mapItems(list: readonly Json[], change: (value: Json, i: number)
   return out ?? list;
 }
 
-/** `spec.replicas`; at the root the name alone. */
+/** Appends a member name to a path, which is empty at the root. */
 export function memberPath(path: string, name: string): string {
   return path === '' ? name : `${path}.${name}`;
 }
@@ -126,7 +126,7 @@ export function applySchemaDefaults(value: Json, props: Props | undefined): Json
   });
 }
 
-/** Lists that are sets or maps have every item or key once. */
+/** Rejects duplicate items in set-type lists and duplicate keys in map-type lists. */
 export function validateListTypes(value: Json, props: Props, path: string, errors: Errors): void {
   if (isList(value)) {
     if (props['x-kubernetes-list-type'] === 'set') for (const i of duplicateIndexes(value)) errors.duplicate(`${path}[${i}]`, value[i]);

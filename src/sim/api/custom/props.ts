@@ -6,12 +6,12 @@ export type PropsMap = Readonly<Record<string, Props>>;
 
 export const noProps: PropsMap = {};
 
-/** The schema of all items; undefined where there is none or a list of schemas. */
+/** Returns the schema of a list's items, or undefined if `items` is absent or is itself a list. */
 export function itemsOf({ items }: Props): Props | undefined {
   return items === undefined || items === null || isList(items) ? undefined : items;
 }
 
-/** The schemas of `items: [...]`, which validation refuses. */
+/** Returns the schemas of the tuple form `items: [...]`, which validation rejects. */
 export function itemListOf({ items }: Props): readonly Props[] {
   return items !== undefined && items !== null && isList(items) ? items : [];
 }

@@ -1,4 +1,4 @@
-// Definitions whose rules could take too long are refused (models apiextensions/validation: cel_validation.go).
+// Rejects definitions whose CEL rules could be too expensive (models apiextensions/validation: cel_validation.go).
 import { maxCost } from '../cel/cost.ts';
 import type { CelCompilation } from '../cel/expression.ts';
 import { resourceProps } from '../cel/schema-types.ts';
@@ -50,7 +50,7 @@ export class RuleCosts {
     if (cost >= TOTAL_LIMIT / 100) this.expensive.push({ path, cost });
   }
 
-  /** Refuses rules that are too expensive together; `path` is the schema's. */
+  /** Reports an error if the total cost of the rules exceeds the limit. `path` is the schema's path. */
   close(path: Path): void {
     if (this.total <= TOTAL_LIMIT) return;
     const most = this.expensive.toSorted((a, b) => (a.cost === b.cost ? 0 : b.cost - a.cost)).slice(0, MAX_REPORTED);

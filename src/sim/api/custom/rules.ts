@@ -31,7 +31,7 @@ function usesOldSelf({ compiled }: CompiledRule): boolean {
   return compiled.ok && compiled.program.variables.has('oldSelf');
 }
 
-/** The rules of one part of a schema. */
+/** Compiles the rules of one schema node. */
 function compile(props: Props, isResource: boolean): readonly CompiledRule[] {
   const known = compiledRules.get(props);
   if (known !== undefined) return known;
@@ -127,7 +127,7 @@ interface RuleInput {
   readonly old: Json | undefined;
   /** Whether the value, or its nearest ancestor with an old value, is unchanged. Its errors are then ratcheted. */
   readonly unchanged: boolean;
-  /** Empty at the root. */
+  /** The value's field path. Empty at the root. */
   readonly path: string;
 }
 
@@ -137,7 +137,7 @@ interface RuleViolations {
   readonly unchanged: Errors;
 }
 
-/** Runs the rules of a resource, or of an old and a new one. */
+/** Runs the rules on a resource. `old` is the previous value on update. */
 export function runRules(value: Json, props: Props, old: Json | undefined, errors: Errors, unchanged: Errors = new Errors()): void {
   runAt({ value, props, old, unchanged: old !== undefined && jsonEqual(old, value), path: '' }, true, { errors, unchanged });
 }

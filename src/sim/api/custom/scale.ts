@@ -11,7 +11,7 @@ const maxReplicas = 2_147_483_647;
 
 type FieldLookup<T> = { readonly ok: true; readonly value: T | undefined } | { readonly ok: false; readonly message: string };
 
-/** `.spec.replicas` as the names of fields. */
+/** Splits a path such as `.spec.replicas` into field names. */
 function stepsOf(path: string): readonly string[] {
   return path.replace(/^\./, '').split('.');
 }
@@ -58,7 +58,7 @@ function valueOr<T>(found: FieldLookup<T>, otherwise: T): T {
   return found.ok ? (found.value ?? otherwise) : otherwise;
 }
 
-/** The kind's scale. */
+/** Builds the kind's scale subresource. */
 export function scaleOfKind({
   specReplicasPath,
   statusReplicasPath,

@@ -18,7 +18,7 @@ export interface SchemaOptions {
 /** The context in which a schema node is validated. */
 export interface SchemaContext {
   readonly options: SchemaOptions;
-  /** Why defaults are forbidden here, if they are. */
+  /** If set, the reason why defaults are forbidden here. */
   readonly noDefaults?: string;
   readonly insideMeta: boolean;
   /** Path of the enclosing node in which old values cannot be correlated. */

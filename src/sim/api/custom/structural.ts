@@ -1,5 +1,5 @@
-// Structural schemas: what the schema of a custom resource must look like so that values can be pruned and defaulted
-// (models apiextensions-apiserver's pkg/apiserver/schema).
+// Checks that a custom resource schema is structural, as pruning and defaulting require (models apiextensions-apiserver's
+// pkg/apiserver/schema).
 import { by } from '../../../base/order.ts';
 import { patternProblem } from '../../../go/regexp.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -18,7 +18,7 @@ const missingType: Readonly<Record<Level, string>> = {
 };
 const integerOrString = [{ type: 'integer' }, { type: 'string' }];
 
-/** Why a schema has no structural form at all. */
+/** Returns the reason why a schema cannot be converted to structural form, if any. */
 export function unstructuredReason(props: Props | undefined): string | undefined {
   if (props === undefined) return undefined;
   return (
@@ -138,7 +138,7 @@ function restrictsOnlyNames(props: Props): boolean {
   );
 }
 
-/** Rules about the parts that only validate: anyOf, allOf, oneOf, not and pattern. */
+/** Checks a schema's value validations: anyOf, allOf, oneOf, not and pattern. */
 function valueRules(props: Props, anyOfIsType: boolean, allOfIsType: boolean, path: Path, errors: Errors): void {
   if (!anyOfIsType) props.anyOf?.forEach((child, i) => nestedRules(child, false, path.child('anyOf').index(i), errors));
   props.allOf?.forEach((child, i) => nestedRules(child, allOfIsType && i === 0, path.child('allOf').index(i), errors));
@@ -176,7 +176,7 @@ function nestedRules(props: Props, anyOfIsType: boolean, path: Path, errors: Err
     errors.forbidden(path.child('properties').key('metadata'), 'must not be specified in a nested context');
 }
 
-/** Every field that a nested part validates must exist in the structure itself. */
+/** Checks that every field named in a nested value validation also exists in the structural schema. */
 function valueCompleteness(rules: Props, structure: Props, at: Path, from: Path, errors: Errors): void {
   if (rules.not !== undefined) nestedCompleteness(rules.not, structure, at, from.child('not'), errors);
   for (const name of ['allOf', 'anyOf', 'oneOf'] as const) {

@@ -13,7 +13,7 @@ import { additionalOf, itemsOf, noProps } from './props.ts';
 import type { ValueProblem } from './problems.ts';
 import { problem, problemAt, Result } from './problems.ts';
 
-/** The old value in the same place. */
+/** The value at the same path in the old object. */
 interface OldValue {
   readonly value: Json;
 }
@@ -59,7 +59,7 @@ function report({ code, name, text, value, limit, values }: ValueProblem, prefix
   }
 }
 
-/** Models SchemaValidator.Validate, and the ratcheting one where there is an old value. */
+/** Models SchemaValidator.Validate, with ratcheting if there is an old value. */
 function validateAgainstSchema(value: Json, props: Props, path: string, before: OldValue | undefined): Result {
   const result = validatedAll(value, props, path, before);
   return result.valid || before === undefined || !jsonEqual(value, before.value) ? result : result.asWarnings();
@@ -100,7 +100,7 @@ function hasTypeOrFormat(props: Props): boolean {
   return typesOf(props).length > 0 || knownFormat(props) !== '';
 }
 
-/** The name of a value's type, and the format that Go's type suggests. */
+/** Returns a value's JSON type and the format implied by its Go type. */
 function typeOf(value: Json): readonly [type: string, format: string] {
   if (typeof value === 'number') return Number.isInteger(value) ? ['integer', 'int64'] : ['number', 'float64'];
   if (typeof value === 'string' || typeof value === 'boolean') return [typeof value, ''];

@@ -1,6 +1,5 @@
-// Fields of pods that belong to features which are off by default: the server drops them
-// (models pkg/api/pod DropDisabledPodFields with the gates ContainerStopSignals, ClusterTrustBundleProjection,
-// PodCertificateRequest and GenericWorkload off).
+// Drops pod fields whose feature gates are off by default: ContainerStopSignals, ClusterTrustBundleProjection, PodCertificateRequest and
+// GenericWorkload (models DropDisabledPodFields in pkg/api/pod).
 import type { Container, PodSpec, VolumeProjection } from '../generated/types.ts';
 import { change, mapItems, omitField } from './fill.ts';
 

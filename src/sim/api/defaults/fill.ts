@@ -9,7 +9,7 @@ export function fill<T extends object>(object: T, values: Partial<T>): T {
   return out ?? object;
 }
 
-/** Replaces one member by what `change` makes of it, if it is there. */
+/** Applies `change` to one member, if it is present. */
 export function change<T extends object, K extends keyof T>(object: T, key: K, change: (value: NonNullable<T[K]>) => T[K]): T {
   const before = object[key];
   if (before === undefined || before === null) return object;
@@ -24,7 +24,7 @@ export function omitField<T extends object, K extends keyof T>(object: T, key: K
   return rest as T;
 }
 
-/** Changes every item; the same list if none changed. */
+/** Maps the items. Returns the same list if none changed. */
 export function mapItems<T>(items: readonly T[], change: (item: T) => T): readonly T[] {
   let out: T[] | undefined;
   for (let i = 0; i < items.length; i++) {

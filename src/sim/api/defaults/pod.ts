@@ -33,7 +33,6 @@ export function defaultPodSpec(before: PodSpec): PodSpec {
     terminationGracePeriodSeconds: 30,
     schedulerName: 'default-scheduler',
   });
-  // The server has always read negative periods as one second.
   spec = serviceAccountAlias(spec);
   spec = change(spec, 'volumes', (volumes) => mapItems(volumes, defaultVolume));
   spec = change(spec, 'containers', (containers) => mapItems(containers, defaultContainer));
@@ -58,7 +57,7 @@ export function defaultPodTemplate(template: PodTemplateSpec): PodTemplateSpec {
   return change(template, 'spec', defaultPodSpec);
 }
 
-/** Models SetObjectDefaults_Pod: templates do not get these. */
+/** Applies the defaults that pods get but pod templates do not (models SetObjectDefaults_Pod). */
 export function defaultPod(pod: Pod): Pod {
   if (pod.spec === undefined) return pod;
   let spec = defaultedPods.get(pod.spec);
@@ -99,7 +98,7 @@ function defaultHostPorts(spec: PodSpec): PodSpec {
   );
 }
 
-/** Containers of all kinds. */
+/** Applies the defaults for regular, init and ephemeral containers. */
 export function defaultContainer(before: Container): Container {
   let container = before;
   if (

@@ -20,7 +20,7 @@ function roundList(list: ResourceList | undefined): ResourceList | undefined {
   let out: Record<string, QuantityText> | undefined;
   for (const name of Object.keys(list)) {
     const text = list[name] ?? '0';
-    // Only n and u name parts of a milli-unit in canonical form.
+    // In canonical form, only the suffixes n and u can be finer than a milli-unit, so skip other values.
     if (typeof text === 'string' && !/[nu]$/.test(text)) continue;
     const quantity = parseQuantity(text);
     const milli = quantity.nano / nanoPerMilli + (quantity.nano % nanoPerMilli > 0n ? 1n : 0n);
@@ -46,7 +46,7 @@ function isPodLevel(name: string): boolean {
   return name === 'cpu' || name === 'memory' || isHugePage(name);
 }
 
-/** Fills in the pod's own requests and limits once it has some (models defaultHugePagePodLimits and defaultPodRequests). */
+/** Defaults the pod-level requests and limits, if the pod sets any (models defaultHugePagePodLimits and defaultPodRequests). */
 export function defaultPodResources(spec: PodSpec): PodSpec {
   const own = spec.resources;
   if (own === undefined || (own.limits === undefined && own.requests === undefined)) return spec;
@@ -64,8 +64,8 @@ export function defaultPodResources(spec: PodSpec): PodSpec {
 }
 
 /**
- * Returns the larger of all concurrently running containers, or the largest init container plus earlier sidecars (models
- * AggregateContainerRequests).
+ * Sums the resources of the containers that run together. If an init container plus its earlier sidecars needs more, returns that instead
+ * (models AggregateContainerRequests).
  */
 export function aggregateResources(spec: PodSpec, kind: 'limits' | 'requests'): Totals {
   const running: Totals = {};

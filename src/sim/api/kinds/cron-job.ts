@@ -19,7 +19,7 @@ const schedulePath = specPath.child('schedule');
 const zonePath = specPath.child('timeZone');
 const jobPath = specPath.child('jobTemplate').child('spec');
 const policies = ['Allow', 'Forbid', 'Replace'];
-/** The controller adds eleven characters to the name of a Job, which has at most 63. */
+/** Job names are limited to 63 characters, and the controller appends 11 to the CronJob's name. */
 const maxNameBytes = 52;
 const emptySpec = {} as CronJobSpec;
 

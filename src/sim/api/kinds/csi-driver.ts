@@ -74,7 +74,7 @@ function validateSpec(spec: CSIDriverSpec, errors: Errors): void {
   }
 }
 
-/** VolumeLimitScaling is off. */
+/** Drops the field behind the VolumeLimitScaling feature gate, which is off. */
 function withoutScaling(driver: CSIDriver): CSIDriver {
   return change(driver, 'spec', (spec) => omitField(spec, 'preventPodSchedulingIfMissing'));
 }
@@ -90,7 +90,7 @@ export const csiDriverKind = defineKind<CSIDriver>({
   nameRule: subdomainName,
   defaults: (driver) => change(driver, 'spec', defaultSpec),
   prepareForCreate: withoutScaling,
-  // Generation starts with the first change.
+  // The generation is not set on create, only on the first update.
   prepareForUpdate: (next, old) => bumpGeneration(withoutScaling(next), old, ['spec']),
   validate: ({ spec }, errors) => validateSpec(spec, errors),
   validateUpdate: (next, old, errors, checks) => {

@@ -29,7 +29,7 @@ function validateDriver(driver: CSINodeDriver, seen: Set<string>, path: Path, er
   }
 }
 
-/** A driver as the error prints it; its allocatable count may change. */
+/** Formats a driver for the immutability error. The allocatable count is ignored, because it may change. */
 function driverForError({ name, nodeID, topologyKeys }: CSINodeDriver): unknown {
   return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys ?? null, Allocatable: null };
 }

@@ -25,7 +25,7 @@ function storageVersion({ versions }: CustomResourceDefinitionSpec): string | un
   return versions?.find(({ storage }) => storage)?.name;
 }
 
-/** The storage version counts as stored as soon as it is declared. */
+/** Adds the storage version to status.storedVersions as soon as it is declared. */
 function withStorageVersion(crd: CustomResourceDefinition, status: CustomResourceDefinitionStatus): CustomResourceDefinition {
   const name = storageVersion(crd.spec);
   const stored = status.storedVersions ?? [];

@@ -1,4 +1,4 @@
-// Turns the description of a kind, written against the kind's own type, into a Kind.
+// Builds a generic Kind from a description that is typed for one kind.
 import type { ObjectMeta } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Cell, Column, Kind, StrategyContext, SubresourceName, Verb } from '../kind.ts';
@@ -20,11 +20,11 @@ import {
 
 /** Reusable steps of update validation. Each kind calls them in its own order. */
 export interface UpdateChecks {
-  /** Metadata and everything else, as on create. */
+  /** Runs all create-time validation, including metadata. */
   all(): void;
   /** Checks for forbidden metadata changes. */
   metadata(): void;
-  /** Only the new metadata, as on create. */
+  /** Runs only the create-time metadata validation. */
   names(): void;
 }
 
@@ -59,11 +59,11 @@ export interface KindDescription<T extends ApiObject> {
   readonly defaultPropagation?: 'background' | 'orphan';
   /** Fields whose change increments metadata.generation, which starts at 1. Absent if the generation is not managed. */
   readonly generation?: readonly (keyof T)[];
-  /** The form of names. */
+  /** The validation rule for object names. */
   readonly nameRule: NameRule;
-  /** False where the kind's own validation leaves metadata to the checks that all kinds share. */
+  /** False if the kind's own validation skips metadata, leaving it to the checks shared by all kinds. */
   readonly checksMetadata?: boolean;
-  /** For kinds whose validation leaves out the core group's own rules: finalizers need no domain. */
+  /** If true, finalizers need no domain prefix, because the kind skips the core group's finalizer rules. */
   readonly anyFinalizers?: boolean;
   /** `stored`: the existing object on update, whose fields are already defaulted. */
   defaults?(object: T, stored?: T): T;
@@ -90,7 +90,7 @@ export interface KindDescription<T extends ApiObject> {
   earlyWarnings?(object: T): readonly string[];
   /** Fields for field selectors. metadata.name and metadata.namespace are added to the returned object. */
   selectableFields?(object: T): Record<string, string>;
-  /** The kind whose table columns to use, by default this one; '' for kinds without a printer. */
+  /** The kind whose table columns to use. Defaults to this kind; '' means that it has no printer. */
   readonly columnsLike?: string;
   row?(object: T, nowMs: number): readonly Cell[];
   /** Sort order of table rows, if not by name. */
@@ -104,7 +104,7 @@ const finalizersPath = metadataPath.child('finalizers');
 
 export const allVerbs: readonly Verb[] = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 
-/** The description of a kind of T as a Kind of any object. Callers only ever pass objects of the kind itself. */
+/** Builds a Kind from a typed description. The casts are safe because callers only pass objects of this kind. */
 export function defineKind<T extends ApiObject>(description: KindDescription<T>): Kind {
   const asKind = (object: ApiObject): T => object as T;
   const rules = strategies(description);

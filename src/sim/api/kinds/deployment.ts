@@ -113,7 +113,7 @@ export const deploymentKind = defineKind<Deployment>({
   nameRule: subdomainName,
   defaults: (deployment) => change(deployment, 'spec', defaultSpec),
   prepareForCreate: (deployment) => ({ ...deployment, status: {} }),
-  // Annotations are copied to ReplicaSets, so that a change of them counts as well.
+  // Annotation changes also increment the generation, because annotations are copied to ReplicaSets.
   prepareForUpdate: (next, old) => {
     const kept = restoreFields(next, old, 'status');
     return jsonEqual(annotationsOf(next), annotationsOf(old)) ? kept : withGeneration(kept, (old.metadata.generation ?? 0) + 1);

@@ -128,7 +128,7 @@ function validateSlice(slice: EndpointSlice, old: EndpointSlice | undefined, err
   if (errors.length > count && old !== undefined && jsonEqual(old.endpoints ?? [], endpoints)) errors.list.length = count;
 }
 
-/** The old topology field cannot be written in this version; the node's name is all that is kept of it. */
+/** Drops deprecatedTopology, which is not writable in this version, keeping only the node name from it. */
 function withoutTopology(endpoints: readonly Endpoint[], old: readonly Endpoint[]): readonly Endpoint[] {
   return mapItems(endpoints, (endpoint) => {
     const topology = endpoint.deprecatedTopology;

@@ -36,7 +36,7 @@ function validateSubset({ addresses = [], notReadyAddresses = [], ports = [] }: 
   ports.forEach((port, i) => validatePort(port, ports.length > 1, path.child('ports').index(i), errors));
 }
 
-/** Checks what changed; subsets that are as they were stay accepted. */
+/** Validates the subsets only if they changed, so that existing invalid subsets are still accepted. */
 function validateSubsets(next: Endpoints, old: Endpoints, errors: Errors): void {
   if (!jsonEqual(next.subsets ?? [], old.subsets ?? []))
     next.subsets?.forEach((subset, i) => validateSubset(subset, subsetsPath.index(i), errors));

@@ -37,7 +37,7 @@ function validateText(field: string, text: string, errors: Errors): void {
   if (byteLength(text) > MAX_TEXT) errors.invalid(field, '', `can have at most ${MAX_TEXT} characters`);
 }
 
-/** Both groups print the same table. */
+/** Builds an Event's table row, which is the same for both API groups. */
 export function eventRow(event: Event, nowMs: number): readonly Cell[] {
   const first = event.firstTimestamp ? age(event.firstTimestamp, nowMs) : age(event.eventTime, nowMs);
   const last = event.series ? age(event.series.lastObservedTime, nowMs) : event.lastTimestamp ? age(event.lastTimestamp, nowMs) : first;
@@ -59,7 +59,7 @@ export function eventRow(event: Event, nowMs: number): readonly Cell[] {
   ];
 }
 
-/** Fields that events can be selected by. */
+/** Returns the values for Event field selectors. */
 export function eventFields(event: Event): Readonly<Record<string, string>> {
   // involvedObject is missing when the caller only wants the field names.
   const involvedObject: Partial<Event['involvedObject']> = (event.involvedObject as Event['involvedObject'] | undefined) ?? {};
@@ -93,7 +93,7 @@ const kind = defineKind<Event>({
   row: eventRow,
 });
 
-/** Metadata is checked last here, and only if the rest is fine. */
+/** For Events, metadata is validated last, and only if there are no other errors. */
 export const eventKind = {
   ...kind,
   validate: (object: Parameters<typeof kind.validate>[0]) => {

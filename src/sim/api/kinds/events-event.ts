@@ -1,5 +1,5 @@
-// Events of events.k8s.io: the same objects as the core group's under other names, and checked more strictly
-// (models pkg/apis/events/v1/conversion.go and ValidateEventCreate).
+// events.k8s.io Events: the same objects as core Events, with different field names and stricter validation (models
+// pkg/apis/events/v1/conversion.go and ValidateEventCreate).
 import type { Event, EventsEvent } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -79,7 +79,7 @@ function validateNew(event: Event, errors: Errors): void {
   if (event.source?.component || event.source?.host) errors.invalid('source', '', unset);
 }
 
-/** In the order in which they are compared; `reason` is compared twice. */
+/** Listed in comparison order. The real server compares `reason` twice. */
 const immutableFields = [
   'reason',
   'message',
@@ -116,7 +116,7 @@ function validateChanges(next: Event, old: Event, errors: Errors): void {
   immutable(next.reportingInstance ?? '', old.reportingInstance ?? '', new Path('reportingInstance'), errors);
 }
 
-/** Fields have this group's names here. */
+/** Returns the selectable fields under their events.k8s.io names. */
 function fieldsOf(event: EventsEvent): Readonly<Record<string, string>> {
   const out: Record<string, string> = {};
   for (const [name, value] of Object.entries(eventFields(toCoreEvent(event)))) {

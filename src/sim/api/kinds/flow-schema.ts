@@ -25,7 +25,7 @@ const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', '
 const subjectKinds = ['Group', 'ServiceAccount', 'User'];
 const DEFAULT_PRECEDENCE = 1000;
 const MAX_PRECEDENCE = 10_000;
-/** A list that was sent empty is kept as null. */
+/** Treats null as empty, because a list that was sent empty is stored as null. */
 const orEmpty = <T>(list: readonly T[] | null | undefined): readonly T[] => list ?? [];
 
 function validateSpec(name: string, spec: FlowSchemaSpec, errors: Errors): void {
@@ -141,7 +141,7 @@ export const flowSchemaKind = defineFlowControlKind<FlowSchema>({
   defaults: (schema) =>
     change(schema, 'spec', (spec) => (spec.matchingPrecedence ? spec : { ...spec, matchingPrecedence: DEFAULT_PRECEDENCE })),
   validate,
-  // Sorted in matching order.
+  // Rows are sorted by matchingPrecedence, then by name.
   rowOrder: (a, b) =>
     (a.spec?.matchingPrecedence ?? 0) - (b.spec?.matchingPrecedence ?? 0) || compare(a.metadata.name ?? '', b.metadata.name ?? ''),
   row: ({ metadata, spec, status }, nowMs) => [

@@ -34,7 +34,7 @@ function compact(members: JsonObject): JsonObject {
 
 const asJson = (value: unknown): Json | undefined => value as Json | undefined;
 
-/** A metric as the annotation holds it. */
+/** Converts a metric to the form stored in the v1 annotation. */
 function metricToV1({ type, object, external, pods, resource, containerResource }: MetricSpec): JsonObject {
   const resourceToV1 = (source: { readonly name: string; readonly target: MetricTarget } | undefined): Json | undefined =>
     source &&
@@ -330,7 +330,7 @@ function fromV1(object: V1Autoscaler): HorizontalPodAutoscaler {
 const toStored = (object: ApiObject): ApiObject => fromV1(object as V1Autoscaler);
 const fromStored = (object: ApiObject): ApiObject => toV1(object as HorizontalPodAutoscaler);
 
-/** All strategies are those of the version that is stored. */
+/** Reuses the strategies of v2, the storage version. */
 export const horizontalPodAutoscalerV1Kind: Kind = {
   ...hub,
   version: 'v1',

@@ -107,7 +107,7 @@ function formatAmount(amount: QuantityText | undefined): string {
   return canonicalQuantity(amount ?? 0);
 }
 
-/** `current/target` of a metric that is a number. */
+/** Formats `current/target` for a numeric metric. */
 function valueCell(spec: MetricSpec, status: MetricStatus | undefined): string {
   const source = spec.external ?? spec.object;
   const current = (spec.external ? status?.external : status?.object)?.current;

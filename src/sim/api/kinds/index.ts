@@ -118,7 +118,7 @@ export const allKinds: readonly Kind[] = [
 const resources = new Map(allKinds.map((kind) => [`${kind.group}/${kind.version}/${kind.plural}`, kind]));
 const kinds = new Map(allKinds.map((kind) => [`${apiVersionOf(kind.group, kind.version)} ${kind.kind}`, kind]));
 
-/** The kind behind a resource: `('apps', 'v1', 'deployments')`. */
+/** Looks up a kind by resource, such as `('apps', 'v1', 'deployments')`. */
 export function byResource(group: string, version: string, plural: string): Kind | undefined {
   return resources.get(`${group}/${version}/${plural}`);
 }

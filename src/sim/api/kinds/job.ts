@@ -24,7 +24,7 @@ const specPath = new Path('spec');
 const labelsPath = specPath.child('template').child('metadata').child('labels');
 const maxInt32 = 2_147_483_647;
 const emptySpec = {} as JobSpec;
-/** Each with and without Kubernetes' domain, for old clients. */
+/** Each label also exists without the domain prefix, for old clients. */
 const nameLabels = ['job-name', 'batch.kubernetes.io/job-name'];
 const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'];
 
@@ -55,7 +55,7 @@ function defaultSpec(before: JobSpec): JobSpec {
   return defaultJobTemplate(spec);
 }
 
-/** A Job without labels has those of its template. */
+/** Defaults a Job's labels to those of its pod template. */
 function withLabels(job: Job): Job {
   const labels = job.spec?.template?.metadata?.labels;
   return labels === undefined || Object.keys(job.metadata.labels ?? {}).length > 0 ? job : withMeta(job, { labels });

@@ -13,7 +13,7 @@ import { defineKind, restoreFields } from './define.ts';
 const nameLabel = 'kubernetes.io/metadata.name';
 const finalizersPath = new Path('spec').child('finalizers');
 
-/** The label with the namespace's own name, which selectors of namespaces use. */
+/** Sets the label that holds the namespace's own name, for use in namespace selectors. */
 export function withNameLabel(namespace: Namespace): Namespace {
   const { name, labels } = namespace.metadata;
   return !name || labels?.[nameLabel] === name ? namespace : withMeta(namespace, { labels: { ...labels, [nameLabel]: name } });

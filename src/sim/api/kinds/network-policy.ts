@@ -18,7 +18,7 @@ const policyTypes = ['Ingress', 'Egress'];
 
 interface Rules {
   readonly allowInvalidValues: boolean;
-  /** Ranges that the policy had before. */
+  /** The CIDRs that the policy had before the update. */
   readonly knownRanges: readonly string[];
 }
 
@@ -79,7 +79,7 @@ function validatePeer({ podSelector, namespaceSelector, ipBlock }: NetworkPolicy
   else if (ipBlock && (podSelector ?? namespaceSelector)) errors.forbidden(path, 'may not specify both ipBlock and another peer');
 }
 
-/** The rules of both directions with the names of their peers. */
+/** Returns the ingress and egress rules, each with the field path of its peers. */
 function directions(
   spec: NetworkPolicySpec,
 ): readonly {

@@ -38,7 +38,7 @@ function defaultNode(before: Node): Node {
   });
 }
 
-/** Kubelets no longer take their configuration from the API. */
+/** Drops spec.configSource, since kubelets no longer load their configuration from the API. */
 function withoutConfig(node: Node): Node {
   return change(node, 'spec', (spec) => omitField(spec, 'configSource'));
 }

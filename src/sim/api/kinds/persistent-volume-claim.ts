@@ -27,7 +27,7 @@ const attributesPath = specPath.child('volumeAttributesClassName');
 const emptySpec: PersistentVolumeClaimSpec = {};
 const immutableSpec = 'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
 
-/** Only claims and snapshots were ever accepted in the old field; anything else is dropped. */
+/** Drops a dataSource that is neither a claim nor a snapshot, the only types that this field has ever supported. */
 function withoutForeignSource(spec: PersistentVolumeClaimSpec, old: PersistentVolumeClaimSpec | undefined): PersistentVolumeClaimSpec {
   const source = spec.dataSource;
   if (source === undefined || old?.dataSource !== undefined || old?.dataSourceRef !== undefined || spec.dataSourceRef !== undefined)
@@ -46,7 +46,7 @@ function agreeOnSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSp
   return { ...spec, dataSource: omitField(dataSourceRef, 'namespace') };
 }
 
-/** Sources in other namespaces belong to a feature that is off. */
+/** Drops cross-namespace data sources, whose feature gate is off. */
 function withoutDistantSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   return spec.dataSourceRef?.namespace ? omitField(spec, 'dataSourceRef') : spec;
 }
@@ -90,7 +90,7 @@ function withoutChanges(next: PersistentVolumeClaim, before: PersistentVolumeCla
   return { ...rest, ...attributes, ...(after.resources ? { resources: { ...after.resources, ...requests } } : {}) };
 }
 
-/** The storage class may move from the annotation to its field, and be set once where it is missing. */
+/** Allows the storage class to move from the annotation to its field, or to be set once if it was missing. */
 function withOldClass(
   spec: PersistentVolumeClaimSpec,
   next: PersistentVolumeClaim,
@@ -141,7 +141,7 @@ function validateBasic(amount: QuantityText, path: Path, errors: Errors): boolea
   return quantity.nano >= 0n;
 }
 
-/** Names in allocatedResources: storage, or something with a domain. */
+/** Validates a key of allocatedResources, which must be `storage` or have a domain prefix. */
 function validateResourceKey(name: string, path: Path, errors: Errors): boolean {
   const problems = qualifiedName(name);
   errors.invalidAll(path, name, problems);

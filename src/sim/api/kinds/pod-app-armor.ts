@@ -1,4 +1,4 @@
-// AppArmor profiles in the old annotations, which the server copies into their fields (models applyAppArmorVersionSkew).
+// Copies AppArmor profiles from the deprecated annotations to their fields (models applyAppArmorVersionSkew).
 import type { AppArmorProfile, Container, Pod, PodSpec } from '../generated/types.ts';
 import { change, mapItems } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';

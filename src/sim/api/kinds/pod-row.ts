@@ -1,4 +1,4 @@
-// The row of a pod in a table: what kubectl get pods shows (models printPod).
+// Builds a pod's row for `kubectl get pods` (models printPod).
 import { isConditionTrue } from '../conditions.ts';
 import type { ContainerStatus, Pod } from '../generated/types.ts';
 import type { Cell } from '../kind.ts';
@@ -24,7 +24,7 @@ function countRestarts(status: ContainerStatus, tally: Tally): void {
   if (finished && (parseTime(finished) ?? 0) > (parseTime(tally.lastRestart) ?? -Infinity)) tally.lastRestart = finished;
 }
 
-/** Walks the init containers; true while the pod is still initialising. */
+/** Tallies the init containers. Returns true while the pod is still initialising. */
 function initContainers(pod: Pod, tally: Tally, sidecarTally: Tally): boolean {
   const specs = pod.spec?.initContainers ?? [];
   const sidecars = new Set(specs.filter((container) => container.restartPolicy === 'Always').map(({ name }) => name));

@@ -39,7 +39,7 @@ function startingStatus(spec: PodSpec, now: string): PodStatus {
   return spec.schedulingGates === undefined ? status : { ...status, conditions: [{ ...gatedCondition, lastTransitionTime: now }] };
 }
 
-/** matchLabelKeys and mismatchLabelKeys become requirements with the pod's own values. */
+/** Converts matchLabelKeys and mismatchLabelKeys to selector requirements, using the pod's own label values. */
 function withLabelKeys(
   selector: LabelSelector | undefined,
   labels: Readonly<Record<string, string>>,
@@ -128,7 +128,10 @@ function onlyEphemeralContainers(next: Pod, old: Pod): Pod {
   };
 }
 
-/** A resize changes resources and resize policies of the containers that are there; anything else is left for validation to refuse. */
+/**
+ * Takes only the resources and resize policies of existing containers from a resize request. Validation rejects invalid requests
+ * afterwards.
+ */
 function onlyResources(next: Pod, old: Pod): Pod {
   const before = old.spec ?? ({} as PodSpec);
   const after = next.spec ?? ({} as PodSpec);

@@ -11,7 +11,7 @@ import { defineKind } from './define.ts';
 
 const systemPrefix = 'system-';
 const highestUserPriority = 1_000_000_000;
-/** The classes that every cluster has, with their values. */
+/** The built-in priority classes and their values. */
 const systemClasses: Readonly<Record<string, number | undefined>> = {
   'system-node-critical': 2_000_001_000,
   'system-cluster-critical': 2_000_000_000,

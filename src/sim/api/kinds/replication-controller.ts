@@ -19,7 +19,7 @@ import { validateReplicaCounts } from './replica-set.ts';
 const specPath = new Path('spec');
 const templatePath = specPath.child('template');
 
-/** The template's labels serve as selector and labels where there are none. */
+/** Defaults the selector and labels to the template's labels. */
 function defaultLabels(controller: ReplicationController): ReplicationController {
   const labels = controller.spec?.template?.metadata?.labels;
   if (labels === undefined) return controller;

@@ -117,7 +117,7 @@ function validateStatus({ status }: ResourceQuota, errors: Errors): void {
   validateList(status?.used, statusPath.child('used'), errors);
 }
 
-/** Requests that may exceed their limits. */
+/** Warns about request quotas that exceed the corresponding limit quotas. */
 function warningsOf({ spec }: ResourceQuota): readonly string[] {
   const hard: ResourceList = spec?.hard ?? {};
   return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((resource) => {

@@ -16,7 +16,7 @@ import { defineKind } from './define.ts';
 const maxDataBytes = 1024 * 1024;
 const dataPath = new Path('data');
 
-/** stringData is written into data, and never stored itself. */
+/** Merges stringData into data. stringData itself is never stored. */
 function mergeStringData(secret: Secret): Secret {
   if (secret.stringData === undefined) return secret;
   const { stringData, ...rest } = secret;
@@ -25,7 +25,7 @@ function mergeStringData(secret: Secret): Secret {
   return { ...rest, data };
 }
 
-/** The keys that a type asks for. */
+/** The keys that each Secret type requires. */
 const requiredKeys: Readonly<Record<string, readonly string[] | undefined>> = {
   'kubernetes.io/tls': ['tls.crt', 'tls.key'],
   'kubernetes.io/dockercfg': ['.dockercfg'],

@@ -65,7 +65,7 @@ export const serviceCidrKind = defineKind<ServiceCIDR>({
   row: ({ metadata, spec }, nowMs) => [metadata.name ?? '', (spec?.cidrs ?? []).join(','), age(metadata.creationTimestamp, nowMs)],
 });
 
-/** The name is the address. */
+/** An IPAddress's name must be the address itself. */
 const addressName: NameRule = (name) => {
   const prefix = `Invalid value: ${JSON.stringify(name)}: `;
   return collect((errors) => validateIp(name, parentPath, errors)).map(({ message }) => message.slice(prefix.length));

@@ -1,4 +1,4 @@
-// Services (models pkg/registry/core/service). Cluster IPs and node ports are given out by the server.
+// Services (models pkg/registry/core/service). The server allocates cluster IPs and node ports.
 import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -55,7 +55,7 @@ function nodePorts({ ports = [] }: ServiceSpec): readonly number[] {
   return ports.flatMap(({ nodePort }) => (nodePort ? [nodePort] : []));
 }
 
-/** Clears what no longer makes sense when the type changes, unless the client changed it as well (dropTypeDependentFields). */
+/** Clears fields that do not apply to the new Service type, unless the client also changed them (models dropTypeDependentFields). */
 function withoutOldFields(before: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let spec = before;
   if (old.type !== 'ExternalName' && spec.type === 'ExternalName') {
@@ -125,7 +125,7 @@ function warningsOf({ metadata, spec = emptySpec }: Service): readonly string[] 
   return warnings;
 }
 
-/** IPs or names of load balancers, sorted. */
+/** Formats the sorted IPs or hostnames of a load balancer. */
 export function balancerCell(list: readonly { readonly ip?: string; readonly hostname?: string }[] | undefined): string {
   return [...new Set((list ?? []).map(({ ip, hostname }) => ip || (hostname ?? '')).filter((text) => text !== ''))].sort().join(',');
 }

@@ -67,7 +67,7 @@ function defaultSpec(before: StatefulSetSpec): StatefulSetSpec {
   return change(spec, 'template', defaultPodTemplate);
 }
 
-/** maxUnavailable belongs to a feature that is off. */
+/** Drops maxUnavailable, whose feature gate is off. */
 function withoutMaxUnavailable(set: StatefulSet): StatefulSet {
   return change(set, 'spec', (spec) =>
     change(spec, 'updateStrategy', (strategy) => change(strategy, 'rollingUpdate', (rolling) => omitField(rolling, 'maxUnavailable'))),

@@ -1,4 +1,4 @@
-// Admission policies in CEL, and what binds them to resources and parameters (models pkg/registry/admissionregistration).
+// ValidatingAdmissionPolicies and their bindings (models pkg/registry/admissionregistration).
 import { change, mapItems, fill } from '../defaults/fill.ts';
 import type {
   LabelSelector,
@@ -27,7 +27,7 @@ export function defaultMatch(match: MatchResources): MatchResources {
   return change(change(filled, 'resourceRules', rules), 'excludeResourceRules', rules);
 }
 
-/** As Go's generated String method prints it. */
+/** Formats a selector like Go's generated String method. */
 function selectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {
   const labels = Object.keys(matchLabels)
     .sort()

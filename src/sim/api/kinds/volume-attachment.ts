@@ -43,7 +43,7 @@ function validateAttachment(attachment: VolumeAttachment, errors: Errors): void 
   if (name !== undefined) errors.invalidAll('spec.source.persistentVolumeName', name, dns1123Subdomain(name));
 }
 
-/** The spec as the error prints it. */
+/** Formats the spec for the immutability error. */
 function specForError(attachment: VolumeAttachment): unknown {
   const { spec } = attachment;
   return {

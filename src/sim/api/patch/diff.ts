@@ -1,4 +1,4 @@
-// Making strategic merge patches, as kubectl apply and edit do (models strategicpatch diffMaps and CreateThreeWayMergePatch).
+// Computes strategic merge patches, as kubectl apply and edit do (models strategicpatch diffMaps and CreateThreeWayMergePatch).
 import { isObject } from '../../../base/is-object.ts';
 import { by, byKey } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
@@ -167,7 +167,7 @@ function diffScalarList(
   if (options.setElementOrder && changed && after.length > 0) patch[`${elementOrderPrefix}/${key}`] = after;
 }
 
-/** The items that the first list has more often than the second. */
+/** Returns `items` with one occurrence of each of `others` removed. */
 function subtractItems(items: readonly Json[], others: readonly Json[]): Json[] {
   const rest = [...others];
   return items.filter((item) => {

@@ -1,5 +1,5 @@
-// JSON Patch (RFC 6902) with the quirks of the library that the API server uses: `replace` and `copy` accept a missing
-// key of an object, negative indices count from the end, and the messages are its own.
+// JSON Patch (RFC 6902) with the quirks and error messages of the API server's library: `replace` and `copy` accept a missing object key,
+// and negative indices count from the end.
 import type { Json, JsonObject } from '../generated/types.ts';
 import { setMember } from '../../../go/json.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -122,7 +122,7 @@ function withChild(parent: Json, key: string, value: Json): Json {
   return members as JsonObject;
 }
 
-/** An index within [0, length), or [0, length] for insertion; undefined if the text is none. */
+/** Parses an index in [0, length), or [0, length] for insertion. Returns undefined if it is invalid. */
 function indexOf(key: string, length: number, insertion: boolean): number | undefined {
   if (!/^[+-]?\d+$/.test(key)) return undefined;
   const size = insertion ? length + 1 : length;

@@ -47,7 +47,7 @@ export function noMergeKey(item: JsonObject, mergeKey: string): PatchError {
   return new PatchError(500, `map: ${goValue(item)} does not contain declared merge key: ${mergeKey}`);
 }
 
-/** The type of all elements; lists of lists and mixtures are refused. */
+/** Returns the common type of all elements. Rejects nested lists and mixed types. */
 export function elementType(...lists: readonly (readonly Json[])[]): string {
   let type: string | undefined;
   for (const list of lists) {
@@ -63,7 +63,7 @@ export function elementType(...lists: readonly (readonly Json[])[]): string {
   return type;
 }
 
-/** Splits into the items that a second list has, and the others. */
+/** Splits `items` into those that also appear in `by` and those that do not. */
 export function partition(items: readonly Json[], by: readonly Json[], mergeKey: string): readonly [readonly Json[], readonly Json[]] {
   const inBoth: Json[] = [];
   const others: Json[] = [];
@@ -72,7 +72,7 @@ export function partition(items: readonly Json[], by: readonly Json[], mergeKey:
   return [inBoth, others];
 }
 
-/** The merge keys of maps; undefined for those that have none. */
+/** Returns each item's merge key value, or undefined for items without one. */
 function memberKeys(items: readonly Json[], mergeKey: string): readonly (Json | undefined)[] {
   return items.map((item, i) => {
     if (!isObject(item)) throw new PatchError(500, `value for key ${i} is not a map`);
@@ -114,7 +114,7 @@ function positionIn(order: readonly Json[], item: Json, mergeKey: string): numbe
   return order.findIndex((candidate) => keyValue(candidate, mergeKey) === wanted);
 }
 
-/** Sorts by a list that has all the items; items with `$patch: delete` go last. */
+/** Sorts items by their position in `order`. Items with `$patch: delete` go last. */
 export function sortByOrder(items: readonly Json[], order: readonly Json[], mergeKey: string): readonly Json[] {
   if (isSorted(items, order, mergeKey)) return items;
   const deleted: Json[] = [];

@@ -1,4 +1,4 @@
-// JSON Merge Patch (RFC 7386): applying one, and making the one that kubectl apply sends for custom resources.
+// JSON Merge Patch (RFC 7386): applies patches, and computes the patch that kubectl apply sends for custom resources.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { setMember } from '../../../go/json.ts';
@@ -85,7 +85,7 @@ export function threeWayJsonMergePatch(original: JsonObject, modified: JsonObjec
   return combine(deletions, changes);
 }
 
-/** Only the nulls of a patch, or only the rest. */
+/** Keeps only a patch's null members if `nulls` is true, and only its other members otherwise. */
 function keepNulls(value: JsonObject, nulls: boolean): JsonObject {
   const out: Record<string, Json> = {};
   for (const key of Object.keys(value)) {

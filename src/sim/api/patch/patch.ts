@@ -12,11 +12,9 @@ export { applyStrategicMergePatch } from './strategic.ts';
 export { twoWayMergePatch } from './diff.ts';
 
 /**
- * The patch of kubectl apply. With a schema (built-in kinds) a strategic merge patch, without one (custom resources) a
- * JSON merge patch. An empty object means that nothing changes.
- * @param original the last applied configuration, `{}` if there is none
- * @param modified the new manifest, with its last-applied annotation
- * @param current the live object
+ * Computes kubectl apply's patch: a strategic merge patch if there is a schema (built-in kinds), else a JSON merge patch. An empty object
+ * means no change. `original` is the last applied configuration or `{}`, `modified` is the new manifest with its last-applied annotation,
+ * and `current` is the live object.
  */
 export function threeWayMergePatch(
   original: JsonObject,

@@ -1,6 +1,6 @@
-// Strategic merge patch: merges a patch into an object (models apimachinery/pkg/util/strategicpatch mergeMap), with the
-// directives $patch, $setElementOrder, $deleteFromPrimitiveList and $retainKeys. Lists merge by the schema's merge keys.
-// Nothing is changed in place: results share what the patch leaves alone.
+// Applies strategic merge patches (models mergeMap in apimachinery/pkg/util/strategicpatch), including the directives $patch,
+// $setElementOrder, $deleteFromPrimitiveList and $retainKeys. Lists merge by the schema's merge keys. Inputs are not mutated; the result
+// shares their unchanged parts.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { goValue } from '../../../go/format.ts';
@@ -30,7 +30,7 @@ type Mutable = Record<string, Json | undefined>;
 export interface MergeOptions {
   /** True when merging into an object, which consumes parallel-list directives. False when merging two patches, which keeps them. */
   readonly mergeParallelList: boolean;
-  /** Nulls without a counterpart vanish; otherwise they stay, to be sent as deletions. */
+  /** If true, drops nulls that match no existing field. Otherwise keeps them, to be sent as deletions. */
   readonly ignoreUnmatchedNulls: boolean;
 }
 
@@ -82,13 +82,13 @@ export function mergeMap(originalMap: JsonObject, patchMap: JsonObject, schema: 
   return definedOnly(original);
 }
 
-/** A patch may repeat existing values as a precondition, as the kubelet does with the pod's UID. */
+/** Whether a patch only repeats existing values. The kubelet does this with the pod's UID, as a precondition. */
 function isNoOp(original: JsonObject, patch: JsonObject): boolean {
   for (const key in patch) if (patch[key] !== original[key]) return false;
   return true;
 }
 
-/** `$retainKeys`, `$setElementOrder/…`: members that say how others are merged. */
+/** Whether a patch has directives such as `$retainKeys` or `$setElementOrder/…`. */
 function hasDirectives(patch: JsonObject): boolean {
   for (const key in patch) if (key.charCodeAt(0) === DOLLAR) return true;
   return false;
@@ -96,7 +96,7 @@ function hasDirectives(patch: JsonObject): boolean {
 
 const DOLLAR = 36;
 
-/** Copies the object if any member is undefined. `delete` would make later property access slow. */
+/** Returns the object without undefined members. Copies it rather than using `delete`, which slows later property access. */
 function definedOnly(object: Mutable): JsonObject {
   let complete = true;
   for (const key in object) if (object[key] === undefined) complete = false;
@@ -223,8 +223,8 @@ function mergeOrderedList(
 }
 
 /**
- * Fast path for typical kubelet patches: maps without directives, each named once by the order list, which gives the result's order.
- * Returns undefined if the general algorithm is needed.
+ * Fast path for typical kubelet patches, whose items have no directives and each appear once in the order list. Returns undefined if the
+ * general algorithm is needed.
  */
 function mergeComplete(
   before: readonly Json[],
@@ -255,7 +255,7 @@ function firstWith(items: readonly Json[], mergeKey: string, key: Json): JsonObj
   return undefined;
 }
 
-/** The items of a patch must be in the order that $setElementOrder gives, and be in it. */
+/** Checks that every patch item appears in $setElementOrder, in the same order. */
 function checkOrder(patchList: readonly Json[], order: readonly Json[], mergeKey: string): void {
   if (order.length === 0 || patchList.length === 0) return;
   const items = mergeKey === '' ? patchList : patchList.filter((item) => !(isObject(item) && item[directiveMarker] === 'delete'));
@@ -367,7 +367,7 @@ function isDirective(key: string): boolean {
   return key === directiveMarker;
 }
 
-/** The value without maps that carry a directive; undefined if it is one itself. */
+/** Removes nested maps that contain a directive. Returns undefined if the value itself is such a map. */
 function withoutDirectives(value: Json): Json | undefined {
   if (typeof value !== 'object' || value === null || !containsUnwanted(value, isDirective)) return value;
   if (Array.isArray(value)) return value.map((item: Json) => withoutDirectives(item)).filter((item) => item !== undefined);

@@ -13,7 +13,6 @@ import type { Amounts } from './resource-list.ts';
 
 const ONE = quantityFromValue(1);
 const ZERO = quantityFromValue(0);
-/** Billionths in one. */
 const NANO = 1_000_000_000n;
 
 /** Object count names that predate `count/…`. */
@@ -138,7 +137,7 @@ function largest(requested: Quantity, allocated: string | number | undefined): Q
   return most.nano % NANO === 0n ? most : { ...most, nano: (most.nano / NANO + 1n) * NANO };
 }
 
-/** Whether a change of such an object can change usage at all. */
+/** Whether an operation on this resource can change quota usage. */
 export function affectsUsage(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELETE', subresource: string): boolean {
   if (operation === 'CREATE') return subresource === '';
   if (operation === 'DELETE') return false;
@@ -180,7 +179,7 @@ interface ScopeTerm {
   readonly values?: readonly string[];
 }
 
-/** Whether a quota's scopes include the object. Only pods (and claims, by their class of attributes) have scopes. */
+/** Whether a quota's scopes match the object. Scopes only apply to pods, and to claims by their VolumeAttributesClass. */
 export function inScopes(resource: string, quota: ResourceQuota, object: ApiObject): boolean {
   const terms: readonly ScopeTerm[] = [
     ...(quota.spec?.scopes ?? []).map((scopeName): ScopeTerm => ({ scopeName, operator: 'Exists' })),
@@ -241,7 +240,7 @@ function matchesClass({ operator, values = [] }: ScopeTerm, name: string): boole
   }
 }
 
-/** Neither the pod itself nor any of its containers asks for cpu or memory. */
+/** Whether neither the pod nor any of its containers sets cpu or memory requests or limits. */
 function isBestEffort({ spec }: Pod): boolean {
   return !spec || (qosClass(spec) === 'BestEffort' && qosClass({ ...spec, resources: undefined }) === 'BestEffort');
 }

@@ -5,7 +5,7 @@ import type { Amounts } from './resource-list.ts';
 
 type Part = 'requests' | 'limits';
 
-/** Containers and sidecars run together; init containers one after another, beside the sidecars started before them. */
+/** Totals a pod's requests or limits. Containers and sidecars run together; each init container runs with only the earlier sidecars. */
 export function podAmounts(spec: PodSpec, part: Part): Amounts {
   let sum: Amounts = new Map();
   for (const container of spec.containers) sum = add(sum, containerAmounts(container, part));
@@ -55,7 +55,7 @@ function containerAmounts(container: Container, part: Part): Amounts {
   return amountsOf(container.resources?.[part]);
 }
 
-/** Overhead counts against a limit only where there is one. */
+/** Adds the pod overhead. For limits, it is only added to resources that already have a limit. */
 function addOverhead(total: Amounts, { overhead }: PodSpec, part: Part): Amounts {
   if (!overhead) return total;
   const amounts = amountsOf(overhead);

@@ -3,7 +3,7 @@ import { byKey } from '../../../base/order.ts';
 import { ZERO_QUANTITY, addQuantities, compareQuantities, formatQuantity, parseQuantity, subtractQuantities } from '../quantity.ts';
 import type { Quantity } from '../quantity.ts';
 
-/** Amounts by resource name; maps, because names such as `requests.cpu` come from users. */
+/** Amounts by resource name. A Map rather than an object, because the names come from users. */
 export type Amounts = ReadonlyMap<string, Quantity>;
 
 export function amountsOf(list: Readonly<Record<string, string | number>> | undefined): Map<string, Quantity> {
@@ -32,7 +32,7 @@ export function max(a: Amounts, b: Amounts): Map<string, Quantity> {
   return most;
 }
 
-/** a − b, nothing below zero; names that only b has are zero (SubtractWithNonNegativeResult). */
+/** Returns a − b, clamped at zero. Names found only in `b` get zero (SubtractWithNonNegativeResult). */
 export function subtract(a: Amounts, b: Amounts): Map<string, Quantity> {
   const rest = new Map<string, Quantity>();
   for (const [name, quantity] of a) {
@@ -52,7 +52,7 @@ export function withoutZeros(amounts: Amounts): Map<string, Quantity> {
   return new Map([...amounts].filter(([, { nano }]) => nano !== 0n));
 }
 
-/** Names of which `amounts` has more than `limits` allows. */
+/** Returns the names of the resources that exceed their limits. */
 export function exceededNames(amounts: Amounts, limits: Amounts): readonly string[] {
   return [...amounts]
     .filter(([name, quantity]) => {
@@ -72,7 +72,7 @@ export function sameAmounts(a: Amounts, b: Amounts): boolean {
   );
 }
 
-/** `cpu=1,pods=2` */
+/** Formats amounts as `cpu=1,pods=2`. */
 export function printAmounts(amounts: Amounts): string {
   return [...amounts]
     .sort(byKey)

@@ -232,7 +232,7 @@ function validateResources(resources: readonly string[], path: Path, errors: Err
 
 // ---- expressions ----
 
-/** Says why an expression cannot be compiled. */
+/** Reports an expression's compile error, if any. */
 function reportCompileError(compiled: CelCompilation | undefined, text: string, path: Path, errors: Errors): void {
   if (compiled?.ok === false) errors.invalid(path, text, compiled.message);
 }

@@ -1,4 +1,4 @@
-// Specs of persistent volume claims, on their own and in templates.
+// Validates PersistentVolumeClaim specs, both in claims and in templates.
 import type { PersistentVolumeClaimSpec, PersistentVolumeClaimTemplate, TypedObjectReference } from '../generated/types.ts';
 import { parseQuantity } from '../quantity.ts';
 import type { Errors, Path } from './field.ts';
@@ -34,7 +34,7 @@ function validateSource(source: TypedObjectReference, allowInvalidGroup: boolean
   if (source.namespace) errors.invalidAll(path.child('namespace'), source.namespace, labelName(source.namespace, false));
 }
 
-/** A path as a value: the real server prints the structure of its path object, which has no exported fields. */
+/** How a path prints when used as an error's value. Go's path type has no exported fields, so it prints as `{}`. */
 const printedPath = new Preformatted('{}');
 
 function validateSources(spec: PersistentVolumeClaimSpec, rules: ClaimRules, path: Path, errors: Errors): void {
@@ -70,7 +70,7 @@ export function validateClaimSpec(spec: PersistentVolumeClaimSpec, path: Path, e
   if (attributes) errors.invalidAll(path.child('volumeAttributesClassName'), attributes, subdomainName(attributes, false));
 }
 
-/** Metadata of a claim template: only labels and annotations may be set. */
+/** Validates a claim template. Its metadata may only set labels and annotations. */
 export function validateClaimTemplate(template: PersistentVolumeClaimTemplate, path: Path, errors: Errors): void {
   const metadata = template.metadata ?? {};
   const at = path.child('metadata');

@@ -1,4 +1,4 @@
-// Conditions of statuses (models apimachinery/pkg/apis/meta/v1/validation).
+// Validates status conditions (models apimachinery/pkg/apis/meta/v1/validation).
 import type { Condition } from '../generated/types.ts';
 import type { Errors, Path } from './field.ts';
 import { byteLength } from './field.ts';

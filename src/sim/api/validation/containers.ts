@@ -1,4 +1,4 @@
-// Containers of pods: main, init and ephemeral ones.
+// Validates regular, init and ephemeral containers.
 import type {
   Container,
   ContainerPort,
@@ -187,7 +187,7 @@ export function validateInitContainers(pod: PodContext, path: Path, errors: Erro
   });
 }
 
-/** Members that ephemeral containers may not have, in the order of the type. */
+/** Fields that ephemeral containers may not set, in Go struct order. */
 const notEphemeral = [
   'ports',
   'resources',

@@ -1,4 +1,4 @@
-// Labels of nodes that have been replaced (models pkg/api/node).
+// Deprecated node labels (models pkg/api/node).
 
 /** Returns the deprecation message for a node label, if any. */
 export function deprecatedNodeLabel(label: string): string | undefined {

@@ -151,7 +151,7 @@ function validateRequest({ name, exactly, firstAvailable = [] }: DeviceRequest, 
 
 const notARequest = "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
 
-/** References to requests: `gpu`, `gpu/large`. */
+/** Validates references to requests, such as `gpu` or `gpu/large`. */
 function validateReferences(names: readonly string[] | undefined, requests: readonly DeviceRequest[], path: Path, errors: Errors): void {
   const known = new Set(
     requests.flatMap(({ name, firstAvailable = [] }) => [name, ...firstAvailable.map((alternative) => `${name}/${alternative.name}`)]),
@@ -183,7 +183,7 @@ function validateIdentifier(id: string, path: Path, errors: Errors): void {
   if (!/^[A-Za-z_]\w*$/.test(id)) errors.invalid(path, id, identifierForm);
 }
 
-/** `model`, `example.com/model`. */
+/** Validates an attribute name such as `model` or `example.com/model`. */
 function validateAttributeName(name: string, path: Path, errors: Errors): void {
   const [domain = '', id] = name.split('/');
   if (id === undefined) {
@@ -228,7 +228,7 @@ function validateConfiguration(opaque: OpaqueDeviceConfiguration | undefined, pa
 }
 
 function validateDevices({ requests: asked, constraints, config }: DeviceClaim, path: Path, errors: Errors): void {
-  // Written as null when there are none.
+  // An empty list is stored as null.
   const requests = asked ?? [];
   validateUnique(
     requests,

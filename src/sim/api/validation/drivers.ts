@@ -1,9 +1,9 @@
-// Names of CSI drivers.
+// Validates CSI driver names.
 import type { Errors, Path } from './field.ts';
 import { byteLength } from './field.ts';
 import { dns1123Subdomain } from './names.ts';
 
-/** DNS subdomains of at most 63 bytes, in any case. */
+/** A driver name must be a DNS subdomain of at most 63 bytes. Uppercase letters are allowed. */
 export function validateDriverName(name: string, path: Path, errors: Errors): void {
   if (name === '') {
     errors.required(path);

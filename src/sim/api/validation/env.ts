@@ -1,4 +1,4 @@
-// Environment variables of containers.
+// Validates container environment variables.
 import type { EnvFromSource, EnvVar, EnvVarSource, FileKeySelector } from '../generated/types.ts';
 import type { Errors, Path } from './field.ts';
 import { dns1123Label, environmentName, subdomainName } from './names.ts';

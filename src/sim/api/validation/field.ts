@@ -1,4 +1,4 @@
-// Paths and errors of validation (models apimachinery/pkg/util/validation/field).
+// Field paths and validation errors (models apimachinery/pkg/util/validation/field).
 import { goJson, goQuote } from '../../../go/format.ts';
 import type { FieldError } from '../meta.ts';
 
@@ -22,7 +22,7 @@ export class Path {
     return new Path(i, this);
   }
 
-  /** A member of a map: `limits[cpu]`. */
+  /** Appends a map key, as in `limits[cpu]`. */
   key(name: string): Path {
     return new Path(name, this, true);
   }
@@ -100,7 +100,7 @@ export class Errors {
     this.withoutValue('FieldValueInvalid', path, detail);
   }
 
-  /** One error for every message. */
+  /** Adds an Invalid error for each message. */
   invalidAll(path: Path | string, value: unknown, messages: readonly string[]): void {
     for (const message of messages) this.invalid(path, value, message);
   }
@@ -154,7 +154,7 @@ export class Errors {
   }
 }
 
-/** Length in bytes of UTF-8, as Go's len counts. */
+/** Returns the UTF-8 length in bytes, like Go's len. */
 export function byteLength(text: string): number {
   let length = text.length;
   for (let i = 0; i < text.length; i++) {

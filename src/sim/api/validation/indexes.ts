@@ -1,9 +1,9 @@
-// Indexes of indexed Jobs, as `1,3-5,7` (models parseIndexInterval and its relatives).
+// Parses index lists of Indexed Jobs, such as `1,3-5,7` (models parseIndexInterval and related functions).
 import { goQuote } from '../../../go/format.ts';
 
 type Interval = readonly [first: number, last: number];
 
-/** The interval, or what is wrong with its text. */
+/** Parses an interval, or returns an error message. */
 function parseInterval(text: string, completions: number): Interval | string {
   const limits = text.split('-');
   if (limits.length > 2)
@@ -33,7 +33,7 @@ export function countIndexes(text: string, completions: number): number | string
   return total;
 }
 
-/** The first index that both texts name; parts that cannot be read are left out. */
+/** Returns the first index that is in both lists, ignoring unparsable parts. */
 export function overlappingIndex(completed: string, failed: string, completions: number): number | undefined {
   const intervals = (text: string): readonly Interval[] =>
     (text === '' ? [] : text.split(',')).map((part) => parseInterval(part, completions)).filter((part) => typeof part !== 'string');

@@ -2,7 +2,7 @@
 import type { Errors, Path } from './field.ts';
 
 export interface IpAddress {
-  /** 4 or 16 numbers; an IPv4-mapped IPv6 address has 4. */
+  /** 4 or 16 bytes. An IPv4-mapped IPv6 address has 4. */
   readonly bytes: readonly number[];
   readonly leadingZeros: boolean;
   readonly mapped: boolean;
@@ -34,7 +34,7 @@ function parseIpv4(text: string): IpAddress | undefined {
   return bytes.length === 4 ? { bytes, leadingZeros, mapped: false } : undefined;
 }
 
-/** As Go's net.ParseIP, but leading zeros in IPv4 are let through and noted. */
+/** Like Go's net.ParseIP, but accepts leading zeros in IPv4 addresses and flags them in the result. */
 export function parseIp(text: string): IpAddress | undefined {
   if (!text.includes(':')) return parseIpv4(text);
   let head = text;
@@ -70,7 +70,7 @@ function parseGroups(text: string, size: number): readonly number[] | undefined 
   ]);
 }
 
-/** RFC 5952 for IPv6, dotted decimals for IPv4. */
+/** Formats IPv6 according to RFC 5952, and IPv4 as dotted decimal. */
 export function formatIp({ bytes }: IpAddress): string {
   if (bytes.length === 4) return bytes.join('.');
   const groups: number[] = [];
@@ -95,7 +95,7 @@ function strictProblems(ip: IpAddress, text: string, path: Path, errors: Errors)
   if (ip.mapped && !ip.leadingZeros) errors.invalid(path, text, 'must not be an IPv4-mapped IPv6 address');
 }
 
-/** An address in a field that accepts other than the canonical form; `before` are values that the object had already. */
+/** Validates an address in a field that accepts non-canonical forms. The object's existing values, `before`, are always accepted. */
 export function validateLegacyIp(text: string, path: Path, errors: Errors, before: readonly string[] = []): void {
   if (before.includes(text)) return;
   const ip = parseIp(text);
@@ -103,7 +103,7 @@ export function validateLegacyIp(text: string, path: Path, errors: Errors, befor
   else strictProblems(ip, text, path, errors);
 }
 
-/** An address in its canonical form. */
+/** Requires an address in canonical form. */
 export function validateIp(text: string, path: Path, errors: Errors): void {
   const ip = parseIp(text);
   if (ip === undefined) {
@@ -127,7 +127,7 @@ function applyMask({ bytes }: IpAddress, prefix: number): readonly number[] {
   return bytes.map((byte, i) => byte & (0xff << Math.max(0, Math.min(8, (i + 1) * 8 - prefix))) & 0xff);
 }
 
-/** As Go's net.ParseCIDR; leading zeros are let through and noted. */
+/** Like Go's net.ParseCIDR, but accepts leading zeros and flags them in the result. */
 export function parseCidr(text: string): IpRange | undefined {
   const slash = text.indexOf('/');
   const digits = text.slice(slash + 1);

@@ -1,4 +1,4 @@
-// Specs of Jobs and of Jobs that CronJobs make (models pkg/apis/batch/validation).
+// Validates Job specs and CronJob templates (models pkg/apis/batch/validation).
 import { sortedMembers } from '../../../base/order.ts';
 import type {
   Container,
@@ -230,7 +230,7 @@ export function validateJobSpec(spec: JobSpec, allowInvalidValues: boolean, path
 /** The fields that an update may change, which depend on whether the Job is suspended. */
 export interface JobUpdateRules {
   readonly allowInvalidValues: boolean;
-  /** Node affinity, node selector, tolerations, gates, labels and annotations of the template. */
+  /** Whether the template's node affinity, node selector, tolerations, scheduling gates, labels and annotations may change. */
   readonly mutableScheduling: boolean;
   readonly mutableResources: boolean;
 }

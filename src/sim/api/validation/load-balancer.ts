@@ -1,4 +1,4 @@
-// Addresses of load balancers in the statuses of Services and Ingresses (models ValidateLoadBalancerStatus).
+// Validates load balancer addresses in Service and Ingress statuses (models ValidateLoadBalancerStatus).
 import type { LoadBalancerIngress } from '../generated/types.ts';
 import type { Errors } from './field.ts';
 import { Path } from './field.ts';

@@ -101,7 +101,7 @@ function validateFinalizers(finalizers: readonly string[], path: Path, errors: E
 
 const standardFinalizers = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
-/** Finalizers without a domain must be Kubernetes' own. */
+/** A finalizer without a domain must be one of the standard Kubernetes finalizers. */
 export function validateStandardFinalizer(name: string, path: Path, errors: Errors): void {
   if (!name.includes('/') && !standardFinalizers.has(name))
     errors.invalid(path, name, 'name is neither a standard finalizer name nor is it fully qualified');
@@ -118,7 +118,7 @@ function validateManagedFields(entries: readonly ManagedFieldsEntry[], path: Pat
   });
 }
 
-/** Whether an update leaves metadata alone: then there is nothing to check that was not checked when it was stored. */
+/** Whether an update leaves the metadata unchanged, so that it needs no revalidation. */
 function isUntouched(next: ObjectMeta, old: ObjectMeta): boolean {
   if (next === old) return true;
   if (!next.resourceVersion) return false;
@@ -153,7 +153,7 @@ export function validateObjectMetaUpdate(next: ObjectMeta, old: ObjectMeta, path
   if (next.managedFields) validateManagedFields(next.managedFields, path.child('managedFields'), errors);
 }
 
-/** Refuses a change of a value; `shown` is what is printed when it differs from the value (models ValidateImmutableField). */
+/** Rejects a change to a value (models ValidateImmutableField). `shown` is the value to print in the error. */
 export function immutable(next: unknown, old: unknown, path: Path, errors: Errors, shown: unknown = next): void {
   if (!jsonEqual(next, old)) errors.invalid(path, shown, fieldImmutable);
 }
@@ -209,14 +209,14 @@ export function orderedSelector(selector: LabelSelector | null | undefined): unk
   };
 }
 
-/** Runs a validation and returns what it found. */
+/** Runs a validation and returns its errors. */
 export function collect(run: (errors: Errors) => void): readonly FieldError[] {
   const errors = new Errors();
   run(errors);
   return errors.list;
 }
 
-/** The checks of every update that come before those of the kind (rest.validateCommonFields). */
+/** Runs the update checks common to all kinds, which precede the kind's own checks (rest.validateCommonFields). */
 export function validateCommonUpdate(next: ObjectMeta, old: ObjectMeta, namespaced: boolean, errors: Errors): void {
   if (isUntouched(next, old)) return;
   validateObjectMeta(next, namespaced, pathSegmentName, metadataPath, errors);

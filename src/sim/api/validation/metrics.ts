@@ -1,4 +1,4 @@
-// Metrics and scaling rules of HorizontalPodAutoscalers (models pkg/apis/autoscaling/validation).
+// Validates the metrics and scaling rules of HorizontalPodAutoscalers (models pkg/apis/autoscaling/validation).
 import type {
   ContainerResourceMetricSource,
   CrossVersionObjectReference,

@@ -1,4 +1,4 @@
-// Volume mounts and block devices of containers.
+// Validates the volume mounts and block devices of containers.
 import type { Container, Volume, VolumeDevice, VolumeMount } from '../generated/types.ts';
 import type { Errors, Path } from './field.ts';
 import { localDescendingPath } from './paths.ts';

@@ -1,7 +1,7 @@
 // Format rules and error messages for names, keys and values (models apimachinery/pkg/util/validation and api/validate/content).
 import { byteLength } from './field.ts';
 
-/** Returns what is wrong with a text; empty if nothing is. */
+/** Returns the error messages for a text, or an empty list if it is valid. */
 export type TextRule = (text: string) => readonly string[];
 /** `prefix` is true for generateName, which may end in a dash. */
 export type NameRule = (name: string, prefix: boolean) => readonly string[];
@@ -76,7 +76,7 @@ export const dns1123SubdomainWithUnderscore: TextRule = (text) => {
 const dns1035Format = '[a-z]([-a-z0-9]*[a-z0-9])?';
 const dns1035Pattern = /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/;
 
-/** A DNS label that starts with a letter: Service names. */
+/** A DNS label that starts with a letter, as required for Service names. */
 export const dns1035Label: TextRule = (text) => {
   if (text.length <= 63 && dns1035Pattern.test(text)) return noProblems;
   const messages: string[] = [];
@@ -97,7 +97,7 @@ export const dns1035Label: TextRule = (text) => {
 const wildcardFormat = `\\*\\.${subdomainFormat}`;
 const wildcardPattern = new RegExp(`^${wildcardFormat}$`);
 
-/** `*.example.com` */
+/** A wildcard DNS name such as `*.example.com`. */
 export const wildcardSubdomain: TextRule = (text) => {
   const messages: string[] = [];
   if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
@@ -139,7 +139,7 @@ export const qualifiedName: TextRule = (text) => {
   return messages;
 };
 
-/** As dns1123Subdomain; lengths are counted in bytes and the message says so. */
+/** Like dns1123Subdomain, but the length error speaks of bytes rather than characters. */
 function prefixRule(prefix: string): readonly string[] {
   return dns1123Subdomain(prefix).map((message) => (message === maxLengthMessage(253) ? maxBytesMessage(253) : message));
 }
@@ -168,7 +168,7 @@ export function portNumber(port: number): readonly string[] {
   return port >= 1 && port <= 65_535 ? noProblems : [rangeMessage(1, 65_535)];
 }
 
-/** Named ports: at most 15 of [a-z0-9-], with a letter. */
+/** A port name: at most 15 characters of [a-z0-9-], including at least one letter. */
 export const portName: TextRule = (text) => {
   const messages: string[] = [];
   if (byteLength(text) > 15) messages.push(maxLengthMessage(15));

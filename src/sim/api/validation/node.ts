@@ -1,4 +1,4 @@
-// Nodes (models ValidateNode and ValidateNodeUpdate).
+// Validates Nodes (models ValidateNode and ValidateNodeUpdate).
 import type { Node, NodeSpec, Taint } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import type { QuantityText } from '../quantity.ts';

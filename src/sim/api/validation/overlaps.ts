@@ -1,4 +1,4 @@
-// Warnings about files that volumes would write over each other (models warningsForOverlappingVirtualPaths).
+// Warns about volume files that would overwrite each other (models warningsForOverlappingVirtualPaths).
 import type { Volume, VolumeProjection } from '../generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 

@@ -1,18 +1,18 @@
 // Rules for file paths inside pods.
 import type { Errors, Path } from './field.ts';
 
-/** No part of the path is "..". */
+/** Rejects paths with a ".." segment. */
 export function noBacksteps(text: string, path: Path, errors: Errors): void {
   if (text.split('/').includes('..')) errors.invalid(path, text, "must not contain '..'");
 }
 
-/** A relative path that does not leave its directory. */
+/** Requires a relative path that stays inside its directory. */
 export function localDescendingPath(text: string, path: Path, errors: Errors): void {
   if (text.startsWith('/')) errors.invalid(path, text, 'must be a relative path');
   noBacksteps(text, path, errors);
 }
 
-/** As localDescendingPath; names that start with ".." are kept for the kubelet. */
+/** Like localDescendingPath, but also rejects names that start with "..", which are reserved for the kubelet. */
 export function localNonReservedPath(text: string, path: Path, errors: Errors): void {
   localDescendingPath(text, path, errors);
   if (text.startsWith('..') && !text.startsWith('../')) errors.invalid(path, text, "must not start with '..'");

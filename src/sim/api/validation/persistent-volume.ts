@@ -1,4 +1,4 @@
-// Persistent volumes (models ValidatePersistentVolume and ValidatePersistentVolumeUpdate).
+// Validates PersistentVolumes (models ValidatePersistentVolume and ValidatePersistentVolumeUpdate).
 import { sortedMembers } from '../../../base/order.ts';
 import type {
   CSIPersistentVolumeSource,
@@ -26,7 +26,7 @@ import { PLUGINS, iscsiNameTooLong, requireMembers, validateIscsi, validateSecre
 import type { VolumeSource } from './volume-plugins.ts';
 
 type SourceName = keyof typeof PLUGINS | 'azureFile' | 'cinder' | 'csi' | 'glusterfs' | 'iscsi' | 'local' | 'storageos';
-/** `path` is the source's, `at` the spec's; `name` is the volume's. */
+/** Checks one volume source. `path` is the source's field path, `at` is the spec's field path, and `name` is the volume's name. */
 type Check = (spec: PersistentVolumeSpec, path: Path, errors: Errors, at: Path, name: string) => void;
 
 interface Source extends Omit<VolumeSource<SourceName>, 'check'> {
@@ -38,7 +38,7 @@ const annotationsPath = new Path('metadata').child('annotations');
 const mountOptions = 'volume.beta.kubernetes.io/mount-options';
 const reclaimPolicies = ['Delete', 'Recycle', 'Retain'];
 
-/** In the order in which they are looked at. */
+/** Volume sources, in validation order. */
 const sources: readonly Source[] = [
   PLUGINS.hostPath,
   PLUGINS.gcePersistentDisk,
@@ -139,7 +139,7 @@ function validateSources(spec: PersistentVolumeSpec, name: string, at: Path, err
   if (count === 0) errors.required(at, 'must specify a volume type');
 }
 
-/** The spec; `checkLabels` is false for volumes that had bad values in their affinity before. */
+/** Validates a volume's spec. `checkLabels` is false if the existing node affinity already has invalid label values. */
 export function validateVolumeSpec(spec: PersistentVolumeSpec, name: string, checkLabels: boolean, errors: Errors): void {
   validateAccessModes(spec.accessModes, specPath.child('accessModes'), errors);
   validateCapacity(spec, errors);
@@ -256,10 +256,10 @@ const newLabels: Readonly<Record<string, string | undefined>> = {
   'beta.kubernetes.io/instance-type': 'node.kubernetes.io/instance-type',
 };
 
-/** The old affinity with the new names of its labels where the update uses them. */
+/** Returns the old affinity with its deprecated label keys renamed wherever the update uses the new keys. */
 function withNewLabels(before: VolumeNodeAffinity, after: VolumeNodeAffinity | undefined): VolumeNodeAffinity {
   const terms = after?.required?.nodeSelectorTerms;
-  // Sent as null, terms stay null.
+  // Preserve terms that were sent as null.
   if (before.required === undefined || !terms) return before;
   const withNewKeys = (
     list: readonly NodeSelectorRequirement[] | undefined,

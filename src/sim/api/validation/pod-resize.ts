@@ -38,7 +38,7 @@ export function validatePodResize(next: Pod, old: Pod, errors: Errors, checks: U
   validateOtherChanges(after, before, podLevel, errors);
 }
 
-/** Nodes that can resize report the resources of running containers. */
+/** Whether the pod's node supports resizing. Such nodes report the resources of running containers. */
 function nodeCanResize(pod: Pod): boolean {
   const running = pod.status?.containerStatuses?.find(({ state }) => state?.running !== undefined);
   return running === undefined || running.resources !== undefined;

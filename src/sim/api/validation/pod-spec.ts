@@ -1,4 +1,4 @@
-// Pod specs, in pods and in templates (models ValidatePodSpec). The order of the checks is the order of the errors.
+// Validates pod specs, in pods and templates (models ValidatePodSpec). The order of the checks determines the order of the errors.
 import type { ObjectMeta, PodDNSConfig, PodResourceClaim, PodSpec, Volume } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import { compareQuantities, formatQuantity, parseQuantity } from '../quantity.ts';
@@ -116,7 +116,7 @@ function validateResourceClaims(claims: readonly PodResourceClaim[], path: Path,
   });
 }
 
-/** The pod's own requests and limits, against those of its containers. */
+/** Validates pod-level requests and limits against those of the containers. */
 function validatePodResources(spec: PodSpec, claimNames: readonly string[], path: Path, errors: Errors): void {
   const own = spec.resources ?? {};
   const at = path.child('resources');
@@ -218,7 +218,7 @@ function validateHostnameOverride(spec: PodSpec, name: string, path: Path, error
   errors.invalidAll(path, name, dns1123Subdomain(name));
 }
 
-/** Environment files live in emptyDir volumes. */
+/** Requires fileKeyRef environment files to be in emptyDir volumes. */
 function validateFileKeyVolumes(spec: PodSpec, path: Path, errors: Errors): void {
   visitContainers(spec, path, (container, at) => {
     container.env?.forEach((variable, i) => {

@@ -128,7 +128,7 @@ function validateClaimStatuses(pod: Pod, errors: Errors): void {
   });
 }
 
-/** At most one address of each family. */
+/** Allows at most one address per IP family. */
 function validateAddresses(
   next: readonly { readonly ip: string }[] | undefined,
   old: readonly { readonly ip: string }[] | undefined,

@@ -41,7 +41,7 @@ export function validatePodUpdate(next: Pod, old: Pod, errors: Errors, checks: U
   errors.forbidden(specPath, `pod updates may not change fields other than ${updatable}\n${difference}`);
 }
 
-/** Annotations that are fixed at creation. */
+/** Rejects changes to annotations that are immutable after creation. */
 export function validateAnnotationUpdates(next: Pod, old: Pod, errors: Errors): void {
   const after = next.metadata.annotations ?? {};
   const before = old.metadata.annotations ?? {};
@@ -176,7 +176,7 @@ function hasOnlyAdditions(after: NodeSelectorTerm | undefined, before: NodeSelec
   return startsWith(after?.matchExpressions, before.matchExpressions) && startsWith(after?.matchFields, before.matchFields);
 }
 
-/** The subresource that adds debug containers: it can only add. */
+/** Validates the ephemeralcontainers subresource, which may only add containers. */
 export function validateEphemeralContainersUpdate(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
   checks.metadata();
   checks.names();

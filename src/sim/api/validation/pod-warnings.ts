@@ -167,7 +167,7 @@ function hasFraction(amount: Quantity, text: QuantityText): boolean {
   return (amount.format === 'BinarySI' || /^\d+$/.test(String(text))) && BigInt.asIntN(64, milli) % 1000n !== 0n;
 }
 
-/** `list` is the field `member` of the value at `path`. */
+/** Warns about a fractional byte value. `list` is the field `member` of the value at `path`. */
 function fractionWarning(list: ResourceList | undefined, name: string, path: Path, member: string, warnings: string[]): void {
   const text = list?.[name];
   if (text === undefined) return;
@@ -238,7 +238,7 @@ function agreesWithField(annotation: string, spec: PodSpec): boolean {
   return profile.type === 'Localhost' && annotation === `localhost/${profile.localhostProfile ?? ''}`;
 }
 
-/** Variables that replace an earlier one of the same name without referring to it. */
+/** Warns about variables that override an earlier variable of the same name without referring to it. */
 function envWarnings(env: readonly EnvVar[], path: Path, warnings: string[]): void {
   const names = new Set<string>();
   env.forEach(({ name, value = '', valueFrom }, i) => {
@@ -254,7 +254,7 @@ function envWarnings(env: readonly EnvVar[], path: Path, warnings: string[]): vo
   });
 }
 
-/** As Go prints a port with %+v. */
+/** Formats a port like Go's %+v. */
 function goPort({ name = '', hostPort = 0, containerPort, protocol, hostIP = '' }: ContainerPort): string {
   return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol ?? ''} HostIP:${hostIP}}`;
 }

@@ -1,4 +1,4 @@
-// Pods and pod templates (models ValidatePodCreate and ValidatePodTemplateSpec).
+// Validates pods and pod templates (models ValidatePodCreate and ValidatePodTemplateSpec).
 import type { AppArmorProfile, ObjectMeta, Pod, PodSpec, PodTemplateSpec, SeccompProfile } from '../generated/types.ts';
 import { validateImageText } from './containers.ts';
 import type { Errors } from './field.ts';
@@ -18,7 +18,7 @@ const annotationsPath = new Path('metadata').child('annotations');
 const specPath = new Path('spec');
 const emptySpec: PodSpec = { containers: [] };
 
-/** Everything about a new pod besides its metadata. */
+/** Validates a new pod, except for its metadata. */
 export function validatePod(pod: Pod, errors: Errors): void {
   const spec = pod.spec ?? emptySpec;
   validatePodParts(pod, errors);
@@ -50,7 +50,7 @@ function forbidTokens(spec: PodSpec, errors: Errors): void {
   });
 }
 
-/** Annotations that Kubernetes reads. */
+/** Validates the pod annotations that Kubernetes interprets. */
 export function validatePodAnnotations(annotations: Readonly<Record<string, string>>, spec: PodSpec, path: Path, errors: Errors): void {
   const mirror = annotations[mirrorAnnotation];
   if (mirror !== undefined && !spec.nodeName)
@@ -74,7 +74,7 @@ export function validatePodAnnotations(annotations: Readonly<Record<string, stri
   }
 }
 
-/** A decimal number of 32 bits without a leading zero or plus. */
+/** Whether the text is a 32-bit decimal integer without a leading zero or plus sign. */
 function isDeletionCost(text: string): boolean {
   return /^(?:0|-?[1-9][0-9]*)$/.test(text) && Number(text) >= -2_147_483_648 && Number(text) <= 2_147_483_647;
 }

@@ -1,4 +1,4 @@
-// Probes and lifecycle hooks of containers.
+// Validates container probes and lifecycle hooks.
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from '../generated/types.ts';
 import type { Errors, Path } from './field.ts';
 import { nonNegative } from './metadata.ts';

@@ -1,4 +1,4 @@
-// Volumes made from parts of the API: config maps, secrets, the pod's own fields, and projections of several of them.
+// Validates configMap, secret, downwardAPI and projected volumes.
 import type {
   ClusterTrustBundleProjection,
   DownwardAPIVolumeFile,
@@ -20,7 +20,7 @@ function validateItem(item: KeyToPath, path: Path, errors: Errors): void {
   validateFileMode(item.mode, path.child('mode'), errors);
 }
 
-/** A config map or secret as a volume; `nameField` is what the type calls its name. */
+/** Validates a configMap or secret volume. `nameField` is the field that holds the object's name. */
 export function validateKeyedVolume(
   source: { readonly defaultMode?: number; readonly items?: readonly KeyToPath[] },
   name: string,

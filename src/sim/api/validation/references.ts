@@ -1,10 +1,10 @@
-// References from containers and volumes to fields, resources, config maps and secrets.
+// Validates references from containers and volumes to pod fields, resources, ConfigMaps and Secrets.
 import type { ConfigMapKeySelector, ObjectFieldSelector, ResourceFieldSelector } from '../generated/types.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import type { Errors, Path } from './field.ts';
 import { configMapKey, qualifiedName, subdomainName } from './names.ts';
 
-/** Fields of a pod that the downward API can name; the others are refused as not convertible. */
+/** The pod fields that the downward API supports. Others are rejected with a conversion error. */
 const convertibleFields = new Set([
   'metadata.annotations',
   'metadata.labels',
@@ -23,13 +23,13 @@ const convertibleFields = new Set([
   'spec.host',
 ]);
 
-/** The path and the key in brackets of `metadata.labels['a']`. */
+/** Splits `metadata.labels['a']` into its path and key. */
 function splitSubscript(text: string): { readonly path: string; readonly key: string } | undefined {
   const match = /^([^[\]]+)\['(.*)'\]$/s.exec(text);
   return match === null || match[2] === '' ? undefined : { path: match[1] ?? '', key: match[2] ?? '' };
 }
 
-/** A field of the pod itself. `supported` are the paths without a key that this place accepts. */
+/** Validates a fieldRef. `supported` lists the allowed paths that have no subscript. */
 export function validateFieldRef(selector: ObjectFieldSelector, supported: readonly string[], path: Path, errors: Errors): void {
   const { apiVersion, fieldPath } = selector;
   if (!apiVersion) {
@@ -79,7 +79,7 @@ function isHugePageField(name: string): boolean {
   return name.startsWith('requests.hugepages-') || name.startsWith('limits.hugepages-');
 }
 
-/** A request or limit of a container; in volumes the container must be named. */
+/** Validates a resourceFieldRef. In a volume, it must name the container. */
 export function validateResourceRef(selector: ResourceFieldSelector, inVolume: boolean, path: Path, errors: Errors): void {
   const { containerName, resource, divisor } = selector;
   if (inVolume && !containerName) errors.required(path.child('containerName'));
@@ -104,7 +104,7 @@ export function validateResourceRef(selector: ResourceFieldSelector, inVolume: b
     errors.invalid(at, resource, `only divisor's values ${byteDivisorText} are supported with the ${kind} resource`);
 }
 
-/** One key of a config map or a secret. */
+/** Validates a reference to a ConfigMap or Secret key. */
 export function validateKeyRef(selector: ConfigMapKeySelector, path: Path, errors: Errors): void {
   const name = selector.name ?? '';
   errors.invalidAll(path.child('name'), name, subdomainName(name, false));

@@ -1,4 +1,4 @@
-// Resource names, amounts and requirements (models validateResourceRequirements and core/helper).
+// Validates resource names, amounts and requirements (models validateResourceRequirements and core/helper).
 import type { ResourceClaim, ResourceRequirements } from '../generated/types.ts';
 import type { QuantityText } from '../quantity.ts';
 import { compareQuantities, parseQuantity, quantityValue } from '../quantity.ts';
@@ -43,7 +43,7 @@ export function isHugePage(name: string): boolean {
   return name.startsWith(hugePagesPrefix);
 }
 
-/** Resources of Kubernetes itself: without a domain, or of kubernetes.io. */
+/** Whether a resource is native to Kubernetes: it has no domain, or is under kubernetes.io. */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
@@ -66,7 +66,7 @@ export function isQuotaResource(name: string): boolean {
   return quotaResources.has(name) || isHugePage(name) || isHugePage(name.replace(/^requests\./, ''));
 }
 
-/** Names of resources anywhere: a standard one, or with a domain. True if nothing was wrong. */
+/** Requires a standard or domain-prefixed resource name. Returns true if it is valid. */
 export function validateResourceName(name: string, path: Path, errors: Errors): boolean {
   const messages = qualifiedName(name);
   errors.invalidAll(path, name, messages);
@@ -111,7 +111,7 @@ function hugePageProblem(name: string, amount: QuantityText): string | undefined
   return `${amount} is not positive integer multiple of ${name}`;
 }
 
-/** Requests and limits of a container, or of a pod when `nameRule` is that of pods. */
+/** Validates the requests and limits of a container or a pod. `nameRule` decides which resource names are allowed. */
 export function validateRequirements(
   requirements: ResourceRequirements | undefined,
   nameRule: (name: string, path: Path, errors: Errors) => void,

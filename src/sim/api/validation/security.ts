@@ -1,4 +1,4 @@
-// Security contexts of pods and containers.
+// Validates the security contexts of pods and containers.
 import type { AppArmorProfile, PodSecurityContext, PodSpec, SeccompProfile, SecurityContext } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import type { Errors, Path } from './field.ts';
@@ -80,7 +80,7 @@ const sysctlFormat = '([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]
 const sysctlPattern = new RegExp(`^${sysctlFormat}$`);
 const changePolicies = ['Always', 'OnRootMismatch'];
 const groupsPolicies = ['Merge', 'Strict'];
-/** Mounting with the option waits for a feature that is off by default (SELinuxMount). */
+/** MountOption is not allowed, because the SELinuxMount feature gate is off by default. */
 const seLinuxPolicies = ['Recursive'];
 const ipcSysctls = new Set([
   'kernel.sem',

@@ -1,4 +1,4 @@
-// Services (models validateService and its relatives).
+// Validates Services (models validateService and related functions).
 import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import type { Errors } from './field.ts';
@@ -28,7 +28,6 @@ export function isHeadless(spec: ServiceSpec): boolean {
   return spec.clusterIPs?.length === 1 && spec.clusterIPs[0] === 'None';
 }
 
-/** Reachable from outside the cluster. */
 export function isExternallyAccessible({ type, externalIPs = [] }: ServiceSpec): boolean {
   return type === 'LoadBalancer' || type === 'NodePort' || (type === 'ClusterIP' && externalIPs.length > 0);
 }
@@ -118,7 +117,7 @@ function isIpv6Text(text: string): boolean {
   return ip !== undefined && !isIpv4(ip);
 }
 
-/** clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy (models ValidateServiceClusterIPsRelatedFields). */
+/** Validates clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy (models ValidateServiceClusterIPsRelatedFields). */
 export function validateClusterIps(spec: ServiceSpec, before: readonly string[], errors: Errors): void {
   if (spec.type === 'ExternalName') return;
   const ips = spec.clusterIPs ?? [];

@@ -1,4 +1,4 @@
-// All containers of a pod with their paths, in the order in which the real helpers visit them.
+// Visits a pod's containers with their field paths, in the same order as the real helpers.
 import type { Container, EphemeralContainer, PodSpec } from '../generated/types.ts';
 import type { Path } from './field.ts';
 

@@ -141,7 +141,7 @@ function validateAzureDisk(source: AzureDiskVolumeSource, path: Path, errors: Er
   }
 }
 
-/** `secretRef` of plugins; in persistent volumes with its namespace. */
+/** Validates a plugin's `secretRef`. In a PersistentVolume, it also has a namespace. */
 export function validateSecretRef(
   ref: { readonly name?: string; readonly namespace?: string } | undefined,
   persistent: boolean,
@@ -175,7 +175,7 @@ export interface VolumeSource<N extends string> {
   /** Path segments that differ from the name: for errors inside the source, and for the "more than 1 volume type" error. */
   readonly inside?: string;
   readonly surplus?: string;
-  /** `holder` has the source under its name. */
+  /** Validates the source. `holder` is the volume or spec that contains it. */
   readonly check: (holder: object, path: Path, errors: Errors) => void;
 }
 

@@ -1,4 +1,4 @@
-// Volumes of pods: exactly one source each, and what every source needs.
+// Validates pod volumes, each of which must have exactly one valid source.
 import type { CSIVolumeSource, ObjectMeta, Volume } from '../generated/types.ts';
 import { parseQuantity } from '../quantity.ts';
 import { validateDriverName } from './drivers.ts';
@@ -133,7 +133,7 @@ function validateSource(volume: Volume, path: Path, errors: Errors, rules: Volum
   if (!found) errors.required(path, 'must specify a volume type');
 }
 
-/** The claim of an ephemeral volume is named after the pod and the volume. */
+/** Validates the name of an ephemeral volume's claim, which is derived from the pod and volume names. */
 function validateClaimName(volume: Volume, path: Path, errors: Errors, rules: VolumeRules): void {
   const pod = rules.meta?.name;
   if (!pod || volume.name === '') return;
@@ -143,7 +143,7 @@ function validateClaimName(volume: Volume, path: Path, errors: Errors, rules: Vo
 
 const none: ReadonlyMap<string, Volume> = new Map();
 
-/** Checks all volumes and returns the good ones by name: only those can be mounted. */
+/** Validates all volumes and returns the valid ones by name, since only those can be mounted. */
 export function validateVolumes(
   volumes: readonly Volume[] | undefined,
   rules: VolumeRules,

@@ -72,7 +72,7 @@ export function validateWebhookService(
     });
 }
 
-/** Base64 of PEM certificates. */
+/** Requires base64-encoded PEM certificates. */
 export function validateCaBundle(bundle: string, path: Path, errors: Errors): void {
   const bytes = decodeBytes(bundle);
   const blocks = (bytes.ok ? latin1Text(bytes.text) : '').match(/-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----/g);

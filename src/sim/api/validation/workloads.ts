@@ -15,7 +15,7 @@ function percentOf(value: IntOrString): number | undefined {
   return typeof value === 'string' && percent(value).length === 0 ? Number(value.slice(0, -1)) : undefined;
 }
 
-/** The number in front of the percent sign, or the number itself; 0 for other texts. */
+/** Returns the numeric part of an integer or percentage, or 0 for any other string. */
 export function intOrPercentValue(value: IntOrString | undefined): number {
   if (value === undefined) return 0;
   if (typeof value === 'number') return value;
@@ -43,7 +43,7 @@ export function isUsableSelector(selector: LabelSelector | undefined): boolean {
   });
 }
 
-/** A selector that must be there and select something. */
+/** Requires a valid, non-empty selector. */
 export function validateRequiredSelector(selector: LabelSelector | undefined, owner: string, path: Path, errors: Errors): void {
   if (selector === undefined || selector === null) {
     errors.required(path);
@@ -64,7 +64,7 @@ export function validateTemplateLabels(template: PodTemplateSpec, selector: Labe
   );
 }
 
-/** A selector without the `<none>` of tables. */
+/** Formats a selector. Unlike in tables, an empty selector gives '' rather than `<none>`. */
 export function selectorText(selector: LabelSelector | undefined): string {
   return formatSelector(selectorOf(selector ?? undefined));
 }
@@ -78,7 +78,7 @@ export function validateLongRunningTemplate(template: PodTemplateSpec, owner: st
     errors.forbidden(spec.child('activeDeadlineSeconds'), `activeDeadlineSeconds in ${owner} is not Supported`);
 }
 
-/** The selector and the template of Deployments and ReplicaSets. */
+/** Validates the selector and template of a Deployment or ReplicaSet. */
 export function validateSelectedTemplate(template: PodTemplateSpec, selector: LabelSelector | undefined, path: Path, errors: Errors): void {
   validateRequiredSelector(selector, 'deployment', path.child('selector'), errors);
   if (!isUsableSelector(selector)) {
@@ -95,7 +95,7 @@ export interface Counts {
   readonly [name: string]: unknown;
 }
 
-/** Counts of a status: none negative, and none above another. */
+/** Validates that the named status counts are non-negative. */
 export function validateCounts(status: Counts, names: readonly string[], path: Path, errors: Errors): void {
   for (const name of names) nonNegative(status[name] as number | undefined, path.child(name), errors);
 }
@@ -121,7 +121,7 @@ export function workloadWarnings(
   return [...(old === undefined ? podNameWarnings(next.metadata.name) : []), ...(changed ? templateWarnings(template, templatePath) : [])];
 }
 
-/** Names that become parts of pods' names. */
+/** Warns if a name is not a DNS label, because it becomes part of pod names. */
 export function podNameWarnings(name: string | undefined): readonly string[] {
   const messages = dns1123Label(name ?? '');
   return messages.length === 0

@@ -50,7 +50,7 @@ export function getCached(attributes: Attributes, resource: string, namespace: s
   return cacheNamed(attributes.server, resource)?.get(namespace, name);
 }
 
-/** All objects of a namespace (all: '') from the server's cache. */
+/** Lists the cached objects in a namespace, or in all namespaces if it is ''. */
 export function listCached(attributes: Attributes, resource: string, namespace: string): readonly ApiObject[] {
   return (
     cacheNamed(attributes.server, resource)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? []

@@ -1,5 +1,5 @@
-// Webhooks are external programs and are not run. Those of installed projects allow every request. Calls to any other fail with the real
-// server's connection error, which is handled according to failurePolicy (models admission/plugin/webhook).
+// Admission webhooks (models admission/plugin/webhook). Webhooks are external programs, so they are not run. Webhooks of installed add-ons
+// allow every request; all others fail with the real server's connection error, which is handled according to failurePolicy.
 import { activationOf, compileConditions } from '../../api/cel/admission.ts';
 import type {
   EndpointSlice,
@@ -110,7 +110,7 @@ function callFailureMessage({ clientConfig: { url, service }, timeoutSeconds = 1
   return post(authority, path, ip && isIpv4(ip) ? connectionRefusedMessage(host, port) : `dial tcp: lookup ${host}: no such host`);
 }
 
-/** Models aggregator/pkg/apiserver's resolver of cluster IPs. */
+/** Builds the connection error for a webhook's Service (models the cluster IP resolver of aggregator/pkg/apiserver). */
 function unreachable({ name, namespace }: ServiceReference, port: number, attributes: Attributes): string {
   const service = getCached(attributes, 'services', namespace, name) as Service | undefined;
   if (!service) return `service "${name}" not found`;

@@ -1,4 +1,4 @@
-// The CustomResourceDefinitions that the server knows.
+// Looks up the server's CustomResourceDefinitions.
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type { Kind } from '../../api/kind.ts';
 import { cacheNamed } from '../server.ts';

@@ -1,4 +1,4 @@
-// Custom resources are served as long as their definitions are established: caches, routes and discovery follow.
+// Updates caches, routes and discovery so that custom resources are served while their CRDs are established.
 import { isEstablished } from '../../api/custom/definition.ts';
 import { customKinds } from '../../api/custom/kind.ts';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';

@@ -1,4 +1,4 @@
-// Where a test says "real", the expected values are what kube-apiserver 1.34.3 answered with the same objects.
+// Where a test says "real", the expected values come from kube-apiserver 1.34.3 with the same objects.
 import { describe, expect, it } from 'vitest';
 import { TestCluster, deployment } from '../../../testing/clusters.ts';
 import { allKinds } from '../../api/kinds/index.ts';

@@ -1,4 +1,4 @@
-// API Priority and Fairness: which requests execute, wait or are rejected (models util/flowcontrol).
+// API Priority and Fairness: decides whether a request executes, waits or is rejected (models util/flowcontrol).
 import { assert } from '../../../base/assert.ts';
 import { compare } from '../../../base/order.ts';
 import type { FlowSchemaSpec, PolicyRulesWithSubjects, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
@@ -13,7 +13,7 @@ import { handOf } from './queue-set.ts';
 import { afterRejection } from './retry-after.ts';
 import { boundsOf, divideSeats, sharesOf } from './seats.ts';
 
-/** A FlowSchema or a PriorityLevelConfiguration; the mandatory ones are in force even while they are not stored, without a uid. */
+/** A FlowSchema or PriorityLevelConfiguration. Mandatory objects apply even when they are not stored, in which case they have no uid. */
 export interface ConfigObject<Spec> {
   readonly name: string;
   readonly uid?: string | undefined;
@@ -73,7 +73,7 @@ export class FlowControl {
     this.redistributeSeats(ctx);
   }
 
-  /** The first schema that matches; catch-all also takes users who are in neither of its groups. */
+  /** Returns the first matching schema. Falls back to catch-all, even for users who are in neither of its groups. */
   classify({ user, request }: Call): Classification {
     for (const { rule, classification } of candidatesFor(user, this.classifications))
       if (matchesRequest(rule, request)) return classification;
@@ -217,7 +217,7 @@ function dispatch(level: PriorityLevel, ctx: Context): void {
   }
 }
 
-/** Uses a separate message, to keep the request's cause and explanation apart from those of the message being handled. */
+/** Dequeues a request in a separate message, so that its cause and explanation stay apart from those of the current message. */
 function dequeue(message: RequestDequeued, ctx: Context): void {
   const { cause } = ctx;
   ctx.cause = message.queued.cause;

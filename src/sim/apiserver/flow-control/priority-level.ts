@@ -15,12 +15,12 @@ export interface QueuedRequest {
   readonly cause: MessageId;
 }
 
-/** As the real server's metrics name them. */
+/** Rejection reasons, named as in the real server's metrics. */
 export const REJECTIONS = ['concurrency-limit', 'queue-full', 'time-out'] as const;
 export type Rejection = (typeof REJECTIONS)[number];
 export type Counts = Record<'waiting' | 'executing' | 'dispatched' | Rejection, number>;
 
-/** The state of one PriorityLevelConfiguration. A request occupies one seat from its dispatch to its answer. */
+/** The state of one PriorityLevelConfiguration. A request occupies one seat from dispatch until its response. */
 export class PriorityLevel {
   spec: PriorityLevelConfigurationSpec;
   /** The level's object was deleted. The level remains until its last request finishes. */
@@ -32,7 +32,7 @@ export class PriorityLevel {
   retryAfter = ONE_SECOND;
   demand: SeatDemand;
   waiting = new QueueSet<QueuedRequest>();
-  /** By FlowSchema. */
+  /** Request counts by FlowSchema. */
   counts = new Map<string, Counts>();
 
   constructor(spec: PriorityLevelConfigurationSpec, nowUs: number) {
@@ -53,7 +53,7 @@ export class PriorityLevel {
     return this.executing < this.limit || this.isExempt || (this.executing === 0 && !this.spec.limited?.limitResponse?.queuing);
   }
 
-  /** Since the server started. */
+  /** The number of requests rejected since the server started. */
   get rejected(): number {
     return REJECTIONS.reduce((sum, reason) => sum + this.total(reason), 0);
   }
@@ -72,7 +72,7 @@ export class PriorityLevel {
     return counts;
   }
 
-  /** A request takes (1) or leaves (-1) a seat. */
+  /** Records that a request took (1) or released (-1) a seat. */
   noteExecuting(flowSchema: string, change: 1 | -1, nowUs: number): void {
     const counts = this.countsOf(flowSchema);
     if (change > 0) counts.dispatched++;
@@ -81,7 +81,7 @@ export class PriorityLevel {
     this.demand.add(change, nowUs);
   }
 
-  /** A request has entered (1) or left (-1) a queue. */
+  /** Records that a request entered (1) or left (-1) a queue. */
   noteWaiting(flowSchema: string, change: 1 | -1, nowUs: number): void {
     this.countsOf(flowSchema).waiting += change;
     this.demand.add(change, nowUs);

@@ -1,15 +1,15 @@
-// The queues of one priority level (models fairqueuing/queueset). Every request counts as the same amount of work, so fair
-// queuing comes down to taking turns.
+// The queues of one priority level (models fairqueuing/queueset). Every request counts as the same amount of work, so fair queuing reduces
+// to round-robin.
 import { sha256 } from '../../../base/sha256.ts';
 import type { QueuingConfiguration } from '../../api/generated/types.ts';
 import { Lru } from '../../client/lru.ts';
 
-/** Caches hands: a flow that queues usually does so thousands of times, and hashing costs more than the rest of queuing. */
+/** Caches each flow's hand of queues. A flow that queues usually does so thousands of times, and hashing is the main cost. */
 const hands = new Lru<readonly number[]>(4096);
 
 /**
- * Shuffle sharding: the queues that a flow may use, the same ones as on a real server. Two flows hardly ever share all of
- * theirs, so a flood leaves the other flows a short queue.
+ * Returns a flow's hand: the queues that shuffle sharding assigns to it, as on a real server. Two flows rarely share all their queues, so a
+ * flood from one flow leaves the others at least one short queue.
  */
 export function handOf(flowSchema: string, distinguisher: string, { queues = 1, handSize = 1 }: QueuingConfiguration): readonly number[] {
   const flow = `${flowSchema}\0${distinguisher}`;

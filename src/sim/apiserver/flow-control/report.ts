@@ -10,7 +10,7 @@ import type { Counts, PriorityLevel } from './priority-level.ts';
 const APF = 'API Priority and Fairness subsystem';
 const AVAILABLE = 'number of execution seats available to each priority level';
 
-/** In Prometheus' text form. */
+/** Formats the flow control metrics as Prometheus text. */
 export function flowControlMetrics({ levels }: FlowControl): string {
   const byLevel = (valueOf: (level: PriorityLevel) => number): readonly Sample[] =>
     [...levels].map(([name, level]) => ({ labels: { priority_level: name }, value: valueOf(level) }));
@@ -44,7 +44,7 @@ export function flowControlMetrics({ levels }: FlowControl): string {
     .join('');
 }
 
-/** The real server counts a request whose wait ran out as cancelled, and never one as timed out. */
+/** The dump's columns. The real server counts a request that waited too long as cancelled, never as timed out. */
 const COLUMNS: Readonly<Record<string, (level: PriorityLevel) => number | boolean>> = {
   ActiveQueues: ({ waiting }) => waiting.activeQueues,
   IsIdle: ({ isIdle }) => isIdle,

@@ -1,16 +1,16 @@
-// How long rejected clients are told to wait (models util/flowcontrol's dropped requests tracker).
+// Computes the Retry-After value for rejected requests (models util/flowcontrol's dropped requests tracker).
 
 export interface RetryAfter {
   readonly seconds: number;
   readonly doubledAtS: number;
-  /** Rejections by the second in which they happened, the newest first. */
+  /** Rejection counts per second, newest first. */
   readonly rejections: readonly { readonly atS: number; readonly count: number }[];
 }
 
 export const ONE_SECOND: RetryAfter = { seconds: 1, doubledAtS: 0, rejections: [] };
 const MAX_SECONDS = 32;
 
-/** Once a second the wait doubles if three or more requests a second were rejected, and shrinks if it was fewer than one. */
+/** Updates the wait at most once a second. It doubles at three or more rejections per second, and shrinks at fewer than one. */
 export function afterRejection(before: RetryAfter, nowS: number): RetryAfter {
   const { seconds, doubledAtS } = before;
   const [newest, ...older] = before.rejections;

@@ -27,7 +27,7 @@ const SMOOTHING = 0.977;
 export class SeatDemand {
   /** The highest demand in the last period. */
   peak = 0;
-  /** Mean plus standard deviation of a period: it rises at once and decays with a half-life of five minutes. */
+  /** The smoothed demand: a period's mean plus its standard deviation. Rises immediately and decays with a half-life of five minutes. */
   smoothed = 0;
   private seats = 0;
   private highest = 0;
@@ -79,7 +79,7 @@ function floorOf({ isExempt, bounds, demand }: Claim): number {
   return Math.max(bounds.lower, isExempt ? demand.peak : Math.min(bounds.nominal, demand.peak));
 }
 
-/** The current limit of each level, in seats. Exempt requests are not limited, but a flood of them leaves less for the others. */
+/** Computes each level's current seat limit. Exempt requests are not limited, but they reduce the seats available to other levels. */
 export function divideSeats(claims: readonly Claim[]): readonly number[] {
   const limited = claims.filter(({ isExempt }) => !isExempt);
   const total = sum(claims, ({ bounds }) => bounds.nominal);
@@ -100,7 +100,7 @@ function seatsAt(claim: Claim, factor: number): number {
   return Math.min(claim.bounds.upper, Math.max(floor, factor * Math.max(floor, claim.demand.smoothed)));
 }
 
-/** Finds by bisection the factor on each level's demand, clamped to its bounds, that allocates all seats. */
+/** Uses bisection to find the factor that allocates all seats, when each level gets its demand times that factor, clamped to its bounds. */
 function fairFactor(claims: readonly Claim[], total: number): number {
   let factor = 0;
   for (let step = total; step > 1e-7; step /= 2) {

@@ -61,7 +61,7 @@ export function entriesOf(object: ApiObject): readonly ManagedFieldsEntry[] {
 /** Invalid managedFields entries (ValidateManagedFields). */
 export class MalformedEntries extends Error {}
 
-/** Throws MalformedEntries. */
+/** Decodes managedFields entries. Throws MalformedEntries. */
 export function decodeEntries(entries: readonly ManagedFieldsEntry[]): ManagedFields {
   const managed = emptyManaged();
   entries.forEach((entry, i) => {
@@ -80,7 +80,7 @@ export function decodeEntries(entries: readonly ManagedFieldsEntry[]): ManagedFi
   return managed;
 }
 
-/** Sorted by operation, time, manager, version and subresource. */
+/** Encodes managedFields entries, sorted by operation, time, manager, version and subresource. */
 export function encodeEntries({ fields, times }: ManagedFields): readonly ManagedFieldsEntry[] {
   const entries = [...fields].map(([id, { set, apiVersion, applied }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = identityOf(id);

@@ -109,7 +109,7 @@ export function pathsOf(set: FieldSet): readonly Path[] {
   return out;
 }
 
-/** As in messages: `.spec.template.spec.containers[name="app"].image`. */
+/** Formats a path for error messages: `.spec.template.spec.containers[name="app"].image`. */
 export function pathText(path: Path): string {
   return path.map(elementText).join('');
 }
@@ -184,7 +184,7 @@ function compareKeys(a: JsonObject, b: JsonObject): number {
   return left.length - right.length;
 }
 
-/** Numbers before strings before booleans. */
+/** Sorts numbers first, then strings, then booleans. */
 function compareScalars(a: Json, b: Json): number {
   const kinds = ['number', 'string', 'boolean'];
   const kind = kinds.indexOf(typeof a) - kinds.indexOf(typeof b);

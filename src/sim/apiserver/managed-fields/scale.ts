@@ -1,4 +1,4 @@
-// Owners of an object's replicas, seen through its scale subresource (models managedfields.ScaleHandler).
+// Maps ownership of the replicas field between an object and its scale subresource (models managedfields.ScaleHandler).
 import type { ApiObject } from '../../api/meta.ts';
 import { decodeEntries, emptyManaged, encodeEntries, entriesOf } from './entries.ts';
 import type { ManagedFieldsEntry } from './entries.ts';

@@ -68,7 +68,7 @@ function itemsOf(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? value : NO_ITEMS;
 }
 
-/** The path element of a list's item, or why it has none. */
+/** Returns a list item's path element, or an error if it has none. */
 export function itemElement({ schema, listType, listMapKeys }: TypeRef, item: Json): PathElement | { readonly error: string } {
   if (listType === 'set') {
     if (item === null) return { error: "associative list without keys has an element that's an explicit null" };

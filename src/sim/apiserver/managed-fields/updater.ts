@@ -1,5 +1,5 @@
-// How update and apply change fields and their managers (models structured-merge-diff's merge.Updater and the managers that Kubernetes
-// wraps around it).
+// Computes field ownership after an update or apply (models structured-merge-diff's merge.Updater and the managers that Kubernetes wraps
+// around it).
 import type { Json } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { ManagedFields, OwnedFields } from './entries.ts';
@@ -34,7 +34,7 @@ export interface Writer {
   /** '' for the object itself. */
   readonly subresource: string;
   readonly filter: FieldFilter;
-  /** RFC 3339. */
+  /** The current time in RFC 3339 format. */
   readonly now: string;
 }
 
@@ -181,7 +181,7 @@ export function owns({ set }: OwnedFields, path: Path): boolean {
   return has(set, path);
 }
 
-/** `"kubectl" using apps/v1`. */
+/** Formats a manager as `"kubectl" using apps/v1`. */
 export function printManager(id: string): string {
   const { manager, operation, apiVersion = '', subresource } = identityOf(id);
   const name = JSON.stringify(manager) + (subresource === undefined ? '' : ` with subresource ${JSON.stringify(subresource)}`);

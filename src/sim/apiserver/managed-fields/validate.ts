@@ -112,7 +112,7 @@ function checkScalar(value: Json, type: SchemaType, path: string, problems: Prob
   }
 }
 
-/** How Go prints a pointer to the wrapper of a value (%v). */
+/** Formats a value as Go's %v prints a pointer to its wrapper struct. */
 function formatGoPointer(value: Json): string {
   return `&{${goValue(value)}}`;
 }

@@ -1,4 +1,4 @@
-// Schemas of custom resources (models apiextensions-apiserver's openapi builder).
+// Builds OpenAPI schemas for custom resources (models apiextensions-apiserver's openapi builder).
 import { isObject } from '../../../base/is-object.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
 import { customName, refTo, refWithDescription } from './schemas.ts';

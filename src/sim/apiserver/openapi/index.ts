@@ -17,7 +17,7 @@ const SECURITY: JsonObject = {
 
 const documents = new WeakMap<Catalog, Map<string, JsonObject>>();
 
-/** An OpenAPI document by its path; undefined if there is none. */
+/** Returns the OpenAPI document for a path, or undefined if there is none. */
 export function openApi(path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]): JsonObject | undefined {
   let known = documents.get(catalog);
   if (!known) documents.set(catalog, (known = new Map()));
@@ -185,8 +185,8 @@ function mediaIn(holder: JsonObject): { readonly types: readonly string[]; reado
 }
 
 /**
- * Converts a schema to v2: references get another root and no wrapper, and defaults are dropped. With `isProperties`, the keys of `value`
- * are property names rather than keywords.
+ * Converts a schema to v2: rewrites and unwraps references, and drops defaults. With `isProperties`, the keys of `value` are property names
+ * rather than keywords.
  */
 function schemaTwo(value: JsonObject, isProperties = false): JsonObject {
   const out: Record<string, Json> = {};

@@ -64,7 +64,7 @@ describe('OpenAPI v3', () => {
       'Type of deployment. Can be "Recreate" or "RollingUpdate". Default is RollingUpdate.',
     );
     const descriptionOf = (type: string, ...path: string[]): unknown => at(document, 'components', 'schemas', type, ...path, 'description');
-    // The client library renames this field, and has no text for a field of a named type.
+    // The client library renames this field, and has no description for fields of a named type.
     expect(descriptionOf('io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta', 'properties', 'continue')).toMatch(/^continue may be set/);
     expect(descriptionOf('io.k8s.api.apps.v1.Deployment', 'properties', 'spec')).toMatch(/^DeploymentSpec is/);
   });

@@ -205,7 +205,7 @@ function schemaOf(target: Target, suffix = ''): JsonObject {
   return refTo({ group, version }, kind + suffix);
 }
 
-/** `AppsV1`, `RbacAuthorizationV1`. */
+/** Formats a group for operation IDs, as in `Apps` or `RbacAuthorization`. */
 function groupName(group: string): string {
   const base = group === '' ? 'core' : group.replace(/\.k8s\.io$/, '');
   return base.split('.').map(capitalised).join('');
@@ -264,12 +264,12 @@ function bodyOf(target: Target): JsonObject {
   };
 }
 
-/** `status of the specified Deployment`. */
+/** Builds a phrase such as `status of the specified Deployment`. */
 function specified({ owner, subresource }: Target): string {
   return `${subresource === '' ? '' : `${subresource} of `}the specified ${owner.kind}`;
 }
 
-/** `a Deployment`, `an Ingress`, `Endpoints`. */
+/** Adds an article unless the noun is plural: `a Deployment`, `an Ingress`, `Endpoints`. */
 function withArticle(noun: string): string {
   if (noun.endsWith('s') && !noun.endsWith('ss')) return noun;
   return `${/^[aeiou]/i.test(noun) ? 'an' : 'a'} ${noun}`;

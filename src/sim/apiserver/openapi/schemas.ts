@@ -15,7 +15,7 @@ interface GroupVersion {
   readonly version: string;
 }
 
-/** Kinds that every group has, but that are defined once. */
+/** Kinds that are defined once but registered in every group. */
 const SHARED_KINDS = [
   'Status',
   'DeleteOptions',
@@ -30,7 +30,7 @@ const SHARED_KINDS = [
 ];
 const names = new Map<string, string>();
 
-/** `{"$ref": "#/components/schemas/io.k8s.api.apps.v1.Deployment"}`. */
+/** Builds a reference such as `{"$ref": "#/components/schemas/io.k8s.api.apps.v1.Deployment"}`. */
 export function refTo({ group, version }: GroupVersion, kind: string): JsonObject {
   return { $ref: REF + nameOf(group, version, kind) };
 }

@@ -40,7 +40,7 @@ describe('ServiceCIDRs and IPAddresses', () => {
     expect(names(world)).toEqual(['10.96.0.1']);
     world.must(createRequest(SERVICES, service('web', '10.96.0.9'), 'default'));
     world.must(createRequest(SERVICES, service('headless', 'None'), 'default'));
-    // Rejected after its address was allocated.
+    // This Service is rejected only after its address has been allocated.
     expect(
       world.call(
         createRequest(SERVICES, { ...service('bad', '10.96.0.10'), spec: { clusterIP: '10.96.0.10', ports: [{ port: 0 }] } }, 'default'),

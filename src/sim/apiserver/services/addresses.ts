@@ -17,7 +17,7 @@ import type { ServiceRange } from '../../net/service-range.ts';
 import { rangeOf } from '../../net/service-range.ts';
 import type { WatchCache } from '../watch-cache.ts';
 
-/** Name of the ServiceCIDR with the range of --service-cluster-ip-range. */
+/** The name of the ServiceCIDR for --service-cluster-ip-range. */
 export const DEFAULT_RANGE = 'kubernetes';
 const ADDRESSES = 'ipaddresses.networking.k8s.io';
 const RANGES = 'servicecidrs.networking.k8s.io';

@@ -29,7 +29,7 @@ interface AllocationState {
   readonly addresses: AddressChange[];
 }
 
-/** Which IPs and node ports are taken, and by how many Services (an update may hold one twice for a moment). */
+/** Tracks the allocated IPs and node ports. */
 export class ServiceAllocator {
   readonly range: ServiceRange;
   /** The ranges of additional ready ServiceCIDRs. */
@@ -101,7 +101,7 @@ export class ServiceAllocator {
   }
 }
 
-/** A dry run gets placeholders: the network address as its IP, and the ports after this one. */
+/** A dry run gets placeholder node ports above this number, and the network address as its IP. */
 const DRY_RUN_PORT = 32_768;
 
 /** Marks the IPs and ports of existing Services as allocated at startup. */
@@ -117,7 +117,7 @@ export function ipsOf({ spec }: Service): readonly string[] {
   return (spec?.clusterIPs ?? (spec?.clusterIP ? [spec.clusterIP] : [])).filter((ip) => ip !== 'None' && ip !== '');
 }
 
-/** Two ports of different protocols may share a number. */
+/** Returns a Service's node ports. Ports with different protocols may share a number. */
 function portsOf({ spec }: Service): readonly number[] {
   if (!needsNodePorts(spec)) return [];
   const ports = (spec?.ports ?? []).map(({ nodePort }) => nodePort ?? 0);
@@ -201,7 +201,7 @@ function withPorts(service: Service, each: (port: ServicePort, index: number) =>
   return service.spec?.ports?.length ? withSpec(service, { ports: service.spec.ports.map(each) }) : service;
 }
 
-/** Keeps clusterIP and clusterIPs in step (normalizeClusterIPs): old clients know only the first. */
+/** Keeps clusterIP and clusterIPs consistent, since old clients only set clusterIP (normalizeClusterIPs). */
 function normalizeClusterIps(service: Service, old: Service | undefined): Service {
   const { clusterIP, clusterIPs = [] } = service.spec ?? {};
   if (!clusterIP || clusterIP === old?.spec?.clusterIP) return service;
@@ -279,7 +279,7 @@ function allocatePorts(allocator: ServiceAllocator, service: Service, old: Servi
   const taken: number[] = [];
   const take: PortAllocator = (port, refuse) => {
     if (mine.has(port)) return port;
-    // A dry run does not look at the range.
+    // A dry run skips the range check.
     if (port !== 0 && !dryRun && (port < FIRST_PORT || port >= FIRST_PORT + PORTS))
       refuse('provided port is not in the valid range. The range of valid ports is 30000-32767');
     if (port !== 0 && !allocator.takePort(port)) refuse('provided port is already allocated');
@@ -291,7 +291,7 @@ function allocatePorts(allocator: ServiceAllocator, service: Service, old: Servi
   return withHealthCheck(withNodePorts(service, take), old, take);
 }
 
-/** Service ports with the same number share a node port unless they specify their own. The first one specified is used. */
+/** Allocates node ports. Service ports with the same port number share the first node port given for it, unless they specify their own. */
 function withNodePorts(service: Service, take: PortAllocator): Service {
   const before = service.spec?.ports ?? [];
   const givesNone = service.spec?.type === 'LoadBalancer' && service.spec.allocateLoadBalancerNodePorts === false;

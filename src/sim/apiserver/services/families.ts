@@ -1,4 +1,4 @@
-// IP families of Services in a cluster that has IPv4 only (models core/service/storage's initIPFamilyFields).
+// Sets the IP families of Services in an IPv4-only cluster (models initIPFamilyFields in core/service/storage).
 import type { Service, ServiceSpec } from '../../api/generated/types.ts';
 import { Errors, Path } from '../../api/validation/field.ts';
 import { parseIp, isIpv4 } from '../../api/validation/ip.ts';

@@ -4,7 +4,7 @@ import type { StageOutcome } from '../explanations.ts';
 
 const NO_POLICY: StageOutcome = { stage: 'audit', outcome: 'skipped', code: 'noAuditPolicy', params: {} };
 
-/** Without an audit policy file, as by default, no request is logged. */
+/** Logs nothing, because there is no audit policy file by default. */
 export function audit(call: Call): void {
   record(call, NO_POLICY);
 }

@@ -15,9 +15,9 @@ import { StatusError, badRequest } from '../../api/status.ts';
 const DECODED: StageOutcome = { stage: 'decode', outcome: 'passed', code: 'decoded', params: {} };
 
 /**
- * Decodes the body as the expected kind. Encoded bodies come from external clients, and fieldValidation enables the check for unknown
- * fields. Bodies from simulated components need neither step: real components send protobuf, which cannot carry wrong types or unknown
- * fields. Parts that they send back unchanged from `stored` are not decoded again. Throws StatusError (400).
+ * Decodes the body as the expected kind. External clients send encoded bodies, which are checked for unknown fields according to
+ * fieldValidation. Bodies from simulated components skip those checks, because real components send protobuf, which cannot carry wrong
+ * types or unknown fields. Parts that are unchanged from `stored` are not decoded again. Throws StatusError (400).
  */
 export function decode(call: Call, expected: ExpectedKind, stored?: ApiObject): ApiObject {
   call.stage = 'decode';

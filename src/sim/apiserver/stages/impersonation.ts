@@ -16,7 +16,7 @@ const MASTERS = 'system:masters';
 const ANONYMOUS = 'system:anonymous';
 const AUTHENTICATED = 'system:authenticated';
 const UNAUTHENTICATED = 'system:unauthenticated';
-/** From this many values on, a single wildcard check is tried first. */
+/** With this many values or more, a single wildcard check is tried first. */
 const MANY = 4;
 
 type ImpersonatedUser = NonNullable<Credentials['impersonate']>;
@@ -67,7 +67,7 @@ export function impersonation(server: Server, call: Call): void {
   if (first) throw first;
 }
 
-/** A user as Go's %#v writes it. */
+/** Formats a user like Go's %#v. */
 function formatGoUser({ user, uid = '', groups, extra = {} }: ImpersonatedUser): string {
   const strings = (values: readonly string[]): string => `[]string${values.length === 0 ? '(nil)' : `{${values.map(goQuote).join(', ')}}`}`;
   const keys = Object.keys(extra).sort();
@@ -101,7 +101,7 @@ interface ImpersonationTarget {
   readonly name: string;
 }
 
-/** Throws StatusError (403). */
+/** Checks that the requester may impersonate the user in this mode. Throws StatusError (403). */
 function authorizeImpersonation(server: Server, call: Call, mode: string, { user, groups, uid = '', extra = {} }: ImpersonatedUser): void {
   const verb = mode === '' ? 'impersonate' : `impersonate:${mode}`;
   const group = mode === '' ? '' : AUTHENTICATION_GROUP;

@@ -95,7 +95,10 @@ function statusOf({ status, message }: PatchError): StatusError['status'] {
   }
 }
 
-/** A patch can produce wrong types or even change the kind; the real server then quotes the result in its error. */
+/**
+ * Decodes the result of a patch, which may have wrong types or even a different kind. The error then quotes the result, as on a real
+ * server.
+ */
 function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: ApiObject, patch: Json, faults: readonly string[]): ApiObject {
   const validation = call.request.options.fieldValidation ?? 'Warn';
   const apiVersion = apiVersionOf(kind.group, kind.version);
@@ -123,7 +126,7 @@ function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: Api
 
 const ORDER = '$setElementOrder/';
 
-/** The strategic merge patch as it is after being applied: Go's merge removes ordered lists and directives from it. */
+/** Returns what is left of a strategic merge patch after Go applies it: the merge removes its ordered lists and directives. */
 function remainingPatch(patch: Json, existing: Json | undefined): Json {
   if (!isObject(patch) || !isObject(existing)) return patch;
   const taken = new Set(

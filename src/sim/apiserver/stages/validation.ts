@@ -13,7 +13,7 @@ function groupOf({ group, storedAs }: Kind): string {
   return storedAs ? (splitGroupVersion(storedAs.apiVersion)?.group ?? '') : group;
 }
 
-/** Refuses (422) if the kind's strategy found errors. */
+/** Rejects the request with 422 if the kind's strategy found errors. */
 export function validation(call: Call, object: ApiObject, errors: readonly FieldError[]): void {
   call.stage = 'validation';
   const { kind } = resourceOf(call);

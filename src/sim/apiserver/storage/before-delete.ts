@@ -33,7 +33,7 @@ export function checkPreconditions(resource: Resource, { metadata }: ApiObject, 
   }
 }
 
-/** `unixUs` is the time of the request. Throws StatusError (409). */
+/** Decides how to delete an object. `unixUs` is the time of the request. Throws StatusError (409). */
 export function planDelete(resource: Resource, object: ApiObject, options: DeleteOptions, unixUs: number): DeletePlan {
   if (resource.name === 'namespaces') {
     const plan = planNamespace(object as Namespace, resource, options, unixUs);

@@ -33,7 +33,7 @@ export function removeCollection(server: Server, call: Call, ctx: Context): void
   guard(server, listing, ctx, () => list(server, listing, ctx));
 }
 
-/** The list, or the deletion of one item, is done. */
+/** Continues after the list response or the deletion of one item. */
 export function onCollectionStep(server: Server, pending: CollectionPending, response: ApiResponse, ctx: Context): void {
   const call = resumeCall(pending.call);
   const failed = response.code >= 400 && !(response.code === 404 && pending.next >= 0);

@@ -165,7 +165,7 @@ function withoutSystemFields(object: ApiObject): ApiObject {
   return { ...object, metadata: kept };
 }
 
-/** Puts the object into the namespace of the request; throws StatusError (400) if it names another one. */
+/** Sets the object's namespace from the request. Throws StatusError (400) if the object names a different namespace. */
 export function inNamespace(call: Call, object: ApiObject): ApiObject {
   const { namespaced } = resourceOf(call).kind;
   const wanted = namespaced ? call.request.namespace : '';
@@ -178,7 +178,7 @@ export function inNamespace(call: Call, object: ApiObject): ApiObject {
   return { ...object, metadata };
 }
 
-/** Name, uid and creation time (rest.FillObjectMetaSystemFields). */
+/** Fills in the name, uid and creationTimestamp (rest.FillObjectMetaSystemFields). */
 function withSystemFields(call: Call, object: ApiObject, ctx: Context): ApiObject {
   const { metadata } = object;
   const name =

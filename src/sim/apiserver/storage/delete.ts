@@ -45,7 +45,7 @@ export function remove(server: Server, call: Call, ctx: Context): void {
 const ORPHANS =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
-/** Warns when deleting a Job orphans its pods. It is the only kind that does so by default although users expect a cascade. */
+/** Warns when deleting a Job orphans its pods. That is the default for Jobs, although users expect a cascading delete. */
 export function warnOfOrphans(call: Call, { propagationPolicy, orphanDependents }: DeleteOptions): void {
   const { name, kind } = resourceOf(call);
   if (name !== 'jobs.batch' || kind.defaultPropagation !== 'orphan' || propagationPolicy !== undefined || orphanDependents !== undefined)

@@ -38,7 +38,7 @@ interface Eviction extends ApiObject {
   readonly deleteOptions?: DeleteOptions;
 }
 
-/** Throws StatusError. */
+/** Starts an eviction. Throws StatusError. */
 export function evict(server: Server, call: Call, ctx: Context): void {
   const eviction = inNamespace(
     call,
@@ -234,7 +234,7 @@ function decrementBudget(budget: PodDisruptionBudget, pod: Pod, now: string): Po
   return { ...budget, status: left > 0 ? next_ : { ...next_, conditions: withNoDisruptionsAllowed(budget, next_, now) } };
 }
 
-/** Models pdbhelper.UpdateDisruptionAllowedCondition for a budget that is used up. */
+/** Models pdbhelper.UpdateDisruptionAllowedCondition for a budget that allows no more disruptions. */
 function withNoDisruptionsAllowed(
   { metadata }: PodDisruptionBudget,
   { conditions = [] }: BudgetStatus,

@@ -1,4 +1,4 @@
-// How a list is served, decided from its resourceVersion, match, limit and continue (models ShouldDelegateList).
+// Decides how to serve a list from its resourceVersion, resourceVersionMatch, limit and continue options (models ShouldDelegateList).
 import { fromUrlSafe, latin1Text, toUrlSafe } from '../../../base/base64.ts';
 import { parseGoJson } from '../../../go/json.ts';
 import { encodeUtf8 } from '../../api/utf8.ts';
@@ -17,12 +17,12 @@ export interface ListPlan {
   readonly scope: Scope;
   readonly revision: number;
   readonly limit: number;
-  /** First key, relative to the list's prefix; '' from the beginning. */
+  /** The first key to return, relative to the list's prefix. Empty to start at the beginning. */
   readonly startKey: string;
   readonly exact: boolean;
 }
 
-/** Throws StatusError (400, 500) for options that do not go together. */
+/** Plans a list. Throws StatusError (400, 500) for incompatible options. */
 export function planList(options: RequestOptions, scope: Scope): ListPlan {
   const limit = options.limit ?? 0;
   if (options.continue) {

@@ -4,7 +4,7 @@ import { subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import { StatusError, conflict } from '../../api/status.ts';
 
-/** Throws StatusError (409) if the object that was sent names another uid, or with `revision` another resourceVersion. */
+/** Throws StatusError (409) if the submitted object has a different uid or, if `revision` is true, a different resourceVersion. */
 export function checkSameObject(call: Call, key: string, sent: ApiObject, existing: ApiObject, revision = false): void {
   compare(call, key, 'UID', sent.metadata.uid, existing.metadata.uid);
   if (revision) compare(call, key, 'ResourceVersion', sent.metadata.resourceVersion, existing.metadata.resourceVersion);

@@ -20,7 +20,7 @@ const ANYWHERE = { node: '', zone: '' };
 
 const unavailable = (message: string): StatusError => new StatusError(failure(503, 'ServiceUnavailable', message));
 
-/** Any method on pods/NAME/proxy/PATH, and the same of services and nodes. Throws StatusError. */
+/** Serves any method on pods/NAME/proxy/PATH, and likewise for services and nodes. Throws StatusError. */
 export function proxy(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, options, resource } = call.request;
   // The format is `scheme:name:port`; only the name is required.

@@ -26,7 +26,7 @@ const LIST_US = 600;
 const LIST_OBJECT_US = 4;
 const ANSWER_US = 150;
 
-/** GET of one object: from etcd, or from the cache if any version will do. Throws StatusError. */
+/** Gets one object from etcd, or from the cache if the client accepts a stale version. Throws StatusError. */
 export function get(server: Server, call: Call, ctx: Context): void {
   const resource = resourceOf(call);
   const { namespace, name, options } = call.request;

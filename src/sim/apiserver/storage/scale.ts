@@ -14,7 +14,7 @@ export function scaleOf(kind: Kind, object: ApiObject): Scale {
   return currentScale(scale, object);
 }
 
-/** `.spec.replicas`. */
+/** Returns the path of the replicas field, such as `.spec.replicas`. */
 export function scalePath({ path }: ScaleRules): string {
   return `.${path.join('.')}`;
 }

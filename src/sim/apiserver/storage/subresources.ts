@@ -1,4 +1,4 @@
-// Subresources with objects of their own: binding and scale. They read and write the main object.
+// The binding and scale subresources, which have their own kinds but read and write the parent object.
 import { extend } from '../../../base/extend.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Binding, JsonObject, Pod, Scale } from '../../api/generated/types.ts';
@@ -84,7 +84,7 @@ function withNode(pod: Pod, { target, metadata }: Binding, now: string): Pod {
   }) as Pod;
 }
 
-/** The object with the replicas of the Scale that was sent, patched or applied. Throws StatusError. */
+/** Applies the replica count of a PUT, PATCH or apply on the Scale to the parent object. Throws StatusError. */
 export function applyScale(call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
   const { kind, custom } = resourceOf(call);
   const scale = scaleRulesOf(kind, existing);

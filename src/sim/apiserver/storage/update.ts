@@ -102,7 +102,7 @@ function transform(server: Server, call: Call, key: string, existing: ApiObject 
   write(server, call, key, existing, applies ? defaulted : trackUpdate(call, resource.kind, existing, defaulted, ctx), fresh, ctx);
 }
 
-/** From mutating admission to the transaction. */
+/** Runs an update from mutating admission through to the etcd transaction. */
 function write(server: Server, call: Call, key: string, existing: ApiObject, object: ApiObject, fresh: boolean, ctx: Context): void {
   const resource = resourceOf(call);
   const attributes: Attributes = { operation: 'UPDATE', call, server, ctx, old: existing };
@@ -213,7 +213,7 @@ function createInstead(server: Server, call: Call, ctx: Context): void {
   createObject(server, call, applies ? defaulted : trackCreate(call, kind, defaulted, ctx), 0, ctx);
 }
 
-/** The object of a PUT, which must be the one that the path names. */
+/** Decodes the body of a PUT and checks that its name matches the path. */
 function sentObject(call: Call, existing?: ApiObject): ApiObject {
   const sent = decode(call, resourceOf(call).kind, existing);
   inNamespace(call, sent);

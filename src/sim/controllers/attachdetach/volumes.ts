@@ -54,7 +54,7 @@ export function isOutOfService(node: Node | undefined): boolean {
   return node?.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) ?? false;
 }
 
-/** Pods that need the volume at the node. */
+/** Returns the pods on the node that need the volume. */
 export function podsOf(volume: PersistentVolume, node: string, scope: Scope): readonly Pod[] {
   const { namespace, name = '' } = volume.spec?.claimRef ?? {};
   const pods = [...scope.informer('pods').byIndex('claim', keyFor(namespace, name))] as Pod[];

@@ -15,7 +15,7 @@ const NAME = 'service-controller';
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
-/** Key prefix of syncs that only update a load balancer's node list. */
+/** The key prefix for syncs that only update a load balancer's node list. */
 const HOSTS = 'hosts:';
 /** The strings that Go's strconv.ParseBool parses as false. */
 const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);

@@ -1,4 +1,4 @@
-// When a CronJob is due (models robfig/cron's Next and the controller's mostRecentScheduleTime).
+// Computes when a CronJob is due (models robfig/cron's Next and the controller's mostRecentScheduleTime).
 import { SECOND_US, civilFromDays, daysFromCivil, parseTime } from '../../../base/time.ts';
 import type { CronJob } from '../../api/generated/types.ts';
 import type { CronField, CronSchedule } from '../../api/cron.ts';
@@ -16,7 +16,7 @@ export interface Timetable {
   readonly zone: string;
 }
 
-/** Returns the first scheduled time after `afterUs`, or undefined if there is none within five years (31 February). */
+/** Returns the first scheduled time after `afterUs`, or undefined if there is none within five years, as for 31 February. */
 export function nextTime({ schedule, zone }: Timetable, afterUs: number): number | undefined {
   if (schedule.kind === 'every') return (Math.floor(afterUs / SECOND_US) + schedule.seconds) * SECOND_US;
   const limitYear = localDate(afterUs / SECOND_US, zone)[0] + YEARS_AHEAD;

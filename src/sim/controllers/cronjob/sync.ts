@@ -23,7 +23,7 @@ const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 export interface SyncInput {
   readonly key: string;
   readonly cronJob: CronJob;
-  /** Jobs of the namespace that name it as their controller. */
+  /** The Jobs that the CronJob controls. */
   readonly jobs: readonly Job[];
 }
 
@@ -288,7 +288,7 @@ function offsetText(offsetS: number, separator: string): string {
   return `${offsetS < 0 ? '-' : '+'}${padTwoDigits(Math.floor(minutes / 60))}${separator}${padTwoDigits(minutes % 60)}`;
 }
 
-/** In local time, as Go's time.RFC3339. */
+/** Formats a local time like Go's time.RFC3339. */
 function rfc3339(unixUs: number, zone: string): string {
   const offsetS = zoneOffsetS(zone, unixUs / SECOND_US);
   const local = formatTime(unixUs + offsetS * SECOND_US);
@@ -298,7 +298,7 @@ function rfc3339(unixUs: number, zone: string): string {
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** In UTC, as Go's time.RFC1123Z. */
+/** Formats a UTC time like Go's time.RFC1123Z. */
 function rfc1123(unixUs: number): string {
   const days = Math.floor(unixUs / SECOND_US / 86_400);
   const [year, month, day] = civilFromDays(days);

@@ -1,4 +1,4 @@
-// How long to wait before a failed daemon pod is replaced again (models flowcontrol.Backoff, 1 s doubling to 15 min).
+// The backoff before a failed daemon pod is replaced: 1 s, doubling up to 15 min (models flowcontrol.Backoff).
 interface Entry {
   readonly delayUs: number;
   readonly sinceUs: number;

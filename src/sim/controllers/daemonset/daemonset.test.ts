@@ -25,7 +25,7 @@ function node(name: string, labels: object = {}, taints: readonly object[] = [])
   return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels }, spec: { taints } } as Node;
 }
 
-/** A world with three nodes; pods are bound to the node that they are meant for. */
+/** Creates a world with three nodes, in which pods are bound to their target nodes. */
 function worldWith(set: DaemonSet): FakeWorld {
   const world = new FakeWorld([daemonSetController]);
   for (const name of ['a', 'b', 'c']) world.do('create', 'nodes', node(name, { disk: name === 'a' ? 'ssd' : 'hdd' }));

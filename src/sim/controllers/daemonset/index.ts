@@ -27,7 +27,7 @@ const REVISIONS = CONTROLLER_REVISIONS.resource;
 /** A sync evaluates each node three times: for missing pods, for the update and for the status. */
 const US_PER_NODE = 20;
 
-/** One pod on every node (models pkg/controller/daemon). */
+/** Runs one pod on every eligible node (models pkg/controller/daemon). */
 export const daemonSetController: Controller<State, Journal<SyncInput>> = {
   name: 'daemonset-controller',
   serviceAccount: 'daemon-set-controller',

@@ -1,4 +1,4 @@
-// Decides which pods a rolling update replaces now: each node is in one stage of the update, and the limits say how many may move on.
+// Decides which pods a rolling update replaces next. Each node is in one update stage, and the limits cap how many may advance.
 import type { DaemonSet, Node, Pod } from '../../api/generated/types.ts';
 import { isAvailable } from '../pods.ts';
 import { limits } from './sizes.ts';
@@ -6,7 +6,7 @@ import { fit, isUpdated } from './template.ts';
 
 export interface Replacement {
   readonly pods: readonly Pod[];
-  /** Nodes that get a new pod beside the old one. */
+  /** The nodes that get a new pod alongside the old one. */
   readonly nodes: readonly string[];
 }
 
@@ -20,8 +20,9 @@ export interface RollingInput {
 }
 
 /**
- * `outdated` and `broken` nodes have only an old pod, which is available or not; `updated` and `starting` nodes likewise only a new one.
- * A node with both is `surging` until the new one is available, and then `replaced`. A `crowded` node has two of one version.
+ * A node's update stage. With only an old pod, it is `outdated` if that pod is available and `broken` if not. With only a new pod, it is
+ * `updated` if that pod is available and `starting` if not. With both, it is `surging` until the new pod is available, and then `replaced`.
+ * A `crowded` node has two pods of the same version.
  */
 type Stage = 'empty' | 'outdated' | 'broken' | 'updated' | 'starting' | 'surging' | 'replaced' | 'crowded';
 
@@ -56,7 +57,8 @@ export function replacement(input: RollingInput): Replacement {
     const unsettled = nodes.length - inStage('outdated', 'updated').length;
     return { pods: [...inStage('broken'), ...first(unavailable - unsettled, inStage('outdated'))].flatMap(({ old }) => old), nodes: [] };
   }
-  // With surge, a node that should no longer run the pod gets no new one. Its old pod goes if it is broken, or if others serve enough.
+  // With surge, a node that should no longer run the pod gets no new pod. Its old pod is deleted if it is unavailable, or if enough other
+  // pods are available.
   const stays = ({ name }: NodeStage): boolean => wanted.has(name);
   const finished = inStage('replaced', 'broken').filter((node) => node.stage === 'replaced' || !stays(node));
   const spare = first(

@@ -337,7 +337,7 @@ class Sync {
 
 type Counts = Required<Omit<DaemonSetStatus, 'collisionCount' | 'conditions' | 'observedGeneration'>>;
 
-/** Moves the last item first. Concurrent writes each run in a goroutine, and Go's scheduler runs the most recently started one first. */
+/** Moves the last item to the front. The real controller runs each write in a goroutine, and Go runs the most recently started first. */
 function inGoroutineOrder<T>(started: readonly T[]): readonly T[] {
   return [...started.slice(-1), ...started.slice(0, -1)];
 }

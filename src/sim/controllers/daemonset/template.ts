@@ -57,7 +57,7 @@ function templateGeneration(set: DaemonSet): string | undefined {
   return value !== undefined && /^[+-]?\d+$/.test(value) ? String(Number(value)) : undefined;
 }
 
-/** The pod for one node at one revision. */
+/** Builds the pod for a node at the revision `hash`. */
 export function podFor(set: DaemonSet, node: string, hash: string): ApiObject {
   const { metadata, spec } = set.spec?.template ?? {};
   const generation = templateGeneration(set);

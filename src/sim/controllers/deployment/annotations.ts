@@ -1,4 +1,4 @@
-// Annotations by which a Deployment and its ReplicaSets keep the history of a rollout (models deployment/util).
+// The annotations in which a Deployment and its ReplicaSets record the rollout history (models deployment/util).
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { REVISION, parseInteger } from './replica-sets.ts';
 import { DESIRED_REPLICAS, MAX_REPLICAS, desiredReplicas, maxSurge } from './sizes.ts';
@@ -58,7 +58,7 @@ function extendHistory(history: string, revision: string): string | undefined {
   return length <= MAX_HISTORY_LENGTH ? [...revisions, revision].join(',') : undefined;
 }
 
-/** Returns the Deployment's annotations after a rollback: keeps those in OWN and takes all others from the ReplicaSet. */
+/** Returns the Deployment's annotations after a rollback: keeps those in UNCOPIED_ANNOTATIONS and takes the rest from the ReplicaSet. */
 export function annotationsFrom(deployment: Deployment, replicaSet: ReplicaSet): Annotations {
   const kept = Object.entries(deployment.metadata.annotations ?? {}).filter(([name]) => UNCOPIED_ANNOTATIONS.has(name));
   const taken = Object.entries(replicaSet.metadata.annotations ?? {}).filter(([name]) => !UNCOPIED_ANNOTATIONS.has(name));

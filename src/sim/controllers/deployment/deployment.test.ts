@@ -103,7 +103,7 @@ describe('a new Deployment', () => {
     const { version } = world.api;
     world.run(1);
     const writes = world.api.log.slice(-1);
-    expect(world.api.version - version).toBeLessThanOrEqual(1); // the lease
+    expect(world.api.version - version).toBeLessThanOrEqual(1); // lease renewal
     expect(writes[0]).toContain('leases');
   });
 });

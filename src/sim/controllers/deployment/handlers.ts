@@ -19,7 +19,7 @@ export function onDeploymentChange(change: Change, scope: Scope, enqueue: Enqueu
   }
 }
 
-/** Recreate waits for the last old pod to be gone. */
+/** Enqueues a Recreate Deployment when its last old pod is gone. */
 function onPodDeleted(pod: Pod, scope: Scope, enqueue: Enqueue): void {
   const controller = controllerOf(pod);
   if (controller?.kind !== 'ReplicaSet') return;

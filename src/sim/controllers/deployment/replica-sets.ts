@@ -98,7 +98,7 @@ export function sameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec 
   return a === b || (a !== undefined && b !== undefined && canonicalTemplate(a) === canonicalTemplate(b));
 }
 
-/** The ReplicaSet with the Deployment's template, the oldest if there are several; and all others. */
+/** Splits the ReplicaSets into the oldest one that matches the Deployment's template, and all others. */
 export function splitByTemplate(
   deployment: Deployment,
   owned: readonly ReplicaSet[],

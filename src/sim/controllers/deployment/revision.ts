@@ -24,8 +24,8 @@ export interface RevisionSets {
 }
 
 /**
- * The new and the old ReplicaSets, with the revisions of the new one and of the Deployment brought up to date.
- * @param create make the new one if there is none
+ * Returns the new and old ReplicaSets, after updating the revisions of the new one and of the Deployment. With `create`, creates the new
+ * ReplicaSet if it is missing.
  */
 export function syncRevision(sync: Sync, owned: readonly ReplicaSet[], create: boolean): RevisionSets {
   const { current, old } = splitOnce(sync, owned);

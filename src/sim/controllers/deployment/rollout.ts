@@ -40,7 +40,7 @@ export function rollOut(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   }
 }
 
-/** Returns false if a write is refused. That does not fail the sync, which goes on to write the status. */
+/** Scales down old ReplicaSets. Returns false if a write is rejected; the sync then still goes on to write the status. */
 function shrink(sync: Sync, old: readonly ReplicaSet[], shrinks: readonly Shrink[]): boolean {
   const latest = [...old];
   try {

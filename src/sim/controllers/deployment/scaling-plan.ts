@@ -24,9 +24,9 @@ export interface Shrink {
 
 export type ScalingPlan =
   | { readonly type: 'resizeCurrent'; readonly size: number }
-  /** No old replica can go until more new ones are available. */
+  /** No old replica can be removed until more new replicas are available. */
   | { readonly type: 'hold'; readonly oldSize: number; readonly newUnavailable: number }
-  /** `isStale`: the plan ends early, at a ReplicaSet whose status still counts replicas that it has given up. */
+  /** `isStale` means that the plan stopped early, at a ReplicaSet whose status has not caught up with an earlier scale-down. */
   | { readonly type: 'shrinkOld'; readonly shrinks: readonly Shrink[]; readonly isStale: boolean };
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
@@ -42,8 +42,8 @@ function allot(budget: number, demands: readonly number[]): readonly number[] {
 }
 
 /**
- * Growth comes first. Otherwise there are two budgets for old replicas: unavailable ones may go while enough replicas remain that could
- * become available, and available ones while enough are available.
+ * Plans the next scaling step. Resizing the new ReplicaSet comes first. Otherwise, unavailable old replicas are removed as long as enough
+ * replicas could still become available, and available ones as long as enough stay available.
  */
 export function planScaling({ current, old, allowedSize, minAvailable }: Rollout): ScalingPlan {
   if (allowedSize !== current.size) return { type: 'resizeCurrent', size: allowedSize };

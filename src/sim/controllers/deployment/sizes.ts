@@ -33,12 +33,12 @@ function fencePosts(deployment: Deployment): { readonly surge: number; readonly 
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
 
-/** Pods above the desired number during a rolling update. */
+/** How many pods a rolling update may add above the desired count. */
 export function maxSurge(deployment: Deployment): number {
   return isRollingUpdate(deployment) ? fencePosts(deployment).surge : 0;
 }
 
-/** Pods below the desired number during a rolling update. */
+/** How many of the desired pods may be unavailable during a rolling update. */
 export function maxUnavailable(deployment: Deployment): number {
   const desired = desiredReplicas(deployment);
   return isRollingUpdate(deployment) && desired > 0 ? Math.min(fencePosts(deployment).unavailable, desired) : 0;
@@ -53,7 +53,7 @@ export function newReplicaSetSize(deployment: Deployment, allReplicas: number, n
   return room <= 0 ? newReplicas : newReplicas + Math.min(room, desired - newReplicas);
 }
 
-/** A non-negative 32-bit integer in an annotation; undefined if there is none. */
+/** Parses an annotation as a non-negative 32-bit integer. Returns undefined if it is missing or invalid. */
 export function countAnnotation(replicaSet: ReplicaSet, name: string): number | undefined {
   const value = replicaSet.metadata.annotations?.[name];
   if (value === undefined || !/^\d+$/.test(value)) return undefined;

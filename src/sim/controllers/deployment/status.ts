@@ -106,7 +106,7 @@ function judgeProgress(deployment: Deployment, status: DeploymentStatus, current
   return conditions;
 }
 
-/** All replicas are of the new template and available, and nothing else runs. */
+/** Whether all replicas are updated and available, and no old replicas remain. */
 export function isComplete(deployment: Deployment, status: DeploymentStatus | undefined): boolean {
   const desired = desiredReplicas(deployment);
   return (
@@ -117,7 +117,7 @@ export function isComplete(deployment: Deployment, status: DeploymentStatus | un
   );
 }
 
-/** More new, ready or available replicas than before, or fewer old ones. */
+/** Whether there are more updated, ready or available replicas than before, or fewer old replicas. */
 function hasProgressed(before: DeploymentStatus, after: DeploymentStatus): boolean {
   const { replicas = 0, updatedReplicas = 0, readyReplicas = 0, availableReplicas = 0 } = before;
   const oldBefore = replicas - updatedReplicas;
@@ -172,7 +172,7 @@ function sameStatus(a: DeploymentStatus | undefined, b: DeploymentStatus): boole
   );
 }
 
-/** Counts of 0 are left out, as Go's omitempty does; terminatingReplicas is a pointer and keeps its 0. */
+/** Omits zero counts, like Go's omitempty. terminatingReplicas is a pointer, so its 0 is kept. */
 function withoutZeros(status: DeploymentStatus): DeploymentStatus {
   const written: { -readonly [field in keyof DeploymentStatus]: DeploymentStatus[field] } = {};
   if (status.observedGeneration) written.observedGeneration = status.observedGeneration;

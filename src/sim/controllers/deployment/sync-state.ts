@@ -35,7 +35,7 @@ export function statusWrite(deployment: Deployment): Write {
   return { purpose: 'updateStatus', spec: updateRequest(DEPLOYMENTS, deployment, 'status') };
 }
 
-/** Writes the working copy's status (and with it, its annotations). Later writes of it in this sync will conflict. */
+/** Writes the working copy's status, which also saves its annotations. A later write in the same sync will conflict. */
 export function writeStatus(sync: Sync): WriteResult {
   return sync.steps.write(statusWrite(sync.deployment));
 }

@@ -229,7 +229,7 @@ function sameStatus(a: PodDisruptionBudgetStatus, b: PodDisruptionBudgetStatus):
   );
 }
 
-/** As Go prints a *metav1.LabelSelector. */
+/** Formats a selector as Go prints a *metav1.LabelSelector. */
 export function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
   const labels = Object.keys(matchLabels)
     .toSorted()

@@ -19,7 +19,7 @@ import type { Scale, Scales } from './health.ts';
 const BUDGET = 'budget/';
 const POD = 'pod/';
 const STALE = 'stale/';
-/** A pod that was not evicted after all has its DisruptionTarget condition reset after this long (stalePodDisruptionTimeout). */
+/** If an eviction does not happen, the pod's DisruptionTarget condition is reset after this long (stalePodDisruptionTimeout). */
 const STALE_US = 120_000_000;
 /** Simulated time to match one pod against a budget and find its controller. */
 const US_PER_POD = 10;

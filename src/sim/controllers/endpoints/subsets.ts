@@ -4,7 +4,7 @@ import type { EndpointAddress, EndpointPort, EndpointSubset, Pod, Service } from
 import { findPort, orderSubsetPorts } from '../endpointslice/ports.ts';
 import { isReady, isTerminal } from '../pods.ts';
 
-/** An Endpoints object holds no more addresses than this. */
+/** The maximum number of addresses in an Endpoints object. */
 export const MAX_ADDRESSES = 1000;
 
 interface Entry {

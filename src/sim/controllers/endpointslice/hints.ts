@@ -100,7 +100,7 @@ function sameHints(a: EndpointHints | undefined, b: EndpointHints | undefined): 
 
 const DISTRIBUTIONS = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
-/** An endpoint that is not ready is left as it is. */
+/** Returns an endpoint's hints for spec.trafficDistribution. An unready endpoint keeps its current hints. */
 function distributionHints(endpoint: Endpoint, distribution: string | undefined): EndpointHints | undefined {
   if (distribution === undefined || !DISTRIBUTIONS.has(distribution)) return undefined;
   const { zone, nodeName, hints } = endpoint;

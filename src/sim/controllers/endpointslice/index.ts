@@ -32,7 +32,7 @@ export interface State {
   readonly failures: Map<string, number>;
   /** Services with slice writes in flight. Watch events that arrive before the responses are not treated as external changes. */
   readonly writing: Set<string>;
-  /** Topology hints of services that have some. */
+  /** Topology hints by Service, for Services that have any. */
   readonly hints: Map<string, ServiceHints>;
 }
 
@@ -199,7 +199,7 @@ function onWritten(key: string, progress: Progress, results: readonly WriteResul
   return finishSync(key, progress, failed, state);
 }
 
-/** A DELETE is answered with the object or, once it is gone, with a Status that names its uid. */
+/** Returns the UID from a DELETE response, which is either the object or a Status that names it. */
 function deletedUid({ body }: WriteResult): string {
   const { details } = body as WriteResult['body'] & { readonly details?: { readonly uid?: string } };
   return body.metadata.uid ?? details?.uid ?? '';

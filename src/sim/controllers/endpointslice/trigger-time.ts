@@ -6,7 +6,7 @@ import { podCondition } from '../pods.ts';
 
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 
-/** The times that were known at the last sync of one service. Immutable. */
+/** The change times seen at a Service's last sync. Immutable. */
 export interface TriggerState {
   readonly service: string;
   readonly pods: ReadonlyMap<string, string>;

@@ -20,12 +20,12 @@ export interface Identity {
   readonly uid: string;
 }
 
-/** One object as the collector knows it. Immutable: a change replaces it. */
+/** One object in the garbage collector's graph. Immutable. */
 export interface GraphNode {
   readonly identity: Identity;
   readonly owners: readonly OwnerReference[];
   readonly beingDeleted: boolean;
-  /** Foreground deletion has begun: it waits for its blocking dependents. */
+  /** True once foreground deletion has begun and the object is waiting for its blocking dependents. */
   readonly deletingDependents: boolean;
   /** Known only from an owner reference; not yet observed by an informer. */
   readonly virtual: boolean;
@@ -37,7 +37,7 @@ export interface Graph {
   readonly dependents: CowMultiMap<true>;
   /** Owners known to be absent, oldest first. */
   readonly absent: Map<string, true>;
-  /** Dependent uid → owner uid of another namespace, to be reported as an event by the dependent's next sync. */
+  /** Maps a dependent's UID to the UID of an owner in another namespace. The dependent's next sync reports this as an event. */
   readonly invalidOwners: Map<string, string>;
   /** Custom resources by `apiVersion/kind`, taken from their CRDs. */
   readonly customKinds: Map<string, Resource>;
@@ -90,7 +90,7 @@ function ownerIdentity(owner: OwnerReference, namespace: string): Identity {
   return { apiVersion: owner.apiVersion, kind: owner.kind, namespace, name: owner.name, uid: owner.uid };
 }
 
-/** `[apps/v1/Deployment, namespace: default, name: web, uid: …]`, as events and logs print it. */
+/** Formats an identity for events and logs: `[apps/v1/Deployment, namespace: default, name: web, uid: …]`. */
 export function formatIdentity(id: Identity): string {
   return `[${id.apiVersion}/${id.kind}, namespace: ${id.namespace}, name: ${id.name}, uid: ${id.uid}]`;
 }
@@ -164,7 +164,7 @@ function noteDisagreement(graph: Graph, { identity }: GraphNode, owner: GraphNod
 const isHeldBy = (object: ApiObject | undefined, finalizer: string): boolean =>
   object?.metadata.deletionTimestamp !== undefined && hasFinalizer(object, finalizer);
 
-/** Applies one informer change: derives the object's new node, then queues whatever the difference affects. O(owner references). */
+/** Applies an informer change to the graph and enqueues the affected nodes. Runs in O(owner references). */
 export function applyChange(graph: Graph, { type, object, old }: Change, add: EnqueueNode): void {
   const { uid = '', ownerReferences: owners = NO_OWNERS, deletionTimestamp } = object.metadata;
   const before = graph.nodes.get(uid);
@@ -192,7 +192,7 @@ const unlinkedNode = (identity: Identity, virtual: boolean, deletingDependents =
   virtual,
 });
 
-/** The node of an object that an informer shows for the first time. Dependents that guessed its identity wrongly are queued. */
+/** Builds the node for a newly observed object. Enqueues dependents whose references give it a different identity. */
 function firstSight(graph: Graph, object: ApiObject, guess: GraphNode | undefined, add: EnqueueNode): GraphNode {
   const node = unlinkedNode(identityOf(object), false, !guess && isHeldBy(object, FOREGROUND_FINALIZER));
   if (!guess || sameIdentity(guess.identity, node.identity)) return node;
@@ -209,7 +209,7 @@ function sameOwners(a: readonly OwnerReference[], b: readonly OwnerReference[]):
   return a.length === b.length && a.every((owner, i) => sameReference(owner, b[i] as OwnerReference));
 }
 
-/** Moves a node's edges from its previous owners to its current ones. An owner that is not known yet gets a virtual node and a check. */
+/** Moves a node's edges from its previous owners to its current ones. An unknown owner gets a virtual node, which is queued for a check. */
 function relink(graph: Graph, node: GraphNode, previous: readonly OwnerReference[], add: EnqueueNode): void {
   const { uid: self, namespace } = node.identity;
   for (const { uid, blockOwnerDeletion } of previous) {
@@ -262,7 +262,7 @@ export function removeAbsent(graph: Graph, id: Identity, add: EnqueueNode): bool
   if (orphaned.length > 0) addAbsent(graph, id);
   for (const { dependent } of orphaned) add('delete', dependent.identity.uid);
   if (!node.virtual || !isNodeItself) return false;
-  // The guesses are tried in a fixed cycle, so that each gets its turn.
+  // Try the candidate identities in a fixed cyclic order, so that each is eventually checked.
   const guesses = references
     .filter(({ agrees }) => !agrees)
     .map(({ dependent, reference }) => {

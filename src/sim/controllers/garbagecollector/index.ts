@@ -260,7 +260,7 @@ function onDeleted(
   return isSuccess(result) ? done(graph, key) : { error: errorText(result) };
 }
 
-/** The object changed since it was read; if its owners are the same, the decision still holds. */
+/** Handles a delete conflict. The object changed after it was read, but the decision still holds if its owners are the same. */
 function onDeleteConflict(
   graph: Graph,
   node: GraphNode,

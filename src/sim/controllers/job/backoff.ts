@@ -6,7 +6,7 @@ import { podCondition } from '../pods.ts';
 const INITIAL_DELAY_US = 10_000_000;
 const LONGEST_US = 600_000_000;
 
-/** `lastFailureUs`: µs since 1970; 0 while there was none. */
+/** `lastFailureUs` is in Unix microseconds, or 0 if nothing has failed. */
 export interface BackoffRecord {
   readonly failures: number;
   readonly lastFailureUs: number;

@@ -3,7 +3,7 @@ import type { Job, Pod } from '../../api/generated/types.ts';
 
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 
-/** From `first` to `last`, both included. */
+/** An inclusive range of indexes. */
 export interface Interval {
   readonly first: number;
   readonly last: number;

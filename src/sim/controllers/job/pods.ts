@@ -78,7 +78,7 @@ function failureCounts(job: Job, replaced: Pod | undefined): Readonly<Record<str
   return { [FAILURE_COUNT]: `${failures}`, ...(ignored > 0 && { [IGNORED_FAILURE_COUNT]: `${ignored}` }) };
 }
 
-/** How often the pod's index had failed before it. */
+/** Returns how many times the pod's index failed before this pod was created. */
 export function failuresOf(pod: Pod): number {
   return count(pod, FAILURE_COUNT);
 }
@@ -92,7 +92,10 @@ function count(pod: Pod, annotation: string): number {
   return Number.isInteger(value) && value >= 0 && value <= 0x7fff_ffff ? value : 0;
 }
 
-/** Picks at least `count` active pods to delete: those with a duplicate, missing or out-of-range index, then the least far along. */
+/**
+ * Picks at least `count` active pods to delete: first those with a duplicate, missing or out-of-range index, then those with the least
+ * progress.
+ */
 export function podsForRemoval(job: Job, active: readonly Pod[], count: number): readonly Pod[] {
   const { removed, left } = isIndexed(job) ? surplusOfIndexes(active, job.spec?.completions ?? 0) : { removed: [], left: active };
   if (removed.length >= count) return removed;

@@ -5,7 +5,7 @@ import type { Intervals } from './indexes.ts';
 
 export interface FailurePolicyResult {
   readonly action?: PodFailurePolicyRule['action'];
-  /** Counts against backoffLimit. */
+  /** Whether the failure counts against backoffLimit. */
   readonly counts: boolean;
   /** The failure message, if the rule fails the whole Job. */
   readonly failJob?: string;
@@ -13,7 +13,7 @@ export interface FailurePolicyResult {
 
 const COUNTS: FailurePolicyResult = { counts: true };
 
-/** The first rule that matches decides; without one the failure counts. */
+/** Applies the first matching podFailurePolicy rule. If none matches, the failure counts against backoffLimit. */
 export function matchFailurePolicy(job: Job, pod: Pod): FailurePolicyResult {
   const rules = job.spec?.podFailurePolicy?.rules ?? [];
   for (const [at, rule] of rules.entries()) {

@@ -114,7 +114,7 @@ function trackedPods(pods: readonly Pod[], job: Job, accepts: (pod: Pod) => bool
   return pods.filter((pod) => isTracked(pod) && validIndexOf(pod, job) >= 0 && accepts(pod));
 }
 
-/** The index of this pod will not be tried again. */
+/** Whether this pod's failure fails its index for good. */
 function failsIndex(job: Job, pod: Pod): boolean {
   if (!isFailed(pod, job)) return false;
   const { action, counts } = matchFailurePolicy(job, pod);

@@ -1,14 +1,14 @@
 // Allocates equal-sized blocks from one IPv4 range (models nodeipam/ipam/cidrset).
 import { CowMap } from '../../../base/cow-map.ts';
 
-/** The range that blocks are cut from: `10.244.0.0/16` in blocks of /24. */
+/** An address range divided into blocks, such as `10.244.0.0/16` in blocks of /24. */
 export interface Range {
   readonly base: number;
   readonly blockBits: number;
   readonly count: number;
 }
 
-/** undefined for anything but an IPv4 range at least as large as one block. */
+/** Parses a range. Returns undefined unless it is IPv4 and at least one block in size. */
 export function parseRange(cidr: string, blockBits: number): Range | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(cidr.trim());
   if (!match) return undefined;

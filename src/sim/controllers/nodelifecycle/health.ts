@@ -59,7 +59,7 @@ function withLease(health: NodeHealth, saved: NodeHealth | undefined, lease: Lea
   return { ...health, lease, probeUs: scope.unixUs };
 }
 
-/** All conditions that the kubelet owns become Unknown. */
+/** Returns the node with all kubelet-owned conditions set to Unknown. */
 function unknownNode(node: Node, now: string): Node {
   let conditions = node.status?.conditions ?? [];
   for (const type of TYPES) {

@@ -27,7 +27,7 @@ import type { Counts, Zone } from './zones.ts';
 
 const NODE_LEASES = 'kube-node-lease';
 const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-disruption';
-/** How often nodes are taken from the queues of nodes to be tainted (NodeEvictionPeriod). */
+/** The interval at which the taint queues are processed (NodeEvictionPeriod). */
 const TAINT_PERIOD_US = 100_000;
 const HEALTH_ATTEMPTS = 5;
 
@@ -308,7 +308,7 @@ function markNext(pods: readonly Pod[], scope: Scope): Round<Progress> {
   return END;
 }
 
-/** The pod with Ready=False; undefined if it has no Ready condition or is not ready anyway. */
+/** Returns the pod with Ready=False, or undefined if it has no Ready condition or is already not ready. */
 function notReady(pod: Pod, scope: Scope): Pod | undefined {
   const old = podCondition(pod, 'Ready');
   const { generation } = pod.metadata;
@@ -332,7 +332,7 @@ function onPodMarked(key: string, rest: readonly Pod[], results: readonly WriteR
   return { ...markNext(rest, scope), events };
 }
 
-/** A pod that was bound to a node which is not ready. */
+/** Marks a pod not ready if it was bound to a node that is not ready. */
 function syncPod(key: string, state: State, scope: Scope): Round<Progress> {
   const pod = scope.informer('pods').get(key) as Pod | undefined;
   const nodeName = pod?.spec?.nodeName ?? '';

@@ -90,7 +90,7 @@ function sameTolerations(a: readonly Toleration[] = NO_TOLERATIONS, b: readonly 
   return a === b || (a.length === b.length && JSON.stringify(a) === JSON.stringify(b));
 }
 
-/** Collects what one sync decides. */
+/** The events and keys collected during one sync. */
 interface Decisions {
   readonly events: EventDraft[];
   readonly enqueue: string[];

@@ -56,7 +56,7 @@ export function noScheduleStep(node: Node): TaintStep | undefined {
   return add.length > 0 || remove.length > 0 ? { add, remove } : undefined;
 }
 
-/** Taints that a node loses when it is reachable again, in this order. */
+/** Returns the steps that remove the NoExecute taints from a node that is reachable again. */
 export function reachableSteps(node: Node): readonly TaintStep[] {
   return [UNREACHABLE_NO_EXECUTE, NOT_READY_NO_EXECUTE]
     .filter((taint) => hasTaint(node, taint))
@@ -73,7 +73,7 @@ export interface TaintProgress {
   readonly attempt: number;
 }
 
-/** The first round of the changes, or undefined if there is nothing to do. `node` is as the cache has it. */
+/** Returns the first round of taint changes, or undefined if there is nothing to do. `node` is the cached copy. */
 export function beginTaints(node: Node, steps: readonly TaintStep[]): Round<TaintProgress> | undefined {
   const present = steps.map(({ add, remove }) => ({ add, remove: remove.filter((taint) => hasTaint(node, taint)) }));
   return startNextStep(
@@ -94,7 +94,7 @@ function read(progress: TaintProgress): Round<TaintProgress> {
   return { writes: [write('getNode', { ...spec, options })], progress };
 }
 
-/** The next round; END when all steps are done. A round with `error` means that the taints could not be changed. */
+/** Returns the next round, or END when all steps are done. A round with `error` means that the taints could not be changed. */
 export function continueTaints(progress: TaintProgress, results: readonly WriteResult[], scope: Scope): Round<TaintProgress> {
   const result = onlyResult(results);
   if (progress.phase === 'patch' && result.code === 409 && progress.attempt < ATTEMPTS) {

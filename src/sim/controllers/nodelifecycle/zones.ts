@@ -41,7 +41,7 @@ export function cloneZone({ state, limiter, queue, known }: Zone): Zone {
   return { state, limiter: { ...limiter }, queue: new Map(queue), known: new Set(known) };
 }
 
-/** Queues a node; false if it is there already or has been tainted. */
+/** Queues a node for tainting. Returns false if it is already queued or tainted. */
 export function queueNode(zone: Zone, name: string, nowUs: number): boolean {
   if (zone.known.has(name)) return false;
   zone.known.add(name);

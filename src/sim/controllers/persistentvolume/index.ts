@@ -27,7 +27,7 @@ export const persistentVolumeController: Controller<State, Progress> = {
   serviceAccount: 'persistent-volume-binder',
   eventSource: 'persistentvolume-controller',
   watches: ['persistentvolumes', 'persistentvolumeclaims', 'storageclasses', 'pods'],
-  // One at a time: two claims must not choose the same volume.
+  // A single worker ensures that two claims cannot choose the same volume.
   workers: 1,
   periodUs: 15_000_000,
   periodOption: 'pvclaimbinder-sync-period',

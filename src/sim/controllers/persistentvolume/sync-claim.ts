@@ -1,4 +1,4 @@
-// Syncs one claim: decides from the caches what becomes of it, then makes the writes.
+// Syncs one claim: decides what to do from the caches, then performs the writes.
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { BIND_COMPLETED, isBoundTo, storageClassOf } from '../../api/volumes.ts';
@@ -29,7 +29,7 @@ type Decision =
   | { readonly step: 'lose'; readonly reason: string; readonly message: string }
   | { readonly step: 'setClass'; readonly name: string }
   | { readonly step: 'provision'; readonly provisioner: string }
-  /** `pending` also writes that phase. */
+  /** `pending` also sets the claim's phase to Pending. */
   | { readonly step: 'pending' | 'leave'; readonly notice?: Notice; readonly error?: string };
 
 const normal = (reason: string, message: string): Notice => ({ type: 'Normal', reason, message });
@@ -58,7 +58,7 @@ export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): vo
   }
 }
 
-/** For a claim that names its volume, because the user chose one or because it is bound. */
+/** Decides the next step for a claim that already names a volume, because it is bound or pre-bound. */
 function checkVolume({ state }: BinderContext, claim: PersistentVolumeClaim): Decision {
   const name = claim.spec?.volumeName ?? '';
   const volume = state.volumes.get(name);
@@ -81,7 +81,7 @@ function checkVolume({ state }: BinderContext, claim: PersistentVolumeClaim): De
   return { step: 'pending', notice, ...(hasAnnotation(claim, BOUND_BY_CONTROLLER) && { error }) };
 }
 
-/** For a claim that any fitting volume would satisfy. */
+/** Decides the next step for a claim that does not name a volume yet. */
 function chooseVolume({ state, scope }: BinderContext, claim: PersistentVolumeClaim): Decision {
   const classes = scope.informer('storageclasses');
   const isDelayed = delaysBinding(claim, classes);

@@ -23,5 +23,5 @@ function controllerFor(kind: PodSetKind): Controller<PodSetState, PodSetProgress
 
 /** Maintains a ReplicaSet's number of pods (models pkg/controller/replicaset). */
 export const replicaSetController = controllerFor(REPLICA_SET);
-/** The same for ReplicationControllers (models pkg/controller/replication). */
+/** Maintains a ReplicationController's number of pods (models pkg/controller/replication). */
 export const replicationController = controllerFor(REPLICATION_CONTROLLER);

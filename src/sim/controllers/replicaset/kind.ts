@@ -15,13 +15,13 @@ export interface PodSet extends ApiObject {
 export interface PodSetKind {
   readonly kind: 'ReplicaSet' | 'ReplicationController';
   readonly gvr: GroupVersionResource;
-  /** Plural of its informer. */
+  /** The plural resource name, which is also the informer's name. */
   readonly plural: string;
   readonly controller: string;
   readonly workersOption: string;
-  /** Its status has terminatingReplicas. */
+  /** Whether the kind's status has terminatingReplicas. */
   readonly countsTerminating: boolean;
-  /** It waits for its caches to show its own writes (StaleControllerConsistencyReplicaSet). */
+  /** Whether the controller waits for its caches to reflect its own writes (StaleControllerConsistencyReplicaSet). */
   readonly readsOwnWrites: boolean;
   readonly selector: (set: ApiObject) => Selector;
 }

@@ -20,7 +20,7 @@ interface RankingKeys {
   readonly uid: string;
 }
 
-/** One pod in the ranking; `colocated`: active pods of the same Deployment on its node, itself included. */
+/** A pod being ranked. `colocated` counts the Deployment's active pods on the same node, including this pod. */
 interface Candidate {
   readonly pod: Pod;
   readonly facts: RankingKeys;
@@ -126,7 +126,7 @@ function newerFirst(aUs: number, bUs: number): number {
   return aUs === 0 || bUs === 0 ? aUs - bUs : bUs - aUs;
 }
 
-/** Where no rule decides, the real order is that of a Go map; ours is that of the uids, which are random as well. */
+/** The final tie-breaker. The real controller uses Go's random map order; sorting by UID is equally arbitrary but deterministic. */
 const TIE: Rule = { code: 'tie', compare: by(({ facts }) => facts.uid) };
 
 function decidingRule(a: Candidate, b: Candidate, nowUs: number): Rule {

@@ -19,7 +19,7 @@ export interface ReplicaCounts {
   readonly fullyLabeled: number;
   readonly ready: number;
   readonly terminating: number;
-  /** Active pods that it owns but no longer selects. */
+  /** The number of active pods that the set owns but no longer selects. */
   readonly strays: number;
 }
 
@@ -31,7 +31,7 @@ const TERMINATING = 8;
 const STRAY = 16;
 const NO_LABELS: Labels = {};
 
-/** The tallies of all sets of one kind, by uid. A set has one from its first sync until it is gone. */
+/** The replica counts of all sets of one kind, by UID. An entry lasts from a set's first sync until its deletion. */
 export class ReplicaCountCache {
   private tallies = new CowMap<ReplicaCounts>();
   /** Ready pods that may not be available yet: set uid → pod key → ready since (µs since 1970). */
@@ -117,7 +117,7 @@ export class ReplicaCountCache {
     if (next !== tally) this.tallies.set(uid, next);
   }
 
-  /** Takes away what `old` contributed and adds what `pod` does. */
+  /** Subtracts the contribution of `old` from the counts and adds that of `pod`. */
   private change(uid: string, tally: ReplicaCounts, old: Pod | undefined, pod: Pod | undefined): ReplicaCounts {
     const before = old ? contribution(tally, old) : 0;
     const after = pod ? contribution(tally, pod) : 0;

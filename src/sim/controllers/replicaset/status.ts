@@ -3,7 +3,7 @@ import { formatTime } from '../../../base/time.ts';
 import type { ReplicaSetCondition, ReplicaSetStatus } from '../../api/generated/types.ts';
 import type { PodSet, PodSetKind } from './kind.ts';
 
-/** Counts as they were when the sync began: what the sync itself creates or deletes shows up in the next one. */
+/** Replica counts at the start of the sync. Pods that the sync creates or deletes are counted in the next sync. */
 export interface Counts {
   readonly replicas: number;
   readonly fullyLabeled: number;

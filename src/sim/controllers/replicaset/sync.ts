@@ -127,7 +127,7 @@ export class PodSetSync {
     }
     const release = this.podsToRelease(base.set);
     if (adopt.length > 0) {
-      // A fresh read: an owner that is being deleted must not adopt.
+      // Reread the owner from the API server, because it must not adopt pods if it is being deleted.
       const { namespace = '', name = '' } = base.set.metadata;
       return {
         writes: [{ purpose: 'recheckOwner', spec: getRequest(this.kind.gvr, namespace, name) }],
@@ -354,7 +354,7 @@ export class PodSetSync {
     return { explanation: this.explain(base, [{ code: 'waitForCache', params: { creations, deletions } }]) };
   }
 
-  /** Remembers the newest pod that was written for the set: the next sync waits until the cache has it. */
+  /** Records the resourceVersion of the newest pod written for the set, so that the next sync waits for the cache to catch up. */
   private notePods(set: PodSet, results: readonly WriteResult[]): void {
     if (!this.kind.readsOwnWrites) return;
     let newest = 0;

@@ -12,7 +12,7 @@ import { toSyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { write } from '../writes.ts';
 
-/** None of its containers runs or ever will. */
+/** Whether none of the pod's containers is running or will ever run. */
 export function isDone(pod: Pod): boolean {
   return isTerminal(pod) || (pod.metadata.deletionTimestamp !== undefined && !pod.spec?.nodeName);
 }

@@ -16,7 +16,7 @@ const POD_CLAIM_NAME = 'resource.kubernetes.io/pod-claim-name';
 /** Leaves room within 63 characters for a hyphen and the five random characters that the API server appends. */
 const MAX_BASE_LENGTH = 57;
 
-/** Entries with a template whose claim is not known in the pod's status, or is gone. */
+/** Returns the template-based entries whose claim is deleted or is not recorded in the pod's status. */
 export function missingClaims(pod: Pod, scope: Scope): readonly PodResourceClaim[] {
   return (pod.spec?.resourceClaims ?? []).filter((entry) => {
     if (entry.resourceClaimTemplateName === undefined) return false;

@@ -39,7 +39,7 @@ export function revisionOf(pod: Pod): string {
   return pod.metadata.labels?.[REVISION] ?? '';
 }
 
-/** False for a pod that is only planned. */
+/** Whether the pod exists in the API, rather than only in the sync's plan. */
 export function isCreated(pod: Pod): boolean {
   return (pod.status?.phase ?? '') !== '';
 }
@@ -84,7 +84,7 @@ function volumesFor(set: StatefulSet, ordinal: number, volumes: readonly Volume[
   return [...claimed, ...volumes.filter((volume) => !claimed.some(({ name }) => name === volume.name))];
 }
 
-/** The pod of an ordinal, planned from the set's template at a revision. */
+/** Builds the pod for an ordinal from the set's template at a revision. */
 export function plannedPod(set: StatefulSet, ordinal: number, revision: string): Pod {
   const { metadata, spec } = set.spec?.template ?? {};
   const { name: setName = '', namespace } = set.metadata;
@@ -124,7 +124,7 @@ export function hasStorage(set: StatefulSet, pod: Pod): boolean {
   });
 }
 
-/** A pod with its identity and volumes as they should be. */
+/** Returns the pod with the correct identity and volumes for its ordinal. */
 export function withIdentityAndStorage(set: StatefulSet, pod: Pod): Pod {
   const ordinal = ordinalOf(pod);
   const labels = { ...pod.metadata.labels, [POD_NAME]: pod.metadata.name ?? '', [POD_INDEX]: String(ordinal) };

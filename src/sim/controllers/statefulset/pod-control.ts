@@ -33,7 +33,7 @@ export class PodControl {
     this.steps = context.steps;
   }
 
-  /** Creates the pods of a batch, their missing claims first. Throws the first failure after all were tried. */
+  /** Creates a batch of pods, each after its missing claims. Tries them all, then throws the first failure. */
   create(set: StatefulSet, pods: readonly Pod[]): void {
     const failures: SyncError[] = [];
     const ready = pods.filter((pod) => this.claimsReady(set, pod, failures));

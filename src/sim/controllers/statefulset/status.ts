@@ -8,7 +8,7 @@ export interface Revisions {
   readonly collisionCount: number;
 }
 
-/** Counts over pods that exist (models computeReplicaStatus). */
+/** Computes the status counts from the existing pods (models computeReplicaStatus). */
 export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions: Revisions, unixUs: number): StatefulSetStatus {
   let [replicas, readyReplicas, availableReplicas, currentReplicas, updatedReplicas] = [0, 0, 0, 0, 0];
   for (const pod of pods) {
@@ -34,7 +34,7 @@ export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions:
   };
 }
 
-/** When all pods are of the new revision and ready, it becomes the current one. */
+/** Makes the update revision the current revision once all pods are updated and ready. */
 export function completeRollingUpdate(set: StatefulSet, status: StatefulSetStatus): StatefulSetStatus {
   const wanted = replicasOf(set);
   if (

@@ -1,5 +1,5 @@
-// One sync of a StatefulSet (models stateful_set_control.go): pods in the order of their ordinals, one after the other
-// unless podManagementPolicy is Parallel.
+// One sync of a StatefulSet (models stateful_set_control.go). Pods are processed in ordinal order, one at a time unless podManagementPolicy
+// is Parallel.
 import { SECOND_US } from '../../../base/time.ts';
 import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
@@ -35,7 +35,7 @@ import { completeRollingUpdate, computeStatus, omitZeroCounts, statusDiffers } f
 export interface SyncInput {
   readonly key: string;
   readonly set: StatefulSet;
-  /** Pods that it owns, and orphans of the namespace. */
+  /** The set's own pods, and the orphans in its namespace. */
   readonly pods: readonly Pod[];
   readonly revisions: readonly ControllerRevision[];
   readonly unixUs: number;
@@ -109,7 +109,7 @@ class Sync {
     return { current, update, collisionCount };
   }
 
-  /** Acts on the pods and writes the status, also when something failed. */
+  /** Reconciles the pods, then writes the status even if that failed. */
   private update(
     generations: SetRevisions,
     pods: readonly Pod[],
@@ -156,7 +156,10 @@ class Sync {
     return { replicas, condemned, firstUnavailable, updateSet: versions.updateSet };
   }
 
-  /** Below the partition (without one: among those not yet updated) a missing pod comes back at the current revision. */
+  /**
+   * Builds a missing pod. It gets the current revision if its ordinal is below the partition or, without a partition, among those not yet
+   * updated.
+   */
   private podForOrdinal({ currentSet, updateSet, currentName, updateName }: RevisionTemplates, ordinal: number): Pod {
     const { type, rollingUpdate } = this.set.spec?.updateStrategy ?? {};
     const start = startOrdinal(this.set);
@@ -253,7 +256,7 @@ class Sync {
     return true;
   }
 
-  /** Deletes the pod with the highest ordinal that is not of the update revision, if all above it are available. */
+  /** Deletes the outdated pod with the highest ordinal, provided that all pods with higher ordinals are available. */
   private replaceOutdated({ replicas }: Plan, update: string): boolean {
     const { type, rollingUpdate } = this.set.spec?.updateStrategy ?? {};
     if (type === 'OnDelete') return false;

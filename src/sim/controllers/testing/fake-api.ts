@@ -38,10 +38,10 @@ export interface FakeApiState {
   objects: Map<string, ApiObject>;
   watches: Watch[];
   log: string[];
-  /** Refuses the creation of more pods than this. */
+  /** Pod creations beyond this count are rejected. */
   podQuota: number;
   nextPodUs: number;
-  /** Every version of every object but pods, in order. */
+  /** Every version of every object except pods, in write order. */
   history: ApiObject[];
 }
 
@@ -283,7 +283,7 @@ function status(code: number, reason: string, message: string): FakeResponse {
   return { code, body: { apiVersion: 'v1', kind: 'Status', metadata: {}, code, reason, message, status: 'Failure' } as ApiObject };
 }
 
-/** Merges, with owner references by uid and `$patch: delete`. */
+/** Applies a merge patch. Owner references are merged by UID and support `$patch: delete`. */
 function mergePatch(old: ApiObject, patch: JsonObject): ApiObject {
   const { metadata = {}, ...rest } = patch as unknown as Partial<ApiObject>;
   const { ownerReferences, ...others } = metadata as ApiObject['metadata'];

@@ -19,7 +19,7 @@ type Patch = Readonly<Record<string, unknown>>;
 /** One controller, its informers and the objects of a fake cluster. Writes reach the informers immediately. */
 export class TestKit<S, P> {
   readonly events: EventDraft[] = [];
-  /** `create pods/default/a`, `update nodes/n/status`, in order. */
+  /** The requests sent so far, such as `create pods/default/a` or `update nodes/n/status`. */
   readonly log: string[] = [];
   readonly requests: RequestSpec[] = [];
   readonly errors: string[] = [];
@@ -48,7 +48,7 @@ export class TestKit<S, P> {
     this.scope = this.makeScope();
   }
 
-  /** Stores an object and shows it to the informer of `resource`. */
+  /** Stores an object and delivers it to the informer for `resource`. */
   put<T extends ApiObject>(resource: string, object: T): T {
     const version = String(this.nextVersion++);
     const old = this.objects.get(`${resource}/${keyOf(object)}`);

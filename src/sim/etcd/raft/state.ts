@@ -70,7 +70,7 @@ export interface Raft<T, S> {
   /** When a follower starts an election, or a leader checks its quorum. */
   electionUs: number;
   beatUs: number;
-  /** When it last heard from its leader. It ignores vote requests for one election timeout after that. */
+  /** When this member last heard from the leader. It ignores vote requests for one election timeout after that. */
   heardUs: number;
   /** True while heartbeats and election timeouts are suspended, because without a fault they would detect nothing. */
   resting: boolean;

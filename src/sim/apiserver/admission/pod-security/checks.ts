@@ -1,4 +1,4 @@
-// The controls of the Pod Security Standards, as their versions define them (models pod-security-admission/policy).
+// The checks of the Pod Security Standards, by version (models pod-security-admission/policy).
 import type { Container, ObjectMeta, PodSpec, Volume } from '../../../api/generated/types.ts';
 
 /** A failed check: the forbidden setting and where the pod uses it. */
@@ -12,7 +12,7 @@ interface VersionedCheck {
   /** The first minor version that uses this variant of the check. */
   readonly from: number;
   readonly run: CheckPod;
-  /** Baseline checks that this one replaces. */
+  /** The baseline checks that this check replaces. */
   readonly overrides?: readonly string[];
 }
 
@@ -44,7 +44,7 @@ function describeContainers(containers: readonly string[]): string {
   return `${plural('container', containers.length)} ${quoteList(containers)}`;
 }
 
-/** `pod and container "a"`. */
+/** Names the places that set a value, as in `pod and container "a"`. */
 function setters(pod: boolean, containers: readonly string[]): readonly string[] {
   return [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [describeContainers(containers)] : [])];
 }

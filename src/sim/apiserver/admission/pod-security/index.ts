@@ -55,7 +55,7 @@ export const podSecurity: AdmissionPlugin = {
 
 // ---- evaluation ----
 
-/** The newest version that defines a check; later ones are the same. */
+/** The newest version that changes any check. Later versions behave the same. */
 const NEWEST = Math.max(...CHECKS.flatMap(({ versions }) => versions.map(({ from }) => from)));
 const chosen = new Map<string, readonly CheckPod[]>();
 

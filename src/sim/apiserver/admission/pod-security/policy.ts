@@ -4,7 +4,7 @@ import type { FieldError } from '../../../api/meta.ts';
 export type Level = 'privileged' | 'baseline' | 'restricted';
 const LEVELS: readonly Level[] = ['privileged', 'baseline', 'restricted'];
 
-/** A level as one Kubernetes version defines it; the version is a minor number. */
+/** A level and the Kubernetes minor version that defines it. */
 export interface LevelVersion {
   readonly level: Level;
   readonly version: number | 'latest';
@@ -63,7 +63,7 @@ export function compareLevels(a: Level, b: Level): number {
   return LEVELS.indexOf(a) - LEVELS.indexOf(b);
 }
 
-/** `baseline:latest`, `restricted:v1.25`. */
+/** Formats a level as `baseline:latest` or `restricted:v1.25`. */
 export function levelText({ level, version }: LevelVersion): string {
   return `${level}:${version === 'latest' ? version : `v1.${version}`}`;
 }

@@ -66,7 +66,7 @@ export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionIn
   return { findings, ...evaluateAuditAnnotations(spec, compiled.auditAnnotations, activation) };
 }
 
-/** The messageExpression's text if it has a usable one, else the message, else the expression. */
+/** Returns the result of messageExpression if it is usable, else the message, else a text based on the expression. */
 function messageOf({ expression, message = '' }: Validation, compiled: CelCompilation | undefined, activation: Activation): string {
   const outcome = compiled?.ok ? compiled.program.run(activation) : undefined;
   const made = outcome?.ok && typeof outcome.value === 'string' ? outcome.value.trim() : '';

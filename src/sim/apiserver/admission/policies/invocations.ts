@@ -27,7 +27,7 @@ export interface Invocation<P, B> {
   readonly params: ApiObject | undefined;
 }
 
-/** `misconfigured` reports why a policy with failurePolicy Fail cannot run. Without a binding, the error is in the policy itself. */
+/** `onConfigError` reports why a policy with failurePolicy Fail cannot run. If no binding is given, the error is in the policy itself. */
 export interface InvocationHandler<P, B> {
   invoke(invocation: Invocation<P, B>): void;
   onConfigError(policy: P, binding: B | undefined, message: string): void;

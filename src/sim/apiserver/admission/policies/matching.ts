@@ -82,7 +82,7 @@ function matchesRule(
   );
 }
 
-/** `pods`, `pods/log`, `pods/*`, `*`: all resources but no subresources. */
+/** Matches a resource pattern such as `pods`, `pods/log` or `pods/*`. A bare `*` matches all resources but no subresources. */
 function matchesName(text: string, resource: string, subresource: string): boolean {
   const slash = text.indexOf('/');
   const wanted = slash < 0 ? text : text.slice(0, slash);

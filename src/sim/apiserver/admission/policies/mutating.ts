@@ -26,7 +26,6 @@ import type { AdmissionSubject } from './matching.ts';
 type Policy = MutatingAdmissionPolicy & { readonly spec: NonNullable<MutatingAdmissionPolicy['spec']> };
 type Binding = MutatingAdmissionPolicyBinding & { readonly spec: NonNullable<MutatingAdmissionPolicyBinding['spec']> };
 
-/** A mutation failed. */
 class MutationError extends Error {}
 
 /** Policies that change objects with CEL (models admission/plugin/policy/mutating). */

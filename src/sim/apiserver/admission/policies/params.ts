@@ -1,4 +1,4 @@
-// The parameters that a binding gives to its policy (models admission/plugin/policy/generic.CollectParams).
+// Resolves the parameters that a binding passes to its policy (models admission/plugin/policy/generic.CollectParams).
 import type { ParamKind, ParamRef } from '../../../api/generated/types.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { apiVersionOf } from '../../../api/meta.ts';
@@ -11,7 +11,7 @@ import { asVersion } from '../../stored-versions.ts';
 /** An error in a policy or its binding, handled according to failurePolicy. */
 export class PolicyConfigError extends Error {}
 
-/** The resource of a paramKind. Throws Misconfigured. */
+/** Resolves a paramKind to its resource. Throws PolicyConfigError. */
 export function paramResource({ scheme }: Server, { apiVersion = '', kind = '' }: ParamKind): Resource {
   const found = scheme.resources.find(
     (resource) =>
@@ -26,7 +26,7 @@ export function paramResource({ scheme }: Server, { apiVersion = '', kind = '' }
 
 const WITHOUT: readonly undefined[] = [undefined];
 
-/** The parameter objects to evaluate a policy with, one evaluation each; undefined stands for no parameter. Throws Misconfigured. */
+/** Returns the parameter objects, each of which gets one evaluation. An undefined entry means no parameter. Throws PolicyConfigError. */
 export function paramsFor(
   server: Server,
   resource: Resource | undefined,

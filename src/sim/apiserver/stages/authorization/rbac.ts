@@ -23,7 +23,7 @@ type Index = ReadonlyMap<string, readonly Grant[]>;
 
 const NO_OPINION: Decision = { allowed: false, authorizer: 'RBAC', reason: '' };
 
-/** Models the RBAC authorizer: any rule of any role that is bound to the user or one of its groups may allow it. */
+/** Models the RBAC authorizer: a request is allowed if any role bound to the user or one of its groups allows it. */
 export function rbacDecision(server: Server, attributes: Attributes): Decision {
   return decide(grantsOf(server), attributes.user, attributes.namespace, (rule) => ruleAllows(rule, attributes));
 }
@@ -84,7 +84,7 @@ function subjectsOf(user: User): readonly string[] {
 // ---- the index ----
 
 interface CachedIndex {
-  /** Where the roles and bindings come from. */
+  /** The caches that hold the roles and bindings. */
   readonly sources: readonly WatchCache[];
   readonly changes: number;
   readonly index: Index;

@@ -117,7 +117,7 @@ function rulesOf({ rules = [] }: CompactRole): readonly PolicyRule[] {
   return rules.map(ruleOf);
 }
 
-/** Aggregated roles have no rules until a controller puts them together. */
+/** Expands a compact role. An aggregated role has no rules until the aggregation controller fills them in. */
 function clusterRoleOf(role: CompactRole): AnyRole {
   const base = { apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: metadataOf(role) };
   if (role.aggregates === undefined) return { ...base, rules: rulesOf(role) };
