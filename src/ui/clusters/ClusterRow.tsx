@@ -43,14 +43,14 @@ function useDescription({ name, number, origin, lesson: progress, summary, saved
   };
 }
 
-/** One saved cluster. Renaming and the question before deleting happen in place. */
+/** The row of one saved cluster. Renaming and the delete confirmation happen inline. */
 export function ClusterRow({ info, isOpen, onOpen, onRename, onDelete }: ClusterRowProps): React.JSX.Element {
   const { t } = useTranslation(['work', 'shell']);
   const { title: name, details } = useDescription(info);
   const [mode, setMode] = useState<'renaming' | 'deleting' | 'done'>();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    // The control that had the focus is gone.
+    // The focused control was just removed, so move the focus to the row's first button.
     if (mode === 'deleting' || mode === 'done') row.current?.querySelector('button')?.focus();
   }, [mode]);
   const rename = (next: string | undefined): void => {
@@ -58,7 +58,7 @@ export function ClusterRow({ info, isOpen, onOpen, onRename, onDelete }: Cluster
     if (next !== undefined && next.trim() !== '' && next.trim() !== name) onRename(next.trim());
   };
   const confirmDelete = (event: React.MouseEvent): void => {
-    // The button appears under the pointer, where the second click of a double click would hit it.
+    // Ignore the second click of a double click, because this button appears under the pointer after the first.
     if (event.detail < 2) onDelete();
   };
   return (

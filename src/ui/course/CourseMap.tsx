@@ -23,7 +23,7 @@ interface MapProps {
   readonly onStart: (lesson: Lesson) => void;
 }
 
-/** Returns the first unfinished lesson from the one that the user worked on last, or else from the start. */
+/** Returns the first unfinished lesson, searching from the most recently used lesson, or else from the start. */
 function nextLesson({ finished, clusters }: Progress): Lesson | undefined {
   const last = lastChanged(clusters.filter((info) => LESSONS.some(({ id }) => id === info.lesson?.id)));
   const from = Math.max(
@@ -142,7 +142,7 @@ function Chapters({ search, ...map }: MapProps & { readonly search: string }): R
   return sections.length > 0 ? <>{sections}</> : <p className={styles['note']}>{t('nothingFound', { search })}</p>;
 }
 
-/** The course with the user's progress. A click starts or continues a lesson. `children` are further ways to open one. */
+/** Shows the course and the user's progress. A click starts or continues a lesson. `children` are extra controls for opening lessons. */
 export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { readonly children?: ReactNode }): React.JSX.Element {
   const { t } = useTranslation('course');
   const [progress, setProgress] = useState<Progress>(() => ({ finished: finishedLessons(), clusters: [] }));

@@ -23,7 +23,7 @@ export function FilePicker({ kind, inputId, onPick, ...button }: FilePickerProps
         data-testid={inputId}
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])];
-          // Otherwise picking the same file again would not be a change.
+          // Clear the input, so that picking the same file again fires another change event.
           currentTarget.value = '';
           if (files.length > 0) onPick(files);
         }}

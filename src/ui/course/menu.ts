@@ -1,4 +1,4 @@
-// Which tab of the Lessons menu is open. The page's frame loads this file at once.
+// Tracks the open tab of the Lessons menu. This module is part of the initial page load.
 import { create } from 'zustand';
 
 export const MENU_TABS = ['course', 'drills', 'homework', 'glossary'] as const;

@@ -1,4 +1,4 @@
-// Exports and imports the learner's progress. An import only adds: nothing that is here is lost.
+// Exports and imports the learner's progress. An import never removes existing progress.
 import { type StartedLesson, formatProgress, parseProgress } from '../../lessons/homework/progress-file.ts';
 import { lessonFor } from '../../lessons/lookup.ts';
 import { finishedLessons, unfinishedCluster } from '../../lessons/player.ts';
@@ -36,7 +36,7 @@ export async function importProgress(file: Blob): Promise<ImportResult> {
     const lesson = lessonFor(progress);
     return lesson && (unfinishedCluster(lesson, clusters)?.lesson?.task ?? -1) < progress.task;
   });
-  // Stored as work, because a lesson continues in the cluster that was changed last.
+  // Mark each cluster as changed, because a lesson continues in its most recently changed cluster.
   for (const { progress, session } of further)
     await library.update(library.create(session.config, { origin: 'lesson', lesson: progress }), 'work', { session });
   return { code: 'imported', finished: finished.size - before.size, started: further.length };

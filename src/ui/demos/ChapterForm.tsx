@@ -70,7 +70,7 @@ function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Elemen
   );
 }
 
-/** Everything that a teacher can attach to one chapter. Changes are saved as they are typed. */
+/** The form for a teacher's additions to one chapter. Changes are saved as they are typed. */
 export function ChapterForm({ chapter: { mark, title } }: { readonly chapter: Chapter }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const field = (key: 'name' | 'note' | 'question' | 'answer', maxLength: number) => ({

@@ -11,7 +11,7 @@ const Spotlight = lazyComponent(async () => (await import('./Spotlight.tsx')).Sp
 
 const close = (): void => showDemoDialog(undefined);
 
-/** The strip of the open demo and the presenter's tools, each loaded when it is first needed. */
+/** Renders the demo bar and the presenter's tools, loading each when it is first needed. */
 export function DemoLayer(): React.JSX.Element {
   const hasDemo = useDemo(({ demo }) => demo.marks.length > 0 || demo.prepared !== undefined);
   const { dialog, spotlight, notesWindow } = useDemoPanels();

@@ -64,7 +64,7 @@ function Presentation(): React.JSX.Element | null {
   const { index, phase } = cursor;
   const chapter = chapters[index];
   const { name, question, answer, note, offset } = chapter?.mark ?? {};
-  // The room sees the notes only when nobody presents.
+  // Hide the notes from the audience in presenter mode, or when they have their own window.
   const showsNotes = !presenter && !hasNotesWindow;
   return (
     <section className={styles['strip']} aria-label={t('strip')} data-testid="demo-strip" data-chapter={index + 1} data-phase={phase}>

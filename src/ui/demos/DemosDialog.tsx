@@ -10,7 +10,7 @@ import { openReadyDemo } from './open.ts';
 import { showDemoDialog } from './panels.ts';
 import './texts.ts';
 
-/** The ready demos, and the tools for presenting the open cluster. */
+/** Lists the built-in demos and the tools for presenting the open cluster. */
 export function DemosDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const inLesson = useLesson((state) => state.lesson !== undefined);

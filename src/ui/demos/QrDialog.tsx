@@ -9,11 +9,11 @@ import { notify, reasonOf } from '../shared/notices.ts';
 import styles from './Dialogs.module.css';
 import './texts.ts';
 
-/** The capacity of the largest QR code, and the length beyond which one is hard to scan from a seat. */
+/** The capacity of the largest QR code, and the length above which a code is hard to scan across a classroom. */
 const MAX_BYTES = 2_953;
 const DENSE_BYTES = 600;
 
-/** Returns the link of the open lesson or ready demo, which is short, or else that of the session. */
+/** Returns the short link to the open lesson or built-in demo, or else the session's share link. */
 async function linkForRoom(): Promise<string> {
   const address = new URL(globalThis.location.pathname, globalThis.location.href);
   const lesson = useCluster.getState().info?.lesson;
@@ -35,7 +35,7 @@ function QrCode({ text, label }: { readonly text: string; readonly label: string
   );
 }
 
-/** A QR code for the room. The address can be edited, for example to name this computer on the classroom network. */
+/** Shows a QR code for the audience. The URL can be edited, for example to use this computer's address on the classroom network. */
 export function QrDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const [link, setLink] = useState('');

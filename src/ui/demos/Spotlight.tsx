@@ -9,9 +9,9 @@ import styles from './Spotlight.module.css';
 import './texts.ts';
 
 const MAX_SCALE = 2.5;
-/** The share of the view that the part may fill. */
+/** The fraction of the view that the enlarged element may fill. */
 const FILL = 0.85;
-/** Cards appear, move and grow while a chapter plays. */
+/** How often the spotlight is repositioned, because cards appear, move and grow while a chapter plays. */
 const FOLLOW_MS = 250;
 
 function testIdsOf(selection: Selection): readonly string[] {
@@ -27,7 +27,7 @@ function findPart(panel: HTMLElement, selection: Selection): Element | undefined
   return selectors.map((selector) => panel.querySelector(selector)).find((part) => part !== null);
 }
 
-/** Scales the view around the part, and puts the ring where the part ends up. */
+/** Zooms the view in on `part`, and moves the highlight ring to its new position. */
 function enlarge(view: HTMLElement, part: Element, ring: HTMLElement): void {
   const [outer, inner] = [view.getBoundingClientRect(), part.getBoundingClientRect()];
   // The rectangles include the current transform.

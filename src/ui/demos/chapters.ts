@@ -25,7 +25,7 @@ export function useChapters(): readonly Chapter[] {
   return useMemo(() => withoutSetUp(inputs, marks, setUpInputs), [inputs, marks, setUpInputs]);
 }
 
-/** Several stops can share a position, so the last one shown counts until the playhead is moved by other means. */
+/** Returns the current stop. Several stops can share a position, so the last one shown stays current until the user moves the playhead. */
 function cursorOf(chapters: readonly Chapter[], { demo, stop, isDriving }: DemoState, playhead: Playhead): Cursor {
   const isAtStop = stop && !demo.prepared && stop.index < chapters.length && (isDriving || stop.position === playhead.model.position);
   return isAtStop ? { index: stop.index, phase: stop.phase } : cursorAt(chapters, playhead);

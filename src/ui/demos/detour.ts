@@ -1,4 +1,4 @@
-// The two ways out of a detour. Each leaves the other version in My clusters, so that nothing is lost.
+// Discards or keeps a detour (commands run in the middle of a demo). Either way, the other version is saved in My clusters.
 import i18next from 'i18next';
 import { isQuiet } from '../../protocol/index.ts';
 import type { SavedSession, SessionInput } from '../../protocol/index.ts';

@@ -6,7 +6,7 @@ import { useWorld } from '../../state/store.ts';
 import { markAt } from '../../view/story/chapters.ts';
 import { currentChapters } from './chapters.ts';
 
-/** An edited demo is no longer a ready one, and further commands extend it. */
+/** Applies an edit. The demo then no longer counts as built in, and new commands extend it instead of starting a detour. */
 export function editDemo(change: Partial<SavedDemo>): void {
   changeDemo({ ...change, readyId: undefined, locked: undefined });
   void saveCluster('work');
@@ -34,7 +34,7 @@ export function addChapter(): number {
   return currentChapters().findIndex((chapter) => chapter.mark === mark);
 }
 
-/** Moves what was attached to an undone action to another chapter, keeping whatever that chapter already has. */
+/** Moves the annotations of an undone action to another chapter, without overwriting that chapter's own. */
 export function reattachMark(detached: ChapterMark, target: ChapterMark): void {
   const own = Object.fromEntries(Object.entries(target).filter(([, value]) => value !== undefined));
   editMark(target, { ...detached, ...own, offset: target.offset });

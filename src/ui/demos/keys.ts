@@ -1,4 +1,4 @@
-// The presenter's keys. A clicker sends PageDown and PageUp.
+// Handles the presenter's keys. A presentation remote sends PageDown and PageUp.
 import { useDemo } from '../../state/demo.ts';
 import { useWorld } from '../../state/store.ts';
 import { isImeKey } from '../shared/ime.ts';
@@ -15,7 +15,7 @@ listShortcuts([
   { group: 'demo', keys: ['S'], text: 'spotlight' },
 ]);
 
-/** Whether PageDown and PageUp move through the demo, as opposed to scrolling what has the focus. */
+/** Whether PageDown and PageUp navigate the demo instead of scrolling the focused element. */
 function takesPageKeys(target: Element | undefined): boolean {
   const { marks, prepared } = useDemo.getState().demo;
   if (!prepared && currentChapters().length === 0) return false;

@@ -1,4 +1,4 @@
-// The notes window is a blank window that this page renders into, so it needs no server and cannot fall out of step.
+// The notes window is a blank window that this page renders into, so it needs no server and is always in sync.
 import i18next from 'i18next';
 import { notify } from '../shared/notices.ts';
 import { useDemoPanels } from './panels.ts';
@@ -16,7 +16,7 @@ function rulesOf(sheet: CSSStyleSheet): readonly CSSRule[] {
   try {
     return [...sheet.cssRules];
   } catch {
-    // A browser extension's sheet cannot be read.
+    // Skip a browser extension's style sheet, whose rules cannot be read.
     return [];
   }
 }
@@ -24,7 +24,7 @@ function rulesOf(sheet: CSSStyleSheet): readonly CSSRule[] {
 /** Copies the page's styles, theme and language to the window, and returns a function that removes the styles. */
 export function copyAppearance({ document: target }: Window): () => void {
   const style = target.createElement('style');
-  // A font's address is relative to its style sheet, so the window uses the system's fonts.
+  // Omit the font rules, whose relative URLs would not resolve. The window uses system fonts instead.
   const rules = [...document.styleSheets].flatMap(rulesOf).filter((rule) => !(rule instanceof CSSFontFaceRule));
   style.textContent = rules.map(({ cssText }) => cssText).join('\n');
   target.head.append(style);

@@ -1,4 +1,4 @@
-// Opens a ready demo as a new cluster. The user's cluster stays in the library.
+// Opens a built-in demo as a new cluster. The user's cluster stays in the library.
 import i18next from 'i18next';
 import { READY_DEMOS } from '../../lessons/demos/index.ts';
 import { recordDemo } from '../../lessons/demos/record.ts';
@@ -14,7 +14,7 @@ import './texts.ts';
 
 let requests = 0;
 
-/** Uses a worker of its own, so that the page stays usable meanwhile. */
+/** Records a demo script in a separate worker, so that the page stays responsive. */
 async function recordInBackground(script: (typeof READY_DEMOS)[number]): Promise<SavedSession> {
   const worker = takeWorker();
   const client = new WorldClient({ create: () => worker as unknown as WorkerLike, onDeath: () => undefined, onSlow: () => undefined });

@@ -1,4 +1,4 @@
-// Which of the presenter's tools are open.
+// Tracks which of the presenter's tools are open.
 import { create } from 'zustand';
 
 interface DemoPanels {

@@ -15,14 +15,14 @@ import { VIEW_IDS } from '../views/registry.ts';
 import { currentChapters, currentCursor } from './chapters.ts';
 import { showSpotlight } from './panels.ts';
 
-/** Ends a jump to a chapter that a damaged link has placed in the far future. */
+/** Limits a jump, in case a damaged link places a chapter in the far future. */
 const MAX_JUMP_STEPS = 200;
 
 let queue: Promise<unknown> = Promise.resolve();
-/** Identifies the latest move, which alone may record where it ended. */
+/** Identifies the latest move. Only that move may record its final position. */
 let moves = 0;
 
-/** Runs moves one after another, so that quick presses of a clicker all count. */
+/** Runs moves one after another, so that no press of the remote is lost. */
 function enqueue<T>(move: () => Promise<T>): Promise<T> {
   const result = queue.then(move);
   queue = result.catch(() => undefined);
@@ -36,7 +36,7 @@ function setStop({ index, phase }: Cursor, isDriving: boolean): number {
 
 const hasEnded = (chapters: readonly Chapter[], index: number): boolean => isAtEnd(chapters, index, useWorld.getState());
 
-/** Opens a decision at its result, because a clicker cannot step through it. */
+/** Opens a scheduling decision at its last step, because a remote cannot step through it. */
 function showDecision(pod: string): void {
   useDecisionPlayer.setState({ firstStep: Number.MAX_SAFE_INTEGER });
   openScheduling({ pod, tab: 'picture' });
@@ -103,7 +103,7 @@ async function playToEnd(index: number): Promise<boolean> {
   return isDone;
 }
 
-/** From now on, commands are detours. */
+/** Locks the demo, so that later commands start a detour instead of extending it. */
 function lock(): void {
   const { marks, locked } = useDemo.getState().demo;
   if (locked || marks.length === 0) return;

@@ -10,7 +10,7 @@ import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import styles from './Drills.module.css';
 
-/** Starts a drill, and shows the kinds of fault that the user has fixed. The others stay unnamed. */
+/** Starts a drill, and lists the fault types that the user has fixed. The names of the others are hidden. */
 export function DrillPicker({ onStart }: { readonly onStart: (lesson: Lesson) => void }): React.JSX.Element {
   const { t } = useTranslation('drills');
   const [finished] = useState(finishedLessons);

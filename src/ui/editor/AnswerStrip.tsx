@@ -23,7 +23,7 @@ function problemText({ field, message }: FieldProblem): string {
 
 interface ProblemProps {
   readonly located: LocatedProblem;
-  /** The following problem. Of several problems with one value, only the last shows the advice. */
+  /** The next problem in the list. If several problems concern one value, only the last shows the advice. */
   readonly next: LocatedProblem | undefined;
   readonly fileId: string;
 }

@@ -4,7 +4,7 @@ import { Button } from '../shared/Button.tsx';
 import { useAnswers } from './answers.ts';
 import styles from './ProgressStrip.module.css';
 
-/** From this many objects on, show progress and offer to skip to the end. */
+/** The minimum number of objects for showing progress and offering to skip to the end. */
 const PROGRESS_MIN_OBJECTS = 20;
 
 /** Shows the progress of applying a long file, in the place where the response will appear. */

@@ -8,7 +8,7 @@ export interface ApplyRequest {
   readonly fileName: string;
   /** The whole file: YAML or JSON, any number of documents. Parsed by the receiver, never on the page. */
   readonly text: string;
-  /** Everything is checked and nothing is stored, as `--dry-run=server`. */
+  /** Validates without storing anything, like `--dry-run=server`. */
   readonly dryRun: boolean;
 }
 
@@ -20,11 +20,11 @@ export interface ApplyAnswer {
 }
 
 export interface DiffDocument {
-  /** As kubectl prints it: `deployment.apps/web`. */
+  /** The object's name as kubectl prints it, such as `deployment.apps/web`. */
   readonly object: string;
-  /** YAML of the live object; empty where there is none yet. */
+  /** The YAML of the live object. Empty if it does not exist yet. */
   readonly live: string;
-  /** YAML of what the API server would hold after applying, as `kubectl diff` compares it. */
+  /** The YAML that the API server would store after the apply, as in `kubectl diff`. */
   readonly proposed: string;
 }
 

@@ -10,7 +10,7 @@ const asRecord = (value: unknown): Loose => (isObject(value) ? value : {});
 const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-/** The kinds that a definition serves: one for each served version, none while its group or names are missing. */
+/** Returns one kind for each served version of a CRD, or none if its group or names are missing. */
 export function customKinds(definition: unknown): readonly EditorKind[] {
   const spec = asRecord(asRecord(definition)['spec']);
   const [group, kind] = [asString(spec['group']), asString(asRecord(spec['names'])['kind'])];
@@ -127,7 +127,7 @@ function isPattern(pattern: unknown): pattern is string {
   }
 }
 
-/** The description and the rules in CEL, which only the API server evaluates. */
+/** Returns the description followed by the CEL rules, which only the API server evaluates. */
 function describe(schema: Loose): string | undefined {
   const rules = asList(schema['x-kubernetes-validations']).map((rule) => asString(asRecord(rule)['rule']));
   const parts = [asString(schema['description']), ...rules].filter((part) => part !== '');
@@ -137,7 +137,7 @@ function describe(schema: Loose): string | undefined {
 const DOCUMENT_START = /^---.*$/m;
 const DEFINITION = 'CustomResourceDefinition';
 
-/** The documents of a file that may be definitions. */
+/** Returns the documents in a file that may be CRDs. */
 export function definitionTexts(text: string): readonly string[] {
   return text.includes(DEFINITION) ? text.split(DOCUMENT_START).filter((part) => part.includes(DEFINITION)) : [];
 }

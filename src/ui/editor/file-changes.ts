@@ -1,4 +1,4 @@
-// Merges one tab's edits into files that other tabs may have changed too. No merge drops a text.
+// Merges one browser tab's edits into files that other tabs may also have changed. A merge never loses text.
 import { fnv1a } from '../../base/prng.ts';
 import { isObject } from '../../base/is-object.ts';
 import { randomId } from '../../state/storage.ts';
@@ -39,7 +39,7 @@ export function changesBetween(base: readonly EditorFile[], next: readonly Edito
   ];
 }
 
-/** Gives files that share a name different ones. Files that did not change keep theirs. */
+/** Renames files that have duplicate names. Unchanged files keep their names. */
 function withUniqueNames(files: readonly EditorFile[], unchanged: ReadonlySet<EditorFile>): readonly EditorFile[] {
   const named = files.filter((file) => unchanged.has(file));
   return files.map((file) => {
@@ -52,8 +52,8 @@ function withUniqueNames(files: readonly EditorFile[], unchanged: ReadonlySet<Ed
 }
 
 /**
- * Applies changes to `files`. An edit wins over a deletion. If both sides edited a text, the side that `prefer` names stays in the
- * file, and the other goes to a new file beside it.
+ * Applies changes to `files`. An edit wins over a deletion. If both sides edited a file, it keeps the text of the `prefer` side, and the
+ * other text goes to a new file.
  */
 export function applyChanges(
   files: readonly EditorFile[],
@@ -104,7 +104,7 @@ const isChange = (value: unknown): value is FileChange =>
   Array.isArray(value['baseDigests']) &&
   (value['file'] === undefined || isFile(value['file']));
 
-/** Reads the changes that a closing page left behind. Version 1 wrote whole files, which replace the `stored` ones. */
+/** Parses the unsaved changes of a closed page. Version 1 journals hold whole files, which replace the `stored` ones. */
 export function parseJournal(text: string, stored: readonly EditorFile[]): readonly FileChange[] {
   try {
     const value: unknown = JSON.parse(text);

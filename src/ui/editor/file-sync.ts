@@ -1,4 +1,4 @@
-// Keeps one tab's files in step with the `wheelhouse-files` database, which all tabs share. docs/saved-work.md describes it.
+// Syncs one tab's files with the `wheelhouse-files` database, which all tabs share. See docs/saved-work.md.
 import type { DBSchema } from 'idb';
 import { Database, type SaveProblem, type Transaction, saveProblemOf } from '../../state/database.ts';
 import { type WebStorage, randomId } from '../../state/storage.ts';
@@ -7,13 +7,13 @@ import type { EditorFile, FilesState } from './files.ts';
 
 interface FilesSchema extends DBSchema {
   files: { key: string; value: EditorFile };
-  /** Only sorts the files. Version 1 deleted the files that it did not list. */
+  /** Used only for sorting. Version 1 also deleted the files that were not listed here. */
   order: { key: 'order'; value: { readonly ids: readonly string[]; readonly activeId: string | undefined } };
 }
 
 /** The prefix of the journals in localStorage. Version 1 had one journal with exactly this key. */
 const JOURNAL = 'journal';
-/** In sessionStorage. */
+/** The sessionStorage key of the active file. */
 const ACTIVE_FILE = 'file';
 
 export interface FileSyncHost {
@@ -22,7 +22,7 @@ export interface FileSyncHost {
   setState(state: FilesState): void;
   onProblem(problem: SaveProblem | undefined): void;
   onConflict(conflict: FileConflict): void;
-  /** Files were written, so other tabs should sync. */
+  /** Called after a write, so that other tabs can be notified to sync. */
   onWritten(): void;
 }
 
@@ -54,7 +54,7 @@ export class FileSync {
       version: 2,
       stores: ['files', 'order'],
       upgrade(db, oldVersion) {
-        // Version 2 has the same stores. Its number keeps out the first release, which would delete other tabs' files.
+        // Version 2 has the same stores. The version bump locks out the first release, which would delete other tabs' files.
         if (oldVersion > 0) return;
         db.createObjectStore('files', { keyPath: 'id' });
         db.createObjectStore('order');
@@ -74,7 +74,7 @@ export class FileSync {
     for (const key of this.storage.browser.keys().filter((each) => each.startsWith(JOURNAL))) {
       const journal = this.storage.browser.get(key) ?? '';
       this.adopted.set(key, journal);
-      // The database may have moved on since the journal was written.
+      // Merge the journal, because the database may have changed since it was written.
       const merged = applyChanges(files, parseJournal(journal, files), 'files');
       for (const conflict of merged.conflicts) this.host.onConflict(conflict);
       files = merged.files;
@@ -86,7 +86,7 @@ export class FileSync {
     this.host.setState({ files, activeId: wanted.find((id) => files.some((file) => file.id === id)) ?? files[0]?.id });
   }
 
-  /** Stores this tab's changes and takes over those of other tabs. Never rejects: a failure is reported and tried again next time. */
+  /** Stores this tab's changes and loads those of other tabs. Never rejects: a failure is reported, and the next sync retries. */
   sync(): Promise<void> {
     this.syncing = this.syncing
       .then(() => this.exchange())
@@ -100,7 +100,7 @@ export class FileSync {
     return this.syncing;
   }
 
-  /** Call when the page may be closing. It cannot wait for the database, so unsaved changes go to localStorage. */
+  /** Writes unsaved changes to localStorage. Call it when the page may be closing and cannot wait for the database. */
   writeJournal(): void {
     const { files, activeId } = this.host.getState();
     this.storage.tab.set(ACTIVE_FILE, activeId);
@@ -136,7 +136,7 @@ export class FileSync {
     if (changes.length > 0) this.host.onWritten();
   }
 
-  /** Shows the stored files, with whatever the user has typed since `sent` was written. */
+  /** Shows the stored files, and reapplies the edits made since `sent` was written. */
   private rebase(sent: readonly EditorFile[]): readonly FileConflict[] {
     const now = this.host.getState();
     const merged = applyChanges(this.base, changesBetween(sent, now.files));

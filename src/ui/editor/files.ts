@@ -19,7 +19,7 @@ export interface ClosedFile {
   readonly index: number;
 }
 
-/** `web.yaml`, or `web-2.yaml` where that name is taken. */
+/** Returns an unused file name: `web.yaml`, or `web-2.yaml` if that is taken. */
 export function freeName(files: readonly EditorFile[], wanted: string): string {
   const taken = new Set(files.map((file) => file.name));
   if (!taken.has(wanted)) return wanted;
@@ -41,7 +41,7 @@ export function withFile(state: FilesState, file: EditorFile, index = state.file
   return { files: state.files.toSpliced(index, 0, named), activeId: file.id };
 }
 
-/** An empty name leaves the old one. */
+/** Renames a file. An empty name is ignored. */
 export function withName(state: FilesState, id: string, name: string): FilesState {
   const wanted = name.trim();
   if (wanted === '') return state;
@@ -49,7 +49,7 @@ export function withName(state: FilesState, id: string, name: string): FilesStat
   return { ...state, files: state.files.map((file) => (file.id === id ? { ...file, name: freeName(others, wanted) } : file)) };
 }
 
-/** Without the file; its right neighbour, else its left one, becomes the active file if it was. */
+/** Removes a file. If it was active, activates its right neighbour, or else its left one. */
 export function withoutFile(state: FilesState, id: string): FilesState {
   const index = state.files.findIndex((file) => file.id === id);
   if (index === -1) return state;
@@ -69,7 +69,7 @@ export function onFlush(flush: () => void): () => void {
   return () => flushers.delete(flush);
 }
 
-/** Makes the store hold exactly what is on screen. */
+/** Writes the editors' pending edits to the store. */
 export function flushEdits(): void {
   for (const flush of flushers) flush();
 }
@@ -84,7 +84,7 @@ export function setText(id: string, text: string): void {
 
 export const fileNamed = (name: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.name === name);
 
-/** Writes a file by its name, which may be a new one. */
+/** Writes the file with this name, creating it if necessary. */
 export function writeFile(name: string, text: string): void {
   const file = fileNamed(name);
   if (file) setText(file.id, text);
@@ -139,7 +139,7 @@ export function reopenFile(entry: ClosedFile): void {
   if (!useClosedFiles.getState().closed.includes(entry)) return;
   useClosedFiles.setState(({ closed }) => ({ closed: closed.filter((each) => each !== entry) }));
   useFiles.setState((state) => {
-    // The file is back already if another tab edited it meanwhile.
+    // Use a new id if an edit in another tab has already restored the file.
     const id = state.files.some((file) => file.id === entry.file.id) ? randomId() : entry.file.id;
     return withFile(state, { ...entry.file, id }, entry.index);
   });

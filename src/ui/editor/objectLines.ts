@@ -12,7 +12,7 @@ interface Identity {
   readonly owner: string;
 }
 
-/** A document without a namespace may have been applied to any; `default` is preferred. */
+/** Picks a match by namespace. A document without a namespace may have been applied to any, so `default` is preferred. */
 function pick<T>(matches: readonly T[], namespaceOf: (match: T) => string | undefined, preferred: string): T | undefined {
   return matches.find((match) => namespaceOf(match) === preferred) ?? matches[0];
 }
@@ -32,7 +32,7 @@ function ownerOf({ owner, namespace }: Identity, { objects }: Objects): Identity
 
 const MAX_OWNERS = 5;
 
-/** Returns the lines that define an object. For one that a controller created, these are its owner's: for a pod, the template. */
+/** Returns the lines that define an object. If a controller created it, returns its owner's lines, such as the pod template. */
 export function linesOfObject(text: string, key: string, model: Objects): LocatedObject['lines'] | undefined {
   const documents = locateObjects(text);
   let object = identityOf(key, model);

@@ -13,7 +13,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 let isApplyingSync = false;
 let markLoaded: () => void = () => undefined;
 
-/** Resolves once the stored files are in the editor. Wait for it before adding a file unless it exists. */
+/** Resolves once the stored files are loaded. Await it before checking whether a file exists. */
 export const filesLoaded = new Promise<void>((resolve) => {
   markLoaded = resolve;
 });

@@ -56,7 +56,7 @@ const SERVER_OWNED: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** `Container` for `io.k8s.api.core.v1.Container`. */
+/** Returns the short type name, such as `Container` for `io.k8s.api.core.v1.Container`. */
 export function typeName(id: string): string {
   return id.slice(id.lastIndexOf('.') + 1);
 }
@@ -71,7 +71,7 @@ class SchemaBuilder {
     this.texts = texts;
   }
 
-  /** A reference to a definition, which is converted the first time it is needed. */
+  /** Returns a reference to a definition, converting the definition on first use. */
   private refer(ref: string): JSONSchema {
     const id = ref.slice(REF.length);
     if (this.definitions[id] === undefined) {
@@ -96,7 +96,7 @@ class SchemaBuilder {
     };
   }
 
-  /** Unknown fields are refused, as the API server's strict decoding refuses them. */
+  /** Converts an object's fields. Unknown fields are rejected, as in the API server's strict decoding. */
   private fields(properties: Readonly<Record<string, ApiSchema>>, schema: ApiSchema, owner: string | undefined): JSONSchema {
     const hidden = SERVER_OWNED[owner ?? ''] ?? [];
     const converted = Object.entries(properties).map(([name, property]): [string, JSONSchema] => {
@@ -184,7 +184,7 @@ const LIST: EditorKind = {
   },
 };
 
-/** The schema of one document, with the hover texts of one language. About 70 kinds, and those of custom resources. */
+/** Builds the schema of one document, covering built-in and custom kinds, with hover texts in one language. */
 export function editorSchema(
   schemas: Readonly<Record<string, ApiSchema>>,
   texts: FieldTexts,

@@ -1,4 +1,4 @@
-// Copies the open view into a canvas, with a caption below it. It works on the DOM, so it needs nothing from the view.
+// Copies the open view into a canvas, with a caption below it. It reads the DOM, so views need no export code.
 import i18next from 'i18next';
 import { createContext, destroyContext, domToCanvas } from 'modern-screenshot';
 import { VIEW_PANEL_ID } from '../views/ViewTabs.tsx';
@@ -14,7 +14,7 @@ export function viewElement(): HTMLElement {
   return view;
 }
 
-/** The copy has the animated values of this moment. Left alone, its animations would start again. */
+/** Stops the animations of a cloned node, which would otherwise restart and lose their current values. */
 function freeze(node: Node): void {
   if (!(node instanceof HTMLElement || node instanceof SVGElement)) return;
   node.style.setProperty('animation', 'none');
@@ -32,7 +32,7 @@ function wrap(context: CanvasRenderingContext2D, text: string, width: number): r
   return lines;
 }
 
-/** All captions of one view have the same height, so that the frames of a video have one size. */
+/** Returns a caption height that depends only on the width, so that all frames of a video have the same size. */
 function captionHeight(width: number): number {
   const lines = width >= 900 ? 2 : width >= 560 ? 3 : 5;
   return lines * CAPTION.line + CAPTION.padding;
@@ -56,7 +56,7 @@ export function createCanvas(width: number, height: number): CanvasRenderingCont
   return context;
 }
 
-/** Copying styles is most of the work. Variables are already resolved in the other properties, and logical ones repeat physical ones. */
+/** Lists the CSS properties to copy. Copying is slow, so this omits variables (already resolved) and logical properties (duplicates). */
 function copiedProperties(): string[] {
   const needless = /^(--|animation|transition|scroll-|view-|overscroll|corner-)|(^|-)(block|inline)(-|$)/;
   return [...getComputedStyle(document.documentElement), 'content'].filter((name) => !needless.test(name));

@@ -1,7 +1,7 @@
-// A picture made from the DOM cannot load files, so its fonts must be inline. The library's own way to find them sets a base URL,
-// which the page's Content Security Policy forbids.
+// An image rendered from the DOM cannot load files, so its fonts must be inlined. The library's own font discovery sets a base URL, which
+// the page's Content Security Policy forbids.
 
-/** The page's fonts come in subsets. Other scripts fall back to the system's fonts, as Chinese does on the page. */
+/** Matches the Latin subset of a font. Other writing systems fall back to system fonts, as Chinese does on the page. */
 const LATIN_FILE = /url\("?([^")]*-latin-wght[^")]*)"?\)/;
 
 function dataUrlOf(blob: Blob): Promise<string> {

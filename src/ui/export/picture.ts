@@ -4,10 +4,10 @@ import { captionParts } from '../../view/story/caption.ts';
 import { PANEL_IDS } from '../frame/layout.ts';
 import { openCamera } from './capture.ts';
 
-/** Sharp on a projector and in print. */
+/** Doubles the resolution, so that the image is sharp on a projector and in print. */
 const SCALE = 2;
 
-/** A story step's caption comes without the page's hint on what to click next. */
+/** Returns the caption on screen. For a story step, omits the hint on what to click next. */
 function captionOnScreen(): string | undefined {
   const sentence = document.getElementById(PANEL_IDS.narrator)?.querySelector('p');
   const { frame } = useWorld.getState();

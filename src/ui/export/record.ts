@@ -12,12 +12,12 @@ const LONG_SIDE_PX = 1280;
 const TITLE_MS = 1_500;
 /** A view fetches its data and moves its cards within this time. */
 const SETTLE_MS = 350;
-/** Ends the video of a chapter that never comes to rest. */
+/** Limits the video's length if a chapter never becomes idle. */
 const MAX_STEPS = 200;
 
 const delay = (ms: number): Promise<void> => new Promise((resolve) => void setTimeout(resolve, ms));
 
-/** Adds the step on screen: as many pictures of its motion as the computer can take, then its end. */
+/** Records the current step: as many frames of its animation as can be captured, then its final state. */
 async function recordStep(video: VideoWriter, camera: Camera): Promise<void> {
   const { frame, story } = useWorld.getState();
   const parts = frame ? captionParts(frame.caption, i18next) : [];
@@ -29,7 +29,7 @@ async function recordStep(video: VideoWriter, camera: Camera): Promise<void> {
     const durationMs = Math.min(performance.now(), arrivalMs) - takenMs;
     await video.add(picture, durationMs);
     movedMs += durationMs;
-    // Lets the page draw the next moment.
+    // Let the page render the next frame.
     await delay(0);
   }
   await delay(SETTLE_MS);

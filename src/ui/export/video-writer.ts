@@ -12,7 +12,7 @@ import {
 import { createCanvas } from './capture.ts';
 
 const FADE = { frames: 4, frameMs: 40 } as const;
-/** A picture that stays is repeated, because players seek badly in long frames. */
+/** A still image is repeated at this interval, because video players seek poorly within long frames. */
 const LONGEST_FRAME_MS = 500;
 
 export interface Video {

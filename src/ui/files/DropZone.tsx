@@ -4,7 +4,7 @@ import { Icon } from '../shared/Icon.tsx';
 import { openFiles } from './actions.ts';
 import styles from './DropZone.module.css';
 
-/** Takes files and folders from a drop. The browser empties `transfer` when the event ends. */
+/** Opens dropped files and folders. It reads `transfer` synchronously, because the browser empties it after the event. */
 function openDropped(transfer: DataTransfer): void {
   const files: File[] = [];
   const folders: FileSystemEntry[] = [];
@@ -18,12 +18,12 @@ function openDropped(transfer: DataTransfer): void {
 
 const DRAG_EVENTS = ['dragenter', 'dragover', 'dragleave', 'drop'] as const;
 
-/** Opens the files that are dropped anywhere on the page, and says so while they are dragged over it. */
+/** Opens files dropped anywhere on the page, and shows a hint while they are dragged over it. */
 export function DropZone(): React.JSX.Element | null {
   const { t } = useTranslation('work');
   const [isDragging, setDragging] = useState(false);
   useEffect(() => {
-    // Entering a child comes before leaving its parent, so the count is 0 only outside the page.
+    // A child's dragenter fires before its parent's dragleave, so the count is 0 only outside the page.
     let depth = 0;
     const onDrag = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return;

@@ -1,4 +1,4 @@
-// Turns the bytes of a text file into the same string, whichever editor and system saved it.
+// Decodes a text file to the same string, regardless of which editor or operating system saved it.
 
 export interface DecodedText {
   readonly text: string;
@@ -8,7 +8,7 @@ export interface DecodedText {
 
 type Unicode = 'utf-8' | 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
 
-/** UTF-32LE comes first, because its mark begins with that of UTF-16LE. */
+/** UTF-32LE comes first, because its BOM starts with the UTF-16LE BOM. */
 const BYTE_ORDER_MARKS: readonly (readonly [Unicode, readonly number[]])[] = [
   ['utf-32le', [0xff, 0xfe, 0, 0]],
   ['utf-32be', [0, 0, 0xfe, 0xff]],
@@ -19,7 +19,7 @@ const BYTE_ORDER_MARKS: readonly (readonly [Unicode, readonly number[]])[] = [
 const SAMPLE_BYTES = 65_536;
 const END_OF_FILE = 0x1a;
 
-/** Recognises UTF-16 and UTF-32 without a mark by where the zero bytes of their ASCII characters are. */
+/** Detects UTF-16 and UTF-32 without a BOM from the positions of the zero bytes in ASCII characters. */
 function wideEncodingOf(bytes: Uint8Array): Unicode | undefined {
   const sample = bytes.subarray(0, SAMPLE_BYTES);
   const zeros = [0, 0, 0, 0];
@@ -38,7 +38,7 @@ function wideEncodingOf(bytes: Uint8Array): Unicode | undefined {
 function decodeStrictly(bytes: Uint8Array, encoding: string): string | undefined {
   try {
     if (!encoding.startsWith('utf-32')) return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    // TextDecoder does not know UTF-32.
+    // Decode by hand, because TextDecoder does not support UTF-32.
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     const characterAt = (_: unknown, index: number): string => String.fromCodePoint(view.getUint32(index * 4, encoding === 'utf-32le'));
     return Array.from({ length: Math.ceil(bytes.length / 4) }, characterAt).join('');
@@ -50,7 +50,7 @@ function decodeStrictly(bytes: Uint8Array, encoding: string): string | undefined
 const isLetter = (byte = 0): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
 
 /**
- * Tells Chinese text from Western text that happens to be valid GBK. In "héllo", `é` and `l` form a GBK pair whose second byte is
+ * Distinguishes Chinese text from Western text that happens to be valid GBK. In "héllo", `é` and `l` form a GBK pair whose second byte is
  * ASCII, which common Chinese characters never have. In "größe", `öß` is a rare character in the middle of a Latin word.
  */
 function looksChinese(bytes: Uint8Array): boolean {
@@ -88,7 +88,7 @@ export function decodeText(bytes: Uint8Array): DecodedText | 'binary' | 'richTex
   const decoded = decode(bytes);
   if (!decoded || decoded.text.startsWith('%PDF-')) return 'binary';
   if (decoded.text.startsWith(String.raw`{\rtf`)) return 'richText';
-  // `copy a.yaml+b.yaml` on Windows ends the file with Ctrl+Z, and joining files leaves their marks at the start of lines.
+  // `copy a.yaml+b.yaml` on Windows appends Ctrl+Z, and concatenating files leaves their BOMs at the start of lines. Remove both.
   const whole = decoded.text.charCodeAt(decoded.text.length - 1) === END_OF_FILE ? decoded.text.slice(0, -1) : decoded.text;
   const text = whole.replaceAll(/\r{1,2}\n|\r/g, '\n').replaceAll(/^\uFEFF+/gm, '');
   return isBinary(text) ? 'binary' : { ...decoded, text };

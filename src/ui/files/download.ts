@@ -1,4 +1,4 @@
-// Downloads files and sessions. All of it works when the browser's storage does not.
+// Downloads files and sessions. Works even if browser storage is unavailable.
 import { strToU8, zipSync } from 'fflate';
 import i18next from 'i18next';
 import { currentCluster, library } from '../../state/clusters/open.ts';
@@ -8,7 +8,7 @@ import { useWorld } from '../../state/world.ts';
 import { activeFile, type EditorFile, flushEdits, freeName, useFiles } from '../editor/files.ts';
 import { type ExportedCluster, SESSION_FILE_EXTENSION, formatSessionFile } from './session-file.ts';
 
-/** Long enough for the browser to have started the download. */
+/** Gives the browser time to start the download before the URL is revoked. */
 const REVOKE_MS = 60_000;
 
 export function save(name: string, contents: BlobPart): void {
@@ -54,7 +54,7 @@ export function downloadAllFiles(): void {
 async function downloadClusters(clusters: readonly Cluster[], name: string): Promise<void> {
   const exported: ExportedCluster[] = [];
   for (const cluster of clusters) {
-    // The open cluster has a newer playhead in the worker, unless that is too busy to answer.
+    // Get the open cluster from the worker, which has a newer playhead, unless the worker is too busy to respond.
     const session = cluster === currentCluster() && !useWorld.getState().slow ? await world.save() : cluster.session;
     const { name: given, lesson } = cluster.info;
     if (session) exported.push({ session, ...(given !== undefined && { name: given }), ...(lesson && { lesson }) });

@@ -56,14 +56,14 @@ function describe({ files, sessions, refused, skipped }: ReadFiles): string {
     .join(' ');
 }
 
-/** Whether files are to be marked: the Homework tab is open, or one of them is an attempt. */
+/** Whether the files should be graded as homework: the Homework tab is open, or one of them is an attempt. */
 async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
   if (useLessonMenu.getState().tab === 'homework') return true;
   for (const { path, blob } of picked) if (/\.json$/i.test(path) && (await isAttempt(blob))) return true;
   return false;
 }
 
-/** A manifest has none of these fields at its top level. */
+/** Recognises a lesson by top-level fields that a manifest never has. */
 const isLesson = (text: string): boolean => /^tasks:/m.test(text) && /^(?:id|title):/m.test(text);
 
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {

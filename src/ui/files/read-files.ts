@@ -4,13 +4,13 @@ import { type DecodedText, decodeText } from './decode-text.ts';
 import { SESSION_FILE_EXTENSION, type SessionFile, isSessionFile, parseSessionFile } from './session-file.ts';
 
 export const MAX_FILE_MB = 8;
-/** For all the files that are opened at once, and so for a session file. */
+/** The total size limit for files opened together, which also limits a session file. */
 export const MAX_TOTAL_MB = 64;
 export const MAX_FILES = 200;
 const MB = 1024 * 1024;
 
 export interface PickedFile {
-  /** With the folders, if a folder was opened: `app/base/web.yaml`. */
+  /** The file name, or the relative path if a folder was opened: `app/base/web.yaml`. */
   readonly path: string;
   readonly blob: Blob;
 }
@@ -30,7 +30,7 @@ export interface ReadFiles {
 
 export const isSkippedFolder = (name: string): boolean => name.startsWith('.') || name === 'node_modules' || name === '__MACOSX';
 
-/** From a folder, takes manifests and the files that a kustomization or `--from-file` commonly names. */
+/** Whether to open a file found in a folder: a manifest, or a file that a kustomization or `--from-file` commonly refers to. */
 export function isWanted(path: string): boolean {
   const [, ...inside] = path.split('/');
   const name = inside.pop();
@@ -55,7 +55,7 @@ async function readFile({ path, blob }: PickedFile): Promise<DecodedText | Sessi
   return blob.size > MAX_FILE_MB * MB ? 'tooLarge' : decoded;
 }
 
-/** Reads each file or says why not. Returns `tooMany`, without reading anything, if there are too many files or bytes in all. */
+/** Reads each file or reports why it cannot. Returns `tooMany` without reading if the file count or total size exceeds its limit. */
 export async function readFiles(picked: readonly PickedFile[]): Promise<ReadFiles | 'tooMany'> {
   const wanted = picked.filter(({ path }) => isWanted(path)).toSorted((a, b) => (a.path < b.path ? -1 : 1));
   const readable = wanted.filter(({ path, blob }) => blob.size <= (/\.json$/i.test(path) ? MAX_TOTAL_MB : MAX_FILE_MB) * MB);

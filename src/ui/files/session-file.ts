@@ -24,7 +24,7 @@ export function formatSessionFile({ clusters, files }: SessionFile): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, clusters, files: files.map(({ name, text }) => ({ name, text })) })}\n`;
 }
 
-/** Recognises a session file that was renamed, and one that is cut off. */
+/** Recognises a session file, even if it was renamed or truncated. */
 export function isSessionFile(name: string, text: string): boolean {
   return name.endsWith(SESSION_FILE_EXTENSION) || (/^\s*\{/.test(text) && new RegExp(String.raw`"format"\s*:\s*"${FORMAT}"`).test(text));
 }

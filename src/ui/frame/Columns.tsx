@@ -62,7 +62,7 @@ function Right({ places }: { readonly places: PanelSlots }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const folded = useLayout((state) => state.timelineFolded);
   const isStory = useWorld((state) => state.level === 'story');
-  // The Story level keeps the lanes closed without changing what the user chose for the other levels.
+  // At the Story level, collapse the lanes without changing the user's setting for the other levels.
   const fold = useFold(folded || isStory, isStory ? () => undefined : foldTimeline, TIMELINE_SIZE);
   const layout = useDefaultLayout({ id: 'rows', storage: layoutStorage });
   usePresenterSize(fold.ref);

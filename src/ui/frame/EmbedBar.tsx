@@ -9,7 +9,7 @@ import { Notices } from '../shared/Notices.tsx';
 import styles from './EmbedBar.module.css';
 import { Wordmark } from './Wordmark.tsx';
 
-/** A link to the full page with the embed's session. It is renewed whenever playback rests. */
+/** Returns a link to the full page with the embed's session. The link is updated whenever playback stops. */
 function useFullPageLink(): string {
   const [link, setLink] = useState(globalThis.location.href);
   const port = usePorts((ports) => ports.shell);
@@ -29,7 +29,7 @@ function useFullPageLink(): string {
   return withoutEmbed(new URL(link)).href;
 }
 
-/** Opens the session as it is at the click, which the link may lag behind. The tab opens first, because browsers block a late one. */
+/** Opens the current session, which may be newer than the link. The tab is opened first, because browsers block delayed popups. */
 function openFullPage(event: React.MouseEvent<HTMLAnchorElement>): void {
   const port = usePorts.getState().shell;
   const tab = port && globalThis.open('', '_blank');

@@ -8,7 +8,7 @@ import type { Fault, FaultTargets, FramePort } from './contract.ts';
 import { useInject } from './useInject.ts';
 import { anotherNode, etcdDelay, linkFault } from './faults.ts';
 
-/** Longer lists are easier to browse on the stage. */
+/** Limits the targets in the menu, because longer lists are easier to browse on the stage. */
 const MAX_TARGETS = 12;
 const ETCD_DELAYS_MS = [50, 250, 1_000] as const;
 
@@ -81,7 +81,7 @@ function PodContainers({
   );
 }
 
-/** Machines and their kubelets. */
+/** The fault actions for machines and their kubelets. */
 function NodeItems({
   nodes,
   onPick,
@@ -127,7 +127,7 @@ function NodeItems({
   );
 }
 
-/** The control plane's components, and each node's kube-proxy. */
+/** The fault actions for the control plane components and each node's kube-proxy. */
 function ComponentItems({
   parts,
   onPick,

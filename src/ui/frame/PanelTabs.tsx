@@ -16,7 +16,7 @@ import type { LayoutProps } from './panel-slots.ts';
 import { NarratorRegion, Region, StageRegion } from './Regions.tsx';
 import { TabBar } from './TabBar.tsx';
 
-/** There is room for the view above the editor or the terminal. */
+/** Matches screens with room for the view above the editor or the terminal. */
 const TABLET = '(min-width: 700px) and (min-height: 900px)';
 
 const { search } = globalThis.location;
@@ -44,7 +44,7 @@ function Pane({ tab, isShown, children }: { readonly tab: PanelTab; readonly isS
   );
 }
 
-/** An embed of one view gets the tabs once a link in it has led to another view, as the way back. */
+/** Whether to show the view tabs. A single-view embed shows them after a link opens another view, so that the user can go back. */
 function useViewTabs(): boolean {
   const view = useCurrentView();
   const isReady = useWorld((state) => state.status === 'ready');

@@ -11,7 +11,7 @@ globalThis.addEventListener('vite:preloadError', ({ payload }) => {
   });
 });
 
-/** Offers a reload for a new release or after a failed download. Unlike a notice, it stays until it is answered. */
+/** Offers a reload after a new release or a failed download. Unlike a notice, it stays until the user responds. */
 export function ReloadBanner(): React.JSX.Element {
   const { t } = useTranslation('release');
   const { reason } = useReloadReason();

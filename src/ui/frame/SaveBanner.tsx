@@ -14,12 +14,12 @@ function retry(): void {
   void saveCluster('playhead').then(() => library.flush());
 }
 
-/** Makes the browser ask before the tab closes with a cluster that is only in memory. */
+/** Makes the browser ask for confirmation before closing a tab that has an unsaved cluster. */
 function confirmLeaving(event: Event): void {
   if (library.unsaved().length > 0) event.preventDefault();
 }
 
-/** Says that work is not being saved, for as long as that lasts, and offers to download it. */
+/** Shows a warning while work cannot be saved, and offers to download it. */
 export function SaveBanner({ onShowClusters }: { readonly onShowClusters: () => void }): React.JSX.Element | null {
   const { t } = useTranslation(['work', 'errors']);
   const problem = useSaveStatus(({ clusters, files }) => clusters ?? files);

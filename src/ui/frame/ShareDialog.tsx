@@ -10,7 +10,7 @@ import { reasonOf } from '../shared/notices.ts';
 import type { FramePort } from './contract.ts';
 import styles from './ShareDialog.module.css';
 
-/** Several chat and mail programs cut addresses beyond this. */
+/** Some chat and mail programs truncate URLs longer than this. */
 const LONG_ADDRESS = 8_000;
 
 type Link = { readonly address: string } | { readonly problem: string } | undefined;
@@ -62,7 +62,7 @@ function LinkLine({ link }: { readonly link: Link }): React.JSX.Element {
   );
 }
 
-/** This session at this moment as a link, a file, an embed or a picture, and a chapter as a video. */
+/** Shares the current session as a link, file, embed or image, or a chapter as a video. */
 export function ShareDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work']);
   const link = useLink(port);

@@ -18,7 +18,7 @@ function useUnseenCommand(isShown: boolean): boolean {
   return newest !== undefined && seen !== newest;
 }
 
-/** Puts the lesson's task away to make room. It comes back by itself when the lesson has something new to say. */
+/** Collapses the lesson's task to make room. It expands again when the lesson has new content. */
 function TaskToggle(): React.JSX.Element {
   const { t } = useTranslation('frame');
   const isFolded = useLayout((state) => state.lessonFolded);

@@ -55,7 +55,7 @@ function ThemeChoices(): React.JSX.Element {
   return <MenuChoices value={theme} options={options} onChoose={(value) => setPreference('theme', value)} />;
 }
 
-/** A phone has no room for this switch beside the tabs of the views. */
+/** The system namespaces switch as a menu item, because a phone has no room for it beside the view tabs. */
 function SystemNamespacesItem(): React.JSX.Element {
   const { t } = useTranslation('views');
   const isShown = useViews((state) => state.showSystem);

@@ -1,6 +1,6 @@
 import styles from './Wordmark.module.css';
 
-/** A helm seen over the sill of the wheelhouse window, and the name. */
+/** The logo, a ship's wheel behind a window sill, and the product name. */
 export function Wordmark({ name }: { readonly name: string }): React.JSX.Element {
   return (
     <h1 className={styles['wordmark']}>

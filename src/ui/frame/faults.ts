@@ -13,5 +13,5 @@ export function etcdDelay(delayMs: number): Fault {
   return delayMs === 0 ? { type: 'linkRestore', ...ends } : { type: 'link', ...ends, cut: false, factor: 1, extraUs: delayMs * US_PER_MS };
 }
 
-/** Adds a node like the existing ones. */
+/** Returns the input that adds a node like the existing ones. */
 export const anotherNode = (): Fault => ({ type: 'nodeAdd', node: nodeToAdd(useWorld.getState().model, undefined) });

@@ -1,4 +1,4 @@
-// Which panels are open. Other panels use these functions too: the stage opens the inspector, and the timeline folds itself.
+// Tracks which panels are open. Panels use it too: the stage opens the inspector, and the timeline collapses itself.
 import { create } from 'zustand';
 import { useScheduling } from '../../state/scheduling.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
@@ -12,7 +12,7 @@ export type PanelTab = 'view' | 'editor' | 'terminal';
 interface LayoutStore {
   /** The panel that a phone or a tablet shows. */
   readonly tab: PanelTab;
-  /** On a phone, the lesson's task is put away to make room. */
+  /** Whether the lesson's task is collapsed to make room on a phone. */
   readonly lessonFolded: boolean;
   readonly editorFolded: boolean;
   readonly terminalOpen: boolean;
@@ -28,10 +28,10 @@ interface LayoutStore {
   readonly searchOpen: boolean;
 }
 
-/** In a lower window the timeline's lanes would push the last node off the stage. */
+/** The minimum window height for the timeline's lanes. In a shorter window they would push the last node off the stage. */
 const LANES_FROM_PX = 700;
 
-/** Returns the user's last choice or, without one, decides by the window's height. */
+/** Whether the timeline is collapsed: the user's last choice, or else a default based on the window height. */
 function isTimelineKeptFolded(): boolean {
   const chosen = readStored('folded.timeline');
   return chosen === undefined ? globalThis.innerHeight < LANES_FROM_PX : chosen === 'yes';
@@ -78,13 +78,13 @@ export function showTerminal(open: boolean): void {
   showTab(open ? 'terminal' : 'view');
 }
 
-/** Opens the terminal for a control in a view. A phone goes on showing the view. */
+/** Opens the terminal from a control in a view. On a phone, the view stays on screen. */
 export function showTerminalBeside(): void {
   setTerminalOpen(true);
 }
 
 const EDITOR_PERCENT = 30;
-/** Enough for the tables of kubectl. */
+/** Wide enough for kubectl's tables. */
 const WIDE_PERCENT = 55;
 /** Widens the editor column, or restores its default width. */
 export function widenEditor(wide: boolean): void {
@@ -149,7 +149,7 @@ export function makeRoomForPresenter(presenter: boolean): void {
   timelineFoldedForPresenter = fold;
 }
 
-/** Below this height a lesson, the stage and the timeline do not fit above each other. */
+/** The minimum window height that fits a lesson, the stage and the timeline. */
 const LESSON_REM = 52;
 /** On a small screen, folds the timeline during a lesson to make room for the stage. */
 export function makeRoomForLesson(lesson: boolean): void {
@@ -159,7 +159,7 @@ export function makeRoomForLesson(lesson: boolean): void {
 const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 const widthOf = (panel: keyof typeof PANEL_IDS): number => document.getElementById(PANEL_IDS[panel])?.clientWidth ?? 0;
 
-/** The stage needs 39 rem to fit comfortably, and a decision beside it the same. */
+/** The stage and a scheduling decision beside it need 39 rem each. */
 const BESIDE_REM = 78;
 export function besidePx(): number {
   return BESIDE_REM * remPx();
@@ -191,7 +191,7 @@ export const PANEL_IDS = {
   inspector: 'panel-inspector',
 } as const;
 
-/** F6 reaches it too, because the text editor keeps the Tab key. */
+/** F6 also cycles to the top bar, because the text editor captures the Tab key. */
 export const TOP_BAR_ID = 'top-bar';
 
 /** Focuses the stage, which is where Esc always leads. */

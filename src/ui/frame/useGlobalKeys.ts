@@ -44,7 +44,7 @@ function cyclePanels(step: 1 | -1): void {
 
 /** Firefox reserves Mod+Shift+P for a private window, so Alt+Shift+P works too. */
 function isPresenterShortcut({ key, code, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
-  // Option on a Mac and non-Latin layouts produce another character, so the physical key decides there.
+  // Option on a Mac and non-Latin layouts produce a different character, so fall back to the physical key.
   const isP = /^[ -~]$/.test(key) ? key.toLowerCase() === 'p' : code === 'KeyP';
   // Windows reports AltGr as Ctrl+Alt.
   return isP && shiftKey && altKey !== (ctrlKey || metaKey);

@@ -1,4 +1,4 @@
-// Keeps `?view=` in step with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
+// Keeps `?view=` in sync with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
 import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { openScheduling, useScheduling } from '../../state/scheduling.ts';

@@ -1,7 +1,7 @@
 const US_PER_MS = 1_000;
 const padTwo = (n: number): string => String(n).padStart(2, '0');
 
-/** `0:07.250`, `12:07.250`, `1:00:07.250`: minutes, seconds and milliseconds of virtual time, hours where there are any. */
+/** Formats virtual time as `0:07.250`, `12:07.250` or `1:00:07.250`. */
 export function formatVirtualTime(us: number): string {
   const ms = Math.floor(us / US_PER_MS);
   const seconds = Math.floor(ms / 1_000);

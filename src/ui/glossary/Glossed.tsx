@@ -16,7 +16,7 @@ function loadGlossary(): void {
   );
 }
 
-/** Renders plain text whose Kubernetes terms explain themselves. Do not use it inside a button or a link. */
+/** Renders plain text with tooltips on its Kubernetes terms. Do not use it inside a button or a link. */
 export function Glossed({ text }: GlossedProps): React.JSX.Element {
   const { Terms } = useGlossary();
   useEffect(loadGlossary, []);

@@ -10,7 +10,7 @@ import styles from './Glossary.module.css';
 function TermMention({ term, text }: { readonly term: Term; readonly text: string }): React.JSX.Element {
   const language = usePreferences((state) => state.language);
   const [open, setOpen] = useState(false);
-  // A tooltip closes on a click unless the default is prevented, and never opens on a tap by itself.
+  // Open the tooltip explicitly. By default it closes on a click and does not open on a tap.
   const show = (event: SyntheticEvent): void => {
     event.preventDefault();
     setOpen(true);

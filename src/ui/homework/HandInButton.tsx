@@ -5,7 +5,7 @@ import { openLessonMenu } from '../course/menu.ts';
 import { Button } from '../shared/Button.tsx';
 import styles from './Homework.module.css';
 
-/** Leads from a lesson to the download of the attempt. An embed has no Lessons menu. */
+/** Opens the homework download from a lesson. Hidden in an embed, which has no Lessons menu. */
 export function HandInButton(): React.JSX.Element | null {
   const { t } = useTranslation('homework');
   if (isEmbedded) return null;

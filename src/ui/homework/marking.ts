@@ -1,4 +1,4 @@
-// The teacher's table of marks. It lives in memory until the page is closed, and nothing here writes to a saved cluster.
+// The teacher's table of grades. It is held only in memory, and never modifies a saved cluster.
 import '../course/texts.ts';
 import i18next from 'i18next';
 import { create } from 'zustand';
@@ -24,18 +24,18 @@ export interface Row {
   readonly name: string;
   /** Undefined if the file is not a valid attempt. */
   readonly lessonId: string | undefined;
-  /** Undefined until it is marked. */
+  /** Undefined until the attempt is graded. */
   readonly result: Marks | MarkProblem | undefined;
 }
 
 interface MarkingState {
   readonly lesson: Lesson | undefined;
-  /** The teacher chose the lesson, so it also applies to the next folder. */
+  /** Whether the teacher chose the lesson. If so, it also applies to the next folder. */
   readonly isChosen: boolean;
   readonly rows: readonly Row[];
   readonly isRunning: boolean;
   readonly problem: 'tooMany' | 'noFiles' | undefined;
-  /** Why the teacher's lesson file was refused. */
+  /** The reason why the teacher's lesson file was rejected. */
   readonly lessonError?: string;
 }
 
@@ -48,7 +48,7 @@ export const useMarking = create<MarkingState>()(() => ({
 }));
 
 let marker: Marker | undefined;
-/** Counts stops. Work that began before the last one is discarded. */
+/** Incremented whenever grading is stopped, so that results from an earlier run are discarded. */
 let turn = 0;
 
 export function stopMarking(): void {
@@ -79,7 +79,7 @@ async function markRows(lesson: Lesson | undefined, given: readonly Row[]): Prom
   stopMarking();
 }
 
-/** Marks the table again. Without a lesson, the attempts decide. */
+/** Regrades the table against a lesson. If none is given, infers it from the attempts. */
 export function chooseLesson(lesson: Lesson | undefined): void {
   const { rows } = useMarking.getState();
   useMarking.setState({ isChosen: lesson !== undefined, lessonError: undefined });
@@ -88,7 +88,7 @@ export function chooseLesson(lesson: Lesson | undefined): void {
 
 export async function chooseLessonFile(file: File): Promise<void> {
   try {
-    // No character takes more than four bytes, so a file that is cut here is still refused as too large.
+    // A character takes at most four bytes, so a file truncated here is still rejected as too large.
     chooseLesson(parseLesson(await file.slice(0, 4 * SOURCE_MAX + 4).text()));
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
@@ -136,10 +136,10 @@ export async function markFiles(picked: readonly PickedFile[]): Promise<void> {
   );
 }
 
-/** The cluster that an attempt was last opened as. */
+/** Maps each attempt to the id of the cluster that it was last opened in. */
 const copies = new WeakMap<Blob, string>();
 
-/** Opens an attempt as a cluster of its own, outside the lesson, so that the teacher's progress and files stay as they are. */
+/** Opens an attempt as a separate cluster outside the lesson, so that the teacher's progress and files are unaffected. */
 async function openCopy({ file, name }: Row, { session }: Attempt): Promise<boolean> {
   const earlier = (await library.list()).find(({ id, changeOrder }) => id === copies.get(file.blob) && changeOrder === 0);
   const outcome = await (earlier ? openSavedCluster(earlier.id) : importCluster(session, { origin: 'file', name }));
@@ -148,7 +148,7 @@ async function openCopy({ file, name }: Row, { session }: Attempt): Promise<bool
   return outcome === 'opened';
 }
 
-/** Opens a student's cluster at the moment they handed it in, or at the one where they finished a task. */
+/** Opens a student's cluster at the time of submission, or at the time when they finished `task`. */
 export async function openRow(row: Row, task?: number): Promise<void> {
   const t = i18next.getFixedT(null, 'homework');
   const attempt = await readAttempt(row.file.blob);

@@ -1,4 +1,4 @@
-// The words of the table of marks, and the table as CSV.
+// Formats the table of grades for display and as CSV.
 import i18next from 'i18next';
 import { ATTEMPT_MAX_MB } from '../../lessons/homework/attempt.ts';
 import { formatCsv } from '../../lessons/homework/csv.ts';
@@ -9,7 +9,7 @@ import type { Row } from './marking.ts';
 
 export const HELP_COLUMNS = ['hints', 'solutionsShown', 'wrongChoices'] as const;
 
-/** Says why a row has no marks, or why they are lower than the attempt claims. */
+/** Explains why a row has no grade, or a lower grade than the attempt claims. */
 export function remarkOf({ result, lessonId }: Row): string {
   const t = i18next.getFixedT(null, 'homework');
   if (result === undefined) return t('waiting');

@@ -26,7 +26,7 @@ const HAS_LOGS = /^(?:pods|replicationcontrollers|(?:deployments|replicasets|sta
 
 function tabsOf(key: string): readonly InspectorTab[] {
   if (HAS_LOGS.test(key)) return TABS.toSpliced(1, 0, 'logs');
-  // kube-proxy writes rules for each Service on each node.
+  // Nodes and Services get a tab for kube-proxy's rules.
   return /^(?:nodes|services)\//.test(key) ? [...TABS, 'rules'] : TABS;
 }
 

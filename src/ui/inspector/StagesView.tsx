@@ -107,7 +107,7 @@ function Mutations({ before, steps }: { readonly before: object | undefined; rea
     <div data-testid="mutations">
       {steps.map(({ plugin, object }, i) => {
         const given = steps[i - 1]?.object ?? before;
-        // A single plugin is already named above.
+        // Omit the title if there is only one plugin, because it is already named above.
         return given && <Change key={plugin} title={steps.length > 1 ? plugin : ''} before={given} after={object} />;
       })}
     </div>

@@ -4,7 +4,7 @@ import { CopyButton } from '../shared/CopyButton.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 
-/** The object as the API server would give it now. */
+/** Shows the object as the API server would return it now. */
 export function YamlTab({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const answer = useAnswer({ type: 'object', key: objectKey });

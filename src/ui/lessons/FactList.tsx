@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Fact } from '../../lessons/author/facts.ts';
 import styles from './Author.module.css';
 
-/** Stays the same when the student's start moves. */
+/** Returns a key for a fact that does not depend on the student's starting point. */
 export const factKey = ({ kind, namespace = '', name, says, field, value }: Fact): string =>
   `${kind}/${namespace}/${name} ${field === undefined ? says : `${field}=${value ?? ''}`}`;
 
@@ -15,7 +15,7 @@ interface FactListProps {
   readonly onToggle: (key: string) => void;
 }
 
-/** The facts of the final state by object, each with a checkbox. Those that changed come first. */
+/** Lists the facts about the final state by object, each with a checkbox. Changed facts come first. */
 export function FactList({ facts, ticked, onToggle }: FactListProps): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const sorted = facts.toSorted((a, b) => Number(a.isTrueAtStart) - Number(b.isTrueAtStart));

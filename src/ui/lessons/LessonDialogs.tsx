@@ -8,7 +8,7 @@ import { MakeLessonDialog } from './MakeLessonDialog.tsx';
 
 const close = (): void => useLessonDialog.setState({ dialog: undefined });
 
-/** The dialog that makes a lesson, or the one that lists the problems of an invalid lesson. */
+/** Shows the dialog for creating a lesson, or the one that lists an invalid lesson's errors. */
 export function LessonDialogs(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const dialog = useLessonDialog((state) => state.dialog);

@@ -115,7 +115,7 @@ export function LessonStrip(): React.JSX.Element | null {
   }, []);
   useEffect(() => {
     if (!lesson || (!isPrepared && lesson.view.select !== undefined)) return;
-    // A link to a scheduling decision keeps its view.
+    // If a link opened a scheduling decision, do not replace it with the lesson's view.
     if (!useScheduling.getState().open || lesson.view.select !== undefined) showLessonView(lesson.view);
   }, [lesson, isPrepared]);
   useEffect(() => {
@@ -126,7 +126,7 @@ export function LessonStrip(): React.JSX.Element | null {
     if (seedOf(lesson?.id) !== undefined) showTerminalBeside();
   }, [lesson]);
   useEffect(() => {
-    // The button that had the focus is gone.
+    // If the focused button was removed, move the focus back to the lesson.
     if (document.activeElement === document.body) place.current?.focus();
   }, [at, hinted, solved, prediction]);
   if (!lesson) return null;

@@ -38,13 +38,13 @@ async function openLessonText(source: string, name: string): Promise<void> {
 }
 
 export async function openLessonBlob(blob: Blob, name: string): Promise<void> {
-  // A longer file is still too long after the cut, and is refused as such.
+  // A longer file is still over the limit after truncation, so it is rejected as too long.
   const decoded = decodeText(new Uint8Array(await blob.slice(0, BYTES_MAX + 4).arrayBuffer()));
   if (typeof decoded === 'string') refuse('notText', { name });
   else await openLessonText(decoded.text, name);
 }
 
-/** Opens the lesson in the address's fragment, and removes it from there. */
+/** Opens the lesson in the URL fragment, and removes the fragment. */
 export async function openLessonLink(): Promise<void> {
   const { hash, pathname, search } = globalThis.location;
   // An embed saves nothing, so a reload needs the link again.
@@ -67,7 +67,7 @@ async function readUpTo(response: Response, bytes: number): Promise<Blob> {
   return new Blob(parts);
 }
 
-/** Opens the lesson file that `?lesson=` names. Only this site is asked, and a redirect to another one fails. */
+/** Opens the lesson file that `?lesson=` names. It must be on this origin, and cross-origin redirects fail. */
 async function openLessonUrl(path: string): Promise<void> {
   const { href, origin } = globalThis.location;
   const address = URL.canParse(path, href) ? new URL(path, href) : undefined;
@@ -83,7 +83,7 @@ async function openLessonUrl(path: string): Promise<void> {
   return openLessonBlob(blob, path);
 }
 
-/** Opens the lesson that the address named or contained when the page loaded. */
+/** Opens the lesson that the URL named or contained when the page loaded. */
 export async function openFromAddress(asked: LessonProgress | undefined): Promise<void> {
   if (hasLessonLink()) await openLessonLink();
   else if (asked) await (/\.(?:ya?ml|json)$/i.test(asked.id) ? openLessonUrl(asked.id) : openAddressedLesson(asked));

@@ -43,7 +43,7 @@ const writeDisplaced = (names: URLSearchParams): void => void writeStored(DISPLA
 const fileIdOf = (lesson: Lesson, name: string): string => `lesson-${lesson.id}-${name.replaceAll('/', '-')}`;
 const fileWithId = (id: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.id === id);
 
-/** Whether a text is one that the lesson itself gives this file at some task. */
+/** Whether `text` is the lesson's own version of this file at any task. */
 function isLessonText(lesson: Lesson, name: string, text: string): boolean {
   return [...lesson.tasks, undefined].some((_task, at) => filesBefore(lesson, at).some((file) => file.name === name && file.text === text));
 }
@@ -58,7 +58,9 @@ function freeUpName(name: string, id: string): void {
   renameFile(other.id, freeName(useFiles.getState().files, name));
 }
 
-/** Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version; otherwise that becomes a file of its own. */
+/**
+ * Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version. Otherwise their version moves to a separate file.
+ */
 function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boolean): void {
   const id = fileIdOf(lesson, name);
   const earlier = fileWithId(id);
@@ -219,7 +221,7 @@ export async function openAddressedLesson(asked: LessonProgress): Promise<void> 
   const lesson = lessonFor(saved ?? asked);
   if (!lesson) notify(i18next.t('unknown', { ns: 'lessons', id: asked.id }), { kind: 'problem' });
   else if (open?.id !== lesson.id) return startLesson(lesson);
-  // The address is ahead after a reload that came before the progress was stored.
+  // The URL is ahead of the saved progress if the page reloaded before it was stored.
   else if (asked.task > open.task) saveLessonProgress({ ...open, task: asked.task }, 'content');
   showClusterLesson();
 }

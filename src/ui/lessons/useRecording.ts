@@ -1,4 +1,4 @@
-// The work behind "Make a lesson from this session". It runs in workers of its own and leaves the open cluster alone.
+// The hooks for "Make a lesson from this session". They use separate workers and do not affect the open cluster.
 import type { TFunction } from 'i18next';
 import { useEffect, useRef, useState } from 'react';
 import type { Fact } from '../../lessons/author/facts.ts';

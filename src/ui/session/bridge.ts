@@ -15,7 +15,7 @@ interface BridgeRequest {
   readonly http: HttpRequest;
 }
 
-/** Minimum time between two notices that a paused page has more to show. */
+/** The minimum interval between notices that a paused page has more activity to show. */
 const NOTICE_MS = 20_000;
 
 export function connectBridge(channel: BridgeChannel): void {

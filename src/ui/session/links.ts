@@ -1,4 +1,4 @@
-// Share links: making one, and opening the one in the address.
+// Creates share links, and opens the one in the page's URL.
 import i18next from 'i18next';
 import { LESSON_FRAGMENT, lessonInAddress, setLessonInAddress } from '../../lessons/state.ts';
 import { type OpenOutcome, importCluster } from '../../state/clusters/open.ts';
@@ -28,7 +28,7 @@ export async function linkTo(session: SavedSession, lesson?: LessonProgress): Pr
 /** The lesson that came with the last link, if it is not built in. */
 let linkedLesson: string | undefined;
 
-/** Returns the session in the address, or why it cannot be read, and removes it from the address. */
+/** Returns the session in the URL, or the reason why it cannot be read, and removes it from the URL. */
 export async function takeLinkFromAddress(): Promise<DecodedLink | undefined> {
   const { hash } = globalThis.location;
   if (!hash.startsWith(LINK_PREFIX)) return undefined;

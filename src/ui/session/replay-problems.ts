@@ -1,4 +1,4 @@
-// Tells the user when a session is not shown as it was saved.
+// Notifies the user when a replayed session differs from the saved one.
 import i18next from 'i18next';
 import { useWorld } from '../../state/store.ts';
 import type { ReplayProblem } from '../../state/store.ts';

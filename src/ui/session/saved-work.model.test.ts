@@ -138,7 +138,7 @@ class Model {
   }
 
   private close(tab: Tab, how: 'pagehide' | 'crash'): void {
-    // The page has said that these are not saved, and has offered them as a download.
+    // These may be lost, because the page reported them as unsaved and offered a download.
     for (const cluster of tab.page.library.unsaved()) for (const token of commandsOf(cluster)) this.commands.delete(token);
     if (how === 'pagehide') tab.page.hide();
     else for (const line of tab.typed) this.lines.delete(line);

@@ -1,4 +1,4 @@
-// The storage code against fake-indexeddb: migrations, and what other tabs and releases do to the databases.
+// Tests the storage code against fake-indexeddb: migrations, and changes made by other tabs and releases.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { deleteDB, openDB } from 'idb';

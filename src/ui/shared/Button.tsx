@@ -18,7 +18,6 @@ export interface ButtonProps extends ButtonAppearance, Omit<ComponentProps<'butt
   readonly hint?: string;
 }
 
-/** A button with a text label. */
 export function Button({
   look = 'quiet',
   small,
@@ -48,7 +47,7 @@ export function Button({
 export interface IconButtonProps
   extends ButtonAppearance, Omit<ComponentProps<'button'>, 'disabled' | 'title' | 'children' | 'aria-label'> {
   readonly icon: IconName;
-  /** Its name for screen readers, and its tooltip unless `hint` says more. */
+  /** The accessible name. It is also the tooltip unless `hint` is set. */
   readonly label: string;
   readonly hint?: string;
 }

@@ -16,7 +16,7 @@ export function CopyButton({
   readonly text: string;
   readonly main?: boolean;
   readonly small?: boolean;
-  /** Names the icon, where "Copy" would not say what is copied. */
+  /** The icon's accessible name, for cases where "Copy" would be ambiguous. */
   readonly label?: string;
 }): React.JSX.Element {
   const { t } = useTranslation('shell');

@@ -30,12 +30,12 @@ function focusDialog(event: Event): void {
   if (event.target instanceof HTMLElement) (event.target.querySelector<HTMLElement>('[data-dialog-start]') ?? event.target).focus();
 }
 
-/** Escape in an input method, or in a field marked `data-handles-escape`, cancels only that. */
+/** Keeps the dialog open when Escape is meant for an input method or a field marked `data-handles-escape`. */
 function keepOpenWhileEditing(event: KeyboardEvent): void {
   if (isImeKey(event) || (event.target instanceof HTMLElement && event.target.hasAttribute('data-handles-escape'))) event.preventDefault();
 }
 
-/** A dialog over the page. Focus stays inside and returns to where it came from; Esc closes. */
+/** A modal dialog. It traps the focus, restores it on closing, and closes on Esc. */
 export function Dialog({ open, onClose, title, explain, size, testId, focusAfter, actions, children }: DialogProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const onCloseAutoFocus = (event: Event): void => {

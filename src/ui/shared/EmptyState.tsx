@@ -5,7 +5,7 @@ import styles from './EmptyState.module.css';
 interface EmptyStateProps {
   readonly title?: string;
   readonly text: string;
-  /** A drawing or the first thing to do. */
+  /** An illustration or a suggested first action. */
   readonly action?: ReactNode;
   /** Renders a single muted, left-aligned line, for strips such as the narrator. */
   readonly quiet?: boolean;

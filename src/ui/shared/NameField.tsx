@@ -3,7 +3,7 @@ import { isImeKey } from './ime.ts';
 
 interface NameFieldProps {
   readonly name: string;
-  /** How many characters are selected at first; all by default. */
+  /** The number of characters that are selected initially. Defaults to all. */
   readonly selected?: number;
   readonly label: string;
   readonly className: string | undefined;

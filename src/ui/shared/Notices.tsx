@@ -27,7 +27,7 @@ function NoticeLine({ notice }: { readonly notice: Notice }): React.JSX.Element 
   );
 }
 
-/** The live region; always in the page, so that screen readers hear what appears in it. */
+/** The live region. It is always mounted, so that screen readers announce new notices. */
 export function Notices(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const notice = useNotices((state) => state.notice);

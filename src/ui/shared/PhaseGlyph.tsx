@@ -3,7 +3,7 @@ import { glyphShape, type Phase, phaseToken } from './phases.ts';
 
 interface PhaseGlyphProps {
   readonly phase: Phase;
-  /** Side in px at 100 %; grows with presenter mode. */
+  /** The width and height in px at 100% scale. Presenter mode enlarges it. */
   readonly size?: number;
   /** Set if the phase is also written next to the glyph. */
   readonly decorative?: boolean;

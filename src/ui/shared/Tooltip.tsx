@@ -14,7 +14,7 @@ export function TooltipProvider({ children }: { readonly children: ReactNode }):
   );
 }
 
-/** Explains the one element inside it, on hover and on keyboard focus. The element must take a ref and props. */
+/** Shows a tooltip for its single child on hover and keyboard focus. The child must accept a ref and props. */
 export function Tooltip({
   text,
   side = 'bottom',

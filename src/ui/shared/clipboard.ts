@@ -1,9 +1,9 @@
-/** Copies through a selected text field, the only way that a page served over plain http has. */
+/** Copies by selecting a text field, which is the only method available over plain HTTP. */
 function copySelection(text: string): boolean {
   const focused = document.activeElement;
   const field = Object.assign(document.createElement('textarea'), { value: text, readOnly: true });
   field.style.cssText = 'position: fixed; top: 0; left: 0; opacity: 0';
-  // A modal dialog takes the focus back from anything outside it.
+  // Add the field inside the open dialog, because a modal dialog traps the focus.
   ([...document.querySelectorAll('dialog[open], [role=dialog]')].at(-1) ?? document.body).append(field);
   field.focus({ preventScroll: true });
   field.select();

@@ -1,6 +1,6 @@
-// Colours as the design tokens write them, and WCAG 2 contrast, with which the tokens are checked.
+// Colour helpers, including the WCAG 2 contrast ratio used to check the design tokens.
 
-/** `#aabbcc` for `#abc`, which the built style sheet shortens to; any other text as it is. */
+/** Expands `#abc`, as produced by the CSS minifier, to `#aabbcc`. Returns other values unchanged. */
 export function fullHex(color: string): string {
   return /^#[0-9a-f]{3}$/i.test(color) ? color.replace(/[0-9a-f]/gi, '$&$&') : color;
 }
@@ -16,7 +16,7 @@ export function luminance(hex: string): number {
   return 0.2126 * channel(16) + 0.7152 * channel(8) + 0.0722 * channel(0);
 }
 
-/** Contrast ratio, 1 to 21, whichever of the two is lighter. */
+/** Returns the contrast ratio, from 1 to 21. The order of the arguments does not matter. */
 export function contrast(a: string, b: string): number {
   const [first, second] = [luminance(a), luminance(b)];
   return (Math.max(first, second) + 0.05) / (Math.min(first, second) + 0.05);

@@ -10,7 +10,7 @@ import styles from './PanelBoundary.module.css';
 const lazyModules: (() => Promise<void>)[] = [];
 const loadErrors = new Set<unknown>();
 
-/** Whether an error is the failure of a lazy part, which shows its own message when it is used. */
+/** Whether an error is a failed lazy load, which the affected component reports itself. */
 export function isReportedInPlace(error: unknown): boolean {
   return loadErrors.has(error);
 }

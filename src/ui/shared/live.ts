@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react';
 
 export interface Live<T> {
-  /** The value now; the same reference until it changes. */
+  /** Returns the current value. The reference is stable until the value changes. */
   readonly get: () => T;
   /** Calls the listener after each change. Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;

@@ -19,7 +19,7 @@ export function dismissNotice(notice: Notice): void {
   useNotices.setState((state) => (state.notice === notice ? { notice: undefined } : state));
 }
 
-/** Shows a message, and takes it away by itself after a while. */
+/** Shows a message that disappears after a timeout. */
 export function notify(text: string, { kind = 'done', action }: Partial<Pick<Notice, 'kind' | 'action'>> = {}): void {
   const notice: Notice = { kind, text, ...(action && { action }) };
   useNotices.setState({ notice });

@@ -1,4 +1,4 @@
-/** Where menus and tooltips are drawn: inside the page's main landmark, so that screen readers find them in it. */
+/** The container for menus and tooltips. It is inside the main landmark, so that screen readers can find them. */
 export const OVERLAYS_ID = 'overlays';
 
 /** Returns the overlay container. Without the page's frame it is null, and the body is used. */

@@ -4,7 +4,7 @@
 export const PHASES = ['Pending', 'Creating', 'Running', 'NotReady', 'Succeeded', 'Failed', 'Terminating', 'Unknown'] as const;
 export type Phase = (typeof PHASES)[number];
 
-/** The token that colours a phase, for `var(--…)` or getComputedStyle; `-text` and `-soft` exist too. */
+/** Returns the CSS variable for a phase's colour. It also has `-text` and `-soft` variants. */
 export function phaseToken(phase: Phase): string {
   return `--phase-${phase.toLowerCase()}`;
 }
@@ -15,7 +15,7 @@ export interface GlyphShape {
   /** The stroked path. */
   readonly stroke?: string;
   readonly strokeWidth: number;
-  /** Lengths of line and gap. */
+  /** The lengths of the dashes and gaps. */
   readonly dash?: readonly number[];
 }
 
@@ -29,7 +29,7 @@ const SHAPES: Readonly<Record<Phase, GlyphShape>> = {
   NotReady: { stroke: RING, fill: circle(2.5), strokeWidth: 1.75 },
   Succeeded: { stroke: 'm3 8.6 3.4 3.4L13 4.8', strokeWidth: 2.25 },
   Failed: { stroke: 'm3.75 3.75 8.5 8.5m0-8.5-8.5 8.5', strokeWidth: 2.25 },
-  // Chords of the ring at 45 degrees, their ends computed so that none pokes out.
+  // Hatching at 45 degrees. The line ends are computed to stay inside the ring.
   Terminating: { stroke: `${RING}M4.3 11.7l7.4-7.4M2.97 9.2l6.23-6.23M6.8 13.03l6.23-6.23`, strokeWidth: 1.25 },
   Unknown: { stroke: RING, strokeWidth: 1.75, dash: [2.4, 1.72] },
 };

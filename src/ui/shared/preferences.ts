@@ -23,7 +23,7 @@ export interface Preferences {
 
 const PARAMETERS: Readonly<Record<keyof Preferences, string>> = { language: 'lang', theme: 'theme', presenter: 'presenter' };
 
-/** `zh`, `zh-CN`, `zh-Hans-SG` … are Chinese, everything else that names a language is English; undefined stays undefined. */
+/** Maps a language tag to a UI language: Chinese for any `zh` tag, otherwise English. Returns undefined for an empty tag. */
 export function languageOf(tag: string | undefined): Language | undefined {
   if (tag === undefined || tag === '') return undefined;
   return /^zh\b/i.test(tag) ? 'zh-CN' : 'en';
@@ -98,7 +98,7 @@ export function useUiScale(): number {
   return presenter ? PRESENTER_SCALE[isSmall ? 'small' : 'usual'] : 1;
 }
 
-/** Changes one preference, keeps it for the next visit and takes a contradicting parameter out of the address. */
+/** Changes and stores one preference, and removes any conflicting parameter from the URL. */
 export function setPreference<K extends keyof Preferences>(key: K, value: Preferences[K]): void {
   usePreferences.setState({ [key]: value });
   writeStored(key, storedForm(value));

@@ -1,4 +1,4 @@
-// Which kind of screen the page is on.
+// Detects the type of screen.
 import { useLayoutEffect } from 'react';
 import { isEmbedded } from '../../state/embed.ts';
 import { useMediaQuery } from './useMediaQuery.ts';
@@ -18,13 +18,13 @@ export function useTabbed(): boolean {
   return useMediaQuery(TABBED);
 }
 
-/** Whether the page is laid out for a phone or tablet and really is on one. */
+/** Whether the page uses the phone or tablet layout and has a touch screen. */
 export function useTouchScreen(): boolean {
   const isCoarse = useMediaQuery(COARSE);
   return useTabbed() && isCoarse;
 }
 
-/** Whether controls are sized for fingers. An embed may be small on a large screen, so there the pointer decides. */
+/** Whether controls are sized for touch. An embed can be small on a large screen, so it checks the pointer type. */
 export function useTouch(): boolean {
   const isCoarse = useMediaQuery(COARSE);
   return useTabbed() && (isCoarse || !isEmbedded);

@@ -7,7 +7,7 @@ export type ShortcutText = Exclude<keyof typeof en, 'groups' | 'title'>;
 
 export interface Shortcut {
   readonly group: ShortcutGroup;
-  /** Combinations joined with plus signs, such as `Mod+Enter`; several ways to do the same are several entries. */
+  /** Key combinations such as `Mod+Enter`, with one entry for each alternative. */
   readonly keys: readonly string[];
   /** The key of its description in the `shortcuts` texts. */
   readonly text: ShortcutText;
@@ -15,7 +15,7 @@ export interface Shortcut {
 
 export const useShortcuts = create<{ readonly shortcuts: readonly Shortcut[] }>()(() => ({ shortcuts: [] }));
 
-/** Lists shortcuts on the sheet; listing the same text twice keeps the later one. */
+/** Adds shortcuts to the sheet, replacing any that have the same text. */
 export function listShortcuts(added: readonly Shortcut[]): void {
   useShortcuts.setState(({ shortcuts }) => ({
     shortcuts: [...shortcuts.filter((known) => !added.some((next) => next.text === known.text)), ...added],

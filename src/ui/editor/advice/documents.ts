@@ -12,7 +12,7 @@ import type { Resolve } from './field-locations.ts';
 
 const DEFINITIONS = '#/definitions/';
 
-/** The schema that completion works from. */
+/** The schema used for completion. */
 class KnownSchema {
   readonly kinds: readonly KnownKind[];
   private readonly schema: JSONSchema;
@@ -113,7 +113,7 @@ function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaE
 
 /** A suggested fix for an error. */
 export interface Advice {
-  /** In the user's language. */
+  /** The explanation, in the user's language. */
   readonly sentence: string;
   /** The range of the incorrect text. */
   readonly range: TextRange;

@@ -16,7 +16,7 @@ export interface ExplainedKind {
 
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(0, apiVersion.lastIndexOf('/')));
 
-/** Kubernetes' own groups; those that a CustomResourceDefinition adds have a domain. */
+/** Whether an API group is built in. Groups added by a CustomResourceDefinition have their own domain. */
 const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group.endsWith('.k8s.io');
 
 /** Explains why a kind is not served. */

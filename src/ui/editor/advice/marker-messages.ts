@@ -4,7 +4,7 @@ import { MAX_PROBLEMS } from '../answers.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
 
-/** The part of an editor's mark that matters here. Lines and columns count from 1. */
+/** The marker fields that this module uses. Lines and columns are 1-based. */
 export interface EditorMarker {
   readonly startLineNumber: number;
   readonly startColumn: number;

@@ -15,13 +15,13 @@ export interface SchemaError {
   /** A problem reported within this span is attributed to this violation. */
   readonly within: Span;
   readonly sentence: string;
-  /** The field that is missing because of this. */
+  /** The field that is missing as a result of this error. */
   readonly misses?: string;
   /** Returns the corrected document. Absent if the fix cannot be inferred. */
   readonly mend?: () => string;
 }
 
-/** A value's place: the field it belongs to, and the object that has this field. */
+/** The location of a value: its field, and the object that contains the field. */
 interface Field {
   readonly name: string;
   readonly from: number;

@@ -17,7 +17,7 @@ export type SyntaxHintKind =
 
 export interface SyntaxHint {
   readonly kind: SyntaxHintKind;
-  /** Counts from 1. */
+  /** The 1-based line number. */
   readonly line: number;
   /** The incorrect characters; '' if they are invisible. */
   readonly found: string;
@@ -128,7 +128,7 @@ export function findSyntaxHint(lines: readonly string[], line: number, said: str
   return WRONG_COLUMN.test(said) ? overIndentedLine(lines, line) : undefined;
 }
 
-/** A line indented below a field that already has a value continues that value, so that line is the mistake. */
+/** Detects an over-indented line, which YAML reads as a continuation of the previous field's value. */
 function overIndentedLine(lines: readonly string[], line: number): SyntaxHint | undefined {
   const columnOf = (number: number): number => (lines[number - 1] ?? '').search(/\S/) + 1;
   const wrong = columnOf(line + 1) > columnOf(line) && /: +\S/.test(lines[line - 1] ?? '') ? line + 1 : line;

@@ -1,4 +1,4 @@
-// 字段的用途，用在学习者身旁会说的话来写。文字为本项目自撰；键为 `类型.字段` 或资源种类。
+// Beginner-level hover texts in Chinese, written for this project. Keys are `Type.field` or a kind.
 import type { FieldTexts } from '../schema.ts';
 
 export const hoverZhCN: FieldTexts = {

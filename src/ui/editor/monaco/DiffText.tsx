@@ -22,7 +22,7 @@ function restoreGlobalServices(): void {
   monaco.editor.create(document.createElement('div'), { model: null }).dispose();
 }
 
-/** Two texts beside each other, or one above the other where there is little room. */
+/** Shows a diff side by side, or inline if there is not enough room. */
 export function DiffText({ live, proposed }: { readonly live: string; readonly proposed: string }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const place = useRef<HTMLDivElement>(null);

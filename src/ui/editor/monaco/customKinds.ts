@@ -1,4 +1,4 @@
-// Which custom kinds the editor knows: those that the cluster serves, and those that the open file itself defines.
+// Tracks the custom kinds for the editor: those that the cluster serves, and those defined in the open file.
 import { usePorts } from '../../ports.ts';
 import { customKinds, definitionTexts, distinctKinds, isEstablished, readDefinitions } from '../customKinds.ts';
 import { activeFile, useFiles } from '../files.ts';

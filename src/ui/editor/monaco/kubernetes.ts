@@ -1,4 +1,4 @@
-// The Kubernetes language services: schema, completion, hover and checks, in a worker of their own.
+// Runs the Kubernetes language services (schema, completion, hover and validation) in a separate worker.
 import '../advice/texts.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
@@ -12,7 +12,7 @@ import { fixAt, whenValidated, offerFixes } from './fixes.ts';
 
 const SCHEMA_URI = 'wheelhouse://schemas/kubernetes.json';
 
-/** The schemas of the API server, fetched as data beside the page. */
+/** Fetches the API server's schemas, which are served as a static file. */
 async function loadSchemas(): Promise<Readonly<Record<string, ApiSchema>>> {
   const response = await fetch(new URL('../../../sim/api/generated/schemas.json', import.meta.url));
   const { schemas } = (await response.json()) as { readonly schemas: Readonly<Record<string, ApiSchema>> };
@@ -72,8 +72,8 @@ function registerHover(selector: monaco.languages.LanguageSelector, provider: mo
 }
 
 /**
- * Marks suggestions without places to fill in as plain text. Monaco never counts a snippet as already typed, so Enter
- * after a value typed in full would accept it again instead of ending the line.
+ * Marks suggestions that have no placeholders as plain text. Monaco never treats a snippet as already typed, so Enter after a complete
+ * value would accept it again instead of starting a new line.
  */
 function registerCompletion(
   selector: monaco.languages.LanguageSelector,

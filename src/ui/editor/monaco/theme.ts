@@ -4,7 +4,7 @@ import { fullHex } from '../../shared/colors.ts';
 
 const THEME = 'wheelhouse';
 
-/** Monaco's name for each colour and the token it takes. */
+/** Maps Monaco's colour names to design tokens. */
 const COLORS: Readonly<Record<string, string>> = {
   'editor.background': '--surface',
   'editor.foreground': '--code-value',

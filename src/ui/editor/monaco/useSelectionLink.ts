@@ -13,7 +13,7 @@ import { monaco } from './setup.ts';
 
 type CodeEditor = monaco.editor.IStandaloneCodeEditor;
 
-/** Holding an arrow key or typing selects once, when the cursor rests. */
+/** Debounces the selection while the user types or holds an arrow key. */
 const CURSOR_REST_MS = 120;
 
 function useCursorSelection(editor: CodeEditor | undefined): void {
@@ -40,14 +40,14 @@ function findLines({ text }: Pick<EditorFile, 'text'>, key: string): ReturnType<
   return text.length > LARGE_BYTES ? undefined : linesOfObject(text, key, useWorld.getState().model);
 }
 
-/** Opens the file that defines an object. A lesson keeps its own file in front, because that is what Apply sends. */
+/** Opens the file that defines an object. During a lesson the lesson's file stays active, because Apply sends the active file. */
 function openFileOf(key: string): void {
   const { files, activeId } = useFiles.getState();
   const defining = files.filter((file) => findLines(file, key));
   if (defining[0] && !defining.some(({ id }) => id === activeId) && !useLesson.getState().lesson) activateFile(defining[0].id);
 }
 
-/** Highlights the fields for which the scheduling view shows nodes being rejected. */
+/** Highlights the fields that cause nodes to be rejected in the scheduling view. */
 function useHighlightedLines(editor: CodeEditor | undefined, file: EditorFile): void {
   const { key, paths } = useHighlightedFields();
   useEffect(() => {

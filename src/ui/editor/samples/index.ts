@@ -1,4 +1,4 @@
-// The gallery, in the order a course would take. A new sample is a file, a line here and its title in the `samples` texts.
+// The gallery's samples, in teaching order. To add one, create its file, list it here and add its title to the `samples` texts.
 import { access } from './access.ts';
 import { autoscaler } from './autoscaler.ts';
 import { badImage } from './badImage.ts';

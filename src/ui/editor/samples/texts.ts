@@ -1,4 +1,4 @@
-// The gallery's English texts come with the gallery; the Chinese ones are part of that language's download.
+// The gallery's English texts load with the gallery. The Chinese ones are in that language's bundle.
 import i18next from 'i18next';
 import en from '../../../i18n/en/samples.ts';
 
