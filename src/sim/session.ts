@@ -32,12 +32,12 @@ export class Session {
   private given = 0;
   private checkpoints: { readonly checkpoint: Checkpoint; readonly given: number }[] = [];
   private spacing = CHECKPOINT_EVERY;
-  /** The furthest position that the playhead had before it last went back. The trace may know more, from `lookAhead`. */
+  /** The furthest position that the playhead reached before it last moved back. `lookAhead` may have extended the trace further. */
   private reached = 0;
   /** The state at the end of the trace, where the last `lookAhead` stopped. */
   private frontier: { readonly checkpoint: Checkpoint; readonly given: number } | undefined;
 
-  /** `kernel` is a fresh one; give it its first input through `input`. */
+  /** `kernel` must be new. Submit its first input through `input`. */
   constructor(kernel: Kernel) {
     this.kernel = kernel;
     this.save();
@@ -93,7 +93,7 @@ export class Session {
     return id;
   }
 
-  /** Runs up to and including `untilUs`; at most `budget` events, then EventBudgetError. */
+  /** Runs up to and including `untilUs`. Throws EventBudgetError after `budget` events. */
   runUntil(untilUs: number, budget = 50_000_000): void {
     const limit = this.position + budget;
     while (this.nextTimeUs <= untilUs) {
@@ -104,7 +104,7 @@ export class Session {
     this.kernel.runUntil(untilUs, 0);
   }
 
-  /** Puts the playhead after that many deliveries; beyond the known end it goes to the end. */
+  /** Moves the playhead to `position`, a count of deliveries, clamped to the known end. */
   seek(position: number): void {
     const target = Math.min(Math.max(position, 0), this.endPosition);
     // Start from a strictly earlier checkpoint, so that the replay restores events that the trace has dropped.
@@ -132,7 +132,7 @@ export class Session {
     }
   }
 
-  /** Like `seek`, but also to a position that only `lookAhead` has been at. */
+  /** Like `seek`, but can also reach positions that only `lookAhead` has simulated. */
   skipTo(position: number): void {
     if (position === this.position) return;
     this.reached = Math.max(this.endPosition, Math.min(position, this.kernel.trace.lastPosition));
@@ -166,7 +166,7 @@ export class Session {
     return true;
   }
 
-  /** Forgets the last input and all that followed; the playhead stays where it is, or goes to just before it. */
+  /** Discards the last input and everything after it. If the playhead is past that input, it moves to just before it. */
   undo(): void {
     const last = this.inputs.at(-1);
     if (!last) return;
@@ -176,7 +176,9 @@ export class Session {
     this.fork();
   }
 
-  /** Delivers the inputs that are due and then events: up to `untilUs`, `position`, the next input or checkpoint. False if none was left. */
+  /**
+   * Delivers due inputs, then events up to `untilUs`, `position`, the next input or the next checkpoint. Returns false if nothing was left.
+   */
   private advance(untilUs: number, position: number): boolean {
     this.checkGuard();
     this.deliverInputs();

@@ -1,4 +1,4 @@
-// Answers and watch events as HTTP writes them.
+// Serializes API responses and watch events for HTTP.
 import { sortedMembers } from '../../base/order.ts';
 import { metricsTable } from './metrics-table.ts';
 import { API_VERSION as METRICS } from '../api/metrics.ts';
@@ -30,7 +30,7 @@ export function isPlainText(body: object): body is PlainText {
 
 type ResponseParts = Pick<ApiResponse, 'code' | 'body' | 'warnings' | 'headers'>;
 
-/** The answer to a request. `kind` is the one that the path names; undefined for paths outside resources. */
+/** Builds the HTTP response. `kind` is the kind named by the path, or undefined for non-resource paths. */
 export function toHttpResponse(
   response: ResponseParts,
   presentation: Presentation,
@@ -180,7 +180,7 @@ function internalType({ group, kind }: Kind, suffix: 'List' | ''): string {
   return `*${internalPackage(group)}.${kind}${suffix}`;
 }
 
-/** Items of a list do not repeat their kind: Go's typed lists cannot. Those of custom resources are not typed. */
+/** Serializes a list. Items of built-in kinds omit their kind, as in Go's typed lists; custom resources keep it. */
 function serializeList(list: List, { kind }: Kind): unknown {
   const items = list.items.map(withSortedMaps);
   if (!isRegistered(list.apiVersion, kind)) return { ...list, items, metadata: { continue: '', ...list.metadata } };
@@ -195,7 +195,7 @@ function sortMap(words: StringMap | undefined): StringMap | undefined {
   return sortedMembers(words);
 }
 
-/** Go writes maps in the order of their keys: labels and annotations are where clients see it. */
+/** Sorts labels and annotations by key, as Go does when it serializes maps. */
 function withSortedMaps(object: ApiObject): ApiObject {
   // Reviews have no metadata.
   const { labels, annotations } = (object.metadata as ApiObject['metadata'] | undefined) ?? {};
@@ -211,7 +211,7 @@ function withSortedMaps(object: ApiObject): ApiObject {
   };
 }
 
-/** One line of a watch stream. `first` is true for the first event, whose Table has its columns. */
+/** Formats one line of a watch stream. Only the `first` event's Table includes column definitions. */
 export function presentEvent(
   { event, object }: Pick<WatchEvent, 'event' | 'object'>,
   { form, query }: Presentation,

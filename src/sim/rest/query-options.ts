@@ -1,4 +1,4 @@
-// Query parameters as options of a request, with the errors of the real conversion and validation.
+// Converts query parameters to request options, with the real server's conversion and validation errors.
 import { parseTime } from '../../base/time.ts';
 import type { LogOptions } from '../wire/streams.ts';
 import type { FieldError } from '../api/meta.ts';
@@ -26,7 +26,7 @@ function flag(query: Query, name: string): boolean | undefined {
   return query.has(name) ? isTrue(query, name) : undefined;
 }
 
-/** Only what the query has: absent options stay absent. */
+/** Drops undefined options, so that absent query parameters stay absent. */
 function omitUndefined<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }

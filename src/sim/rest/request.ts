@@ -39,7 +39,7 @@ export interface Presentation {
   readonly query: Query;
   readonly info: RequestInfo;
   readonly head: boolean;
-  /** Discovery was asked for as one document. */
+  /** Set if the client requested aggregated discovery. */
   readonly aggregated: RequestOptions['discovery'];
 }
 
@@ -93,7 +93,7 @@ export function translate(http: HttpRequest, readYaml: YamlReader): TranslatedRe
   }
 }
 
-/** The version and the list of paths are always indented, OpenAPI documents never. */
+/** Always indents the version and the list of paths, and never indents OpenAPI documents. */
 function withIndentation(form: OutputForm, { headers }: HttpRequest, path: string, query: Query): OutputForm {
   const always = path === '/' || path === '/version' || path === '/version/';
   const pretty = always || (!path.startsWith('/openapi') && (form.pretty || isPretty(query.get('pretty')?.[0], headers['user-agent'])));
@@ -109,7 +109,7 @@ function documentOptions({ headers }: HttpRequest, path: string, query: Query, n
 
 type Address = Pick<ApiRequest, 'verb' | 'group' | 'version' | 'resource' | 'subresource' | 'namespace' | 'name'>;
 
-/** Paths outside resources have the path as their name. */
+/** Returns the request's target. For a non-resource request, the path is used as the name. */
 function address({ isResource, verb, group, version, resource, subresource, namespace, name, path }: RequestInfo): Address {
   if (!isResource) return { verb: verb as RequestVerb, group: '', version: '', resource: '', subresource: '', namespace: '', name: path };
   return {
@@ -141,7 +141,7 @@ function resourceRequest(http: HttpRequest, info: RequestInfo, query: Query, rea
   if (info.subresource === 'proxy') return { options: { proxied: proxiedRequest(http) }, patchType: undefined, body: undefined };
   switch (info.verb) {
     case 'get':
-      // No route takes HEAD.
+      // No route supports HEAD.
       if (http.method !== 'GET') throw new StatusError(methodNotAllowed());
       return { options: getOptions(info, query), patchType: undefined, body: undefined };
     case 'list':

@@ -14,11 +14,11 @@ export interface RequestInfo {
   readonly resource: string;
   readonly subresource: string;
   readonly name: string;
-  /** Parts of the path after the subresource: of proxy requests. */
+  /** The path segments after the subresource, used by proxy requests. */
   readonly rest: readonly string[];
 }
 
-/** Query parameters; of several values the first counts. */
+/** Query parameters. If a parameter is repeated, its first value is used. */
 export type Query = ReadonlyMap<string, readonly string[]>;
 
 const NAMESPACE_SUBRESOURCES = new Set(['status', 'finalize']);
@@ -32,7 +32,7 @@ const methodVerbs: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 };
 
-/** `path` is without its query. */
+/** Parses a request's method and path. `path` must not include the query string. */
 export function requestInfo(method: string, path: string, query: Query): RequestInfo {
   const parts = path
     .split('/')
@@ -87,14 +87,14 @@ export function decodePart(part: string): string {
   }
 }
 
-/** A list by metadata.name asks for one object, which roles may allow by its name. */
+/** Extracts the name from a metadata.name field selector, so that RBAC rules with resourceNames can allow the request. */
 function nameFromSelector(query: Query): string {
   const selector = query.get('fieldSelector')?.[0] ?? '';
   const match = /(?:^|,)metadata\.name==?([^,=!]+)(?:,|$)/.exec(selector);
   return match?.[1] ?? '';
 }
 
-/** strconv.ParseBool as query parameters are read: anything but `false` and `0` is true. */
+/** Parses a boolean query parameter. Any value other than `false` and `0` is true. */
 export function isTrue(query: Query, name: string): boolean {
   const value = query.get(name)?.[0];
   return value !== undefined && value.toLowerCase() !== 'false' && value !== '0';
@@ -108,7 +108,7 @@ export const patchTypes: Readonly<Record<string, PatchType>> = {
   'application/apply-patch+yaml': 'apply',
 };
 
-/** `a=1&b=2` */
+/** Parses a query string such as `a=1&b=2`. */
 export function parseQuery(text: string): Map<string, string[]> {
   const query = new Map<string, string[]>();
   for (const pair of text.split('&')) {

@@ -15,7 +15,7 @@ export interface List {
 /** The part of its object that a row includes (query parameter includeObject). */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
-/** Throws StatusError (400) for another value. */
+/** Parses the includeObject parameter. Throws StatusError (400) for an invalid value. */
 export function includeObjectOf(text: string | undefined): IncludeObject {
   if (text === undefined || text === '' || text === 'Metadata') return 'Metadata';
   if (text === 'None' || text === 'Object') return text;
@@ -29,7 +29,7 @@ export function includeObjectOf(text: string | undefined): IncludeObject {
 export type Printer = Pick<Kind, 'columns' | 'row' | 'rowCondition' | 'rowOrder' | 'versionAnnotations'>;
 
 export interface TableOptions {
-  /** How its objects are printed. */
+  /** The table printer for the objects. */
   readonly kind: Printer;
   /** Version of meta.k8s.io. */
   readonly version: string;

@@ -55,7 +55,7 @@ export interface AttemptExplanation extends Explanation {
   readonly attempts: number;
   readonly wokenBy: string;
   readonly backoff: Backoff;
-  /** The message that brought the pod into the queue, or back into it. */
+  /** The message that queued or requeued the pod. */
   readonly causedBy: MessageId;
   readonly summary: {
     readonly pod: string;
@@ -72,7 +72,7 @@ export interface AttemptExplanation extends Explanation {
 /** Cost of a cycle: a fixed part plus a part per evaluated node. */
 const CYCLE_US = 250;
 const NODE_US = 2;
-/** From the moment a pod is in the queue to the beginning of its cycle. */
+/** The delay between queuing a pod and starting its cycle. */
 const POP_US = 50;
 const LEASE = { leaseDurationUs: 15_000_000, renewDeadlineUs: 10_000_000, retryPeriodUs: 2_000_000 };
 
@@ -130,7 +130,7 @@ function handle(state: SchedulerState, message: Message, ctx: Context): void {
   }
 }
 
-/** The real process reads its configuration when it starts, which puts every waiting pod into the queue again. */
+/** Applies a new configuration and requeues every waiting pod, as restarting the real scheduler would. */
 function reconfigure(state: SchedulerState, configuration: SchedulerConfiguration, ctx: Context): void {
   state.reconfigure(configuration);
   wake(state, { resource: '*', action: ACTION_ALL, label: 'SchedulerReconfigured' }, undefined, undefined, ctx);
@@ -151,7 +151,7 @@ function leaseSender(state: SchedulerState, ctx: Context): (spec: RequestSpec, a
 
 function onLeadership(state: SchedulerState, change: 'elected' | 'lost' | undefined, ctx: Context): void {
   if (change === 'elected') startLeading(state, ctx);
-  // The real process exits when it loses the lease; whoever runs it starts it again.
+  // The real process exits when it loses the lease, and is then restarted.
   if (change === 'lost')
     ctx.spawn(ctx.self, { flags: { 'kube-api-qps': String(state.flags.qps), 'kube-api-burst': String(state.flags.burst) } });
 }
@@ -327,7 +327,7 @@ function explanationOf(state: SchedulerState, item: QueuedPod, attempt: Attempt)
   };
 }
 
-/** The queue as the page shows it. */
+/** Summarizes the queue for the UI. */
 export function queueFacts({ queue, leader, working }: SchedulerState): {
   readonly active: readonly string[];
   readonly backoff: readonly string[];

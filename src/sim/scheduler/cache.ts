@@ -1,6 +1,5 @@
-// The scheduler's picture of the cluster: nodes with the pods on them, assumed pods included (models the scheduler's
-// internal cache and its snapshot). A cycle runs to completion before the next message, so it reads the cache itself;
-// what the real scheduler copies into a snapshot is here kept up to date incrementally, O(changed).
+// The scheduler's cache of nodes and their pods, including assumed pods. The real scheduler copies its cache into a snapshot for each
+// cycle. Here a cycle finishes before the next message, so it reads the incrementally updated cache directly.
 import { CowMap } from '../../base/cow-map.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
@@ -18,7 +17,7 @@ import { TopologyIndex } from './topology-index.ts';
 interface PodState {
   readonly info: PodInfo;
   readonly nodeName: string;
-  /** Placed by the scheduler, not yet seen with its nodeName by the informer. */
+  /** True if the scheduler has placed the pod but the informer has not seen its nodeName yet. */
   readonly assumed: boolean;
 }
 
@@ -35,7 +34,7 @@ export class SchedulerCache {
   private tree = new NodeTree();
   private pods = new CowMap<PodState>();
   private images = new Map<string, ImageState>();
-  // Derived from the above and built when needed: not part of the state that is cloned and hashed.
+  // Lazily built indexes, derived from the fields above. They are not cloned or hashed.
   #orderedSlots: Int32Array | undefined;
   #topologies = new TopologyIndex();
   #podGroups: PodGroups | undefined;
@@ -43,7 +42,7 @@ export class SchedulerCache {
   #lastVersion = 0;
   #memos = new PodMemos();
 
-  /** Copies containers only; NodeInfos are shared until one side changes them, indexes are built anew when used. */
+  /** Copies only the containers. NodeInfos are copied on write, and indexes are rebuilt on demand. */
   clone(): SchedulerCache {
     const copy = new SchedulerCache();
     copy.infos = this.infos.slice();
@@ -109,7 +108,7 @@ export class SchedulerCache {
     this.#topologies.nodeChanged(info);
   }
 
-  /** Forgets the node; its pods stay known until they are removed themselves. */
+  /** Removes a node. Its pods stay in the cache until they are deleted. */
   removeNode(name: string): void {
     const old = this.node(name)?.node;
     if (old === undefined) return;
@@ -127,12 +126,12 @@ export class SchedulerCache {
 
   // ---- pods ----
 
-  /** Counts `pod` on `nodeName` before the API server has heard of it. */
+  /** Counts `pod` on `nodeName` before the binding is written. */
   assumePod(pod: Pod, nodeName: string): void {
     this.storePod(pod, nodeName, true);
   }
 
-  /** Takes an assumed pod back, because binding failed. */
+  /** Removes an assumed pod after its binding failed. */
   forgetPod(key: string): void {
     if (this.pods.get(key)?.assumed === true) this.removePod(key);
   }
@@ -141,7 +140,7 @@ export class SchedulerCache {
     return this.pods.get(key)?.assumed ?? false;
   }
 
-  /** A pod with spec.nodeName was seen: added, confirmed after assume, or updated. */
+  /** Adds, confirms or updates a pod that has spec.nodeName. */
   setPod(pod: Pod): void {
     this.storePod(pod, pod.spec?.nodeName ?? '', false);
   }
@@ -207,7 +206,7 @@ export class SchedulerCache {
     this.pods.set(info.key, { info, nodeName, assumed });
   }
 
-  /** The NodeInfo of that name, created or copied if need be, that may be changed in place. */
+  /** Returns a mutable NodeInfo for the node, creating or copying it if necessary. */
   private writable(name: string): NodeInfo {
     let slot = this.slots.get(name);
     if (slot === undefined) {

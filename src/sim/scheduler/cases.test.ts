@@ -28,7 +28,7 @@ function comparable(answer: CaseAnswer): Record<string, unknown> {
   return { ...(JSON.parse(JSON.stringify(rest)) as object), preemption: preemption && weighed, notHelped: inVain };
 }
 
-/** Where several answers are valid, ours must be one of them; otherwise returns it with the allowed ones. */
+/** Where several results are valid, checks that ours is one of them. Returns each mismatch with the allowed results. */
 function notAllowed(recorded: CaseAnswer, answer: CaseAnswer): readonly unknown[] {
   const problems: unknown[] = [];
   const { chosen, preempted } = answer;
@@ -52,7 +52,7 @@ describe('recorded decisions of the real scheduler', () => {
   });
 });
 
-// ---- small questions, asked of the real scheduler code as well ----
+// ---- small cases, also run against the real scheduler code ----
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
@@ -131,7 +131,7 @@ function claim(
   return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace: 'default', annotations }, spec };
 }
 
-/** Claims with node `a` chosen, each of a class of that name: `slow` has a driver without room, `none` no driver. */
+/** Builds a cluster whose claims have selected node `a`. Class `slow` has a driver with no capacity, and class `none` has no driver. */
 function settled(...claims: readonly (readonly [name: string, size: string, storageClassName: string])[]): CaseCluster {
   const storageClass = (name: string, provisioner: string) =>
     ({

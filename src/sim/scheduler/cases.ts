@@ -1,5 +1,5 @@
-// A scheduling question written down as one JSON object, and its answer in the form of the recordings of the real
-// scheduler: `{cluster: {nodes, pods, …}, pod}` in, the whole decision out.
+// Runs a scheduling case, `{cluster: {nodes, pods, …}, pod}`, and returns the full decision in the format of the real scheduler's
+// recordings.
 import { by } from '../../base/order.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { Node, PersistentVolume, Pod } from '../api/generated/types.ts';
@@ -84,7 +84,7 @@ function listersOf(cluster: CaseCluster): ObjectListers {
   return listers;
 }
 
-/** In the order in which an informer's first list delivers them. */
+/** Sorts objects by key, the order of an informer's initial list. */
 function sortedByKey<T extends ApiObject>(objects: readonly T[] | undefined): readonly T[] {
   return (objects ?? []).toSorted(by(keyOf));
 }
@@ -179,7 +179,7 @@ function answerOf(attempt: Attempt, pod: Pod): CaseAnswer {
   };
 }
 
-/** Answers one case with that profile. Deterministic for the state of `random`. */
+/** Runs one case with the given profile. The result is deterministic for a given state of `random`. */
 export function answerCase({ cluster, pod }: ScheduleCase, framework: Framework, random: Prng, unixUs: number): CaseAnswer {
   const handle = handleOf(cluster, unixUs);
   const gated = gatedAnswer(framework, pod, handle.listers);
@@ -195,7 +195,7 @@ export function answerCase({ cluster, pod }: ScheduleCase, framework: Framework,
   });
   const answer = answerOf(attempt, pod);
   if (!pod.spec?.nodeName) return answer;
-  // The scheduler never sees a pod that has a node; only what its plugins would say is shown.
+  // The scheduler never sees a pod that already has a node, so only report what the plugins would return.
   const { preFilter, filter, feasible } = answer;
   return { outcome: 'bypassed', preFilter, filter, feasible, scored: false, best: [] };
 }

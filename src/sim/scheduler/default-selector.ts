@@ -1,5 +1,5 @@
-// The selector by which system default spreading counts "pods like this one": all Services that select the pod, and
-// its ReplicationController, ReplicaSet or StatefulSet (scheduler plugins/helper.DefaultSelector).
+// Builds the selector for default topology spreading from the pod's Services and its ReplicationController, ReplicaSet or StatefulSet
+// (models plugins/helper.DefaultSelector).
 import type { Pod } from '../api/generated/types.ts';
 import { controllerOf } from '../api/meta.ts';
 import type { Selector } from '../api/selectors.ts';

@@ -16,13 +16,13 @@ export interface Failure {
   readonly reason: 'Unschedulable' | 'SchedulerError';
   readonly message: string;
   readonly unschedulablePlugins: readonly string[];
-  /** A node to be nominated for the pod; '' takes the nomination away, undefined leaves it. */
+  /** The node to nominate. '' clears the nomination, and undefined leaves it unchanged. */
   readonly nominate: string | undefined;
 }
 
 /**
- * Models handleSchedulingFailure: requeue, nomination, FailedScheduling event, PodScheduled condition. True if the condition is
- * being written; `tag` comes with the answer.
+ * Requeues the pod, updates its nomination, records FailedScheduling and sets the PodScheduled condition (models handleSchedulingFailure).
+ * Returns true if the condition is being written; `tag` identifies the response.
  */
 export function handleFailure(state: SchedulerState, item: QueuedPod, failure: Failure, tag: Tag, ctx: Context): boolean {
   const known = state.client.informer('pods').get(item.key) as Pod | undefined;
@@ -43,7 +43,7 @@ export function handleFailure(state: SchedulerState, item: QueuedPod, failure: F
   return patchCondition(state, current, failure, tag, ctx);
 }
 
-/** Event notes hold 1024 bytes (truncateMessage). */
+/** Truncates a message to the 1024-byte limit of event notes. */
 function truncateMessage(message: string): string {
   const max = 1024;
   const suffix = ' ...';
@@ -69,7 +69,7 @@ function patchCondition(state: SchedulerState, pod: Pod, { reason, message, nomi
   return true;
 }
 
-/** Evicts the victims: each gets the condition that says why, then it is deleted (prepareCandidate). */
+/** Evicts the victims: sets the DisruptionTarget condition on each, then deletes it (prepareCandidate). */
 export function preempt(state: SchedulerState, preemptor: Pod, victims: Victims, ctx: Context): void {
   for (const { pod } of victims.pods) {
     const { namespace = '', name = '', uid } = pod.metadata;

@@ -1,9 +1,9 @@
-// The sentence that says why a pod fits nowhere (framework.FitError): the text of the FailedScheduling event.
+// Builds the FailedScheduling message that explains why a pod fits on no node (models framework.FitError).
 import type { Status } from './framework/status.ts';
 
 export interface FitErrorInput {
   readonly nodes: number;
-  /** PreFilter's message when it refused the pod altogether. */
+  /** PreFilter's message, if it rejected the pod outright. */
   readonly preFilterMessage: string;
   /** Number of evaluated nodes rejected with each status. */
   readonly refusals: ReadonlyMap<Status, number>;
@@ -18,7 +18,7 @@ export function countRejections(refusals: readonly Status[]): Map<Status, number
   return counts;
 }
 
-/** How many nodes gave which reason, as `COUNT REASON`, sorted as text. */
+/** Counts the nodes per rejection reason, as `COUNT REASON` strings in sorted order. */
 function histogram({ nodes, refusals, absent }: FitErrorInput): string[] {
   const counts = new Map<string, number>();
   const add = ({ reasons }: Status, count: number) => {
@@ -33,7 +33,7 @@ function histogram({ nodes, refusals, absent }: FitErrorInput): string[] {
   return [...counts].map(([reason, count]) => `${count} ${reason}`).sort();
 }
 
-/** `0/3 nodes are available: 1 Insufficient memory, 2 Insufficient cpu.` */
+/** Formats a message such as `0/3 nodes are available: 1 Insufficient memory, 2 Insufficient cpu.` */
 export function fitErrorMessage(input: FitErrorInput): string {
   const message = `0/${input.nodes} nodes are available:`;
   if (input.preFilterMessage !== '') return `${message} ${input.preFilterMessage}.`;

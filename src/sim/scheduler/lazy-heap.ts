@@ -1,5 +1,5 @@
-// A priority queue of keyed, immutable items. An item that is replaced or removed stays in the heap until it surfaces
-// and is then dropped, so that no positions need to be kept and a clone is two shallow copies.
+// A priority queue of keyed, immutable items. A replaced or removed item stays in the heap until it reaches the top, so no positions need
+// tracking and a clone is two shallow copies.
 import { CowMap } from '../../base/cow-map.ts';
 
 export interface Keyed {
@@ -27,7 +27,7 @@ export class LazyHeap<T extends Keyed> {
     return this.live.get(key);
   }
 
-  /** All items, in no particular but a deterministic order. */
+  /** Returns all items, in an arbitrary but deterministic order. */
   values(): readonly T[] {
     return [...this.live.values()];
   }

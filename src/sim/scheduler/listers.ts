@@ -1,4 +1,4 @@
-// The other objects that plugins read besides nodes and pods, as informers know them.
+// Read access to the cached objects, other than nodes and pods, that plugins use.
 import { byKey } from '../../base/order.ts';
 import type {
   CSIDriver,

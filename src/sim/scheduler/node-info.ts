@@ -1,4 +1,4 @@
-// A node with what runs on it, aggregated (framework.NodeInfo).
+// A node and the aggregated resources of its pods (framework.NodeInfo).
 import type { Node } from '../api/generated/types.ts';
 import type { Labels } from '../api/selectors.ts';
 import type { HostPort, PodInfo } from './pod-info.ts';
@@ -28,9 +28,9 @@ function imagesOf(node: Node): ReadonlySet<string> {
 }
 
 export class NodeInfo {
-  /** undefined while only pods of the node are known. */
+  /** Undefined if the node's pods have been seen but the Node object has not. */
   node: Node | undefined = undefined;
-  // Name, slot and owner never change, except in a copy that is used again for another node.
+  // Name, slot and owner only change when a scratch copy is reused for another node.
   name: string;
   /** The node's index in the cache's arrays. */
   slot: number;
@@ -54,7 +54,7 @@ export class NodeInfo {
   images: ReadonlySet<string> = NO_IMAGES;
   /** Host IPs in use, keyed by protocol and port, such as `TCP/80`. */
   usedPorts: Map<string, readonly string[]> | undefined = undefined;
-  /** How many pods here name a claim, by `namespace/name`. */
+  /** The number of pods on this node that use each claim, by `namespace/name`. */
   claims: Map<string, number> | undefined = undefined;
 
   constructor(name: string, slot: number, owner: Owner) {
@@ -172,7 +172,7 @@ export class NodeInfo {
     return true;
   }
 
-  /** Takes away the pod with that key; undefined when it is not here. */
+  /** Removes and returns the pod with this key, or undefined if it is not on the node. */
   removePod(key: string): PodInfo | undefined {
     const info = this.pods.find((each) => each.key === key);
     if (info !== undefined) this.remove(info);
@@ -216,7 +216,7 @@ export class NodeInfo {
     scalar.forEach((amount, name) => requested.set(name, (requested.get(name) ?? 0) + sign * amount));
   }
 
-  /** A set, as in the real HostPortInfo: when one of two pods with the same port leaves, the port counts as free. */
+  /** Tracks ports as a set, like the real HostPortInfo: if one of two pods with the same port is removed, the port counts as free. */
   private countPorts(ports: readonly HostPort[], sign: 1 | -1): void {
     const used = (this.usedPorts ??= new Map<string, readonly string[]>());
     for (const { protocol, port, ip } of ports) {

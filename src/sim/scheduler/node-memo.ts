@@ -4,7 +4,7 @@ import { jsonEqual } from '../api/json-equal.ts';
 import type { Candidate } from './framework/attempt.ts';
 import type { Status } from './framework/status.ts';
 
-/** Answers by slot, each valid for one version of its node. */
+/** Cached results by slot, each valid for one version of its node. */
 class NodeMemo<V> {
   private versions: Float64Array;
   private readonly answers: (V | undefined)[] = [];
@@ -65,13 +65,13 @@ export interface PodMemo {
   readonly filter: NodeMemo<Status | typeof PASSED>;
   readonly victims: NodeMemo<Candidate | Status>;
   readonly scores: Map<object, ScoreMemo>;
-  /** How many pods with that spec were looked at. */
+  /** The number of pods with this spec evaluated so far. */
   pods: number;
 }
 
 const MEMOS = 8;
 
-/** The memos of the specs that were scheduled last. */
+/** The memos for the most recently scheduled pod specs. */
 export class PodMemos {
   /** Most recently used first. */
   private readonly memos: PodMemo[] = [];

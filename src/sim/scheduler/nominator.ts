@@ -1,5 +1,5 @@
-// Pods that have been promised room on a node (scheduler nominator): they count there for pods of lower or equal
-// priority until they are bound, deleted or nominated elsewhere.
+// Tracks pods nominated to nodes (models the scheduler's nominator). Until a nominated pod is bound, deleted or nominated elsewhere, it
+// counts as being on its node when pods of lower or equal priority are scheduled.
 import { CowMap } from '../../base/cow-map.ts';
 import type { NominatedPods } from './framework/plugin.ts';
 import type { PodInfo } from './pod-info.ts';

@@ -1,6 +1,5 @@
-// Pods on nodes, grouped by what inter-pod affinity and spreading can see of them: namespace, labels, affinity and
-// whether they are terminating. A selector is matched once per group (about once per Deployment) instead of once per
-// pod. Derived from the nodes; the real scheduler visits every pod every cycle.
+// Groups scheduled pods by the properties that inter-pod affinity and spreading use: namespace, labels, affinity and whether they are
+// terminating. A selector is then matched once per group, whereas the real scheduler visits every pod in every cycle.
 import type { PodInfo } from './pod-info.ts';
 import { hasAffinity } from './pod-info.ts';
 

@@ -129,7 +129,7 @@ function claimKeys(pod: Pod): readonly string[] {
 const INTERN_LIMIT = 10_000;
 const interned = new Map<string, Resources>();
 
-/** One object for equal amounts: most pods come from few templates. */
+/** Interns equal resource amounts, since most pods come from a few templates. */
 function intern(resources: Resources): Resources {
   if (resources.scalar !== undefined) return resources;
   const id = `${resources.milliCPU} ${resources.memory} ${resources.ephemeralStorage}`;

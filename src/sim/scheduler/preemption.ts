@@ -23,7 +23,7 @@ function sortByImportance(pods: PodInfo[], unixUs: number): void {
 function budgetSelects(budget: PodDisruptionBudget, info: PodInfo): boolean {
   if (budget.metadata.namespace !== info.namespace) return false;
   const selector = selectorOf(budget.spec?.selector);
-  // Here an empty selector covers no pod, and a pod that is already being disrupted counts no more.
+  // An empty selector matches no pod here, and a pod that is already being disrupted is not counted again.
   if (selector.requirements.length === 0 || !matchesSelector(selector, info.labels)) return false;
   return budget.status?.disruptedPods?.[info.name] === undefined;
 }
@@ -100,7 +100,7 @@ function candidate(node: string, pods: readonly PodInfo[], reprieved: readonly P
   return { node, pods, reprieved, pdbViolations, highestPriority, prioritySum, earliestStartUs };
 }
 
-/** Puts a pod back if the new one still fits beside it. */
+/** Puts a potential victim back on the node if the preemptor still fits. */
 function reprievePod(context: PostFilterContext, info: PodInfo, node: NodeInfo): boolean {
   context.addPod(info, node);
   if (context.filter(node) === undefined) return true;

@@ -1,5 +1,5 @@
-// Pods that wait to be scheduled (scheduler backend/queue PriorityQueue): the active queue, the backoff queues, and the
-// unschedulable pods that wait for an event which a queueing hint says may help them.
+// The scheduling queue (models PriorityQueue): the active queue, the backoff queues, and the unschedulable pods, which wait for an event
+// that a queueing hint says may help.
 import { SECOND_US } from '../../base/time.ts';
 import { CowMap } from '../../base/cow-map.ts';
 import type { Pod } from '../api/generated/types.ts';
@@ -20,7 +20,7 @@ import { podInfoOf } from './pod-info.ts';
 export const MAX_UNSCHEDULABLE_US = 300 * SECOND_US;
 /** How often the queue looks for such pods. */
 export const FLUSH_UNSCHEDULABLE_US = 30 * SECOND_US;
-/** Backoff ends at whole seconds, so that pods that come back together are sorted by priority. */
+/** Backoffs end on whole seconds, so that pods returning in the same second are sorted by priority. */
 const BACKOFF_WINDOW_US = SECOND_US;
 
 /** A pod in the queue (QueuedPodInfo); immutable. */
@@ -28,7 +28,7 @@ export interface QueuedPod {
   readonly key: string;
   readonly pod: Pod;
   readonly priority: number;
-  /** When it entered the queue it is in, microseconds since 1970. */
+  /** When the pod entered its current sub-queue, in Unix microseconds. */
   readonly timestampUs: number;
   /** Order of arrival, for pods that QueueSort does not tell apart. */
   readonly sequence: number;
@@ -40,7 +40,7 @@ export interface QueuedPod {
   readonly errorCount: number;
   readonly unschedulablePlugins: readonly string[];
   readonly pendingPlugins: readonly string[];
-  /** The PreEnqueue plugin that keeps it out. */
+  /** Set if a PreEnqueue plugin is keeping the pod out of the active queue. */
   readonly gatedBy: NodeRejection | undefined;
   /** The event that queued or requeued the pod, and the message that delivered it. A backoff changes neither. */
   readonly wokenBy: string;
@@ -51,7 +51,7 @@ export interface QueuedPod {
 
 export type Backoff = 'none' | 'ended' | 'cutShort';
 
-/** Why an attempt failed; no plugins at all means an error. */
+/** The plugins that made an attempt fail. If both lists are empty, it failed with an error. */
 export interface Rejection {
   readonly unschedulablePlugins: readonly string[];
   readonly pendingPlugins: readonly string[];
@@ -166,7 +166,7 @@ export class SchedulingQueue {
     return [...this.backoff.values(), ...this.errorBackoff.values()];
   }
 
-  /** Gated pods are among them: `gatedBy` is set. */
+  /** Returns the unschedulable pods, including gated pods, which have `gatedBy` set. */
   unschedulablePods(): readonly QueuedPod[] {
     return [...this.unschedulable.values()];
   }
@@ -184,7 +184,7 @@ export class SchedulingQueue {
     return this.inFlight.has(key);
   }
 
-  /** Whether `pop` would give a pod. */
+  /** Whether `pop` would return a pod. */
   hasWaiting(): boolean {
     return this.active.size > 0 || this.backoff.size > 0;
   }
@@ -205,12 +205,12 @@ export class SchedulingQueue {
 
   // ---- pod updates ----
 
-  /** A new pod without a node. */
+  /** Adds a new unscheduled pod. */
   add(pod: Pod, ctx: QueueContext): SubQueue {
     return this.toActive(this.newItem(pod, ctx), ctx);
   }
 
-  /** A waiting pod has changed; it may be schedulable now. Returns where it is, undefined when it is being scheduled. */
+  /** Updates a queued pod, which may now be schedulable. Returns its sub-queue, or undefined if it is being scheduled. */
   update(before: Pod, after: Pod, ctx: QueueContext): SubQueue | undefined {
     const { key } = podInfoOf(after, podInfoOf(before));
     const events = podUpdateEvents(before, after);
@@ -237,7 +237,7 @@ export class SchedulingQueue {
     this.remove(key);
   }
 
-  /** The next pod to schedule: of the active queue, or, when that is empty, one whose backoff is not over yet. */
+  /** Pops the next pod from the active queue or, if that is empty, from the backoff queue. */
   pop(ctx: QueueContext): QueuedPod | undefined {
     const ready = this.active.pop(activeOrder(ctx));
     const item = ready ?? this.backoff.pop(backoffOrder(ctx));
@@ -288,7 +288,7 @@ export class SchedulingQueue {
     return this.inFlight.size > 0 || this.unschedulable.size > 0;
   }
 
-  /** Something happened: pods that it may help go back to the active or backoff queue (MoveAllToActiveOrBackoffQueue). */
+  /** Moves the pods that an event may help to the active or backoff queue (MoveAllToActiveOrBackoffQueue). */
   moveAll(event: ClusterEvent, before: ApiObject | undefined, after: ApiObject | undefined, ctx: QueueContext): readonly string[] {
     if (this.inFlight.size > 0) this.events.push({ event, before, after, messageId: ctx.messageId });
     const moved: string[] = [];
@@ -316,7 +316,7 @@ export class SchedulingQueue {
     return moved;
   }
 
-  /** Moves pods that have waited five minutes for an event in vain; due every 30 seconds. */
+  /** Requeues pods that have been unschedulable for five minutes. Runs every 30 seconds. */
   flushUnschedulable(ctx: QueueContext): readonly string[] {
     const moved: string[] = [];
     for (const item of this.unschedulablePods()) {
@@ -410,7 +410,7 @@ export class SchedulingQueue {
     return best;
   }
 
-  /** Asks the plugins that refused the pod whether the event may change their mind (isPodWorthRequeuing). */
+  /** Asks the plugins that rejected the pod whether the event may make it schedulable (isPodWorthRequeuing). */
   private worthRequeuing(
     item: QueuedPod,
     event: ClusterEvent,
@@ -451,7 +451,7 @@ function registrationsOf(plugin: Plugin): readonly EventRegistration[] | undefin
 const listeners = new WeakMap<Framework, Map<string, readonly Plugin[]>>();
 const NO_PLUGINS: readonly Plugin[] = [];
 
-/** The profile's plugins that registered for such events, or for none in particular; worked out once per kind of event. */
+/** Returns the plugins that registered for this event, or registered no events at all. Cached per kind of event. */
 function listenersTo(event: ClusterEvent, framework: Framework | undefined): readonly Plugin[] {
   if (framework === undefined) return NO_PLUGINS;
   const known = listeners.get(framework) ?? new Map<string, readonly Plugin[]>();

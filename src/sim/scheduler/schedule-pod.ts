@@ -1,5 +1,5 @@
-// One attempt to place one pod: PreFilter, Filter, PostFilter, PreScore, Score, the choice, and what to write
-// (models Scheduler.schedulingCycle and schedulePod). Pure: the caller assumes the pod, nominates and evicts.
+// Runs one scheduling attempt: PreFilter, Filter, PostFilter, PreScore, Score and node selection (models Scheduler.schedulingCycle and
+// schedulePod). Pure: the caller assumes, nominates and evicts pods.
 import type { Prng } from '../../base/prng.ts';
 import { fitErrorMessage } from './fit-error.ts';
 import type { Attempt, AttemptDetail, BindWrite, FilterRow, ScoreColumnHead, ScoreRow, ScoreTerm } from './framework/attempt.ts';
@@ -26,9 +26,9 @@ export interface ScheduleInput {
   readonly tiesByIdentity?: boolean;
   /** Index of the node at which the search starts. It carries over between attempts. */
   readonly startNodeIndex: number;
-  /** 0: adapt to the size of the cluster. */
+  /** 0 adapts the percentage to the size of the cluster. */
   readonly percentageOfNodesToScore: number;
-  /** Record the whole table and not the decision alone. */
+  /** Whether to record the filter and score tables as well as the decision. */
   readonly detail: boolean;
 }
 
@@ -44,7 +44,7 @@ interface Search {
   /** Slots of the feasible nodes. Slots avoid loading the nodes, which dominates the cost in large clusters. */
   readonly feasible: Int32Array;
   readonly filterRows: FilterRow[];
-  /** PreFilter's refusal of the pod as a whole. */
+  /** Set if PreFilter rejected the pod outright. */
   readonly refusal: Status | undefined;
   /** A filter returned an error, which ends the attempt. */
   readonly failure?: Status | undefined;
@@ -128,7 +128,7 @@ function findFeasibleNodes(cycle: Cycle, input: ScheduleInput): Search {
   return searchNodes(cycle, input, filterRows, cycle.handle.cache.order());
 }
 
-/** Room may have been made for the pod on its nominated node: that one is tried before all others. */
+/** Tries the pod's nominated node first, since preemption may have made room there. */
 function nominatedNode(cycle: Cycle, filterRows: FilterRow[]): NodeInfo | undefined {
   const name = cycle.pod.pod.status?.nominatedNodeName;
   if (!name) return undefined;
@@ -189,7 +189,9 @@ function filterRow(cycle: Cycle, node: NodeInfo, refusal: Status | undefined): F
 
 // ---- choice ----
 
-/** Scores and picks; one feasible node needs no scores. Ties are broken by reservoir sampling (selectHost). */
+/**
+ * Scores the feasible nodes and picks the best, skipping scoring if there is only one. Ties are broken by reservoir sampling (selectHost).
+ */
 function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   const nodeAt = (place: number): NodeInfo => cycle.handle.cache.at(feasible[place] ?? -1);
   if (feasible.length === 1) return { node: nodeAt(0), best: [0] };

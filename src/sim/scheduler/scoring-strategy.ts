@@ -19,7 +19,7 @@ function mostRequested(requested: number, capacity: number): number {
   return Math.trunc((Math.min(requested, capacity) * MAX_NODE_SCORE) / capacity);
 }
 
-/** Straight lines between the points (helper.BuildBrokenLinearFunction). */
+/** Interpolates linearly between the shape's points (helper.BuildBrokenLinearFunction). */
 function brokenLine(shape: readonly UtilizationShapePoint[], utilization: number): number {
   const scale = MAX_NODE_SCORE / MAX_CUSTOM_SCORE;
   let before: UtilizationShapePoint | undefined;
@@ -34,15 +34,15 @@ function brokenLine(shape: readonly UtilizationShapePoint[], utilization: number
   return (before?.score ?? 0) * scale;
 }
 
-/** In whole per cent. */
+/** Returns the utilisation as a whole percentage. */
 function utilization(requested: number, capacity: number): number {
   return capacity === 0 || requested > capacity ? MAX_UTILIZATION : Math.trunc((requested * MAX_UTILIZATION) / capacity);
 }
 
 export interface FitScorer {
-  /** `amounts[i]` is what the pod asks of `resources[i]`. */
+  /** `amounts[i]` is the pod's request for `resources[i]`. */
   score(node: NodeInfo, amounts: readonly number[]): number;
-  /** Each resource that counts, with its own score. */
+  /** Returns the score of each scored resource. */
   explain(node: NodeInfo, amounts: readonly number[]): readonly ScoreTerm[];
 }
 
@@ -52,7 +52,7 @@ function nonZeroRequested(node: NodeInfo, resource: string): number {
   return resource === 'memory' ? node.nonZeroMemory : node.requested(resource);
 }
 
-/** Whether a resource counts for this pod on this node: it exists there, and an extended one is asked for. */
+/** Whether a resource is scored: the node must have it and, if it is an extended resource, the pod must request it. */
 function isResourceScored(resource: string, capacity: number, amount: number): boolean {
   return capacity !== 0 && (amount !== 0 || !isScalarResource(resource));
 }
@@ -123,9 +123,9 @@ function balance(fractions: Float64Array, count: number): number {
 }
 
 export interface BalanceScorer {
-  /** How much more, or less, balanced the node becomes: 75 for no change (balanced allocation of 1.36). */
+  /** Scores the change in the node's balance, where 75 means no change (as in 1.36). */
   score(node: NodeInfo, amounts: readonly number[]): number;
-  /** The share in use of each resource that counts, and the balance of these before and after. */
+  /** Returns each scored resource's utilisation, and the balance before and after adding the pod. */
   explain(node: NodeInfo, amounts: readonly number[]): readonly ScoreTerm[];
 }
 

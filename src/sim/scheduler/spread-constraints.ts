@@ -21,7 +21,7 @@ const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
 ];
 
 export interface SpreadConstraint {
-  /** Its place in the pod's list; −1 for defaults. */
+  /** The index in the pod's constraint list, or −1 for a default constraint. */
   readonly index: number;
   readonly maxSkew: number;
   readonly minDomains: number;
@@ -83,12 +83,12 @@ export function nodeInclusion(pod: Pod): NodeInclusion {
   };
 }
 
-/** Whether `nodeInclusion` lets every node pass, so that none has to be asked. */
+/** Whether every node is eligible for the constraint, so that per-node checks can be skipped. */
 export function includesEveryNode(pod: Pod, constraint: SpreadConstraint): boolean {
   return !constraint.honorNodeTaints && !(constraint.honorNodeAffinity && hasRequiredNodeAffinity(pod));
 }
 
-/** By slot: how many pods of that namespace match, terminating ones left out. An empty selector counts none (countPodsMatchSelector). */
+/** Counts the matching, non-terminating pods of a namespace by slot. An empty selector matches none (countPodsMatchSelector). */
 export function matchingPodsPerSlot(handle: Handle, namespace: string, selector: Selector): Int32Array {
   const { cache } = handle;
   const perSlot = new Int32Array(cache.slotCount);

@@ -55,7 +55,7 @@ const USER_AGENTS = {
   events: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/events',
 };
 
-/** Events have a client of their own, so that they never wait behind bindings; the rate limit applies to each by itself. */
+/** Events use a separate client with its own rate limit, so that they never wait behind bindings. */
 export function identityOf(flags: SchedulerFlags, client: keyof typeof USER_AGENTS = 'scheduler'): Identity {
   return { userAgent: USER_AGENTS[client], qps: flags.qps, burst: flags.burst, credentials: CREDENTIALS };
 }
@@ -93,7 +93,7 @@ export class SchedulerState {
     this.frameworks = frameworksOf(configuration);
   }
 
-  /** The profile that a pod asks for; undefined: another scheduler's pod. */
+  /** Returns the pod's profile, or undefined if the pod belongs to another scheduler. */
   frameworkFor(pod: Pod): Framework | undefined {
     return this.frameworks.get(pod.spec?.schedulerName ?? 'default-scheduler');
   }

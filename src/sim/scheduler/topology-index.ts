@@ -1,5 +1,5 @@
-// For every topology key that some constraint names: the value of each node as a small integer, so that counting pods
-// per domain is a loop over typed arrays. Derived from the nodes; the real scheduler reads labels again every cycle.
+// Maps each node's value for a topology key to a small integer, so that counting pods per domain is a loop over typed arrays. The real
+// scheduler rereads the labels in every cycle.
 import type { NodeInfo } from './node-info.ts';
 
 const MISSING = -1;

@@ -1,4 +1,4 @@
-// Volumes as the scheduler's volume plugins look for them (models volumebinding's binder and component-helpers storage/volume).
+// Volume matching for the scheduler's volume plugins (models volumebinding's binder and component-helpers storage/volume).
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, TopologySelectorTerm } from '../api/generated/types.ts';
 import type { Labels } from '../api/selectors.ts';
 import { matchesNodeSelectorTerm, matchesSelector, selectorOf } from '../api/selectors.ts';
@@ -21,13 +21,13 @@ export function waitsForFirstConsumer(listers: Listers, claim: PersistentVolumeC
   return listers.get('storageclasses', storageClassOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer';
 }
 
-/** volume.CheckNodeAffinity: by labels alone, the node's name does not count. */
+/** Checks a volume's node affinity against the node's labels only, ignoring its name (volume.CheckNodeAffinity). */
 export function volumeFitsNode(volume: PersistentVolume, node: Node): boolean {
   const required = volume.spec?.nodeAffinity?.required;
   return required === undefined || required.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node.metadata.labels, ''));
 }
 
-/** Orders claims by how much they ask for, so that small ones do not take large volumes. */
+/** Orders claims by requested size, so that small claims do not take large volumes. */
 export function byRequestedSize(a: PersistentVolumeClaim, b: PersistentVolumeClaim): number {
   return compareQuantities(storageOf(a.spec?.resources?.requests), storageOf(b.spec?.resources?.requests));
 }
@@ -51,7 +51,7 @@ export function findMatchingVolume(
   return smallest;
 }
 
-/** v1helper.MatchTopologySelectorTerms: no terms allow every node; an empty term none. */
+/** Whether the labels match any term. An empty list allows every node, but an empty term matches none (MatchTopologySelectorTerms). */
 export function topologyAllowed(terms: readonly TopologySelectorTerm[] | undefined, labels: Labels | undefined): boolean {
   if (terms === undefined || terms.length === 0) return true;
   return terms.some(

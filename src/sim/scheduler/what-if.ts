@@ -16,7 +16,7 @@ export interface SchedulingEdits {
   /** Replacement nodes. A node with a new name is added. */
   readonly nodes: readonly Node[];
   readonly configuration?: SchedulerConfiguration | undefined;
-  /** Weights of Score plugins; 0 takes the plugin's score out. */
+  /** Overrides the weights of Score plugins. 0 disables a plugin's score. */
   readonly weights: Readonly<Record<string, number>>;
   /** Plugins to disable at all optional extension points. */
   readonly disabled: readonly string[];
@@ -83,7 +83,7 @@ function editedSet(set: PluginSet, weights: SchedulingEdits['weights'], off: Rea
   });
 }
 
-/** The pod whose turn it is in a copy of that state; undefined when no pod waits. */
+/** Returns the pod that would be scheduled next, without changing `state`. Undefined if no pod is waiting. */
 export function nextPod(state: SchedulerState, unixUs: number): Pod | undefined {
   return state.clone().queue.pop(state.queueContext({ unixUs, messageId: 0 }))?.pod;
 }

@@ -17,7 +17,7 @@ export interface Credentials {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
   /** A bearer token to authenticate. If set, `user` and `groups` are ignored; "" means anonymous. */
   readonly token?: string;
-  /** Impersonate-User, -Group, -Uid and -Extra- headers; a request that names no user is refused. */
+  /** The Impersonate-User, -Group, -Uid and -Extra- headers. The request is rejected if they name no user. */
   readonly impersonate?: {
     readonly user: string;
     readonly groups: readonly string[];
@@ -60,12 +60,12 @@ export interface RequestOptions {
 
 export interface ApiRequest {
   readonly type: 'api-request';
-  /** Unique per sender; a watch's events carry it. */
+  /** Unique per sender. Watch events carry the ID of their watch request. */
   readonly requestId: number;
   readonly verb: RequestVerb;
   readonly group: string;
   readonly version: string;
-  /** Plural: `pods`. '' for paths outside the API (`/healthz`, `/apis`), whose path is then the name. */
+  /** The plural name, such as `pods`. Empty for non-resource paths such as `/healthz`, where `name` holds the path. */
   readonly resource: string;
   /** `status`, `binding`, …; '' for the object itself. */
   readonly subresource: string;

@@ -6,7 +6,7 @@ interface Call<T extends string> {
   /** The load balancer's name. */
   readonly name: string;
 }
-/** Answers 404 if there is none. */
+/** Responds with 404 if the load balancer does not exist. */
 export type GetLoadBalancer = Call<'get-load-balancer'>;
 /** Creates or updates the load balancer. The response body is a `LoadBalancerStatusResult`. */
 export interface EnsureLoadBalancer extends Call<'ensure-load-balancer'> {
@@ -28,8 +28,8 @@ export interface LoadBalancerStatusResult {
 }
 
 /**
- * For a Service with traffic policy Local, real load balancers poll every node's healthCheckNodePort (`/healthz`) for local endpoints. Here
- * one node answers for all, and only when a client connects, so the other nodes need no view of the cluster for it.
+ * A health check for a Service with traffic policy Local. Real load balancers poll every node's healthCheckNodePort. Here one node responds
+ * for all of them, and only when a client connects, so the other nodes need no view of the cluster.
  */
 export interface HealthCheck {
   readonly type: 'health-check';

@@ -9,9 +9,9 @@ export interface FileEvent {
   readonly path: string;
   /** Microseconds since 1970. */
   readonly unixUs: number;
-  /** undefined: deleted. */
+  /** The entry's type, or undefined if it was deleted. */
   readonly is: 'file' | 'folder' | undefined;
-  /** undefined: unknown, because a program that is not simulated wrote it. '' for a directory created empty. */
+  /** Undefined if an unsimulated program wrote the file, so that its content is unknown. '' for a directory created empty. */
   readonly content: string | undefined;
   /** Appends to the existing content. */
   readonly adds: boolean;

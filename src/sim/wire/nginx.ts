@@ -54,7 +54,7 @@ export interface NginxConfiguration {
 }
 
 export interface WeightedUpstream {
-  /** `namespace_service_port`; '' for one that cannot be resolved. */
+  /** The upstream name, `namespace_service_port`, or '' if the backend cannot be resolved. */
   readonly upstream: string;
   readonly weight: number;
 }

@@ -1,4 +1,4 @@
-// Messages between the runtime and a program that runs as an actor of its own beside its container, such as CoreDNS.
+// Messages between the runtime and a container's program that is simulated as a separate actor, such as CoreDNS.
 import type { ActorId } from '../kernel/actor.ts';
 import type { Variable } from './cri.ts';
 
@@ -36,7 +36,7 @@ export interface ReadFile extends ProgramRef {
 export interface FileRead {
   readonly type: 'file-read';
   readonly path: string;
-  /** Undefined: there is no such file. */
+  /** The file's content, or undefined if it does not exist. */
   readonly text: string | undefined;
 }
 /** Lines for the container's log. */

@@ -7,7 +7,10 @@ export type ProxyMode = (typeof PROXY_MODES)[number];
 /** Round robin or least connections. */
 export type IpvsScheduler = 'rr' | 'lc';
 
-/** The Service rules in a node's kernel, as the objects from which kube-proxy wrote them. They outlive kube-proxy, but not a reboot. */
+/**
+ * The Service rules in a node's kernel, stored as the objects that kube-proxy derived them from. They survive a kube-proxy restart, but not
+ * a reboot.
+ */
 export interface NodeRules {
   readonly mode: ProxyMode;
   readonly scheduler: IpvsScheduler;

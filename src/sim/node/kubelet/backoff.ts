@@ -1,4 +1,4 @@
-// client-go's flowcontrol.Backoff for one item: 10 s doubling to 300 s, forgotten after twice the maximum.
+// Per-item back-off: 10 s, doubling up to 300 s, and reset after twice the maximum (models client-go's flowcontrol.Backoff).
 import type { BackoffEntry } from './state.ts';
 
 const INITIAL_US = 10_000_000;
@@ -12,7 +12,7 @@ export function backoffLeftUs(entry: BackoffEntry | undefined, sinceUs: number, 
   return Math.max(0, entry.backoffUs - (nowUs - sinceUs));
 }
 
-/** The entry after one more failure; `eventUs` is when it happened. */
+/** Returns the entry after another failure, which happened at `eventUs`. */
 export function nextBackoff(entry: BackoffEntry | undefined, eventUs: number, nowUs: number): BackoffEntry {
   const begins = !entry || eventUs - entry.updatedUs > RESET_AFTER_US;
   return { backoffUs: begins ? INITIAL_US : Math.min(entry.backoffUs * 2, MAX_US), updatedUs: nowUs };

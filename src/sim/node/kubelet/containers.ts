@@ -72,7 +72,7 @@ export function restartsAfter(pod: Pod, view: ContainerView, exitCode: number): 
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
-/** kubecontainer.ShouldContainerBeRestarted: false for pods that are being deleted. */
+/** Models kubecontainer.ShouldContainerBeRestarted. Always false for a pod that is being deleted. */
 export function shouldBeRestarted(pod: Pod, view: ContainerView): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false;
   if (!view.current || view.current.state === 'CONTAINER_CREATED') return true;

@@ -10,8 +10,8 @@ export interface Owned {
 }
 
 /**
- * Mutable records by key that clone in O(1): the map is copied with the first change after a clone, and each record
- * with the first change to it. Readers use `get`, writers must go through `edit`.
+ * A map of mutable records that clones in O(1). After a clone, the map and each record are copied on first write. Readers use `get`;
+ * writers must use `edit`.
  */
 export class CowRecords<T extends Owned> {
   private entries = new LazyMap<string, T>();

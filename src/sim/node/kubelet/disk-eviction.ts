@@ -13,7 +13,7 @@ import type { Candidate } from './eviction.ts';
 import { nodeEvent } from './events.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
-/** imageMinimumGCAge. */
+/** The kubelet's imageMinimumGCAge setting. */
 const IMAGE_MIN_AGE_US = 120_000_000;
 /** Disk usage of an idle container: the directories of its writable layer, and its log. */
 const IDLE_CONTAINER_BYTES = 36 * 1024;

@@ -11,7 +11,7 @@ import type { KubeletState, PodWorker } from './state.ts';
 
 type Values = Readonly<Record<string, string>>;
 type LookupResult = { readonly values: Values } | { readonly problem: string } | 'waiting';
-/** The value of a variable; undefined if there is none of that name. */
+/** Returns a variable's value, or undefined if it is not defined. */
 export type VariableLookup = (name: string) => string | undefined;
 export type Environment = { readonly variables: readonly Variable[] } | { readonly problem: string } | 'waiting';
 

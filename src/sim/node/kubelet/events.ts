@@ -16,7 +16,7 @@ function eventIdentity(identity: Identity): Identity {
   return own;
 }
 
-/** The kubelet refers to its node by name alone; since 1.36 `kubectl describe node` does not find such events. */
+/** Refers to the node by name only, as the real kubelet does. Since 1.36, `kubectl describe node` does not find such events. */
 function nodeReference(nodeName: string): ApiObject {
   return { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName } };
 }

@@ -18,7 +18,7 @@ import { hasEnded, requestTermination } from './sync.ts';
 
 /** evictionPressureTransitionPeriod: how long a condition stays set after pressure was last observed. */
 const TRANSITION_US = 300_000_000;
-/** immediateEvictionGracePeriodSeconds. */
+/** The kubelet's immediateEvictionGracePeriodSeconds. */
 const GRACE_SECONDS = 1;
 const PAGE_BYTES = 4096;
 const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000;

@@ -6,7 +6,7 @@ import { errorText, newCall, toRuntime } from './calls.ts';
 import { specOf } from './containers.ts';
 import type { ContainerView, KubeletState, PodTimer, PodWorker } from './state.ts';
 
-/** Resolves a port that may be a name. 0 when the container does not have it. */
+/** Resolves a port number or name. Returns 0 if the container has no port with that name. */
 export function portOf(spec: Container, port: number | string | undefined): number {
   if (typeof port === 'number') return port;
   const named = spec.ports?.find(({ name }) => name === port)?.containerPort;

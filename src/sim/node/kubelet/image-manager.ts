@@ -25,7 +25,7 @@ const INSPECTING: ImageOutcome = { kind: 'waiting', step: 'inspectingImage' };
 const PULLING: ImageOutcome = { kind: 'waiting', step: 'pullingImage' };
 const failed = (reason: string, message: string): ImageOutcome => ({ kind: 'failed', reason, message });
 
-/** The API server's default, for pods that were never defaulted. */
+/** Returns the pull policy, falling back to the API server's default for pods that were never defaulted. */
 function pullPolicy(spec: Container): 'Always' | 'IfNotPresent' | 'Never' {
   if (spec.imagePullPolicy) return spec.imagePullPolicy;
   const reference = parseImage(spec.image ?? '');

@@ -1,4 +1,4 @@
-// Killing containers: Killing event, preStop hook, sidecars after the others, SIGTERM and the grace period (models
+// Kills containers: records the Killing event, runs the preStop hook, and sends SIGTERM with the grace period. Sidecars stop last (models
 // kuberuntime killContainer and terminationOrdering).
 import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -129,7 +129,7 @@ export function onStopResponse(state: KubeletState, worker: PodWorker, index: nu
   relistPod(state, worker, ctx);
   const view = worker.containers[index];
   if (error && view && isRunning(view)) {
-    // The kill is tried again until it succeeds.
+    // Retry the kill until it succeeds.
     stop(state, worker, index, ctx);
     return;
   }

@@ -10,7 +10,7 @@ import type { KubeletState, PodWorker } from './state.ts';
 /** The kubelet starts early in boot, so it always has the same low PID. */
 export const KUBELET_PID = 812;
 
-/** `text`: the message in quotes, and its `key="value"` pairs. */
+/** Writes a log line. `text` is the quoted message followed by its `key="value"` pairs. */
 export function log(state: KubeletState, severity: Severity, source: string, text: string, ctx: Context): void {
   const entry: JournalEntry = {
     type: 'journal-entry',

@@ -124,7 +124,7 @@ export function cadvisorMetrics(state: KubeletState, stats: ListContainerStatsRe
   ].join('');
 }
 
-/** The control group of a pod, as systemd names it. */
+/** Returns a pod's cgroup path in systemd's naming scheme. */
 function podCgroupPath({ worker: { uid, pod } }: MeasuredPod): string {
   const quality = qosClassOf(pod);
   const parent = quality === 'Guaranteed' ? 'kubepods' : `kubepods-${quality.toLowerCase()}`;

@@ -21,9 +21,9 @@ import { nodeStatusPatch } from './status-patch.ts';
 
 const REGISTER_FIRST_US = 100_000;
 const REGISTER_MAX_US = 7_000_000;
-/** nodeStatusUpdateFrequency: changes that can wait go out with the next tick. */
+/** The kubelet's nodeStatusUpdateFrequency. Non-urgent changes are sent on the next tick. */
 const STATUS_TICK_US = 10_000_000;
-/** nodeStatusReportFrequency. */
+/** The kubelet's nodeStatusReportFrequency: how often an unchanged status is reported. */
 const STATUS_REPORT_US = 300_000_000;
 
 const nodeTimer = (what: NodeTimer['what']): NodeTimer => ({ type: 'node-timer', what });
@@ -242,7 +242,7 @@ export function requestRuntimeStatus(state: KubeletState, ctx: Context): void {
   toRuntime(state, ctx, { type: 'cri-status', requestId: newCall(state, ctx, 'status', '', 0) });
 }
 
-/** ContainerGCPeriod. */
+/** The interval of container garbage collection (ContainerGCPeriod). */
 const GC_US = 60_000_000;
 
 /** Schedules container garbage collection, which runs every minute. It has a visible effect only when the runtime is down. */
@@ -265,7 +265,7 @@ export function watchRuntime(state: KubeletState, ctx: Context): void {
 }
 
 const RUNTIME_DOWN = 'container runtime is down';
-/** relistThreshold. */
+/** PLEG is unhealthy after this long without a relist (relistThreshold). */
 const PLEG_US = 180_000_000;
 
 function runtimeDownMessage(state: KubeletState, { nowUs }: Context): string {

@@ -6,7 +6,7 @@ import { watchName } from './objects.ts';
 import type { KubeletState, PodTimer } from './state.ts';
 import { referencesOf } from './volume-files.ts';
 
-/** syncFrequency, and the jitter of a pod worker. */
+/** The periodic pod sync interval (syncFrequency), and its jitter. */
 const SYNC_US = 60_000_000;
 const SYNC_JITTER_US = 30_000_000;
 
@@ -21,7 +21,7 @@ function usersOf(state: KubeletState, watch: string): readonly string[] {
     .map(({ uid }) => uid);
 }
 
-/** The files of a deleted object stay in the volume. */
+/** Handles a change to a watched object. If it was deleted, its files stay in the volume. */
 export function onObjectChange(state: KubeletState, { type, informer, object }: Change, ctx: Context): void {
   const before = state.objects.get(informer)?.object;
   if (type === 'deleted') state.objects.delete(informer);

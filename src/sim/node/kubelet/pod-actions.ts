@@ -15,7 +15,7 @@ export interface PodActions {
   readonly killPod: boolean;
   readonly createSandbox: boolean;
   readonly attempt: number;
-  /** Positions in the worker's containers, in the order in which they are to be started. */
+  /** Indexes into the worker's containers, in start order. */
   readonly start: readonly number[];
   readonly kill: readonly KillAction[];
 }
@@ -117,8 +117,8 @@ function killReason(worker: ReadonlyWorker, view: ContainerView, noun: string): 
 }
 
 /**
- * Init containers run one after the other until each has succeeded; sidecars count as done once they have started, and
- * are kept running. Looks from the last one backwards, as the kubelet does, since finished ones may be forgotten.
+ * Plans the init containers, which run one at a time until each succeeds. A sidecar counts as done once started, and is kept running. Like
+ * the kubelet, scans backwards from the last one, because finished containers may have been removed.
  */
 function initActions(worker: ReadonlyWorker, start: number[], kill: KillAction[]): 'done' | 'not yet' | 'failed' {
   const { pod, containers } = worker;

@@ -1,4 +1,4 @@
-// The status of a pod as the kubelet sees it (models generateAPIPodStatus and getPhase). Pure.
+// Computes a pod's status from the kubelet's state (models generateAPIPodStatus and getPhase). Pure.
 import { mapPacked } from '../../../base/map-packed.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/generated/types.ts';
 import { findCondition } from '../../api/conditions.ts';
@@ -45,7 +45,7 @@ function tallyRegular(pod: Pod, view: ContainerView, status: ContainerStatus, ta
   else tally.unknown++;
 }
 
-/** getPhase. `podIsTerminal`: the containers have been stopped for good. */
+/** Computes the pod's phase (models getPhase). `podIsTerminal` means that its containers have been stopped permanently. */
 export function phaseOf(worker: ReadonlyWorker, list: readonly ContainerWithStatus[], podIsTerminal: boolean): Phase {
   const { pod, containers } = worker;
   const tally: Tally = { unknown: 0, running: 0, waiting: 0, stopped: 0, restarting: 0, succeeded: 0 };
@@ -150,7 +150,7 @@ function settledPhase(pod: Pod, old: PodStatus, phase: Phase): Phase {
   return phase;
 }
 
-/** Sorted by name; only init containers keep the order of the spec. */
+/** Returns the statuses for one status field. Init containers are in spec order; the others are sorted by name. */
 function statusesForField(
   list: readonly ContainerWithStatus[],
   field: (typeof LISTS)[ContainerView['kind']]['status'],

@@ -1,5 +1,5 @@
-// Startup, liveness and readiness probes (models pkg/kubelet/prober worker.go): one worker for each probe of a running
-// container, ticking with its period; thresholds turn single answers into results.
+// Startup, liveness and readiness probes (models pkg/kubelet/prober worker.go). Each probe of a running container has its own periodic
+// worker, and its result changes only when a threshold is reached.
 import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';

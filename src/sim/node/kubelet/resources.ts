@@ -92,7 +92,7 @@ export function isResizing(worker: ReadonlyWorker): boolean {
 
 const NO_UPDATES: ResizeProgress['updates'] = [];
 
-/** Changes to running containers that need no restart, memory before cpu, decreases before increases (computePodResizeAction). */
+/** Lists the resource updates that need no restart: memory before cpu, and decreases before increases (computePodResizeAction). */
 export function resizeUpdates(worker: ReadonlyWorker): ResizeProgress['updates'] {
   if (!isResizing(worker)) return NO_UPDATES;
   return COMPUTE.flatMap((name) => {

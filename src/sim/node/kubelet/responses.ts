@@ -226,7 +226,7 @@ function recordUnclaimed(state: KubeletState, part: RuntimeSandbox | RuntimeCont
   else state.found.set(part.podUid, { sandboxes: [...sandboxes.filter(isOther), part], containers });
 }
 
-/** The relist of the PLEG, for when events may have been missed. */
+/** Runs a full PLEG relist, because events may have been missed. */
 export function relist(state: KubeletState, ctx: Context): void {
   for (const call of state.calls.values()) if (call.kind === 'list') return;
   toRuntime(state, ctx, { type: 'cri-list', requestId: newCall(state, ctx, 'list', '', 0) });

@@ -1,5 +1,5 @@
-// The kubelet's own server (port 10250): logs, commands, attached clients and forwarded ports, which the API server asks for on behalf of a client
-// (models pkg/kubelet/server and validateContainerLogStatus).
+// The kubelet's server on port 10250. Serves the logs, exec, attach and port-forward requests that the API server proxies (models
+// pkg/kubelet/server and validateContainerLogStatus).
 import type { ContainerStatus } from '../../api/generated/types.ts';
 import { API_SERVER, runtimeId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';

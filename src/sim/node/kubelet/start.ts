@@ -1,5 +1,5 @@
-// Starting containers, one after the other: back-off, image, environment, create, start, postStart (models kuberuntime
-// startContainer). Every step that waits for an answer is a value in the worker's `start`.
+// Starts containers one at a time: back-off, image, environment, create, start, postStart (models kuberuntime startContainer). The step
+// that is waiting for a response is stored in the worker's `start`.
 import { extend } from '../../../base/extend.ts';
 import type { Container, Pod, PodSpec } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
@@ -276,7 +276,7 @@ function namesOf({ clusterDns, args }: KubeletState, { pod, sandbox }: PodWorker
   return podNames(pod.spec ?? NO_SPEC, pod.metadata.namespace ?? '', ip, clusterDns);
 }
 
-/** The restart count of the next container: from the runtime's records, else from the API's. */
+/** Returns the next container's restart count, from the runtime's records or else from the API status. */
 function attemptOf(worker: PodWorker, view: ContainerView): number {
   const last = view.current ?? view.previous;
   if (last) return last.attempt + 1;

@@ -45,7 +45,7 @@ export interface ProbeState {
   readonly call: number;
 }
 
-/** client-go's Backoff entry of one item. */
+/** One item's entry in client-go's Backoff. */
 export interface BackoffEntry {
   readonly backoffUs: number;
   readonly updatedUs: number;
@@ -64,7 +64,7 @@ export interface ContainerView {
   readonly previous: RuntimeContainer | undefined;
   /** The resources last sent to the runtime. */
   readonly actuated: ResourceRequirements | undefined;
-  /** Why it could not be started last time: the kubelet's reason cache. */
+  /** The reason for the last failed start (the kubelet's reason cache). */
   readonly waiting: { readonly reason: string; readonly message: string } | undefined;
   readonly restartBackoff: BackoffEntry | undefined;
   readonly pullBackoff: BackoffEntry | undefined;
@@ -121,16 +121,16 @@ export interface KillProgress {
   readonly startedUs: number;
 }
 
-/** Changes of resources that a SyncPod has yet to make, memory before cpu. Immutable. */
+/** The resource updates that the current sync has yet to apply, memory before cpu. Immutable. */
 export interface ResizeProgress {
   readonly updates: readonly { readonly view: number; readonly name: 'cpu' | 'memory' }[];
 }
 
-/** Everything about one pod of this node: the pod worker, and its part of each of the kubelet's managers. */
+/** The state of one pod on this node: its pod worker, and its entries in the kubelet's managers. */
 export interface PodWorker extends Owned {
   readonly uid: string;
   readonly key: string;
-  /** The newest version that the kubelet has seen, with the resources that it has allocated. */
+  /** The newest version of the pod that the kubelet has seen, with its allocated resources. */
   pod: Pod;
   /** The pod as it is in the API. It differs from `pod` only while it requests different resources. */
   desired: Pod;
@@ -152,12 +152,12 @@ export interface PodWorker extends Owned {
   syncError: boolean;
   /** The pod has run to completion. The next sync tears it down. */
   finished: boolean;
-  /** Earliest time at which a back-off of this sync ends; 0: no back-off. */
+  /** The earliest end of any back-off hit in this sync, or 0 if there is none. */
   backoffUntilUs: number;
   requeueTimer: TimerId;
-  /** When the status is to be compared with the API's again. */
+  /** Timer for the next comparison of the cached status with the API's. */
   statusTimer: TimerId;
-  /** activeDeadlineSeconds. */
+  /** Timer for activeDeadlineSeconds. */
   deadlineTimer: TimerId;
   addedUs: number;
   sandbox: RuntimeSandbox | undefined;
@@ -165,12 +165,12 @@ export interface PodWorker extends Owned {
   oldSandboxes: readonly string[];
   containers: ContainerView[];
   volumes: VolumeView[];
-  /** Retries of volumes that could not be set up. */
+  /** The back-off for retrying volumes that failed to mount. */
   mountBackoffUs: number;
   mountTimer: TimerId;
   start: StartProgress | undefined;
   kills: KillProgress[];
-  /** Seconds that override the grace period (pods that are gone); -1: none. */
+  /** Overrides the grace period, in seconds, for pods that no longer exist in the API. -1 means no override. */
   graceOverride: number;
   /** Why the kubelet failed the pod. In the status, this overrides the containers' results. */
   failure:
@@ -223,7 +223,7 @@ export interface Call {
   readonly timeoutUs: number;
 }
 
-/** An image pull that waits for its turn. */
+/** A queued image pull. */
 export interface PullJob {
   readonly uid: string;
   readonly view: number;
@@ -309,7 +309,7 @@ export interface KubeletState {
   readonly client: ApiClient<KubeletTag>;
   readonly recorder: EventRecorder;
   readonly pods: CowRecords<PodWorker>;
-  /** Sandboxes and containers found in the runtime at the start, by pod, until their pod turns up. */
+  /** Sandboxes and containers found in the runtime at startup, by pod UID. They are held here until their pod is seen. */
   readonly found: LazyMap<string, { readonly sandboxes: readonly RuntimeSandbox[]; readonly containers: readonly RuntimeContainer[] }>;
   readonly calls: LazyMap<number, Call>;
   nextCallId: number;
@@ -332,13 +332,13 @@ export interface KubeletState {
   nodeStatusDueUs: number;
   nodeStatusSentUs: number;
   nodeStatusInFlight: boolean;
-  /** The value last reported in an event. */
+  /** The node's schedulability as last reported in an event. */
   isNodeSchedulable: boolean;
   /** The Lease's metadata, or undefined if it is not known. */
   lease: { readonly resourceVersion: string; readonly creationTimestamp: string; readonly uid: string } | undefined;
   /** Containers that have exited since the last relist. */
   exits: readonly RuntimeContainer[];
-  /** Pulls in their order; the first is under way. */
+  /** The queue of image pulls. The first is in progress. */
   pulls: readonly PullJob[];
   /** Pods whose status needs writing, with the message that caused it. One write is in flight at a time. */
   readonly statusQueue: LazyMap<string, MessageId>;
@@ -348,7 +348,7 @@ export interface KubeletState {
   resizeTimer: TimerId;
   /** Timers that clear each pressure condition. 0 if the condition is not set. */
   pressures: Readonly<Record<Pressure, TimerId>>;
-  /** When the image garbage collector first sees an image (microseconds of virtual time), by the image's reference. */
+  /** The virtual time at which the image garbage collector first sees each image, by image reference. */
   imagesSeenUs: ReadonlyMap<string, number>;
   readonly objects: LazyMap<string, CachedObject>;
   /** Pods that wait for an object. */

@@ -19,7 +19,7 @@ import { withAllocation } from './resources.ts';
 import type { KubeletState, PodWorker, StatusRetryTimer } from './state.ts';
 import { podStatusPatch } from './status-patch.ts';
 
-/** A failed write is tried again with the next sync of all statuses. */
+/** The interval of the periodic status sync, which also retries failed writes. */
 const SYNC_PERIOD_US = 10_000_000;
 
 /** Recomputes the status and queues a write if it changed. */

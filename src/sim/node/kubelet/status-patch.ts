@@ -25,7 +25,7 @@ function changedMembers(old: Members, next: Members): Record<string, Json> | und
   return changes;
 }
 
-/** One condition's changes with the merge key; undefined if there are none. */
+/** Returns one condition's changed fields with its merge key, or undefined if nothing changed. */
 function changedCondition(old: AnyCondition | undefined, next: AnyCondition): JsonObject | undefined {
   if (!old) return next as unknown as JsonObject;
   const changes = changedMembers(old as unknown as Members, next as unknown as Members);
@@ -72,7 +72,7 @@ function replaceAddresses(status: Record<string, Json>, old: PodStatus, next: Po
   status['$setElementOrder/podIPs'] = addresses;
 }
 
-/** Patch of a pod's status, with the uid as its precondition; undefined when the API has it already. */
+/** Builds a pod status patch with the UID as a precondition. Returns undefined if the API is already up to date. */
 export function podStatusPatch(uid: string, old: PodStatus, next: PodStatus): JsonObject | undefined {
   const status = changedMembers(old as unknown as Members, next as unknown as Members) ?? {};
   const isAddressGone = old.podIP !== undefined && next.podIP === undefined;

@@ -430,7 +430,7 @@ export function requestTermination(state: KubeletState, worker: PodWorker, ctx: 
   else advance(state, worker, ctx);
 }
 
-/** SyncTerminatingPod: containers first, then the sandbox and with it the network. */
+/** Stops the containers, then the sandbox and its network (models SyncTerminatingPod). */
 function syncTerminatingPod(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDeleted' | 'podFinished'): void {
   enterPhase(worker, 'terminating');
   worker.busy = true;
@@ -459,7 +459,7 @@ function syncTerminatedPod(state: KubeletState, worker: PodWorker, ctx: Context)
   if (unprepareClaims(state, worker.uid, ctx)) return;
   enterPhase(worker, 'unmounting');
   refreshStatus(state, worker, ctx, true);
-  // The real kubelet makes this status twice: as the last of SyncTerminatingPod, and as the first of SyncTerminatedPod.
+  // The real kubelet generates this status twice: at the end of SyncTerminatingPod and at the start of SyncTerminatedPod.
   for (let i = 0; i < 2; i++) recordDeadlineEvent(state, worker, ctx);
   if (unpublishVolumes(state, worker, ctx)) return;
   if (worker.volumes.some((volume) => volume.phase !== 'pending' && volume.phase !== 'unmounted')) {

@@ -150,7 +150,7 @@ export function fileVariablesOf(state: KubeletState, worker: PodWorker, { env = 
 
 // ---- files written by the kubelet ----
 
-/** Brings the files that the kubelet writes up to date, as each sync of a pod does. */
+/** Updates the files that the kubelet writes to a pod's volumes. Runs on every sync. */
 export function writeVolumes(state: KubeletState, worker: PodWorker, ctx: Context): void {
   for (const volume of worker.pod.spec?.volumes ?? NO_VOLUMES) {
     const files = filesOf(state, worker, volume);
@@ -170,7 +170,7 @@ interface Reference {
   readonly optional: boolean;
 }
 
-/** Objects whose data a volume holds. */
+/** Returns the objects whose data a volume contains. */
 export function referencesOf({ name, configMap, secret, projected }: Volume): readonly Reference[] {
   if (name.startsWith(TOKEN_VOLUME)) return [];
   return [{ configMap, secret: secret && { ...secret, name: secret.secretName } }, ...(projected?.sources ?? [])].flatMap(

@@ -43,7 +43,7 @@ export function newVolumes(pod: Pod): VolumeView[] {
 
 export const uniqueVolumeName = (driver: string, handle: string): string => `kubernetes.io/csi/${driver}^${handle}`;
 
-/** Volumes that this node needs or still has, for status.volumesInUse: they must not be detached. */
+/** Returns status.volumesInUse: the volumes that this node needs or still has mounted, and that must not be detached. */
 export function volumesInUse(state: KubeletState): readonly string[] {
   const names = new Set(state.devices.keys());
   for (const worker of state.pods.values()) {

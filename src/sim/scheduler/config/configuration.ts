@@ -1,4 +1,4 @@
-// KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1): read, defaulted, validated, turned into profiles.
+// Parses, defaults and validates a KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1), and builds its profiles.
 import type { Json } from '../../api/generated/types.ts';
 import type { FieldError } from '../../api/meta.ts';
 import type { Framework } from '../framework/framework.ts';
@@ -18,7 +18,7 @@ export interface SchedulerProfile {
 
 export interface SchedulerConfiguration {
   readonly profiles: readonly SchedulerProfile[];
-  /** 0: adapts to the size of the cluster. */
+  /** 0 adapts the percentage to the size of the cluster. */
   readonly percentageOfNodesToScore: number;
   readonly podInitialBackoffSeconds: number;
   readonly podMaxBackoffSeconds: number;
@@ -53,7 +53,7 @@ function readProfile(field: Field, only: boolean): SchedulerProfile {
 function readProfiles(root: Field): readonly SchedulerProfile[] {
   const list = root.child('profiles');
   const items = list.items();
-  // Without profiles there is the default one, as if an empty one had been written.
+  // If no profiles are given, use one default profile.
   if (items.length === 0) return [readProfile(list, true)];
   const profiles = items.map((item) => readProfile(item, items.length === 1));
   const indexOf = new Map<string, number>();

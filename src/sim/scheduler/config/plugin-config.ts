@@ -169,7 +169,7 @@ function interPodAffinity(args: Field): InterPodAffinityArgs {
 const FIELD_OPERATORS = ['In', 'NotIn'] as const;
 const NODE_OPERATORS = [...FIELD_OPERATORS, 'Exists', 'DoesNotExist', 'Gt', 'Lt'] as const;
 
-/** Only the shape that the matching code relies on; the values are those of a pod's own node affinity. */
+/** Checks only the structure that the matching code relies on. The values follow the same rules as a pod's node affinity. */
 function checkTerm(term: Field): void {
   term.allow('matchExpressions', 'matchFields');
   for (const requirement of term.child('matchExpressions').items()) {

@@ -7,7 +7,7 @@ import type { EnabledPlugin, PluginSet } from '../profile.ts';
 import { EXTENSION_POINTS, pluginSetOf, implementsPoint } from '../profile.ts';
 import type { Field } from './reader.ts';
 
-/** Extension points that the configuration knows and none of the built-in plugins uses by itself. */
+/** Extension points that are valid in the configuration but that no built-in plugin implements separately. */
 const OTHER_POINTS = ['reserve', 'permit', 'postBind'] as const;
 
 interface Choice {
@@ -43,7 +43,9 @@ function readChoice(field: Field): Choice {
   return { enabled, disabled: new Set(disabled) };
 }
 
-/** Defaults keep their places; those named again take the new weight, others come after. */
+/**
+ * Merges the multiPoint list with the defaults. Default plugins keep their position but take any new weight; other plugins are appended.
+ */
 function mergeMultiPoint({ enabled, disabled }: Choice): readonly EnabledPlugin[] {
   const defaults = disabled.has('*') ? [] : PLUGINS.filter(({ name }) => !disabled.has(name));
   const kept = defaults.map(({ name, weight }) => enabled.find((plugin) => plugin.name === name) ?? { name, weight });
@@ -72,7 +74,7 @@ function expand(point: ExtensionPoint, multiPoint: readonly EnabledPlugin[], cho
     ...fromMulti.filter((plugin) => !isExplicitlyEnabled(plugin)),
     ...choice.enabled.filter((plugin) => !isInMulti(plugin)),
   ];
-  // A weight of zero means one: a plugin is switched off by disabling it.
+  // A weight of zero defaults to one. To turn a plugin off, it must be disabled.
   return ordered.map(({ name, weight }) => ({ name, weight: weight || 1 }));
 }
 

@@ -1,5 +1,4 @@
-// Reads untyped configuration into typed values and notes everything that is wrong, with paths and in the words of
-// apimachinery's field errors.
+// Parses untyped configuration into typed values, collecting errors in the format of apimachinery's field errors.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json } from '../../api/generated/types.ts';
 import type { FieldError } from '../../api/meta.ts';

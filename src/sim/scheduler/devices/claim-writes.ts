@@ -1,5 +1,5 @@
-// The binding cycle's writes to claims. Others write to them as well (pods that share one reserve it at the same time), so a
-// conflict is no failure: the claim is read again and the write made anew (models bindClaim).
+// The binding cycle's writes to ResourceClaims (models bindClaim). Pods that share a claim may reserve it concurrently, so after a conflict
+// the claim is reread and the write is retried.
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';

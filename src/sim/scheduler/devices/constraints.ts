@@ -10,10 +10,10 @@ import { qualifiedParts } from '../../api/cel/device.ts';
 import type { PlacedDevice } from './inventory.ts';
 
 export interface Constraint {
-  /** Empty: for all requests of the claim. */
+  /** The requests that the constraint applies to. Empty means all requests of the claim. */
   readonly requests: readonly string[];
   readonly attribute: string;
-  /** The values must be the same, or all different. */
+  /** True if the values must all match; false if they must all differ. */
   readonly isSame: boolean;
 }
 
@@ -24,7 +24,7 @@ export function constraintsOf(constraints: readonly DeviceConstraint[]): readonl
   });
 }
 
-/** The value as text; attributes of different types are never the same. */
+/** Returns an attribute's value as text, such that values of different types never compare equal. */
 function valueOf({ driver, device }: PlacedDevice, attribute: string): string | undefined {
   const [domain, name] = qualifiedParts(attribute, driver);
   const found: DeviceAttribute | undefined = device.attributes?.[attribute] ?? (domain === driver ? device.attributes?.[name] : undefined);

@@ -25,7 +25,7 @@ export function countersLeft(pools: readonly Pool[], allocated: ReadonlySet<stri
   return left;
 }
 
-/** Whether there is enough for one more device besides those that were chosen. */
+/** Whether the counters allow one more device in addition to those already chosen. */
 export function hasCounters(left: Counters, chosen: readonly PlacedDevice[], { driver, pool, device }: PlacedDevice): boolean {
   return consumedCounters(`${driver}/${pool}`, device).every(([name, amount]) => {
     let rest = left.get(name) ?? 0;

@@ -1,4 +1,4 @@
-// Which devices a node can use, as the ResourceSlices tell (models structured/internal pools).
+// Finds the devices that a node can use from the ResourceSlices (models structured/internal pools).
 import { byKey } from '../../../base/order.ts';
 import type { CounterSet, Device, Node, NodeSelector, ResourceSlice } from '../../api/generated/types.ts';
 import { matchesNodeSelector } from '../../api/selectors.ts';
@@ -15,7 +15,7 @@ export interface PlacedDevice {
 }
 
 export interface Pool {
-  /** `gpu.example.com/node-1` */
+  /** The driver and pool name, such as `gpu.example.com/node-1`. */
   readonly id: string;
   /** The driver has not published all slices yet, so nothing is allocated from this pool. */
   readonly isIncomplete: boolean;
@@ -49,7 +49,7 @@ export interface Inventory {
   readonly shared: readonly Pool[];
 }
 
-/** Lists of slices stay the same objects until a slice changes. */
+/** Cached by slice list, which stays the same object until a slice changes. */
 const inventories = new WeakMap<readonly ResourceSlice[], Inventory>();
 
 export function inventoryOf(slices: readonly ResourceSlice[]): Inventory {
@@ -68,7 +68,7 @@ export function inventoryOf(slices: readonly ResourceSlice[]): Inventory {
   return inventory;
 }
 
-/** The pools of all slices, each as its newest generation has it, sorted by name. */
+/** Groups slices into pools sorted by name, using only each pool's newest generation. */
 function poolsOf(slices: readonly ResourceSlice[]): readonly Pool[] {
   const byPool = new Map<string, ResourceSlice[]>();
   for (const slice of slices) {

@@ -1,11 +1,11 @@
-// The claims of a pod as the scheduler knows them.
+// Looks up a pod's ResourceClaims in the scheduler's caches.
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyFor } from '../../api/meta.ts';
 import { claimOf, resourceClaimOwnerError, notCreatedYet } from '../../api/resource-claims.ts';
 import type { Listers } from '../listers.ts';
 import type { AssumedClaims } from './assumed-claims.ts';
 
-/** All claims that the pod needs, or why it has to wait for one of them. */
+/** Returns the pod's claims, or a message that says why one is not ready. */
 export function claimsOfPod(pod: Pod, listers: Listers, assumed?: AssumedClaims): readonly ResourceResourceClaim[] | string {
   const claims: ResourceResourceClaim[] = [];
   for (const entry of pod.spec?.resourceClaims ?? []) {

@@ -1,4 +1,4 @@
-// The record of one attempt to schedule a pod: the decision, and on request the whole table behind it. Plain data.
+// The record of one scheduling attempt: the decision and, on request, the filter and score tables behind it. Plain data.
 import type { ApiObject } from '../../api/meta.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { Code } from './status.ts';
@@ -9,7 +9,7 @@ export interface PluginResult {
   readonly message?: string;
 }
 
-/** One plugin's PreFilter. `nodes`: it narrows the search to these. */
+/** One plugin's PreFilter result. If `nodes` is set, the search is limited to those nodes. */
 export interface PreFilterRow extends PluginResult {
   readonly nodes?: readonly string[];
 }
@@ -41,13 +41,13 @@ export interface ScoreTerm {
 /** How a plugin turns raw scores into 0 … 100. */
 export type Normalization = 'none' | 'byMax' | 'byMaxReversed' | 'minMax' | 'fewestPods';
 
-/** One row of the filter matrix: every Filter plugin by itself, and what the scheduler reports. */
+/** One row of the filter matrix: each Filter plugin's own verdict, and the result that the scheduler reports. */
 export interface FilterRow {
   readonly node: string;
   readonly plugins: Readonly<Record<string, FilterVerdict>>;
-  /** The first failing plugin, nominated pods counted in; absent when the node is feasible. */
+  /** The first plugin that rejected the node, taking nominated pods into account. Absent if the node is feasible. */
   readonly first?: NodeRejection;
-  /** Nominated pods of equal or higher priority that were counted in. */
+  /** The nominated pods of equal or higher priority that were taken into account. */
   readonly nominated?: readonly string[];
   /** The conflicts, by rejecting plugin. */
   readonly why?: Readonly<Record<string, readonly FilterConflict[]>>;
@@ -99,7 +99,7 @@ export interface PreemptionDetail {
 export interface PreemptionOutcome {
   readonly status: Code;
   readonly message: string;
-  /** The answers of the PostFilter plugins, in order. */
+  /** The results of the PostFilter plugins, in order. */
   readonly plugins: readonly PluginResult[];
   readonly nominated?: Victims;
   readonly tied: number;
@@ -117,7 +117,7 @@ export interface AttemptDetail {
     readonly message?: string;
     readonly nodes?: readonly string[];
   };
-  /** Absent when PreFilter refused the pod. */
+  /** Absent if PreFilter rejected the pod. */
   readonly filter?: readonly FilterRow[];
   readonly feasible: readonly string[];
   readonly preScore?: readonly PluginResult[];
@@ -127,7 +127,7 @@ export interface AttemptDetail {
   readonly columns?: readonly ScoreColumnHead[];
   /** The volume writes that would precede the binding, for each feasible node that needs any. */
   readonly preBind?: Readonly<Record<string, readonly BindWrite[]>>;
-  /** All nodes with the highest total, in the order in which they were looked at. */
+  /** All nodes with the highest total, in evaluation order. */
   readonly best: readonly string[];
 }
 
@@ -136,7 +136,7 @@ export interface Attempt {
   readonly pod: string;
   readonly uid: string;
   readonly outcome: 'scheduled' | 'unschedulable' | 'noNodes' | 'error';
-  /** The chosen node, its total where nodes were scored, and the best of the others. */
+  /** The chosen node. If nodes were scored, `total` is its score and `runnerUp` is the next best node. */
   readonly node?: string;
   readonly total?: number;
   readonly runnerUp?: { readonly node: string; readonly total: number };
@@ -152,7 +152,7 @@ export interface Attempt {
   readonly fitError?: string;
   /** Message of the FailedScheduling event and of the PodScheduled condition. */
   readonly message?: string;
-  /** Plugins that refused some node, or the pod: only events that concern them wake the pod. */
+  /** The plugins that rejected the pod or any node. Only events that these plugins register can requeue the pod. */
   readonly unschedulablePlugins: readonly string[];
   readonly preemption?: PreemptionOutcome;
   readonly detail?: AttemptDetail;
@@ -176,7 +176,7 @@ export interface Candidate extends Victims {
   readonly earliestStartUs: number | undefined;
 }
 
-/** A write to the API server that a binding cycle makes, in order. */
+/** One of the API writes that a binding cycle makes in sequence. */
 export interface BindWrite {
   readonly verb: 'create' | 'update';
   /** Plural of the resource, and its subresource: `pods/binding` for the binding itself. */

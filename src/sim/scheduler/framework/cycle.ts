@@ -40,13 +40,13 @@ export class Cycle implements PostFilterContext {
   readonly preScoreRows: PluginResult[] = [];
   /** Names of the plugins that narrowed the search. */
   readonly narrowedBy: string[] = [];
-  /** Nodes worth looking at; undefined: all. */
+  /** The nodes to evaluate. Undefined means all nodes. */
   candidates: ReadonlySet<string> | undefined = undefined;
-  /** Refused nodes in the order in which they were looked at. */
+  /** Rejected nodes, in evaluation order. */
   readonly refused: NodeInfo[] = [];
   readonly refusals: Status[] = [];
   private readonly counts = new Map<Status, number>();
-  // Nodes are mostly refused for the same reason many times in a row.
+  // Consecutive nodes are usually rejected for the same reason, so count them in runs.
   private lastRefusal: Status | undefined = undefined;
   private lastCount = 0;
   private memo: PodMemo | undefined = undefined;
@@ -69,7 +69,7 @@ export class Cycle implements PostFilterContext {
     this.detail = detail;
   }
 
-  /** RunPreFilterPlugins. Returns why the pod cannot be scheduled at all, if so. */
+  /** Models RunPreFilterPlugins. Returns a status if the pod cannot be scheduled on any node. */
   runPreFilter(): Status | undefined {
     let refusal: Status | undefined;
     for (const entry of this.framework.preFilter) {
@@ -95,7 +95,7 @@ export class Cycle implements PostFilterContext {
     return refusal;
   }
 
-  /** RunFilterPlugins: the first refusal, in the profile's order. */
+  /** Models RunFilterPlugins. Returns the first rejection, in the profile's plugin order. */
   runFilters(node: NodeInfo): Status | undefined {
     const { filters, pod, handle } = this;
     for (const filter of filters) {
@@ -132,7 +132,7 @@ export class Cycle implements PostFilterContext {
     return why;
   }
 
-  /** Nominated pods that count on that node: of equal or higher priority, and not the pod itself. */
+  /** Returns the other pods nominated to a node that have equal or higher priority. */
   nominatedOn(nodeName: string): readonly PodInfo[] {
     const nominated = this.handle.nominated.podsFor(nodeName);
     if (nominated.length === 0) return NO_PODS;
@@ -199,7 +199,7 @@ export class Cycle implements PostFilterContext {
     this.lastCount++;
   }
 
-  /** How many nodes were refused for which reason. */
+  /** Returns the number of rejected nodes per status. */
   rejectionCounts(): ReadonlyMap<Status, number> {
     this.flushCount();
     return this.counts;
@@ -233,7 +233,7 @@ export class Cycle implements PostFilterContext {
     return index < 0 ? this.absent : this.refusals[index];
   }
 
-  /** RunPostFilterPlugins: the first success ends it; otherwise all reasons are joined. */
+  /** Models RunPostFilterPlugins. Stops at the first success; otherwise joins all the reasons. */
   runPostFilter(): PreemptionOutcome {
     const plugins: PluginResult[] = [];
     const reasons: string[] = [];

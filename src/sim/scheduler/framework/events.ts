@@ -64,7 +64,7 @@ export interface ClusterEvent {
 /** Whether this change may make `pod` schedulable. `before` is absent for additions, `after` for deletions. */
 export type HintFunction = (pod: Pod, before: ApiObject | undefined, after: ApiObject | undefined, listers: Listers) => boolean;
 
-/** A plugin's registration (EventsToRegister): without a hint every such event wakes the pods that it refused. */
+/** An event that a plugin registers for (EventsToRegister). Without a hint, every such event requeues the pods that the plugin rejected. */
 export interface EventRegistration {
   readonly resource: EventResource;
   readonly action: number;

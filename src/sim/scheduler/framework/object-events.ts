@@ -1,5 +1,5 @@
-// Which cluster events a change of a pod or node amounts to (framework.PodSchedulingPropertiesChange and
-// NodeSchedulingPropertiesChange): only what plugins can care about.
+// Converts pod and node changes to the cluster events that plugins care about (models framework.PodSchedulingPropertiesChange and
+// NodeSchedulingPropertiesChange).
 import type { Node, Pod } from '../../api/generated/types.ts';
 import { podInfoOf } from '../pod-info.ts';
 import type { ClusterEvent, EventResource } from './events.ts';
@@ -38,7 +38,7 @@ export function podUpdateEvents(before: Pod, after: Pod): readonly ClusterEvent[
   return events;
 }
 
-/** Events of a changed node; none when nothing changed that a plugin looks at (a heartbeat). */
+/** Returns the events for a node update, or none if no property that plugins use has changed, as in a heartbeat. */
 export function nodeUpdateEvents(before: Node, after: Node): readonly ClusterEvent[] {
   const events: ClusterEvent[] = [];
   const add = (action: number, label: string) => events.push({ resource: 'Node', action, label });
@@ -55,7 +55,7 @@ export function nodeUpdateEvents(before: Node, after: Node): readonly ClusterEve
   return events;
 }
 
-/** The event of an object that came or went: `NodeAdd`, `AssignedPodDelete`. */
+/** Builds the event for an added, deleted or updated object, such as `NodeAdd` or `AssignedPodDelete`. */
 export function objectEvent(resource: EventResource, change: 'Add' | 'Delete' | 'Update'): ClusterEvent {
   const action = change === 'Add' ? Action.Add : change === 'Delete' ? Action.Delete : Action.UpdateOther;
   return { resource, action, label: `${resource}${change}` };

@@ -1,5 +1,5 @@
-// The one interface of a scheduler plugin. A plugin implements the extension points it needs; a new one is a file in
-// plugins/ and a line in plugins/index.ts. Plugins are pure: they read the cluster through the handle and answer.
+// The scheduler plugin interface. A plugin implements only the extension points it needs. To add one, add a file in plugins/ and a line in
+// plugins/index.ts. Plugins are pure: they read the cluster through the handle and return results.
 import type { Pod } from '../../api/generated/types.ts';
 import type { SchedulerCache } from '../cache.ts';
 import type { AssumedClaims } from '../devices/assumed-claims.ts';
@@ -33,10 +33,10 @@ export interface Handle {
 }
 
 export interface PreFilterResult<F> {
-  /** undefined: success; Skip: this plugin has nothing to do for this pod, its Filter is not run. */
+  /** Undefined means success. Skip means that the plugin's Filter is not run for this pod. */
   readonly status?: Status;
   readonly state?: F;
-  /** Only these nodes are worth looking at. */
+  /** If set, only these nodes are evaluated. */
   readonly nodes?: ReadonlySet<string>;
 }
 
@@ -63,20 +63,20 @@ export interface PostFilterContext {
   readonly handle: Handle;
   readonly pod: PodInfo;
   readonly tieBreaker: TieBreaker;
-  /** Whether the whole comparison is wanted, not only the answer. */
+  /** Whether to record the full comparison of candidates, not just the result. */
   readonly detail: boolean;
   /** Whether that plugin's PreFilter ran. */
   preFilterRan(plugin: string): boolean;
-  /** Nodes that were refused with that code, in the order in which they were looked at. */
+  /** Returns the nodes rejected with this code, in evaluation order. */
   rejectedNodes(code: Code): readonly NodeInfo[];
   /** Returns the cached victims for an unchanged node; undefined if the result depends on more than the pod's spec and the node. */
   rememberedVictims(node: NodeInfo): Candidate | Status | undefined;
   rememberVictims(node: NodeInfo, answer: Candidate | Status): void;
-  /** Why the node was refused. */
+  /** Returns the reason that the node was rejected. */
   rejectionOf(nodeName: string): Status | undefined;
-  /** Filters once more, nominated pods of equal or higher priority counted in. */
+  /** Runs the filters again, including nominated pods of equal or higher priority. */
   filter(node: NodeInfo): Status | undefined;
-  /** Simulates that a pod joins or leaves `node`, which must be a copy. Exact inverses. */
+  /** Simulates adding a pod to `node` or removing it. `node` must be a copy. The two methods are exact inverses. */
   addPod(added: PodInfo, node: NodeInfo): void;
   removePod(removed: PodInfo, node: NodeInfo): void;
 }
@@ -97,11 +97,11 @@ export interface Plugin<F = unknown, S = unknown> {
   less?(a: SortablePod, b: SortablePod): boolean;
 
   preFilter?(handle: Handle, pod: PodInfo): PreFilterResult<F>;
-  /** PreFilter extensions: `added` is now, or no longer, on `node`. The two must be exact inverses of each other. */
+  /** PreFilter extensions, which update the state when a pod is added to or removed from `node`. They must be exact inverses. */
   addPod?(state: F, handle: Handle, pod: PodInfo, added: PodInfo, node: NodeInfo): void;
   removePod?(state: F, handle: Handle, pod: PodInfo, removed: PodInfo, node: NodeInfo): void;
   filter?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): Status | undefined;
-  /** Filter looks at nothing but the pod's spec and the node with its pods, so that its answer holds until they change. */
+  /** True if Filter depends only on the pod's spec and on the node and its pods, so that its result can be cached. */
   readonly nodeLocal?: true;
   /** Like `nodeLocal`, for Score: the raw score is valid until the node or its pods change. */
   readonly scoreNodeLocal?: true;
@@ -136,7 +136,7 @@ export interface Plugin<F = unknown, S = unknown> {
   readonly events?: readonly EventRegistration[];
 }
 
-/** DefaultNormalizeScore: the highest becomes 100; reversed, the highest becomes 0. */
+/** Scales scores so that the highest becomes 100, or 0 if `reverse` is set (DefaultNormalizeScore). */
 export function normalizeByMax(scores: Float64Array, reverse: boolean): void {
   let max = 0;
   for (let i = 0; i < scores.length; i++) max = Math.max(max, scores[i] ?? 0);

@@ -13,12 +13,12 @@ export function status(plugin: string, code: Code, ...reasons: readonly string[]
   return { code, reasons, plugin };
 }
 
-/** Preemption or an event may help: the node could take the pod if pods left it. */
+/** A rejection that preemption or a cluster event may resolve. */
 export function unschedulable(plugin: string, ...reasons: readonly string[]): Status {
   return { code: 'Unschedulable', reasons, plugin };
 }
 
-/** Removing pods cannot help. */
+/** A rejection that preemption cannot resolve. */
 export function unresolvable(plugin: string, ...reasons: readonly string[]): Status {
   return { code: 'UnschedulableAndUnresolvable', reasons, plugin };
 }

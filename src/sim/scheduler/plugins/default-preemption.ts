@@ -22,7 +22,10 @@ function isTerminatingByPreemption(info: PodInfo): boolean {
   return condition?.status === 'True' && condition.reason === 'PreemptionByScheduler';
 }
 
-/** PodEligibleToPreemptOthers: why the pod must not preempt now. A victim on its nominated node may still be leaving. */
+/**
+ * Returns the reason why the pod may not preempt now, such as a victim still terminating on its nominated node
+ * (PodEligibleToPreemptOthers).
+ */
 function ineligible(context: PostFilterContext): string | undefined {
   const { spec, status } = context.pod.pod;
   if (spec?.preemptionPolicy === 'Never') return NEVER;
@@ -53,7 +56,7 @@ function victimsOn(
   return answer;
 }
 
-/** DryRunPreemption: nodes from a random start until there are enough candidates, one of them within the budgets. */
+/** Tries nodes from a random offset until there are enough candidates, at least one of which violates no budget (DryRunPreemption). */
 function dryRun(context: PostFilterContext, nodes: readonly NodeInfo[], enough: number): DryRun {
   const budgets = context.handle.listers.list('poddisruptionbudgets');
   const offset = context.tieBreaker.startOffset(nodes.length);

@@ -162,7 +162,7 @@ function rank(state: DeviceState, node: string): number {
 
 // ---- queueing hints ----
 
-/** A claim of the pod has changed, or devices of another one are free. */
+/** Whether one of the pod's claims changed, or another claim released its devices. */
 function claimMayHelp(pod: Pod, before: ApiObject | undefined, after: ApiObject | undefined, listers: Listers): boolean {
   const claims = claimsOfPod(pod, listers);
   if (typeof claims === 'string') return false;
@@ -186,7 +186,7 @@ const EVENTS: readonly EventRegistration[] = [
   { resource: 'ResourceSlice', action: Action.Add | Action.UpdateOther },
 ];
 
-/** Models DynamicResources: the claims of a pod are allocated for the node that it gets. */
+/** Models DynamicResources: allocates devices for a pod's claims on the chosen node. */
 export const dynamicResources: Plugin<DeviceState, DeviceState | undefined> = {
   name: NAME,
   events: EVENTS,

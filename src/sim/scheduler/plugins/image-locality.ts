@@ -2,7 +2,7 @@ import type { Plugin } from '../framework/plugin.ts';
 import { MAX_NODE_SCORE } from '../framework/plugin.ts';
 
 const MIB = 1024 * 1024;
-/** Below this an image is pulled so fast that it does not matter. */
+/** Images smaller than this pull so quickly that they do not affect the score. */
 const MIN_THRESHOLD_BYTES = 23 * MIB;
 const MAX_CONTAINER_THRESHOLD_BYTES = 1000 * MIB;
 
@@ -19,8 +19,8 @@ function normalizedImageName(name: string): string {
 }
 
 /**
- * Models ImageLocality: bytes of the pod's images that the node has, each scaled by the share of nodes that have it
- * (against hot spots), between 23 MiB and 1000 MiB per container mapped to 0 … 100.
+ * Models ImageLocality: sums the sizes of the pod's images that the node has, each scaled by the fraction of nodes that have it, to avoid
+ * hot spots. The range from 23 MiB to 1000 MiB per container maps to 0 … 100.
  */
 export const imageLocality: Plugin<undefined, Images> = {
   name: 'ImageLocality',

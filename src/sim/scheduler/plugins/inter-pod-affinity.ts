@@ -54,7 +54,7 @@ function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, labelsOf: N
   return terms.length > 0 && terms.every((term) => incomingTermMatches(term, pod, labelsOf));
 }
 
-/** Groups of running pods that some of the terms may be about: those of the named namespaces, or all. */
+/** Returns the pod groups that the terms could match: those in the named namespaces, or all groups. */
 function groupsFor(handle: Handle, terms: readonly AffinityTerm[]): readonly PodGroup[] {
   const groups = handle.cache.groups();
   if (terms.some((term) => !term.namespaceSelector.nothing)) return [...groups.all()];
@@ -92,7 +92,7 @@ function preFilter(handle: Handle, pod: PodInfo): PreFilterResult<AffinityState>
   return { state };
 }
 
-/** A pod joins (+1) or leaves (−1) a node in a simulation. */
+/** Updates the counts when preemption simulates adding (+1) or removing (−1) a pod. */
 function update(state: AffinityState, pod: PodInfo, changed: PodInfo, { slot }: NodeInfo, delta: 1 | -1): void {
   for (const term of changed.requiredAntiAffinity) {
     if (matches(term, pod, state.namespaceLabels)) state.existingAntiAffinity.add(term.topologyKey, slot, delta);
@@ -240,7 +240,7 @@ function nodeChangeMayHelp(pod: Pod, before: Node | undefined, after: Node | und
   return requiredAntiAffinity.some((term) => before === undefined || (value(before, term) !== undefined && domainChanged(term)));
 }
 
-/** Models InterPodAffinity: required terms of both sides filter, preferred terms of both sides score. */
+/** Models InterPodAffinity: filters by required terms and scores by preferred terms, of both the incoming and the existing pods. */
 export function interPodAffinity(args: InterPodAffinityArgs): Plugin<AffinityState, TermCounts> {
   return {
     name: NAME,

@@ -25,7 +25,7 @@ function namesIn(term: NodeSelectorTerm): ReadonlySet<string> | undefined {
   return names;
 }
 
-/** If every alternative names its nodes, only those need to be looked at. */
+/** If every term names its nodes, limits the search to those nodes. */
 function narrow(terms: readonly NodeSelectorTerm[]): PreFilterResult<undefined> {
   const all = new Set<string>();
   for (const term of terms) {
@@ -57,7 +57,7 @@ function invalidTermErrors(terms: readonly PreferredSchedulingTerm[]): readonly 
   );
 }
 
-/** Models NodeAffinity: nodeSelector and required terms filter; weights of preferred terms that match add up. */
+/** Models NodeAffinity: filters by nodeSelector and required terms, and scores by summing the weights of matching preferred terms. */
 export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<undefined, readonly PreferredSchedulingTerm[]> {
   const addedRequired = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const addedPreferred = addedAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];

@@ -40,7 +40,7 @@ function volumeOfClaim(listers: Listers, claim: PersistentVolumeClaim, into: Att
   else if (volume.spec?.csi) into.set(`${volume.spec.csi.driver}/${volume.spec.csi.volumeHandle}`, volume.spec.csi.driver);
 }
 
-/** Adds the pod's attachable volumes. Returns what is wrong with a claim of a new pod. */
+/** Adds the pod's attachable volumes to `into`. For a new pod, returns a status if one of its claims is unusable. */
 function collect(listers: Listers, pod: Pod, isNew: boolean, into: AttachableVolumes): Status | undefined {
   for (const { name, ephemeral } of claimsOfPod(pod)) {
     const claim = findClaim(listers, pod, name);

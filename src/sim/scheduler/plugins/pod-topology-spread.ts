@@ -22,7 +22,7 @@ const CONSTRAINTS_VIOLATED = unschedulable(NAME, "node(s) didn't match pod topol
 const NONE_IGNORED = { ignored: undefined, count: 0 };
 const MISSING_LABEL = unresolvable(NAME, "node(s) didn't match pod topology spread constraints (missing required label)");
 
-/** Matching pods per domain of one constraint. Domains without an eligible node are not there. */
+/** The number of matching pods in each domain of a constraint. Domains without an eligible node are excluded. */
 interface DomainCounts {
   readonly constraint: SpreadConstraint;
   readonly topology: Topology;
@@ -111,7 +111,7 @@ function collisions({ perConstraint }: SpreadState, node: NodeInfo): readonly Fi
   });
 }
 
-/** A pod joins or leaves a node in a simulation. */
+/** Updates the counts when preemption simulates adding or removing a pod. */
 function update(state: SpreadState, pod: PodInfo, changed: PodInfo, node: NodeInfo, delta: 1 | -1): void {
   if (changed.namespace !== pod.namespace) return;
   if (
@@ -137,7 +137,7 @@ interface ScoredConstraint {
   readonly topologyKey: string;
   readonly maxSkew: number;
   readonly topology: Topology;
-  /** The domain is the node itself: `counts` is by slot, not by domain. */
+  /** True if each node is its own domain, in which case `counts` is indexed by slot. */
   readonly isPerNode: boolean;
   /** Matching pods. */
   readonly counts: Int32Array;
@@ -147,7 +147,7 @@ interface ScoredConstraint {
 
 interface ScoreState {
   readonly constraints: readonly ScoredConstraint[];
-  /** By slot: 1 for nodes that lack a label and get no score. Undefined: there are none. */
+  /** By slot, 1 for nodes that lack a topology label and so get no score. Undefined if there are no such nodes. */
   readonly ignored: Uint8Array | undefined;
 }
 
@@ -291,7 +291,7 @@ function nodeChangeMayHelp(pod: Pod, before: Node | undefined, after: Node | und
   return (changed || taintsChanged) && (hasAll(before) || hasAll(after));
 }
 
-/** Whether a pod that came, went or changed its labels now counts for a constraint, or no longer. */
+/** Whether an added, deleted or relabelled pod changes the count for any constraint. */
 function podChangeMayHelp(
   pod: Pod,
   before: Pod | undefined,

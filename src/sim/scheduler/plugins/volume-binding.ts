@@ -48,7 +48,7 @@ export interface VolumeState {
   readonly unbound: readonly PersistentVolumeClaim[];
   /** By class: volumes that unbound claims could take. */
   readonly volumes: ReadonlyMap<string, readonly PersistentVolume[]>;
-  /** By node: what Filter found. */
+  /** Filter's volume decisions, by node. */
   readonly decisions: Map<string, PodVolumes>;
 }
 
@@ -122,7 +122,7 @@ function checkProvisions(
   return {};
 }
 
-/** Static volumes for as many claims as possible, the smallest that fits each; the rest is to be provisioned. */
+/** Matches each claim to the smallest existing volume that fits. Unmatched claims need provisioning. */
 function findVolumes(handle: Handle, state: VolumeState, node: NodeInfo): VolumeMatch {
   const bind: { claim: PersistentVolumeClaim; volume: PersistentVolume }[] = [];
   const provision: PersistentVolumeClaim[] = [];
@@ -168,7 +168,7 @@ function filter(handle: Handle, state: VolumeState, node: NodeInfo): Status | un
   const bound = boundProblem(handle, state.bound, node);
   const found = state.unbound.length === 0 ? { volumes: NOTHING_TO_BIND } : findVolumes(handle, state, node);
   if (found.error !== undefined) return status(NAME, 'Error', found.error);
-  // Reported in this order, whatever was found first.
+  // Reasons are reported in this fixed order, not in the order in which they were found.
   const reasons = [NODE_CONFLICT, BIND_CONFLICT, NOT_ENOUGH_SPACE, VOLUME_MISSING].filter(
     (reason) => reason === bound || reason === found.reason,
   );
@@ -258,7 +258,7 @@ export const volumeBinding: Plugin<VolumeState> = {
         return reason === undefined ? [] : [collision('boundVolume', claim, reason)];
       })
       .concat(unboundProblem(handle, state, node)),
-  // Scoring by storage capacity is behind a gate that is off.
+  // The feature gate for scoring by storage capacity is off.
   preScore: () => SKIP,
   score: () => 0,
   preBind: (state, _pod, node) => preBind(state, node),

@@ -16,7 +16,7 @@ const READ_WRITE_ONCE_POD_CONFLICT = unschedulable(
 interface State {
   /** ReadWriteOncePod claims of the pod. */
   readonly exclusiveClaims: ReadonlySet<string>;
-  /** How many of them are in use by others, anywhere. */
+  /** The number of those claims that other pods are using, on any node. */
   conflicts: number;
 }
 

@@ -37,7 +37,7 @@ function rejectWith(reason: string): Status {
   return unresolvable(NAME, reason);
 }
 
-/** The claim's volume; undefined while it waits for a consumer, or a refusal. */
+/** Returns the claim's volume, undefined if the claim is waiting for its first consumer, or a rejection status. */
 function volumeOf({ listers }: Handle, key: string): PersistentVolume | Status | undefined {
   const name = key.slice(key.indexOf('/') + 1);
   if (name === '') return rejectWith('PersistentVolumeClaim had no name');
