@@ -17,7 +17,7 @@ interface DatabaseOptions<S extends DBSchema> {
   readonly version: number;
   readonly stores: StoreNames<S>[];
   upgrade(db: IDBPDatabase<S>, oldVersion: number): void;
-  /** Reports what happens between transactions; undefined when a blocked upgrade has gone through. */
+  /** Reports a problem that occurs outside a transaction. Called with undefined when a blocked upgrade completes. */
   onProblem(problem: SaveProblem | undefined): void;
   /** The database was deleted, for example by clearing the site's data. */
   onCleared(): void;
@@ -44,7 +44,7 @@ export class Database<S extends DBSchema> {
     try {
       result = await work(transaction);
     } catch (error) {
-      // A request of an aborted transaction only reports the abort; the transaction has the cause.
+      // Prefer the transaction's error, because a request in an aborted transaction reports only the abort.
       if (transaction.error) throw transaction.error;
       transaction.abort();
       throw error;

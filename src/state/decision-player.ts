@@ -1,4 +1,4 @@
-// Playback of a scheduling decision's picture. While the picture fills the stage, the page's transport steps it instead of the cluster.
+// Playback of a scheduling decision. While its picture fills the stage, the playback controls step it instead of the cluster.
 import { create } from 'zustand';
 
 interface DecisionControls {

@@ -1,4 +1,4 @@
-// The demo of the open cluster. It is saved with the session, but the worker knows nothing of it.
+// The demo of the open cluster. It is saved with the session, but never sent to the worker.
 import { create } from 'zustand';
 import { isQuiet } from '../protocol/index.ts';
 import type { SavedDemo, SavedSession } from '../protocol/index.ts';
@@ -10,7 +10,7 @@ export interface DemoState {
   readonly demo: SavedDemo;
   /** The last stop that was shown, and the playhead's position there. */
   readonly stop: (Cursor & { readonly position: number }) | undefined;
-  /** The playhead is on its way to or through the chapter in `stop`. */
+  /** Whether the playhead is moving to or through the chapter in `stop`. */
   readonly isDriving: boolean;
 }
 
@@ -30,15 +30,15 @@ export function withDemo(session: SavedSession, demo: SavedDemo = useDemo.getSta
   return demo.marks.length > 0 || demo.prepared || demo.title ? { ...session, demo } : session;
 }
 
-/** Returns the session as others should get it: without the detour, if there is one. */
+/** Returns the session for sharing, without any detour. */
 export function withoutDetour(session: SavedSession): SavedSession {
   const { demo } = session;
   return demo?.prepared ? withDemo(demo.prepared, { ...demo, prepared: undefined }) : session;
 }
 
 /**
- * Call before a change is sent to the worker. If the change would alter a demo that is being presented, or discard chapters that are
- * still to come, the session is set aside and a detour begins.
+ * Call before sending a change to the worker. If the change would alter a demo that is being presented, or discard upcoming chapters, this
+ * stashes the session and starts a detour.
  */
 export function protectDemo(change: 'read' | 'write' | 'undo'): void {
   const { demo, stop } = useDemo.getState();
@@ -48,12 +48,12 @@ export function protectDemo(change: 'read' | 'write' | 'undo'): void {
   const discardsActions = position < endPosition && inputs.some((given) => given.position >= position && !isQuiet(given.input));
   if (!demo.locked && (change === 'undo' || !discardsActions)) return;
   if (change === 'read' && !discardsActions) return;
-  // The worker answers in order, so this resolves before the change does.
+  // The worker responds in order, so the save completes before the change.
   worker()
     .save()
     .then((prepared) => {
       if (useCluster.getState().generation === generation && !useDemo.getState().demo.prepared) changeDemo({ prepared });
     })
-    // The change itself reports a worker that has died.
+    // Ignore the error, because the change itself reports a dead worker.
     .catch(() => undefined);
 }

@@ -3,7 +3,7 @@ import { isEmbedQuery } from '../protocol/embed.ts';
 
 export const isEmbedded: boolean = isEmbedQuery(globalThis.location?.search ?? '');
 
-/** The panels that `?panels=` can add to the view, its caption and the transport. `tabs` are the tabs of the other views. */
+/** The panels that `?panels=` can add to the view, its caption and the playback controls. `tabs` are the tabs of the other views. */
 export const EMBED_PANELS = ['tabs', 'editor', 'terminal'] as const;
 export type EmbedPanel = (typeof EMBED_PANELS)[number];
 

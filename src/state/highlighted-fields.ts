@@ -1,4 +1,4 @@
-// The fields of an object that caused what a view shows. The editor highlights them.
+// The object fields that the editor highlights because they explain the result in a view.
 import { create } from 'zustand';
 
 export const useHighlightedFields = create<{ readonly key: string; readonly paths: readonly string[] }>(() => ({ key: '', paths: [] }));

@@ -11,7 +11,7 @@ const assigned = new Map<string, number>();
  * @param workload `namespace/name`, from `workloadOf`
  */
 export function identityOf(workload: string): number {
-  // The cluster's own workloads must not use up the first colours.
+  // Built-in workloads share the last colour, so that they do not use up the first ones.
   if (isBuiltInWorkload(workload)) return COLOURS - 1;
   const colour = assigned.get(workload) ?? assigned.size % COLOURS;
   assigned.set(workload, colour);

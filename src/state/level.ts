@@ -1,4 +1,4 @@
-// The level of detail of playback. `?level=` chooses it, and the address keeps it over a reload.
+// The level of detail of playback. It is stored in `?level=`, so it survives a reload.
 
 export const LEVELS = ['story', 'requests', 'messages'] as const;
 export type Level = (typeof LEVELS)[number];

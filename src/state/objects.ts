@@ -60,7 +60,7 @@ export function listObjects({ objects, pods, nodes }: Pick<Model, 'objects' | 'p
   return all.sort(compare);
 }
 
-/** `deployments` of `deployments.apps/default/web`. */
+/** Returns the resource of a key, such as `deployments` for `deployments.apps/default/web`. */
 const resourceOf = ({ key }: ListedObject): string => key.slice(0, key.search(/[./]/));
 
 /** Finds objects whose kind, namespace or name contains every word. A kubectl resource name such as `svc` matches that resource first. */
@@ -88,7 +88,7 @@ export function findObjects(
   return [...meant, ...others].slice(0, limit);
 }
 
-/** `/registry/deployments/default/web` → the page's `deployments.apps/default/web`; undefined for what the page doesn't list. */
+/** Converts an etcd key such as `/registry/deployments/default/web` to `deployments.apps/default/web`. Undefined for unlisted objects. */
 export function keyOfEtcdKey({ objects, pods, nodes }: Pick<Model, 'objects' | 'pods' | 'nodes'>, etcdKey: string): string | undefined {
   const parts = etcdKey.split('/').slice(2);
   // The keys of custom resources and CRDs start with the API group.

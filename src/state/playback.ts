@@ -14,7 +14,7 @@ import { PACE, STEP_SHOW_MS, hooks, run, commitUpdate, useWorld, worker } from '
 import type { ShownStep } from './world.ts';
 
 const STEP_HORIZON_US = 600_000_000;
-/** How long one wave of arrows travels, and the largest share of a step's time that all of them take. */
+/** The travel time of one wave of arrows, and the maximum fraction of a step's duration that all waves may take. */
 const WAVE_MS = 700;
 const TRAVEL_SHARE = 0.7;
 
@@ -22,7 +22,7 @@ export const captionPacer = new CaptionPacer();
 
 const isStory = (): boolean => useWorld.getState().level === 'story';
 
-/** Shows an update of message playback. A beat stays for as long as its sentence needs. */
+/** Shows an update during message playback. A beat lasts long enough to read its caption. */
 function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { isTold: true, beats: 1 }): StepResult {
   commitUpdate(update, showMsOf(), !isTold);
   return { quiet: update.quiet, beats: update.beatCount > 0 ? beats : 0 };
@@ -46,7 +46,7 @@ async function playStoryStep(): Promise<StepResult> {
 
 /** Where `playUntil` stops. */
 let goal: { readonly isReached: () => boolean; readonly settle: (isReached: boolean) => void } | undefined;
-/** At higher speeds the player takes several steps at once, and would pass the goal. */
+/** Caps the speed, because above it the player takes several steps at once and could overshoot the goal. */
 const MAX_GOAL_SPEED = 64;
 
 /** Cancels `playUntil` without pausing. */
@@ -55,7 +55,7 @@ export function dropGoal(): void {
   goal = undefined;
 }
 
-/** Pauses at the goal, and plays on through any rest before it. */
+/** Pauses at the goal, and keeps playing through idle periods before it. */
 function checkGoal(result: StepResult): StepResult {
   if (!goal) return result;
   if (goal.isReached()) {
@@ -111,7 +111,7 @@ export const player = new Player(
   currentPace,
 );
 
-/** A message is seen travelling for most of its beat; in a blur of beats only marks and counts change. */
+/** Returns how long a message is animated: most of its beat, or 0 when playback is too fast to follow. */
 function showMsOf(): number {
   if (player.isFastForwarding) return 0;
   const { mode, speed } = useWorld.getState().pace;
@@ -129,7 +129,7 @@ function describePlayhead(): void {
       if (state.playing || state.frame || state.model.position !== position || !frame) return;
       if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame, 0, false), flight: undefined });
     })
-    // The next command reports a worker that has died.
+    // Ignore the error, because the next command reports a dead worker.
     .catch(() => undefined);
 }
 
@@ -164,7 +164,7 @@ function setLevel(level: Level): void {
   useWorld.setState(({ frame }) => ({ level, story: undefined, frame: frame?.result && frame, returnPosition: undefined }));
 }
 
-/** The size of a step when the caller names none. */
+/** Returns the step size to use when the caller gives none. */
 function defaultGranularity(): Granularity | 'story' {
   const { level, granularity } = useWorld.getState();
   return level === 'story' ? 'story' : level === 'requests' && granularity === 'message' ? 'call' : granularity;
@@ -173,7 +173,7 @@ function defaultGranularity(): Granularity | 'story' {
 export const playback = {
   async step(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
     pauseForInteraction();
-    // After a leap to rest nothing travels any more, and the stage is as quiet as the cluster.
+    // After running until idle, no messages are animated.
     await (granularity === 'story'
       ? moveStory('next')
       : run(
@@ -239,7 +239,7 @@ export const playback = {
   async snapToStep(): Promise<void> {
     if (isStory()) await moveStory('snap');
   },
-  /** Plays as fast as it goes until all is at rest. */
+  /** Plays at full speed until the cluster is idle. */
   hurry(): void {
     player.fastForward();
   },
@@ -256,7 +256,7 @@ export const playback = {
     useWorld.setState({ pace });
     if (isFaster && isStory()) player.skipWait();
   },
-  /** Choosing the size of a step leaves the Story level, whose steps have no such choice. */
+  /** Sets the step size. This leaves the Story level, which has no step sizes. */
   setGranularity(granularity: Granularity): void {
     if (isStory()) playback.setLevel('messages');
     useWorld.setState({ granularity });

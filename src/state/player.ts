@@ -42,7 +42,7 @@ export interface PlayerPort {
 const BEAT_MS = 700;
 const FRAME_MS = 16;
 const MESSAGES_PER_FRAME = 5_000;
-/** The growth per second of the messages shown per frame, once playback is too fast to follow single messages. */
+/** The factor by which messages per frame grow each second, once playback is too fast to follow single messages. */
 const FAST_FORWARD_GROWTH = 2;
 const FASTEST: Pace = { mode: 'beats', speed: 256 };
 /** Messages shown in the first frame when the user skips to the end. */
@@ -58,7 +58,7 @@ export class Player {
   private playing = false;
   private generation = 0;
   private forget: () => void = () => undefined;
-  /** Set between two turns, while a step is on screen. */
+  /** True between two iterations of the loop, while a step is on screen. */
   private isWaiting = false;
   private lastMs = 0;
   private hurried = false;
@@ -86,7 +86,7 @@ export class Player {
     void this.runLoop(this.generation);
   }
 
-  /** Goes on to the next step now, because there is something new to show. */
+  /** Advances to the next step immediately, because there is something new to show. */
   skipWait(): void {
     if (!this.playing || !this.isWaiting) return;
     this.forget();

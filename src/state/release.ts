@@ -29,7 +29,7 @@ function watchForUpdates(current: ServiceWorkerRegistration): void {
     if (current.waiting && current.active) suggestReload('newRelease');
   };
   const watchInstalling = (): void => current.installing?.addEventListener('statechange', offerIfWaiting);
-  // The check fails while offline.
+  // Ignore errors, because the check fails while offline.
   const check = (): void => void current.update().catch(() => undefined);
   offerIfWaiting();
   watchInstalling();

@@ -28,7 +28,7 @@ export const useScheduling = create<SchedulingState>(() => ({
   step: -1,
 }));
 
-/** The view opens on the picture, and stays in Details while the user is there. */
+/** Returns the tab to open: the picture, unless the user is already in Details. */
 function defaultTab(): SchedulingTab {
   const { open, place } = useScheduling.getState();
   return open && place.tab !== 'picture' ? 'steps' : 'picture';

@@ -27,7 +27,7 @@ export function select(selection: Selection, tab?: InspectorTab): void {
   }));
 }
 
-/** Selects the object at the editor's cursor. Without one, it only takes back a selection that the cursor made. */
+/** Selects the object at the editor's cursor. If there is none, clears the selection only if the cursor made it. */
 export function selectFromEditor(key: string | undefined): void {
   const { selection, fromEditor } = useSelection.getState();
   if (key === undefined) {

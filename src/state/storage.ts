@@ -5,7 +5,7 @@ const PREFIX = 'wheelhouse.';
 /** `browser` is localStorage. `tab` is sessionStorage: it survives a reload and ends with the tab. */
 type Area = 'browser' | 'tab';
 const storageOf = (area: Area): Storage => (area === 'tab' ? globalThis.sessionStorage : globalThis.localStorage);
-/** An embed keeps its values here, and leaves the browser's storage alone. */
+/** An embed stores its values here instead of in browser storage. */
 const memory = new Map<string, string | undefined>();
 
 /** Returns the stored text, or undefined if there is none or storage is unavailable. */
@@ -68,7 +68,7 @@ let persistenceRequested = false;
 export function requestPersistentStorage(): void {
   if (persistenceRequested || isEmbedded) return;
   persistenceRequested = true;
-  // Missing over plain http, whatever the types say.
+  // `navigator.storage` is undefined over plain HTTP, despite its type.
   const manager = globalThis.navigator?.storage as Partial<StorageManager> | undefined;
   manager?.persist?.().catch(() => undefined);
 }

@@ -1,4 +1,4 @@
-// `world` is everything that the page can do to the open cluster. clusters/open.ts opens and saves clusters.
+// `world` holds the page's operations on the open cluster. clusters/open.ts opens and saves clusters.
 import { isQuiet } from '../protocol/index.ts';
 import type { HttpRequest, ClientData, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
 import { createCluster, currentCluster, isReplaying, restartCluster, saveCluster, undoDuringReplay } from './clusters/open.ts';
@@ -46,8 +46,8 @@ export const world = {
     return ok;
   },
   /**
-   * Handles a request from a client outside the page. It is answered at once and starts playback, unless the user has paused.
-   * Returns true if its effects are waiting to be played.
+   * Handles a request from an external client. The request is served immediately and starts playback, unless the user has paused. Returns
+   * true if its effects are waiting to be played.
    */
   async request(connection: string, http: HttpRequest): Promise<boolean> {
     const { model, held } = useWorld.getState();

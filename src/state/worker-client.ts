@@ -13,7 +13,7 @@ import type {
   WorldConfig,
 } from '../protocol/index.ts';
 
-/** Thrown when the worker refuses or fails a command. `what` is a code that the page translates. */
+/** Thrown when the worker rejects a command or fails to run it. `what` is a code that the page translates. */
 export class WorldFailure extends Error {
   readonly what: string;
 
@@ -24,7 +24,7 @@ export class WorldFailure extends Error {
   }
 }
 
-/** Rejects the commands that were pending when their worker was replaced. */
+/** The error for commands that were pending when their worker was replaced. */
 export class CommandAbandonedError extends Error {
   constructor() {
     super('the worker was replaced');
@@ -49,7 +49,7 @@ export interface WorkerHooks {
   create(): WorkerLike;
   /** The worker has died. `reason` is empty if unknown. */
   onDeath(reason: string): void;
-  /** Called with true when no pending command has been answered for SLOW_MS, and with false on the next reply. */
+  /** Called with true when the worker has not replied for SLOW_MS while a command is pending, and with false on the next reply. */
   onSlow(slow: boolean): void;
   /** Resolves when the lock's holder is gone, unless aborted. */
   readonly whenGone?: (lock: string, signal: AbortSignal) => Promise<void>;
@@ -77,7 +77,7 @@ export class WorldClient {
     this.worker = this.start();
   }
 
-  /** `onProgress` receives the replayed part of the session, from 0 to 1. */
+  /** Opens a cluster. `onProgress` receives the replayed fraction of the session, from 0 to 1. */
   open(config: WorldConfig, session: SavedSession | undefined, onProgress?: (fraction: number) => void): Promise<Update> {
     this.onProgress = onProgress;
     return this.update({ type: 'open', config, session });

@@ -11,7 +11,7 @@ function makeWorker(): Worker {
   });
 }
 
-/** Reports a script that the worker could not load in the same way as Vite reports one of the page. */
+/** Reports a failed script load in the worker with the same event that Vite uses for the page. */
 function reportMissingChunks(worker: Worker): void {
   const report = (): void => void globalThis.dispatchEvent(new Event('vite:preloadError'));
   worker.addEventListener('error', (event) => {

@@ -21,7 +21,7 @@ export interface Flight {
   readonly durationMs: number;
 }
 
-/** Why the page does not show a saved session as it was. `failed`: the replay threw, and another session is open in its place. */
+/** The reason why a saved session is not shown as saved. `failed` means that the replay threw and another session is open instead. */
 export type ReplayProblem =
   | ({ readonly kind: 'diverged' } & Divergence)
   | { readonly kind: 'failed'; readonly session: SavedSession; readonly isLink: boolean };
@@ -29,7 +29,9 @@ export type ReplayProblem =
 /** A story step on screen. The model already holds the state at its end. */
 export interface ShownStep {
   readonly step: StoryStep;
-  /** `performance.now()` when it began, and how long its waves travel in all. 0 ms: draw them at once, as after a jump. */
+  /**
+   * The `performance.now()` at the start, and the total travel time of the waves. With 0 ms they are drawn immediately, as after a jump.
+   */
   readonly startedMs: number;
   readonly travelMs: number;
   /** How long the step is on screen while playing. The countdown of a wait runs down in this time. */
@@ -42,7 +44,7 @@ export interface WorldState {
   /** The last failure, as a code for i18n with the technical detail, until dismissed. */
   readonly failure: { readonly code: string; readonly detail: string } | undefined;
   readonly model: Model;
-  /** Mutable; follow `marksVersion`. */
+  /** Mutated in place. Subscribe to `marksVersion` to detect changes. */
   readonly marks: MarkStore;
   readonly marksVersion: number;
   /** The messages that the caption describes and the stage highlights. */
@@ -50,7 +52,7 @@ export interface WorldState {
   /** During playback: other messages animated alongside `flight`, and the caption that stays on screen meanwhile. */
   readonly passing: Flight | undefined;
   readonly told: Narration | undefined;
-  /** Set at the Story level, where `flight` is not; undefined once playback rests. */
+  /** The step on screen at the Story level, which uses it instead of `flight`. Undefined once playback is idle. */
   readonly story: ShownStep | undefined;
   /** The story step at the playhead, with its caption and rail. At the deeper levels only the outcome is set. */
   readonly frame: StoryFrame | undefined;
@@ -60,7 +62,7 @@ export interface WorldState {
   readonly playing: boolean;
   /** The user has paused or stepped, so external requests do not start playback. */
   readonly held: boolean;
-  /** Why playing stopped last. */
+  /** The reason why playback last stopped. */
   readonly stopped: 'asked' | 'quiet' | 'failed';
   readonly pace: Pace;
   readonly granularity: Granularity;
@@ -68,7 +70,7 @@ export interface WorldState {
   readonly busy: boolean;
   readonly restored: boolean;
   readonly replayProblem: ReplayProblem | undefined;
-  /** The worker has not answered a pending command for several seconds. It is busy or stuck. */
+  /** Whether the worker has not replied to a pending command for several seconds. It is busy or stuck. */
   readonly slow: boolean;
   /** The virtual time that passed in the last move. */
   readonly skippedUs: number;
@@ -160,7 +162,7 @@ export function commitUpdate(update: Update, showMs: number, passes = false, sho
   return update;
 }
 
-/** Runs one command; failures become `failure` in the state and end playing, never an exception in the page. */
+/** Runs one command. Never throws: an error is stored in `failure` and stops playback. */
 export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (update: Update) => ShownStep | undefined): Promise<boolean> {
   useWorld.setState({ busy: true });
   try {

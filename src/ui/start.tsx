@@ -28,7 +28,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
   );
 }
 
-/** Starts what depends on the web server: offline caching and the bridge. Call it once the first view is usable. */
+/** Starts the features that need the web server: offline caching and the bridge. Call it once the first view is usable. */
 export function connectToHost(): void {
   if (import.meta.env.DEV || isEmbedded) return;
   void registerServiceWorker();

@@ -43,7 +43,7 @@ export class MarkStore {
   private labelIndex = new Map<string, number>();
 
   append(marks: Marks, actors: readonly string[]): void {
-    // After a rewind fewer actors exist, but later marks still refer to theirs.
+    // Keep the extra actors after a rewind, because later marks still refer to them.
     this.actors = [...actors, ...this.actors.slice(actors.length)];
     if (marks.count === 0) return;
     while (this.count + marks.count > this.capacity) this.grow();
@@ -68,7 +68,7 @@ export class MarkStore {
     this.actors = [];
   }
 
-  /** Forgets what was delivered after a position. */
+  /** Drops the marks delivered after a position. */
   truncate(position: number): void {
     this.count = this.after(position);
     this.version++;
@@ -107,7 +107,7 @@ export class MarkStore {
     return undefined;
   }
 
-  /** The index of a message, or `otherwise` where it is not known. */
+  /** Returns the index of a message, or `otherwise` if it is not found. */
   indexOfId(id: number, otherwise: number): number {
     return this.byId(id)?.index ?? otherwise;
   }

@@ -19,12 +19,12 @@ export interface Model {
   readonly endUs: number;
   readonly epochUs: number;
   readonly revision: number;
-  /** By `namespace/name`. */
+  /** Keyed by `namespace/name`. */
   readonly pods: ReadonlyMap<string, PodSummary>;
   /** Pods by node name; '' holds those without a node. */
   readonly podsByNode: ReadonlyMap<string, readonly PodSummary[]>;
   readonly nodes: ReadonlyMap<string, NodeSummary>;
-  /** By `deployments.apps/default/web`. */
+  /** Keyed by strings such as `deployments.apps/default/web`. */
   readonly objects: ReadonlyMap<string, ObjectSummary>;
   readonly facts: ComponentFacts;
   readonly narration: Narration | undefined;

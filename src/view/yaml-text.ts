@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 
-/** An object as YAML, without aliases. Strings that Kubernetes' YAML 1.1 would read as another type, such as `yes`, are quoted. */
+/** Formats an object as YAML without aliases. Quotes strings that Kubernetes' YAML 1.1 would read as another type, such as `yes`. */
 export function yamlText(object: unknown): string {
   return stringify(object, { lineWidth: 0, aliasDuplicateObjects: false, compat: 'yaml-1.1' });
 }

@@ -14,7 +14,7 @@ export interface TaskRecord {
   readonly choices?: readonly number[];
   /** The last text that was entered as the answer. */
   readonly answer?: string;
-  /** The option chosen in each prediction; -1 if it was not asked. */
+  /** The option chosen in each prediction, or -1 if the question was not asked. */
   readonly predictions?: readonly number[];
   readonly solvedAt?: Moment;
 }
@@ -25,7 +25,7 @@ export interface LessonProgress {
   readonly task: number;
   /** The YAML of a lesson that is not built in. */
   readonly source?: string;
-  /** By task. */
+  /** Indexed by task. */
   readonly records?: readonly TaskRecord[];
 }
 

@@ -1,4 +1,4 @@
-// The cluster that this tab has open, for the page to follow.
+// The observable state of the cluster that this tab has open.
 import { create } from 'zustand';
 import type { SessionInput } from '../../protocol/index.ts';
 import type { ClusterInfo } from './cluster.ts';
@@ -7,7 +7,7 @@ export interface ReplayProgress {
   readonly inputs: readonly SessionInput[];
   /** From 0 to 1; undefined while the cluster boots. */
   readonly fraction: number | undefined;
-  /** It has taken long enough to show progress and a way to stop it. */
+  /** Whether the replay has taken long enough to show progress and a stop button. */
   readonly isLong: boolean;
 }
 
@@ -18,7 +18,7 @@ export interface ClusterState {
   readonly replay: ReplayProgress | undefined;
   /** The cluster whose replay the user stopped. An empty one is open in its place. */
   readonly stopped: ClusterInfo | undefined;
-  /** Increases whenever a change went to a copy because another tab was using the cluster. */
+  /** Incremented whenever a change is saved to a copy because another tab was using the cluster. */
   readonly copies: number;
 }
 

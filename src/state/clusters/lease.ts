@@ -1,9 +1,9 @@
-// Records which tab a cluster is open in, so that a second tab makes its changes in a copy. Web Locks would need https.
-// A lease is advisory: the revision check when saving is what prevents overwrites.
+// Records which tab has a cluster open, so that a second tab saves its changes to a copy. Web Locks would require HTTPS. A lease is only
+// advisory: the revision check on save prevents overwrites.
 import { type KeyValueStore, randomId } from '../storage.ts';
 
 export const LEASE_RENEW_MS = 20_000;
-/** Frees the cluster of a tab that crashed. Timers in background tabs may run only once a minute. */
+/** Expiry frees the cluster of a crashed tab. It is long because timers in background tabs may run only once a minute. */
 const LEASE_MS = 150_000;
 const PREFIX = 'lease.';
 

@@ -23,7 +23,7 @@ export interface Cluster {
   readonly config: WorldConfig;
 }
 
-/** `playhead`: only time has moved. `content`: must be stored, like a link that was opened. `work`: the user changed the cluster. */
+/** `playhead`: only time has moved. `content`: data that must be stored, such as an opened link. `work`: the user changed the cluster. */
 export type Change = 'playhead' | 'content' | 'work';
 const CHANGES: readonly Change[] = ['playhead', 'content', 'work'];
 const greater = (a: Change, b: Change = 'playhead'): Change => (CHANGES.indexOf(a) < CHANGES.indexOf(b) ? b : a);
@@ -48,7 +48,7 @@ export class ClusterLibrary {
   private readonly storage: WebStorage;
   private readonly events: LibraryEvents;
   private readonly lease: ClusterLease;
-  /** Clusters with changes that the database lacks, in the order of their last change. They outlive a switch to another cluster. */
+  /** The clusters with unsaved changes, in order of their last change. They stay pending after a switch to another cluster. */
   private readonly pending = new Map<Cluster, { readonly change: Change }>();
   private selected: Cluster | undefined;
   private writing: Promise<void> = Promise.resolve();
@@ -194,7 +194,7 @@ export class ClusterLibrary {
     await this.flush();
   }
 
-  /** Call when the page is closing. It cannot wait for the database, so the playhead goes to sessionStorage. */
+  /** Saves the playhead to sessionStorage. Call it when the page is closing and cannot wait for the database. */
   leave(playhead?: Pick<SavedSession, 'inputs' | 'position' | 'nowUs'>): void {
     const note = playhead && [playhead.inputs.length, playhead.position, playhead.nowUs, this.selected?.info.revision].join();
     this.storage.tab.set(PLAYHEAD, note);
@@ -225,7 +225,7 @@ export class ClusterLibrary {
     }
   }
 
-  /** If storage is full, the sessions of version 1 are still listed and opened, and the next access tries again. */
+  /** Migrates version 1 sessions. If storage is full, they can still be listed and opened, and the next access retries. */
   private migrate(): Promise<void> {
     return (this.migration ??= this.database.transact(migrateV1Sessions).catch(() => {
       this.migration = undefined;
@@ -268,8 +268,8 @@ async function listAll(transaction: Transaction<ClusterSchema>): Promise<readonl
 }
 
 /**
- * Stores a cluster and returns its record. If another tab has it open or has changed it since it was read, the change goes to a
- * copy; a move of the playhead is then dropped.
+ * Stores a cluster and returns its record. If another tab has it open or has changed it, the change is saved to a copy, unless it only
+ * moved the playhead, in which case it is dropped.
  */
 async function store(
   transaction: Transaction<ClusterSchema>,

@@ -1,4 +1,4 @@
-// Opens clusters in the worker and saves them. No operation here replaces a cluster: each one switches to another.
+// Opens clusters in the worker and saves them. Opening a cluster never overwrites the previous one.
 import { isQuiet } from '../../protocol/index.ts';
 import type { SavedSession, WorldConfig } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG, configFromAddress, isSameShape } from '../config.ts';
@@ -69,7 +69,7 @@ export function saveLessonProgress(lesson: LessonProgress, change: Change): void
   useCluster.setState({ info: current.info });
 }
 
-/** Saves the open cluster before another takes its place, unless the worker is too busy to answer. */
+/** Saves the open cluster before switching to another, unless the worker is too busy to respond. */
 function saveBeforeSwitch(): Promise<void> {
   if (useWorld.getState().slow) return Promise.resolve();
   return new Promise((resolve) => {
@@ -89,7 +89,7 @@ function select(cluster: Cluster): void {
   useCluster.setState(({ generation }) => ({ info: cluster.info, generation: generation + 1, stopped: undefined }));
 }
 
-/** Boots the cluster in the worker and replays its session, abandoning whatever keeps the worker busy. */
+/** Boots the cluster in the worker and replays its session, aborting any computation in progress. */
 function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
   const { status, slow, marks } = useWorld.getState();
   if (needsNewWorker || isReplaying() || slow || status === 'dead') worker().restart();
@@ -108,7 +108,7 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
   return run(async () => {
     try {
       const update = await worker().open(config, session, (fraction) => progress({ fraction }));
-      // Otherwise the terminal would mistake inputs at the same positions for those of the previous cluster.
+      // Clear the inputs, or the terminal would confuse the new cluster's inputs with the previous cluster's at the same positions.
       if (cluster !== displayed) useWorld.setState(({ model }) => ({ model: { ...model, inputs: [] } }));
       displayed = cluster;
       resetIdentities();
@@ -146,9 +146,11 @@ async function switchTo(choose: () => Cluster | Promise<Cluster>, { isImport = f
   return 'failed';
 }
 
-/** Opens the cluster that the tab had before a reload, or the one last changed. If that is not of the `wanted` shape, makes one. */
+/**
+ * Opens the tab's cluster from before a reload, or the last changed one. Creates a new cluster if its configuration differs from `wanted`.
+ */
 export function resumeCluster(wanted?: WorldConfig): Promise<OpenOutcome> {
-  // The worker loads while the database is read.
+  // Start the worker now, so that it loads while the database is read.
   worker();
   return switchTo(async () => {
     const saved = await library.findResumed();
@@ -171,7 +173,7 @@ export function importCluster(session: SavedSession, about: NewCluster): Promise
   return switchTo(() => library.add(session, about), { isImport: true });
 }
 
-/** Opens a new, empty cluster. A new tab continues it, unless it belongs to a lesson. */
+/** Opens a new, empty cluster. New tabs resume it, unless it belongs to a lesson. */
 export async function createCluster(config: WorldConfig, about: NewCluster = { origin: 'new' }): Promise<OpenOutcome> {
   const outcome = await switchTo(() => library.create(config, about));
   if (outcome === 'opened') await saveCluster('work');
@@ -183,7 +185,7 @@ export function restartCluster(): Promise<OpenOutcome> {
   return switchTo(() => current ?? emptyCluster(), { needsNewWorker: true });
 }
 
-/** Gives the open cluster another history, and replays it. */
+/** Replaces the open cluster's session, and replays it. */
 export function replaceSession(session: SavedSession): Promise<OpenOutcome> {
   const cluster = current ?? emptyCluster(session.config);
   return switchTo(() => {

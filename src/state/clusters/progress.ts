@@ -1,4 +1,4 @@
-// Validates lesson progress from a file or a link. Parts that do not fit are dropped.
+// Validates lesson progress from a file or a link. Invalid parts are dropped.
 import { isObject } from '../../base/is-object.ts';
 import type { LessonProgress, TaskRecord } from './cluster.ts';
 

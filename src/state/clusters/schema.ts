@@ -7,7 +7,7 @@ import { randomId } from '../storage.ts';
 import { type ClusterInfo, summaryOf } from './cluster.ts';
 
 export interface ClusterSchema extends DBSchema {
-  /** By cluster id. Version 1 had only this store, keyed by tab. */
+  /** Keyed by cluster id. Version 1 had only this store, keyed by tab. */
   sessions: { key: string; value: unknown };
   clusters: { key: string; value: ClusterInfo };
 }
@@ -30,7 +30,7 @@ export function validSession(value: unknown): SavedSession | undefined {
   return typeof checked === 'string' ? undefined : checked;
 }
 
-/** Returns a number, and a place in the order of changes, that follow those of all `clusters`. */
+/** Returns the next cluster number and change order, both higher than any in `clusters`. */
 export function nextCounters(clusters: readonly ClusterInfo[]): Pick<ClusterInfo, 'number' | 'changeOrder'> {
   return {
     number: clusters.reduce((highest, { number }) => Math.max(highest, number), 0) + 1,
@@ -69,7 +69,7 @@ export async function describeV1Sessions(
   return described;
 }
 
-/** Lists the sessions of version 1 in `clusters`. They keep their keys, so a tab that reloads into this release finds its own. */
+/** Adds the version 1 sessions to `clusters`. They keep their keys, so a tab that reloads into this release finds its session. */
 export async function migrateV1Sessions(transaction: Transaction<ClusterSchema>): Promise<void> {
   const [clusters, sessions] = [transaction.objectStore('clusters'), transaction.objectStore('sessions')];
   for (const info of await describeV1Sessions(transaction, await clusters.getAll())) {

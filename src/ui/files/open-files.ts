@@ -76,7 +76,7 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });
   else notify(describe(read));
-  // A replay that fails or differs replaces that notice with its own.
+  // If the replay fails or diverges, its notice replaces the one above.
   await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
 }
 

@@ -7,7 +7,7 @@ import styles from './Inspector.module.css';
 import { linkFault } from '../frame/faults.ts';
 
 const SERVER = 'kube-apiserver';
-/** The components whose link to the API server is instructive to cut. The others reach it through these. */
+/** The components whose link to the API server can be cut from the inspector. */
 const CUTTABLE = /^(etcd|etcd\/.+|kube-scheduler|kube-controller-manager|kubelet\/.+)$/;
 
 /** The fault and repair actions for a node. */

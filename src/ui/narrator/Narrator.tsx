@@ -36,7 +36,7 @@ function useCaptionState(): CaptionState {
     return { text: t(rest.text, rest), ...(rest.text === 'failed' && model.narration?.code === 'refused' && { message: model.narration }) };
   if (told) return { text: sentence(told), message: told };
   if (model.nowUs === 0) return { text: t(model.position === 0 ? 'off' : 'on') };
-  // The user's last input has been shown, but none of its effects yet.
+  // The last input has been shown, but none of its effects have been shown yet.
   return { text: t(model.inputs.length > 0 && (playing || !model.quiet) ? 'given' : 'idle') };
 }
 

@@ -6,7 +6,7 @@ import { definitions } from './definitions.ts';
 import { takeFailure } from './failures.ts';
 import { waitForExit } from './outputs.ts';
 
-/** `-f` splits at commas, as kubectl's does. */
+/** Builds the file argument. Commas in the name are replaced, because `-f` splits at them. */
 const fileOf = ({ fileName, text }: Pick<ApplyRequest, 'fileName' | 'text'>): { readonly name: string; readonly text: string } => ({
   name: fileName.replaceAll(',', '_'),
   text,

@@ -4,7 +4,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 export const SMALL_BELOW = 1240;
 export const SMALL = `(max-width: ${SMALL_BELOW - 1}px)`;
 
-/** Whether a media query holds now. */
+/** Whether a media query currently matches. */
 export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(
     (listener: () => void) => {

@@ -12,7 +12,7 @@ import { openChapter } from '../demos/present.ts';
 import { IconButton } from '../shared/Button.tsx';
 import styles from './ChapterBar.module.css';
 
-/** Earlier chapters of a longer session are reached by stepping back, which moves this window. */
+/** The maximum number of chapters in the bar. Stepping back brings earlier ones into view. */
 const MAX_CHAPTERS = 60;
 
 /** Returns how much of the current chapter has been played, from 0 to 1. */

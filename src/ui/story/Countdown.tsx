@@ -10,7 +10,7 @@ function formatLeft(seconds: number): string {
   return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** Returns how much of the step's time on screen has passed, from 0 to 1. A step that is not playing stays at 0, showing the whole wait. */
+/** Returns the elapsed fraction of the step's display time. It stays 0 while paused, so that the whole wait is shown. */
 function useElapsed({ startedMs, durationMs }: ShownStep): number {
   const [nowMs, setNowMs] = useState(0);
   useEffect(() => {
@@ -24,7 +24,7 @@ function useElapsed({ startedMs, durationMs }: ShownStep): number {
   return durationMs === 0 ? 0 : Math.min(1, Math.max(0, (nowMs - startedMs) / durationMs));
 }
 
-/** A ring that runs down with the virtual time left of a wait. Renders nothing for other steps. */
+/** A ring that counts down the remaining virtual time of a wait. Renders nothing for other steps. */
 export function Countdown({ shown }: { readonly shown: ShownStep }): React.JSX.Element | null {
   const { t } = useTranslation('story');
   const left = 1 - useElapsed(shown);
@@ -35,7 +35,7 @@ export function Countdown({ shown }: { readonly shown: ShownStep }): React.JSX.E
 }
 
 interface CountdownRingProps {
-  /** The share of the wait that is left, from 0 to 1. */
+  /** The remaining fraction of the wait, from 0 to 1. */
   readonly left: number;
   readonly seconds: number;
   readonly title: string;

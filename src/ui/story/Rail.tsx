@@ -8,7 +8,7 @@ import { Tooltip } from '../shared/Tooltip.tsx';
 import styles from './Rail.module.css';
 import { useFrame } from './useFrame.ts';
 
-/** The controllers' part has no number in the documented flow. */
+/** The step number of each stage. The controllers' stage has none in the documented flow. */
 const NUMBERS: Readonly<Record<RailStage, string>> = {
   submit: '1',
   store: '2',
@@ -21,7 +21,7 @@ const NUMBERS: Readonly<Record<RailStage, string>> = {
 };
 const WORDED_FAILURES = ['refused', 'stopped', 'quorum', 'error'] as const;
 
-/** The component that does the work of a stage. On a node, that of the current step or else of the first node. */
+/** Returns the component that performs a stage. Node stages use the current step's node, or else the first node. */
 function actorOf(stage: RailStage, frame: StoryFrame | undefined): string {
   const { nodes } = useWorld.getState().model;
   const hop = frame?.step.waves.flat().find(({ to }) => nodes.has(to.split('/')[1] ?? ''));

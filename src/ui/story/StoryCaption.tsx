@@ -13,7 +13,7 @@ import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { Countdown } from './Countdown.tsx';
 
-/** The words of a story step, with workloads in their identity colours. */
+/** The caption of a story step, with workload names in their identity colours. */
 export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
   const { t, i18n } = useTranslation('story');
   const isFirst = useWorld((state) => state.model.inputs.length === 1);

@@ -4,7 +4,7 @@ import { useViews } from '../../state/views.ts';
 import styles from '../narrator/Narrator.module.css';
 import { Button } from '../shared/Button.tsx';
 
-/** In the order in which they handle a new object. */
+/** The components, in the order in which they handle a new object. */
 const PARTS = ['kubectl', 'kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'container-runtime'] as const;
 
 /** Introduces each component in the caption area, and highlights it in the Flow view. */

@@ -9,7 +9,7 @@ import { stop } from './session.ts';
 import type { ProgramOutput } from './output.ts';
 import styles from './Terminal.module.css';
 
-/** More lines would make the page slow; a pipe or a file takes them all. */
+/** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */
 const LINES_MAX = 10_000;
 
 /** Object names are not linked in longer output, where it would be slow and of little use. */
@@ -44,7 +44,7 @@ function Stderr({ text, failed }: { readonly text: string; readonly failed: bool
 
 function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { readonly said: ProgramOutput }): React.JSX.Element {
   const { t } = useTranslation('terminal');
-  // Terminals in containers end their lines with a carriage return too.
+  // Remove the carriage returns that a container's TTY adds to each line.
   const shown = stdout.replaceAll('\r', '');
   const lines = shown.split('\n');
   const hidden = lines.length - 1 - LINES_MAX;

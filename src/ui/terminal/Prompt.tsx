@@ -10,7 +10,7 @@ import { isInputCaptured, useLog } from './log.ts';
 import { endInput, interrupt, submit } from './session.ts';
 import styles from './Terminal.module.css';
 
-/** Whether the caret can go no further up or down inside the text. */
+/** Whether the caret is on the first or last line, so that the arrow key cannot move it further. */
 function isAtEdge({ value, selectionStart, selectionEnd }: HTMLTextAreaElement, key: string): boolean {
   return (
     selectionStart === selectionEnd && !(key === 'ArrowUp' ? value.slice(0, selectionStart) : value.slice(selectionEnd)).includes('\n')

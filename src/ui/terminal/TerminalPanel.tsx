@@ -16,7 +16,7 @@ const NEAR_PX = 40;
 /** Paging scrolls by this fraction of the height, so that pages overlap. */
 const PAGE_SHARE = 0.85;
 
-/** A column of this share of the page counts as wide. */
+/** The column counts as wide from this fraction of the page width. */
 const WIDE_SHARE = 0.45;
 
 /** A click without a text selection inspects the object whose name was clicked, or else focuses the prompt. */

@@ -24,7 +24,7 @@ function editable(found: Found, subresource: string): object {
   return { ...object, metadata };
 }
 
-/** `args` name the object as `kubectl get` takes it; `kubectl` runs a command to its end. */
+/** Opens an object in the editor. `args` identify it as for `kubectl get`, and `kubectl` runs a command to completion. */
 export async function edit(args: readonly string[], kubectl: (args: readonly string[]) => Promise<ProgramOutput>): Promise<ProgramOutput> {
   const subresource = /(?:^| )--subresource[= ](\S+)/.exec(args.join(' '))?.[1] ?? '';
   const getResult = await kubectl(['get', ...args, '-o', 'json']);

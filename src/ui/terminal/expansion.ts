@@ -12,8 +12,8 @@ export interface AsyncScope {
 }
 
 /**
- * Runs the shell's synchronous expansion until it needs the output of a command, awaits that, and starts over. Assignments
- * such as `$((i++))` take effect only in the pass that completes. Throws ExpansionError and LimitError.
+ * Runs the shell's synchronous expansion until it needs a command's output, awaits the output, and starts over. Assignments such as
+ * `$((i++))` take effect only in the final pass. Throws ExpansionError and LimitError.
  */
 export async function expandAsync<T>(expand: (scope: ShellScope) => T, scope: AsyncScope): Promise<T> {
   const outputs: string[] = [];
@@ -47,7 +47,7 @@ export async function expandAsync<T>(expand: (scope: ShellScope) => T, scope: As
   }
 }
 
-/** Whether a word has braces of its own and no quotes. */
+/** Whether a word is unquoted and has braces outside substitutions. */
 export function hasBraces(word: string): boolean {
   const bare = word.replaceAll(/\$\{[^}]*\}|\$\(.*\)|`.*`/gs, '');
   return bare.includes('{') && !/['"\\]/.test(bare);

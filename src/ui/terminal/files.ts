@@ -98,7 +98,7 @@ function download(files: Files, program: 'curl' | 'wget', words: readonly string
   return typeof text === 'string' ? out(isPrinted ? text : '') : text;
 }
 
-/** The programs that deal with files; undefined if it is none of them. */
+/** Runs a file utility. Returns undefined if `name` is not one. */
 export function fileProgram(files: Files, name: string, args: readonly string[], input = ''): ProgramResult | undefined {
   const paths = args.filter((arg) => !arg.startsWith('-'));
   switch (name) {

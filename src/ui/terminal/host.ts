@@ -40,13 +40,13 @@ interface Line {
 }
 
 const EXIT_CODE_SYNTAX = 2;
-/** These print a line as soon as they have read it; the others wait for the end. */
+/** These programs process input line by line. The others wait for the end of their input. */
 const LINE_BUFFERED = new Set(['grep', 'egrep', 'cut', 'sed', 'tr', 'rev']);
-/** After so many updates a line is probably a loop, and is redrawn at intervals. */
+/** After this many updates, the command line is probably a loop, so redraws are throttled. */
 const IMMEDIATE_UPDATES = 100;
 const REDRAW_MS = 100;
 
-/** Runs a script to its end, or until `signal` aborts. `show` gets all output so far. Throws LimitError. */
+/** Runs a script until it ends or `signal` aborts. `show` receives all output so far. Throws LimitError. */
 export async function runScript(
   script: ShellNode,
   { around, state, signal }: Pick<Line, 'around' | 'state' | 'signal'>,
@@ -147,7 +147,7 @@ class Frame implements InterpreterHost, AsyncScope {
 
   variable(name: string): string | undefined {
     if (name === '?') return String(this.line.state.lastCode);
-    // A line has no arguments, so the `$1` in `awk "{print $1}"` or in a pasted rewrite rule stays as it is.
+    // A typed line has no positional arguments, so leave the `$1` in `awk "{print $1}"` or in a pasted rewrite rule unexpanded.
     if (!/^[A-Za-z_]/.test(name) && !this.isInFunction) return `$${name}`;
     return this.variables.get(name) ?? (name === 'HOME' ? '~' : undefined);
   }
@@ -250,7 +250,7 @@ class Frame implements InterpreterHost, AsyncScope {
     return { ...redirects, output: await expanded(redirects.output), errors: await expanded(redirects.errors) };
   }
 
-  /** Sends both streams where they are redirected. Files are written only when the command has ended. */
+  /** Applies the redirections to stdout and stderr. Files are written only after the command has ended. */
   private redirected<S extends ProgramOutput>(said: S, redirects: Redirects, hasEnded: boolean): S {
     const { output, errors, errorsToOutput, outputToErrors, duplicatesFirst } = redirects;
     const { files } = this.line.around;
@@ -268,7 +268,7 @@ class Frame implements InterpreterHost, AsyncScope {
 
   // ---- nested scripts ----
 
-  /** Runs a node in a frame of its own, and returns its merged output. */
+  /** Runs a syntax node in a new frame, and returns its merged output. */
   private async capture(
     node: ShellNode,
     stdin: Stdin | undefined,
@@ -393,7 +393,7 @@ interface Stage {
   readonly words: readonly string[];
 }
 
-/** Returns what the later stages of a pipeline can already show of a growing text. */
+/** Passes partial output through the remaining stages of a pipeline, and returns the text that can already be shown. */
 function filtered(text: string, rest: readonly Stage[]): string {
   let shown = text;
   for (const { node, words } of rest) {

@@ -1,12 +1,12 @@
 // Keeps a script from freezing the page or filling its memory (docs/limits.md).
 
-/** For one variable, file, pipe or command substitution, in characters. */
+/** The maximum number of characters in one variable, file, pipe or command substitution. */
 const TEXT_MAX = 16_000_000;
 export const WORDS_MAX = 100_000;
-/** Functions, aliases, loops and substitutions inside each other. */
+/** The maximum nesting depth of functions, aliases, loops and substitutions. */
 export const DEPTH_MAX = 400;
 export const JOBS_MAX = 200;
-/** A script lets the page handle input and draw after running for this long. */
+/** A script yields to the event loop after running for this long. */
 const SLICE_MS = 12;
 
 export class LimitError extends Error {
@@ -27,7 +27,7 @@ export function withinLimit(text: string): string {
   return text;
 }
 
-/** Awaiting promises alone never returns to the event loop, so Ctrl+C would not be handled. */
+/** Yields to the event loop periodically. Awaiting promises alone does not, so Ctrl+C would never be handled. */
 export class TimeSlice {
   private startMs = performance.now();
 

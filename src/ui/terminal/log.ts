@@ -7,13 +7,13 @@ export interface Entry {
   readonly typed: string;
   /** The output of its commands so far, in order. */
   readonly said: readonly ProgramOutput[];
-  /** `waiting`: typed while the one before it still ran. */
+  /** `waiting` means that the line was typed while the previous one was still running. */
   readonly state: 'waiting' | 'running' | 'ended';
   /** The command changed the cluster, and the change was undone. */
   readonly undone: boolean;
 }
 
-/** Older ones are forgotten. */
+/** Older entries are dropped. */
 const ENTRIES_MAX = 200;
 
 export const useLog = create<{ readonly entries: readonly Entry[] }>()(() => ({ entries: [] }));
@@ -47,7 +47,7 @@ export function clearLog(clearing = 0): void {
 
 export const isReading = ({ reads, exitCode }: ProgramOutput): boolean => reads !== undefined && exitCode === undefined;
 
-/** Whether what is typed goes to a running command. */
+/** Whether typed input goes to a running command. */
 export function isInputCaptured({ entries }: { readonly entries: readonly Entry[] }): boolean {
   return entries.some(({ state, said }) => state === 'running' && said.some(isReading));
 }

@@ -1,8 +1,8 @@
-// Emulates `minikube` as tutorials use it. The cluster already exists, so queries about it are answered, and commands that start, build or
-// open something print the equivalent in Wheelhouse.
+// Emulates `minikube` as tutorials use it. Queries describe the existing cluster. Commands that start, build or open something print the
+// Wheelhouse equivalent.
 import type { ProgramResult } from './output.ts';
 
-/** Texts for the user: keys below `minikube`. */
+/** The translation keys under `minikube`. */
 export type MinikubeText = 'runs' | 'dashboard' | 'service' | 'tunnel' | 'addon' | 'end' | 'other';
 
 export interface MinikubeEnvironment {

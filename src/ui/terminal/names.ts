@@ -1,7 +1,7 @@
 // Finds object names in kubectl's output, to link them to the inspector.
 import type { Model } from '../../view/model.ts';
 
-/** A piece of a text; with `key` it is the name of that object. */
+/** A fragment of output. If `key` is set, the text is the name of that object. */
 export interface Piece {
   readonly text: string;
   readonly key?: string;

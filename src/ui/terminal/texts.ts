@@ -1,4 +1,4 @@
-// The panel's English texts come with the panel; the Chinese ones are part of that language's download.
+// The panel's English texts load with the panel. The Chinese ones are in that language's bundle.
 import i18next from 'i18next';
 import en from '../../i18n/en/terminal.ts';
 

@@ -1,17 +1,17 @@
-// The output of a script: one slot for each command, so that a background command keeps growing in its place.
+// The output of a script. Each command has a slot, so that a background command's output keeps growing in one place.
 import { checkLength } from './limits.ts';
 import type { ProgramOutput } from './output.ts';
 
 export interface Slot {
-  /** Replaces what the command has printed so far. */
+  /** Replaces the command's output so far. */
   update(said: ProgramOutput): void;
-  /** Without output, it gives up the slot. */
+  /** Ends the command. If there is no output, releases the slot. */
   finish(said?: ProgramOutput): void;
 }
 
 /** With more slots than this, the finished ones are merged, so that a loop does not add a slot for each iteration. */
 const SLOTS_MAX = 50;
-/** How many of a loop's last characters stay on screen. Each line of stderr is an element of its own. */
+/** The number of trailing characters that stay on screen. The stderr limit is lower, because each of its lines is a DOM element. */
 const SHOWN_STDOUT_MAX = 200_000;
 const SHOWN_STDERR_MAX = 20_000;
 
@@ -38,7 +38,7 @@ export class Transcript {
   private readonly destination: 'screen' | 'pipe';
   private readonly onChange: () => void;
 
-  /** The screen forgets old output. A pipe or file needs all of it, and throws LimitError when it is too long. */
+  /** A screen drops old output. A pipe or file keeps all of it, and throws LimitError if it grows too long. */
   constructor(destination: 'screen' | 'pipe', onChange: () => void) {
     this.destination = destination;
     this.onChange = onChange;

@@ -23,7 +23,7 @@ const LEVELS_FROM_PX = 680;
 const BARE_PX = 520;
 /** The minimum width at which the clock is shown. */
 const CLOCK_PX = 360;
-/** A pause shorter than this is not worth mentioning. */
+/** Skipped time shorter than this is not displayed. */
 const SKIP_SHOWN_US = 50_000;
 
 interface Room {
@@ -40,7 +40,7 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   const presenter = usePreferences((state) => state.presenter);
   const { width } = useSize(bar);
   const scale = useUiScale();
-  // Buttons for fingers are wider.
+  // Touch buttons are wider.
   const fingers = useTouch() ? 1.3 : 1;
   // Before the first measurement, assume the wide layout that most users get.
   const isWider = (px: number): boolean => width === 0 || width >= px;

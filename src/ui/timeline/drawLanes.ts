@@ -7,7 +7,7 @@ export interface Frame {
   readonly marks: MarkStore;
   readonly axis: TimeAxis;
   readonly lanes: LaneMap;
-  /** Index of the first mark that is drawn. */
+  /** The index of the first mark that is drawn. */
   readonly first: number;
   readonly scroll: number;
   readonly scale: number;
@@ -43,7 +43,7 @@ const RULER_EVERY_PX = 110;
 /** The width of a time label, and its gap from the playhead. */
 const RULER_TEXT_PX = 62;
 const RULER_GAP_PX = 8;
-/** A lane needs room for its label. */
+/** The minimum lane height that fits a label. */
 export const LANE_PX_MIN = 14;
 
 export function timelinePalette(element: HTMLElement): TimelinePalette {

@@ -21,7 +21,7 @@ function useClusterMoves(): Moves {
   };
 }
 
-/** Moves through the decision whose picture fills the stage, or else through the cluster's history. */
+/** Returns actions that step through the scheduling decision if it fills the stage, or else through the cluster's history. */
 export function useMoves(): Moves {
   const cluster = useClusterMoves();
   const { controls, playing } = useDecisionPlayer();
@@ -30,7 +30,7 @@ export function useMoves(): Moves {
   const { step = 0, last = 0, hasNext = false } = controls ?? {};
   const goTo = (target: number): (() => void) | undefined => (target === step ? undefined : () => controls?.goTo(target));
   const toggle = (): void => {
-    // Pause stops both. After the decision's last step, Play runs the cluster.
+    // Pause stops both the decision and the cluster. After the decision's last step, Play runs the cluster.
     if (cluster.playing || (!playing && !hasNext)) cluster.toggle?.();
     playDecision(!playing && !cluster.playing && hasNext);
   };

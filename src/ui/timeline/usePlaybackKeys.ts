@@ -17,7 +17,7 @@ listShortcuts([
   { group: 'playback', keys: ['End'], text: 'end' },
 ]);
 
-/** A focused control keeps its own keys: space presses a button, arrows move a slider or a tab. */
+/** Whether the focused control handles this key itself: space presses a button, and arrows move a slider or a tab. */
 function belongsToControl(event: KeyboardEvent): boolean {
   const target = event.target instanceof HTMLElement ? event.target : undefined;
   if (!target || isTyping(target)) return true;

@@ -10,7 +10,7 @@ function insert({ text, start, end }: Selected, added: string): Selected {
   return { text: text.slice(0, start) + added + text.slice(end), start: start + added.length, end: start + added.length };
 }
 
-/** Indentation and the punctuation of YAML, for the editor's text field. */
+/** On-screen keys for indentation and YAML punctuation in the editor. */
 export function EditorKeys({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const { t } = useTranslation('frame');
   const edit = (change: (selected: Selected) => Selected) => (): void => {

@@ -1,16 +1,16 @@
 import { useEffect } from 'react';
 
-/** With less of the window visible than this, the rest is under an on-screen keyboard. */
+/** If less than this fraction of the window is visible, an on-screen keyboard is assumed to cover the rest. */
 const KEYBOARD_BELOW = 0.8;
 
-/** Publishes the part of the window that an on-screen keyboard leaves free. Mobile browsers do not resize the page for it. */
+/** Exposes the area above an on-screen keyboard to the style sheets, because mobile browsers do not resize the page for it. */
 export function useKeyboardRoom(): void {
   useEffect(() => {
     const viewport = globalThis.visualViewport;
     if (!viewport) return undefined;
     const root = document.documentElement;
     const update = (): void => {
-      // A pinch also shrinks the visible part.
+      // Ignore pinch zoom, which also shrinks the visual viewport.
       const isOpen = viewport.scale < 1.01 && viewport.height < root.clientHeight * KEYBOARD_BELOW;
       root.toggleAttribute('data-keyboard', isOpen);
       root.style.setProperty('--visible-top', `${viewport.offsetTop}px`);

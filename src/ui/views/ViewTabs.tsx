@@ -41,7 +41,7 @@ export function ViewTabs(): React.JSX.Element {
             onKeyDown={onKeyDown}
             onClick={(event) => {
               showView(id);
-              // After a mouse click the arrow keys go on stepping instead of switching tabs.
+              // Blur after a mouse click, so that the arrow keys keep stepping instead of switching tabs.
               if (event.detail > 0) event.currentTarget.blur();
             }}
           >

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 
-/** The least width of a view's landscape layout. */
+/** The minimum width of a view's landscape layout. */
 const LANDSCAPE_FROM_PX = 590;
 
 export const isPortraitSize = (width: number, height: number): boolean => width < LANDSCAPE_FROM_PX || height > width;

@@ -13,7 +13,7 @@ export interface LayoutContext {
   readonly isTouch: boolean;
 }
 
-/** Stacked cards that may have a link between them are this far apart. */
+/** The gap between stacked cards that may be linked. */
 export const LINK_GAP = 12;
 
 export class BandLayout {
@@ -22,9 +22,9 @@ export class BandLayout {
   readonly top: number;
   readonly workload: string;
   readonly cards: Card[] = [];
-  /** The room kept for the pods. */
+  /** The area reserved for the pods. */
   frame: Box | undefined;
-  /** For each column, where its next card goes. */
+  /** The y position of the next card in each column. */
   private readonly free: number[];
   private readonly placed = new Set<string>();
   private lowest: number;
@@ -61,7 +61,7 @@ export class BandLayout {
     return from && to ? { x: from.x, width: to.x + to.width - from.x } : { x: 0, width: 0 };
   }
 
-  /** Keeps later cards of the columns that a box touches below it. */
+  /** Reserves a box, so that later cards in the columns that it overlaps go below it. */
   reserve(box: Box, gap = GAP): void {
     for (const [column, { x, width }] of this.context.columns.entries())
       if (box.x < x + width && x < rightOf(box)) this.free[column] = Math.max(this.nextY(column), bottomOf(box) + gap);
@@ -91,7 +91,7 @@ export class BandLayout {
     return box;
   }
 
-  /** Adds an object and, to its right, what it leads to: a claim's volume, or a ServiceAccount's bindings and their roles. */
+  /** Adds an object and, to its right, the objects that it refers to: a claim's volume, or a ServiceAccount's bindings and their roles. */
   stackChain(object: AppObject, column: number, minY = this.top): void {
     const next = this.context.index
       .targets(object, 'uses')

@@ -50,14 +50,14 @@ function followsOwner(object: AppObject, index: LinkIndex): boolean {
   return canFollow && index.sources(object, 'owns').some(({ role, namespace }) => role === 'owner' && namespace === object.namespace);
 }
 
-/** Returns the ordinal that a claim was created for by a StatefulSet, and which of its templates it came from. */
+/** Returns the StatefulSet ordinal and the volume claim template that a claim was created for. */
 export function claimSlot(claim: AppObject, set: AppObject): { readonly ordinal: number; readonly template: number } | undefined {
   const [, prefix, ordinal] = /^(.*)-(\d+)$/.exec(claim.name) ?? [];
   const template = set.controller?.ordinals?.claimTemplates.findIndex((name) => prefix === `${name}-${set.name}`) ?? -1;
   return claim.role === 'claim' && template >= 0 ? { ordinal: Number(ordinal), template } : undefined;
 }
 
-/** These may be much older than the application that uses them, so they do not decide where its band goes. */
+/** These objects may be much older than the application that uses them, so they do not affect the order of bands. */
 const SHARED_ROLES = new Set(['role', 'account', 'volume']);
 
 function orderOf({ members }: Band): number {
@@ -95,7 +95,7 @@ export function bandsOf({ objects }: AppsAnswer, index: LinkIndex): readonly Ban
   }
   for (const band of bands) grow(band, attached);
   for (const band of bands) grow(band, (object) => [...index.targets(object, 'owns'), ...attached(object)]);
-  // Namespaced objects go first, so that they take along the cluster-wide ones that they use.
+  // Place namespaced objects first, so that the cluster-scoped objects that they use join their bands.
   for (const object of objects.toSorted((a, b) => Number(a.namespace === '') - Number(b.namespace === ''))) {
     if (placed.has(object.key)) continue;
     const band = start(object, undefined);

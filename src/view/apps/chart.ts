@@ -20,7 +20,10 @@ const MIN_BARS = 16;
 const TOP = 8;
 const LABEL_HEIGHT = 14;
 
-/** Stacks ready pods below starting ones, so that the lower bound can be read against the first and the upper against all. */
+/**
+ * Lays out the chart. Ready pods are stacked below starting ones, so that the lower bound applies to the ready pods and the upper to the
+ * total.
+ */
 export function chartOf(
   samples: readonly RolloutSample[],
   width: number,

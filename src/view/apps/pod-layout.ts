@@ -1,4 +1,4 @@
-// Places the pods of a band. The frame around them has room for all that the workload may create, so a new pod moves nothing.
+// Places the pods of a band. Their frame fits as many pods as the workload may create, so a new pod does not shift the layout.
 import type { AppObject } from '../../protocol/index.ts';
 import type { BandLayout } from './band-layout.ts';
 import { claimSlot } from './bands.ts';
@@ -50,7 +50,7 @@ function placeList(layout: BandLayout, root: AppObject, pods: readonly AppObject
   const isRolling = root.kind === 'Deployment' && !isTouch;
   let y = top + INSET;
   for (const slot of slotsOf(root, pods)) {
-    // A terminating pod makes room for its replacement.
+    // During a rollout, a terminating pod shrinks to make room for its replacement.
     const box = podBox(layout, y, 'key' in slot && slot.terminating && isRolling ? LINE_HEIGHT : height);
     if ('key' in slot) layout.addObject(slot, box.height === LINE_HEIGHT ? 'line' : 'short', box);
     else layout.add({ id: `vacancy:${root.key}/${slot.label}`, shape: 'vacancy', ...slot, box, workload: layout.workload });

@@ -41,9 +41,9 @@ interface Viewport {
 
 const GROUP_HEADER = { pointer: 30, touch: 52 } as const;
 const BAND_GAP = 16;
-/** Older ReplicaSets without pods are only in the list. */
+/** The maximum number of empty ReplicaSets to draw. Older ones appear only in the list. */
 const MAX_RETIRED = 2;
-/** The height that a band leaves to the namespace's title and the charts. */
+/** The height reserved for the namespace's title and the charts. */
 const OTHER_HEIGHT = 200;
 
 /** Places the ReplicaSets of a Deployment or the Jobs of a CronJob. */
@@ -93,7 +93,7 @@ function layOutBand(band: Band, context: LayoutContext, top: number): BandLayout
   const governed = layout.remaining(({ role }) => role === 'policy');
   for (const policy of governed) layout.stack(policy, band.members.some(({ role }) => role === 'owner') ? COLUMN.owner : COLUMN.manager);
   for (const quota of layout.remaining(({ role }) => role === 'quota')) placeWide(layout, quota);
-  // Chains start with the objects that nothing else in the band leads to.
+  // Chains start with the objects that no other object in the band uses.
   const isStart = (object: AppObject): boolean =>
     context.index.sources(object, 'uses').every((source) => layout.isPlaced(source) || !band.members.includes(source));
   for (const object of [...layout.remaining(isStart), ...band.members]) if (!layout.isPlaced(object)) layout.stackChain(object, COLUMN.pod);

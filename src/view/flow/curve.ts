@@ -87,7 +87,7 @@ export function endAngle(curve: Curve): number {
   return (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;
 }
 
-/** A tall box lets lines leave at several heights, so that they do not all run together. */
+/** Returns the y at which a line leaves a box. Lines leave a tall box at different heights, so that they do not overlap. */
 function sideY(box: Box, other: Box): number {
   const wanted = other.y + other.height / 2;
   const margin = Math.min(box.height / 2, 20);

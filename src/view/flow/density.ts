@@ -40,7 +40,7 @@ const SIZES: readonly Size[] = [
   CROWD,
   { density: 'specks', width: 5, height: 5, gap: 1 },
 ];
-/** The room that `+120` takes. */
+/** The width of an overflow count such as `+120`. */
 const REST_WIDTH = 34;
 
 /** Returns the roomiest grid for `count` pods. With `clickable`, pods stay large enough to click and the rest is counted. */

@@ -3,7 +3,7 @@
 import type { Box } from './curve.ts';
 import { hasRoomForParts } from './tile.ts';
 
-/** parts: kubelet, runtime, plugins and pods; cells: a name and pod cells; dots: one small square a node. */
+/** `parts`: the kubelet, runtime, plugins and pods. `cells`: a name and pod cells. `dots`: one small square per node. */
 export type TileLevel = 'parts' | 'cells' | 'dots';
 export interface SceneNode {
   readonly name: string;
@@ -25,7 +25,7 @@ interface Shape {
   readonly columns: number;
   readonly width: number;
   readonly height: number;
-  /** Between tiles. */
+  /** The gap between tiles. */
   readonly gap: number;
   /** Each zone has rows of its own, under its name. */
   readonly zoned: boolean;
@@ -69,7 +69,7 @@ function fewFor(count: number, place: Box): Shape | undefined {
   return shapes.find(({ level }) => level === 'parts') ?? shapes.find(({ height }) => height >= 56);
 }
 
-/** node-2 before node-10. */
+/** Sorts numerically, so that node-2 comes before node-10. */
 const collator = new Intl.Collator('en', { numeric: true });
 
 function groupByZone(nodes: readonly SceneNode[]): readonly (readonly SceneNode[])[] {
@@ -79,7 +79,7 @@ function groupByZone(nodes: readonly SceneNode[]): readonly (readonly SceneNode[
 
 const widthOf = (place: Box, columns: number, gap: number): number => Math.floor((place.width + gap) / columns - gap);
 
-/** How high tiles may be so that groups of these sizes fit. */
+/** Returns the largest tile height at which groups of these sizes fit. */
 function heightFor(sizes: readonly number[], place: Box, { columns, gap, zoned }: Pick<Shape, 'columns' | 'gap' | 'zoned'>): number {
   const rows = sizes.reduce((sum, size) => sum + Math.ceil(size / columns), 0);
   return Math.floor((place.height + gap - (zoned ? sizes.length * ZONE_LABEL_HEIGHT : 0)) / rows - gap);
@@ -126,7 +126,7 @@ function placeTiles(groups: readonly (readonly SceneNode[])[], shape: Shape, pla
   return { shape, tiles, zones };
 }
 
-/** Wide enough for `node-30`. */
+/** The minimum tile width that fits `node-30`. */
 const NAME_FROM = 62;
 
 /** Shortens `node-28` to `28` on a tile that is too narrow for it. */

@@ -109,7 +109,7 @@ function overlapArea(a: Box, b: Box): number {
   return width > 0 && height > 0 ? width * height : 0;
 }
 
-/** The boxes that hold text or pods, which labels should not cover. Dots have none, so that a label can rest at its node. */
+/** Returns the boxes with text or pods, which labels should not cover. Nodes drawn as dots have none, so a label may sit on them. */
 export function textAreas(scene: Scene, podCount: (node: string) => number): readonly Box[] {
   const cards = scene.cards
     .flatMap(({ role, box }) => (role === 'store' && scene.members.length > 0 ? besideMemberLane(box) : [box]))
@@ -127,7 +127,7 @@ export function textAreas(scene: Scene, podCount: (node: string) => number): rea
 
 const ZONE_TITLE_WIDTH = 130;
 
-/** The parts of the etcd card above and below the lane in which its members talk. */
+/** Returns the parts of the etcd card above and below the lane for messages between members. */
 function besideMemberLane(etcd: Box): readonly Box[] {
   const top = MEMBERS.top + MEMBERS.height;
   const bottom = top + MEMBERS.lane;

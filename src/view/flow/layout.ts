@@ -5,15 +5,15 @@ import { clamp } from './curve.ts';
 import type { Box } from './curve.ts';
 
 /**
- * `wide`: the client at the left, and the control plane in three rows. `narrow`: the client above it instead.
- * `low`: the API server above one row of all the others.
+ * `wide`: the client on the left, and the control plane in three rows. `narrow`: the client above the control plane. `low`: the API server
+ * above one row of the other components.
  */
 export type Variant = 'wide' | 'narrow' | 'low';
 
 /** The size of the scene, and the viewport that shows all of it. */
 export interface Frame {
   readonly variant: Variant;
-  /** The workers are below the control plane instead of beside it. The cards are those of `low`. */
+  /** Whether the workers are below the control plane instead of beside it. The cards then use the `low` variant. */
   readonly isStacked?: boolean;
   readonly width: number;
   readonly height: number;
@@ -30,11 +30,11 @@ export interface Layout {
   readonly slots: Readonly<Record<ComponentRole, Box>>;
   /** Free space for the legend and the zoom buttons. */
   readonly toolbar: Box;
-  /** The API server and etcd have their purpose beside their name instead of below it. */
+  /** Whether the API server and etcd show their purpose beside their name instead of below it. */
   readonly isTight: boolean;
 }
 
-/** In order of preference, with the least space that each needs. */
+/** The variants in order of preference, with the minimum size of each. */
 const VARIANTS = [
   { variant: 'wide', width: 820, height: 440 },
   { variant: 'narrow', width: 590, height: 450 },
@@ -43,12 +43,12 @@ const VARIANTS = [
 /** A space larger than this is filled by zooming in. */
 const DEFAULT_SIZE = { width: 1010, height: 620 } as const;
 const LARGEST = { width: 1280, height: 820, zoom: 1.6 } as const;
-/** Makes 12 px text 18 px. */
+/** Enlarges 12 px text to 18 px. */
 const PRESENTER_ZOOM = 1.5;
 /** Below this the scene is panned instead of shrunk. */
 const SMALLEST_ZOOM = 0.75;
 
-/** The least space of the stacked layout, and the width from which the zones fit side by side. */
+/** The minimum size of the stacked layout, and the width below which it is used. */
 const STACKED = { width: 350, height: 366, below: 590 } as const;
 const TABLET = { width: 640, height: 450 } as const;
 

@@ -12,7 +12,7 @@ export function shortName({ name, workload, owner }: Pick<PodSummary, 'name' | '
 
 const NO_PODS: readonly PodSummary[] = [];
 
-/** Drops the pods of system namespaces unless they are asked for. Returns the same array if nothing is dropped. */
+/** Filters out pods in system namespaces unless `showSystem` is set. Returns the same array if none are removed. */
 export function visiblePods(pods: readonly PodSummary[] | undefined, showSystem: boolean): readonly PodSummary[] {
   if (!pods) return NO_PODS;
   const isSystem = ({ namespace }: PodSummary): boolean => isSystemNamespace(namespace);

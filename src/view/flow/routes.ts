@@ -20,7 +20,7 @@ const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: centreOf(box).y
 const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
 const gutterOf = ({ controlPlane, workers, isStacked }: Scene): number =>
   ((isStacked ? 0 : controlPlane.x + controlPlane.width) + workers.x) / 2;
-/** Where the zones are stacked: the height at which routes cross between them, and where routes to nodes leave the API server. */
+/** Returns the y at which routes cross between stacked zones. */
 const laneOf = ({ controlPlane, workers }: Scene): number => (controlPlane.y + controlPlane.height + workers.y) / 2;
 const exitOf = (api: Box): Box => ({ ...api, width: 2 * ELBOW });
 
@@ -44,14 +44,14 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
 
 const ELBOW = 24;
 
-/** A route to a member of etcd ends at the edge of the card, and keeps clear of the add-ons' chips. */
+/** Routes a message to an etcd member. It ends at the edge of the card and avoids the add-ons' chips. */
 function toStore({ slots: { store, addon }, variant }: Scene, api: Box, member: Box): Curve {
   const clear = variant === 'low' ? 0 : addon.x + addon.width + ELBOW + 12;
   const x = clamp(clear, centreOf(member).x, member.x + member.width - 8);
   return vertical(api, { ...store, x: x - 1, width: 2 });
 }
 
-/** A chip is too close for a straight line, so its route bends into the side that faces the middle. */
+/** Routes a message to a chip. The chip is too close for a straight line, so the route curves into its inner side. */
 function toChip(api: Box, chip: Box): Curve {
   const { x, y } = centreOf(chip);
   const [side, bend] = x < centreOf(api).x - chip.width / 2 ? [chip.x + chip.width, ELBOW] : [chip.x, -ELBOW];
@@ -72,7 +72,7 @@ function entryOf({ nodeArea, gap, tile: { parts, style }, nearness }: Scene, { b
   return [{ x: nodeArea.x - gap, y: turn.y }, turn, { x: turn.x, y: end.y }, end];
 }
 
-/** Routes that bypass the API server meet in the gutter between the zones. */
+/** Routes a message that bypasses the API server along the gutter between the zones. */
 function alongGutter(scene: Scene, a: Anchor, b: Anchor): Curve {
   const [first = centreOf(a.box), ...rest] = [...toGutter(scene, a), ...toGutter(scene, b).toReversed()];
   return through(first, ...rest);
@@ -87,21 +87,21 @@ function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
   }
   const points = anchor.tile ? entryOf(scene, anchor).toReversed() : [rightOf(anchor.box)];
   if (isOutside(anchor) && variant !== 'narrow') {
-    // Around the top of the control plane.
+    // Route around the top of the control plane.
     const x = controlPlane.x - 8;
     points.push({ x, y: centreOf(anchor.box).y }, { x, y: controlPlane.y / 2 });
   }
   return [...points, { x: gutterOf(scene), y: points.at(-1)?.y ?? 0 }];
 }
 
-/** One line that stands for the routes to many nodes: from the API server to the edge of their zone. */
+/** Returns a single line from the API server to the edge of the workers' zone, which replaces the routes to many nodes. */
 export function trunkOf({ slots, workers, isStacked }: Scene): Curve {
   if (isStacked) return vertical(exitOf(slots.api), workers);
   const start = rightOf(slots.api);
   return through(start, { x: workers.x, y: start.y });
 }
 
-/** The path of a newly bound pod: from the scheduler through the API server, which tells the node, to its place there. */
+/** Returns the path of a newly bound pod: from the scheduler, through the API server, to its place on the node. */
 export function podRoute({ slots: { api }, isStacked }: Scene, from: Point, to: Point): Curve {
   if (isStacked) return through(from, { x: from.x, y: bottomOf(api).y }, to);
   const exit = rightOf(api);

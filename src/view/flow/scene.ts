@@ -31,11 +31,11 @@ export interface Scene extends Layout {
   readonly level: TileLevel;
   /** The detail of tiles at the current zoom. */
   readonly shown: TileLevel;
-  /** Tile px per scene px; one of NEARNESSES. */
+  /** The zoom step, in tile px per scene px. One of ZOOM_STEPS. */
   readonly nearness: number;
   /** The gap between tiles. */
   readonly gap: number;
-  /** The inside of every tile. */
+  /** The inner layout shared by all tiles. */
   readonly tile: TileLayout;
   readonly tiles: readonly Tile[];
   readonly tileOf: ReadonlyMap<string, Tile>;
@@ -87,7 +87,7 @@ function shareRow(components: readonly ComponentSummary[], row: Box, gap: number
   return components.map((each, i) => ({ ...each, box: { ...row, x: row.x + i * (width + gap), width } }));
 }
 
-/** The room that a dot needs to become a cell with a name, in tile px. */
+/** The minimum size in tile px at which a dot becomes a named cell. */
 const CELLS_FROM = { width: 78, height: 40 } as const;
 
 function shownLevel(level: TileLevel, { style, width, height }: TileLayout): TileLevel {
@@ -117,13 +117,13 @@ export function anchorOf(scene: Scene, actor: string): Anchor | undefined {
 /** The zoom factors at which tiles are laid out again. Between two factors text scales up, so it is never smaller than 12 px. */
 const ZOOM_STEPS = [1, 1.4, 2, 3, 4.5, 6.5, 9.5, 14, 20, 28, 40, 56] as const;
 
-/** Returns the nearness for a zoom; `whole` is the zoom that shows the whole scene. */
+/** Returns the zoom step for a zoom factor. `whole` is the zoom that shows the whole scene. */
 export function zoomStepAt(zoom: number, whole: number): number {
   return ZOOM_STEPS.findLast((each) => zoom >= each * whole * 0.99) ?? 1;
 }
 
 const EDGE = 12;
-/** The lowest nearness at which pods show their contents. */
+/** The lowest zoom step at which pods show their contents. */
 const INSIDE_FROM = 1.4;
 
 /** Returns the viewport that fills a space of `width` × `height` screen px with one tile. */
@@ -134,7 +134,7 @@ export function viewInto(tile: Box, width: number, height: number, whole: number
   return { x: offset(width, tile.width) - tile.x * zoom, y: offset(height, tile.height) - tile.y * zoom, zoom };
 }
 
-/** The strip at the bottom of the scheduler's card that holds the pods without a node. */
+/** Returns the area at the bottom of the scheduler's card that holds unscheduled pods. */
 export function trayOf({ variant }: Scene, { x, y, width, height }: Box): Box {
   const [side, bottom, trayHeight] =
     variant === 'low' ? [5, 4, Math.max(20, Math.min(90, height - 92))] : [variant === 'wide' ? 11 : 8, 9, 20];

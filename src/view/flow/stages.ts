@@ -25,7 +25,7 @@ export const stagesIn = (phase: RequestPhase, stages: readonly StageOutcome[]): 
 
 /** Returns the most significant outcome of a phase's stages, or undefined if the request skipped or never reached them. */
 export function outcomeOf(phase: RequestPhase, stages: readonly StageOutcome[]): (typeof OUTCOMES)[number] | undefined {
-  // NotFound is an answer, not a refusal.
+  // NotFound is a normal response, so it does not count as a rejection.
   const outcomes = new Set(stagesIn(phase, stages).map(({ outcome, code }) => (code === 'NotFound' ? 'passed' : outcome)));
   return OUTCOMES.find((outcome) => outcomes.has(outcome));
 }

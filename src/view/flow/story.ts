@@ -21,7 +21,7 @@ export function wavesArrived(waves: Waves, travelMs: number, elapsedMs: number):
 export function podTravel(waves: Waves, travelMs: number, node: string): { readonly delayMs: number; readonly durationMs: number } {
   const found = waves.findIndex((wave) => wave.some(({ to }) => kindOf(to) === 'kubelet' && instanceOf(to) === node));
   const last = found < 0 ? Math.max(0, waves.length - 1) : found;
-  // It has further to go than that wave, so it leaves with the one before.
+  // The pod travels further than that wave, so it leaves with the previous wave.
   const first = Math.max(0, last - 1);
   const each = waveDuration(waves, travelMs);
   return { delayMs: first * each, durationMs: (last + 1 - first) * each };
@@ -34,7 +34,7 @@ export interface Arrow {
   readonly curve: Curve;
 }
 
-/** With more hops than this between the API server and small tiles, one arrow stands for all of them. */
+/** With more hops than this between the API server and small tiles, they are drawn as a single arrow. */
 const FAN_MAX = 6;
 
 /** Returns one arrow for each distinct route of each wave. */
@@ -46,7 +46,7 @@ export function arrowsOf(scene: Scene, waves: Waves): readonly Arrow[] {
     const arrows = new Map<string, Arrow>();
     for (const [route, hop] of routes) {
       const [from, to] = [anchorOf(scene, hop.from), anchorOf(scene, hop.to)];
-      // A call inside a small tile has no room for an arrow; the tile lights up.
+      // A small tile has no room for an arrow inside it, so the tile is highlighted instead.
       if (from?.tile && from.tile === to?.tile && scene.shown !== 'parts') continue;
       const way = isBundled && !hop.failed && ((from?.role === 'api' && to?.tile && 'out') || (to?.role === 'api' && from?.tile && 'in'));
       const curve = way ? { out: trunkOf(scene), in: reversed(trunkOf(scene)) }[way] : curveBetween(scene, hop.from, hop.to);

@@ -10,7 +10,7 @@ export interface TileLayout {
   readonly style: 'stacked' | 'inline' | 'squeezed' | 'bare';
   readonly width: number;
   readonly height: number;
-  /** Everything above the pods. */
+  /** The area above the pods. */
   readonly head: Box;
   readonly parts: readonly { readonly kind: string; readonly box: Box }[];
   readonly pods: Box;
@@ -18,7 +18,7 @@ export interface TileLayout {
 
 const STACKED_FROM = { width: 186, height: 104 } as const;
 const INLINE_FROM_WIDTH = 272;
-/** Room for a name, the components and one line of pods. */
+/** The minimum height for a name, the components and one line of pods. */
 const LOWEST = 52;
 const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
 
@@ -62,7 +62,7 @@ export function tileLayoutFor(width: number, height: number, kinds: readonly str
   return { ...frame(54, clamp(height - 48, 66, 74), edge), parts: partsIn({ x: edge, y: 32, width: width - 2 * edge, height: 22 }, kinds) };
 }
 
-/** Shares a row among components by the length of their names. */
+/** Divides a row among components in proportion to the length of their names. */
 function partsIn(row: Box, kinds: readonly string[]): TileLayout['parts'] {
   const gap = row.width < 240 ? 3 : 6;
   const weightOf = (kind: string): number => partName(kind, row.width / 4).length + (kinds.length > 4 && row.width < 240 ? 1.5 : 2.5);

@@ -11,16 +11,16 @@ type Content =
   | { readonly type: 'group'; readonly count: number; readonly ready: number | undefined };
 
 export type TreeRow = Content & {
-  /** The object's key; for a group, that of its first member. */
+  /** The object's key. A group uses its first member's key. */
   readonly key: string;
   readonly kind: string;
   readonly depth: number;
-  /** How many rows above this one its owner is; 0 at the top level. */
+  /** The distance in rows to the owner's row. 0 at the top level. */
   readonly ownerDistance: number;
   /** Empty if the row has no identity colour. */
   readonly workload: string;
   readonly isOlder: boolean;
-  /** The keys that the row stands for: its own, and those of anything folded into it. */
+  /** The row's own key and the keys of the objects collapsed into it. */
   readonly covers: readonly string[];
 };
 
@@ -117,9 +117,9 @@ function rowsOf(item: Item, detail: (typeof DETAILS)[number]): readonly TreeRow[
   ];
 }
 
-/** The most detailed form of a tree that has at most `room` rows. */
+/** Returns the most detailed form of a tree that fits in `room` rows. */
 function fittingRows(root: Item, size: number, room: number): readonly TreeRow[] | undefined {
-  // A tree far larger than the room is not worth sorting.
+  // Skip the detailed forms for a tree that is far too large, to avoid sorting it.
   for (const detail of size > room + 20 ? (['grouped'] as const) : DETAILS) {
     const rows = rowsOf(root, detail);
     if (rows.length <= room) return rows;
@@ -132,7 +132,7 @@ const KIND_MAX = 6;
 /** A tree in focus gets this many rows even if the list must then scroll. */
 const FOCUS_ROWS = 5;
 
-/** Returns about `room` rows. The trees that hold a key in `focus` are the first to be unfolded. */
+/** Returns about `room` rows. Trees that contain a key in `focus` are expanded first. */
 export function objectTree(
   model: Pick<Model, 'objects' | 'pods'>,
   options: { readonly showSystem: boolean; readonly room: number; readonly focus: ReadonlySet<string> },

@@ -1,4 +1,4 @@
-// Chooses the cgroups that get a gauge, and the one event worth a sentence.
+// Chooses the cgroups that get a gauge, and the most important event to describe.
 import type { LinuxCgroup, LinuxSnapshot, NodeWorkload } from '../../protocol/index.ts';
 
 export interface CgroupRow extends LinuxCgroup {
@@ -12,7 +12,7 @@ export type CgroupNote =
 
 const CPU_MILLI = 1000;
 const SLICES = ['/user.slice', '/system.slice', '/kubepods.slice'];
-/** For how long an OOM kill is mentioned. */
+/** How long an OOM kill stays on display. */
 const RECENT_US = 120e6;
 
 const isBelow = (path: string, ancestor: string): boolean => path.startsWith(`${ancestor}/`);
@@ -21,7 +21,7 @@ const topOf = (path: string): string => `/${path.split('/')[1] ?? ''}`;
 /** Lists the user's own cgroups first, then the slices with the given workloads below them. */
 export function cgroupRows({ cgroups }: LinuxSnapshot, workloads: readonly NodeWorkload[]): readonly CgroupRow[] {
   const pods = cgroups.filter(({ kind, ownerId }) => kind === 'pod' && workloads.some(({ sandboxId }) => sandboxId === ownerId));
-  // The only container of a pod would repeat the pod's row.
+  // Skip a pod's only container, whose row would duplicate the pod's.
   const containerIds = new Set(
     workloads.flatMap(({ kind, containers }) => (kind === 'docker' || containers.length > 1 ? containers.map(({ id }) => id) : [])),
   );

@@ -5,14 +5,14 @@ export interface ProcessRow {
   readonly process: LinuxProcess;
   readonly label: string;
   readonly depth: number;
-  /** How many identical siblings the row stands for, and the CPU that they get together. */
+  /** The number of identical siblings merged into this row, and their total CPU usage. */
   readonly count: number;
   readonly cpuMilli: number;
 }
 
 const MAX_DEPTH = 3;
 
-/** A server's children describe themselves in their command line, as in `nginx: worker process`. */
+/** Returns a process's label. A server's children use their command line, as in `nginx: worker process`. */
 function labelOf({ role, name, command }: LinuxProcess): string {
   return (role === 'child' && /^\S+: (\w+)/.exec(command)?.[1]) || name;
 }

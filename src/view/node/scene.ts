@@ -6,7 +6,7 @@ import type { ProcessRow } from './processes.ts';
 
 export interface ContainerScene extends NodeContainer {
   readonly processes: readonly ProcessRow[];
-  /** The namespaces that it shares with neither the pod nor the host. */
+  /** The namespaces that the container shares with neither the pod nor the host. */
   readonly own: readonly NamespaceType[];
   readonly listeners: readonly string[];
 }
@@ -19,7 +19,7 @@ export interface StartStage {
 export interface WorkloadScene extends NodeWorkload {
   readonly pause: { readonly processes: readonly ProcessRow[]; readonly own: readonly NamespaceType[] } | undefined;
   readonly containers: readonly ContainerScene[];
-  /** The namespaces that its containers have in common, and those that they take from the host. */
+  /** The namespaces shared among the workload's containers, and those shared with the host. */
   readonly shared: readonly NamespaceType[];
   readonly ofHost: readonly NamespaceType[];
   /** Empty once every container has started. */

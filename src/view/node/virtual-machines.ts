@@ -7,7 +7,7 @@ export const GUEST = { bootUs: 30e6, memoryBytes: 512 * 2 ** 20, diskBytes: 2 * 
 
 export interface Cost {
   readonly kernels: number;
-  /** Until the slowest workload runs. */
+  /** The time until the slowest workload is running. */
   readonly startUs: number;
   readonly memoryBytes: number;
   readonly diskBytes: number;
@@ -18,7 +18,7 @@ export interface Comparison {
   readonly machines: Cost;
 }
 
-/** `workloads` are those that run. */
+/** Compares the costs of the running `workloads` as containers and as virtual machines. */
 export function compareCosts(linux: LinuxSnapshot, workloads: readonly NodeWorkload[], images: readonly CachedImage[]): Comparison {
   const ids = new Set(workloads.flatMap(({ containers }) => containers.map(({ id }) => id)));
   const processes = linux.processes.filter(({ containerId }) => containerId !== '' && ids.has(containerId));

@@ -11,7 +11,7 @@ type Requests = FoundAttempt['requests'];
 type Original = Pick<FoundAttempt, 'pod' | 'requests'>;
 type Quantities = Readonly<Record<string, string>>;
 
-/** With several containers or pod-level resources, the pod's total request is no single field. */
+/** Whether the pod's total request is a single field. It is not if there are several containers or pod-level resources. */
 export function hasSingleRequest({ spec }: Pod): boolean {
   return spec?.containers.length === 1 && !spec.initContainers && !spec.overhead && !spec.resources;
 }
@@ -52,8 +52,8 @@ export function manifestWithRequests(original: Original, wanted: Requests): stri
 const TEMPLATE_OWNERS: ReadonlySet<string> = new Set(['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController']);
 
 /**
- * The command that gives the pod other requests: it edits the owner's template, or recreates a bare pod from `file`.
- * Undefined if the owner's template cannot be changed, as with a Job.
+ * Returns the command that changes the pod's requests by editing the owner's template, or by recreating a bare pod from `file`. Returns
+ * undefined if the template is immutable, as in a Job.
  */
 export function requestCommand(original: Original, wanted: Requests, file: string): string | undefined {
   const { metadata, spec } = original.pod;
@@ -77,7 +77,10 @@ interface Profile {
   readonly plugins?: { readonly score?: Partial<Record<'enabled' | 'disabled', readonly PluginEntry[]>> };
 }
 
-/** A KubeSchedulerConfiguration with other score weights in one profile. A weight of 0 disables the score, because 0 would mean 1. */
+/**
+ * Sets the score weights of one profile in a KubeSchedulerConfiguration. A weight of 0 disables the plugin, because the scheduler would
+ * read 0 as 1.
+ */
 export function withWeights(yaml: string, schedulerName: string, weights: FoundAttempt['weights']): string {
   const document = parseDocument(yaml, { version: '1.1' });
   const listed = document.get('profiles');

@@ -1,4 +1,4 @@
-// The blocks that stand for a node's pods in one resource column.
+// Computes the blocks that represent a node's pods in one resource column.
 import type { SceneNode } from './scene.ts';
 
 export interface Block {
@@ -10,7 +10,7 @@ export interface Block {
   readonly victim: boolean;
 }
 
-/** Pods below this share of a node would be too thin to see or name. */
+/** A pod below this fraction of a node would be too thin to see or label. */
 const THIN_SHARE = 0.1;
 
 /** One block per pod, except that the thin pods of a workload share one. `none` lists the pods that request nothing. */

@@ -1,4 +1,4 @@
-// Two decisions about one pod from the same moment, side by side.
+// Compares two scheduling decisions for the same pod and cluster state.
 import type { Attempt } from '../../sim/scheduler/framework/attempt.ts';
 
 /** A node's result: its total score, or the plugin and reason that rejected it. */
@@ -34,7 +34,7 @@ function sidesOf({ detail, node: chosen }: Attempt): ReadonlyMap<string, Side> {
 
 const ABSENT: Side = { total: undefined, refusedBy: '', reason: '', chosen: false, present: false };
 
-/** Every node of either decision: winners first, then what changed, then the rest by the total after. */
+/** Lists the nodes of both decisions: winners first, then nodes whose result changed, then the rest by their new total. */
 export function compare(before: Attempt, after: Attempt): readonly Comparison[] {
   const [first, second] = [sidesOf(before), sidesOf(after)];
   const rows = [...new Set([...first.keys(), ...second.keys()])].map((node): Comparison => {

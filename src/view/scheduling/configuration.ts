@@ -62,13 +62,13 @@ profiles:
 /** Configuration templates, by translation key. */
 export const TEMPLATES = { default: DEFAULT_CONFIGURATION, packing: MOST_ALLOCATED, twoProfiles: TWO_PROFILES } as const;
 
-/** The configuration in force at a time. One applied at exactly that time is not yet in force. */
+/** Returns the configuration in effect at a time, excluding one applied at exactly that time. */
 export function configurationAt(inputs: readonly SessionInput[], atUs: number): string {
   const given = inputs.findLast((each) => each.input.type === 'schedulerConfigure' && each.atUs < atUs)?.input;
   return given?.type === 'schedulerConfigure' ? given.yaml : DEFAULT_CONFIGURATION;
 }
 
-/** The configuration that was given last, up to the playhead; the default when none was. */
+/** Returns the last configuration applied before the playhead, or the default if there is none. */
 export function runningConfiguration(inputs: readonly SessionInput[], position: number): string {
   const given = inputs.findLast((each) => each.input.type === 'schedulerConfigure' && each.position <= position)?.input;
   return given?.type === 'schedulerConfigure' ? given.yaml : DEFAULT_CONFIGURATION;

@@ -1,4 +1,4 @@
-// Single fields of an object's YAML text, read and changed without touching the rest of the text.
+// Reads and edits single fields of an object's YAML without changing the rest of the text.
 import { isMap, isSeq, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 
@@ -34,7 +34,7 @@ export function requestFields(text: string): readonly RequestField[] {
   );
 }
 
-/** The text with another value at the path; an empty one takes the field away. */
+/** Sets the field at `path`. An empty value removes the field. */
 export function withField(text: string, path: Path, value: string): string {
   const document = parsed(text);
   if (!document) return text;
@@ -64,7 +64,7 @@ function tagsIn(document: Document): Tags {
   return { labels: metadata?.labels ?? {}, taints: spec?.taints ?? NONE };
 }
 
-/** Labels and taints of a Node as `kubectl label` and `kubectl taint` take them: `disk=ssd`, `team=a:NoSchedule`. */
+/** Returns a Node's labels or taints in kubectl's syntax: `disk=ssd`, `team=a:NoSchedule`. */
 export function tagsOf(text: string, tag: Tag): readonly string[] {
   const document = parsed(text);
   if (!document) return NONE;
@@ -73,7 +73,7 @@ export function tagsOf(text: string, tag: Tag): readonly string[] {
   return taints.map(({ key = '', value = '', effect = '' }) => `${key}${value === '' ? '' : `=${value}`}:${effect}`);
 }
 
-/** The text with one more label or taint, in place of one of the same key; undefined if it is not written as kubectl takes it. */
+/** Adds a label or taint, replacing any with the same key. Returns undefined if `added` is not in kubectl's syntax. */
 export function withTag(text: string, tag: Tag, added: string): string | undefined {
   const document = parsed(text);
   const [, key, value = '', effect = ''] = (tag === 'labels' ? LABEL : TAINT).exec(added.trim()) ?? [];

@@ -22,7 +22,7 @@ const amount = ({ params }: FilterConflict, name: string): number => Number(para
 /** The taint that a cordoned node has. */
 export const CORDONED = 'node.kubernetes.io/unschedulable';
 
-/** Returns the changes to the pod or node that would resolve a collision, if any. */
+/** Returns the changes to the pod or node that would resolve a filter conflict, if any. */
 export function fixesFor(collision: FilterConflict, node: string): readonly Fix[] {
   const key = text(collision, 'key');
   switch (collision.code) {
@@ -98,7 +98,7 @@ function resourceFixes(collision: FilterConflict, node: string): readonly Fix[] 
 
 /** A core in millicores, and a gibibyte in bytes. */
 export const SIZES = { cpu: 1000, memory: 2 ** 30 } as const;
-/** An amount in cores or gibibytes, to two decimals: for reading, not for YAML. */
+/** Formats an amount in cores or gibibytes to two decimals, for display only. */
 export const rounded = (value: number, size: number): string => String(Math.round((value / size) * 100) / 100);
 
 /** Whether a fix changes the pod; otherwise it changes a node. */
@@ -115,7 +115,7 @@ function without(value: unknown, [key, ...rest]: ReturnType<typeof parsePath>): 
   );
 }
 
-/** The pod after a fix; the same pod where the fix is about a node. */
+/** Applies a fix to a pod. Returns the pod unchanged if the fix is for a node. */
 export function fixedPod(pod: Pod, fix: Fix): Pod {
   const { spec } = pod;
   if (!spec) return pod;
@@ -143,7 +143,7 @@ export function fixedPod(pod: Pod, fix: Fix): Pod {
   }
 }
 
-/** The node after a fix; the same node where the fix is about the pod. */
+/** Applies a fix to a node. Returns the node unchanged if the fix is for the pod. */
 export function fixedNode(node: Node, fix: Fix): Node {
   switch (fix.kind) {
     case 'untaint':

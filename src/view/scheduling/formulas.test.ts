@@ -12,7 +12,7 @@ import { formulaOf } from './formulas.ts';
 const cases = unpackCases(readFileSync(new URL('../../sim/scheduler/fixtures/recorded-cases.json', import.meta.url), 'utf8'));
 const NOW_US = 4_102_444_800_000_000;
 
-/** Whether both sides of `(62 + 87) / 2 = 74` are equal in whole numbers, as Go divides; texts with rounded amounts are left out. */
+/** Whether an equation such as `(62 + 87) / 2 = 74` holds with Go's integer division. Texts with rounded amounts are skipped. */
 function isTrue(text: string): boolean {
   const [left = '', right] = text
     .replace(/^[^(\d]*: /, '')

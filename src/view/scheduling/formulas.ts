@@ -15,7 +15,7 @@ const UNITS = [
   ['Ki', 2 ** 10],
 ] as const;
 
-/** Amounts of one resource in the largest unit that leaves them whole: bytes as Gi, Mi, Ki; cpu in millicores. */
+/** Formats amounts of one resource in the largest unit that keeps them whole: Gi, Mi or Ki for bytes, and millicores for CPU. */
 export function amounts(resource: string, values: readonly number[]): { readonly texts: readonly string[]; readonly unit: string } {
   if (resource === 'cpu') return { texts: values.map(String), unit: 'm' };
   if (resource !== 'memory' && resource !== 'ephemeral-storage' && !resource.startsWith('hugepages-'))
@@ -27,7 +27,7 @@ export function amounts(resource: string, values: readonly number[]): { readonly
 const number = (params: ScoreTerm['params'], name: string): number => Number(params[name] ?? 0);
 const round = (value: number): string => String(Math.round(value * 1000) / 1000);
 export const signed = (value: number): string => String(value).replace('-', '−');
-/** A number after a sign. */
+/** Formats an operand, with parentheses if it is negative. */
 const operand = (value: number): string => (value < 0 ? `(${signed(value)})` : String(value));
 
 function allocation(code: string, params: ScoreTerm['params']): string {
@@ -75,7 +75,7 @@ function termText(plugin: string, { code, params }: ScoreTerm): string {
 
 const mebi = (bytes: number): number => Math.round(bytes / 2 ** 20);
 
-/** Bytes between the two thresholds, mapped to 0 … 100. */
+/** Formats the image locality score, which maps the bytes between two thresholds to 0–100. */
 function imagesText(terms: readonly ScoreTerm[], raw: number): string {
   const [first] = terms;
   const bytes = terms.reduce((sum, { params }) => sum + number(params, 'scaledBytes'), 0);
@@ -140,7 +140,7 @@ export function formulaOf({ detail }: Attempt, node: number, column: number): Sc
   if (!detail?.score || !row || !head || !scores) return undefined;
   const [raw, normalised, weighted] = scores;
   const terms = row.how?.[head.plugin] ?? [];
-  // Nodes that spreading ignores take no part in its highest and lowest count.
+  // Nodes that topology spreading ignores do not count towards the highest and lowest count.
   const counted = detail.score
     .filter((each) => each.how?.[head.plugin]?.[0]?.code !== 'ignored')
     .map((each) => each.plugins[head.plugin]?.[0] ?? 0);

@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../sim/wire/machine.ts';
 import type { FoundAttempt } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 
-/** A name, a zone and a size for one more node: large enough for the pod, where the fewest nodes are. */
+/** Chooses the name, zone and size of a new node: large enough for the pod, in the zone with the fewest nodes. */
 export function nodeToAdd({ nodes: known, inputs }: Pick<Model, 'nodes' | 'inputs'>, found: FoundAttempt | undefined): MachineSpec {
   // A node that was added but has not registered yet still reserves its name.
   const coming = inputs.flatMap(({ input }) => (input.type === 'nodeAdd' && !known.has(input.node.name) ? [input.node] : []));

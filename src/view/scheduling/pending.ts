@@ -22,8 +22,8 @@ export interface PendingGroup {
 
 export interface Pending {
   /**
-   * noNodes: the cluster has no nodes. never: no node would accept the pod even if empty. waits: some node
-   * would, once pods leave it. whole: refused before any node was looked at.
+   * noNodes: the cluster has no nodes. never: no node would accept the pod even if empty. waits: some node would, once pods leave it.
+   * whole: the pod was rejected before any node was evaluated.
    */
   readonly kind: 'noNodes' | 'never' | 'waits' | 'whole';
   readonly message: string;
@@ -43,14 +43,14 @@ function obstaclesOn(row: FilterRow): readonly Obstacle[] {
     if (!refusal) return [];
     const collisions = row.why?.[plugin] ?? [];
     if (collisions.length === 0) return [{ plugin, reasons: refusal.reasons, collision: undefined, fixes: [] }];
-    // The taint of a cordoned node comes and goes with the cordon.
+    // Omit a cordoned node's taint, because uncordoning also removes it.
     return collisions
       .filter(({ params }) => params['key'] !== CORDONED || refusalBy(row, 'NodeUnschedulable') === undefined)
       .map((collision) => ({ plugin, reasons: refusal.reasons, collision, fixes: fixesFor(collision, row.node) }));
   });
 }
 
-/** Nodes are alike if they differ only in how much room they have. */
+/** Returns a key that is equal for nodes that differ only in their free resources. */
 function likeness(obstacles: readonly Obstacle[]): string {
   return JSON.stringify(
     obstacles.map(({ plugin, reasons, collision }) => {
@@ -78,7 +78,7 @@ function refusalOfAll({ plugin, message = '', plugins = [] }: Partial<AttemptDet
   return narrowing && { plugin: narrowing.plugin, message: narrowing.nodes?.join(', ') ?? '' };
 }
 
-/** Why the attempt found no node; undefined when it did. */
+/** Explains why the attempt found no node. Returns undefined if it found one. */
 export function pendingOf({ outcome, message = '', detail }: Attempt): Pending | undefined {
   if (outcome === 'scheduled') return undefined;
   if (outcome === 'noNodes') return { kind: 'noNodes', message, groups: [] };

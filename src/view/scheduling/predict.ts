@@ -1,16 +1,16 @@
-// Questions for a student before the answer is shown, taken from the attempt itself.
+// Derives prediction questions for a student from a scheduling attempt.
 import type { Attempt } from '../../sim/scheduler/framework/attempt.ts';
 import { filterColumns } from './steps.ts';
 import type { Step } from './steps.ts';
 
 export interface Question {
   readonly id: string;
-  /** Asked before this step is shown. */
+  /** The question is asked before this step is shown. */
   readonly before: number;
   readonly kind: 'refusal' | 'winner' | 'preemption';
   readonly node: string;
   readonly choices: readonly string[];
-  /** Any of these is right. */
+  /** The correct answers. Any one of them is accepted. */
   readonly right: readonly string[];
 }
 
@@ -71,7 +71,7 @@ export function questionsOf(attempt: Attempt, steps: readonly Step[]): readonly 
     .sort((a, b) => a.before - b.before);
 }
 
-/** The furthest step towards `wanted` before an unanswered question, and that question. */
+/** Returns the furthest step towards `wanted` that precedes an unanswered question, and that question. */
 export function upTo(
   questions: readonly Question[],
   answered: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-// Remedies for a pending pod: sets of changes that together let a node take it.
+// Finds remedies for a pending pod: sets of changes that together let it be scheduled on a node.
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
 import type { WhatIfEdits } from '../../protocol/index.ts';
 import { yamlText } from '../yaml-text.ts';
@@ -41,14 +41,16 @@ function candidatesOf({ obstacles }: PendingGroup): readonly Remedy[] {
   return distinct([preferring(true), preferring(false)]);
 }
 
-/** The remedy with each of its requests in turn one millicore, mebibyte or device larger. */
+/** Returns one variant of the remedy per request, with that request one millicore, mebibyte or device larger. */
 function withLargerRequests(remedy: Remedy): readonly Remedy[] {
   return remedy.flatMap((fix, i) =>
     fix.kind === 'request' ? [remedy.with(i, { ...fix, to: fix.to + (isBytes(fix.resource) ? MEBI : 1) })] : [],
   );
 }
 
-/** For each group, the remedies with which the scheduler does place the pod. A request is left out if a larger one fits on another node. */
+/**
+ * Returns each group's remedies that let the scheduler place the pod. A lowered request is omitted if a larger one fits on another node.
+ */
 export function remediesOf(groups: readonly PendingGroup[], trial: Trial): Promise<readonly (readonly Remedy[])[]> {
   const schedules = async (remedy: Remedy): Promise<boolean> => trial.schedules(await remedyEdits(remedy, trial));
   const verified = async (remedy: Remedy): Promise<readonly Remedy[]> => {

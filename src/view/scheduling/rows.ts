@@ -65,7 +65,7 @@ function grouped(rows: readonly NodeRow[], keyOf: (row: NodeRow) => string): rea
   });
 }
 
-/** Nodes that fit (key ''), then those refused for the same reason, the largest group first. */
+/** Groups the nodes: feasible ones (key '') first, then by rejection reason, largest group first. */
 export function byReason(rows: readonly NodeRow[]): readonly RowGroup[] {
   const groups = grouped(
     rows.filter(({ filter }) => filter >= 0),
@@ -88,7 +88,7 @@ export function edges<T>(
   return { top: rows.slice(0, top), hidden: rows.length - top - bottom, bottom: rows.slice(rows.length - bottom) };
 }
 
-/** Highest total first; nodes without one keep their order behind them. */
+/** Sorts by total, highest first. Nodes without a total come last, in their original order. */
 export function byTotal(rows: readonly NodeRow[]): readonly NodeRow[] {
   return rows.toSorted((a, b) => (b.total ?? -1) - (a.total ?? -1));
 }

@@ -1,4 +1,4 @@
-// Taints and labels that the user switches on the picture, as edits of a node and as kubectl commands.
+// Converts taints and labels toggled in the picture to node edits and kubectl commands.
 import type { AttemptNode } from '../../protocol/index.ts';
 import { type Tag, withoutTag, withTag } from './fields.ts';
 

@@ -16,8 +16,8 @@ export const STATIONS = [
 export type Station = (typeof STATIONS)[number];
 
 /**
- * `plugin` looks at `node`; -1 where it concerns all or none. In preFilter and preScore `plugin` is the row of the
- * record; in postFilter `node` is the candidate and `plugin` the rule. `part` tells the last steps of a station apart.
+ * One evaluation of `node` by `plugin`. Either is -1 if the step concerns all or none. In preFilter and preScore, `plugin` is the row of
+ * the record. In postFilter, `node` is the candidate and `plugin` the rule. `part` distinguishes the last steps of a stage.
  */
 export interface Step {
   readonly station: Station;
@@ -26,7 +26,7 @@ export interface Step {
   readonly part: 'each' | 'only' | 'candidate' | 'rule' | 'outcome' | 'choose';
 }
 
-/** Beyond this many nodes a step takes a whole node in Filter and a whole plugin in Score. */
+/** With more nodes than this, one step covers a whole node in Filter and a whole plugin in Score. */
 const FINE_NODES_MAX = 40;
 
 const step = (station: Station, node = -1, plugin = -1, part: Step['part'] = 'each'): Step => ({ station, node, plugin, part });
@@ -128,7 +128,7 @@ export function toNode(steps: readonly Step[], index: number, direction: 1 | -1)
     : steps.findIndex((each) => each.station === steps[before]?.station && each.node === steps[before]?.node);
 }
 
-/** The step at which a cell is decided; -1 if it never is (the node was refused before). */
+/** Returns the step that evaluates a cell, or -1 if the node was rejected earlier. */
 export function stepOf(steps: readonly Step[], station: Station, node: number, plugin: number): number {
   const exact = steps.findIndex((each) => each.station === station && each.node === node && each.plugin === plugin);
   if (exact !== -1) return exact;

@@ -15,7 +15,7 @@ type Key = keyof typeof en.say;
 type TranslatedCode<Code extends string> = Code extends Key ? Code : `${Code}_other` extends Key ? Code : never;
 const captionKey = (code: CaptionCode): TranslatedCode<CaptionCode> => code;
 
-/** Surround the index of a workload in the translated text. Names of objects cannot contain them. */
+/** Markers around a workload's index in the translated text. Object names cannot contain them. */
 const [OPEN, CLOSE] = ['\uE000', '\uE001'];
 const MARKED = /\uE000(\d+)\uE001/;
 const NAMED_WORKLOADS = 2;
@@ -50,7 +50,9 @@ export function captionParts({ code, params, workloads }: Caption, i18n: I18n): 
     .filter((part) => part.text !== '');
 }
 
-/** Chinese has no plural, but a sentence about one object can name it, so both languages choose their form here. */
+/**
+ * Chooses the singular or plural key. Chinese has no plural forms, but also needs both, because the singular sentence can name the object.
+ */
 function keyOf(code: string, count: string | number | undefined, i18n: I18n): string {
   const has = (key: string): boolean => i18n.getResource(i18n.language, 'story', `say.${key}`) !== undefined;
   return [...(count === 1 ? [`${code}_one`] : []), `${code}_other`].find(has) ?? code;

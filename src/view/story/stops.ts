@@ -16,12 +16,12 @@ export interface Cursor {
 
 export const START: Cursor = { index: -1, phase: 'done' };
 
-/** Negative before the moment, zero at it, and positive after it. */
+/** Compares the playhead with a moment: negative if it is before, zero if equal, and positive if after. */
 function compare({ model }: Playhead, moment: Moment): number {
   return 'position' in moment ? model.position - moment.position : model.nowUs - moment.timeUs;
 }
 
-/** Whether a chapter has been played. It ends where the next one starts, and the last one ends when the cluster rests. */
+/** Whether a chapter has been played. A chapter ends where the next starts, and the last one ends when the cluster is idle. */
 export function isAtEnd(chapters: readonly Chapter[], index: number, playhead: Playhead): boolean {
   const { model, frame } = playhead;
   const [chapter, next] = [chapters[index], chapters[index + 1]];

@@ -8,7 +8,7 @@ import { useAnswer } from '../../inspector/useAnswer.ts';
 import { useSize } from '../../shared/useSize.ts';
 import styles from './Apps.module.css';
 
-/** Room for the labels of the bounds. */
+/** The width reserved for the labels of the bounds. */
 const LABEL_WIDTH = 104;
 const MAX_LEGEND = 3;
 const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);

@@ -34,7 +34,7 @@ interface Edit {
   readonly object: AppObject;
 }
 
-/** The open dialog. It is kept outside the cards, which come and go while the cluster runs. */
+/** The open dialog. Its state is outside the cards, which may unmount while the cluster runs. */
 export const useEdit = create<{ readonly edit: Edit | undefined }>(() => ({ edit: undefined }));
 
 export function setEdit(edit: Edit | undefined): void {

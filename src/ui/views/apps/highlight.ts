@@ -1,4 +1,4 @@
-// Which cards stand out: the selected one, and those that the current story step is about.
+// Decides which cards are highlighted: the selected one, and those involved in the current story step.
 import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 

@@ -125,7 +125,7 @@ function PhaseButton({ phase, stages }: { readonly phase: RequestPhase; readonly
   const { t } = useTranslation('stage');
   const [open, setOpen] = useState(false);
   const onClick = (event: React.MouseEvent): void => {
-    // A click would close the tooltip, and a touch screen has no hover.
+    // Open the tooltip explicitly, because a click would close it and a touch screen has no hover.
     event.preventDefault();
     setOpen(true);
   };

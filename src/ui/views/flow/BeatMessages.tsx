@@ -18,7 +18,7 @@ const NAMED_MAX = 6;
 /** The approximate size of a label in px: 13 px text, padding and border. */
 const LETTER_PX = 7.5;
 const LABEL_PX = { sides: 20, height: 24 } as const;
-/** Beats shorter than this are too fast to read: then only dots travel. */
+/** Beats shorter than this are too fast to read, so they show dots without labels. */
 export const READABLE_MS = 140;
 
 export const ARROW_HEAD = 'M1 0L-9 -5.5V5.5Z';

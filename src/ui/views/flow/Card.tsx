@@ -12,13 +12,13 @@ interface CardProps {
   readonly title: string;
   /** A longer explanation, shown on hover. */
   readonly hint: string;
-  /** The line that says what the component is for. */
+  /** A one-line description of the component's purpose. */
   readonly purpose?: ReactNode;
   readonly aside?: ReactNode;
   readonly children?: ReactNode;
 }
 
-/** The consequence of stopping each kind. */
+/** The translation key that describes the effect of stopping each kind of component. */
 const STOPPED = {
   'kube-apiserver': 'stopped.apiserver',
   'kube-controller-manager': 'stopped.controllers',

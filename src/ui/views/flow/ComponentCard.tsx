@@ -80,7 +80,7 @@ function Reconciled(): React.JSX.Element {
   const object = useWorld(({ model }) => reconciledWorkload(model, focus));
   const pods = useWorld(({ model }) => model.pods);
   if (!object?.replicas) return <p className={styles['status']}>{focus.size === 0 && t('controllers.idle')}</p>;
-  // The workload's status lags behind the pods that exist.
+  // Count the pods directly, because the workload's status lags behind.
   const current = [...pods.values()].filter(
     (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating',
   ).length;

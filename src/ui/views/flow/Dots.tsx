@@ -82,7 +82,7 @@ function useDots(canvas: RefObject<HTMLCanvasElement | null>, scene: Scene): voi
     const color = prepare(context, scene);
     const line = 1 / scene.nearness;
     const squares = scene.tiles.map((tile) => ({ ...tile, pods: visiblePods(podsByNode.get(tile.node), showSystem) }));
-    // All nodes use one pod size, or they could not be compared.
+    // Use one pod size for all nodes, so that they can be compared.
     const most = squares.reduce((count, { pods }) => Math.max(count, pods.length), 0);
     const pitch = POD_PITCHES.find((each) => perRow(scene.tile.width * line, each) ** 2 >= most);
     for (const { node, box, pods } of squares) {
@@ -127,7 +127,7 @@ const perRow = (side: number, pitch: number): number => Math.floor((side - 2 * i
 const isStarted = ({ phase }: PodSummary): boolean => phase === 'Running' || phase === 'NotReady' || phase === 'Succeeded';
 const tokenOf = (pod: PodSummary): string => (pod.phase === 'Failed' ? '--phase-failed' : `--identity-${identityOf(pod.workload)}`);
 
-/** Draws a small square for each pod: solid if it runs, hollow if it is on its way, a bar if it has failed. */
+/** Draws a small square for each pod: solid if running, hollow if starting, and a bar if failed. */
 function drawPods(context: CanvasRenderingContext2D, box: Box, pods: readonly PodSummary[], pitch: number, color: Color): void {
   const columns = perRow(box.width, pitch);
   const edge = (box.width - columns * pitch + 1) / 2;
@@ -146,7 +146,7 @@ function drawPods(context: CanvasRenderingContext2D, box: Box, pods: readonly Po
   }
 }
 
-/** Fills the square as far as its pods fill the node. */
+/** Fills the square in proportion to the node's pod capacity in use. */
 function drawLevel(context: CanvasRenderingContext2D, box: Box, pods: readonly PodSummary[], maxPods: number, color: Color): void {
   const inset = insetOf(box.height);
   const inner = box.height - inset * 2;

@@ -10,7 +10,7 @@ import { inspectComponent, inspectObject } from './inspect.ts';
 import { Members } from './Members.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
 
-/** The height of the card that its border, padding and header take. */
+/** The height taken by the card's border, padding and header. */
 const FRAME = { roomy: 62, tight: 38, low: 28 } as const;
 
 /** etcd, with the user's objects. At the deeper levels it also shows its revision and the last key written. */
@@ -45,7 +45,7 @@ function Counters({ withRevision }: { readonly withRevision: boolean }): React.J
   return <span title={counters.map(({ hint }) => hint).join('\n')}>{counters.map(({ text }) => text).join(' · ')}</span>;
 }
 
-/** The last key written; the keys before it show on hover. */
+/** Shows the last key written, and earlier keys on hover. */
 function LastWrite(): React.ReactNode {
   const { t } = useTranslation('stage');
   const recent = useWorld((state) => state.model.facts.etcd.recent);

@@ -10,7 +10,7 @@ listShortcuts([{ group: 'page', keys: ['L'], text: 'legend' }]);
 
 const KINDS = ['write', 'watch', 'read', 'node'] as const;
 
-/** Explains the signs. L toggles it and Esc closes it. */
+/** Explains the symbols. L toggles the legend and Esc closes it. */
 export function Legend(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { t: tp } = useTranslation('phases');

@@ -6,7 +6,7 @@ import { useIsInspected, useHighlight } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 import styles from './Members.module.css';
 
-/** Followers lag by an entry or two during every write. */
+/** The lag at which a follower is shown as behind. A lag of one or two entries is normal during a write. */
 const BEHIND_FROM = 3;
 
 /** The etcd members side by side, showing which one leads and which are lagging or stopped. */

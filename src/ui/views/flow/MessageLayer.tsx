@@ -81,7 +81,7 @@ function clear(context: CanvasRenderingContext2D): void {
   context.clearRect(0, 0, context.canvas.width, context.canvas.height);
 }
 
-/** Fits the canvas to its place on screen at the screen's resolution. */
+/** Resizes the canvas to its displayed size at the device's pixel ratio. */
 function fit(context: CanvasRenderingContext2D): number {
   const { canvas } = context;
   const ratio = devicePixelRatio;

@@ -36,7 +36,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const stateText = t(`node.state.${state}`);
   const grid = podGridFor(pods.length, tile.pods);
   const hasParts = shown === 'parts';
-  // Pods with room for a countdown have their own.
+  // The node shows the countdown only if its pods are drawn too small to show their own.
   const waitsForPods = useFocus(
     ({ objects }) => !['card', 'line'].includes(grid.density) && pods.some(({ key }) => objects.has(`pods/${key}`)),
   );
@@ -98,10 +98,10 @@ function headTitle(summary: NodeSummary | undefined, state: string): string {
 }
 
 const NO_PODS: readonly PodSummary[] = [];
-/** The tile width from which each bar is shown. */
+/** The minimum tile width for each bar. */
 const BARS_FROM = [200, 262, 410];
 
-/** How much of the node its pods request, hidden system pods included. */
+/** Shows the share of the node's resources that its pods request, including hidden system pods. */
 function Bars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const pods = useWorld((state) => state.model.podsByNode.get(summary.name)) ?? NO_PODS;

@@ -14,7 +14,7 @@ import { useFocus, useIsInspected, useWait } from './focus.ts';
 import { inspectComponent, inspectObject } from './inspect.ts';
 import styles from './ObjectTree.module.css';
 
-/** The least and the greatest height of a row with its gap. */
+/** The minimum, preferred and maximum height of a row, including its gap. */
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
@@ -73,7 +73,7 @@ function Row({
   const inspected = useIsInspected(row.key) && row.type !== 'group';
   const wait = useWait();
   const fullName = row.type === 'pod' ? row.pod.name : nameOf(row);
-  // A pod's countdown is on its node.
+  // A scheduled pod shows its countdown on its node instead.
   const hasCountdown =
     wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
   return (

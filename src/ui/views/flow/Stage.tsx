@@ -24,7 +24,7 @@ const Dots = lazyComponent(async () => (await import('./Dots.tsx')).Dots);
 
 const NODE_TYPES: NodeTypes = { component: ComponentCard, tile: NodeTile, dots: Dots };
 const NO_EDGES: Edge[] = [];
-/** The greatest zoom relative to the whole scene: one of a thousand nodes then fills the view. */
+/** The maximum zoom relative to the whole scene, at which one of a thousand nodes fills the view. */
 const MAX_ZOOM = 60;
 
 /** The Flow view: the cluster at the playhead, and the messages that travel through it. */

@@ -17,7 +17,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const wait = useWait();
   const actors = useFocus((state) => state.actors);
   const title = { height: scene.titleHeight };
-  // Components of one role share their place.
+  // Components with the same role share one position, so draw only the first.
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
   return (
     <>

@@ -15,7 +15,7 @@ export interface Travel {
   readonly curve: Curve;
   /** Eased progress along the route, from 0 to 1. */
   readonly t: number;
-  /** The pulse at arrival, 0 to 1. */
+  /** The progress of the arrival pulse, from 0 to 1. */
   readonly arrived: number;
   /** `dot`: the line is drawn elsewhere. `dotWithLine`: this draws it too. `streak`: only the line, at high speeds. */
   readonly body: 'dot' | 'dotWithLine' | 'streak';
@@ -34,7 +34,7 @@ export function paletteOf(element: HTMLElement): Palette {
   return { now: token('--now'), refused: token('--message-refused'), surface: token('--surface'), scale: Number(token('--ui-scale')) || 1 };
 }
 
-/** One message at one moment: a dot on its way, then the pulse at its end. */
+/** Draws one frame of a message: a moving dot, then a pulse at its destination. */
 export function drawTravel(context: CanvasRenderingContext2D, { mark, curve, t, arrived, body }: Travel, view: View, ink: Palette): void {
   const color = mark.refused || mark.lost ? ink.refused : ink.now;
   const at = (point: Point): Point => ({ x: point.x * view.zoom + view.x, y: point.y * view.zoom + view.y });
@@ -71,7 +71,7 @@ function ring(context: CanvasRenderingContext2D, { x, y }: Point, radius: number
   context.globalAlpha = 1;
 }
 
-/** Writes are filled, watch events and reads hollow, calls inside a node square. */
+/** Draws a message's dot: filled for writes, hollow for watch events and reads, and square for calls inside a node. */
 function dot(context: CanvasRenderingContext2D, { x, y }: Point, mark: Mark, color: string, ink: Palette): void {
   const radius = DOT_PX * ink.scale;
   context.beginPath();

@@ -25,12 +25,12 @@ interface Focus {
   readonly marks: readonly Mark[];
   /** How many waves of the story step have arrived. */
   readonly arrived: number;
-  /** The lit actors by id, and by kind; `failed` holds the ends of failed hops. */
+  /** The highlighted actors, by id and by kind. `failed` holds the ends of failed hops. */
   readonly actors: ReadonlySet<string>;
   readonly failed: ReadonlySet<string>;
-  /** The nodes with a lit actor. */
+  /** The nodes that have a highlighted actor. */
   readonly nodes: ReadonlySet<string>;
-  /** The keys of the step's objects. `recent` keeps the last ones at rest, so that the tree in etcd does not fold again. */
+  /** The keys of the step's objects. `recent` retains them while the cluster is idle, so that the tree in etcd stays expanded. */
   readonly objects: ReadonlySet<string>;
   readonly recent: ReadonlySet<string>;
   readonly travellers: readonly Traveller[];
@@ -83,7 +83,7 @@ function showBeat({ flight, marks }: WorldState): void {
 
 let waveTimer: ReturnType<typeof setTimeout> | undefined;
 
-/** Lights the sender of a wave when it leaves and the receiver when it arrives. */
+/** Highlights the sender when a wave leaves, and the receiver when it arrives. */
 function showWaves(story: ShownStep): void {
   const { step, startedMs, travelMs } = story;
   const elapsedMs = performance.now() - startedMs;
@@ -104,7 +104,7 @@ function show(state: WorldState): void {
   showWaves(state.story);
 }
 
-/** Returns the pods that got their node in the last update. */
+/** Returns the pods that were bound to a node in the last update. */
 function newlyBound(model: Model, before: Model): readonly PodSummary[] {
   if (model.pods === before.pods || model.position < before.position) return [];
   return [...model.changed].flatMap((key) => {
@@ -129,7 +129,7 @@ export function endTravel(traveller: Traveller): void {
   useFocus.setState(({ travellers }) => ({ travellers: travellers.filter((each) => each !== traveller) }));
 }
 
-/** Keeps `useFocus` in step with playback while the view is mounted. */
+/** Keeps `useFocus` in sync with playback while the view is mounted. */
 export function useFollowPlayback(): void {
   useLayoutEffect(() => {
     let bound: readonly PodSummary[] = [];
@@ -139,7 +139,7 @@ export function useFollowPlayback(): void {
       const isNewStep = state.story !== before.story;
       if (isNewStep || state.flight !== before.flight) show(state);
       if (hasMoved) bound = newlyBound(state.model, before.model);
-      // The model and its step may be set one after the other.
+      // Check both, because the model and its step may be set in separate updates.
       if (hasMoved || isNewStep) useFocus.setState({ travellers: travellersOf(bound, state) });
       if (state.story?.step.toPosition === state.model.position) bound = [];
     });
@@ -151,7 +151,7 @@ export function useFollowPlayback(): void {
   }, []);
 }
 
-/** Whether an actor, by id or by kind, is at an end of a message on screen. */
+/** Returns the highlight of an actor (by id or kind) that sends or receives a message on screen. */
 export function useHighlight(actor: string): 'now' | 'failed' | undefined {
   const isSpotlit = useViews(({ spotlight }) => spotlight === kindOf(actor));
   return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : isSpotlit || actors.has(actor) ? 'now' : undefined));
@@ -162,7 +162,7 @@ export function useIsDetailed(): boolean {
   return useWorld((state) => state.level !== 'story');
 }
 
-/** The story step if it is a wait. */
+/** Returns the current story step if it is a wait. */
 export function useWait(): ShownStep | undefined {
   return useWorld(({ story }) => (story?.step.wait ? story : undefined));
 }

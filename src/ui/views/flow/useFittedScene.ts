@@ -11,7 +11,7 @@ import { usePreferences } from '../../shared/preferences.ts';
 import { useSize } from '../../shared/useSize.ts';
 import { usePortrait } from '../portrait.ts';
 
-/** Returns the components and nodes. The result keeps its identity until one of them comes, goes or changes zone. */
+/** Returns the components and nodes. The result keeps its identity until one is added, removed or changes zone. */
 function useCluster(): Cluster {
   const nodes = useWorld((state) => state.model.nodes);
   const componentsJson = useWorld(({ model: { facts } }) =>
@@ -70,7 +70,7 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
       const shift = (leftPx.current ?? left) - left;
       leftPx.current = left;
       const from = getViewport();
-      // If the view itself has moved, the transition starts where things were on screen.
+      // If the view's element has moved, offset the viewport so that the transition starts from the same screen position.
       if (shift !== 0) void setViewport({ ...from, x: from.x + shift });
       const box = whole.tileOf.get(inside.current ?? '')?.box;
       void setViewport(box ? viewInto(box, width - coveredPx(place.current), height, view.zoom) : view, { duration: durationMs });

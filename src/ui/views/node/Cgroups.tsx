@@ -7,14 +7,14 @@ import styles from './Panels.module.css';
 import { useIdentity } from './useIdentity.ts';
 import { useReveal } from './useReveal.ts';
 
-/** A memory gauge with a limit ends a little after it. */
+/** A memory gauge extends slightly past the limit. */
 const LIMIT_HEADROOM = 1.25;
 
 interface GaugeProps {
   readonly resource: 'cpu' | 'memory';
   readonly used: number;
   readonly wanted?: number;
-  /** 0 means none. */
+  /** 0 means no limit. */
   readonly limit: number;
   readonly scale: number;
   readonly text: string;

@@ -37,7 +37,7 @@ function Probe({ probe: { type, lastResult, failures, failureThreshold, next } }
 
 interface ContainerBoxProps {
   readonly container: ContainerScene;
-  /** False while the story counts the wait down in the pod's title. */
+  /** False while the pod's title shows the countdown instead. */
   readonly showsBackoff: boolean;
 }
 

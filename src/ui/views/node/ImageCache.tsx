@@ -5,7 +5,7 @@ import type { LayerNode } from '../../../view/node/images.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import styles from './Panels.module.css';
 
-/** A layer with the layers built on it stacked above, so that a shared layer lies under all of its images. */
+/** Draws a layer with its child layers stacked above it, so that a shared layer lies under all of its images. */
 function Stack({ layer }: { readonly layer: LayerNode }): React.JSX.Element {
   const { t } = useTranslation('node');
   const { createdBy, sizeBytes, imageCount, tags, children } = layer;

@@ -10,7 +10,7 @@ import { Namespaces, Processes } from './Processes.tsx';
 import { useReveal } from './useReveal.ts';
 import { WorkloadBox } from './WorkloadBox.tsx';
 
-/** More workloads are drawn on request. */
+/** The number of workloads drawn until the user asks for more. */
 const FIRST_WORKLOADS = 12;
 
 function GroupBox({ group }: { readonly group: NamespaceGroup }): React.JSX.Element {
@@ -34,7 +34,7 @@ interface BridgeProps {
   readonly selected: string;
 }
 
-/** Workloads beside the bridge that their veth pairs lead to. */
+/** Draws workloads beside the bridge that their veth pairs connect to. */
 function Bridge({ workloads, selected }: BridgeProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const list = useRef<HTMLDivElement>(null);
@@ -61,7 +61,7 @@ function Bridge({ workloads, selected }: BridgeProps): React.JSX.Element {
   );
 }
 
-/** The host's processes, and beside them everything that has namespaces of its own. */
+/** Shows the host's processes, and beside them the processes that have their own namespaces. */
 export function Machine({ scene, selected }: { readonly scene: NodeScene; readonly selected: string }): React.JSX.Element {
   const { t } = useTranslation('node');
   const { host, groups, workloads, folded } = scene;

@@ -6,7 +6,7 @@ import { formatCpu } from '../../../view/node/units.ts';
 import styles from './Boxes.module.css';
 
 const MAX_ROWS = 12;
-/** From this many millicores a process shows its CPU use. */
+/** The minimum millicores at which a process shows its CPU usage. */
 const BUSY_MILLI = 50;
 
 function Process({ row: { process, label, depth, count, cpuMilli } }: { readonly row: ProcessRow }): React.JSX.Element {
@@ -54,7 +54,7 @@ interface NamespacesProps {
   readonly types: readonly NamespaceType[];
 }
 
-/** A list such as "own pid · mnt", in which each namespace explains itself. */
+/** A list such as "own pid · mnt", with a tooltip for each namespace. */
 export function Namespaces({ label, types }: NamespacesProps): React.ReactNode {
   const { t } = useTranslation('node');
   return (

@@ -80,7 +80,7 @@ interface VirtualMachinesProps {
   readonly images: readonly CachedImage[];
 }
 
-/** The running workloads twice: as containers on one kernel, and with a guest kernel each. */
+/** Compares the running workloads as containers on one kernel and as virtual machines with a guest kernel each. */
 export function VirtualMachines({ linux, workloads, images }: VirtualMachinesProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const running = workloads.filter(({ startUs }) => startUs !== undefined);

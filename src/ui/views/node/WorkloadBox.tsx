@@ -94,7 +94,7 @@ interface WorkloadBoxProps {
   readonly isSelected: boolean;
 }
 
-/** A pod around its containers, or a Docker container. */
+/** Draws a pod with its containers, or a Docker container. */
 export function WorkloadBox({ workload, width, isSelected }: WorkloadBoxProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { kind, namespace, name, containers, network, hostNetwork, stages } = workload;

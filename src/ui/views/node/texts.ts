@@ -1,4 +1,4 @@
-// The view's English texts load with the view; the Chinese ones are part of that language's download.
+// The view's English texts load with the view. The Chinese ones are in that language's bundle.
 import i18next from 'i18next';
 import en from '../../../i18n/en/node.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** Scrolls an element into sight whenever `reason` changes to a text other than ''. Only the view's own scroll area moves. */
+/** Scrolls an element into view whenever `reason` changes to a non-empty string. Only the view's own scroll area moves. */
 export function useReveal<T extends HTMLElement>(reason: string): RefObject<T | null> {
   const ref = useRef<T>(null);
   useEffect(() => {

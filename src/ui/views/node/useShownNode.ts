@@ -3,7 +3,7 @@ import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import { commandTarget, defaultNode, nodeOfKey } from '../../../view/node/follow.ts';
 
-/** Returns the node to draw: that of the selection or of the latest command, whichever changed last. */
+/** Returns the node to draw, taken from the selection or the latest command, whichever changed last. */
 export function useShownNode(): string {
   const inputs = useWorld(({ model }) => model.inputs);
   const nodes = useWorld(({ model }) => model.nodes);
@@ -24,7 +24,7 @@ export function useShownNode(): string {
   const command = target?.index ?? -1;
   const [last, setLast] = useState({ selection, selected, command, node: selected ?? target?.node });
   if (selection !== last.selection || selected !== last.selected) setLast({ ...last, selection, selected, node: selected ?? last.node });
-  // The view stays on a node when the pod that led there is deleted and an older command becomes the target.
+  // Only a newer command changes the node. An older one can become the target when the newer one's pod is deleted.
   else if (command !== last.command) setLast({ ...last, command, node: command > last.command ? target?.node : last.node });
   return last.node !== undefined && nodes.has(last.node) ? last.node : fallback;
 }

@@ -40,7 +40,7 @@ function decisiveCell({ node = '', runnerUp, detail }: Attempt): Cell {
   return lastCell('score', detail?.score?.findIndex((row) => row.node === node) ?? 0, Math.max(0, column));
 }
 
-// The same step gives the same object, as a store's selector must.
+// Cache the last cell, because a store selector must return the same object for the same step.
 let last: Cell = { station: 'filter', node: 0, plugin: 0 };
 function lastCell(station: Cell['station'], node: number, plugin: number): Cell {
   if (last.station !== station || last.node !== node || last.plugin !== plugin) last = { station, node, plugin };
@@ -113,7 +113,7 @@ function FilterDetail({
   );
 }
 
-/** The field of the pod and the field of the node that collide, side by side. */
+/** Shows the conflicting fields of the pod and the node side by side. */
 function Fields({
   found,
   messageId,

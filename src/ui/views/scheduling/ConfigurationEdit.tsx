@@ -9,7 +9,7 @@ import styles from './Scheduling.module.css';
 
 export const TEMPLATE_NAMES = ['default', 'packing', 'twoProfiles'] as const;
 
-/** Buttons that begin a configuration from one of the templates. */
+/** Buttons that start a configuration from a template. */
 export function Templates({ testId, onChoose }: { readonly testId: string; readonly onChoose: (yaml: string) => void }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (
@@ -24,7 +24,7 @@ export function Templates({ testId, onChoose }: { readonly testId: string; reado
   );
 }
 
-/** The scheduler's whole configuration as it was at that attempt, to be edited for this decision alone. */
+/** Edits the scheduler's configuration at the time of the attempt. The edit affects only this decision. */
 export function ConfigurationEdit({ found, edits }: { readonly found: FoundAttempt; readonly edits: WhatIfEdits }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const original = useWorld((state) => configurationAt(state.model.inputs, found.atUs));

@@ -41,7 +41,7 @@ function useProblems(yaml: string, running: string): readonly EditProblem[] | un
   return checked?.yaml === yaml ? checked.problems : undefined;
 }
 
-/** The scheduler's own configuration, to be edited and applied while it runs. */
+/** Edits the scheduler's configuration and applies it to the running scheduler. */
 export function ConfigurationTab(): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const running = useWorld((state) => runningConfiguration(state.model.inputs, state.model.position));

@@ -35,7 +35,7 @@ export function FilterMatrix({ found }: { readonly found: FoundAttempt }): React
   const all = useMemo(() => rowsOf(attempt, nodes).filter(({ filter }) => filter >= 0), [attempt, nodes]);
   const current = attempt.detail?.filter?.[steps[index]?.node ?? -1]?.node ?? '';
   const { listing, top, hidden, bottom, tools, showMore } = useRows(all, ['nodes', 'reason', 'zone'], current);
-  // Totals are not known yet at this station.
+  // Totals are not known yet at this stage.
   const known = all
     .map((row) => ({ ...row, total: undefined }))
     .filter(

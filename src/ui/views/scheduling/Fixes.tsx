@@ -33,7 +33,7 @@ export function Remedies({ remedies, found, messageId }: Props & { readonly reme
   );
 }
 
-/** Single changes that each address one plugin's objection to one node. */
+/** Lists single changes that each resolve one plugin's rejection of one node. */
 export function Fixes({ fixes, ...props }: Props & { readonly fixes: readonly Fix[] }): React.JSX.Element {
   return <Remedies remedies={fixes.map((fix) => [fix])} {...props} />;
 }

@@ -13,7 +13,7 @@ import styles from './Scheduling.module.css';
 
 const PODS_SHOWN = 200;
 
-/** Pods to choose from: those without a node first, the one on screen always among them. */
+/** Returns the pods to choose from, unscheduled pods first. Always includes the pod on screen. */
 function usePodKeys(pod: string): readonly string[] {
   const pods = useWorld((state) => state.model.pods);
   const waiting = useWorld((state) => state.model.podsByNode.get(''));

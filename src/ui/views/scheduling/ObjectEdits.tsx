@@ -55,7 +55,7 @@ export function PodEdit({ found, edits }: EditProps): React.JSX.Element {
   );
 }
 
-/** The text of a node at that attempt; empty until it is known. */
+/** Returns a node's YAML at the time of the attempt. Empty while loading. */
 function useNodeText(messageId: number, node: string): string {
   const [original, setOriginal] = useState({ node: '', text: '' });
   useEffect(() => {

@@ -95,7 +95,7 @@ function Whole({ plugin, message }: NonNullable<Pending['refusal']>): React.JSX.
   );
 }
 
-/** Where the pod is now, if this is its latest attempt. */
+/** Shows the pod's current scheduling state, if this is its latest attempt. */
 function Waiting({ pod, newest }: { readonly pod: string; readonly newest: boolean }): React.JSX.Element | null {
   const { t } = useTranslation('scheduling');
   const place = useAttempts(pod)?.place;

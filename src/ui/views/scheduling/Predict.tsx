@@ -9,7 +9,7 @@ import { answerQuestion, leaveQuestion, resetTally, setPredicting, useWalk } fro
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** Turns the questions on, and keeps the tally. */
+/** Toggles the prediction questions, and shows the score. */
 export function PredictSwitch(): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { predicting, right, asked } = useWalk();

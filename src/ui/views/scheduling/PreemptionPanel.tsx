@@ -31,7 +31,7 @@ export function PreemptionPanel({ found }: { readonly found: FoundAttempt }): Re
   );
 }
 
-/** The candidates that have been weighed so far. */
+/** The candidates that have been evaluated so far. */
 function KnownCandidates({ detail, nominated }: { readonly detail: PreemptionDetail; readonly nominated: string }): React.JSX.Element {
   const { steps, index } = useWalk();
   const told = steps[index]?.part === 'outcome' || steps[index]?.station !== 'postFilter';

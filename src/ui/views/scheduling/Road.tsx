@@ -43,7 +43,7 @@ export function Road({ found }: { readonly found: FoundAttempt }): React.JSX.Ele
   const done = useDone(found);
   const here = steps[index]?.station ?? 'queue';
   const ended = found.attempt.outcome !== 'scheduled';
-  // Which stations are left out would give the outcome away.
+  // Skipped stages would reveal the outcome, so later ones are marked only once the outcome is shown.
   const skipped = new Set([...skippedStations(steps)].filter((station) => told || STATIONS.indexOf(station) < STATIONS.indexOf(here)));
   const state = (station: Station): 'now' | 'done' | 'ahead' | 'skipped' => {
     if (station === here) return 'now';

@@ -21,7 +21,7 @@ export interface Rows {
   readonly showMore: () => void;
 }
 
-/** Keeps many nodes readable: the first and last of the list, a search, and groups. */
+/** Keeps a long node list readable by truncating, searching or grouping it. */
 export function useRows(all: readonly NodeRow[], listings: readonly Listing[], current: string): Rows {
   const { t } = useTranslation('scheduling');
   // Rejected nodes are grouped by reason, and the winner is listed first.
@@ -83,7 +83,7 @@ export function useInSight(wanted: boolean): React.RefObject<HTMLTableRowElement
   return row;
 }
 
-/** The row that stands for the hidden middle of a long list. */
+/** The placeholder row for the hidden middle of a long list. */
 export function HiddenRow({
   count,
   columns,
@@ -107,7 +107,7 @@ export function HiddenRow({
   );
 }
 
-/** Squares in a line, each with its gap, in units of the drawing. */
+/** The number of squares per row, and their spacing in drawing units. */
 const ACROSS = 50;
 const PITCH = 8;
 const SIDE = 6;
@@ -142,7 +142,7 @@ interface GroupsProps {
   readonly onPick: (row: NodeRow) => void;
 }
 
-/** Nodes in groups: how many, what they have in common, and their names on request. */
+/** Lists groups of nodes with their size and common property. A group expands to show its node names. */
 export function Groups({ groups, current, nameOf, onPick }: GroupsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (

@@ -33,7 +33,7 @@ export function SchedulingView(): React.JSX.Element {
   const numbered = number === 0 ? undefined : answer?.attempts.find((each) => each.attempts === number);
   const newest = numbered ?? answer?.attempts.find((each) => !each.later) ?? answer?.attempts[0];
   useEffect(() => {
-    // Once found, the attempt stays on screen although others follow.
+    // Pin the attempt once it is found, so that later attempts do not replace it.
     const { place } = useScheduling.getState();
     // The user may have selected another pod since this render.
     if (place.messageId === 0 && place.pod === pod && newest) openScheduling({ ...place, pod: newest.pod, messageId: newest.messageId });
@@ -95,7 +95,7 @@ function Decision({
   useEffect(() => {
     if (found && found !== 'gone') takeUp(messageId, found);
   }, [messageId, found]);
-  // Playback outlives one pod's picture, but not the view.
+  // Playback continues from one pod's picture to the next, but stops when the view closes.
   const gone = found === 'gone';
   useEffect(() => () => playDecision(false), [picture, gone]);
   if (gone) {
@@ -134,7 +134,7 @@ function DecisionTabs({ found, messageId, attempts }: DecisionProps): React.JSX.
   const pending = found.attempt.outcome !== 'scheduled';
   const tabs: readonly Exclude<SchedulingTab, 'picture'>[] =
     pending && told ? ['steps', 'pending', 'whatIf', 'history', 'configuration'] : ['steps', 'whatIf', 'history', 'configuration'];
-  // These would give away what is still to be predicted.
+  // These tabs would reveal the outcome that the user has yet to predict.
   const isClosed = (each: SchedulingTab): boolean => !told && (each === 'whatIf' || each === 'history');
   const tab = tabs.find((each) => each === wanted && !isClosed(each)) ?? 'steps';
   return (

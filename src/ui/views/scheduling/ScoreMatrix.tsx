@@ -193,7 +193,7 @@ function ScoreCell({ found, row, head, column, equal, now, keys }: CellProps): R
   );
 }
 
-/** By how much the winner won, and through which plugins. */
+/** Shows the winner's margin and the plugins that caused it. */
 function Choice({ attempt }: { readonly attempt: Attempt }): React.JSX.Element | null {
   const { t } = useTranslation('scheduling');
   const { node = '', total = 0, runnerUp, tied } = attempt;

@@ -9,9 +9,9 @@ const NODES_SHOWN = 12;
 
 interface SituationProps {
   readonly found: FoundAttempt;
-  /** Only these nodes; all when absent. */
+  /** The nodes to show. Defaults to all. */
   readonly only?: readonly string[];
-  /** The node that a question is about: first, and marked. */
+  /** The node that a question is about. It is listed first and highlighted. */
   readonly about?: string;
 }
 
@@ -105,7 +105,7 @@ export function Offers({ nodes, about = '' }: { readonly nodes: readonly Attempt
   );
 }
 
-/** How much is free, as a number and as the length of a bar. */
+/** Shows the free amount as a number and a bar. */
 function RoomCell({ of: { free, all }, size }: { readonly of: NodeResourceUsage; readonly size: number }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (

@@ -14,7 +14,7 @@ import { goTo, setPlaying, stepBy, useWalk } from './walk.ts';
 import styles from './Scheduling.module.css';
 
 const STEP_MS = 420;
-/** Longer walks are played faster, so that none takes much more than half a minute. */
+/** The target duration of a walkthrough. Attempts with many steps play faster to fit. */
 const WALK_MS = 35_000;
 
 listShortcuts([

@@ -80,7 +80,7 @@ interface EditProps {
 
 function Weights({ found, edits }: EditProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  // Plugins that had no preference for this pod have none with another weight either.
+  // Omit plugins that did not score this pod, because changing their weight has no effect.
   const scored = found.attempt.detail?.columns ?? [];
   const all = Object.entries(found.weights);
   const weights = scored.length === 0 ? all : all.filter(([plugin]) => scored.some((column) => column.plugin === plugin));

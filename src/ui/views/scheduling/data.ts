@@ -5,12 +5,12 @@ import { useAnswer } from '../../inspector/useAnswer.ts';
 
 const ATTEMPTS_MAX = 200;
 
-/** The attempts of a pod, or of all pods when it is empty, newest first; undefined until known. */
+/** Returns the attempts of a pod, or of all pods if `pod` is empty, newest first. Undefined while loading. */
 export function useAttempts(pod: string): AttemptsAnswer | undefined {
   return useAnswer({ type: 'attempts', pod, limit: pod === '' ? 1 : ATTEMPTS_MAX });
 }
 
-/** Message ids are only meaningful for one sequence of inputs. */
+/** Returns a cache key for the current inputs, because message ids are valid only for one sequence of inputs. */
 function useInputsKey(): string {
   return useWorld((state) => state.model.inputs.map((input) => input.position).join());
 }
@@ -44,7 +44,7 @@ export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined
   return loaded.found ?? 'gone';
 }
 
-/** A node as the scheduler knew it at that attempt. */
+/** Returns a node as the scheduler saw it at that attempt. */
 export function useNodeObject(messageId: number, node: string): NodeObjectAnswer['object'] {
   const key = `${messageId} ${node}`;
   const [loaded, setLoaded] = useState<{ readonly key: string; readonly object: NodeObjectAnswer['object'] }>();

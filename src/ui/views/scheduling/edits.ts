@@ -1,4 +1,4 @@
-// The edits of a what-if: kept while the view is open, one set for each attempt.
+// The what-if edits of the current attempt. They last while the view is open.
 import { create } from 'zustand';
 import { editableNode, editablePod } from '../../../view/scheduling/fixes.ts';
 import { remedyEdits } from '../../../view/scheduling/remedies.ts';
@@ -19,7 +19,7 @@ export const useEdits = create<EditState>(() => ({ messageId: 0, edits: NO_EDITS
 
 export const podText = (found: FoundAttempt): string => yamlText(editablePod(found.pod));
 
-/** Begins with nothing changed, unless this attempt has edits already. */
+/** Resets the edits, unless they already belong to this attempt. */
 export function beginEdits(messageId: number): void {
   if (useEdits.getState().messageId !== messageId) useEdits.setState({ messageId, edits: NO_EDITS, node: '' });
 }
@@ -56,7 +56,7 @@ export async function nodeText(messageId: number, node: string): Promise<string>
   return object ? yamlText(editableNode(object)) : '';
 }
 
-/** Lets remedies be tried on the scheduler as it was at that attempt. */
+/** Returns the interface for trying remedies against the scheduler's state at that attempt. */
 export function trialOf(messageId: number, { pod }: FoundAttempt): Trial {
   return {
     pod,

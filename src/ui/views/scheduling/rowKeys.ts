@@ -19,7 +19,7 @@ function moveRow(event: KeyboardEvent): boolean {
 }
 
 export interface RowKeys {
-  /** Whether Tab goes through the cells of this node's row. */
+  /** Whether the cells in this node's row are tab stops. */
   readonly reaches: (node: string) => boolean;
   readonly onFocus: (node: string) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
@@ -46,7 +46,7 @@ export function cellButton(cell: Cell, isKnown: boolean, node: string, keys: Row
   };
 }
 
-/** In a table of many cells Tab goes through one row, and the arrows up and down choose which: the current one at first. */
+/** Limits the tab stops of a large table to one row, initially the current one. The up and down arrows select another row. */
 export function useRowKeys(nodes: readonly string[], current: string): RowKeys {
   const [chosen, choose] = useState('');
   const reached = nodes.includes(chosen) ? chosen : nodes.includes(current) ? current : nodes[0];

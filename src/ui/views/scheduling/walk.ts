@@ -23,13 +23,13 @@ interface Walk {
   readonly playing: boolean;
   readonly predicting: boolean;
   readonly questions: readonly Question[];
-  /** Choices by question; a question that was skipped has none. */
+  /** The chosen option for each question. Skipped questions have none. */
   readonly answered: ReadonlyMap<string, string>;
   readonly question: Question | undefined;
-  /** The step that was wanted when the question came up. */
+  /** The step that the user was moving to when the question appeared. */
   readonly wanted: number;
   readonly pointed: Cell | undefined;
-  /** The cell that was clicked: it stays when the pointer leaves it. */
+  /** The clicked cell, which stays selected when the pointer leaves it. */
   readonly pinned: Cell | undefined;
   readonly asked: number;
   readonly right: number;
@@ -59,7 +59,7 @@ useWalk.subscribe(({ found, index }) => {
   if (found && useScheduling.getState().step !== index) useScheduling.setState({ step: index });
 });
 
-/** The step at which the decision is known. */
+/** Returns the step that reveals the decision. */
 function tellingStep(steps: readonly Step[]): number {
   const at = steps.findIndex((step) => step.part === 'choose' || step.part === 'only');
   if (at !== -1) return at;
@@ -142,7 +142,7 @@ function keepTally(right: number, asked: number): void {
   writeStored('predict.tally', `${right}/${asked}`);
 }
 
-/** Begins at the queue, so that nothing is given away. */
+/** Toggles prediction mode. Predicting starts at the queue step, so that nothing is revealed. */
 export function setPredicting(predicting: boolean): void {
   writeStored('predict', predicting ? 'yes' : undefined);
   useWalk.setState({

@@ -10,7 +10,7 @@ import type { ScoreFormula } from '../../../view/scheduling/formulas.ts';
 const isKey = <T extends object>(table: T, key: PropertyKey): key is keyof T => Object.hasOwn(table, key);
 type Params = FilterConflict['params'];
 
-/** Formats a collision's parameters for use in a sentence. */
+/** Formats a filter conflict's parameters for use in a sentence. */
 function spoken(params: Params): Record<string, string | number> {
   const text = (name: string): string => String(params[name] ?? '');
   const resource = text('resource');
@@ -31,19 +31,19 @@ function spoken(params: Params): Record<string, string | number> {
   };
 }
 
-/** `kubernetes.io/hostname` → `hostname`: the part that tells labels apart. */
+/** Returns a label key without its prefix: `kubernetes.io/hostname` gives `hostname`. */
 export function lastPart(key: string): string {
   return key.slice(key.lastIndexOf('/') + 1);
 }
 
 export interface Words {
-  /** Describes a collision in a sentence; empty if its code has no translation. */
+  /** Describes a filter conflict in a sentence. Empty if its code has no translation. */
   collision(collision: FilterConflict): string;
-  /** Describes a collision in a word or two, for a cell. */
+  /** Describes a filter conflict in a word or two, for a table cell. */
   short(collision: FilterConflict | undefined): string;
-  /** The question that a plugin answers in Filter. */
+  /** Describes what a plugin checks in Filter. */
   checks(plugin: string): string;
-  /** The question that it answers in Score. */
+  /** Describes what a plugin rates in Score. */
   rates(plugin: string): string;
   /** Describes the event that requeued a pod, and its backoff. */
   woken(event: string, backoff: Backoff): string;

@@ -6,7 +6,7 @@ import styles from './Game.module.css';
 interface Props {
   readonly nodes: readonly AttemptNode[];
   readonly turn?: GameTurn;
-  /** Nodes that the student has tried in vain during this turn. */
+  /** The nodes that rejected the student's pod during this turn. */
   readonly tried?: readonly string[];
   readonly overlay?: (node: string) => React.ReactNode;
 }

@@ -12,7 +12,7 @@ interface Props {
 
 const pendingPods = ({ moves }: GameBoard): readonly string[] => moves.filter(({ node }) => node === '').map(({ pod }) => pod);
 
-/** The button that made the last move is gone, so the result takes the focus. */
+/** Focuses the result, because the button that made the last move has been removed. */
 const focusOnMount = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
 function Side({ player, board }: { readonly player: 'student' | 'scheduler'; readonly board: GameBoard }): React.JSX.Element {

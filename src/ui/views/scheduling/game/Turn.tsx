@@ -44,7 +44,7 @@ function Queue({ game, turn }: Omit<Props, 'onMoves'>): React.JSX.Element {
   );
 }
 
-/** Covers a node card, and takes a click, a key press or the dropped pod. */
+/** A drop target that covers a node card. It also accepts a click or a key press. */
 function Target({ label, onPlace }: { readonly label: string; readonly onPlace: () => void }): React.JSX.Element {
   const [over, setOver] = useState(false);
   const onDragOver = (event: React.DragEvent): void => {
@@ -93,7 +93,7 @@ function Feedback({ game, turn, refused }: Omit<Props, 'onMoves'> & { readonly r
   );
 }
 
-/** The queue above the nodes, while there is a pod to place. */
+/** Shows the queue and the nodes while there is a pod to place. */
 export function Turn({ game, turn, onMoves }: Props): React.JSX.Element {
   const { t } = useTranslation('game');
   const [refusals, setRefusals] = useState<{ readonly turn: GameTurn; readonly nodes: readonly string[] }>();

@@ -16,7 +16,7 @@ import styles from './Picture.module.css';
 
 interface Plan {
   readonly weights: FoundAttempt['weights'];
-  /** Node changes come first, so that a recreated pod meets them. */
+  /** Node changes come first, so that they are in effect when the pod is recreated. */
   readonly commands: readonly string[];
   /** The requests changed, but the pod's owner does not allow that. */
   readonly immutable: boolean;

@@ -23,7 +23,7 @@ interface Props {
 
 const nameOf = ({ workload, pods }: Pick<Block, 'workload' | 'pods'>): string => `${workload.split('/')[1]}${pods > 1 ? ` ×${pods}` : ''}`;
 
-/** Reports how far the pointer has moved up, as a share of the column. It listens on the window, because the block may vanish meanwhile. */
+/** Reports how far the pointer has moved up, as a fraction of the column. Listens on the window, because the block may unmount mid-drag. */
 function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) => void): void {
   const height = start.currentTarget.parentElement?.clientHeight ?? 1;
   const control = new AbortController();

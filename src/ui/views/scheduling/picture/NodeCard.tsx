@@ -33,7 +33,7 @@ function Tags({ scene: { node, rejection } }: Pick<Props, 'scene'>): React.React
   ));
 }
 
-/** The pods here that the waiting pod seeks, or the barrier raised by those it avoids. */
+/** Shows the pods on this node that the pending pod has affinity to, or a barrier for those that it has anti-affinity to. */
 function Related({ scene, relation }: Pick<Props, 'scene'> & { readonly relation: 'near' | 'away' }): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const names = scene.node.residents.filter(({ relations }) => relations?.includes(relation)).map(({ key }) => key.split('/')[1]);

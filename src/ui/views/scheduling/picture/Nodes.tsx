@@ -17,7 +17,7 @@ function rank({ verdict, victims, scores }: SceneNode): number {
   return scores.reduce<number>((sum, { points }) => sum + points, VERDICT_RANKS[verdict]);
 }
 
-/** The best nodes, then the one that the user picked or else one that the current filter rejects. */
+/** Returns the nodes to enlarge: the best ones, plus the user's pick or else one that the current filter rejects. */
 function enlargedOf(scene: readonly SceneNode[], picked: string, plugin: string): readonly SceneNode[] {
   const ranks = scene.map(rank);
   const best = Array.from({ length: ENLARGED }).flatMap(() => {

@@ -50,7 +50,7 @@ interface Props {
   readonly messageId: number;
 }
 
-/** Highlights in the editor the pod's fields that the current filter rejected nodes for. */
+/** Highlights, in the editor, the pod fields that made the current filter reject nodes. */
 function useBlame(pod: string, scene: readonly SceneNode[], step: SceneStep | undefined): void {
   const paths = scene.flatMap(({ rejection }) => (rejection && rejection.plugin === step?.plugin ? (rejection.collision?.pod ?? []) : []));
   const joined = [...new Set(paths)].join('\n');
@@ -181,14 +181,14 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
   );
 }
 
-/** A scheduling attempt drawn on the nodes, one step at a time. Any attempt of a preemption shows the whole of it. */
+/** Draws a scheduling attempt on the nodes, step by step. An attempt that is part of a preemption shows the whole preemption. */
 export function Picture({ found, messageId }: Props): React.ReactNode {
   const answer = useAttempts(found.attempt.pod);
   const story = preemptionStory(answer?.attempts ?? [], messageId);
   const firstId = story?.first ?? messageId;
   const earlier = useAttempt(firstId === messageId ? 0 : firstId);
   const landing = useAttempt(story?.landing ?? 0);
-  // It opens with all its steps, and stays open if the pod lands later.
+  // Open the picture once all its steps have loaded, and keep it open if the pod is bound later.
   const [opened, setOpened] = useState(false);
   if (!opened && answer && (!story?.landing || landing)) setOpened(true);
   if (!opened) return undefined;

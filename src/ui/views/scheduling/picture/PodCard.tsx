@@ -9,7 +9,7 @@ interface PodCardProps extends Pick<FoundAttempt, 'pod' | 'requests' | 'asks'> {
   readonly onDoubleClick?: () => void;
 }
 
-/** The waiting pod, with only what it asks for. */
+/** The pending pod, showing only its requirements. */
 export function PodCard({ pod, requests, asks, onDoubleClick }: PodCardProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { priority, containers = [], volumes = [] } = pod.spec ?? {};

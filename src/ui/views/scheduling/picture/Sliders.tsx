@@ -7,7 +7,7 @@ import styles from './Picture.module.css';
 
 const MAX_WEIGHT = 10;
 
-/** Sliders for the pod's requests, and for the weights of the scores that tell nodes apart. */
+/** Sliders for the pod's requests, and for the weights of the score plugins that differ between nodes. */
 export function Sliders({ found, whatIf }: { readonly found: FoundAttempt; readonly whatIf: WhatIf }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();

@@ -47,7 +47,7 @@ interface PickerProps {
   readonly onPick: (node: string) => void;
 }
 
-/** The keyboard's way to a tile: a thousand tab stops would be of no use. */
+/** Lets keyboard users pick a node without tabbing through a thousand tiles. */
 const NodePicker = memo(function NodePicker({ nodes, label, onPick }: PickerProps): React.JSX.Element {
   const pick = (event: React.FormEvent<HTMLFormElement>): void => {
     event.preventDefault();

@@ -1,4 +1,4 @@
-// Lines from the waiting pod to the pods it seeks and to the chosen node, measured from the rendered cards.
+// Draws lines from the pending pod to the pods that it has affinity to and to the chosen node, by measuring the rendered cards.
 import { useEffect, useRef, useState } from 'react';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
@@ -40,7 +40,7 @@ export function Wires({ pod, scene }: Pick<FoundAttempt, 'pod'> & { readonly sce
   useEffect(() => {
     const element = overlay.current;
     if (!element) return undefined;
-    // An observer also reports once when it starts.
+    // No initial measurement is needed, because a ResizeObserver fires once when it starts.
     const observer = new ResizeObserver(() => setPaths(measure(element)));
     observer.observe(element);
     return () => observer.disconnect();

@@ -13,7 +13,7 @@ function resultOf({ node, feasibleNodes, tied, preemption }: Attempt): 'only' | 
   return feasibleNodes === 1 ? 'only' : tied > 1 ? 'tie' : 'won';
 }
 
-/** One sentence about a step. `victims` are those of the preemption that the attempt is part of. */
+/** Returns a function that describes a step in one sentence. `victims` are the pods that the attempt's preemption evicts. */
 export function useCaption(
   { attempt, pod }: FoundAttempt,
   step: SceneStep | undefined,
@@ -28,7 +28,7 @@ export function useCaption(
   const residents = scene.find((each) => each.node.name === victims?.node)?.node.residents ?? [];
   const gone = evicted.length > 0 && !residents.some(({ key }) => evicted.some((victim) => victim.key === key));
   const best = winningPlugin(attempt);
-  // NodeResourcesFit names its scoring strategy in the terms of its score.
+  // Read NodeResourcesFit's scoring strategy from the first term of its score.
   const strategy = attempt.detail?.score?.[0]?.how?.[best]?.[0]?.code ?? '';
   const result = gone && node === victims?.node ? 'landed' : resultOf(attempt);
   const names = evicted.slice(0, MAX_NAMED).map(({ name }) => name);

@@ -7,12 +7,12 @@ export function amountText(resource: Resource, amount: number): string {
   return `${rounded(amount, SIZES[resource])} ${resource === 'cpu' ? 'CPU' : 'Gi'}`;
 }
 
-/** A taint on a node's card. The usual effect is left out to save room. */
+/** Formats a taint for a node's card, omitting the NoSchedule effect to save room. */
 export function taintText(taint: string): string {
   return `taint ${taint.replace(/:NoSchedule$/, '').replace(':', ' ')}`;
 }
 
-/** Looks up the plain words for a plugin or a rejection code; undefined where there are none. */
+/** Looks up the plain-language label for a plugin or a rejection code. Returns undefined if there is none. */
 export function useLabel(): (group: 'because' | 'filter' | 'reason' | 'rulesOut' | 'score', key: string) => string | undefined {
   const { t } = useTranslation('scheduling');
   return (group, key) => {

@@ -1,4 +1,4 @@
-// The picture's step, moved by the keyboard, the page's transport and a timer.
+// Tracks the picture's current step, which the keyboard, the playback controls and a timer can change.
 import { useCallback, useEffect, useState } from 'react';
 import { playDecision, useDecisionPlayer } from '../../../../state/decision-player.ts';
 import { openScheduling } from '../../../../state/scheduling.ts';
@@ -34,7 +34,7 @@ export function usePlayback({ last, nextPod, enabled }: Options): readonly [numb
   const goTo = useCallback((target: number) => {
     playDecision(false);
     setWanted(target);
-    // A second key press may arrive before the next render.
+    // Update the store immediately, because a second key press may arrive before the next render.
     useDecisionPlayer.setState(({ controls }) => ({ controls: controls && { ...controls, step: target } }));
   }, []);
   const advance = useCallback(() => {

@@ -13,7 +13,7 @@ export type Values = Pick<FoundAttempt, 'requests' | 'weights' | 'nodes'>;
 
 export interface WhatIf {
   readonly values: Values;
-  /** The attempt as decided with the latest values that have an answer. */
+  /** The result of the most recent re-run that has completed. */
   readonly result: FoundAttempt;
   readonly problem: string;
   readonly change: (values: Partial<Values>) => void;
@@ -23,7 +23,7 @@ export interface WhatIf {
 
 export const REQUEST_STEPS = { cpu: 100, memory: SIZES.memory / 4 } as const;
 
-/** Somewhat more than the largest node has. */
+/** Returns the slider's maximum, slightly above the capacity of the largest node. */
 export function maxRequest({ requests, nodes }: FoundAttempt, resource: Resource): number {
   return Math.max(requests[resource], ...nodes.map((node) => node[resource].all)) + SIZES[resource];
 }

@@ -11,7 +11,7 @@ import styles from './ScenarioPicker.module.css';
 export function ScenarioPicker({ compact = false }: { readonly compact?: boolean }): React.ReactNode {
   const { t } = useTranslation('scenarios');
   const inLesson = useLesson((state) => state.lesson !== undefined);
-  // A scenario would end the lesson.
+  // Hide the scenarios during a lesson, because opening one would end it.
   if (inLesson) return compact ? null : <EmptyState title={t('title')} text={t('inLesson')} />;
   if (compact)
     return (
