@@ -56,7 +56,7 @@ test(
       await expect(inspector).toContainText('Work queues');
       const cache = inspector.locator('details', { hasText: 'replicasets' }).first();
       await cache.locator('summary').click();
-      await expect(cache.locator('li')).toHaveText([/default\/web-/]);
+      await expect(cache.locator('li')).toHaveText([/default\/web-/, /kube-system\/coredns-/]);
       await page.getByTestId('part-container-runtime/node-1').click();
       await expect(inspector).toContainText('Images on this node');
       await page.getByTestId('part-cni/node-2').click();

@@ -1,5 +1,6 @@
 // Estimates the cluster's memory, and stops the simulation before it exhausts the tab (docs/limits.md).
 // Browsers do not tell a worker its heap size, so the estimate counts objects. That also makes it deterministic.
+import { isBuiltInWorkload, workloadOf } from '../base/workload.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { EtcdStore } from '../sim/etcd/store.ts';
@@ -24,6 +25,7 @@ function requestedPods(store: EtcdStore): number {
   for (const folder of WORKLOAD_FOLDERS)
     // `0` is the character after `/`.
     for (const { value } of store.range(`/registry/${folder}/`, `/registry/${folder}0`, 0, 0).kvs) {
+      if (isBuiltInWorkload(workloadOf(value))) continue;
       const { replicas, parallelism = 0, completions = Infinity } = (value as Workload).spec ?? {};
       pods += replicas ?? Math.min(parallelism, completions);
     }
