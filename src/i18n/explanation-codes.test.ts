@@ -15,7 +15,7 @@ function sourcesOf(...folders: readonly string[]): readonly string[] {
   );
 }
 
-/** The quoted words in what a pattern's first group finds: both sides of `up ? 'scaleUp' : 'scaleDown'`. */
+/** Returns the quoted words in each pattern's first group, such as both branches of `up ? 'scaleUp' : 'scaleDown'`. */
 function codesIn(sources: readonly string[], ...patterns: readonly RegExp[]): readonly string[] {
   const found = sources.flatMap((source) =>
     patterns.flatMap((pattern) =>

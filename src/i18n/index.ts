@@ -1,6 +1,5 @@
-// The page's two languages. A new area of texts is one file in each language's folder and one line in their lists (in English,
-// en/later.ts has those that the first view does not need);
-// texts.test.ts sees to it that both say the same things.
+// Sets up the page's two languages. To add a namespace, create a file in each language's folder and list it in that language's index (or in
+// en/later.ts if the first view does not need it). texts.test.ts checks that the languages match.
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import * as en from './en/index.ts';
@@ -8,7 +7,7 @@ import type * as later from './en/later.ts';
 
 export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];
-/** The areas that texts are grouped by; each is an i18next namespace. */
+/** The i18next namespaces that group the texts. */
 export type Area = keyof typeof en;
 
 declare module 'i18next' {
@@ -18,7 +17,7 @@ declare module 'i18next' {
   }
 }
 
-/** Makes the translations ready, in English: the one language that is part of the page's first download. */
+/** Initializes i18next with English, the only language in the initial download. */
 export function startTranslations(): void {
   void i18next.use(initReactI18next).init({
     resources: { en },
@@ -27,7 +26,7 @@ export function startTranslations(): void {
     ns: Object.keys(en),
     defaultNS: 'shell',
     initAsync: false,
-    // React escapes; a name like `a<b` must not be escaped twice.
+    // React already escapes, so a name like `a<b` would be escaped twice.
     interpolation: { escapeValue: false },
   });
 }
@@ -43,10 +42,7 @@ async function loadTexts(language: Language): Promise<void> {
   }
 }
 
-/**
- * Switches what is on screen, once the language's texts are there; every component that reads a text renders again.
- * Where they cannot be loaded the page stays in the language it has.
- */
+/** Loads a language and switches to it, re-rendering all translated components. If loading fails, the current language stays. */
 export async function setLanguage(language: Language): Promise<void> {
   if (!i18next.isInitialized) startTranslations();
   if (i18next.language === language) return;

@@ -5,7 +5,7 @@ import * as zhCN from './zh-CN/index.ts';
 
 const en = { ...first, ...later };
 
-/** Each text by its path. A plural's forms differ between languages, so they are compared as one key. */
+/** Lists each text with its path. Plural forms differ between languages, so they are compared as one key. */
 function texts(tree: unknown, path = ''): [string, string][] {
   if (typeof tree === 'string') return [[path, tree]];
   if (typeof tree !== 'object' || tree === null) return [[path, `not a text: ${String(tree)}`]];

@@ -26,7 +26,7 @@ const textsOf = (value: unknown): readonly Text[] => {
   if (typeof value !== 'object' || value === null) return [];
   return 'en' in value && 'zh-CN' in value ? [value as Text] : Object.values(value).flatMap(textsOf);
 };
-/** Code and a name or two are the same in Chinese. */
+/** Whether a text is prose. Code and short names need no translation. */
 const isSentence = ({ en }: Text): boolean => en.replace(/`[^`]*`/g, '').split(' ').length > 3;
 
 test('texts are short enough for their place, do not shout, and are Chinese in Chinese', () => {

@@ -19,7 +19,7 @@ function fromSource(source: string): Lesson | undefined {
   return bySource.get(source);
 }
 
-/** Returns the lesson that some progress belongs to, if it is known and valid. */
+/** Returns the lesson that a progress record belongs to, if it is known and valid. */
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
   const lesson = progress.source === undefined ? (builtInLesson(progress.id) ?? drillWithId(progress.id)) : fromSource(progress.source);

@@ -53,11 +53,11 @@ export async function begin(lesson: Lesson): Promise<boolean> {
   for (const [index, act] of lesson.before.entries()) {
     if (isOpen()) await world.input(inputOf(act, lesson.files), false);
     if (isOpen()) await world.step('quiet');
-    // The input is missing if it was refused, or if the user stopped a set-up that took too long.
+    // The input is missing if it was rejected, or if the user stopped a slow set-up.
     if (isOpen() && useWorld.getState().model.inputs.length <= index) return false;
   }
   if (isOpen()) await saveCluster('playhead');
-  // Forgets the attempt that the view showed in another cluster.
+  // Reset the view, which may still show an attempt from another cluster.
   if (isOpen() && lesson.view.name === 'scheduling') openScheduling();
   if (isOpen()) goToTask(lesson, 0);
   return true;
@@ -67,7 +67,7 @@ export function next(): void {
   const { lesson, at } = useLesson.getState();
   if (!lesson) return;
   const { position, endPosition } = useWorld.getState().model;
-  // An input at an earlier moment would replace everything after it.
+  // Seek to the end, because an input at an earlier moment would discard everything after it.
   if (position < endPosition) void world.seek({ position: endPosition });
   if (at + 1 === lesson.tasks.length) writeStored(FINISHED, [...new Set([...finishedLessons(), lesson.id])].join(' '));
   goToTask(lesson, at + 1);
@@ -102,7 +102,7 @@ export function choose(option: number): void {
   useLesson.setState({ chosen: option, solved: task.options[option]?.right === true });
 }
 
-/** Gives the answer that a task's goal asks for. */
+/** Submits an answer to the current task. */
 export async function giveAnswer(answer: string): Promise<void> {
   const task = taskOf(useLesson.getState());
   record({ answer });
@@ -124,7 +124,7 @@ function isSeen(at: Look['at']): boolean {
   }
 }
 
-/** When the goal was met in the copy of the cluster that checks it. The task is done once playback has got that far. */
+/** The time at which the goal was met in the checking copy of the cluster. The task is done once playback reaches it. */
 let reachedUs = Infinity;
 
 /** Returns the moment at which the task is done, if it is. `wait` lets playback catch up with the check. */
@@ -151,7 +151,7 @@ async function check({ wait = true } = {}): Promise<void> {
 /** The cluster changes with every message, so checks are throttled. */
 const CHECK_MS = 400;
 let checking: ReturnType<typeof setTimeout> | undefined;
-/** Something changed after the running check had looked. */
+/** Whether the cluster changed after the running check started. */
 let isStale = false;
 
 function checkSoon(): void {
@@ -159,7 +159,7 @@ function checkSoon(): void {
   isStale = true;
   checking ??= setTimeout(() => {
     isStale = false;
-    // The query fails while a cluster opens, or after the worker has died.
+    // Ignore errors, because the query fails while a cluster opens or after the worker has died.
     check()
       .catch(() => undefined)
       .finally(() => {

@@ -26,13 +26,13 @@ export function stopForPrediction(frame: StoryFrame): void {
   const index = task.predictions.findIndex((each, i) => (answered[i] ?? UNANSWERED) === UNANSWERED && isAbout(each, frame));
   if (index < 0) return;
   useLesson.setState({ prediction: { index, chosen: undefined } });
-  // The step's caption would give the answer away while the worker goes back, and an ordinary pause would fetch it again.
+  // Clear the caption, which would reveal the answer during the seek. Pause as 'quiet', because a normal pause would fetch it again.
   player.pause('quiet');
   useWorld.setState({ frame: undefined, story: undefined });
   void world.seek({ position: frame.step.fromPosition });
 }
 
-/** A prediction is made once, and a wrong one does not hold the student back. */
+/** Records a prediction. It cannot be changed, and a wrong one does not block the student. */
 export function predict(option: number): void {
   const { prediction } = useLesson.getState();
   if (!prediction || prediction.chosen !== undefined) return;
@@ -42,7 +42,7 @@ export function predict(option: number): void {
   useLesson.setState({ prediction: { ...prediction, chosen: option } });
 }
 
-/** Plays on, to show what was predicted. */
+/** Resumes playback to show the predicted step. */
 export function watchOutcome(): void {
   useLesson.setState({ prediction: undefined });
   world.play();

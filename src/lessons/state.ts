@@ -1,4 +1,4 @@
-// The user's place in a lesson. The page's frame loads this file at once; player.ts, which changes it, loads on demand.
+// The user's position in a lesson. This module is part of the initial page load. player.ts, which updates it, loads on demand.
 import { create } from 'zustand';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
@@ -10,7 +10,7 @@ export interface LessonState {
   readonly lesson: Lesson | undefined;
   /** The task's index. It is below the first while the cluster is being prepared, and past the last once the lesson is finished. */
   readonly at: number;
-  /** The task's goal depends on what is typed, so even read-only commands must enter the session. */
+  /** Whether the goal depends on the typed commands. If so, even read-only commands are recorded in the session. */
   readonly countsCommands: boolean;
   /** The student has asked for a hint. */
   readonly hinted: boolean;
@@ -46,11 +46,11 @@ type LessonDialog =
 
 export const useLessonDialog = create<{ readonly dialog: LessonDialog | undefined }>()(() => ({ dialog: undefined }));
 
-/** Starts the part of a link's fragment that contains a lesson. */
+/** The prefix of a URL fragment that contains a lesson. */
 export const LESSON_FRAGMENT = 'lesson=';
 export const hasLessonLink = (): boolean => globalThis.location.hash.startsWith(`#${LESSON_FRAGMENT}`);
 
-/** Whether the open lesson hides a control. All come back after its last task. */
+/** Whether the open lesson hides a control. All controls reappear after the last task. */
 export function useIsHidden(control: Control): boolean {
   return useLesson(({ lesson, at }) => lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control));
 }

@@ -1,4 +1,4 @@
-// The answers to queries about a message's causes and effects.
+// The results of queries about a message's causes and effects.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Explanation } from '../sim/kernel/actor.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -15,7 +15,7 @@ export interface CauseStep {
   readonly label: string;
   readonly narration: Narration | undefined;
 }
-/** Why a message was sent, and the chain from it back to the input that began it. */
+/** The reason why a message was sent, and its chain of causes back to the original input. */
 export interface ExplainAnswer {
   readonly type: 'explain';
   readonly messageId: number;
@@ -35,7 +35,7 @@ export interface ExplainAnswer {
 export interface EtcdStep {
   readonly messageId: number;
   readonly atUs: number;
-  /** `mod(/registry/pods/default/web) = 0`, `put /registry/pods/default/web`. */
+  /** For example `mod(/registry/pods/default/web) = 0` and `put /registry/pods/default/web`. */
   readonly compares: readonly string[];
   readonly operations: readonly string[];
   readonly revision: number | undefined;

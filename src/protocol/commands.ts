@@ -7,7 +7,10 @@ import type { SavedSession } from './session.ts';
 import type { StoryMove } from './story.ts';
 import type { Update } from './update.ts';
 
-/** `request` ends with the API server's response. `call` ends with the next request or call on a node, and is a step of the Requests level. */
+/**
+ * The size of a step. `request` ends with the API server's response. `call`, used by the Requests level, ends with the next request or call
+ * on a node.
+ */
 export type Granularity = 'message' | 'call' | 'request' | 'phase' | 'quiet';
 
 export type Command =
@@ -18,14 +21,14 @@ export type Command =
   /** Data sent on a stream that such a request opened. */
   | { readonly type: 'send'; readonly connection: string; readonly sent: ClientData }
   | { readonly type: 'hangUp'; readonly connection: string }
-  /** Forgets the last input and everything after it. */
+  /** Discards the last input and everything after it. */
   | { readonly type: 'undo' }
   /** Takes one step. `background` includes heartbeats. Stops with `quiet` after `horizonUs` without a shown message. */
   | { readonly type: 'step'; readonly granularity: Granularity; readonly background: boolean; readonly horizonUs: number }
   | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
   /** Moves by story steps. While `playing`, commands in the terminal run ahead of the playhead. */
   | { readonly type: 'story'; readonly move: StoryMove; readonly playing: boolean }
-  /** Real-time playing: lets this much virtual time pass, but stops after `maxMessages` foreground messages. */
+  /** Plays in real time: advances virtual time by `us`, but stops after `maxMessages` foreground messages. */
   | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
   | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }
   /** Discards the history after the playhead, so that a different one can follow. */

@@ -6,7 +6,7 @@ export interface DrillCausesQuery {
   readonly type: 'drillCauses';
   /** The index of the first input that planted the fault. */
   readonly faultInput: number;
-  /** The index of the input, after the last of them, with which a customer tried to connect. */
+  /** The index of the later input in which a customer tried to connect. */
   readonly visitInput: number;
   /** The application's Deployment and Service in the default namespace. */
   readonly name: string;

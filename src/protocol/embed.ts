@@ -1,4 +1,4 @@
-// The page, the servers and the service worker must agree on what an embed is, because only an embed may be framed.
+// Detects the embedded page. The page, the servers and the service worker share this check, because only an embed may be framed.
 
 /** Whether the query string of a URL asks for the embedded page. */
 export function isEmbedQuery(query: string): boolean {

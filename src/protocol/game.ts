@@ -26,7 +26,7 @@ export interface GameMove {
   readonly node: string;
   /** The nodes that the scheduler rated highest in the same position. */
   readonly best: readonly string[];
-  /** How many points `node` was behind them, and the Score plugin that cost it the most. */
+  /** How many points `node` scored below the best nodes, and the Score plugin with the largest gap. */
   readonly behind: number;
   readonly plugin: string;
 }
@@ -37,7 +37,7 @@ export interface GameBoard {
 }
 
 export interface GameTurn extends Pick<FoundAttempt, 'pod' | 'requests' | 'asks'> {
-  /** By node: why the Filter plugins reject it. Empty for a feasible node. */
+  /** The Filter plugins' rejections, by node. Empty for a feasible node. */
   readonly objections: Readonly<Record<string, readonly GameObjection[]>>;
 }
 
@@ -47,7 +47,7 @@ export interface GameAnswer {
   readonly student: GameBoard;
   /** The pods still to be placed. */
   readonly queue: readonly Pick<FoundAttempt, 'pod' | 'requests'>[];
-  /** The first of them; undefined when the round is over. */
+  /** The turn for the first pod in the queue. Undefined when the round is over. */
   readonly turn: GameTurn | undefined;
   /** The scheduler's own placement of the whole queue, once the round is over. */
   readonly scheduler: GameBoard | undefined;

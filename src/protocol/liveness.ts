@@ -1,10 +1,10 @@
 // Detects a worker that ended without an error event, because it closed or the browser killed it. The worker holds a Web Lock for its
-// lifetime, busy or not, and the page acquires the lock once the worker is gone. A long computation is therefore never mistaken for a
-// crash. Without Web Locks (a remote page over plain HTTP), the only sign is unanswered commands; see WorldClient.
+// lifetime, and the page acquires the lock once the worker is gone, so a long computation is never mistaken for a crash. Without Web Locks
+// (a remote page over plain HTTP), the only sign is a missing reply; see WorldClient.
 
 /** Called by the worker. Resolves once the lock is held, or with `false` if Web Locks are unavailable. */
 export function holdWhileAlive(name: string): Promise<boolean> {
-  // Undefined outside secure contexts, whatever the types say.
+  // `navigator.locks` is undefined outside secure contexts, despite its type.
   const locks = navigator.locks as LockManager | undefined;
   if (!locks || name === '') return Promise.resolve(false);
   return new Promise((resolve) => {

@@ -19,7 +19,7 @@ export interface Marks {
   readonly to: Uint16Array;
   /** Index into MESSAGE_KINDS. */
   readonly kind: Uint8Array;
-  /** Bits of FLAG. */
+  /** A bit mask of FLAG values. */
   readonly flags: Uint8Array;
   readonly label: Uint16Array;
   readonly labels: readonly string[];

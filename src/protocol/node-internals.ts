@@ -60,14 +60,14 @@ export interface NodeWorkload {
   /** In the order in which they start. */
   readonly containers: readonly NodeContainer[];
   readonly volumes: readonly NodeVolume[];
-  /** How long its running containers took to start. Undefined while none runs. */
+  /** How long the running containers took to start. Undefined if none is running. */
   readonly startUs: number | undefined;
 }
 
 export interface CachedImage {
   readonly name: string;
   readonly sizeBytes: number;
-  /** Bottom first. Shared layers have the same id. */
+  /** The layers, bottom first. Shared layers have the same id. */
   readonly layers: readonly { readonly id: string; readonly sizeBytes: number; readonly createdBy: string }[];
 }
 

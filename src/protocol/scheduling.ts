@@ -1,4 +1,4 @@
-// Answers to queries about the scheduler's decisions, and the what-if edits that can be applied to them.
+// The results of queries about scheduling decisions, and the what-if edits that can be applied to them.
 import type { Node, Pod } from '../sim/api/generated/types.ts';
 import type { Attempt } from '../sim/scheduler/framework/attempt.ts';
 import type { Backoff } from '../sim/scheduler/queue.ts';
@@ -26,7 +26,7 @@ export interface AttemptSummary {
   readonly nominated: string;
   readonly victims: readonly string[];
 }
-/** The queue that a pod is in now. `endUs` is when its backoff ends. */
+/** The queue that a pod is currently in. `endUs` is the end of its backoff. */
 export interface QueuePlace {
   readonly place: 'active' | 'backoff' | 'unschedulable' | 'gated';
   readonly attempts: number;
@@ -52,7 +52,7 @@ interface ResidentPod {
   readonly cpu: number;
   readonly memory: number;
   readonly priority?: number;
-  /** Whether the pod being scheduled has affinity or anti-affinity to this one, or counts it for its first spread constraint. */
+  /** Whether the pod being scheduled has affinity or anti-affinity to this pod, or counts it for its first spread constraint. */
   readonly relations?: readonly ('near' | 'away' | 'spread')[];
 }
 /**
@@ -67,7 +67,7 @@ export interface AttemptNode {
   readonly residents: readonly ResidentPod[];
   /** The node's value of the topology key that matters to the pod, usually its zone. */
   readonly region?: string | undefined;
-  /** The host ports that the pod wants and that are in use here. */
+  /** The pod's requested host ports that are already in use on this node. */
   readonly ports?: readonly number[];
   /** The pod's claims whose volumes are tied to some nodes, including this one. */
   readonly claims?: readonly string[];
@@ -75,7 +75,7 @@ export interface AttemptNode {
   readonly memory: NodeResourceUsage;
   readonly taints: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
-  /** Pods there that count for the pod's spreading or affinity, by selector. */
+  /** The number of pods on the node that match each of the pod's spread or affinity selectors. */
   readonly counted: Readonly<Record<string, number>>;
 }
 /** A placement constraint of a pod other than resources, in kubectl's notation. */
@@ -118,7 +118,7 @@ export interface WhatIfEdits {
   readonly pod: string | undefined;
   readonly nodes: readonly { readonly name: string; readonly text: string }[];
   readonly configuration: string | undefined;
-  /** Weights of Score plugins; 0 leaves the score out. */
+  /** The weights of Score plugins. A weight of 0 disables the score. */
   readonly weights: Readonly<Record<string, number>>;
   /** Plugins that are disabled entirely. */
   readonly disabled: readonly string[];

@@ -13,16 +13,16 @@ export interface WorkloadDigest {
 export interface SessionMoment {
   readonly position: number;
   readonly atUs: number;
-  /** A hash of the history so far. A replay that arrives at another one has sent other messages. */
+  /** A hash of the history so far. A different hash in a replay means that it sent different messages. */
   readonly fingerprint?: number;
   /** Format 2: identifies the moment when the fingerprint no longer matches. */
   readonly digest?: WorkloadDigest;
 }
 
-/** An input and the moment it was given. */
+/** An input and the moment when it was submitted. */
 export interface SessionInput extends SessionMoment {
   readonly input: UserInput;
-  /** The input did not apply in a replay that diverged, and did nothing. */
+  /** The input had no effect, because it no longer applied in a diverged replay. */
   readonly skipped?: true;
   /** For `requestSend` and `requestEnd`: the index of the request among the inputs. */
   readonly requestIndex?: number;
@@ -41,20 +41,20 @@ export interface SavedSession {
   /** The playhead's position and clock. */
   readonly position: number;
   readonly nowUs: number;
-  /** The playhead when the worker saved. A closing page can note a later one, but has no fingerprint for it. */
+  /** The playhead when the worker saved. A closing page may record a later playhead, but without a fingerprint. */
   readonly savedAt?: SessionMoment;
-  /** External clients already have responses that lie after the playhead and are still to be shown. */
+  /** External clients have already received responses from beyond the playhead. */
   readonly ahead?: true;
   /** Written and read by the page. It has no effect on the replay. */
   readonly demo?: SavedDemo | undefined;
 }
 
-/** A teacher writes in one language; the ready demos have both. Always shown as plain text. */
+/** A teacher's text is in one language, while built-in demos have both. Always rendered as plain text. */
 export type DemoText = string | { readonly en: string; readonly 'zh-CN': string };
 
 /** The state of the page during a chapter. */
 export interface ChapterScene {
-  /** A view's id. One that this release does not have is ignored. */
+  /** A view's id. Unknown ids are ignored. */
   readonly view?: string | undefined;
   /** For the Scheduling view: `namespace/name`. */
   readonly pod?: string | undefined;
@@ -69,7 +69,7 @@ export interface ChapterScene {
 export interface ChapterMark extends ChapterScene {
   /** The index of the action among the inputs that change something; -1 before the first. */
   readonly action: number;
-  /** Describes the action, so that the mark does not pass to a different one after an undo. */
+  /** Identifies the action, so that the mark is not attached to a different action after an undo. */
   readonly actionKey: string;
   /** For an added chapter: how long after the action it starts. `deliveries` applies only while the action's position is `from`. */
   readonly offset?: { readonly from: number; readonly deliveries: number; readonly us: number } | undefined;
@@ -82,9 +82,9 @@ export interface ChapterMark extends ChapterScene {
 export interface SavedDemo {
   readonly title?: DemoText | undefined;
   readonly marks: readonly ChapterMark[];
-  /** The id of the ready demo that this is, until it is edited. */
+  /** The id of the built-in demo. Cleared when the demo is edited. */
   readonly readyId?: string | undefined;
-  /** It has been presented since it was last edited, so a further command is a detour. */
+  /** Set if the demo has been presented since its last edit. Further commands then start a detour. */
   readonly locked?: true | undefined;
   /** During a detour: the session to return to. */
   readonly prepared?: SavedSession | undefined;

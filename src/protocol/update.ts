@@ -32,7 +32,7 @@ export type TerminalAnswer =
 export interface Update extends PictureChange {
   readonly type: 'update';
   readonly version: typeof PROTOCOL_VERSION;
-  /** Deliveries so far at the playhead, and the furthest known. */
+  /** The number of deliveries at the playhead, and at the end of the known history. */
   readonly position: number;
   readonly endPosition: number;
   readonly nowUs: number;
@@ -53,7 +53,7 @@ export interface Update extends PictureChange {
   readonly facts: ComponentFacts;
   /** All inputs. Undefined if unchanged since the last update, because they may contain long files. */
   readonly inputs: readonly SessionInput[] | undefined;
-  /** The output of commands that printed more or ended since the last update; of all commands if `full` is set. */
+  /** The output of commands that printed more or ended since the last update, or of all commands if `full` is set. */
   readonly outputs: readonly CommandOutput[];
   /** No foreground messages are in flight. */
   readonly quiet: boolean;
@@ -66,9 +66,9 @@ export interface Update extends PictureChange {
 }
 
 export interface MemoryPause {
-  /** `requested`: workloads ask for too many pods. `used`: too many objects exist. */
+  /** `requested`: workloads request too many pods. `used`: too many objects exist. */
   readonly reason: 'requested' | 'used';
-  /** How many pods the workloads ask for. */
+  /** The number of pods that the workloads request. */
   readonly pods: number;
   readonly estimatedMib: number;
   readonly budgetMib: number;

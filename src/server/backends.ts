@@ -1,5 +1,5 @@
-// Metrics APIs that run outside the simulation. As in kube-aggregator, an APIService is served by the Service that it refers to, but only
-// if that is on this machine.
+// Connects metrics APIs that run outside the simulation. As in kube-aggregator, an APIService is served by the Service that it refers to,
+// but only if that Service points to this machine.
 import { request as httpsRequest } from 'node:https';
 import type { APIService, JsonObject, Service } from '../sim/api/generated/types.ts';
 import { METRICS_SERVER } from '../sim/wire/actors.ts';
@@ -35,7 +35,7 @@ const UNAVAILABLE: JsonObject = {
   code: 503,
 };
 
-/** GET over TLS. */
+/** Sends a GET request over TLS. */
 export const getOverTls: BackendCall = ({ host, port, path, verify }) =>
   new Promise((resolve, reject) => {
     const call = httpsRequest({ host, port, path, rejectUnauthorized: verify, timeout: TIMEOUT_MS }, (response) => {
@@ -73,7 +73,7 @@ const apiServices = {
 class BackendBridge {
   private readonly world: WorldServer;
   private readonly ask: BackendCall;
-  /** By group and version. */
+  /** Keyed by group and version. */
   private readonly services = new Map<string, APIService>();
 
   constructor(world: WorldServer, ask: BackendCall) {

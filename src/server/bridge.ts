@@ -46,7 +46,7 @@ export class Bridge {
     this.pages = pages;
   }
 
-  /** Serves programs on this machine only. Requests from web pages are refused. */
+  /** Serves only programs on this machine. Requests from web pages are rejected. */
   handle(request: IncomingMessage, response: ServerResponse): void {
     if (!isAllowed(request))
       return sendErrorStatus(response, 403, 'Forbidden', 'the bridge only accepts connections from programs on this machine');
@@ -128,7 +128,7 @@ function isAllowed(request: IncomingMessage): boolean {
   return isLocalRequest(request) && headers.origin === undefined && headers['sec-fetch-site'] === undefined;
 }
 
-/** Converts a YAML request to JSON, which is all that the page reads. */
+/** Converts a YAML request to JSON, because the page reads only JSON. */
 function toJsonRequest(http: HttpRequest): HttpRequest {
   const type = http.headers['content-type'] ?? '';
   const { accept = '', ...headers } = http.headers;

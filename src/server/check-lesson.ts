@@ -50,7 +50,7 @@ export async function checkLessons(args: string[], print: (line: string) => void
   for (const file of positionals) {
     const result = await check(readFileSync(file, 'utf8'), t);
     const lines = typeof result === 'number' ? [t('solve.passed', { tasks: result })] : result;
-    // A lesson's text must not send escape sequences to the terminal.
+    // Replace control characters, so that a lesson's text cannot send escape sequences to the terminal.
     for (const line of lines) print(`${file}: ${line.replaceAll(/\p{Cc}/gu, ' ')}`);
     if (typeof result !== 'number') exitCode = 1;
   }

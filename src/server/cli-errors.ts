@@ -2,7 +2,7 @@
 import { OptionError } from '../base/option-error.ts';
 import { UsageError } from './users.ts';
 
-/** The command as the user typed it: an npm script runs the TypeScript source, the package runs its bundle. */
+/** Returns the command as the user typed it: an npm script when run from source, or the package's command when bundled. */
 export function commandName(subcommand: string): string {
   return process.argv[1]?.endsWith('.ts') ? `npm run ${subcommand} --` : `wheelhouse ${subcommand}`;
 }

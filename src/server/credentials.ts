@@ -31,7 +31,7 @@ function bearer({ headers }: IncomingMessage): string | undefined {
   return /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
 }
 
-/** The order of the real authenticators: a certificate before a token. */
+/** Checks the certificate before the token, in the same order as the real authenticators. */
 function tlsIdentity(request: IncomingMessage, socket: TLSSocket): Identity {
   const shown = socket.getPeerX509Certificate();
   const token = bearer(request);

@@ -24,7 +24,7 @@ class World extends WorldServer {
     return this;
   }
 
-  /** With no `extraUs`, etcd is unreachable. */
+  /** Delays the link to etcd by `extraUs`, or cuts it if that is omitted. */
   slowEtcd(extraUs = 0): this {
     return this.submitInput({ type: 'link', a: API_SERVER, b: 'etcd', cut: extraUs === 0, factor: 1, extraUs });
   }

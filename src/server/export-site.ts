@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, statSyn
 import { dirname, join } from 'node:path';
 import { UsageError } from './users.ts';
 
-/** Copied last, so that a folder that is being served never refers to a file that is not there yet. */
+/** These files are copied last, so that a folder that is being served never refers to a missing file. */
 const ENTRY_FILES = ['index.html', 'sw.js'];
 
 function isEarlierExport(folder: string): boolean {

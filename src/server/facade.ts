@@ -51,7 +51,7 @@ export function serve(world: WorldServer, { port, host, tls }: FacadeOptions): P
   });
 }
 
-/** Over TLS a client certificate is optional; authentication decides whether it is valid. */
+/** Creates the HTTP or HTTPS server. A client certificate is optional, and is validated later by authentication. */
 function listener(tls: TlsOptions | undefined, answer: RequestListener): Server {
   if (!tls) return createServer({ maxHeaderSize: HEADER_BYTES }, answer);
   const { certificate: cert, key, authority: ca } = tls;

@@ -15,7 +15,7 @@ const BODY_BYTES_MAX = 8 * 1024 * 1024;
 
 /** A watch client that stops reading is disconnected when this much is buffered for it. */
 const BUFFERED_BYTES_MAX = 64 * 1024 * 1024;
-/** Node's timers count in 32 bits. */
+/** The longest delay that Node's 32-bit timers support. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /** An open stream: a watch, a followed log, exec or attach, or a port-forward. */
@@ -136,10 +136,10 @@ function startStream(response: ServerResponse, contentType: string): void {
   response.flushHeaders();
 }
 
-/** In characters. Responses from this size on are gzipped for clients that accept it (APIResponseCompression). */
+/** The minimum response size, in characters, that is gzipped for clients that accept it (APIResponseCompression). */
 const GZIP_THRESHOLD = 128 * 1024;
 
-/** Node writes one byte for each character of a header, and throws at those that need more. Warnings may quote any text. */
+/** Encodes a header as UTF-8 bytes. Warnings may contain any text, but Node throws on characters that need more than one byte. */
 const encodeHeaderValue = (text: string): string => Buffer.from(text).toString('latin1');
 
 function send(response: ServerResponse, answer: HttpResponse): void {
@@ -157,7 +157,7 @@ function send(response: ServerResponse, answer: HttpResponse): void {
     gzip(answer.body, { level: 1 }, (_error, packed) => response.end(packed));
     return;
   }
-  // A string is written in one go with the headers, which is faster, but would encode warnings a second time.
+  // A string body is faster, because Node writes it together with the headers, but that would encode warning headers twice.
   const body = answer.headers['warning'] ? Buffer.from(answer.body) : answer.body;
   response.writeHead(answer.status, [...headers, 'content-length', String(Buffer.byteLength(body))]);
   response.end(body);

@@ -33,7 +33,7 @@ function filesAt(path: string, isDeep: boolean): readonly (readonly [string, str
   const files = readdirSync(path, { recursive: isDeep, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
-  // A command's virtual file system has relative paths only.
+  // Strip the leading slash, because a command's virtual file system has only relative paths.
   return files.map((name) => [name.replace(/^\//, ''), readFileSync(name, 'utf8')]);
 }
 
@@ -63,7 +63,7 @@ const WRAPPER_OPTIONS = {
 function countWrapperArgs(argv: readonly string[]): number {
   let length = 0;
   for (let arg = argv[0]; arg !== undefined && arg !== '--stdio-json'; arg = argv[length]) {
-    // The other options are kubectl's own when they are written with `=`.
+    // Any other option written with `=` belongs to kubectl.
     if (arg.startsWith('--unknown-images=')) length += 1;
     else if (arg.slice(2) in WRAPPER_OPTIONS) length += 2;
     else break;

@@ -46,7 +46,7 @@ describe.skipIf(!path)(`kubectl ${versionOf(path) ?? ''}`, () => {
   it('forwards ports to a catalogue server, which logs the request', async () => {
     await kubectl.run(['run', 'site', '--image=nginx:1.27']);
     await kubectl.run(['wait', '--for=condition=Ready', 'pod/site']);
-    // Without a readiness probe a pod is ready before its server listens.
+    // Wait for nginx to start, because without a readiness probe the pod is ready before its server listens.
     await expect.poll(async () => (await kubectl.run(['logs', 'site'])).stdout).toContain('start worker processes');
     const end = new AbortController();
     const answers = await new Promise<string>((resolve, reject) => {

@@ -1,4 +1,4 @@
-// Clients that overlap, leave or outlive the API server. The tests move the clock themselves.
+// Tests clients that overlap, disconnect or outlive the API server. The tests advance the clock manually.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Server } from '../sim/apiserver/server.ts';
 import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';

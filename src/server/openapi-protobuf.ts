@@ -105,7 +105,7 @@ function pathItem(item: JsonObject): Uint8Array {
 
 const encoded = new WeakMap<object, Uint8Array>();
 
-/** The document's protobuf form; made once per document. */
+/** Returns the document as protobuf, cached per document. */
 export function openApiV2Protobuf(document: JsonObject): Uint8Array {
   let bytes = encoded.get(document);
   if (!bytes) {

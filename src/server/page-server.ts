@@ -14,7 +14,7 @@ import { policyHeader } from './framing.ts';
 import { BRIDGE_PREFIX, isLocalRequest, isLoopback } from './guard.ts';
 
 const PAGE_SOCKET = '/bridge-socket';
-/** Tells the page where to connect. A static host serves no such tag, so the page does not try there. */
+/** Tells the page where the bridge is. A static host omits this tag, so the page does not try to connect. */
 const BRIDGE_TAG = `<meta name="wheelhouse-bridge" content="${PAGE_SOCKET}" />`;
 
 interface PageServerOptions {
@@ -36,7 +36,7 @@ function createSiteHandler(site: string): RequestListener {
   const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.replaceAll('&#39;', "'");
   const compress = compression({ mimes: /text|javascript|json|svg|wasm/ });
   const serveFile = sirv(site, {
-    // Looks at the disk for each request, so the server survives an upgrade of the package under it.
+    // Checks the disk on each request, so that the server keeps working if the package is upgraded while it runs.
     dev: true,
     etag: true,
     setHeaders: (response, path) => {
@@ -118,7 +118,7 @@ export async function servePage({ site, port: requestedPort, host }: PageServerO
   const localUrl = urlOf('127.0.0.1', port);
   if (address === '0.0.0.0' || address === '::')
     return { localUrl, networkUrls: networkAddresses().map((each) => urlOf(each, port)), servers: [server] };
-  // A single network address excludes loopback, where the bridge is reached.
+  // A server bound to one network address does not listen on loopback, so start a second one there for the bridge.
   const loopbackServer = createPageServer();
   await listen(loopbackServer, port, '127.0.0.1').catch((error: unknown) => {
     server.close();

@@ -22,7 +22,7 @@ const DAY_MS = 86_400_000;
 /** As in kubeadm: ten years for the CA, and one year for the certificates that it signs. */
 const AUTHORITY_DAYS = 3650;
 const CERTIFICATE_DAYS = 365;
-/** Clocks of clients may be behind. */
+/** Certificates are backdated by this much, in case a client's clock is behind. */
 const SKEW_MS = 300_000;
 
 /** A certificate and its key, in PEM. */

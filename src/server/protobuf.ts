@@ -26,7 +26,7 @@ export function jsonOfProtobuf(body: Uint8Array): string | undefined {
 
 let namesByKind: Map<string, string> | undefined;
 
-/** Names of schemas by `apps/v1 Deployment`. */
+/** Returns the schema names, keyed by strings such as `apps/v1 Deployment`. */
 function schemaNames(): ReadonlyMap<string, string> {
   if (namesByKind) return namesByKind;
   namesByKind = new Map();

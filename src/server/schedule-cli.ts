@@ -1,4 +1,4 @@
-// `npm run -s schedule -- CASE.json…`: answers scheduling questions in the recorded format, one line of JSON each.
+// `npm run -s schedule -- CASE.json…`: runs scheduling cases in the recorded format, and prints one line of JSON for each.
 import { readFileSync } from 'node:fs';
 import { Prng } from '../base/prng.ts';
 import { parseTime } from '../base/time.ts';
@@ -6,7 +6,7 @@ import type { ScheduleCase } from '../sim/scheduler/cases.ts';
 import { answerCase } from '../sim/scheduler/cases.ts';
 import { defaultFramework } from '../sim/scheduler/profile.ts';
 
-/** "Now" for pods that have no start time yet: any moment after everything in a case. */
+/** The current time for pods without a start time. Any time after all of a case's timestamps works. */
 const NOW = parseTime('2100-01-01T00:00:00Z') ?? 0;
 
 function isCase(value: unknown): value is ScheduleCase {

@@ -20,7 +20,7 @@ type Fault = Exclude<ClusterInput, { readonly type: 'boot' | 'image-remove' | 'i
 /** Link delays are capped because links keep messages in order: even after a link is restored, new messages wait behind delayed ones. */
 const FACTOR_MAX = 1_000_000;
 const EXTRA_US_MAX = 3_600_000_000;
-/** Time must pass on every link, or actors that answer each other could keep the clock from moving. */
+/** Every link needs some delay, or two actors replying to each other could stop the clock from advancing. */
 const FACTOR_MIN = 0.01;
 const PODS_MAX = 2 ** 31 - 1;
 const BODY = new Path('body');
@@ -50,7 +50,7 @@ function faultsOf(kernel: Kernel): Readonly<Record<Fault['type'], Fields>> {
   const cluster = kernel.stateOf(CLUSTER) as ClusterState;
   const node = text((name) => (cluster.machines.has(name) ? [] : ['no such node']));
   const component = oneOf(partsOfPlane(cluster.boot));
-  // A kind, such as `kubelet`, stands for all of its actors.
+  // A kind, such as `kubelet`, selects all actors of that kind.
   const ends = new Set([...kernel.actorIds(), ...kernel.config.actors.map(({ kind }) => kind)]);
   const end = text((id) => (ends.has(id) ? [] : ['no such actor']));
   return {

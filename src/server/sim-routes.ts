@@ -82,7 +82,7 @@ function withJson(body: string, answer: (payload: unknown) => Answer): Answer {
 
 const ADVANCE = object({ seconds: optional(number(0, ADVANCE_SECONDS_MAX)), until: optional(oneOf(['quiet'])) });
 
-/** `{"seconds": 60}`, or `{"until": "quiet"}`: until nothing but leases was written for ten seconds. */
+/** Advances the clock by `{"seconds": 60}` or, with `{"until": "quiet"}`, until only leases have been written for ten seconds. */
 function advance(world: WorldServer, payload: unknown): Answer {
   const errors = new Errors();
   ADVANCE(payload, undefined, errors);
@@ -120,7 +120,7 @@ function wroteSince(world: WorldServer, id: number): boolean {
   return false;
 }
 
-/** `{"to": "cluster", "body": {"type": "node-stop", "node": "node-1"}}`. */
+/** Submits an input such as `{"to": "cluster", "body": {"type": "node-stop", "node": "node-1"}}`. */
 function input(world: WorldServer, payload: unknown): Answer {
   const errors = new Errors();
   const fault = readInput(world.kernel, payload, errors);

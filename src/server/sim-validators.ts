@@ -35,7 +35,7 @@ export const integer = (min: number, max: number): Check =>
     (value): value is number => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
   );
 
-/** `problemsOf` gives one message for each thing that is wrong with the string. */
+/** Validates a string. `problemsOf` returns one message per problem. */
 export const text = (problemsOf: (value: string) => readonly string[] = () => []): Check =>
   ofType('a string', isText, (value, at, errors) => errors.invalidAll(formatPath(at), value, problemsOf(value)));
 
@@ -63,7 +63,7 @@ export const mapOf = (key: Check, member: Check): Check =>
 
 export type Fields = Readonly<Record<string, Check>>;
 
-/** Other fields are refused: a misspelt optional one would otherwise go unnoticed. */
+/** Validates an object. Unknown fields are rejected, so that a misspelt optional field is noticed. */
 export const object = (fields: Fields): Check =>
   ofType('an object', isObject, (value, at, errors) => {
     for (const [name, check] of Object.entries(fields)) check(value[name], new Path(name, at), errors);
@@ -71,7 +71,7 @@ export const object = (fields: Fields): Check =>
       if (!Object.hasOwn(fields, name)) errors.forbidden(new Path(name, at), `unknown field; expected ${Object.keys(fields).join(', ')}`);
   });
 
-/** An object whose `type` says which other fields it has. */
+/** Validates an object whose other fields depend on its `type`. */
 export const byType = (types: Readonly<Record<string, Fields>>): Check =>
   ofType('an object', isObject, (value, at, errors) => {
     const type = oneOf(Object.keys(types));

@@ -99,7 +99,7 @@ class Connection {
     else rejectUpgrade(this.socket, response);
   }
 
-  /** Errors from beyond the API server are reported over the WebSocket, which would already be open by then. */
+  /** Reports an error from behind the API server over the WebSocket, because a real connection would already be open by then. */
   private fail(status: string): void {
     this.accept();
     if (this.channels instanceof ProcessChannels) this.channels.close(status);

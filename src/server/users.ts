@@ -11,14 +11,14 @@ export interface TokenOf {
   readonly uid: string;
 }
 
-/** `anna=dev,ops`: a user and the groups. */
+/** Parses a user and its groups, such as `anna=dev,ops`. */
 export function parseUser(text: string, option: string): CertificateUser {
   const [name = '', groups = ''] = text.split('=', 2);
   if (name === '') throw new UsageError(`--${option} ${text}: expected NAME[=GROUP,...]`);
   return { name, groups: groups.split(',').filter((group) => group !== '') };
 }
 
-/** `secret=anna=dev,ops`: tokens with their users; another `=` may add a user's UID. */
+/** Parses tokens with their users, such as `secret=anna=dev,ops`. A further `=` adds the user's UID. */
 export function readTokens(texts: readonly string[]): readonly TokenOf[] {
   return texts.map((text) => {
     const equals = text.indexOf('=');
@@ -28,7 +28,7 @@ export function readTokens(texts: readonly string[]): readonly TokenOf[] {
   });
 }
 
-/** The lines of a --token-auth-file: a token, a name, a UID, and the groups as one field (models apiserver's tokenfile). */
+/** Parses a --token-auth-file. Each line has a token, a name, a UID, and the groups as one field (models apiserver's tokenfile). */
 export function readTokenFile(text: string): readonly TokenOf[] {
   return text.split(/\r?\n/).flatMap((line, index) => {
     const [token = '', name = '', uid, groups = ''] = csvFields(line);

@@ -1,5 +1,5 @@
-// Keeps virtual time in step with the wall clock: never ahead, and behind only if this machine is too slow. Requests enter as they arrive,
-// and responses leave when virtual time reaches them.
+// Keeps virtual time in sync with the wall clock: never ahead, and behind only if this machine is too slow. Requests are submitted on
+// arrival, and responses are sent when virtual time reaches them.
 import type { WorldServer } from './world-server.ts';
 
 /** How often the simulation catches up with the wall clock while no request is waiting. */
@@ -36,7 +36,7 @@ export class WallClock {
     else if (aheadUs < 0) this.advance(-aheadUs);
   }
 
-  /** A client is waiting for a response: runs the next events as soon as they are due. */
+  /** Runs the next events as soon as they are due, because a client is waiting for a response. */
   expect(): void {
     if (this.isPlanned) return;
     this.isPlanned = true;

@@ -76,7 +76,7 @@ export async function main(packageRoot: string): Promise<void> {
   const [command, ...args] = process.argv.slice(2);
   try {
     if (command === 'serve' || command === 'kubectl') {
-      // These two are programs of their own, which read process.argv when they are imported.
+      // These two subcommands are separate programs that read process.argv when imported.
       process.argv.splice(2, 1);
       await (command === 'serve' ? import('./serve-cli.ts') : import('./kubectl-cli.ts'));
     } else if (command === 'export') runExport(args, packageRoot);

@@ -94,7 +94,7 @@ export class WorldServer {
   clock: Clock | undefined;
   /** Non-streaming requests that are waiting for a response. */
   private readonly awaited = new Set<number>();
-  /** Watches that are neither accepted nor refused yet. */
+  /** Watches that have not been accepted or rejected yet. */
   private readonly opening = new Set<number>();
   private nextRequestId = 1;
   private readonly open = new Map<number, { readonly request: ApiRequest; readonly listener: Listener }>();
@@ -150,7 +150,7 @@ export class WorldServer {
     });
   }
 
-  /** Advances time just until the response is complete. A watch gets as long as it needs to open. */
+  /** Advances time until the response is complete, or until a watch has opened. */
   private runUntilResponse(requestId: number, withinUs: number): void {
     const startUs = this.kernel.nowUs;
     const untilUs = (): number => startUs + (this.opening.has(requestId) ? RESPONSE_TIMEOUT_US : withinUs);

@@ -3,7 +3,7 @@ import type { Answer, Query, Reply, UserInput, WorldConfig } from '../protocol/i
 import { DEFAULT_CONFIG } from '../state/config.ts';
 import { WorldHost } from '../worker/host.ts';
 
-/** Drives the worker's host as the page does, with the configuration of a new cluster unless given another. */
+/** Drives the worker's host as the page does. Defaults to the configuration of a new cluster. */
 export class PageCluster {
   readonly host: WorldHost;
 

@@ -15,10 +15,10 @@ const ROLES = new Map<string, ComponentRole>([
   ['load-balancer', 'external'],
 ]);
 
-/** The kinds of actor that run once on every node, in the order in which they are drawn. */
+/** The kinds of actor that run once on every node, in drawing order. */
 const NODE_KINDS: readonly string[] = ['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy'];
 
-/** Selects the actors that have a place in the scene. */
+/** Selects the actors that are drawn in the scene. */
 export function listComponents(actorIds: readonly string[]): Pick<ComponentFacts, 'components' | 'nodeComponents'> {
   const drawn = actorIds.filter((id) => ROLES.has(kindOf(id)));
   return {

@@ -1,4 +1,4 @@
-// Hashes of the user's workloads, by which a replay recognizes a moment even if the messages that led to it have changed.
+// Hashes the user's workloads, so that a replay can recognize a moment even if the messages that led to it have changed.
 import { Prng } from '../base/prng.ts';
 import type { Pod, Service } from '../sim/api/generated/types.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -44,7 +44,7 @@ export function digestOf(kernel: Kernel): WorkloadDigest {
   const store = etcdIn(kernel)?.store;
   let [placement, status] = [0, 0];
   for (const folder of ['/registry/pods', '/registry/services/specs']) {
-    // `0` is the character after `/`.
+    // `0` sorts right after `/`, so this range covers the whole prefix.
     for (const { value } of store?.range(`${folder}/`, `${folder}0`, visibleRevision(kernel), 0).kvs ?? []) {
       if (value.metadata.namespace?.startsWith('kube-')) continue;
       const digest = digestOfObject(value);

@@ -13,7 +13,7 @@ export class FailedCommands {
   /** The error output, by the index of the input. */
   private readonly errors = new Map<number, string>();
 
-  /** Notes the failures up to the playhead. Call it before the playhead moves back. */
+  /** Records the failures up to the playhead. Call it before the playhead moves back. */
   collect(kernel: Kernel, inputMessages: readonly MessageId[]): void {
     const state = kernel.stateOf(KUBECTL) as KubectlState | undefined;
     if (!state) return;

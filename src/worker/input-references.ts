@@ -1,5 +1,5 @@
-// Inputs may hold message ids and resource versions, which shift when a release adds a message or an object. A recorded input notes what
-// those numbers referred to, and a replay substitutes its own numbers.
+// Inputs may hold message ids and resource versions, which shift when a release adds a message or an object. A recorded input stores what
+// those numbers referred to, so that a replay can substitute its own.
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { MessageId } from '../sim/kernel/actor.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
@@ -7,7 +7,7 @@ import type { SessionInput, UserInput } from '../protocol/index.ts';
 
 type References = Pick<SessionInput, 'requestIndex' | 'versionKeys'>;
 
-/** In YAML, JSON, a query string or kubectl's flag. */
+/** Matches a resource version in YAML, JSON, a query string or a kubectl flag. */
 const RESOURCE_VERSION = /(resource-?version["']?\s*[:=]\s*["']?)(\d+)/gi;
 
 /** Applies `change` to the arguments, files or request of an input. */
@@ -18,7 +18,7 @@ function mapTexts(input: UserInput, change: (text: string) => string): UserInput
   return input;
 }
 
-/** `inputMessages` holds the id of the message that gave each earlier input. */
+/** Finds the requests and objects that an input refers to. `inputMessages` holds the message id of each earlier input. */
 export function referencesOf(input: UserInput, kernel: Kernel, inputMessages: readonly MessageId[]): References {
   if (input.type === 'requestSend' || input.type === 'requestEnd') {
     const requestIndex = inputMessages.lastIndexOf(input.messageId);
@@ -35,7 +35,7 @@ export function referencesOf(input: UserInput, kernel: Kernel, inputMessages: re
   return current.length === 0 ? {} : { versionKeys: Object.fromEntries(current.map(({ modRevision, key }) => [modRevision, key])) };
 }
 
-/** Returns the recorded input with the message id and resource versions that mean the same in this world. */
+/** Returns the recorded input with its message id and resource versions translated to those of this simulation. */
 export function resolveReferences(recorded: SessionInput, kernel: Kernel, inputMessages: readonly MessageId[]): UserInput {
   const { input, requestIndex, versionKeys } = recorded;
   if (input.type === 'requestSend' || input.type === 'requestEnd')

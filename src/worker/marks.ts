@@ -12,7 +12,7 @@ import { isMilestone, isShownInput } from './stepper.ts';
 
 interface Row {
   readonly entry: TraceEntry;
-  /** Index of an actor. */
+  /** The sender's index in the actor list. */
   readonly from: number;
   readonly position: number;
   readonly kind: number;
@@ -20,7 +20,7 @@ interface Row {
   readonly label: number;
 }
 
-/** Columns of the shown messages delivered at positions (after, upTo]. */
+/** Returns the shown messages delivered at positions (after, upTo], as columns. */
 export function collectMarks(session: Session, after: number, upTo: number): Marks {
   const { trace } = session.kernel;
   const labels = new Map<string, number>();

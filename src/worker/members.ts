@@ -7,7 +7,7 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import type { MemberFacts } from '../protocol/index.ts';
 
-/** Empty if etcd has a single member. */
+/** Returns the Raft state of each etcd member. Empty if etcd has a single member. */
 export function memberFacts(kernel: Kernel): readonly MemberFacts[] {
   const members = membersIn(kernel).map((id) => ({ id, ...(kernel.stateOf(id) as EtcdState) }));
   const committed = Math.max(...members.map(({ member }) => member?.raft.committed ?? 0));

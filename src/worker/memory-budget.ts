@@ -8,11 +8,11 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { MemoryPause } from '../protocol/index.ts';
 
 const BUDGET_MIB = 1024;
-/** An object with its share of caches, history and checkpoints. */
+/** The estimated size of one object, including its share of caches, history and checkpoints. */
 const KIB_PER_OBJECT = 12;
-/** A running pod and its five events. */
+/** A running pod counts as itself plus five events. */
 const OBJECTS_PER_POD = 6;
-/** The estimate reads every workload, so it is not made after each message. */
+/** The estimate reads every workload, so it runs only once per this many messages. */
 const CHECK_EVERY = 32;
 const WORKLOAD_FOLDERS = ['replicasets', 'statefulsets', 'controllers', 'jobs'];
 
@@ -23,7 +23,7 @@ interface Workload extends ApiObject {
 function requestedPods(store: EtcdStore): number {
   let pods = 0;
   for (const folder of WORKLOAD_FOLDERS)
-    // `0` is the character after `/`.
+    // `0` sorts right after `/`, so this range covers the whole prefix.
     for (const { value } of store.range(`/registry/${folder}/`, `/registry/${folder}0`, 0, 0).kvs) {
       if (isBuiltInWorkload(workloadOf(value))) continue;
       const { replicas, parallelism = 0, completions = Infinity } = (value as Workload).spec ?? {};
@@ -56,7 +56,7 @@ export class MemoryBudget {
     this.limitsMib = { requested: budgetMib, used: budgetMib };
   }
 
-  /** Throws MemoryBudgetError if the simulation must not go on. */
+  /** Throws MemoryBudgetError if the budget is exceeded. */
   check(kernel: Kernel): void {
     if (Math.abs(kernel.delivered - this.checkedPosition) < CHECK_EVERY) return;
     const store = etcdIn(kernel)?.store;
@@ -69,7 +69,7 @@ export class MemoryBudget {
     if (this.exceeded) throw new MemoryBudgetError(this.exceeded);
   }
 
-  /** The user continues: allows one more budget beyond the estimate that caused the pause. */
+  /** Raises the limit by one more budget above the estimate that caused the pause. Called when the user continues. */
   raise(): void {
     if (this.exceeded) this.limitsMib[this.exceeded.reason] = this.exceeded.estimatedMib + this.stepMib;
     this.exceeded = undefined;

@@ -6,7 +6,7 @@ import type { Kind } from '../sim/api/kind.ts';
 import { type ApiObject, controllerOf } from '../sim/api/meta.ts';
 import type { PictureKind } from './picture-kinds.ts';
 
-/** `deployments.apps/default/web`, `nodes//node-1`. */
+/** Returns an object's key, such as `deployments.apps/default/web` or `nodes//node-1`. */
 export function summaryKey(kind: Pick<Kind, 'group' | 'plural'>, object: ApiObject): string {
   const resource = kind.group ? `${kind.plural}.${kind.group}` : kind.plural;
   return `${resource}/${object.metadata.namespace ?? ''}/${object.metadata.name ?? ''}`;
@@ -28,7 +28,7 @@ export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: num
   };
 }
 
-/** The first cell after the name in the kind's own table: READY, STATUS, TYPE … */
+/** Returns the first cell after the name in the kind's kubectl table, such as READY, STATUS or TYPE. */
 function firstCellOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
   const index = kind.columns.findIndex((column) => column.name !== 'Name' && column.name !== 'Age');
   return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
@@ -53,7 +53,7 @@ function rolloutOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'revision' 
   }
 }
 
-/** The workload kinds have these fields in the same places as a Deployment. */
+/** Reads the image and replica counts, which the workload kinds store in the same fields as a Deployment. */
 function scaleOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'replicas'> {
   const { spec, status } = object as Deployment;
   return {
@@ -66,7 +66,7 @@ function imageOf(object: ApiObject): string {
   return (object as Deployment).spec?.template?.spec?.containers[0]?.image ?? '';
 }
 
-/** Kinds of which a new cluster has objects already. Those have no field manager, or only the control plane's. */
+/** The kinds that a new cluster already has objects of. Those objects have no field manager, or only the control plane's. */
 const BOOTSTRAPPED = new Set([
   'APIService',
   'CSIDriver',

@@ -1,4 +1,4 @@
-// The kinds of stored objects, as the page's picture needs them.
+// Looks up the kinds of stored objects, for summarizing them on the page.
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../sim/api/generated/types.ts';
 import { tableOfKind } from '../sim/api/custom/columns.ts';
 import type { Kind } from '../sim/api/kind.ts';
@@ -10,7 +10,7 @@ import type { EtcdState } from '../sim/etcd/state.ts';
 type Store = Pick<EtcdState['store'], 'get'>;
 type Table = Pick<Kind, 'columns' | 'row'>;
 
-/** The fields of a kind that the picture needs. */
+/** The fields of a kind that object summaries need. */
 export type PictureKind = Pick<Kind, 'group' | 'plural' | 'kind'> & Table;
 
 const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions/';

@@ -1,4 +1,4 @@
-// Finds the moments of a saved session again, and notices when this simulator behaves differently from the one that saved it.
+// Locates the moments of a saved session during replay, and detects when this simulator diverges from the one that saved it.
 import { fnv1a } from '../base/prng.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
@@ -6,15 +6,15 @@ import type { Session } from '../sim/session.ts';
 import { digestOf, visibleRevision } from './digest.ts';
 import type { SessionMoment, WorkloadDigest } from '../protocol/index.ts';
 
-/** A damaged session whose clock is years ahead must end the replay, not occupy the worker for hours. */
+/** Limits the replayed events, so that a damaged session with a clock years ahead cannot occupy the worker for hours. */
 const EVENTS_GROWTH_MAX = 10;
 const EVENTS_MIN = 200_000;
-/** How far from its recorded time a moment is searched for. The kubelet reports changes once a second. */
+/** How far from its recorded time to search for a moment. It covers the kubelet's one-second reporting interval. */
 const SEARCH_US = 2_000_000;
 
 /**
- * Hashes the history so far: the last message delivered, the etcd revision, and the position of every random stream. No
- * actor's state goes into it, so a change of layout or wording leaves it alone.
+ * Hashes the history so far: the last delivered message, the etcd revision, and the position of every random stream. It excludes actor
+ * state, so changes to data layout or wording do not affect it.
  */
 function fingerprintOf(kernel: Kernel): number {
   return fnv1a([kernel.trace.idAt(kernel.delivered), etcdIn(kernel)?.store.revision ?? 0, kernel.randomDigest()].join());
@@ -29,7 +29,7 @@ export function momentOf({ position, kernel }: Session): SessionMoment {
 export class Replay {
   /** Whether every moment so far had its recorded position and fingerprint. */
   isExact = true;
-  /** Whether the user may see something else than when the session was saved. */
+  /** Whether the replayed cluster may look different from the saved one. */
   diverged = false;
   /** How much later than recorded the last moment was found. */
   private offsetUs = 0;
@@ -46,7 +46,7 @@ export class Replay {
 
   goToPlayhead(moment: SessionMoment): void {
     this.goTo(moment, 0);
-    // A search runs past the moment, and the page would offer that as a known future.
+    // Discard the history that the search simulated beyond the moment, or the page would show it as the session's future.
     if (!this.isExact && this.session.kernel.nowUs > this.lastInputUs) this.session.fork();
   }
 
@@ -54,7 +54,7 @@ export class Replay {
     return this.session.log.at(-1)?.atUs ?? 0;
   }
 
-  /** Goes by position while the replay is exact. Afterwards positions count other messages, so it goes by the clock. */
+  /** Seeks by position while the replay is exact. After a divergence positions no longer match, so it seeks by time. */
   private goTo({ position, atUs, fingerprint, digest }: SessionMoment, earliestUs: number): void {
     const { session } = this;
     const { kernel } = session;
@@ -71,8 +71,8 @@ export class Replay {
   }
 
   /**
-   * Goes to the moment nearest to `targetUs` at which the workloads are as recorded. Pods that start at about the same time
-   * may do so in another order, so equal names and nodes are the second choice. Returns false if neither is found.
+   * Seeks to the moment nearest to `targetUs` at which the workloads match the recording. Pods may start in a different order, so it falls
+   * back to matching only names and nodes. Returns false if neither matches.
    */
   private search(wanted: WorkloadDigest, fromUs: number, targetUs: number): boolean {
     const { session } = this;

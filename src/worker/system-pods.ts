@@ -10,8 +10,8 @@ import { KUBE_PROXY_OPTION } from '../sim/wire/proxy.ts';
 const parseObjects = (text: string): readonly ApiObject[] => parseAllDocuments(text).map((document) => document.toJS() as ApiObject);
 
 /**
- * Adds the objects of the listed components to a boot message. With `isWeightless`, CoreDNS requests nothing, so that all of a node's
- * capacity is the student's and no score depends on where CoreDNS runs.
+ * Adds the objects of the listed components to a boot message. With `isWeightless`, CoreDNS has no resource requests, so it uses no node
+ * capacity and does not affect scores.
  */
 export function withSystemPods(boot: Boot, isWeightless = false): Boot {
   const hasProxy = boot.components.includes('kube-proxy');

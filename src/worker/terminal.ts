@@ -20,7 +20,7 @@ import { TERMINAL } from '../kubectl/terminal.ts';
 import type { TerminalRequest } from '../kubectl/terminal.ts';
 import type { TerminalAnswer } from '../protocol/index.ts';
 
-/** The bridge sends JSON only. */
+/** Parses JSON only, because the bridge converts YAML first. */
 const readJson: YamlReader = (text) => {
   const parsed = parseGoJson(text);
   return parsed.ok ? { ok: true, document: parsed.document, errors: [] } : { ok: false, message: parsed.message };
@@ -79,7 +79,7 @@ export class Terminal {
     this.open.delete(messageId);
   }
 
-  /** Answers at once. */
+  /** Queues an immediate response. */
   answer(connection: string, response: HttpResponse): void {
     this.pending.push({ connection, type: 'answer', response });
   }

@@ -24,7 +24,7 @@ function prepare(config: WorldConfig): void {
   try {
     prepared = { config: JSON.stringify(config), host: new WorldHost(config) };
   } catch {
-    // `open` reports the error.
+    // Ignore the error here. `open` will report it.
     prepared = undefined;
   }
 }

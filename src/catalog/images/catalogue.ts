@@ -1,31 +1,31 @@
-// The catalogue of simulated images: data only. Sizes are compressed sizes as a registry serves them; times and memory
-// are round figures near what these programs need. lookup.ts decides what becomes of an image that is not here.
+// The catalogue of simulated images. Sizes are compressed sizes, as a registry serves them. Times and memory are rough estimates. lookup.ts
+// handles images that are not listed.
 import { INSTALLED } from './installed.ts';
 
 export interface CatalogueImage {
   readonly repository: string;
-  /** Tags that are known to exist. With stand-ins on, tags.ts judges the others. */
+  /** The tags known to exist. If stand-ins are enabled, tags.ts decides on the others. */
   readonly tags: RegExp;
   /** No other tag exists. */
   readonly hasOnlyListedTags?: boolean;
-  /** The entry is made up for an image that the catalogue does not know. */
+  /** The entry was generated for an image that is not in the catalogue. */
   readonly isStandIn?: boolean;
   readonly sizeBytes: number;
-  /** `server` listens until it is stopped, `shell` ends at once when it has no terminal, `once` prints and ends. */
+  /** `server` listens until stopped, `shell` exits immediately without a terminal, and `once` prints and exits. */
   readonly kind: 'server' | 'shell' | 'once';
-  /** True when args go to the image's own program; else they replace it, as with CMD or docker-entrypoint scripts. */
+  /** Whether args are passed to the image's program. Otherwise they replace it, as with CMD or docker-entrypoint scripts. */
   readonly entrypoint: boolean;
   readonly ports: readonly number[];
   /** The environment variable that overrides the port. */
   readonly portVariable?: string;
-  /** From the start of the process to listening (servers) or to the end (once). */
+  /** The time from process start until a server listens or a `once` program exits. */
   readonly startMs: number;
   readonly memoryMi: number;
-  /** Reaction to the stop signal: exit code and how long it takes; absent: PID 1 without a handler ignores SIGTERM. */
+  /** The exit code and delay after the stop signal. If absent, the process ignores SIGTERM, like a PID 1 without a handler. */
   readonly stop?: { readonly exitCode: number; readonly afterMs: number };
-  /** HTTP paths that answer 200; any other answers 404. Absent: every path does. */
+  /** The HTTP paths that return 200. Others return 404. If absent, every path returns 200. */
   readonly httpPaths?: readonly string[];
-  /** Processor time that one request takes; absent: hardly any. */
+  /** The CPU time of one request. Negligible if absent. */
   readonly requestMs?: number;
   /** The format of its access log, if it has one. */
   readonly accessLog?: 'nginx' | 'apache';
@@ -33,7 +33,7 @@ export interface CatalogueImage {
   readonly passesTo?: string;
   /** The image contains only the program: no shell, no tar. */
   readonly bare?: boolean;
-  /** Its contents are unknown, so any unknown program is assumed to exist and to be its server. */
+  /** The image's contents are unknown, so any unknown program is assumed to exist and to be its server. */
   readonly bringsPrograms?: boolean;
   /** Its entrypoint, if the simulated shell implements that program. */
   readonly program?: string;
@@ -42,7 +42,7 @@ export interface CatalogueImage {
     readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway';
     readonly listens?: boolean;
   };
-  /** The program ends with 1 unless one of these variables is set. */
+  /** The program exits with 1 unless one of these variables is set. */
   readonly requiresEnv?: readonly string[];
 }
 
@@ -94,7 +94,7 @@ function shell(repository: string, tagPattern: RegExp, sizeMB: number): Catalogu
   };
 }
 
-// 1.0 to 1.31 with any patch level; 1.161, the typo of the tutorial on rollouts, is not among them.
+// Matches 1.0 to 1.31 with any patch level. Excludes 1.161, the deliberate typo in the rollout tutorial.
 const NGINX_TAGS =
   /^(?:latest|stable|mainline|(?:stable-|mainline-)?alpine(?:-slim|-perl|-otel)?|perl|1(?:\.(?:\d|[12]\d|3[01])(?:\.\d{1,2})?)?(?:-(?:alpine|perl|bookworm|bullseye|trixie|otel|slim)[\w.-]*)?)$/;
 const INDEX = ['/', '/index.html'] as const;
@@ -116,7 +116,7 @@ const TOOLS = [
   'registry.k8s.io/kubectl',
 ];
 
-/** Environment variables of which an image needs one to start. */
+/** Images that need at least one of these environment variables to start. */
 const REQUIRED: readonly (readonly [RegExp, readonly string[]])[] = [
   [/\/(?:postgis|pgvector|timescaledb)$/, POSTGRES_PASSWORD],
   [/\/bitnami\w*\/redis$/, ['REDIS_PASSWORD', BITNAMI_ANY]],
@@ -124,7 +124,7 @@ const REQUIRED: readonly (readonly [RegExp, readonly string[]])[] = [
   [/\/bitnami\w*\/mysql$/, ['MYSQL_ROOT_PASSWORD', BITNAMI_ANY]],
   [/\/bitnami\w*\/mariadb$/, ['MARIADB_ROOT_PASSWORD', BITNAMI_ANY]],
 ];
-/** Bitnami has kept the newest version of its images here, and moved all others to `bitnamilegacy`. */
+/** Bitnami keeps only the newest version of its images here. It moved all others to `bitnamilegacy`. */
 const NEWEST_ONLY = /^docker\.io\/bitnami\//;
 /** These repositories have no `latest` tag. */
 const VERSIONS_ONLY = /^docker\.elastic\.co\/|\/library\/(?:consul|vault)$/;

@@ -1,4 +1,4 @@
-// Finds what an image name stands for when stand-ins are on: a catalogue image, a stand-in, or a mistake.
+// Resolves an image name to a catalogue image, a stand-in or a mistake, when stand-ins are enabled.
 import { CATALOGUE } from './catalogue.ts';
 import type { CatalogueImage } from './catalogue.ts';
 import { currentRepository, findRepository } from './aliases.ts';
@@ -21,7 +21,7 @@ const KNOWN = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICI
 const CACHE_MAX = 10_000;
 const cache = new Map<string, CatalogueImage | ImageMistake>();
 
-/** Looks an image up by rule. Memoised, because the search for near misses reads the whole catalogue. */
+/** Looks up an image. Memoised, because the search for near misses reads the whole catalogue. */
 export function lookUpImage(name: string): CatalogueImage | ImageMistake {
   let result = cache.get(name);
   if (!result) {
@@ -61,7 +61,7 @@ function tagMistake({ repository, tag }: ImageReference): ImageMistake {
 
 function nameMistake({ repository: written, tag }: ImageReference, repository: string): ImageMistake | undefined {
   if (OTHER_OFFICIAL_IMAGES.includes(repository)) return undefined;
-  // An unknown official name fails anyway, so a looser match costs nothing there.
+  // An unknown official name fails anyway, so a looser match is safe.
   const isOfficial = repository.startsWith(OFFICIAL);
   const meant = closest(repository, KNOWN, isOfficial && repository.length - OFFICIAL.length > 5 ? 2 : 1);
   if (meant === undefined) return isOfficial ? { mistake: 'official' } : undefined;
@@ -75,7 +75,7 @@ function keepMirror(written: string, upstream: string, meant: string): string {
   return folderOf(upstream) === folderOf(meant) ? folderOf(written) + meant.slice(folderOf(meant).length) : meant;
 }
 
-/** Makes the entry of a small web server that takes the place of an unknown image. */
+/** Creates the entry for a small web server that replaces an unknown image. */
 export function standIn(repository: string): CatalogueImage {
   return {
     repository,

@@ -56,7 +56,7 @@ export function upstreamRepository(repository: string): string {
   return qualify(`${registry}/${path}`);
 }
 
-/** Lists the Docker Hub repositories of which a private registry's repository may be a copy, such as `harbor.local/library/nginx`. */
+/** Lists the Docker Hub repositories that a private one, such as `harbor.local/library/nginx`, may be a copy of. */
 export function possibleOriginals(repository: string): readonly string[] {
   const [host, path] = split(repository);
   if (host === 'docker.io' || AMBIGUOUS.test(path.replace(/^library\//, ''))) return [];

@@ -14,8 +14,8 @@ export function isNonexistentName(text: string): boolean {
 const withoutDigits = (text: string): string => text.replaceAll(/\d/g, '');
 
 /**
- * Finds the first candidate that is the fewest edits away, at most `maxEdits`; swapping two neighbours is one edit. Returns
- * undefined if the text is itself a candidate. Names that differ only in digits are siblings, not mistakes.
+ * Finds the first closest candidate within `maxEdits`, counting a swap of adjacent characters as one edit. Returns undefined if the text is
+ * itself a candidate. Names that differ only in digits do not count as mistakes.
  */
 export function closest(text: string, candidates: readonly string[], maxEdits = 1): string | undefined {
   let best: string | undefined;

@@ -2,7 +2,7 @@
 
 const OPTION = 'images.unknown';
 
-/** Cluster options under which mirrors resolve, tags are judged by rule, and unknown images run as stand-ins. */
+/** Cluster options that resolve mirrors, validate tags by pattern, and run unknown images as stand-ins. */
 export const STAND_IN_OPTIONS: Readonly<Record<string, string>> = { [OPTION]: 'stand-in' };
 
 export function hasStandIns(options: Readonly<Record<string, string>>): boolean {

@@ -1,10 +1,10 @@
-// Image names as distribution/reference reads them: docker.io/library is implied, the tag is latest when left out.
+// Parses image names like distribution/reference: docker.io/library is implied, and the tag defaults to latest.
 import { fnv1a } from '../../base/prng.ts';
 
 export interface ImageReference {
   /** `docker.io/library/nginx`. */
   readonly repository: string;
-  /** '' when there is a digest alone. */
+  /** Empty if there is only a digest. */
   readonly tag: string;
   /** `sha256:…` or ''. */
   readonly digest: string;
@@ -18,7 +18,7 @@ const DIGEST = /^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-f]{32,}$/;
 
 const parsed = new Map<string, ImageReference | string>();
 
-/** The reference, or the text of reference.ErrReferenceInvalidFormat and its relatives. Memoised: images repeat. */
+/** Parses a reference, or returns an error text such as reference.ErrReferenceInvalidFormat's. Memoised. */
 export function parseImage(image: string): ImageReference | string {
   let result = parsed.get(image);
   if (result === undefined) {
@@ -48,7 +48,7 @@ function splitAt(text: string, index: number): readonly [string, string] {
   return index < 0 ? [text, ''] : [text.slice(0, index), text.slice(index + 1)];
 }
 
-/** `nginx` and `docker.io/nginx` → `docker.io/library/nginx`, `a/b` → `docker.io/a/b`, `ghcr.io/a/b` as it is. */
+/** Qualifies a name: `nginx` and `docker.io/nginx` → `docker.io/library/nginx`, `a/b` → `docker.io/a/b`. `ghcr.io/a/b` is unchanged. */
 export function qualify(name: string): string {
   const slash = name.indexOf('/');
   const first = slash < 0 ? '' : name.slice(0, slash);
@@ -64,7 +64,7 @@ export function shortName(repository: string): string {
   return repository.replace(/^docker\.io\/(?:library\/)?/, '');
 }
 
-/** Spells out what a name implies: `nginx` → `docker.io/library/nginx:latest`. An invalid name is returned as it is. */
+/** Expands a name: `nginx` → `docker.io/library/nginx:latest`. An invalid name is returned unchanged. */
 export function fullName(image: string): string {
   const reference = parseImage(image);
   return typeof reference === 'string' ? image : reference.familiar;
@@ -78,7 +78,7 @@ export function versionOf(image: string): string {
 
 const digests = new Map<string, string>();
 
-/** A digest made from a text: 64 hexadecimal digits, the same on every machine and in every run. Memoised. */
+/** Derives a deterministic digest of 64 hexadecimal digits from a text. Memoised. */
 export function digestOf(text: string): string {
   let digest = digests.get(text);
   if (digest === undefined) {

@@ -5,8 +5,8 @@ import { closest, isNonexistentName } from './mistakes.ts';
 type Ceiling = readonly [major: number, minor?: number];
 
 /**
- * The highest plausible version of popular images, with room for coming releases. The minor version is limited only where it is
- * the number that moves.
+ * The highest plausible version of popular images, with room for future releases. The minor version is limited only for projects that
+ * release by incrementing it.
  */
 const CEILINGS: Readonly<Record<string, Ceiling>> = {
   nginx: [1, 31],
@@ -54,7 +54,7 @@ const DATE = /^20\d{6}$/;
 
 const wordOf = (part: string): string => part.replace(/[\d._]+$/, '');
 
-/** Reports whether a tag is made up on purpose, whatever the image. */
+/** Reports whether a tag is deliberately fake, regardless of the image. */
 export function isPlaceholderTag(tag: string): boolean {
   return PLACEHOLDER_VERSION.test(tag) || isNonexistentName(tag) || (tag.length > 4 && closest(tag, ['latest']) !== undefined);
 }

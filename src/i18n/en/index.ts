@@ -1,4 +1,4 @@
-// Every area of texts: one line here, one in ../zh-CN/index.ts.
+// Lists the translation namespaces. Each needs one line here and one in ../zh-CN/index.ts.
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';

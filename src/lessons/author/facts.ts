@@ -10,7 +10,7 @@ export interface Fact {
   readonly kind: string;
   readonly name: string;
   readonly namespace: string | undefined;
-  /** `exists` and `deleted` are about the object; `field` says that a field has `value`, and `unset` that it has none. */
+  /** `exists` and `deleted` describe the object. `field` means that a field has `value`, and `unset` that it is absent. */
   readonly says: 'exists' | 'deleted' | 'field' | 'unset';
   readonly field?: string;
   readonly value?: Value;
@@ -21,7 +21,7 @@ export interface Fact {
 const WORKLOAD = ['spec.replicas', 'status.readyReplicas', 'status.updatedReplicas', 'spec.template.spec.containers[*].image'];
 const ROLE_BINDING = ['roleRef.name', 'subjects[*].name'];
 
-/** The fields that are worth a goal, by kind. A path that ends in `.*` stands for each key of a map. */
+/** The fields that can be offered as goals, by kind. A path ending in `.*` matches each key of a map. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   Deployment: [
     ...WORKLOAD,
@@ -79,12 +79,12 @@ function fieldsAt(object: unknown, path: string): Described['fields'] {
 function describe(object: unknown): Described | undefined {
   const text = (path: string): string | undefined => valuesAt(object, path).find((value) => typeof value === 'string');
   const [kind = '', name = ''] = [text('kind'), text('metadata.name')];
-  // The student's cluster may give a generated object another name.
+  // Skip objects with generated names, which may differ in the student's cluster.
   if (text('metadata.generateName') !== undefined || name === 'kube-root-ca.crt') return undefined;
   return { kind, name, namespace: text('metadata.namespace'), fields: (FIELDS[kind] ?? []).flatMap((path) => fieldsAt(object, path)) };
 }
 
-/** Returns the objects at the playhead, or undefined if the API server does not answer. */
+/** Returns the objects at the playhead, or undefined if the API server does not respond. */
 export async function takeSnapshot(driver: ClusterDriver): Promise<Snapshot | undefined> {
   const args = ['get', Object.keys(FIELDS).join(',').toLowerCase(), '--all-namespaces', '--output=json'];
   const { stdout, exitCode } = await driver.query({ type: 'tryOut', args, files: [] });

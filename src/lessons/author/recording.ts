@@ -13,7 +13,7 @@ export interface RecordedAction {
 export interface Recording {
   readonly session: SavedSession;
   readonly actions: readonly RecordedAction[];
-  /** How many actions a lesson cannot repeat: interactive shells, and requests from clients outside the page. */
+  /** The number of actions that a lesson cannot replay: interactive shells and requests from external clients. */
   readonly omitted: number;
 }
 
@@ -21,7 +21,7 @@ function isRepeatable(input: UserInput): input is RecordedAction['input'] {
   return !isQuiet(input) && input.type !== 'request';
 }
 
-/** Leaves out commands that only read or that failed. */
+/** Extracts a session's actions, omitting read-only and failed commands. */
 export function recordingOf(session: SavedSession): Recording {
   const interactive = new Set(session.inputs.flatMap(({ input }) => (input.type === 'kubectlType' ? [input.inputIndex] : [])));
   const changing = [...session.inputs.entries()].filter(
@@ -34,7 +34,7 @@ export function recordingOf(session: SavedSession): Recording {
   return { session, actions, omitted: changing.length - actions.length };
 }
 
-/** Replays a recording, and returns a function that gives the facts for a student who starts before some action. */
+/** Replays a recording, and returns a function that computes the facts for a student who starts before a given action. */
 export async function replayRecording(
   { session, actions }: Recording,
   driver: ClusterDriver,
@@ -44,7 +44,8 @@ export async function replayRecording(
   await settle(driver);
   const end = await takeSnapshot(driver);
   const snapshotBefore = async (start: number): Promise<Snapshot | undefined> => {
-    // A seek to the action's own position would deliver it. Both commands are sent at once, so no other seek comes between.
+    // Seek to just before the action, because its own position would deliver it. Send both commands together, so that no other seek
+    // interleaves.
     const seek = driver.update({ type: 'seek', to: { position: (actions[start]?.position ?? 1) - 1 } });
     return (await Promise.all([seek, takeSnapshot(driver)]))[1];
   };

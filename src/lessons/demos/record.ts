@@ -30,7 +30,7 @@ export async function recordDemo(script: DemoScript, cluster: Pick<WorldClient, 
     const anchor = input ? chaptersOf(model.inputs).at(-1)?.mark : markAt(model.inputs, model);
     if (anchor) marks.push({ ...anchor, ...content });
   }
-  // Saved at its start, the demo does not show its ending while it opens.
+  // Save the demo at its start, so that its ending is not visible while it opens.
   await cluster.update({ type: 'seek', to: { position: model.inputs[0]?.position ?? 0 } });
   return { ...(await cluster.save()), demo: { title: script.title, readyId: script.id, locked: true, marks } };
 }

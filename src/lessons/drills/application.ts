@@ -14,7 +14,7 @@ export const APPLICATIONS: readonly [Application, Application] = [
 
 export const IMAGE = 'nginx:1.27';
 
-/** Returns the command with which a customer visits the application. */
+/** Returns the command that simulates a customer's request to the application. */
 export const fetchCommand = ({ name }: Application): string => `wget -qO- -T 3 http://${name}`;
 
 const supportOf = ({ name }: Application): string => `apiVersion: v1
@@ -101,7 +101,7 @@ spec:
       command: [sleep, infinity]
 `;
 
-/** Applies a manifest that has no file in the editor, where it would give the answer away. */
+/** Applies a manifest without opening it in the editor, where it would reveal the answer. */
 export const applyHidden = (name: string, text: string): UserInput => ({
   type: 'kubectl',
   args: ['apply', '-f', name],

@@ -21,7 +21,7 @@ const clusters = new Map<string, { readonly driver: ClusterDriver; readonly posi
 async function workingApplication(drill: Lesson, name: string): Promise<ClusterDriver> {
   const known = clusters.get(name);
   if (known) {
-    // A seek to the very moment would also deliver the input that was given there.
+    // Seek to one position earlier, because the exact position would also deliver the input submitted there.
     await known.driver.update({ type: 'seek', to: { position: known.position - 1 } });
     await known.driver.update({ type: 'fork' });
     await known.driver.update({ type: 'seek', to: { timeUs: known.nowUs } });

@@ -46,7 +46,7 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
   };
 }
 
-/** The page compares lessons by identity. */
+/** Caches drills by seed, because the page compares lessons by identity. */
 const drills = new Map<number, Lesson>();
 
 export function drillOf(seed: number): Lesson {

@@ -22,7 +22,7 @@ const setTargetPort = ({ name }: Application, targetPort: number): string =>
   patch(`service ${name}`, { spec: { ports: [{ port: 80, targetPort }] } });
 const readPassword = (app: Application, key: string): string =>
   patchContainer(app, { env: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { key } } }] });
-/** Some faults affect new pods only. */
+/** Restarts the Deployment, because some faults affect only new pods. */
 const restart = ({ name }: Application): string => `kubectl rollout restart deployment ${name}`;
 
 const networkPolicy = ({ name }: Application, allowed: string): string => `apiVersion: networking.k8s.io/v1

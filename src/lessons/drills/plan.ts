@@ -27,12 +27,12 @@ export function planDrill(seed: number): DrillPlan {
   const pick = <T>(first: T, second: T): T => (isFirst ? first : second);
   const [kind, app] = [kindOf(seed), pick(...APPLICATIONS)];
   const { plant, repair } = FAULTS[kind](app, pick);
-  // The student does not see the set-up, so the page must not report a failed command.
+  // Always exit with 0, so that the page does not report a failed command from the hidden set-up.
   const visit = `kubectl exec customer -- sh -c '${fetchCommand(app)} || true'`;
   return { kind, app, setup: [deployInput(app), ...plant, visit], repair };
 }
 
-/** Asks the worker what the fault caused. The first input of the set-up deploys the application, and the last is the visit. */
+/** Builds the query for the fault's effects. The set-up's first input deploys the application, and its last is the customer's request. */
 export function causesQuery({ app, setup }: DrillPlan): DrillCausesQuery {
   return { type: 'drillCauses', faultInput: 1, visitInput: setup.length - 1, name: app.name };
 }

@@ -1,4 +1,4 @@
-// A drill is a lesson whose id holds its seed. The page's frame loads this file at once.
+// A drill is a lesson whose id holds its seed. This module is part of the initial page load.
 
 export const SEED_MAX = 999_999_999;
 

@@ -5,7 +5,7 @@ import type { FieldIssue, ProblemCode } from './problems.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** Returns the types that an alternative of a union accepts, if the value failed only by having another type. */
+/** Returns the types that a union alternative accepts, if the value's only error is its type. */
 function acceptedTypes(issues: readonly Issue[]): readonly string[] | undefined {
   const [issue] = issues;
   if (!issue || issue.path.length > 0) return undefined;

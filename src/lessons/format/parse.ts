@@ -1,4 +1,4 @@
-// Reads a lesson from YAML. The text may come from anyone, so its size, depth and patterns are limited (docs/lesson-format.md).
+// Parses a lesson from YAML. The text is untrusted, so its size, depth and patterns are limited (docs/lesson-format.md).
 import { type Document, LineCounter, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { isObject } from '../../base/is-object.ts';
 import { sha256Hex } from '../../base/sha256.ts';
@@ -18,7 +18,7 @@ const HASH_LENGTH = 10;
 const failure = (code: LessonProblem['code'], line = 1, params: LessonProblem['params'] = {}): LessonError =>
   new LessonError([{ line, field: '', code, params }]);
 
-/** Whether a value is small enough once its aliases are expanded. One that contains itself is not. */
+/** Whether a value is within the limits once its aliases are expanded. Circular values are not. */
 function isWithinLimits(root: unknown): boolean {
   let [values, characters] = [0, 0];
   const fits = (value: unknown, depth: number): boolean => {
@@ -29,7 +29,7 @@ function isWithinLimits(root: unknown): boolean {
   return fits(root, 0);
 }
 
-/** The parser's own check takes quadratic time. */
+/** Rejects duplicate keys. The parser's own check takes quadratic time. */
 function refuseDuplicateKeys(document: Document, lines: LineCounter): void {
   visit(document, {
     Map(_key, { items }) {
@@ -57,7 +57,7 @@ function readYaml(source: string, lines: LineCounter): { readonly document: Docu
   }
 }
 
-/** Returns the offset of a field, or of the nearest field around it that exists. */
+/** Returns the offset of a field or, if it is missing, of its nearest ancestor. */
 function offsetOf(document: Document, path: FieldIssue['path']): number {
   let node: unknown = document.contents;
   let offset = document.contents?.range?.[0] ?? 0;
@@ -76,7 +76,7 @@ const fieldOf = (path: FieldIssue['path']): string =>
 /** Parses and validates a lesson. Throws LessonError. */
 export function parseLesson(written: string, { builtIn = false } = {}): Lesson {
   if (written.length > SOURCE_MAX) throw failure('tooLarge', 1, { max: SOURCE_MAX / 1024 });
-  // The same lesson must get the same id, whichever editor saved it.
+  // Normalize the BOM and line endings, so that the lesson's id does not depend on the editor that saved it.
   const source = written.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
   const lines = new LineCounter();
   const { document, value } = readYaml(source, lines);

@@ -1,6 +1,6 @@
 import type { CommandProblem } from './command.ts';
 
-/** Each has a text under `problem` in the lesson texts. */
+/** Each code has a message under `problem` in the lesson texts. */
 export type ProblemCode =
   | CommandProblem
   | 'syntax'
@@ -33,7 +33,7 @@ export type ProblemCode =
   | 'fewOptions';
 
 export interface LessonProblem {
-  /** Counts from 1. */
+  /** The 1-based line number. */
   readonly line: number;
   /** For example `tasks[0].goal.objects.kind`; empty for the file as a whole. */
   readonly field: string;

@@ -1,4 +1,4 @@
-// Checks what the schema cannot: that actions refer to files and texts that exist at that point of the lesson.
+// Checks that actions refer only to files and texts that exist at that point in the lesson, which the schema cannot express.
 import type { FileText } from '../../protocol/index.ts';
 import { type Act, type Lesson, filesAfter } from '../lesson.ts';
 import { splitCommand } from './command.ts';

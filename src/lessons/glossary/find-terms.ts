@@ -30,7 +30,7 @@ const ENGLISH = FORMS.filter((form) => !HAN.test(form)).join('|');
 /** An English term must stand alone: `node-1` and `pod.yaml` are names. */
 const PATTERN = new RegExp(String.raw`${CHINESE}|(?<![\w./=-])(?:${ENGLISH})(?![\w/=-]|\.\w)`, 'g');
 
-/** Splits a text at the first mention of each term. The parts add up to the text. */
+/** Splits a text at the first mention of each term. Joining the parts gives the original text. */
 export function findTerms(text: string): readonly TextPart[] {
   const parts: TextPart[] = [];
   let end = 0;

@@ -2,7 +2,7 @@
 import type { Language } from '../../i18n/index.ts';
 
 export interface Term {
-  /** A name in lower case also matches with a capital, and every spelling matches its plural. */
+  /** A lower-case name also matches when capitalized, and every spelling also matches its plural. */
   readonly name: string;
   /** Other spellings in either language, separated by `|`. */
   readonly aliases: string;

@@ -1,4 +1,4 @@
-// Checks a goal against a cluster. The page, the command line and marking all use this.
+// Checks a goal against a cluster. Used by the page, the command line and grading.
 import type { Answer, ObservedQuery } from '../../protocol/index.ts';
 import type { Moment, TaskRecord } from '../../state/clusters/cluster.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
@@ -22,7 +22,7 @@ export interface GoalCheck {
   readonly holds: boolean;
   /** The moment that was checked. */
   readonly at: Moment;
-  /** When the goal's commands ended in their copies of the cluster. */
+  /** The time at which the goal's commands ended in their copies of the cluster. */
   readonly seenUs: number;
 }
 
@@ -67,7 +67,7 @@ export async function checkGoal(goal: Goal, cluster: Cluster, { setupInputs, fro
   return { holds, at: { position, atUs }, seenUs };
 }
 
-/** Returns a right answer to a goal that asks for one. */
+/** Returns a correct answer for a goal that requires one. */
 export async function rightAnswer(goal: Goal, cluster: Cluster): Promise<string | undefined> {
   const condition = conditionsOf(goal).find((each) => each.answer);
   if (!condition?.answer) return undefined;

@@ -13,7 +13,7 @@ export const output = defineGoal({
   holds({ exitCode, ...match }, { answers, matcher }) {
     const result = outputIn(answers);
     if (!result || (exitCode !== undefined && result.exitCode !== exitCode)) return false;
-    // A command that fails prints nothing either, as when the API server is down.
+    // Require success when empty output is expected, because a failed command also prints nothing.
     if (match.equals === '' && exitCode === undefined && result.exitCode !== 0) return false;
     return matcher.satisfies(result.stdout.trim(), match);
   },

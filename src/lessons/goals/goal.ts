@@ -18,7 +18,7 @@ export interface SingleGoal extends Specs {
 export type Goal = SingleGoal | readonly Goal[];
 
 const KIND_NAMES = Object.keys(GOAL_KINDS) as readonly KindName[];
-/** Most conditions run a command at every check. */
+/** Limits the conditions, because most of them run a command at every check. */
 export const CONDITIONS_MAX = 20;
 
 export const isList = (goal: Goal): goal is readonly Goal[] => Array.isArray(goal);

@@ -3,9 +3,9 @@ import type { Answer, ObservedInput, ObservedQuery, DryRunAnswer } from '../../p
 import { commandLineOf } from '../format/command.ts';
 import type { Matcher } from './matcher.ts';
 
-/** Everything that a goal is judged by, taken at one moment. */
+/** The data on which a goal is judged, captured at one moment. */
 export interface Evidence {
-  /** The answers to the goal's queries, in their order. */
+  /** The results of the goal's queries, in order. */
   readonly answers: readonly Answer[];
   /** The student's inputs during this task. */
   readonly inputs: readonly ObservedInput[];
@@ -23,7 +23,7 @@ export interface GoalKind<Spec> {
 
 export const defineGoal = <Spec>(kind: GoalKind<Spec>): GoalKind<Spec> => kind;
 
-/** Goals are checked often, so a command that follows or waits is given up after this much virtual time. */
+/** The virtual-time timeout for a command that streams or waits. Goals are checked often, so it must be bounded. */
 const PATIENCE_US = 60_000_000;
 
 /** Returns the query that runs a command in a throwaway copy of the cluster. */

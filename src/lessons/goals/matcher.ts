@@ -2,10 +2,10 @@
 import { matchesPattern } from '../../go/regexp.ts';
 
 export const PATTERN_SIZE_MAX = 1_000;
-/** Pattern size times text length that one check of a goal may use. */
+/** The budget for one goal check, as pattern size times text length. */
 const WORK_MAX = 4_000_000;
 
-/** Returns an upper estimate of a pattern's size with its counted repetitions written out. */
+/** Returns an upper bound on a pattern's size once its counted repetitions are expanded. */
 export function patternSize(pattern: string): number {
   let [size, factor] = [pattern.length, 1];
   for (const [, group, least = '', most] of pattern.matchAll(/(\))?\{(\d+)(?:,(\d*))?\}/g)) {

@@ -56,7 +56,9 @@ export function valuesAt(object: unknown, path: string): readonly unknown[] {
 const isWithin = (value: number, { min = -Infinity, max = Infinity }: { readonly min?: number; readonly max?: number }): boolean =>
   value >= min && value <= max;
 
-/** A path with `[*]` gives several values, of which one must fit. Kubernetes omits zero and false, so a missing field counts as those. */
+/**
+ * Whether any of a path's values (several with `[*]`) meets a condition. A missing field counts as zero or false, which Kubernetes omits.
+ */
 function meets(values: readonly unknown[], written: z.output<typeof condition>, matcher: Matcher): boolean {
   const { exists, not, ...rest } = typeof written === 'object' ? written : { equals: written, exists: undefined, not: undefined };
   if (exists !== undefined && exists !== values.length > 0) return false;

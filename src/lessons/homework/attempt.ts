@@ -10,7 +10,7 @@ const VERSION = 1;
 export const ATTEMPT_EXTENSION = '.attempt.json';
 export const ATTEMPT_MAX_MB = 8;
 export const NAME_MAX = 100;
-/** The format is the file's first field. */
+/** The number of bytes needed to recognise the file, because the format is its first field. */
 const HEAD_BYTES = 100;
 
 export interface Attempt {
@@ -21,7 +21,7 @@ export interface Attempt {
 
 export type FileProblem = 'notAnAttempt' | 'damaged' | 'newer' | 'tooLarge' | 'unreadable';
 
-/** Leaves out the lesson's source, because marking uses the teacher's copy. */
+/** Serializes an attempt. Omits the lesson's source, because grading uses the teacher's copy. */
 export function formatAttempt({ student, progress: { id, task, records }, session }: Attempt): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, student, progress: { id, task, records }, session })}\n`;
 }

@@ -1,4 +1,4 @@
-// Marks attempts against the teacher's copy of a lesson, on a simulator of its own.
+// Grades attempts against the teacher's copy of a lesson, in a separate simulator.
 import { isObject } from '../../base/is-object.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import type { Lesson } from '../lesson.ts';
@@ -7,20 +7,20 @@ import { markSession } from '../run/mark.ts';
 import { setUp } from '../run/solve.ts';
 import type { Attempt, FileProblem } from './attempt.ts';
 
-/** No replay that ends within the time limit gets this far, so such a file is refused at once. */
+/** A replay could not get this far within the time limit, so such a file is rejected immediately. */
 const POSITION_MAX = 20_000_000;
 const CLOCK_MAX_US = 7 * 24 * 3_600_000_000;
 export const TIME_LIMIT_S = 60;
 
 export type MarkProblem = FileProblem | 'otherLesson' | 'otherCluster' | 'tooLong' | 'notReplayed' | 'stopped';
 
-/** `unconfirmed`: the attempt says that it was solved, and the replay does not agree. `unmarked`: it leaves no trace in a session. */
+/** `unconfirmed`: the attempt claims a solution that the replay does not confirm. `unmarked`: a replay cannot verify this kind of task. */
 export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unmarked';
 
 export interface Marks {
   readonly tasks: readonly TaskMark[];
   readonly solved: number;
-  /** A replay cannot confirm these three, so they are as the student's page recorded them. */
+  /** A replay cannot verify these three, so they are taken from the student's file. */
   readonly hints: number;
   readonly solutionsShown: number;
   readonly wrongChoices: number;
@@ -41,7 +41,7 @@ function isEndless({ inputs, position, nowUs, savedAt }: SavedSession): boolean 
   return moments.some((moment) => moment.position > POSITION_MAX || moment.atUs > CLOCK_MAX_US);
 }
 
-/** Set-up steps that come early would find the cluster in another state, and might fail. */
+/** Whether the set-up steps ran no earlier than in the reference. An early step would find a different state and might fail. */
 function followsSetUp({ inputs }: SavedSession, reference: SavedSession): boolean {
   return reference.inputs.every(({ atUs }, index) => (inputs[index]?.atUs ?? -1) >= atUs);
 }
@@ -65,7 +65,7 @@ function marksOf({ tasks }: Lesson, { progress }: Attempt, solved: readonly bool
   };
 }
 
-/** Marks one attempt at a time. A simulator that fails or takes too long is replaced, so the next attempt is not affected. */
+/** Grades one attempt at a time. A simulator that fails or times out is replaced, so that the next attempt is unaffected. */
 export class Marker {
   private driver: ClosableDriver | undefined;
   /** The session at the end of the lesson's set-up. */

@@ -1,4 +1,4 @@
-// Marks a student's session by replaying it. The student's progress only says where to look; it proves nothing.
+// Grades a student's session by replaying it. The recorded progress only indicates which moments to check, and is not trusted.
 import type { SavedSession, WorldConfig } from '../../protocol/index.ts';
 import type { LessonProgress, Moment, TaskRecord } from '../../state/clusters/cluster.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
@@ -6,13 +6,13 @@ import { checkGoal, contextOf } from '../goals/check.ts';
 import { type Lesson, inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 
-/** How far after the end of a session a claimed moment is still looked at. */
+/** How far past the end of a session a claimed moment may be and still be checked. */
 const LATEST_US = 3_600_000_000;
 
 export interface Marked {
   /** Whether the session has the lesson's cluster and set-up. If not, no task counts. */
   readonly matchesLesson: boolean;
-  /** By task. Tasks count in order, up to the first one that is not solved. */
+  /** Indexed by task. Tasks count in order, up to the first unsolved one. */
   readonly solved: readonly boolean[];
 }
 
@@ -56,7 +56,10 @@ async function startOf({ before }: Lesson, { inputs }: SavedSession, end: Moment
   return { position, atUs: nowUs };
 }
 
-/** A seek also delivers the inputs given at its position, which may undo the goal. So the moment just before is tried too. */
+/**
+ * Returns the moments to check. A seek also delivers the inputs at its position, which may undo the goal, so the previous moment is
+ * included.
+ */
 function momentsNear(claimed: Moment | undefined, { inputs }: SavedSession, end: Moment): readonly Moment[] {
   if (!claimed || claimed.atUs > end.atUs + LATEST_US) return [];
   return inputs.some(({ position }) => position === claimed.position) ? [{ position: claimed.position - 1, atUs: 0 }, claimed] : [claimed];
@@ -75,7 +78,7 @@ export async function markSession(lesson: Lesson, session: SavedSession, progres
     const { solvedAt, answer, choices } = claimed[index] ?? {};
     verified.push({ answer });
     if (task.kind === 'question') solved[index] = task.options[choices?.at(-1) ?? -1]?.right === true;
-    // Looking leaves no trace in a session.
+    // A `look` task leaves no trace in the session, so trust the recorded progress.
     else if (task.kind === 'look') solved[index] = solvedAt !== undefined || progress.task > index;
     else {
       for (const moment of [...momentsNear(solvedAt, session, end), end]) {

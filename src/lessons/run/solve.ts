@@ -9,21 +9,21 @@ import { type ClusterDriver, settle } from './driver.ts';
 /** Twenty virtual minutes: long enough for pods to leave a dead node, and for images and back-offs. */
 const STEPS_MAX = 80;
 const STEP_US = 15_000_000;
-/** Ends the wait in a cluster that never calms down. */
+/** Limits the wait in a cluster that never becomes idle. */
 const MESSAGES_MAX = 300_000;
 
 export interface SolveProblem {
   /** The task's index; -1 for the set-up. */
   readonly task: number;
-  /** `early`: the goal holds before anything is done. `unsolved`: the solution does not reach it. `refused`: an action cannot be done. */
+  /** `early`: the goal holds before any action. `unsolved`: the solution does not reach it. `refused`: an action was rejected. */
   readonly code: 'early' | 'unsolved' | 'refused';
-  /** Why an action was refused, or what a failed command of the set-up or solution printed. */
+  /** The reason why an action was rejected, or the output of a failed set-up or solution command. */
   readonly detail?: string;
 }
 
 export interface Solved {
   readonly problems: readonly SolveProblem[];
-  /** The session and progress of a student who did as the solutions say. */
+  /** The session and progress of a student who followed the solutions. */
   readonly session: SavedSession;
   readonly progress: LessonProgress;
 }

@@ -21,7 +21,7 @@ export interface Scenario {
   readonly nodes: number;
   /** The pod to be scheduled, as `namespace/name`. */
   readonly pod: string;
-  /** The pod's manifest, then the manifest of what is in the cluster before it. */
+  /** The pod's manifest, followed by the manifests of the objects that exist before it. */
   readonly files: readonly [FileText, ...FileText[]];
   /** Prepares the cluster for the pod. */
   readonly before: readonly Act[];
@@ -43,7 +43,7 @@ function scenario(id: ScenarioId, { pod: options, existing, setup = [] }: Defini
   };
 }
 
-/** Everything that is done to a new cluster, up to and including the pod's creation. */
+/** Returns all actions that set up a scenario, ending with the pod's creation. */
 export const scenarioActs = ({ before, files }: Scenario): readonly Act[] => [...before, { apply: files[0].name }];
 
 const kubectl = (...commands: readonly string[]): readonly Act[] => commands.map((command) => ({ command: `kubectl ${command}` }));

@@ -79,7 +79,7 @@ export class Kubectl {
   }
 }
 
-/** `npm run serve` on a free port of loopback; resolves with its address. */
+/** Starts `npm run serve` on a free loopback port, and resolves with its address. */
 export function startServe(args: readonly string[]): Promise<{ readonly url: string; readonly process: ChildProcess }> {
   const child = spawn(process.execPath, ['--import', './tools/native-loader.mjs', 'src/server/serve-cli.ts', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],

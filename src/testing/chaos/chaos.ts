@@ -13,7 +13,7 @@ import { WORKLOADS } from './workloads.ts';
 
 const NODES = ['node-1', 'node-2', 'node-3'];
 const STEPS = 24;
-/** Longer than the longest back-off of a work queue (1,000 s), with time for what follows from it. */
+/** Longer than a work queue's maximum back-off (1,000 s), plus time for the resulting work. */
 const SETTLE_S = 1800;
 /** Ranges from less than one request's duration to longer than the eviction of a dead node's pods. */
 const PAUSES_S = [0.01, 0.03, 0.1, 0.5, 2, 5, 20, 70, 450];
@@ -32,7 +32,7 @@ export class Chaos {
   readonly log: string[] = [];
   private readonly random: Prng;
   private readonly options: Boot['options'];
-  /** By their JSON, so that nothing is repaired twice. */
+  /** The pending repairs, keyed by their JSON so that nothing is repaired twice. */
   private readonly repairs = new Map<string, ClusterInput>();
 
   constructor(seed: number) {
@@ -114,7 +114,7 @@ export class Chaos {
     this.cluster.do(input);
   }
 
-  /** Does not wait for the command, which may well fail. */
+  /** Starts a command without waiting for it. It is allowed to fail. */
   private kubectl(line: string): void {
     this.logStep(`kubectl ${line}`);
     const command: RunCommand = {

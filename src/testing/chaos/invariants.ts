@@ -21,7 +21,7 @@ import type { TestCluster } from '../clusters.ts';
 
 type Check = (holds: boolean, otherwise: string) => void;
 
-/** A sentence for each invariant that is broken. */
+/** Returns a sentence for each broken invariant. */
 export function violations(cluster: TestCluster): readonly string[] {
   const found: string[] = [];
   const check: Check = (holds, otherwise) => {
@@ -127,7 +127,7 @@ function checkVolumes(cluster: TestCluster, check: Check): void {
     check(volume.status?.phase === 'Bound', `${nameOf(volume)} is ${volume.status?.phase}`);
 }
 
-/** Skips Leases, because a renewal is always in flight. */
+/** Checks the informer caches. Skips Leases, because a renewal is always in flight. */
 function checkCaches(cluster: TestCluster, check: Check): void {
   const { kernel } = cluster.session;
   const objects = allObjects(cluster);

@@ -1,4 +1,4 @@
-// npm run chaos -- FIRST [LAST]: runs these seeds and prints what is broken; for a single seed also what was done.
+// npm run chaos -- FIRST [LAST]: runs these seeds and prints the broken invariants. For a single seed, also prints the actions.
 import { Chaos } from './chaos.ts';
 
 const [first = 1, last = first] = process.argv.slice(2).map(Number);

@@ -1,5 +1,5 @@
-// Sessions that earlier releases saved must open whole. If this fails, put the change behind a switch in the session's
-// configuration (docs/formats.md). Never edit a fixture.
+// Sessions saved by earlier releases must replay unchanged. If this fails, put the change behind a switch in the session's configuration
+// (docs/formats.md). Never edit a fixture.
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { checkSession } from '../../state/saved-session.ts';

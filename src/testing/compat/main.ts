@@ -1,5 +1,5 @@
-// Records the scenarios as fixtures of the current session format: `npx tsx src/testing/compat/main.ts`.
-// An existing fixture is never overwritten, because it stands for links that users already have.
+// Records the scenarios as fixtures of the current session format: `npx tsx src/testing/compat/main.ts`. An existing fixture is never
+// overwritten, because it represents links that users already have.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { encodeSession } from '../../state/share.ts';
 import { SCENARIOS, playScenario } from './scenarios.ts';

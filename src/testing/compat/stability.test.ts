@@ -31,7 +31,7 @@ function changeSimulator(): void {
     }
     if (message.type !== 'start' || ctx.self !== EXTRA_COMPONENT) return receive(state, message, ctx);
     ctx.after(WRITE_EVERY_US, message);
-    // It starts to write after boot, which ends only when the cluster is quiet.
+    // Start writing only after boot, because boot ends only when the cluster is idle.
     if (ctx.nowUs > 30_000_000) receive(state, { type: 'install', object: configMap(`extra-${ctx.nowUs}`) }, ctx);
   });
   for (const actor of [kubelet, schedulerActor] as readonly Actor[]) {

@@ -33,7 +33,7 @@ export interface FuzzResult {
   readonly problems: readonly string[];
 }
 
-/** Sends `count` requests. Equal seeds send the same ones. */
+/** Sends `count` requests. The same seed sends the same requests. */
 export function fuzz(seed: number, count: number, scenarios: readonly Scenario[]): FuzzResult {
   const run = new Run(seed, scenarios);
   for (let i = 0; i < count && run.problems.length < PROBLEMS_MAX; i++) {

@@ -282,7 +282,7 @@ export class RequestSource {
     return chance(random, 7) ? mutateText(random, text) : text;
   }
 
-  /** An object for the target, mostly with its kind, name and namespace. */
+  /** Generates an object for the target, usually with the right kind, name and namespace. */
   private object(target: (Target & { readonly name: string; readonly namespace: string }) | undefined): unknown {
     const { random } = this;
     const known = target && this.bodies.get(target.kind);

@@ -29,7 +29,7 @@ function requestDetails(request: ApiRequest, entry: TraceEntry, kernel: Kernel):
   return controller ? [`controller_${verb}`, { controller, owner: ownerOf(body) }] : [`request_${verb}`];
 }
 
-/** An object with `generateName` has only a prefix so far. */
+/** Returns the object's name, or only the prefix if it uses `generateName`. */
 function objectName(request: ApiRequest): string {
   const { name, generateName } = (objectIn(request.body) as ApiObject | undefined)?.metadata ?? {};
   return request.name || (name ?? (generateName ? `${generateName}…` : ''));
@@ -40,7 +40,7 @@ interface ExplainedAttempt extends Explanation {
   readonly attempt?: { readonly tied?: number };
 }
 
-/** Takes the winner and the runner-up from the scheduler's explanation of the attempt. */
+/** Captions a binding, taking the winner and the runner-up from the scheduler's explanation. */
 function bindingCaption({ body }: ApiRequest, entry: TraceEntry, kernel: Kernel): Caption {
   const node = (body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
   const explained: ExplainedAttempt | undefined = messageBeingHandled(kernel, entry)?.explanations.find(({ about }) => about === 'attempt');

@@ -44,7 +44,7 @@ export function isForegroundTxn(txn: EtcdTxn, entry: TraceEntry, kernel: Kernel)
 /** The first write of a transaction, or else its first read. */
 export const mainOperation = ({ success }: EtcdTxn): Operation | undefined => success.find(({ op }) => op !== 'range') ?? success[0];
 
-/** Skips the API group where the key has one. */
+/** Captures the resource in an etcd key, skipping the API group if there is one. */
 const KEY_RESOURCE = /^[^/]*\/[^/]*\/(?:[^/.]*\.[^/]*\/)?([^/]*)/;
 
 /** `/registry/pods/default/web` → `pods`; `/registry/example.org/widgets/default/a` → `widgets`. */

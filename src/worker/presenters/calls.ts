@@ -25,15 +25,18 @@ export function call(label: string): Presenter<Body> {
 /** A call on a node that is routine, such as a health check. */
 export const backgroundCall = (label: string): Presenter<Body> => ({ ...call(label), foreground: false });
 
-/** Plumbing that has no counterpart worth showing by default. */
+/** An internal message that is hidden by default. */
 export const internal = (label: string): Presenter<Body> => ({ ...backgroundCall(label), kind: 'read' });
 
-/** A response that is drawn like its request, and as refused if it carries an error. */
+/** A response that is drawn like its request, or as rejected if it carries an error. */
 export function responseTo(request: Presenter<Body>): Presenter<Call> {
   return { ...request, response: true, refused: ({ error }) => error !== undefined };
 }
 
-/** `cri-pull-image` has the code `node_cri_pull_image`, its response `node_cri_pull_image_done`. Both get the request's fields. */
+/**
+ * Captions a call or its response with the request's fields. For example, `cri-pull-image` has the code `node_cri_pull_image`, and its
+ * response has `node_cri_pull_image_done`.
+ */
 export function callCaption(kernel: Kernel, entry: TraceEntry, label: string, outcome = 'done'): Caption {
   const { type, error }: Call = entry.body;
   const isResponse = type.endsWith(RESPONSE_SUFFIX);

@@ -75,7 +75,7 @@ export const CRI_PRESENTERS = {
   'dra-driver-connection': call('DriverConnection'),
 } satisfies Presenters;
 
-/** The kubelet checks the image every few seconds for as long as a container cannot start. Only failures of that are shown. */
+/** Detects the image checks that the kubelet repeats every few seconds while a container cannot start. Only failed ones are shown. */
 function isRetry(kernel: Kernel, request: TraceEntry | undefined): boolean {
   const cause = kernel.trace.bodyOf(request?.cause ?? 0);
   return cause?.type === 'pod-timer' && (cause as PodTimer).what === 'requeue';

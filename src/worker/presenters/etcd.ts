@@ -72,7 +72,7 @@ function responseCaption({ revision, error }: EtcdResponse, entry: TraceEntry, k
   return [isOnlyMember ? 'etcdCommitted' : 'etcdAgreed', { revision }];
 }
 
-/** Names the change for a pod, and the key for any other object. */
+/** Captions an etcd watch event with the change for a pod, or with the key for any other object. */
 function watchEventCaption({ events: [first], revision }: EtcdWatchEvent, entry: TraceEntry, kernel: Kernel): Caption {
   if (first?.type === 'PUT' && first.kv.value.kind === 'Pod') {
     const pod = first.kv.value as Pod;

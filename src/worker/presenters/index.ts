@@ -33,7 +33,7 @@ const TABLE: PresenterTable = {
 
 const BY_TYPE = new Map(Object.entries(TABLE)) as ReadonlyMap<string, Presenter<Body>>;
 
-/** Timers and inputs are in the trace too, but not in the table. */
+/** Timers and inputs are in the trace but not in the table, so they get a default presenter. */
 const presenterOf = ({ body }: TraceEntry): Presenter<Body> => BY_TYPE.get(body.type) ?? internal(body.type);
 
 function read<T extends string | boolean | readonly unknown[]>(column: Column<Body, T>, entry: TraceEntry, kernel: Kernel): T {
@@ -60,7 +60,7 @@ export function describe(kernel: Kernel, entry: TraceEntry): MessageInfo {
   };
 }
 
-/** Cheaper than `describe`, for filtering a trace. */
+/** Whether a message is shown by default. Cheaper than `describe` for filtering a trace. */
 export function isForeground(kernel: Kernel, entry: TraceEntry): boolean {
   return read(presenterOf(entry).foreground, entry, kernel);
 }
@@ -73,7 +73,7 @@ export function narrate(kernel: Kernel, entry: TraceEntry): Narration {
   return { messageId: entry.id, code, params: { ...common, ...params } };
 }
 
-/** Returns what a message means for the story. */
+/** Returns the story milestones in a message. */
 export function findingsOf(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
   return presenterOf(entry).story?.(kernel, entry) ?? NO_FINDINGS;
 }

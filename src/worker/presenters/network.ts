@@ -21,7 +21,7 @@ export const NETWORK_PRESENTERS = {
   'net-dial': {
     kind: 'node',
     label: ({ dial }) => connectionLabel(dial.host, dial),
-    // The cluster actor only relays a connection from outside, so the hop that is shown is the next one.
+    // The cluster actor only relays an external connection, so show the next hop instead.
     foreground: ({ isTyped }, entry, kernel) => isTyped && kernel.actorId(entry.to) !== CLUSTER,
     caption: dialCaption,
   },
@@ -59,7 +59,7 @@ export const NETWORK_PRESENTERS = {
     caption: ({ rules }) => ['proxySync', { mode: rules.mode }],
   },
   'proxy-suspend': internal('proxy-suspend'),
-  // Repeats the net-connect that has just reached the same machine.
+  // Duplicates the net-connect message that has just reached the same machine.
   'dns-query': {
     kind: 'node',
     label: ({ question }) => queryLabel(question),

@@ -22,7 +22,7 @@ export interface Presenter<M> {
   readonly response?: true;
   readonly refused?: Column<M, boolean>;
   readonly caption: Column<M, Caption>;
-  /** Reads the milestones that story steps are made of. A message without any folds into the step around it. */
+  /** Extracts the milestones that make up story steps. A message without milestones is merged into the surrounding step. */
   readonly story?: (kernel: Kernel, entry: TraceEntry) => readonly Finding[];
 }
 

@@ -74,7 +74,7 @@ function isForegroundCommand({ request }: Command, entry: TraceEntry, kernel: Ke
   return request.type === 'etcd-txn' && isForegroundTxn(request, entry, kernel);
 }
 
-/** An append without entries announces a commit, and is shown if the committed entries were. */
+/** Whether an append is shown. One without entries announces a commit, and is shown if the committed entries were shown. */
 function isForegroundAppend({ entries }: RaftAppend<Command>, entry: TraceEntry, kernel: Kernel): boolean {
   if (entries.length > 0) return entries.some(({ data }) => data === undefined || isForegroundCommand(data, entry, kernel));
   // After a heartbeat the leader only probes for lost entries.

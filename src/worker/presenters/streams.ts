@@ -27,7 +27,7 @@ export const STREAM_PRESENTERS = {
   'stream-end': internal('stream-end'),
   'stream-part': internal('stream-part'),
 
-  // The cluster actor only relays ssh, so the hop that is shown is the one from there to the machine.
+  // The cluster actor only relays ssh, so show the hop from it to the machine.
   login: {
     kind: 'node',
     label: (login) => typedText(login) || 'ssh',

@@ -19,7 +19,7 @@ export interface Stored {
 export class Cluster {
   readonly kernel: Kernel;
   readonly unixUs: number;
-  /** In order of creation. */
+  /** Sorted by creation. */
   readonly all: readonly Stored[];
   private readonly byName = new Map<string, Stored>();
   private readonly byUid = new Map<string, Stored>();

@@ -21,7 +21,7 @@ export function describeController(stored: Stored, cluster: Cluster): Descriptio
   const spec = templateOf(object)?.spec;
   if (!spec) return undefined;
   const description = describeKind(stored, cluster);
-  // A Job's template is immutable, and a Deployment would undo changes to its ReplicaSets.
+  // Omit the containers, because a Job's template is immutable and a Deployment would undo changes to its ReplicaSets.
   if (object.kind === 'Job' || description.controller.revision) return description;
   const containers = spec.containers.map(({ name, image = '' }) => ({ name, image }));
   return { ...description, controller: { ...description.controller, containers } };
@@ -142,7 +142,7 @@ function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
   };
 }
 
-/** Whether a pod or ReplicaSet was made from an earlier template than its workload has now. */
+/** Whether a pod or ReplicaSet was created from an older template than its workload's current one. */
 export function isOutdated(stored: Stored, cluster: Cluster): boolean {
   const owner = cluster.controller(stored);
   const hash = stored.object.metadata.labels?.[HASH_LABEL];

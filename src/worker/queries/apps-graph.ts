@@ -7,7 +7,7 @@ export class Graph {
   readonly cluster: Cluster;
   readonly objects = new Map<string, AppObject>();
   readonly links = new Map<string, AppLink>();
-  /** The objects that have a card. It grows while references are followed, because a hidden object appears once it is used. */
+  /** The objects that have a card. The list grows as references are followed, because a hidden object is shown once it is referenced. */
   readonly shown: Stored[] = [];
 
   constructor(cluster: Cluster) {

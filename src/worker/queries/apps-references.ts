@@ -25,7 +25,7 @@ function config(kind: string, source: ConfigSource | undefined, name = source?.n
 
 function referencesOf(spec: Api.PodSpec): readonly Reference[] {
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
-  // Admission adds the token volume and the default ServiceAccount to every pod.
+  // Skip the token volume and the default ServiceAccount, which admission adds to every pod.
   const volumes = (spec.volumes ?? []).filter(({ name }) => !name.startsWith('kube-api-access-'));
   const account = spec.serviceAccountName === 'default' ? undefined : spec.serviceAccountName;
   return [
@@ -72,7 +72,7 @@ export function linkBinding(graph: Graph, binding: Stored): void {
   graph.refer(binding, 'uses', roleRef.kind, roleRef.kind === 'Role' ? (metadata.namespace ?? '') : '', roleRef.name);
 }
 
-/** Links a pod or workload to what its pod spec uses. What a template says is not repeated for each pod made from it. */
+/** Links a pod or workload to the objects that its pod spec uses. A template's links are not repeated for each of its pods. */
 export function linkPodReferences(graph: Graph, stored: Stored): void {
   const { object } = stored;
   const owner = graph.cluster.controller(stored)?.object;

@@ -9,7 +9,7 @@ import { type Stored, phrase, templateOf } from './apps-cluster.ts';
 import type { Graph } from './apps-graph.ts';
 import { portProblem } from './apps-ports.ts';
 
-/** The ports of a Service are checked on this many of its ready pods. */
+/** The number of ready pods on which a Service's ports are checked. */
 const PORT_CHECKS = 24;
 
 function podLabels({ object }: Stored): Labels {

@@ -91,7 +91,7 @@ const ZONE = 'topology.kubernetes.io/zone';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
-/** The node label by which the picture groups nodes, if one matters to the pod. */
+/** Returns the topology label by which the view groups nodes, if the pod uses one. */
 function regionKeyOf(info: PodInfo): string | undefined {
   const terms = [...info.requiredAffinity, ...info.requiredAntiAffinity, ...info.preferredAffinity, ...info.preferredAntiAffinity];
   return (

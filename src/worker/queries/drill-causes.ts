@@ -14,7 +14,7 @@ import { narrate } from '../presenters/index.ts';
 import { messageBeingHandled } from '../causing-request.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 
-/** A visit ends well within this many deliveries. */
+/** A customer's request completes well within this many deliveries. */
 const VISIT_DELIVERIES = 2_000;
 /** A binding is a create on a pod's subresource. */
 const MILESTONE_WRITES: ReadonlySet<string> = new Set(['create replicasets', 'create pods']);
@@ -45,14 +45,14 @@ function withCauses(entries: ReadonlyMap<number, TraceEntry>, last: TraceEntry):
   return path;
 }
 
-/** Keeps the inputs and the messages that they caused, directly or not. */
+/** Keeps only the inputs and the messages that they caused, directly or indirectly. */
 function effectsOfInputs(entries: readonly TraceEntry[]): ReadonlyMap<number, TraceEntry> {
   const effects = new Map<number, TraceEntry>();
   for (const entry of entries) if (entry.cause === 0 || effects.has(entry.cause)) effects.set(entry.id, entry);
   return effects;
 }
 
-/** Chooses the first warning of each reason. Without warnings, a new pod or a change of endpoints is as far as the fault got. */
+/** Picks the first warning of each reason as a symptom. Without warnings, uses a new pod or an endpoint change. */
 function symptomsAmong(effects: readonly TraceEntry[]): readonly TraceEntry[] {
   const warnings = effects.filter((entry) => warningOf(entry));
   const reasons = warnings.map((entry) => warningOf(entry)?.reason);
@@ -74,7 +74,7 @@ function linkOf(kernel: Kernel, entry: TraceEntry): CauseLink {
   };
 }
 
-/** Leaves out status updates, the removal of the old pods, and the routine calls that precede a container's start. */
+/** Whether to list a message. Omits status updates, the removal of old pods, and the routine calls before a container starts. */
 function isMilestone(entry: TraceEntry, { warning, narration, reasons }: CauseLink): boolean {
   const write = writeOf(entry);
   if (write) return warning !== undefined || MILESTONE_WRITES.has(`${write.verb} ${write.resource}`) || write.resource === 'endpointslices';
@@ -100,7 +100,7 @@ function chainOf(kernel: Kernel, entries: readonly TraceEntry[]): readonly Cause
 
 export function drillCausesAnswer(session: Session, { faultInput, visitInput, name }: DrillCausesQuery): DrillCausesAnswer {
   const { kernel, log } = session;
-  // The first entry of the log is the boot.
+  // Add 1 to the indexes, because the first log entry is the boot.
   const [planted, visited] = [log[faultInput + 1]?.position, log[visitInput + 1]?.position];
   if (planted === undefined || visited === undefined) return { type: 'drillCauses', chain: [], problems: [], route: [], error: '' };
   const visitEnd = Math.min(visited + VISIT_DELIVERIES, log[visitInput + 2]?.position ?? session.endPosition);

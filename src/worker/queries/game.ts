@@ -21,7 +21,7 @@ function moveOf(pod: Pod, node: string, { detail }: Attempt): GameMove {
   return { pod: pod.metadata.name ?? '', node, best: best.toSorted(), behind, plugin };
 }
 
-/** The nodes by name. They show their labels on every turn, so that the student can plan ahead. */
+/** Lists the nodes by name. Their labels are shown on every turn, so that the student can plan ahead. */
 function nodesFor(cache: SchedulerCache, pod: Pod): readonly AttemptNode[] {
   return nodesOf({ cache }, pod)
     .map((node) => {
@@ -69,7 +69,7 @@ function withRequests(pod: Pod): GameAnswer['queue'][number] {
   return { pod, requests: { cpu: requests.get('cpu'), memory: requests.get('memory') } };
 }
 
-/** The position after the student's moves. It neither reads nor changes the session. */
+/** Computes the game state after the student's moves. It neither reads nor changes the session. */
 export function gameAnswer({ round: name, moves }: GameQuery): GameAnswer {
   const round = ROUNDS[name];
   const { board, next } = play(round, (_, index) => moves[index]);

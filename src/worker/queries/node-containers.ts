@@ -11,14 +11,14 @@ const PROBE_TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 const SECOND_US = 1e6;
 const NOT_CREATED = { id: '', state: 'waiting', reason: '', exitCode: undefined, restarts: 0 } as const;
 
-/** Describes a container from what the runtime alone knows. */
+/** Describes a container using only the runtime's state. */
 export function runtimeContainer({ id, name, image, state, reason, exitCode, attempt }: RuntimeContainer): NodeContainer {
   const known = { id, name, image, kind: 'container', restarts: attempt, mounts: [], probes: [], backoff: undefined } as const;
   if (state === 'CONTAINER_EXITED') return { ...known, state: exitCode === 0 ? 'completed' : 'failed', reason, exitCode };
   return { ...known, state: state === 'CONTAINER_RUNNING' ? 'running' : 'starting', reason: '', exitCode: undefined };
 }
 
-/** The probe's timer also ticks during the initial delay, when no attempt is made. */
+/** Returns the wait for the next probe attempt. The timer also ticks during the initial delay, but those ticks make no attempt. */
 function nextAttempt(kernel: Kernel, { timer }: ProbeState, spec: Probe, startedUnixUs: number): TimeSpan | undefined {
   const tick = timer === 0 ? undefined : kernel.trace.get(timer);
   if (!tick) return undefined;
@@ -42,7 +42,7 @@ function probesOf(kernel: Kernel, view: ContainerView, container: Container, run
   });
 }
 
-/** The kubelet tries again at its first sync after the back-off, which has some jitter. */
+/** Returns the restart back-off. The kubelet retries at its first sync after the back-off, and syncs have some jitter. */
 function backoffOf(kernel: Kernel, { requeueTimer }: Readonly<PodWorker>, view: ContainerView): NodeContainer['backoff'] {
   const { waiting, current, restartBackoff, pullBackoff } = view;
   const nextSyncUs = requeueTimer === 0 ? 0 : (kernel.trace.get(requeueTimer)?.deliverUs ?? 0);
@@ -68,7 +68,7 @@ function progressOf(
   return state === 'waiting' && waiting ? { state: 'failed', reason: waiting.reason } : { state, reason };
 }
 
-/** `records` are the newest of each of the pod's containers. */
+/** Describes a pod's containers. `records` holds the newest record of each. */
 export function podContainers(kernel: Kernel, worker: Readonly<PodWorker>, records: readonly ContainerRecord[]): readonly NodeContainer[] {
   return worker.containers.map((view, index): NodeContainer => {
     const spec = specOf(worker.pod, view);

@@ -19,7 +19,10 @@ function newestRecords(runtime: RuntimeState, podUid: string): readonly Containe
   return [...new Map(byAge.map((record) => [record.container.name, record])).values()];
 }
 
-/** A first start counts from the creation of the sandbox, so it includes image pulls and init containers. */
+/**
+ * Returns how long the containers took to start. A first start counts from sandbox creation, so it includes image pulls and init
+ * containers.
+ */
 function startTimeOf(records: readonly ContainerRecord[], sandbox: RuntimeSandbox | undefined): number | undefined {
   const times = records
     .filter(({ container }) => container.state === 'CONTAINER_RUNNING')

@@ -40,7 +40,7 @@ import type {
 export function attemptsAnswer(session: Session, pod: string, limit: number): AttemptsAnswer {
   const found: { readonly id: MessageId; readonly explanation: AttemptExplanation }[] = [];
   const { trace } = session.kernel;
-  // The trace also holds attempts that the story has only looked ahead to.
+  // Stop at the session's end, because the trace also holds attempts from the story's lookahead.
   const endUs = trace.get(trace.idAt(session.endPosition))?.deliverUs ?? Infinity;
   const isListed = (key: string): boolean => (pod === '' ? !isBuiltInWorkload(key) : key === pod);
   trace.eachExplained((id, explanations) => {

@@ -1,7 +1,7 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 
-/** Enough to cross a work queue, the API server and a Raft round. */
+/** The search depth, which is enough to cross a work queue, the API server and a Raft round. */
 const MAX_DEPTH = 16;
 
 /** Finds the nearest message of a type among a message and its causes. */

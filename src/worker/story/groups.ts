@@ -11,7 +11,7 @@ export interface Group {
   readonly members: readonly Milestone[];
   readonly toPosition: number;
   readonly wait?: Wait;
-  /** For a round, how many pods have unblocked the controller so far. For a repeat, how often the trigger has fired. */
+  /** For a round, the number of pods that have unblocked the controller so far. For a repeat, how often the trigger has fired. */
   readonly total?: number;
   readonly isLast?: boolean;
 }
@@ -41,7 +41,7 @@ const CONDENSED: Merges = {
   start: 'run',
 };
 
-/** The stages that every pod passes in this order. Pods overlap, so a step of the pipeline ends with the last pod that passes it. */
+/** The stages that every pod passes, in order. Pods overlap, so a step ends when the last pod passes its stage. */
 const PIPELINE: readonly GroupKind[] = [
   'submit',
   'store',
@@ -71,7 +71,7 @@ const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
   autoscale: 'metrics',
   refused: 'timeout',
 };
-/** A shorter wait is not worth a step. */
+/** Shorter waits do not get a step. */
 const MIN_WAIT_US = 3_000_000;
 const MAX_REPEATS = 2;
 
@@ -136,7 +136,7 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
       case 'restart':
         return looping.has(key) ? undefined : type;
       case 'warning':
-        // A probe often fails once or twice while a program starts.
+        // Ignore probe failures of a pod that became ready without crashing, because probes often fail during startup.
         return ready.has(key) && !crashed.has(key) && params['reason'] === 'Unhealthy' ? undefined : type;
       case 'unschedulable':
         return placed.has(key) && params['why'] === 'claim' ? undefined : type;
@@ -183,7 +183,7 @@ function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Gr
   return [...groups, ...roundGroups];
 }
 
-/** Returns the steps for an episode's milestones, in the order of their ends. No two end at the same position. */
+/** Returns the steps for an episode's milestones, ordered by end position. No two end at the same position. */
 export function groupMilestones(milestones: readonly Milestone[], fromPosition: number): readonly Group[] {
   const groups = [...waitGroups(milestones)];
   const fired = new Map<MilestoneType, number>();
@@ -203,7 +203,7 @@ export function groupMilestones(milestones: readonly Milestone[], fromPosition: 
     }
   }
   const sorted = groups.toSorted((a, b) => a.toPosition - b.toPosition);
-  // If one message is two milestones, such as a start and an exit, keep the later one.
+  // If one message yields two milestones, such as a start and an exit, keep the later one.
   const distinct = sorted.filter(({ toPosition }, index) => toPosition > fromPosition && toPosition !== sorted[index + 1]?.toPosition);
   return distinct.map((group, index) => withTrailingWrites(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
 }

@@ -113,7 +113,7 @@ export function wavesOf(kernel: Kernel, { kind, members: all, toPosition }: Grou
 
 const MAX_EXCHANGE = 4;
 
-/** Draws a read or a connection, which has no milestones, by its first messages. */
+/** Draws a read or a connection from its first messages, because it has no milestones. */
 export function exchangeWaves(kernel: Kernel, messages: readonly TraceEntry[]): readonly (readonly Hop[])[] {
   const routes = new Map(messages.toReversed().map((entry) => [`${entry.from}>${entry.to}`, entry]));
   return messages

@@ -1,4 +1,4 @@
-// Lets the terminal run ahead of the story. The story is slow motion, and a command must never wait for it.
+// Lets the terminal run ahead of the story. The story plays in slow motion, and commands must not wait for it.
 import type { Session } from '../../sim/session.ts';
 import type { CommandLine, RunOutput } from '../../kubectl/messages.ts';
 import { isQuiet } from '../../protocol/index.ts';
@@ -34,12 +34,12 @@ export class LiveStory {
     const inputs = this.source.inputs();
     const given = inputs.at(-1);
     const output = this.isLive && given && frame?.inputIndex === inputs.length - 1 ? this.teller.previewOutput() : undefined;
-    // A command that follows the cluster, such as `get -w`, prints in step with the picture.
+    // Do not preview a streaming command such as `get -w`, whose output should stay in sync with the view.
     if (given && output && (output.exitCode !== undefined || !isQuiet(given.input))) this.previews.set(given, output);
     return frame;
   }
 
-  /** Describes the step that the playhead is in. The page asks when playback has stopped. */
+  /** Describes the step at the playhead. The page calls this when playback has stopped. */
   describe(): StoryStepAnswer {
     this.isPlaying = false;
     return { type: 'storyStep', frame: this.teller.move('stay'), position: this.session.position };
@@ -60,7 +60,7 @@ export class LiveStory {
     if (this.isLive && (input.type === 'kubectl' || input.type === 'kubectlType')) this.session.skipTo(this.teller.presentPosition());
   }
 
-  /** Answers a read-only command from where the earlier commands have taken effect, and lets the story play on. */
+  /** Runs a read-only command at the point where earlier commands have taken effect, without interrupting the story. */
   runReadOnly(line: CommandLine): ReadOnlyAnswer {
     const { session } = this;
     const position = this.isLive ? this.teller.presentPosition() : session.position;

@@ -68,7 +68,7 @@ export interface Milestone extends Finding {
   readonly entry: TraceEntry;
   readonly position: number;
   readonly burst: Burst;
-  /** When the previous milestone of the same object happened, or else when the episode began. */
+  /** The time of the same object's previous milestone, or else the start of the episode. */
   readonly sinceUs: number;
 }
 

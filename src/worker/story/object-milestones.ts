@@ -17,13 +17,13 @@ import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
 import type { Finding, MilestoneType } from './milestone.ts';
 import { podFinding, podUpdateFindings } from './pod-milestones.ts';
 
-/** Bookkeeping that only experts look at. */
+/** Internal bookkeeping kinds that the story omits. */
 const OMITTED_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'VolumeAttachment', 'CSINode', 'PersistentVolume', 'Lease']);
 /** Warning events that report a failure which no object's status shows. */
 const REPORTED_WARNINGS = new Set(['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'Unhealthy', 'ProvisioningFailed']);
 
 interface Writer {
-  /** The kind of actor. */
+  /** The kind of the actor that wrote the change. */
   readonly component: string;
   readonly request: ApiRequest | undefined;
 }

@@ -39,7 +39,7 @@ function storedPods(kernel: Kernel): readonly Pod[] {
 const workloadsOf = (pods: readonly Pod[]): readonly string[] => [...new Set(pods.map(workloadOf))];
 const isReady = (pod: Pod): boolean => isConditionTrue(pod.status?.conditions, 'Ready');
 
-/** Counts pods for a rollout that is too large to be told pod by pod. */
+/** Captions progress as pod counts, for a rollout that is too large to narrate pod by pod. */
 export function progressCaption(kernel: Kernel, milestones: readonly Milestone[]): Caption {
   const touched = new Set(milestones.map(({ workload }) => workload));
   const pods = storedPods(kernel).filter((pod) => touched.has(workloadOf(pod)));
@@ -47,7 +47,7 @@ export function progressCaption(kernel: Kernel, milestones: readonly Milestone[]
   return { code: pods.length > 0 ? 'progress' : 'busy', params, workloads: workloadsOf(pods) };
 }
 
-/** Returns the size of etcd if too few of its members can agree on a write. */
+/** Returns etcd's member counts if it has lost quorum. */
 export function lostQuorum({ etcd: { members } }: ComponentFacts): CaptionParams | undefined {
   const running = members.filter(({ role }) => role !== 'stopped').length;
   const needed = Math.floor(members.length / 2) + 1;
@@ -55,7 +55,7 @@ export function lostQuorum({ etcd: { members } }: ComponentFacts): CaptionParams
   return { members: members.length, needed };
 }
 
-/** @param output of the command that began the episode, if it was one */
+/** Describes how an episode ended. `output` belongs to the command that started it, if any. */
 export function outcomeOf(kernel: Kernel, milestones: readonly Milestone[], output: RunOutput | undefined): Outcome {
   const facts = componentFacts(kernel);
   const failure = commandFailure(facts, milestones, output);
@@ -173,7 +173,7 @@ function diagnose(kernel: Kernel, pod: Pod, milestones: readonly Milestone[]): O
 
 function podResult(pods: readonly Pod[], milestones: readonly Milestone[]): Outcome | undefined {
   const has = (...types: readonly MilestoneType[]): boolean => milestones.some(({ type }) => types.includes(type));
-  // An object such as a Service may share its name with a workload that nothing happened to.
+  // Require a fault or pod milestone, because an object such as a Service may share its name with an unaffected workload.
   if (!milestones.some(({ type, key }) => type === 'fault' || key.startsWith('pods/'))) return undefined;
   const leaving = pods.filter(({ metadata }) => metadata.deletionTimestamp);
   const running = pods.filter((pod) => !pod.metadata.deletionTimestamp && isReady(pod));
@@ -192,7 +192,7 @@ function podResult(pods: readonly Pod[], milestones: readonly Milestone[]): Outc
   return isUpdate ? say('doneUpdated', running, { image: [...images][0] ?? '' }) : say('doneRunning', running);
 }
 
-/** Finds a Service that the user just stored and that ended without a ready pod. */
+/** Finds a Service that the user just applied and that has no ready pod. */
 function emptyService(milestones: readonly Milestone[]): Outcome | undefined {
   const latest = new Map(milestones.filter(({ type }) => type === 'endpoints').map(({ key, params }) => [key, params]));
   const empty = milestones.find(({ type, key }) => type === 'store' && latest.get(key)?.['ready'] === 0);

@@ -1,4 +1,4 @@
-// Splits the milestones of an episode where the same lifecycle begins again, so that each part can be grouped on its own.
+// Splits an episode's milestones wherever the pod lifecycle starts again, so that each part can be grouped separately.
 import type { Milestone, MilestoneType } from './milestone.ts';
 
 /** Milestones at which a component acts on its own, long after the user's action. */
@@ -39,7 +39,7 @@ export function splitPhases(milestones: readonly Milestone[]): readonly (readonl
   return phases;
 }
 
-/** Whether a controller may be waiting for this before it touches the next pod. */
+/** Whether a controller may be waiting for this milestone before it handles the next pod. */
 export function unblocksController({ type, params }: Milestone): boolean {
   return params['owner'] === 'Job' ? type === 'complete' || type === 'crash' : type === 'ready';
 }
@@ -49,7 +49,7 @@ export const isPodChange = ({ type }: Milestone): boolean => type === 'create' |
 export interface Rounds {
   /** The milestones that are shown stage by stage. */
   readonly head: readonly Milestone[];
-  /** The repetitions that follow, a few to a round. Each begins with a pod that unblocks its controller. */
+  /** The later repetitions, grouped into rounds. Each round begins with a pod that unblocks its controller. */
   readonly rounds: readonly (readonly Milestone[])[];
   /** Pods that finish terminating during or after the rounds. */
   readonly gone: readonly Milestone[];
@@ -68,7 +68,7 @@ export function splitRounds(phase: readonly Milestone[]): Rounds {
   for (const milestone of phase) {
     const { type, workload, position } = milestone;
     if (unblocksController(milestone) && position < (lastChange.get(workload) ?? 0)) repeating.add(workload);
-    // Volumes and claims do not name their workload.
+    // Volumes and claims do not name their workload, so treat them as repeating if any workload repeats.
     const repeats =
       repeating.has(workload) || (repeating.size > 0 && (type === 'volume' || type === 'provision' || type === 'createObject'));
     (repeats && !NEVER_FOLDED.has(type) ? tail : head).push(milestone);

@@ -1,4 +1,4 @@
-// The seven documented steps of a deployment, and how far a story has come along them.
+// Tracks a story's progress through the seven documented steps of a deployment.
 import { RAIL_STAGES } from '../../protocol/index.ts';
 import type { Rail, RailStage, RailState } from '../../protocol/index.ts';
 import type { Group } from './groups.ts';
@@ -79,7 +79,7 @@ export function failureOf({ kind, members, wait }: Group): Rail['failure'] {
   return stage && reason ? { stage, reason } : undefined;
 }
 
-/** @param passed the stages of the earlier steps */
+/** Computes the state of each stage. `passed` holds the stages of the earlier steps. */
 export function railOf(passed: readonly RailStage[], active: readonly RailStage[], failure: Rail['failure']): Rail {
   const stateOf = (stage: RailStage): RailState => {
     if (stage === failure?.stage) return 'failed';

@@ -14,7 +14,7 @@ const USER_AGENT = 'parity/1.0';
 const ADMIN_TOKEN = 'admin-token';
 const WATCH_STEP_US = 10_000;
 const WATCH_MS = 3000;
-/** Ages in a few answers count from here. */
+/** The reference time for the ages in some responses. */
 const RECORDED_US = parseTime('2026-11-20T12:00:00Z') ?? 0;
 
 export interface Difference {

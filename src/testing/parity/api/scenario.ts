@@ -1,4 +1,4 @@
-// The format of recorded exchanges: requests to a real API server, and what it answered.
+// The format of recorded exchanges: requests to a real API server, and its responses.
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
@@ -10,7 +10,7 @@ export interface RecordedRequest {
   readonly as?: { readonly user: string; readonly groups?: readonly string[]; readonly uid?: string };
   /** '' sends an anonymous request. If absent, the administrator's token is used. */
   readonly token?: string;
-  /** JSON, or text that is sent as it is; with `${variables}`. */
+  /** JSON, or text that is sent verbatim. May contain `${variables}`. */
   readonly body?: unknown;
 }
 
@@ -30,9 +30,9 @@ export interface Step {
   /** How long the recorder waited before the request, to let the API server's internal controllers run. */
   readonly settleMs?: number;
   readonly watch?: { readonly events: number; readonly timeoutMs?: number };
-  /** Variables that the answer sets, by their paths in it. */
+  /** The variables to capture from the response, with their paths. */
   readonly capture?: Readonly<Record<string, string>>;
-  /** Paths of which only the presence is compared. */
+  /** The paths that are compared only for presence. */
   readonly ignore?: readonly string[];
   readonly keepManagedFields?: boolean;
   /** The real server lists such errors in random order. */

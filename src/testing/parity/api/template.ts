@@ -45,7 +45,7 @@ function patternOf(template: string): Pattern | undefined {
   return pattern;
 }
 
-/** Compares answers of one scenario with their templates, and remembers what the numbered tokens stand for. */
+/** Compares one scenario's responses with their templates, and remembers the values of the numbered tokens. */
 export class Comparison {
   private readonly values = new Map<string, string>();
   private readonly tokens = new Map<string, string>();
@@ -106,7 +106,7 @@ function short(value: unknown): string {
   return text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text;
 }
 
-/** Groups of custom resources that other scenarios make: left out of discovery, so that scenarios don't depend on each other. */
+/** Matches the custom resource groups that scenarios create. They are removed from discovery, so that scenarios stay independent. */
 const SCENARIO_GROUP = /\.example\.com(\/|$)/;
 
 /**

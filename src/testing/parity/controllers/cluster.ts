@@ -68,7 +68,7 @@ function options(kcmFlags: readonly string[]): Readonly<Record<string, string>> 
   return { ...RECORDED_FLAGS, ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])) };
 }
 
-/** Booted control planes by seed and flags. A copy of one costs far less than a boot. */
+/** Booted control planes, keyed by seed and flags. Copying one is much faster than booting. */
 const booted = new Map<string, Kernel>();
 
 /** Drives the kernel on behalf of a scenario, which runs outside of virtual time. */
@@ -120,7 +120,7 @@ export class Cluster {
     return this.kernel.stateOf(FAKE_KUBELET) as FakeKubeletState;
   }
 
-  /** Runs on, event by event, until the condition holds; false if it does not within `limitMs`. */
+  /** Runs event by event until the condition holds. Returns false if it does not hold within `limitMs`. */
   until(condition: () => boolean, limitMs: number): boolean {
     const limitUs = this.kernel.nowUs + limitMs * MS;
     const lastEvent = this.kernel.delivered + EVENT_BUDGET;

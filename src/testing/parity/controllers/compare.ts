@@ -67,7 +67,7 @@ function isSubsequence(part: Sequence, whole: Sequence): boolean {
 
 const NOTHING_IGNORED: ReadonlySet<string> = new Set();
 
-/** The first place where two values differ; `<varies>` in the expected one stands for anything. */
+/** Finds the first difference between two values. `<varies>` in the expected value matches anything. */
 export function firstDifference(
   want: unknown,
   got: unknown,
@@ -191,7 +191,7 @@ function compareOrder({ expect: { order, orderNodes, orderVariants } }: Scenario
   const anonymousGot = anonymous(got);
   if (order) {
     if (equal(order, got) || equal(order, anonymousGot)) return EXACT;
-    // Which of several equal pods is taken is random in a real cluster.
+    // A real cluster picks randomly among equal pods, so compare without their names.
     return equal(anonymous(order), anonymousGot) ? passed('variant') : failed(sequenceDifference(order, got));
   }
   if (!orderVariants || orderVariants.some((variant) => equal(variant, anonymousGot))) return passed(orderVariants ? 'variant' : 'exact');

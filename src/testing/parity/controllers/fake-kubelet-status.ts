@@ -24,7 +24,7 @@ export interface PodState {
   gone: boolean;
 }
 
-/** How a status write differs from the plain running one. */
+/** The ways in which a status differs from that of a normally running pod. */
 export interface Situation {
   /** The container waits, with this reason, before its first start. */
   readonly creating?: string;
@@ -53,7 +53,7 @@ export function nodeConditions(time: string): readonly Plain[] {
   ];
 }
 
-/** The Node that registers; `index` counts nodes from 1. */
+/** Builds the Node object to register. `index` is 1-based. */
 export function nodeObject(spec: NodeSpec, index: number, time: string): Plain {
   const capacity = {
     cpu: spec.cpu ?? '4',
@@ -143,7 +143,7 @@ function terminated(state: PodState, exitCode: number, time: string): Plain {
   };
 }
 
-/** The status of a pod in a situation; `unixUs` is now. */
+/** Builds the status of a pod in a situation. `unixUs` is the current time. */
 export function podStatus(pod: Pod, state: PodState, nodeIndex: number, situation: Situation, unixUs: number): Plain {
   const time = formatTime(unixUs);
   const phase = phaseOf(situation);

@@ -1,6 +1,6 @@
-// The fake kubelet of the recordings as an actor: many nodes, one watch of pods, no events. Its transitions (running, ready,
-// unready, exit, restart, terminated, deleted) of all nodes go through one queue in order of due time, with a gap between
-// two of them, so that controllers see them one at a time. Annotations `kubelet.golden/…` of a pod choose its behaviour.
+// The fake kubelet of the recordings as an actor. It serves many nodes with one pod watch, and emits no events. All pod transitions go
+// through one queue in order of due time, with a gap between them, so that controllers see them one at a time. A pod's `kubelet.golden/…`
+// annotations control its behaviour.
 import { formatMicroTime, formatTime } from '../../../base/time.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { LEASES, NODES, PODS } from '../../../sim/api/resources.ts';
@@ -63,7 +63,7 @@ export interface FakeKubeletState {
   seen: Map<string, Pod>;
   /** Ordered by due time, then by arrival. */
   queue: Transition[];
-  /** When the last transition was done; the next waits for the gap after it. */
+  /** The time of the last transition. The next one waits for a minimum gap after it. */
   lastUs: number;
   arrivals: number;
   busy: boolean;
@@ -479,7 +479,7 @@ function adoptPod(state: FakeKubeletState, pod: Pod, uid: string, ctx: Context):
   return local;
 }
 
-/** Outside of the queue: Pending with ContainerCreating is written as soon as the pod is bound. */
+/** Writes Pending with ContainerCreating as soon as the pod is bound, bypassing the queue. */
 function create(state: FakeKubeletState, local: PodState, pod: Pod, ctx: Context): void {
   local.state = 'creating';
   write(state, local, pod, { creating: 'ContainerCreating' }, FORGET, ctx);

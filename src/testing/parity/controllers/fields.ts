@@ -37,7 +37,7 @@ interface ConditionLine {
 type Conditioned = { readonly status?: { readonly conditions?: readonly ConditionLine[] } };
 
 const REVISION = 'deployment.kubernetes.io/revision';
-/** Conditions of pods that say nothing beyond phase and Ready. */
+/** Pod conditions that add nothing to the phase and Ready. */
 const REDUNDANT_CONDITIONS = ['Initialized', 'PodReadyToStart', 'ContainersReady'];
 
 function conditions(object: Conditioned): readonly string[] {

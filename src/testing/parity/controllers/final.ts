@@ -89,7 +89,7 @@ const TIDY: Readonly<Record<string, (object: Mutable) => void>> = {
   },
 };
 
-/** Capacity, addresses and system information of nodes are the fake kubelet's own: only the rest is compared. */
+/** Returns the compared part of a Node. Omits capacity, addresses and system information, which the fake kubelet invents. */
 function finalNode(object: Mutable): Plain {
   const { name, labels, annotations } = child(object, 'metadata') ?? {};
   return {
@@ -109,7 +109,7 @@ export function finalObject(plural: string, object: ApiObject, names: Names): Pl
   return result;
 }
 
-/** Sorts equal-named objects by what they contain; the node decides last. */
+/** Returns a key that sorts objects with equal names by their content, and then by node. */
 export function contentKey(object: Plain): string {
   const whole = canonicalJson(object);
   return whole.replace(/"(nodeName|hostIP)":"[^"]*",?/g, '') + whole;

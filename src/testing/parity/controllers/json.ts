@@ -1,4 +1,4 @@
-// Plain JSON without knowing its kind: recordings are compared as text with sorted keys.
+// Helpers for untyped JSON. Recordings are compared as text with sorted keys.
 import { isObject } from '../../../base/is-object.ts';
 
 export type Plain = { readonly [key: string]: unknown };
@@ -14,7 +14,7 @@ export function sorted(value: unknown): unknown {
   );
 }
 
-/** Text that is the same for equal values, whatever the order of their keys; members that are undefined don't count. */
+/** Serializes a value so that equal values give equal text, ignoring key order and undefined members. */
 export function canonicalJson(value: unknown): string {
   return JSON.stringify(sorted(value)) ?? 'undefined';
 }

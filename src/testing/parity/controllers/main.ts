@@ -34,7 +34,7 @@ function describeSection({ name, failures }: Section): string {
   return [`     ${name} (${failures.length})`, ...shown.map((failure) => `       ${failure}`)].join('\n');
 }
 
-/** Plays one scenario and prints its verdict; the sections that failed. */
+/** Plays one scenario, prints its verdict, and returns the sections that failed. */
 function check(scenario: Scenario): readonly string[] {
   const { id, slug } = scenario;
   try {

@@ -13,13 +13,13 @@ const REJECTED_POD = /(pods ")([a-z0-9.<>-]+)-[bcdfghjklmnpqrstvwxz2456789]{5}("
 const trimDash = (generateName: string): string => generateName.replace(/-$/, '');
 const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
 
-/** The node that a daemon pod is for: named by its affinity before it is bound. */
+/** Returns a daemon pod's node. Before the pod is bound, its node affinity names it. */
 function daemonNode(pod: Pod): string | undefined {
   const terms = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
   return terms?.[0]?.matchFields?.[0]?.values?.[0] ?? pod.spec?.nodeName;
 }
 
-/** Names of one run. Learns from the whole log first; `text` and `deep` then replace. */
+/** The placeholders of one run. It first learns names from the whole log. `text` and `deep` then replace them. */
 export class Names {
   private readonly placeholders = new Map<string, string>();
   private readonly hashes = new Map<string, string>();
@@ -49,7 +49,7 @@ export class Names {
     return named.replace(REJECTED_POD, '$1$2-<p>$3');
   }
 
-  /** Replaces in all keys and texts of a value. */
+  /** Replaces known names in all keys and strings of a value. */
   deep(value: unknown): unknown {
     if (typeof value === 'string') return this.text(value);
     if (Array.isArray(value)) return value.map((member) => this.deep(member));

@@ -1,4 +1,4 @@
-// From the watch log of one run to a recording that can be compared with those of real runs.
+// Converts the watch log of one run to a recording that can be compared with those of real runs.
 import { by } from '../../../base/order.ts';
 import { isConditionTrue } from '../../../sim/api/conditions.ts';
 import type { Event, Pod } from '../../../sim/api/generated/types.ts';
@@ -51,7 +51,7 @@ function isAboutCluster({ involvedObject }: Event, namespace: string, include: I
   return involvedObject.kind === 'PersistentVolume' && include.pv === true && (involvedObject.name ?? '').startsWith(namespace);
 }
 
-/** Objects that are watched (for names, for events) but are no part of the recording. */
+/** Whether an object is watched only for its name or events, and omitted from the recording. */
 function isLeftOut({ plural, object }: LogEntry, include: Include): boolean {
   const { name } = object.metadata;
   if (plural === 'events' || include.omit?.includes(plural)) return true;
@@ -163,7 +163,7 @@ function trajectory(trajectories: ReadonlyMap<string, unknown[]>): Record<string
   return Object.fromEntries(included.map(([key, sequence]) => [key, rewrite(sequence, withoutNumbers)]));
 }
 
-/** Artefacts of recording on a cluster whose nodes were made for each scenario. */
+/** Whether an event is an artefact of creating new nodes for each recorded scenario. */
 function isArtefact({ involvedObject, reason }: Event, initialNodes: ReadonlySet<string>, goneNodes: ReadonlySet<string>): boolean {
   if (involvedObject.kind !== 'Node') return false;
   const name = involvedObject.name ?? '';

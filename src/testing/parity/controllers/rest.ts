@@ -1,4 +1,4 @@
-// From a recorded HTTP request to the request that the simulated API server takes.
+// Converts a recorded HTTP request to a request for the simulated API server.
 import type { PatchType, RequestOptions, RequestVerb } from '../../../sim/wire/api.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
 import type { RecordedRequest } from './scenario.ts';
@@ -19,7 +19,7 @@ const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
   'application/apply-patch+yaml': 'apply',
 };
 
-/** `/apis/apps/v1/namespaces/x/deployments/web/scale`; the namespaces themselves are a resource too. */
+/** Parses a path such as `/apis/apps/v1/namespaces/x/deployments/web/scale`, or the path of a namespace itself. */
 function targetOf(path: string): Target {
   const [prefix, ...rest] = path.split('/').filter((part) => part !== '');
   const group = prefix === 'apis' ? (rest.shift() ?? '') : '';

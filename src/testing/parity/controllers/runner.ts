@@ -12,7 +12,7 @@ import type { LogEntry, Ref, Scenario, Step, Wait } from './scenario.ts';
 import { fulfils } from './where.ts';
 
 export interface Played extends Run {
-  /** Steps that went differently from the recording: refused requests, waits that timed out. */
+  /** The steps that differed from the recording: rejected requests, and waits that timed out. */
   readonly problems: readonly string[];
 }
 

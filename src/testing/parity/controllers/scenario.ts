@@ -37,7 +37,7 @@ export interface RecordedResponse {
   readonly causes?: unknown;
 }
 
-/** A path like `status.conditions[type=Ready].status` to the value it must have, or to a condition such as {gte: 2}. */
+/** Maps a path such as `status.conditions[type=Ready].status` to its required value, or to a condition such as {gte: 2}. */
 export type Where = Readonly<Record<string, unknown>>;
 type Labels = Readonly<Record<string, string>>;
 
@@ -55,7 +55,7 @@ export interface Wait {
   readonly timeoutMs?: number;
 }
 
-/** Names an object for later steps: the index-th of those that match, by creation unless `sort` is name. */
+/** Names an object for later steps: the match at `index`, sorted by creation unless `sort` is name. */
 export interface Ref {
   readonly as: string;
   readonly resource: string;
@@ -178,13 +178,13 @@ export interface Scenario {
   readonly namespace: string;
   readonly cluster: {
     readonly profile: string;
-    /** `--node-monitor-period=1s` … */
+    /** The kube-controller-manager flags, such as `--node-monitor-period=1s`. */
     readonly kcmFlags: readonly string[];
     readonly kubelet: KubeletTiming;
     readonly nodes: readonly NodeSpec[];
     readonly metricsAPI?: boolean;
   };
-  /** Whether the scenario determines the nodes; else the scheduler was free to choose among equal ones. */
+  /** Whether the scenario determines pod placement. Otherwise the scheduler could choose among equal nodes. */
   readonly nodesMatter: boolean;
   readonly include: Include;
   readonly steps: readonly Step[];

@@ -1,4 +1,4 @@
-// The conditions by which scenarios wait for objects and name them.
+// The conditions that scenarios use to wait for and select objects.
 import { isObject } from '../../../base/is-object.ts';
 import type { Plain } from './json.ts';
 import type { Where } from './scenario.ts';

@@ -77,7 +77,7 @@ const EXACT_EXPLAINS: readonly string[] = ['08', '09', '11', '12', '13', '15', '
 /** These sort more than a dozen rows with equal keys. Go's sort shuffles such rows and ours keeps their order, so only the rows are compared. */
 const SORTED_WITH_TIES: readonly string[] = ['get-flags-20', 'get-flags-25', 'events-10'];
 
-/** Returns the parts to compare of what was printed and of what was recorded. */
+/** Returns the comparable parts of the actual and the recorded output. */
 function comparable(printed: Printed, recording: Recording): readonly [unknown, unknown] {
   const rules: Recording = SORTED_WITH_TIES.includes(recording.id) ? { ...recording, normalize: ['sortlines'] } : recording;
   if (recording.digest === undefined) return [view(printed, rules), view(recording, rules)];

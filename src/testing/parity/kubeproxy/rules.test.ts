@@ -78,7 +78,7 @@ function reached(source: NetworkSource, host: string, port: number): readonly st
 
 const REFUSALS: Readonly<Record<string, string>> = { REJECT: 'refused', DROP: 'lost' };
 
-/** Follows the jumps from a chain to the addresses that they end at. */
+/** Follows the jumps from a chain to their destination addresses. */
 function endsOf(target: string, rules: readonly string[]): readonly string[] {
   if (target in REFUSALS) return [REFUSALS[target] ?? ''];
   return rules

@@ -18,7 +18,7 @@ function difference(part: string, real: string, simulated: string): readonly Dif
   return [{ part, patch: lines.slice(HEADER_LINES).join('\n').trimEnd() }];
 }
 
-/** A drain handles all pods concurrently, so its reasons for refusing pods come in any order. */
+/** Sorts a drain's rejection messages, which come in any order because it handles pods concurrently. */
 const inOrder = (text: string): string =>
   text
     .split(/\n|; |, |[[\]]|Warning: /)

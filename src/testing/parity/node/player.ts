@@ -9,7 +9,7 @@ import { normaliseOutput } from './output.ts';
 import { words } from './scenario.ts';
 import type { Output, Recording, Scenario, Step } from './scenario.ts';
 
-/** A cluster with one node, `node-1`, or a second one, as a scenario needs it. */
+/** A cluster with the node `node-1`, and a second node if the scenario needs one. */
 export interface Driver {
   kubectl(args: readonly string[], stdin: string): Promise<Omit<Output, 'command'>>;
   /** Takes a machine's name followed by the command to run there. */
@@ -21,13 +21,13 @@ export interface Driver {
   until(isReached: () => boolean, seconds: number): Promise<boolean>;
   /** Waits for the watches to catch up. */
   settle?(): Promise<void>;
-  /** Everything that watches of pods and events have brought, in order. */
+  /** All events from the pod and Event watches, in order. */
   readonly seen: readonly ObservedEvent[];
 }
 
 const LIMIT_S = 120;
 
-/** The pod as the last event of the watch shows it; undefined once it is gone. */
+/** Returns the pod from its latest watch event, or undefined if it was deleted. */
 function podOf(seen: readonly ObservedEvent[], name: string): ApiObject | undefined {
   const last = seen.findLast(({ object }) => object.kind === 'Pod' && object.metadata.name === name);
   return last?.type === 'DELETED' ? undefined : last?.object;
@@ -54,7 +54,7 @@ async function perform(driver: Driver, namespace: string, step: Step, outputs: O
   }
 }
 
-/** The namespace of the scenario exists already. */
+/** Plays a scenario. Its namespace must already exist. */
 export async function play(driver: Driver, { name, steps, pods, isAboutOutput }: Scenario): Promise<Recording> {
   const outputs: Output[] = [];
   for (const step of steps) await perform(driver, name, step, outputs);

@@ -3,11 +3,11 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import type { Where } from '../controllers/scenario.ts';
 
-/** Exactly one of `apply`, `kubectl`, `until`, `sleep`, `ssh` and `power` says what to do. */
+/** Exactly one of `apply`, `kubectl`, `until`, `sleep`, `ssh` and `power` must be set. */
 export interface Step {
   /** Manifests for `kubectl apply -f`. */
   readonly apply?: string;
-  /** A command line without `kubectl`; single quotes hold words together. Its output is compared. */
+  /** A command line without `kubectl`. Single quotes group words. Its output is compared. */
   readonly kubectl?: string;
   /** The command's stdin, for `-i`. */
   readonly stdin?: string;
@@ -16,12 +16,12 @@ export interface Step {
   readonly sleep?: number;
   /** A command on a machine: `node-2 systemctl stop kubelet`. */
   readonly ssh?: string;
-  /** Switches a machine: `node-2 off`. */
+  /** Powers a machine on or off: `node-2 off`. */
   readonly power?: string;
 }
 
 export interface Scenario {
-  /** Also the namespace: letters, digits, dashes. */
+  /** Also used as the namespace, so it may contain only letters, digits and dashes. */
   readonly name: string;
   readonly steps: readonly Step[];
   /** Omits pod states from the comparison. The pods only need to run, and other scenarios cover their startup. */
@@ -49,13 +49,13 @@ export interface Recording {
   readonly outputs: readonly Output[];
   /** The states of each pod and of the second node. Each state lists only the facts that changed. */
   readonly pods: Readonly<Record<string, readonly (readonly string[])[]>>;
-  /** By object, in the order in which they came first. */
+  /** Keyed by object, in order of first occurrence. */
   readonly events: Readonly<Record<string, readonly string[]>>;
 }
 
 const SCENARIOS = new URL('scenarios/', import.meta.url);
 
-/** All scenarios; a file holds those of one topic. */
+/** Loads all scenarios. Each file holds one topic. */
 export function loadScenarios(): readonly Scenario[] {
   const files = readdirSync(SCENARIOS).filter((name) => name.endsWith('.yaml'));
   return files.sort().flatMap((name) => {
@@ -71,7 +71,7 @@ export function readRecording(name: string): Recording {
   return JSON.parse(readFileSync(recordingOf(name), 'utf8')) as Recording;
 }
 
-/** `exec app -- sh -c 'exit 3'` → its words. */
+/** Splits a command such as `exec app -- sh -c 'exit 3'` into words. */
 export function words(command: string): readonly string[] {
   return [...command.matchAll(/'([^']*)'|\S+/g)].map(([whole, quoted]) => quoted ?? whole);
 }

@@ -24,14 +24,14 @@ const FILE = 'STDIN';
 const MACHINE = { name: 'node-1', cpu: '2', memory: '24683716Ki', pods: 110, zone: '' };
 const SECOND: MachineSpec = { ...MACHINE, name: 'node-2', taints: [{ key: 'only', value: 'nodes', effect: 'NoSchedule' }] };
 
-/** Images that scenarios find on the node; the real one had them from earlier scenarios. */
+/** The images that are already on the node. The real node had them from earlier scenarios. */
 const PRESENT = ['busybox:1.36', 'nginx:1.27'];
 const pulls = (node: string): string => `apiVersion: v1
 kind: Pod
 metadata: {name: pulls-${node}, namespace: default}
 spec: {nodeName: ${node}, containers: [${PRESENT.map((image, i) => `{name: c${i}, image: "${image}", command: [sleep, "1"]}`).join()}], restartPolicy: Never}`;
 
-/** Booted clusters by their number of nodes. A copy of one costs far less than a boot. */
+/** Booted clusters, keyed by node count. Copying one is much faster than booting. */
 const booted = new Map<number, Kernel>();
 
 export class SimulatedCluster implements Driver {

@@ -46,7 +46,7 @@ export class ClusterReader {
     return byUid.get(uid) ?? [];
   }
 
-  /** Lists the objects of a resource that one of the owners owns. */
+  /** Lists the objects of a resource that are owned by any of `owners`. */
   ownedBy(owners: readonly ApiObject[], resource: string): readonly ApiObject[] {
     const uids = new Set(owners.map(({ metadata }) => metadata.uid));
     return this.list(resource, owners[0]?.metadata.namespace).filter(({ metadata }) =>

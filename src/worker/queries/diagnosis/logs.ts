@@ -14,7 +14,7 @@ export function containerStatuses({ status }: Pod): readonly ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? []), ...(status?.ephemeralContainerStatuses ?? [])];
 }
 
-/** Reads the log of a container instance from its node, or says why it cannot be read. */
+/** Reads the log of a container instance from its node, or returns the reason why it is unavailable. */
 export function readLog(
   { kernel, unixUs }: ClusterReader,
   pod: Pod,
@@ -26,7 +26,7 @@ export function readLog(
   return peekLog(runtime, containerID.replace('containerd://', ''), unixUs) ?? 'removed';
 }
 
-/** Picks the init container that holds the pod up, or else the container that kubectl would. */
+/** Picks the init container that is blocking the pod, or else kubectl's default container. */
 function defaultContainer({ metadata, spec, status }: Pod, names: readonly string[]): string {
   const blocking = status?.phase === 'Running' ? undefined : status?.initContainerStatuses?.find(({ ready }) => !ready)?.name;
   const annotated = names.find((name) => name === metadata.annotations?.[DEFAULT_CONTAINER]);

@@ -1,4 +1,4 @@
-// Derives what is wrong with an object of any kind.
+// Diagnoses the problems of an object of any kind.
 import { editDistance } from '../../../base/edit-distance.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { Problem } from '../../../protocol/diagnosis.ts';
@@ -18,13 +18,13 @@ interface Condition {
   readonly message?: string;
 }
 
-/** The fields that workloads share, as far as each has them. */
+/** The fields common to workloads. Not every kind has all of them. */
 interface Workload extends ApiObject {
   readonly spec?: { readonly replicas?: number };
   readonly status?: { readonly conditions?: unknown; readonly desiredNumberScheduled?: number; readonly active?: number };
 }
 
-/** Conditions that mean trouble when they are False, by convention. */
+/** By convention, these conditions indicate a problem when they are False. */
 const HEALTH_CONDITIONS = new Set(['Ready', 'Progressing', 'AbleToScale', 'ScalingActive', 'Accepted', 'Programmed', 'Established']);
 
 export function objectProblems(cluster: ClusterReader, object: ApiObject): readonly Problem[] {
@@ -53,7 +53,7 @@ function problemsByKind(cluster: ClusterReader, object: ApiObject): readonly Pro
   }
 }
 
-/** A custom resource may hold anything under `status.conditions`. */
+/** Reads the conditions defensively, because a custom resource may hold anything under `status.conditions`. */
 function conditionsOf(object: ApiObject): readonly Condition[] {
   const conditions = (object as Workload).status?.conditions;
   return Array.isArray(conditions) ? (conditions as readonly (Condition | null)[]).filter((each) => each !== null) : [];
@@ -68,7 +68,7 @@ function conditionProblems(object: ApiObject): readonly Problem[] {
 function workloadProblems(cluster: ClusterReader, object: ApiObject): readonly Problem[] {
   const conditions = conditionsOf(object);
   if (object.kind === 'Job' && isConditionTrue(conditions, 'Complete')) return [];
-  // Only a CronJob's latest run says whether it works now.
+  // Check only a CronJob's latest Job, because earlier runs do not reflect its current health.
   const latestJob = object.kind === 'CronJob' && cluster.ownedBy([object], 'jobs').toSorted((a, b) => createdUs(b) - createdUs(a))[0];
   if (latestJob) return workloadProblems(cluster, latestJob);
   const failed = object.kind === 'Job' && conditions.find(({ type, status }) => type === 'Failed' && status === 'True');
@@ -85,7 +85,7 @@ function workloadProblems(cluster: ClusterReader, object: ApiObject): readonly P
 
 const createdUs = ({ metadata }: ApiObject): number => parseTime(metadata.creationTimestamp ?? '') ?? 0;
 
-/** Returns the API server's reason for refusing a controller's pods, as long as pods are lacking. */
+/** Returns the API server's reason for rejecting a controller's pods, while the controller is still missing pods. */
 function creationFailure(cluster: ClusterReader, controller: Workload): string | undefined {
   const conditions = conditionsOf(controller);
   if (controller.kind.startsWith('Replica')) return findCondition(conditions, 'ReplicaFailure')?.message;
@@ -142,7 +142,7 @@ function serviceProblems(cluster: ClusterReader, { metadata, spec }: Service): r
   );
 }
 
-/** Replaces each label of the selector with the most similar one of a pod, and returns the result that changes least. */
+/** Finds the pod labels that are closest to a selector, by replacing each of its labels with a pod's most similar one. */
 function nearestLabels(selector: Labels, pods: readonly Pod[]): string | undefined {
   const wanted = formatLabels(selector).split(', ');
   const nearest = (text: string, candidates: readonly string[]): string | undefined =>
