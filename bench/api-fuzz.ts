@@ -6,7 +6,7 @@ import type { Benchmark } from './lib.ts';
 const SEED = 7;
 const REQUESTS = 100_000;
 
-/** Problems found; the first ones are printed. The seed can be set: FUZZ_SEED=8. */
+/** Returns the number of problems found, and prints the first few. Set the seed with FUZZ_SEED=8. */
 function problems(): number {
   const { problems: found } = fuzz(
     Number(process.env['FUZZ_SEED'] ?? SEED),

@@ -65,7 +65,7 @@ class Load {
   failures = 0;
   private readonly connections: readonly Connection[];
   private readonly watches: WatchStream[] = [];
-  /** Writes that were answered, by namespace. */
+  /** The number of completed writes, by namespace. */
   private readonly written = Array.from({ length: NAMESPACES }, () => 0);
   private sent = 0;
   private readonly port: number;
@@ -103,7 +103,7 @@ class Load {
     );
   }
 
-  /** Sends requests at a fixed rate, whether or not the server keeps up. Returns the wall-clock ms until all were answered. */
+  /** Sends requests at a fixed rate, whether or not the server keeps up. Returns the wall-clock ms until the last response. */
   async run(seconds: number): Promise<number> {
     const startMs = performance.now();
     const total = seconds * SENT_PER_SECOND;

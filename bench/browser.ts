@@ -23,7 +23,7 @@ const FLAGS = [
   '--disable-sync',
 ];
 
-/** Builds and serves the page, opens a browser, and gives both to `work`. */
+/** Builds and serves the page, then calls `work` with a browser and the URL. */
 export async function withBrowser(work: (browser: Browser, url: string) => Promise<number>): Promise<number> {
   await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
   const server = await preview({ logLevel: 'error', build: { outDir: OUT_DIR }, preview: { host: '127.0.0.1', port: 0 } });
@@ -70,7 +70,7 @@ export function firstViewSeconds(): Promise<number> {
 
 const EDITOR = /Monaco/;
 
-/** KiB of the scripts that the page asks for before it asks for the editor; the simulator's worker loads beside the page. */
+/** Measures the KiB of scripts that the page requests before the editor. The simulator's worker loads in parallel. */
 export function pageScriptKiB(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
@@ -94,7 +94,7 @@ export function pageScriptKiB(): Promise<number> {
   });
 }
 
-/** Returns the bytes of the editor that an embed has downloaded by the time `ready` is on screen and for a while after. */
+/** Returns the bytes of editor code that an embed downloads until shortly after `ready` appears. */
 async function editorBytes(browser: Browser, url: string, ready: string): Promise<number> {
   const page = await browser.newPage({ viewport: VIEWPORT });
   const bodies: Promise<Buffer>[] = [];
@@ -111,7 +111,7 @@ async function editorBytes(browser: Browser, url: string, ready: string): Promis
   return bytes;
 }
 
-/** Compares the editor's download in an embed that shows the terminal with that in one that shows the editor. */
+/** Compares the editor code downloaded by a terminal embed with that downloaded by an editor embed. */
 export function embedEditorShare(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const shown = await editorBytes(browser, `${url}?embed=1&panels=editor`, '[data-testid=monaco-editor]');
@@ -159,7 +159,7 @@ spec:
           requests: { cpu: 10m, memory: 16Mi }
 `;
 
-/** The 95th percentile of a frame's time while the first file is rolled out at the usual pace on three nodes. */
+/** Measures the 95th percentile frame time while the first file is rolled out on three nodes at the default speed. */
 export function defaultSceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
@@ -174,7 +174,7 @@ const NODES = 100;
 const PODS = 1000;
 const MORE_PODS = 20;
 
-/** The same with 1,000 running pods on 100 nodes, while a few more are created. */
+/** Measures the 95th percentile frame time with 1,000 running pods on 100 nodes, while a few more are created. */
 export function busySceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });

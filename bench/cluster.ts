@@ -1,4 +1,4 @@
-// From the apply of a Deployment to all of its pods Ready: the whole cluster in virtual time, with the trace on.
+// Measures a rollout from applying a Deployment until all its pods are Ready, with the whole cluster running and tracing on.
 import { cpuSeconds } from './lib.ts';
 import type { Benchmark, Derived } from './lib.ts';
 import { MeasuredCluster } from './world.ts';
@@ -13,8 +13,8 @@ const WARM_UP_RUNS = 20;
 const WARM_RUNS = 10;
 
 /**
- * Warms up first, because JIT compilation dominates a small first rollout and a page in use is past it. Takes the best of several runs,
- * because garbage collection of earlier clusters sometimes slows one down.
+ * Measures a rollout after a warm-up, because JIT compilation would dominate a small first run. Takes the best of several runs, because
+ * garbage collection sometimes slows one down.
  */
 async function rollOutWarm(replicas: number, nodes: number): Promise<number> {
   for (let i = 0; i < WARM_UP_RUNS; i++) await rollOut(replicas, nodes);

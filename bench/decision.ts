@@ -50,7 +50,7 @@ function timeRequestChange(millicores: number): Promise<number> {
   });
 }
 
-/** The request alternates between one that fits and one that no node has room for, so every verdict changes. */
+/** Measures a what-if redraw. The request alternates between fitting and not fitting any node, so that every verdict changes. */
 export function whatIfRedrawMs(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await openDecision(browser, url, 100);

@@ -1,5 +1,5 @@
-// Pods bound per second of CPU with the whole control plane at work: API server with all its stages, etcd, controllers,
-// scheduler, watches and the trace; as in scheduler_perf there are no kubelets, and clients are not throttled.
+// Measures pods bound per CPU second with the whole control plane running: the API server, etcd, controllers, scheduler, watches and trace.
+// As in scheduler_perf, there are no kubelets and clients are not throttled.
 import { kubectlActor } from '../src/kubectl/actor.ts';
 import type { Node, Pod } from '../src/sim/api/generated/types.ts';
 import { NODES, PODS } from '../src/sim/api/resources.ts';

@@ -63,7 +63,7 @@ export class Connection {
 const LINE_FEED = 0x0a;
 const BRACE = 0x7d;
 
-/** A watch; it counts events, each of which is one line that ends with a brace. */
+/** A watch that counts its events. Each event is one line that ends with a brace. */
 export class WatchStream {
   events = 0;
   isOpen = false;

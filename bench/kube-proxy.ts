@@ -16,7 +16,7 @@ function rollOut(config: WorldConfig): void {
   if (ready !== String(REPLICAS)) throw new Error(`only ${ready} pods are ready`);
 }
 
-/** Runs the two in turns and compares their best rounds. */
+/** Runs with and without kube-proxy alternately, and compares the best round of each. */
 async function overheadPercent(): Promise<number> {
   const withProxy = configOf(100);
   const without = { ...withProxy, addons: withProxy.addons?.filter((name) => name !== 'kube-proxy') };

@@ -1,11 +1,11 @@
 /** Defines and runs benchmarks, checks their results against limits, and prints them. */
 import { execFile } from 'node:child_process';
 
-/** One figure. A module of bench/ exports `benchmarks: readonly Benchmark[]` and is named in main.ts. */
+/** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in main.ts. */
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** The worst acceptable value. Absent if there is no target, as for the peer. */
+  /** The worst acceptable value. Absent if there is no target, as for the comparison in peer.ts. */
   readonly limit?: number;
   readonly better: 'lower' | 'higher';
   /** Measures once, in a separate process. Throws if the measured work did not happen. */
@@ -14,13 +14,13 @@ export interface Benchmark {
   readonly memoryLimitMiB?: number;
 }
 
-/** A run that shows several figures: each but the first has a row of its own. */
+/** The result of a run with several metrics. Each additional metric gets its own row. */
 export interface Reading {
   readonly value: number;
   readonly further: readonly (Threshold & { readonly value: number })[];
 }
 
-/** A figure computed from others. It is omitted if any of them was not measured. */
+/** A metric computed from others. It is omitted if any of them was not measured. */
 export interface Derived {
   readonly name: string;
   readonly unit: string;
@@ -93,7 +93,7 @@ export function rowsOf(benchmark: Benchmark, { value, peakMiB, further = [] }: M
   ];
 }
 
-/** The row of a derived figure, if all that it follows from was measured. */
+/** Computes the row of a derived metric. Returns undefined if an input was not measured. */
 export function deriveRow(derived: Derived, results: readonly Result[]): Result | undefined {
   const values = derived.from.map((name) => results.find((result) => result.name === name)?.value);
   return values.every((value) => value !== undefined) ? checkLimit(derived, derived.compute(...values)) : undefined;
@@ -111,7 +111,7 @@ interface Column {
   readonly text: (result: Result) => string;
 }
 
-/** `better` by name, to print limits as "at most" or "at least". */
+/** Formats the results as a table. `better` decides whether each limit is printed as "at most" or "at least". */
 export function formatTable(results: readonly Result[], better: ReadonlyMap<string, Benchmark['better']>): string {
   const limitText = ({ name, limit }: Result): string =>
     limit === null ? '' : `${better.get(name) === 'higher' ? '≥' : '≤'} ${formatValue(limit)}`;
@@ -138,7 +138,7 @@ export function median(values: readonly number[]): number {
   return percentile(values, 50);
 }
 
-/** The smallest value that at least `percent` of all do not exceed. */
+/** Returns the nearest-rank percentile. */
 export function percentile(values: readonly number[], percent: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? NaN;

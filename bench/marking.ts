@@ -1,4 +1,4 @@
-// Marks a class's attempts in the built page, and compares that with replaying the same sessions in one of its workers.
+// Measures grading a class's attempts in the built page, compared with only replaying the same sessions in a worker.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parseLesson } from '../src/lessons/format/parse.ts';
@@ -13,7 +13,7 @@ const ATTEMPTS = 30;
 const ROUNDS = 2;
 const PATIENCE_MS = 600_000;
 
-/** Every third student stopped before the last change and still claims every task. */
+/** Creates the attempts. Every third student stops before the last change but still claims every task. */
 async function makeAttempts(): Promise<readonly Attempt[]> {
   const lesson = parseLesson(readFileSync('src/lessons/content/rolling-update.yaml', 'utf8'), { builtIn: true });
   const { session, progress } = await solveLesson(lesson, hostDriver());
@@ -48,7 +48,7 @@ interface Watched {
   readonly progressSteps: number;
 }
 
-/** Runs in the page, from the choice of the files until the table is complete. */
+/** Runs in the page, and observes grading from the file selection until the table is complete. */
 function watchMarking(): Promise<Watched> {
   return new Promise((resolve) => {
     const [frames, values] = [[] as number[], new Set<number>()];
@@ -83,7 +83,7 @@ async function mark(page: Page, attempts: readonly Attempt[]): Promise<Watched> 
   return watched;
 }
 
-/** Runs the two in turns and compares their best rounds. */
+/** Runs grading and plain replay alternately, and compares the best round of each. */
 export async function markingCost(): Promise<Reading> {
   const attempts = await makeAttempts();
   const frames: number[] = [];

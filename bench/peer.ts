@@ -1,5 +1,5 @@
-// The same work in @ngrok/webernetes, the nearest other Kubernetes in a browser: from the apply to all Ready.
-// It runs on the wall clock; what is measured is the CPU that it spends, not the time that it waits.
+// Measures the same rollout in @ngrok/webernetes, the most similar in-browser Kubernetes. It runs on the wall clock, so this measures its
+// CPU time instead of elapsed time.
 import type * as Webernetes from '@ngrok/webernetes';
 import { SMALL } from './cluster.ts';
 import { cpuSeconds } from './lib.ts';
@@ -40,7 +40,7 @@ function deployment(): Parameters<Webernetes.Cluster['apply']>[0] {
 }
 
 async function rollOut(): Promise<number> {
-  // Node cannot resolve the package's modules, so it is loaded only in the bundle, where this is no longer an import.
+  // Node cannot resolve this package's modules, so this works only in the bundle, which inlines the import.
   const peer = await import('@ngrok/webernetes');
   const cluster = new peer.Cluster({ nodes: NODES });
   cluster.registerImage(idleImage(peer));

@@ -1,5 +1,5 @@
-// Decisions per second of the scheduler at 5,000 nodes, in the shapes of the real project's scheduler_perf: nodes of
-// 4 CPU, 32 Gi and 110 pods; pods of 100m and 500 Mi. Tables are off; a decision is taken and assumed, nothing is sent.
+// Measures scheduling decisions per second at 5,000 nodes, using the workloads of upstream scheduler_perf: nodes with 4 CPUs, 32 Gi and 110
+// pods, and pods of 100m and 500 Mi. No tables are recorded. Pods are assumed, but no binding is sent.
 import { pathToFileURL } from 'node:url';
 import { Prng } from '../src/base/prng.ts';
 import type { Node, Pod, PodSpec } from '../src/sim/api/generated/types.ts';

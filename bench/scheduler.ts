@@ -1,4 +1,4 @@
-// Decisions of the scheduler alone; see scheduler-perf.ts for the shapes.
+// Benchmarks the scheduler alone. See scheduler-perf.ts for the workloads.
 import type { Benchmark } from './lib.ts';
 import { SHAPES, measure } from './scheduler-perf.ts';
 

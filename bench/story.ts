@@ -22,7 +22,7 @@ function startRollout(replicas: number, nodes: number): WorldHost {
   return host;
 }
 
-/** Runs the two in turns and compares their best rounds. Both end at the same virtual time. */
+/** Runs with and without the story alternately, and compares the best round of each. Both end at the same virtual time. */
 async function overheadPercent(replicas: number, nodes: number): Promise<number> {
   const seconds = { story: Infinity, plain: Infinity };
   for (let round = 0; round < ROUNDS; round++) {

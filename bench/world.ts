@@ -1,4 +1,4 @@
-// A cluster to measure, and the client that applies a Deployment to it and watches what a user would watch.
+// A cluster to benchmark, and a client that applies a Deployment and opens the watches that a user would.
 import { kubectlActor } from '../src/kubectl/actor.ts';
 import type { Deployment } from '../src/sim/api/generated/types.ts';
 import { DEPLOYMENTS, NODES } from '../src/sim/api/resources.ts';
@@ -40,7 +40,7 @@ function deployment(replicas: number): Deployment {
   };
 }
 
-/** Applies the Deployment, and watches what a user would watch. */
+/** Applies the Deployment, and opens the watches that a user would. */
 const observer: Actor<ObserverState, Apply | ClientMessage | StartMessage> = {
   kind: OBSERVER,
   init: () => ({ client: new ApiClient<'applied'>(IDENTITY), readyNodes: 0, readyReplicas: 0, refused: '' }),
@@ -101,7 +101,7 @@ export class MeasuredCluster<P extends Player> {
   readonly player: P;
   private readonly kernel: Kernel;
 
-  /** A cluster whose nodes are all Ready. */
+  /** Boots a cluster and waits until all its nodes are Ready. */
   constructor(nodes: number, playerOf: (kernel: Kernel) => P) {
     this.kernel = createWorld({ seed: 1, extraActors: [kubectlActor, observer] as readonly Actor[] });
     this.player = playerOf(this.kernel);

@@ -80,7 +80,7 @@ test(
   }),
 );
 
-/** Tries script, remote content, and the user's own file, whose name replaces OWN. */
+/** A lesson that tries to run a script, load remote content and use the user's own file. The test replaces OWN with that file's name. */
 const HOSTILE = `id: first-pod
 title: <b>Hostile</b>
 hide: [faults, views]

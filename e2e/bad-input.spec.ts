@@ -10,7 +10,7 @@ async function applied(page: Page, text: string): Promise<void> {
   await page.getByTestId('apply').click();
 }
 
-/** After whatever was sent, an ordinary file still works. */
+/** Checks that an ordinary file can still be applied after bad input. */
 async function expectAlive(page: Page): Promise<void> {
   await applied(page, GOOD);
   await expect(page.getByTestId('answer')).toContainText(/configmap\/settings (created|unchanged)/);
@@ -58,7 +58,7 @@ test(
       await applied(page, manyDocuments('c', 300));
       await expect(page.getByTestId('apply-progress')).toHaveText(/^\d+ of 299 applied$/);
       await page.getByTestId('hurry').click();
-      // The page answers while the worker is busy.
+      // The page stays responsive while the worker is busy.
       await page.getByTestId('search').click();
       await expect(page.getByTestId('search-dialog')).toBeVisible();
       await page.keyboard.press('Escape');

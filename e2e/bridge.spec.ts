@@ -46,7 +46,7 @@ test.afterAll(() => {
 async function openDevelopment(page: Page): Promise<void> {
   await page.goto('./?level=messages');
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 });
-  // The page has connected to the bridge.
+  // Wait until the page has connected to the bridge.
   await expect.poll(async () => (await kubectl.run(['version'])).stdout).toContain('Server Version: v1.36.2');
 }
 

@@ -13,7 +13,7 @@ const MANIFEST = [
 ].join('\n---\n');
 
 async function selectPod(page: Page, name: string): Promise<void> {
-  // The inspector may cover the card.
+  // Use the keyboard, because the inspector may cover the card.
   await page.getByTestId('stage').locator(`[data-testid^="pod-"][data-testid$="${name}"]`).press('Enter');
   await expect(page.getByTestId('inspector').locator('h2 span')).toHaveText(name);
 }

@@ -217,7 +217,7 @@ test(
       await expect(page.getByTestId('monaco-editor')).toContainText('CustomResourceDefinition');
       await page.getByTestId('apply').click();
       await expect(page.getByTestId('answer')).toContainText('ensure CRDs are installed first');
-      // The definition is served a moment after it was created.
+      // Retry, because the CRD is served only a moment after it is created.
       await expect(async () => {
         await page.getByTestId('apply').click();
         await expect(lines).toHaveText(

@@ -18,7 +18,7 @@ async function describePicture(base64: string): Promise<{ readonly width: number
   const bitmap = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (each) => each.charCodeAt(0))]));
   const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext('2d');
   context?.drawImage(bitmap, 0, 0);
-  // The upper half, which has no caption.
+  // Sample the upper half, which has no caption.
   const pixels = context?.getImageData(0, 0, bitmap.width, Math.floor(bitmap.height / 2)).data.buffer;
   return { width: bitmap.width, colours: new Set(new Uint32Array(pixels ?? new ArrayBuffer(0))).size };
 }

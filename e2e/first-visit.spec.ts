@@ -33,7 +33,7 @@ test(
 );
 
 test('in presenter mode on a small screen the inspector covers nothing, and a lesson takes little room', async ({ page }) => {
-  // The small toolbar has no speed field; the tab remembers its speed.
+  // Set the speed through storage, because the small toolbar has no speed field.
   await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
   await page.setViewportSize({ width: 1024, height: 768 });
   await openMessages(page, '?presenter=on');

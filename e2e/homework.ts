@@ -1,4 +1,4 @@
-// Steps of handing in and marking that several journeys share.
+// Shared steps for submitting and grading homework.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { Attempt } from '../src/lessons/homework/attempt.ts';
@@ -25,7 +25,7 @@ export async function handIn(page: Page, student: string): Promise<TextFile> {
   return downloadWith(page, 'attempt-download');
 }
 
-/** Marks a perfect attempt, a copy that keeps its claims but lacks its last command, and a copy that is cut off. */
+/** Grades a perfect attempt, a copy that claims every task but lacks its last command, and a truncated copy. */
 export async function markClass(page: Page, perfect: TextFile, tasks: number): Promise<void> {
   const attempt = JSON.parse(perfect.buffer.toString()) as Attempt;
   const claim = { ...attempt, student: '=Claim', session: { ...attempt.session, inputs: attempt.session.inputs.slice(0, -1) } };

@@ -95,7 +95,7 @@ test('works offline after one visit, is installable, and switches to a new relea
   const banner = page.getByTestId('reload-banner');
   const loadedScripts = (): Promise<string[]> =>
     page.evaluate(() => performance.getEntriesByType('resource').flatMap(({ name }) => (/assets\/.*\.js$/.test(name) ? [name] : [])));
-  /** Asks the browser to look for a release, and returns the state that its installation ends in. */
+  /** Makes the browser check for a new release, and returns the final state of its installation. */
   const checkForRelease = (): Promise<string> =>
     page.evaluate(async () => {
       const registration = await navigator.serviceWorker.ready;
@@ -111,7 +111,7 @@ test('works offline after one visit, is installable, and switches to a new relea
 
   await test.step('installable', async () => {
     const { installabilityErrors } = await (await context.newCDPSession(page)).send('Page.getInstallabilityErrors');
-    // A test's browser context is a private window.
+    // Ignore the incognito error, because a test's browser context is a private window.
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
   });
 

@@ -167,7 +167,7 @@ test(
       await page.getByTestId('apply').click();
       await expect(answer).toContainText('customresourcedefinition.apiextensions.k8s.io/widgets.example.org created');
       await writeFile(page, widget);
-      // The definition is served a moment after it was created.
+      // Retry, because the CRD is served only a moment after it is created.
       await expect(async () => {
         await page.getByTestId('apply').click();
         await expect(answer).toContainText(/widget\.example\.org\/first (created|unchanged)/, { timeout: 5_000 });

@@ -16,7 +16,7 @@ async function cleanPage(browser: Browser, options: BrowserContextOptions): Prom
   await page.unrouteAll();
   await page.emulateMedia({ colorScheme: options.colorScheme ?? null, reducedMotion: null });
   if (options.viewport) await page.setViewportSize(options.viewport);
-  // A document of the same origin that runs no script, and so stores nothing.
+  // Open a same-origin document that runs no script, and so stores nothing.
   await page.goto('./favicon.svg');
   await page.evaluate(() => sessionStorage.clear());
   const devTools = await context.newCDPSession(page);

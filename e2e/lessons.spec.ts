@@ -16,7 +16,7 @@ test('a lesson notices what is done, and restores the previous cluster afterward
   await expect(page).toHaveURL(/lesson=first-deployment/);
   await expect(pods(page, 'Running')).toHaveCount(0);
 
-  // The pupil applies the file that lies open.
+  // The student applies the open file.
   await page.getByTestId('apply').click();
   await expect(page.getByTestId('lesson-learned')).toContainText('You sent one object');
   await expectAccessible(page, '[data-testid=lesson]');
@@ -29,7 +29,7 @@ test('a lesson notices what is done, and restores the previous cluster afterward
   await expect(page.getByTestId('lesson-learned')).toContainText('The scheduler.');
   await page.getByTestId('lesson-next').click();
 
-  // A reload comes back to the task.
+  // A reload returns to the same task.
   await expect(lesson).toContainText('Task 3 of 4');
   await page.reload();
   await expect(lesson).toContainText('Task 3 of 4');

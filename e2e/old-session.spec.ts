@@ -5,7 +5,7 @@ import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, pods } from './world.ts';
 
-/** Opens a link in the same tab; a fragment alone would load nothing. */
+/** Opens a link in the same tab. Goes through about:blank, because changing only the fragment would not reload the page. */
 async function follow(page: Page, session: SavedSession): Promise<void> {
   await page.goto('about:blank');
   await openWorld(page, `?level=messages#s=${encodeSession(session)}`);
@@ -17,7 +17,7 @@ function sessionIn(address: string): SavedSession {
   return session;
 }
 
-/** Makes it the session that a new tab goes on with. */
+/** Stores a session as the one that a new tab resumes. */
 function store(page: Page, session: SavedSession): Promise<void> {
   return page.evaluate(
     (kept) =>
@@ -45,12 +45,12 @@ test('a session of another simulator says that it may differ, and one that canno
   await expect(pods(page, 'Running')).toHaveCount(3);
   await expect(notice).toHaveCount(0);
 
-  // That simulator came up with fewer messages.
+  // Pretend that the saving simulator sent fewer messages during boot.
   await follow(page, { ...saved, inputs: saved.inputs.map((given) => ({ ...given, position: given.position - 7 })) });
   await expect(pods(page, 'Running')).toHaveCount(3);
   await expect(notice).toHaveCount(0);
 
-  // That simulator gave the pods other names.
+  // Pretend that the saving simulator gave the pods different names.
   await follow(page, { ...saved, config: { ...saved.config, seed: 2 } });
   await expect(notice).toContainText('The simulator has changed since this session was saved');
   await expect(pods(page, 'Running')).toHaveCount(3);
@@ -65,7 +65,7 @@ test('a session of another simulator says that it may differ, and one that canno
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const tab = await context.newPage();
   await openMessages(tab);
-  // A save that must not happen gives no signal, so this waits longer than the delay of a save.
+  // There is no signal for a save that does not happen, so wait longer than the save delay.
   await tab.waitForTimeout(1000);
   await tab.reload();
   await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved session');

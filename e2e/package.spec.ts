@@ -8,7 +8,7 @@ import type { APIRequestContext, Page } from '@playwright/test';
 import { expect, test } from './support.ts';
 
 const IS_WINDOWS = process.platform === 'win32';
-/** For a hang. The install from git fetches the build tools and builds the page. */
+/** Generous, because an install from git fetches the build tools and builds the page. */
 const INSTALL_TIMEOUT_MS = 20 * 60_000;
 
 let folder: string;

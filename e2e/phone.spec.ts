@@ -3,7 +3,7 @@ import { expect, expectAccessible, openPage, settled, test } from './support.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-/** Lists what scrolls sideways, and the targets that are off the screen or under 44 px. Runs in the page. */
+/** Lists elements that scroll sideways, and touch targets that are off screen or under 44 px. Runs in the page. */
 function findTouchProblems(): readonly string[] {
   const TARGETS = 'button, a[href], select, summary, textarea, [role^=menuitem]';
   const shown = [...document.querySelectorAll('html, body *')].filter(
@@ -47,7 +47,7 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
   await test.step('the file is edited and applied, which brings up the view', async () => {
     await tap('panel-tab-editor');
     const editor = page.getByTestId('plain-editor');
-    // Below the last line.
+    // Tap below the last line.
     await editor.tap({ position: { x: 300, y: 260 } });
     await tap('key-indent');
     await page.keyboard.insertText('restartPolicy');

@@ -13,8 +13,8 @@ const priority = (name: string, value: number): object => ({
 const on = (name: string): object => ({ nodeSelector: { 'kubernetes.io/hostname': name } });
 
 /**
- * Three nodes of 4 CPUs, full in three ways: node-1 with a pod whose budget forbids its eviction, node-2 with two of low
- * priority, of which one may stay, node-3 with one that is more important. A pod of high priority asks for half a node.
+ * Fills three 4-CPU nodes: node-1 with a pod protected by a disruption budget, node-2 with two low-priority pods of which one may stay, and
+ * node-3 with a more important pod. Then a high-priority pod requests half a node.
  */
 async function preempting(page: Page): Promise<void> {
   await openMessages(page);
@@ -67,7 +67,7 @@ test('preemption is shown candidate by candidate, and the history says what woke
   const second = panel.locator('tr', { hasText: 'node-2' });
   await expect(second.locator('td').nth(0)).toHaveText(/^default\/low-[ab]$/);
   await expect(second.locator('td').nth(1)).toHaveText(/^default\/low-[ab]$/);
-  // The first rule drops the node whose budget would be broken, the second the more important victim.
+  // The first rule drops the node whose budget would be violated. The second drops the node with the more important victim.
   await page.getByTestId('walk-forward').click();
   const rules = panel.locator('ol > li');
   await expect(rules).toHaveCount(5);

@@ -221,7 +221,7 @@ test(
       await page.getByTestId('search-input').fill('node-2');
       await page.keyboard.press('Enter');
       await expect(inspector).toContainText('node-2');
-      // Nothing of the decision is covered.
+      // The decision is not covered.
       await close.click({ trial: true });
       // Three panels do not fit, so the decision closes until it is opened again.
       await page.getByTestId('scheduling-beside').click();

@@ -3,7 +3,7 @@ import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
 import { applyAndPause, applyAndRun, moved, openMessages, pause, pods, resetCluster, setSpeed, writeFile } from './world.ts';
 
-/** Returns the on-screen font sizes of the visible text on the stage, smallest first. */
+/** Returns the smallest on-screen font size of the visible text on the stage. */
 async function smallestLetters(page: Page): Promise<number> {
   return page.getByTestId('stage').evaluate((stage) => {
     const zoom = new DOMMatrix(getComputedStyle(stage.querySelector('.react-flow__viewport') as Element).transform).a;
@@ -276,7 +276,7 @@ test(
 );
 
 test('presenter mode on a small screen gives the room to the stage and the narration, and returns it', async ({ page }) => {
-  // The small toolbar has no speed field; the tab remembers its speed.
+  // Set the speed through storage, because the small toolbar has no speed field.
   await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 8'));
   await page.setViewportSize({ width: 1024, height: 768 });
   await openMessages(page, '?presenter=on');

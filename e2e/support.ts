@@ -4,7 +4,7 @@ import { expect, test as base, type Page } from '@playwright/test';
 
 export { expect };
 
-/** Messages of uncaught errors, console errors and violations of the Content-Security-Policy of one page. */
+/** Collects a page's uncaught errors, console errors and Content-Security-Policy violations. */
 function collectErrors(page: Page): readonly string[] {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(`uncaught: ${error.message}`));
@@ -16,7 +16,7 @@ function collectErrors(page: Page): readonly string[] {
 
 /** The test function of this project: a test also fails if the page logged an error. */
 export const test = base.extend<{ failOnPageErrors: void; expectedErrors: readonly string[] }>({
-  /** Errors that a test brings about on purpose. */
+  /** Errors that a test causes on purpose. */
   expectedErrors: [[], { option: true }],
   failOnPageErrors: [
     async ({ page, expectedErrors }, use) => {
@@ -29,18 +29,15 @@ export const test = base.extend<{ failOnPageErrors: void; expectedErrors: readon
   ],
 });
 
-/**
- * Opens the page and waits until its shell is there.
- * @param query what follows the path, such as `?lang=zh-CN`
- */
+/** Opens the page and waits for its shell. `query` is appended to the path, as in `?lang=zh-CN`. */
 export async function openPage(page: Page, query = ''): Promise<void> {
   await page.goto(`./${query}`);
   await expect(page.locator('main').first()).toBeVisible();
 }
 
-/** Expects that axe finds nothing wrong on the page, or in the part that `within` selects. */
+/** Expects no axe violations on the page, or in the part that `within` selects. */
 export async function expectAccessible(page: Page, within?: string): Promise<void> {
-  // Loading axe again would take as long as a small check.
+  // Skip loading axe again, which would take as long as a small check.
   const axeSource = (await page.evaluate(() => 'axe' in window)) ? '/* loaded */' : undefined;
   // The page has no frames, so axe needs no second tab to merge results in. Details of passed rules are slow to collect.
   const builder = new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ['violations'] });

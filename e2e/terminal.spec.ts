@@ -23,7 +23,7 @@ test(
       await page.keyboard.press('Control+Backquote');
       await expect(page.getByTestId('terminal-input')).toBeFocused();
       await expectAccessible(page);
-      // One of the examples for a cluster that is still empty; it goes on while other commands run.
+      // Run an example for an empty cluster. It keeps running during the later commands.
       await page.getByTestId('terminal-example').filter({ hasText: 'get pods -w' }).click();
       expect(await run(page, 'kubectl apply -f web.yaml')).toBe('deployment.apps/web created\n');
       await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 60_000 });

@@ -22,7 +22,7 @@ export async function resetCluster(page: Page): Promise<void> {
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
 }
 
-/** Does something that moves the playhead, and waits until the page shows the result. */
+/** Runs an action that moves the playhead, and waits until the page shows the result. */
 export async function moved(page: Page, action: () => Promise<void>): Promise<void> {
   const timeline = page.getByTestId('timeline-canvas');
   const before = await timeline.getAttribute('aria-valuenow');
@@ -109,7 +109,7 @@ export async function openMessage(page: Page, label: string): Promise<void> {
   await expect(page.getByTestId('inspector')).toContainText(label);
 }
 
-/** Replaces the whole text of the open file, whichever editor holds it. */
+/** Replaces the text of the open file, in either Monaco or the plain editor. */
 export async function writeFile(page: Page, text: string): Promise<void> {
   const monaco = page.getByTestId('monaco-editor').locator('.view-lines');
   await expect(monaco).toBeVisible({ timeout: 20_000 });

@@ -1,8 +1,7 @@
 /**
- * node tools/complete-lock.mjs: adds to package-lock.json the optional packages of other platforms.
- *
- * npm leaves out those that the registry in use does not offer; `npm ci` then refuses the lock file everywhere. The name of
- * such a package (`…/binding-linux-x64-musl`) tells for which system it is; a machine that it is not for never fetches it.
+ * node tools/complete-lock.mjs: adds the optional packages of other platforms to package-lock.json. npm omits those that the current
+ * registry lacks, and `npm ci` then rejects the lock file everywhere. A package's platform is derived from its name
+ * (`…/binding-linux-x64-musl`), so other machines never fetch it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,8 +1,7 @@
 /**
- * Finds a Chromium for the end-to-end tests, or gets one. Prints the path of its executable.
- *
- * In this order: $CHROMIUM_PATH; Playwright's own, if installed; the system's Chromium, Chrome or Edge;
- * as root on Debian, the distribution's package; Playwright's download. Writes nothing into the project except below .cache/.
+ * Finds or installs Chromium for the end-to-end tests, and prints the path of its executable. It tries, in order: $CHROMIUM_PATH,
+ * Playwright's installed browser, the system's Chromium, Chrome or Edge, Debian's package (as root), and Playwright's download. Inside the
+ * project it writes only to .cache/.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -36,7 +35,7 @@ export function browserCandidates(platform, env) {
 
 export function isUsableBrowser(path, platform) {
   if (!path || !existsSync(path)) return false;
-  // On Windows, --version opens a window and prints nothing.
+  // Skip the check on Windows, where --version opens a window and prints nothing.
   if (platform === 'win32') return true;
   const run = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: 30_000, stdio: ['ignore', 'pipe', 'ignore'] });
   return run.status === 0 && /\d+\.\d+/.test(run.stdout);
@@ -65,7 +64,7 @@ function aptGetInstall() {
 function playwrightInstall() {
   say('npx playwright install chromium');
   try {
-    // Not through npx, which is a batch file on Windows.
+    // Run the CLI directly, because npx is a batch file on Windows.
     const cli = createRequire(import.meta.url).resolve('@playwright/test/cli');
     execFileSync(process.execPath, [cli, 'install', 'chromium'], { stdio: ['ignore', 'ignore', 'inherit'], timeout: 300_000 });
   } catch {

@@ -1,9 +1,7 @@
 /**
- * Finds a real kubectl for the tests, or gets one. Prints the path of its executable.
- *
- * In this order: $KUBECTL_PATH; an earlier download in .cache/; an installed one; on Debian, the distribution's package
- * `kubectl`, fetched from the mirror that apt is configured with and unpacked below .cache/. Nothing is installed: apt works
- * with lists and a source of its own. Only a kubectl with Kubernetes' own version number counts.
+ * Finds or downloads a real kubectl for the tests, and prints the path of its executable. It tries, in order: $KUBECTL_PATH, an earlier
+ * download in .cache/, an installed kubectl, and Debian's `kubectl` package, which it fetches from apt's mirror and unpacks in .cache/.
+ * Nothing is installed, and apt uses separate lists and sources. Only a kubectl with an upstream version number is accepted.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,14 +10,14 @@ import { fileURLToPath } from 'node:url';
 
 const CACHE = resolve('.cache/kubectl');
 const CACHED = join(CACHE, 'kubectl');
-/** Releases whose package is one self-contained binary of a new enough version; the first that has it is taken. */
+/** Debian releases whose package is a self-contained, recent enough binary. They are tried in order. */
 const SUITES = ['sid', 'trixie'];
 const OLDEST_MINOR = 32;
 const STEP_LIMIT_MS = 180_000;
 
 const say = (text) => process.stderr.write(`find-kubectl: ${text}\n`);
 
-/** The version of an executable if it is a real kubectl that is new enough: `v1.36.4`. */
+/** Returns the version, such as `v1.36.4`, if the executable is a real and recent enough kubectl. */
 export function versionOf(path) {
   if (!path || !existsSync(path)) return undefined;
   const run = spawnSync(path, ['version', '--client', '-o', 'json'], {

@@ -29,7 +29,7 @@ function findModel(schemaName) {
   return [group + version + kind, version + kind].find((model) => existsSync(join(MODELS, `${model}.d.ts`)));
 }
 
-/** Reads a model's comments. The client renames fields such as `continue`; its attributeTypeMap has the names of the API. */
+/** Reads a model's comments. The client renames fields such as `continue`, so the API's names come from its attributeTypeMap. */
 function readModel(model) {
   const declaration = read(join(MODELS, `${model}.d.ts`));
   const apiNames = new Map([...read(join(MODELS, `${model}.js`)).matchAll(FIELD_NAMES)].map(([, name, apiName]) => [name, apiName]));
@@ -62,7 +62,7 @@ export function generateDescriptions() {
   const inputHash = createHash('sha256').update(inputs.map(read).join()).digest('hex');
   if (existsSync(OUTPUT) && read(OUTPUT).includes(inputHash)) return;
   mkdirSync(OUTPUT_FOLDER, { recursive: true });
-  // Checks run in parallel, and none may read half a file.
+  // Write atomically, because checks run in parallel and must not read a partial file.
   const temporary = `${OUTPUT}.${process.pid}`;
   writeFileSync(temporary, JSON.stringify({ inputHash, ...collectDescriptions() }));
   renameSync(temporary, OUTPUT);

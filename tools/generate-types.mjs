@@ -2,7 +2,7 @@
 // Run it after changing KINDS below; the output is committed so that a fresh clone type-checks without it.
 import { readFileSync, writeFileSync } from 'node:fs';
 
-/** Top-level kinds that the TypeScript code names; everything they refer to follows. */
+/** The top-level kinds that the TypeScript code uses. The types that they refer to are generated too. */
 const KINDS = [
   'core.v1.Namespace',
   'core.v1.Node',
@@ -78,7 +78,7 @@ const here = new URL('../src/sim/api/generated/', import.meta.url);
 const { schemas } = JSON.parse(readFileSync(new URL('schemas.json', here)));
 const done = new Map();
 const names = new Map();
-/** `Pod`, or `DiscoveryEndpointPort` where an earlier group has the short name already. */
+/** Returns a short name such as `Pod`, or `DiscoveryEndpointPort` if an earlier group already uses the short name. */
 function shortName(id) {
   const parts = id.split('.');
   const group = parts.at(-3);
@@ -129,7 +129,7 @@ function refType(ref) {
   return name;
 }
 
-/** Members of JSON schemas that are a schema or something else; null for an empty list. */
+/** JSON schema members that hold either a schema or another type. An empty list is null. */
 const schemaUnions = {
   JSONSchemaPropsOrArray: 'JSONSchemaProps | readonly JSONSchemaProps[] | null',
   JSONSchemaPropsOrBool: 'JSONSchemaProps | boolean',

@@ -1,5 +1,5 @@
-// Writes src/sim/api/generated/zone-offsets.json: the offsets from UTC of the zones in time-zones.json, as this Node's time
-// zone database has them. The simulator must not ask the machine it runs on.
+// Writes src/sim/api/generated/zone-offsets.json: the UTC offsets of the zones in time-zones.json, from this Node's time zone database.
+// They are precomputed, because the simulator must not depend on its host.
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const folder = new URL('../src/sim/api/generated/', import.meta.url);
@@ -18,7 +18,9 @@ function offsetOf(format, unixMs) {
   return (Date.UTC(year, month - 1, day, hour, minute, second) - unixMs) / MINUTE_MS;
 }
 
-/** `[offset, quarter, offset, …]`: the offset at the beginning, and the quarter hours since 1970 at which another one begins. */
+/**
+ * Returns `[offset, quarter, offset, …]`: the initial offset, then each change as its time in quarter hours since 1970 and the new offset.
+ */
 function ruleOf(zone) {
   const format = new Intl.DateTimeFormat('en-US', {
     timeZone: zone,

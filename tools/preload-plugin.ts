@@ -20,7 +20,7 @@ function withImports(bundle: Bundle, fileName: string, found: Set<string>): void
   for (const imported of chunk.imports) withImports(bundle, imported, found);
 }
 
-/** Goes after the policy and the entry script. */
+/** Creates a link tag, which is placed after the Content-Security-Policy and the entry script. */
 const link = (attrs: Readonly<Record<string, string>>): HtmlTagDescriptor => ({
   tag: 'link',
   attrs: { ...attrs, crossorigin: true },
@@ -50,7 +50,7 @@ export function preloadFirstView(): Plugin {
         );
         const notInHtml = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
         return [
-          // A stylesheet link would block the entry script.
+          // Preload the styles, because a stylesheet link would block the entry script.
           ...notInHtml(styles).map((file) => link({ rel: 'preload', as: 'style', href: base + file })),
           ...notInHtml(scripts).map((file) => link({ rel: 'modulepreload', href: base + file })),
         ];

@@ -27,7 +27,7 @@ function removeLinkToClone() {
 
 function installBuildTools() {
   const flags = ['--global=false', '--location=project', '--include=dev', '--ignore-scripts', '--no-dry-run', '--no-audit', '--no-fund'];
-  // Standard output belongs to `npm pack`, which prints the name of the file there.
+  // Keep this output off stdout, where `npm pack` prints the file name.
   execFileSync(process.execPath, [env.npm_execpath, 'ci', `--prefix=${ROOT}`, ...flags], { cwd: ROOT, stdio: ['ignore', 2, 2] });
 }
 
@@ -52,5 +52,5 @@ const isInGitClone = env._PACOTE_NO_PREPARE_ !== undefined;
 
 if (isInstallingDependencies && isGlobal && isInGitClone) removeLinkToClone();
 else if (!isInstallingDependencies || isGlobal) await buildPackage();
-// `npm ci --omit=dev` installs nothing to generate from.
+// Skip generation after `npm ci --omit=dev`, which does not install its input.
 else if (existsSync(join(ROOT, 'node_modules/@kubernetes/client-node'))) generateDescriptions();

@@ -18,7 +18,7 @@ function precacheEntry(site: string, url: string): PrecacheEntry {
 export async function writeServiceWorker(site: string): Promise<void> {
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll(sep, '/'))
-    // Web servers often refuse to serve dot files.
+    // Skip dot files, which web servers often refuse to serve.
     .filter((file) => file !== 'sw.js' && !/^\.|\.(md|map)$/.test(file) && statSync(join(site, file)).isFile())
     .sort()
     .map((file) => precacheEntry(site, file));

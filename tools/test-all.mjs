@@ -12,9 +12,9 @@ import { delimiter, resolve } from 'node:path';
  * @typedef {Counts & {title: string, seconds: number}} Result
  */
 
-/** Stops a step that hangs. A busy machine must not reach it. */
+/** Stops a step that hangs. It must be long enough for a busy machine. */
 const STEP_LIMIT_MS = 60 * 60_000;
-/** The project's own tools first. */
+/** The project's own tools take precedence. */
 const PATH = [resolve('node_modules/.bin'), process.env['PATH']].join(delimiter);
 const REPORTS = { unit: '.cache/reports/unit.json', e2e: '.cache/reports/e2e.json' };
 
@@ -92,7 +92,7 @@ rmSync('.cache/reports', { recursive: true, force: true });
 mkdirSync('.cache/reports', { recursive: true });
 
 const [build, ...results] = await Promise.all([BUILD, ...STATIC_CHECKS, UNIT_TESTS].map(run));
-// The browser tests get the machine to themselves: a starved page behaves differently.
+// Run the browser tests alone, because a page that is short of CPU behaves differently.
 results.push(
   build,
   build.failed > 0

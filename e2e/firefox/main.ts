@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { launch, type Page } from 'puppeteer-core';
 import { preview } from 'vite';
 
-/** A limit for what hangs, not for what is slow. */
+/** Generous, because it should catch hangs and not slow runs. */
 const TIMEOUT_MS = 120_000;
 const SCREENSHOT = 'test-results/firefox.png';
 

@@ -17,7 +17,7 @@ interface Diagnostic {
 let project = '';
 const findings = new Map<string, string[]>();
 
-/** path → source of an offending (or innocent) file, and the rules that must find something in it. */
+/** Maps each file's path to its source and to the rules that must report it. */
 const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   'src/base/layer.ts': { source: "import { x } from '../sim/value.ts';\nexport const y = x;\n", rules: ['house(layers)'] },
   'src/sim/layer.ts': { source: "import { x } from '../kubectl/value.ts';\nexport const y = x;\n", rules: ['house(layers)'] },

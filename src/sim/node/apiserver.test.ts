@@ -7,7 +7,7 @@ import { TestWorld } from '../apiserver/testing.ts';
 import { createRequest, deleteRequest, getRequest, updateRequest } from '../client/requests.ts';
 import { nodeActors, nodeParts } from './index.ts';
 
-/** A node with the real API server and etcd; pods are bound by hand. */
+/** Creates a node with the real API server and etcd. Pods are bound manually. */
 function newWorld(): TestWorld {
   const world = new TestWorld(allKinds, nodeActors);
   for (const id of nodeParts('node-1'))

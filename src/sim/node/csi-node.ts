@@ -28,9 +28,9 @@ const MAX_VOLUMES_PER_NODE = 64;
 export interface CsiState {
   readonly nodeName: string;
   readonly driver: CsiDriverInfo;
-  /** `driver^handle` → where it is staged. */
+  /** Maps `driver^handle` to the volume's staging path. */
   readonly staged: LazyMap<string, string>;
-  /** Target path of a pod → `driver^handle`. */
+  /** Maps a pod's target path to `driver^handle`. */
   readonly published: LazyMap<string, string>;
 }
 

@@ -9,7 +9,7 @@ import { containerRuntime } from './runtime/runtime.ts';
 /** The kinds of actors that a node consists of. */
 export const nodeActors: readonly Actor[] = [kubelet as Actor, containerRuntime([]) as Actor, cni as Actor, csiNode as Actor];
 
-/** The actors of one node, in the order in which they are to be spawned; each gets the same NodeArgs. */
+/** Lists the actors of one node in spawn order. Each gets the same NodeArgs. */
 export function nodeParts(node: string): readonly ActorId[] {
   return [cniId(node), csiNodeId(node), runtimeId(node), kubeletId(node)];
 }

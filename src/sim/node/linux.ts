@@ -1,10 +1,9 @@
-// The Linux underneath: namespaces, process ids, cgroups. Names and numbers look like those that a reader finds in
-// /proc and /sys/fs/cgroup of a real node.
+// Helpers for Linux namespaces, process ids and cgroups. Names and numbers resemble those in /proc and /sys/fs/cgroup on a real node.
 import type { ContainerConfig, PodSandboxConfig, SandboxNamespaces } from '../wire/cri.ts';
 
-/** Inode numbers of namespaces begin above the kernel's own (the initial ones are 4026531835 and so on). */
+/** Namespace inode numbers start above those of the kernel's initial namespaces (4026531835 and up). */
 const FIRST_NAMESPACE = 4026532200;
-/** The namespaces of the host itself, shared by pods with hostNetwork. */
+/** The host's network namespace, shared by pods with hostNetwork. */
 export const HOST_NETWORK_NAMESPACE = 'net:[4026531840]';
 
 /** Creates the Linux namespaces of a new sandbox. `serial` counts this node's sandboxes. */
@@ -18,7 +17,7 @@ export function newNamespaces(serial: number, hostNetwork: boolean): SandboxName
   };
 }
 
-/** The name that the CNI plugin gets: /var/run/netns/cni-…, made from the sandbox's id. */
+/** Returns the netns path passed to the CNI plugin, /var/run/netns/cni-…, derived from the sandbox's id. */
 export function netnsPath(sandboxId: string): string {
   return `/var/run/netns/cni-${sandboxId.slice(0, 8)}-${sandboxId.slice(8, 12)}-${sandboxId.slice(12, 16)}-${sandboxId.slice(16, 20)}-${sandboxId.slice(20, 32)}`;
 }
@@ -36,7 +35,7 @@ export interface CgroupLimits {
   readonly 'cpu.max': string;
 }
 
-/** The limits of a container in cgroup v2's own files; the period of cpu.max is 100 ms. */
+/** Returns a container's limits as cgroup v2 file contents. The period of cpu.max is 100 ms. */
 export function cgroupLimits(config: Pick<ContainerConfig, 'memoryLimitBytes' | 'cpuLimitMilli'>): CgroupLimits {
   return {
     'memory.max': config.memoryLimitBytes > 0 ? String(config.memoryLimitBytes) : 'max',

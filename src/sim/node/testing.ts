@@ -19,7 +19,7 @@ interface Watch {
   readonly client: ActorId;
   readonly requestId: number;
 }
-/** Watches are filed under `resource?selector`. */
+/** The API server's storage. Watches are keyed by `resource?selector`. */
 interface Store {
   revision: number;
   objects: Map<string, ApiObject>;
@@ -46,7 +46,7 @@ function selectorsOf(object: ApiObject): readonly string[] {
   return ['', `metadata.name=${object.metadata.name}`, `spec.nodeName=${(object as Pod).spec?.nodeName}`];
 }
 
-/** Status patches are merged as the real server merges them: by the merge keys of the kind's schema. */
+/** Merges a status patch as the real server does, using the merge keys of the kind's schema. */
 function merged(object: ApiObject, patch: unknown): ApiObject {
   const schema = SCHEMAS[object.kind];
   if (!schema) throw new Error(`the kubelet patches a ${object.kind}`);
@@ -334,7 +334,7 @@ export class NodeWorld {
     return this.store.objects.get(keyOf(resource, namespace, name));
   }
 
-  /** Events about an object, `REASON ×COUNT: MESSAGE`, in the order of their creation. */
+  /** Lists an object's events as `REASON ×COUNT: MESSAGE`, in creation order. */
   events(name: string): readonly string[] {
     const events: string[] = [];
     for (const [key, object] of this.store.objects) {
@@ -396,7 +396,7 @@ export class NodeWorld {
     return texts.join('');
   }
 
-  /** Messages between actors since an id, as `from → to: what`, without leases, events and timers. */
+  /** Lists the messages between actors since an id as `from → to: what`, omitting leases, events and timers. */
   transcript(sinceId: number): readonly string[] {
     const lines: string[] = [];
     for (let id = sinceId + 1; id <= this.kernel.lastId; id++) {

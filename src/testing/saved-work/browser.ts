@@ -1,4 +1,4 @@
-// A browser for tests of the storage code: one IndexedDB and one localStorage, shared by tabs, with failures on demand.
+// A fake browser for tests of the storage code. Its tabs share one IndexedDB and one localStorage, and failures can be injected.
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
@@ -10,7 +10,7 @@ import type { FileConflict } from '../../ui/editor/file-changes.ts';
 import { FileSync } from '../../ui/editor/file-sync.ts';
 import type { FilesState } from '../../ui/editor/files.ts';
 
-/** `full`: writes throw. `aborted`: writes seem to work, and then the transaction fails. `denied`: nothing can be read either. */
+/** `full`: writes throw. `aborted`: writes appear to succeed, but the transaction fails. `denied`: reads fail too. */
 export type Failure = 'full' | 'aborted' | 'denied';
 
 /** The output of Playwright's `storageState({ indexedDB: true })` for one origin. */

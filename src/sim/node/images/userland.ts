@@ -58,7 +58,7 @@ function isPublic({ image }: Userland): boolean {
   return !image.bringsPrograms && /^docker\.io\/library\/|\/busybox$|\/nginx|\/curl$/.test(image.repository);
 }
 
-/** Whether it is certain that an image does not have a program that others have. */
+/** Whether an image certainly lacks a program that other images have. */
 export function lacksProgram({ image, name, isMachine }: Userland, program: string): boolean {
   if (isMachine || /netshoot/.test(name)) return false;
   if (/busybox|alpine|\/curl\b/.test(name)) return program === 'bash' && !/bash/.test(name);

@@ -1,4 +1,4 @@
-// kube-proxy test cases in the format of the recordings of the real one: a small cluster, seen from one node.
+// kube-proxy test cases in the recorded format: a small cluster, seen from one node.
 import type { EndpointSlice, Service } from '../../api/generated/types.ts';
 import type { IpvsRules } from './ipvs.ts';
 import { iptablesRules } from './iptables.ts';

@@ -1,6 +1,6 @@
 // The ipsets that the rules of ipvs mode match against (models pkg/proxy/ipvs/ipset.go).
 
-/** `match`: which parts of a packet are looked up. */
+/** `match` selects the packet fields that are looked up. */
 interface IpSetInfo {
   readonly match: 'dst' | 'dst,dst' | 'dst,dst,src';
   readonly comment: string;

@@ -9,10 +9,10 @@ import { loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort, Traffic } from './service-ports.ts';
 
 interface VirtualServer {
-  /** `10.96.0.10:53/UDP` */
+  /** For example `10.96.0.10:53/UDP`. */
   readonly address: string;
   readonly scheduler: 'rr';
-  /** 1: persistent, for `timeout` seconds. */
+  /** 1 means persistent for `timeout` seconds. */
   readonly flags: 0 | 1;
   readonly timeout: number;
   readonly realServers: readonly { readonly address: string; readonly weight: 1 }[];

@@ -14,7 +14,7 @@ Prot LocalAddress:Port Scheduler Flags
   -> RemoteAddress:Port           Forward Weight ActiveConn InActConn
 `;
 
-/** Returns a tool's listing. A tool of another mode finds no rules. */
+/** Returns a tool's listing of the rules. It has none if the tool belongs to another proxy mode. */
 export function listRules(listing: RulesListing, table: ServiceTable, node: ProxyNode, nowUs: number): string {
   const { rules } = table;
   const ports = proxyPorts(rules, node);

@@ -1,4 +1,4 @@
-// The entry to the Linux model for views and for the kernel itself.
+// The entry point through which views and the kernel read the Linux model.
 import { runningCommands } from '../runtime/processes.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { buildSnapshot } from './build-snapshot.ts';

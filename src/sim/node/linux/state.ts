@@ -1,5 +1,5 @@
-// What a node's kernel stores. Daemons and containers are not stored here: the model derives them from the runtime's records, so an idle
-// node shares one empty state with all others.
+// The state of a node's kernel. Daemons and containers are derived from the runtime's records instead of being stored here, so all idle
+// nodes share one empty state.
 import type { TimerId } from '../../kernel/actor.ts';
 import type { Controller, SystemCall } from '../../wire/kernel.ts';
 import { memoryAt } from '../process/memory.ts';
@@ -7,10 +7,10 @@ import type { MemoryStep } from '../process/memory.ts';
 import type { BusySpan } from '../shell/load.ts';
 import type { CgroupSettings, LinuxProcess, Membership, OomKill } from './model.ts';
 
-/** Where a process lives. A child inherits it. */
+/** A process's namespaces, cgroups and container, which its children inherit. */
 export type Placement = Pick<LinuxProcess, 'namespaces' | 'cgroups' | 'containerId' | 'sandboxId' | 'rootId' | 'procNamespace' | 'uid'>;
 
-/** What a task will do unless it is signalled. Times are Unix microseconds. */
+/** The planned behaviour of a task, unless it receives a signal. Times are Unix microseconds. */
 export interface TaskPlan {
   readonly endsUs: number;
   readonly busy: readonly BusySpan[];
@@ -46,7 +46,7 @@ export interface CgroupAccount extends Meter {
 
 export interface CgroupRecord {
   readonly settings: Partial<CgroupSettings>;
-  /** Set for a directory made with mkdir: the hierarchies that have it. */
+  /** For a cgroup created with mkdir, the hierarchies that contain it. */
   readonly controllers?: readonly Controller[];
 }
 
@@ -55,21 +55,21 @@ export interface LinuxState {
   readonly cgroupVersion: 1 | 2;
   readonly nextPid: number;
   readonly tasks: readonly Task[];
-  /** By path: the cgroups that a user has made or changed. */
+  /** The cgroups that a user has created or changed, by path. */
   readonly cgroups: ReadonlyMap<string, CgroupRecord>;
-  /** By PID: the daemons and container processes that a user has moved to another cgroup. */
+  /** The daemons and container processes that a user has moved to another cgroup, by PID. */
   readonly moved: ReadonlyMap<number, Membership>;
-  /** By uts namespace: the hostnames that were set or inherited. */
+  /** The hostnames that were set or inherited, by UTS namespace. */
   readonly hostnames: ReadonlyMap<number, string>;
   readonly oomKills: readonly OomKill[];
   readonly accountedUnixUs: number;
   readonly accounts: ReadonlyMap<string, CgroupAccount>;
-  /** By container: the fraction of its planned CPU that it gets, if that is less than all. */
+  /** The fraction of its planned CPU that each container gets. Containers that get all of it are omitted. */
   readonly shares: ReadonlyMap<string, number>;
   readonly timer: TimerId;
 }
 
-/** Above the PIDs of containers, and below those of their children. */
+/** Task PIDs are above those of containers, and below those of the containers' children. */
 export const FIRST_TASK_PID = 32_768;
 export const LAST_TASK_PID = 99_999;
 
@@ -89,7 +89,7 @@ const BOOTED: LinuxState = {
 
 export const bootedLinux = (cgroupVersion: 1 | 2): LinuxState => (cgroupVersion === 2 ? BOOTED : { ...BOOTED, cgroupVersion });
 
-/** A task ends, changes its load, or may have reached a memory limit. */
+/** A timer that fires when a task ends, changes its load, or may have reached a memory limit. */
 export interface KernelDue {
   readonly type: 'kernel-due';
 }

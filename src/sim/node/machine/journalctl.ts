@@ -14,7 +14,7 @@ interface JournalFilter {
   readonly untilUnixUs?: number | undefined;
   readonly pattern?: RegExp | undefined;
   readonly isReversed?: boolean;
-  /** `-o cat`: without times and names. */
+  /** `-o cat`, which omits timestamps and names. */
   readonly isBare?: boolean;
 }
 

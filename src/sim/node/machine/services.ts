@@ -11,7 +11,7 @@ export interface Service {
   /** The PID of its first process after boot. */
   readonly pid: number;
   readonly command: string;
-  /** Below /usr/lib/systemd/system. */
+  /** The drop-in file, relative to /usr/lib/systemd/system. */
   readonly dropIn?: string;
 }
 

@@ -1,4 +1,4 @@
-// A stand-in listens on the ports that its Services name, which only the network plugin can see.
+// A stand-in listens on the ports that its Services target. This check runs in the network plugin, because only it can see Services.
 import type { Pod, Service } from '../../api/generated/types.ts';
 import { hasLabels } from '../../api/selectors.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';

@@ -21,7 +21,7 @@ export const hasNodePort = ({ spec }: Service): boolean => spec?.ports?.some(({ 
 
 /** A new connection to a Service port. */
 export interface BalanceRequest {
-  /** `namespace/name:port` */
+  /** Formatted as `namespace/name:port`. */
   readonly servicePort: string;
   readonly targets: readonly Target[];
   readonly client: string;
@@ -38,7 +38,7 @@ export interface BalanceContext {
   activeConnections(endpoint: string): number;
 }
 
-/** A counter or a choice that is forgotten at `untilUs`. */
+/** A value that expires at `untilUs`. */
 interface Expiring<T> {
   readonly value: T;
   readonly untilUs: number;
@@ -48,7 +48,7 @@ export class ServiceTable {
   rules: NodeRules;
   /** Whether the kube-proxy process is suspended. It matters only in userspace mode, where that process carries the traffic. */
   isProxySuspended = false;
-  /** The next turn of each Service port in round robin. */
+  /** The round-robin position of each Service port. */
   private turns = new Map<string, number>();
   /** The endpoint of each client that has session affinity. */
   private affinities = new Map<string, Expiring<string>>();
@@ -94,7 +94,7 @@ export class ServiceTable {
     return entry && entry.untilUs > nowUs ? entry.value : 0;
   }
 
-  /** Chooses the endpoint for a new connection. `isSticky`: session affinity made the choice. */
+  /** Chooses the endpoint for a new connection. `isSticky` is true if session affinity made the choice. */
   choose(request: BalanceRequest, node: BalanceContext): { readonly target: Target | undefined; readonly isSticky: boolean } {
     const { servicePort, targets, client, affinityUs } = request;
     const remembered = affinityUs > 0 ? this.affinities.get(`${servicePort} ${client}`) : undefined;

@@ -14,7 +14,7 @@ export interface Behavior {
   readonly neverReady: boolean;
   /** Fails probes from this time on. */
   readonly unhealthyAfterUs: number | undefined;
-  /** Bytes at the start, and growth in bytes a second. */
+  /** The initial memory in bytes, and its growth in bytes per second. */
   readonly memoryBytes: number | undefined;
   readonly memoryPerSecond: number;
   /** Constant CPU usage in millicores. */
@@ -74,7 +74,7 @@ function quantityBytes(text: string): number | undefined {
 
 const parsed = new Map<string, Behavior>();
 
-/** The behaviour that an annotation's value describes; memoised. */
+/** Parses an annotation's value into a behaviour. Memoised. */
 export function parseBehavior(text: string): Behavior {
   if (text === '') return DEFAULT_BEHAVIOR;
   let behavior = parsed.get(text);

@@ -31,7 +31,7 @@ export function growthAt({ memory }: WithMemory, sinceUs: number): number {
   return sum;
 }
 
-/** When the next step begins; Infinity after the last one. */
+/** Returns the start of the next step, or Infinity after the last one. */
 export function nextStepUs({ memory }: WithMemory, sinceUs: number): number {
   for (const { fromUs } of memory) if (fromUs > sinceUs) return fromUs;
   return Infinity;

@@ -13,7 +13,7 @@ import { bytesAt, storageOf, volumesInMemory } from './storage.ts';
 const SYSTEM_BYTES = 4 * 2 ** 30;
 /** An image is stored both compressed and unpacked. */
 const COPIES = 2;
-/** evictionMonitoringPeriod. */
+/** The kubelet's evictionMonitoringPeriod. */
 const MONITORING_US = 10_000_000;
 
 /** Returns the volumes on this disk, excluding those in memory, on external storage or of terminated pods. */

@@ -33,7 +33,7 @@ export function startProgram(
     startUs: processingUs + record.plan.listensFromUs,
   };
   const program = programId(actor.kind, state.nodeName, id);
-  // A second kube-proxy on the node finds its ports taken.
+  // A second kube-proxy on the node exits, because its ports are taken.
   if (ctx.exists(program)) return scheduleExit(state, id, 1, processingUs, ctx);
   state.containers.set(id, { ...record, program, ...(actor.listens && { answers: {} }) });
   ctx.spawn(program, args);
@@ -44,7 +44,7 @@ export function stopProgram(state: RuntimeState, { program = '', container }: Co
   state.nginx.delete(container.id);
 }
 
-/** The record of a program that still runs. */
+/** Returns the container record of a program that is still running. */
 function recordOf(state: RuntimeState, containerId: string): ContainerRecord | undefined {
   const record = state.containers.get(containerId);
   return record?.container.state === 'CONTAINER_RUNNING' ? record : undefined;

@@ -19,10 +19,10 @@ import { sendToKubelet } from './state.ts';
 import type { CniCall, RuntimeState } from './state.ts';
 import { removePodVolumes } from './volumes.ts';
 
-/** unshare and bind mounts of the namespaces, before CNI is called. */
+/** The time to unshare and bind-mount the namespaces, before CNI is called. */
 const NAMESPACES_US = 20_000;
 const NAMESPACES_JITTER_US = 20_000;
-/** Creating and starting the pause container. */
+/** The time to create and start the pause container. */
 const PAUSE_US = 60_000;
 const PAUSE_JITTER_US = 60_000;
 const TEARDOWN_US = 20_000;
@@ -83,7 +83,7 @@ export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPod
   ctx.send(cniId(state.nodeName), call, processingUs);
 }
 
-/** Starts the pause container in its namespaces: the sandbox is ready and the kubelet gets its address. */
+/** Starts the pause container, marks the sandbox ready, and sends its address to the kubelet. */
 function startPause(state: RuntimeState, sandbox: RuntimeSandbox, ip: string, requestId: number, ctx: Context, alreadyUs = 0): void {
   const ready: RuntimeSandbox = { ...sandbox, state: 'SANDBOX_READY', ip, pausePid: state.nextPid++ };
   state.sandboxes.set(sandbox.id, ready);
@@ -156,7 +156,7 @@ export function stopPodSandbox(state: RuntimeState, { requestId, sandboxId }: St
   deleteNetwork(state, sandboxId, requestId, ctx);
 }
 
-/** `requestId` is the kubelet's call that waits for it; 0 if none does. */
+/** Tears down a sandbox's network. `requestId` is the kubelet call that waits for this, or 0 if there is none. */
 function deleteNetwork(state: RuntimeState, sandboxId: string, requestId: number, ctx: Context): void {
   const call: CniDelRequest = {
     type: 'cni-del',

@@ -8,7 +8,7 @@ import type { FileEvent } from '../../wire/files.ts';
 import { sendToKubelet } from './state.ts';
 import type { RuntimeState, StorageDue } from './state.ts';
 
-/** evictionMonitoringPeriod. */
+/** The kubelet's evictionMonitoringPeriod. */
 const MONITORING_US = 10_000_000;
 
 /** Schedules a measurement for the next interval when files change in a volume whose pod has limits. */

@@ -46,7 +46,7 @@ export function runSinceUs({ container }: ContainerRecord, ctx: Pick<Context, 'u
   return Math.max(0, until - container.startedUnixUs);
 }
 
-/** Stores a stream and schedules its next update in `dueUs` (Infinity: only on an event). */
+/** Stores a stream and schedules its next update in `dueUs`. With Infinity, it updates only on an event. */
 export function storeStream(
   state: RuntimeState,
   requestId: number,

@@ -20,7 +20,7 @@ export interface FileView {
   readonly mounts: readonly Mount[];
   readonly volumes: { get(volume: string): readonly FileEvent[] | undefined };
   readonly by: string;
-  /** The Unix time in microseconds to which the process's times are relative. */
+  /** The Unix time in microseconds that the process's times are relative to. */
   readonly startedUnixUs: number;
   /** The container's working directory. It is created if the image lacks it. */
   readonly folder?: string;
@@ -100,7 +100,7 @@ export class Files {
   private readonly readVolumes = new Set<string>();
   /** Caches the last file read, up to one of its events, because following a long log rereads it many times. */
   private read: { readonly history: readonly FileEvent[]; readonly last: number; readonly text: string } | undefined;
-  /** By volume and path, each in the order of time. */
+  /** File events by volume and path, each list in time order. */
   private readonly histories = new Map<string, Map<string, FileEvent[]>>();
 
   constructor(view: FileView) {
@@ -258,10 +258,10 @@ export class Files {
     return this.user.uid === 0 || allows(this.accessOf(path, atUs), this.user, 'read');
   }
 
-  /** chmod and chown. */
+  /** Applies a chmod or chown. */
   change(path: string, access: Partial<Access>, atUs: number): void {
     const isFolder = this.isFolder(path, atUs);
-    // The content of the image's own files is unknown.
+    // Skip the image's own files, because their content is unknown.
     if (!isFolder && !this.isKnown(path, atUs)) return;
     const isUnknown = isFolder ? this.mayHold(`${path}/file`, atUs) : this.contentOf(path, atUs) === undefined;
     this.put(path, atUs, {
@@ -422,7 +422,7 @@ export class Files {
     return paths.sort();
   }
 
-  /** Names in a folder, as far as they are known. */
+  /** Lists the known entries of a folder. */
   list(path: string, atUs: number): readonly string[] {
     const { mount, inside } = this.resolvePath(path);
     const folder = mount.isPublished ? absolute(inside, mount.containerPath) : path;

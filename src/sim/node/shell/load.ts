@@ -98,7 +98,7 @@ function runSmallStress(args: readonly string[], process: StressProcess): number
   return 0;
 }
 
-/** `stress --cpu 2 --vm 1 --vm-bytes 250M --timeout 60s`; stress-ng takes the same and `--cpu-load`. */
+/** Runs `stress --cpu 2 --vm 1 --vm-bytes 250M --timeout 60s`. stress-ng takes the same flags plus `--cpu-load`. */
 export function runStress(args: readonly string[], process: StressProcess): number {
   if (args.some((word) => /^-(?:cpus|mem-total)$/.test(word))) return runSmallStress(args, process);
   const option = (...names: readonly string[]): string | undefined => {

@@ -39,7 +39,7 @@ export function writeToSink(text: string, sink: Sink, files: Files, atUs: number
   [sink.adds, sink.isUsed] = [true, true];
 }
 
-/** A command that has printed nothing leaves an empty file. */
+/** Closes a sink, creating an empty file if the command printed nothing. */
 export function closeSink(sink: Sink | undefined, files: Files, atUs: number): void {
   if (sink?.path !== undefined && !sink.isUsed) files.write(sink.path, '', atUs, sink.adds);
 }

@@ -1,4 +1,4 @@
-// Archives in the form of POSIX tar (ustar), as far as `kubectl cp` needs them: files and folders.
+// The subset of POSIX tar (ustar) that `kubectl cp` needs: files and folders.
 import { bytesOfText, textOfBytes } from '../../../base/byte-text.ts';
 
 const BLOCK = 512;
