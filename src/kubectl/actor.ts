@@ -15,6 +15,7 @@ import type { Effect, StreamEvent, Connection, EffectEvent } from './program.ts'
 import { Run } from './run.ts';
 import type { End } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
+import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
 
 /** Identifies the run that a response belongs to. */
 interface Tag {
@@ -24,6 +25,8 @@ export interface KubectlState {
   client: ApiClient<Tag>;
   runs: Map<number, Run>;
   config: KubeConfig;
+  /** Set by the first docker command. From then on, localhost also reaches the Docker host, as with Docker Desktop. */
+  usesDocker?: boolean;
 }
 
 /** client-go's limits as kubectl sets them. */
@@ -68,6 +71,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
       case 'kubectl-run': {
         const run = new Run(ctx.messageId, message, state.config, ctx.unixUs);
         state.runs.set(run.id, run);
+        if (message.program === 'docker') state.usesDocker = true;
         return runUntilBlocked(state, run, run.begin(), ctx);
       }
       case 'kubectl-stop':
@@ -101,7 +105,11 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         return onClient(state, message, ctx);
     }
   },
-  clone: ({ client, runs, config }) => ({ client: client.clone(), runs: new Map([...runs].map(([id, run]) => [id, run.clone()])), config }),
+  clone: ({ client, runs, ...rest }) => ({
+    ...rest,
+    client: client.clone(),
+    runs: new Map([...runs].map(([id, run]) => [id, run.clone()])),
+  }),
 };
 
 /** The output so far of the command started by this input message. */
@@ -191,14 +199,15 @@ function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Cont
       ctx.after(LOOPBACK_US, message);
       return undefined;
     }
-  if (!isAddress(host) || host.startsWith('127.')) {
+  const isForDocker = state.usesDocker === true && LOOPBACK.test(host);
+  if (!isForDocker && (!isAddress(host) || host.startsWith('127.'))) {
     const outcome = host === 'localhost' || isAddress(host) ? 'refused' : 'unresolved';
     return { type: 'dialled', dialled: { ...EMPTY_DIAL_RESULT, outcome, name: host } };
   }
   const message: NetDial = {
     type: 'net-dial',
     requestId: run * STEPS_PER_RUN + step,
-    dial: wanted,
+    dial: isForDocker ? { ...wanted, host: DEFAULT_MACHINE } : wanted,
     pod: '',
     namespace: '',
     client: CLIENT_ADDRESS,

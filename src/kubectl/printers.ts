@@ -8,7 +8,7 @@ import { KubectlError } from './errors.ts';
 import { jsonPathTemplate, sortedKeys } from './templates.ts';
 import { kyamlText } from './kyaml.ts';
 import type { Shell } from './shell.ts';
-import { TemplateError, goTemplate } from './template/template.ts';
+import { TemplateError, goTemplate } from '../go/template/template.ts';
 
 /** The text of an object, with its line break. Throws KubectlError. */
 export type Printer = (object: unknown) => string;

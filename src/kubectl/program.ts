@@ -13,7 +13,11 @@ export type Effect =
   /** Opens a stream and returns immediately. Use 'next' to read from it. */
   | { readonly type: 'open'; readonly stream: number; readonly request: RequestSpec; readonly user: User }
   /** Like 'open', but connects directly to a machine, bypassing the API server. */
-  | { readonly type: 'login'; readonly stream: number; readonly login: Pick<Login, 'machine' | 'user' | 'command' | 'stdin' | 'tty'> }
+  | {
+      readonly type: 'login';
+      readonly stream: number;
+      readonly login: Pick<Login, 'machine' | 'user' | 'command' | 'stdin' | 'tty' | 'docker'>;
+    }
   | { readonly type: 'close'; readonly stream: number }
   /** Sends text to a process or bytes to a port; returns immediately. */
   | { readonly type: 'send'; readonly stream: number; readonly sent: ClientData }

@@ -11,6 +11,7 @@ import type { RunCommand, RunOutput } from './messages.ts';
 import type { EffectResult, Effect, StreamEvent, EffectEvent, Task } from './program.ts';
 import { Shell } from './shell.ts';
 import { ssh } from './ssh.ts';
+import { docker } from './docker.ts';
 
 const EMPTY_OUTPUT: RunOutput = { stdout: '', stderr: '', exitCode: undefined, problems: [], diffs: [] };
 /** The shell's exit code for a program ended by Ctrl-C. */
@@ -68,7 +69,9 @@ export class Run {
       const { program: beside } = this.command;
       if (beside) {
         this.shell = new Shell(parseFlags([], GLOBAL_FLAGS, ''), this.command, this.before, this.startUs);
-        this.program = beside === 'ssh' ? ssh(this.command.args, this.shell) : runLocalProgram(beside, this.command.args, this.shell);
+        const { args } = this.command;
+        if (beside === 'docker') this.program = docker(args, this.shell);
+        else this.program = beside === 'ssh' ? ssh(args, this.shell) : runLocalProgram(beside, args, this.shell);
         return this.advance(undefined);
       }
       const { command, args } = commandOf(this.command.args);

@@ -74,7 +74,7 @@ export function* ssh(args: readonly string[], shell: Shell): Task {
 }
 
 /** Prints the stream's output until it ends; returns the exit code. */
-function* printUntilExit(shell: Shell, stream: number, host: string): Task<number> {
+export function* printUntilExit(shell: Shell, stream: number, host: string): Task<number> {
   for (;;) {
     const next = yield { type: 'next', stream, withinUs: Infinity };
     if (next.type !== 'chunk') return EXIT_CODE_SSH_ERROR;

@@ -7,7 +7,7 @@ import type { InspectorTab } from '../state/selection.ts';
 import { commandLineOf } from './format/command.ts';
 import type { Goal } from './goals/goal.ts';
 
-/** Markdown in every language. A kubectl, curl or ssh command in backticks can be run from the text. */
+/** Markdown in every language. A kubectl, curl, docker or ssh command in backticks can be run from the text. */
 export type Text = Readonly<Record<Language, string>>;
 
 /** An action on the cluster. Each one becomes exactly one input of the session. */

@@ -14,6 +14,8 @@ export type ProblemCode =
   | 'imageFormat'
   | 'imageMarkedMissing'
   | 'imageNotSimulated'
+  | 'imageNotPushed'
+  | 'imageJustPushed'
   | 'imageNeverPull'
   | 'crash'
   | 'killed'

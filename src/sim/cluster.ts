@@ -28,6 +28,9 @@ import { internalIpOf } from './node/args.ts';
 import type { NetDial } from './wire/network.ts';
 import { NO_ROUTE, UNKNOWN_NAME, errorChunk } from './wire/streams.ts';
 import type { LoginMessage } from './wire/streams.ts';
+import { withUserImage } from './node/docker/registry.ts';
+import { DEFAULT_MACHINE } from './wire/docker.ts';
+import type { RegisterImage, UserImage } from './wire/docker.ts';
 
 export type Component =
   | 'apiserver'
@@ -85,6 +88,8 @@ export interface ClusterState {
   lastIndex: number;
   /** Full names of the images that the user treats as missing. */
   missingImages: readonly string[];
+  /** The image names that users have built or pushed. */
+  userImages: readonly UserImage[];
   client: ApiClient<'node-removed' | Install>;
 }
 
@@ -106,10 +111,10 @@ const STEP_US = 1_000_000;
 /** The infrastructure actor: starts components and machines, and injects faults. */
 export const clusterActor: Actor<
   ClusterState,
-  ClusterInput | BootStep | Install | NetDial | LoginMessage | ClientMessage | { readonly type: 'start' }
+  ClusterInput | BootStep | Install | NetDial | LoginMessage | RegisterImage | ClientMessage | { readonly type: 'start' }
 > = {
   kind: CLUSTER,
-  init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, missingImages: [], client: new ApiClient(IDENTITY) }),
+  init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, missingImages: [], userImages: [], client: new ApiClient(IDENTITY) }),
   receive(state, message, ctx) {
     switch (message.type) {
       case 'start':
@@ -144,6 +149,8 @@ export const clusterActor: Actor<
       case 'image-remove':
       case 'image-restore':
         return switchImage(state, message.image, message.type === 'image-remove', ctx);
+      case 'register-image':
+        return registerImage(state, message.image, ctx);
       case 'link':
         return changeLinks(state, message, { cut: message.cut, factor: message.factor, extraUs: message.extraUs }, ctx);
       case 'link-restore':
@@ -215,6 +222,12 @@ function addMachine(state: ClusterState, spec: MachineSpec, options: Readonly<Re
   state.machines.set(spec.name, { spec, index, up: true });
   for (const id of partsOf(spec.name)) ctx.spawn(id, { machine: spec, index, options });
   if (state.missingImages.length > 0) send(ctx, runtimeId(spec.name), { type: 'set-missing-images', images: state.missingImages });
+  if (state.userImages.length > 0) send(ctx, runtimeId(spec.name), { type: 'set-user-images', images: state.userImages });
+}
+
+function registerImage(state: ClusterState, image: UserImage, ctx: Context): void {
+  state.userImages = withUserImage(state.userImages, image);
+  for (const node of state.machines.keys()) send(ctx, runtimeId(node), { type: 'set-user-images', images: state.userImages });
 }
 
 function switchImage(state: ClusterState, image: string, isMissing: boolean, ctx: Context): void {
@@ -287,15 +300,25 @@ function removeMachine(state: ClusterState, node: string, ctx: Context): void {
 
 /** Routes an external connection to the node with that address, or else to the load balancer. */
 function carry({ machines }: ClusterState, message: NetDial, ctx: Context): void {
+  if (message.dial.host === DEFAULT_MACHINE) return carryToDefault(machines, message, ctx);
   for (const [name, { index }] of machines) if (internalIpOf(index) === message.dial.host) return send(ctx, cniId(name), message);
   send(ctx, LOAD_BALANCER, message);
+}
+
+/** The machine on which the terminal's docker commands run. */
+const defaultMachine = (machines: ClusterState['machines']): Machine | undefined => [...machines.values()].find(({ up }) => up);
+
+function carryToDefault(machines: ClusterState['machines'], message: NetDial, ctx: Context): void {
+  const machine = defaultMachine(machines);
+  if (machine) send(ctx, cniId(machine.spec.name), { ...message, dial: { ...message.dial, host: internalIpOf(machine.index) } });
 }
 
 /** ARP timeout, after which an address is unreachable. */
 const ADDRESS_US = 3_000_000;
 
 /** Routes a login directly to the machine, so it works without the control plane. */
-function carryLogin({ machines }: ClusterState, message: LoginMessage, ctx: Context): void {
+function carryLogin({ machines }: ClusterState, given: LoginMessage, ctx: Context): void {
+  const message = given.machine === DEFAULT_MACHINE ? { ...given, machine: defaultMachine(machines)?.spec.name ?? '' } : given;
   const { machine: asked, client, requestId, type } = message;
   const [name, machine] = [...machines].find(([each, { index }]) => each === asked || internalIpOf(index) === asked) ?? [];
   if (name !== undefined && machine?.up) return send(ctx, runtimeId(name), message);

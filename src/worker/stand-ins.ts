@@ -6,6 +6,8 @@ import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../catalog/images/registry.ts';
+import { lookUpUserImage } from '../sim/node/docker/registry.ts';
+import type { UserImageLookup } from '../sim/node/docker/registry.ts';
 
 /** Lists the images of a pod's containers as its spec names them. */
 export function imagesOf({ spec }: Pod): readonly string[] {
@@ -13,9 +15,16 @@ export function imagesOf({ spec }: Pod): readonly string[] {
   return [...initContainers, ...containers, ...ephemeralContainers].flatMap(({ image }) => image ?? []);
 }
 
+/** Looks an image up among those that the user has built or pushed. */
+export function userImage(kernel: Kernel, image: string): UserImageLookup | undefined {
+  return lookUpUserImage((kernel.stateOf(CLUSTER) as ClusterState).userImages, image);
+}
+
 export function imageUse(kernel: Kernel, image: string): ImageUse {
   const { boot, missingImages } = kernel.stateOf(CLUSTER) as ClusterState;
   const missing = missingImages.includes(fullName(image));
+  const own = userImage(kernel, image);
+  if (own) return { image, missing, standIn: !missing && (own.pushed ?? own.entry?.local)?.isStandIn === true };
   const found = resolveImage(image, boot?.options);
   return { image, missing, standIn: !missing && 'image' in found && found.image.isStandIn === true };
 }

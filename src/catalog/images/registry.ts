@@ -66,7 +66,7 @@ function mistakeError(reference: ImageReference, { mistake, suggestion }: ImageM
   return mistake !== 'tag' && (registry === 'docker.io' || isHostWrong) ? unknownRepository(reference) : notFound(reference);
 }
 
-function unknownRepository(reference: ImageReference): MissingImage {
+export function unknownRepository(reference: ImageReference): MissingImage {
   const { repository, tag, digest } = reference;
   const registry = registryOf(repository);
   if (registry === 'docker.io') {

@@ -64,6 +64,14 @@ export default {
       what: 'The last pull of {{image}} failed in the simulator, although its name looks right.',
       fix: 'If you have just restored the image, wait for the next retry. Otherwise this cluster has no stand-ins for unknown images: reset it and apply again.',
     },
+    imageNotPushed: {
+      what: 'The image {{image}} was built on {{node}} but never pushed. Nodes pull images from a registry, not from each other.',
+      fix: 'Run docker push {{image}}. The name must begin with an account, as in student/app:v1.',
+    },
+    imageJustPushed: {
+      what: 'The image {{image}} is in the registry now, and the kubelet is waiting before its next attempt.',
+      fix: 'Wait, or delete the pod so that its replacement pulls at once.',
+    },
     imageNeverPull: {
       what: 'The image {{image}} is not on the node, and the pod forbids pulling it.',
       fix: 'Set imagePullPolicy to IfNotPresent.',

@@ -26,6 +26,8 @@ grep, head, tail, sort, uniq, wc, cut, tr, sed, awk, jq, base64 and xargs proces
 
 curl connects from outside the cluster, to a node port or a Service’s external IP. curl -H Host:NAME http://ADDRESS sends a request to an Ingress.
 
+docker builds, pushes and runs images on the first node that is on, with the editor’s files as its directory. docker help lists the commands.
+
 ssh node-1 logs in to a node: browse its files, use systemctl and journalctl for the kubelet, and crictl for containers. exit brings you back.
 
 Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a command, Ctrl+L clears the screen.
@@ -35,7 +37,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     '{{name}} is open in the editor. Change it there, then send it with: kubectl replace --subresource {{subresource}} -f {{name}}',
   offline:
     'This terminal cannot download files. Open {{address}} in your browser, paste the text into the editor tab {{name}}, which is now open, and run the command again.',
-  images: '{{name}}: Images cannot be built or run here. Pods in this cluster can use images from well-known registries.',
+  images: '{{name}}: Use docker to build and run images here.',
   listens: 'You can reach this port with curl in this terminal, but not from a browser.',
   minikube: {
     runs: 'This page’s cluster is already running: get nodes lists its nodes.',

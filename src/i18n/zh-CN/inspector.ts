@@ -63,6 +63,14 @@ export default {
       what: '{{image}} 的名字看起来没错，但在模拟器中上一次拉取失败了。',
       fix: '如果刚恢复了这个镜像，请等待下次重试。否则说明这个集群没有为未知镜像启用替身：重置集群后重新应用即可。',
     },
+    imageNotPushed: {
+      what: '镜像 {{image}} 在 {{node}} 上构建后还没有推送。节点只从镜像仓库拉取镜像，不会互相拉取。',
+      fix: '运行 docker push {{image}}。镜像名要以账号开头，例如 student/app:v1。',
+    },
+    imageJustPushed: {
+      what: '镜像 {{image}} 已经在镜像仓库里了，kubelet 正在等待下一次重试。',
+      fix: '稍等片刻，或者删除这个 Pod，新建的 Pod 会立即拉取。',
+    },
     imageNeverPull: { what: '节点上没有镜像 {{image}}，而 Pod 又禁止拉取。', fix: '把 imagePullPolicy 改为 IfNotPresent。' },
     crash: { what: '容器 {{container}} 出错退出，退出码为 {{exitCode}}。', fix: '先看日志，再修正它的命令、参数或环境变量。' },
     killed: {

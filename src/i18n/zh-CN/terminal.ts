@@ -26,6 +26,8 @@ FILE 是编辑器里的文件：ls 列出文件，cat FILE 显示内容，vi FIL
 
 curl 从集群外访问：节点的端口，或 Service 的外部地址。curl -H Host:域名 http://地址 访问 Ingress。
 
+docker 在第一台开着的节点上构建、推送和运行镜像，编辑器里的文件就是它的当前目录。docker help 会列出所有命令。
+
 ssh node-1 登录到一台机器：可以查看它的文件，用 systemctl 和 journalctl 管理 kubelet，用 crictl 查看容器。输入 exit 返回。
 
 Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L 清屏。
@@ -33,7 +35,7 @@ Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L �
   edit: '已在编辑器中打开 {{name}}。修改后按 Ctrl+Enter 应用。',
   editSubresource: '已在编辑器中打开 {{name}}。修改后用这条命令提交：kubectl replace --subresource {{subresource}} -f {{name}}',
   offline: '这里不会从网上加载任何内容。请在浏览器里打开 {{address}}，把内容复制到编辑器中刚打开的文件 {{name}} 里，再重新执行这一行。',
-  images: '{{name}}：这里不能构建或启动镜像。这个集群的 Pod 可以使用知名镜像仓库里的镜像。',
+  images: '{{name}}：在这里请用 docker 构建和运行镜像。',
   listens: '这个端口只能在本终端里用 curl 访问，浏览器访问不到。',
   minikube: {
     runs: '这个页面的集群已经在运行，get nodes 可以查看它的机器。',

@@ -1,7 +1,7 @@
 // kubectl cp (models kubectl's pkg/cmd/cp): sends an archive that tar unpacks in the container.
 import type { Pod } from '../../sim/api/generated/types.ts';
-import { packTar } from '../../sim/node/shell/tar.ts';
-import type { TarEntry } from '../../sim/node/shell/tar.ts';
+import { packTar } from '../../base/tar.ts';
+import type { TarEntry } from '../../base/tar.ts';
 import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';

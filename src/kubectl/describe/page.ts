@@ -1,7 +1,6 @@
 // The output of describe as data: lines with tab-separated cells, and nested lists that are indented by two spaces.
 import { formatLongDate, parseTime } from '../../base/time.ts';
-import { bytesOfText } from '../../base/byte-text.ts';
-import { utf8Text } from '../../sim/api/utf8.ts';
+import { bytesOfText, utf8Text } from '../../base/byte-text.ts';
 import { alignTabs } from '../../go/tab-writer.ts';
 
 export type Lines = readonly (string | Lines)[];

@@ -6,6 +6,7 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
     ids: ['first-pod', 'first-deployment', 'pods-come-back', 'a-request', 'room-on-a-node'],
   },
+  { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'build-push-run'] },
   {
     title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
     ids: ['a-name-for-many', 'from-outside', 'one-address-for-all', 'a-share-for-the-new'],

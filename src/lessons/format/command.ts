@@ -1,8 +1,9 @@
 // The commands of a lesson: one program with quoted arguments and an optional `< FILE`. Nothing is expanded.
 import type { CommandLine, FileText } from '../../protocol/index.ts';
 import { quote } from '../../shell/tokens.ts';
+import { dockerNeeds } from '../../shell/programs/docker-line.ts';
 
-const OTHER_PROGRAMS = ['curl', 'ssh', 'sleep', 'date'] as const;
+const OTHER_PROGRAMS = ['curl', 'docker', 'ssh', 'sleep', 'date'] as const;
 
 interface SplitCommand {
   readonly program: CommandLine['program'];
@@ -45,13 +46,14 @@ export function splitCommand(command: string): SplitCommand | CommandProblem {
   return program || name === 'kubectl' ? { program, args, stdin } : 'commandProgram';
 }
 
-/** Converts a valid command. It gets those of `files` that it names, and all of `ownFiles`. */
+/** Converts a valid command. It gets those of `files` that it names or builds from, and all of `ownFiles`. */
 export function commandLineOf(command: string, files: readonly FileText[] = [], ownFiles: readonly FileText[] = []): CommandLine {
   const split = splitCommand(command);
   if (typeof split === 'string') throw new Error(`invalid command: ${command}`);
   const { program, args, stdin } = split;
   const others = files.filter(({ name }) => !ownFiles.some((own) => own.name === name));
-  const named = others.filter(({ name }) => !program && args.some((arg) => arg === name || arg.endsWith(`=${name}`)));
+  const readsAll = program === 'docker' && dockerNeeds(args).readsFiles;
+  const named = others.filter(({ name }) => readsAll || (!program && args.some((arg) => arg === name || arg.endsWith(`=${name}`))));
   const piped = [...ownFiles, ...others].filter(({ name }) => name === stdin).map(({ text }) => ({ name: '-', text }));
   return { args, files: [...piped, ...named, ...ownFiles.filter(({ name }) => name !== stdin)], ...(program && { program }) };
 }

@@ -99,7 +99,7 @@ function podsOf(kubelet: KubeletState | undefined, runtime: RuntimeState | undef
   const pods = new Map<string, { readonly key: string; readonly worker: Readonly<PodWorker> | undefined }>();
   for (const worker of kubelet?.pods.values() ?? []) pods.set(worker.uid, { key: worker.key, worker });
   for (const { podUid, namespace, name } of runtime?.sandboxes.values() ?? [])
-    if (!pods.has(podUid)) pods.set(podUid, { key: `${namespace}/${name}`, worker: undefined });
+    if (podUid !== '' && !pods.has(podUid)) pods.set(podUid, { key: `${namespace}/${name}`, worker: undefined });
   return [...pods].map(([uid, { key, worker }]) => {
     const qosClass = worker && qosClassOf(worker.pod);
     const cgroup = podCgroup({ podUid: uid, qosClass: qosClass ?? 'BestEffort' });

@@ -3,7 +3,8 @@ import type { HostAlias, Sysctl } from '../api/generated/types.ts';
 import type { QosClass } from '../api/qos.ts';
 import type { DeviceClaimReference } from './dra.ts';
 import type { PodStorage } from './machine.ts';
-import type { Mount, ProcessUser } from './files.ts';
+import type { BuiltImage } from './docker.ts';
+import type { FileEvent, Mount, ProcessUser } from './files.ts';
 import type { Request, Response } from './rpc.ts';
 
 /** The ids of the Linux namespaces that the pause container of a sandbox holds open. */
@@ -63,6 +64,8 @@ export interface RuntimeImage {
   readonly ref: string;
   readonly names: readonly string[];
   readonly sizeBytes: number;
+  /** The contents of an image that a user has built or tagged. */
+  readonly built?: BuiltImage;
 }
 
 /** The pod settings that the runtime needs to create a sandbox. */
@@ -111,6 +114,8 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly env: readonly Variable[];
   /** Additional environment variables whose values are read from files. */
   readonly fileVariables?: readonly FileVariable[];
+  /** The files that a built image adds to its base, which `image` then names. Set by the runtime. */
+  readonly imageFiles?: readonly FileEvent[];
   readonly containerPorts: readonly number[];
   readonly mounts: readonly Mount[];
   readonly readOnlyRoot: boolean;

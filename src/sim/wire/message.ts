@@ -6,6 +6,7 @@ import type { CniRequest, CniResponse } from './cni.ts';
 import type { ContainerEvent, CriRequest, CriResponse, ListContainerStatsRequest, ListContainerStatsResponse } from './cri.ts';
 import type { CsiControllerRequest, CsiControllerResponse } from './csi-controller.ts';
 import type { CsiRequest, CsiResponse } from './csi-node.ts';
+import type { RegistryMessage } from './docker.ts';
 import type { DraRequest, DraResponse, DriverConnection } from './dra.ts';
 import type { EtcdCrash, EtcdWake, FromEtcd, MemberMessage, ToEtcd } from './etcd.ts';
 import type { DiskLow, MachineMessage, ManifestsFound, MemoryLow, RuntimeLost, StorageUsed } from './machine.ts';
@@ -44,6 +45,7 @@ export type Message =
   | PluginMessage
   | StorageMessage
   | NodeMessage
+  | RegistryMessage
   | StreamMessage
   | NetworkMessage
   | CloudMessage

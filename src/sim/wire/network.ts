@@ -5,6 +5,7 @@ import type { PullImageRequest, RemoveContainerRequest, StopContainerRequest } f
 import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
 import type { LogOptions } from './streams.ts';
+import type { DockerRequest } from './docker.ts';
 
 /** An outgoing connection request from a process. */
 export interface Dial {
@@ -106,6 +107,7 @@ export interface DnsQuery extends Request<'dns-query'> {
 /** A command sent to a service on the node over its local socket. */
 export type NodeCommand =
   | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
+  | { readonly to: 'dockerd'; readonly request: DockerRequest }
   /** Responds as soon as the journal has lines newer than `afterUnixUs`. */
   | { readonly to: 'journald'; readonly afterUnixUs: number }
   /** Reads a container's log file, which containerd writes. */

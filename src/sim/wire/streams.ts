@@ -158,6 +158,8 @@ export interface Login extends ToMachine<'login'>, TerminalOptions {
   readonly user: string;
   /** Undefined: start a shell. */
   readonly command: string | undefined;
+  /** Set by the terminal's docker client, with the editor's files if the command reads any. */
+  readonly docker?: { readonly files?: readonly { readonly name: string; readonly text: string }[] };
 }
 export interface LoginInput extends ToMachine<'login-input'>, ClientData {}
 export type LoginEnd = ToMachine<'login-end'>;

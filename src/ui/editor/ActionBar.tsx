@@ -5,31 +5,34 @@ import { KeyHint } from '../shared/KeyHint.tsx';
 import { usePreferences } from '../shared/preferences.ts';
 import { applyFile, useAnswers } from './answers.ts';
 import styles from './ActionBar.module.css';
+import { fileTypeOf } from './file-type.ts';
+import { activeFile, useFiles } from './files.ts';
 
-/** Apply, dry run, diff. */
+/** Apply, dry run and diff; for a Dockerfile, build. */
 export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const connected = usePorts((ports) => ports.editor !== undefined);
   const pending = useAnswers((state) => state.pending);
   const presenter = usePreferences((state) => state.presenter);
+  const isDockerfile = useFiles((state) => fileTypeOf(activeFile(state)?.name ?? '') === 'dockerfile');
   const hint = (words: string): string => (connected ? words : t('notConnected'));
   return (
     <div className={styles['bar']}>
       <Button
         look="primary"
-        data-testid="apply"
+        data-testid={isDockerfile ? 'build-image' : 'apply'}
         unavailable={!connected}
-        hint={hint(t('applyTitle'))}
+        hint={hint(t(isDockerfile ? 'buildTitle' : 'applyTitle'))}
         onClick={() => void applyFile(false)}
       >
-        {t('apply')}
+        {t(isDockerfile ? 'build' : 'apply')}
         {!presenter && (
           <span className={styles['keys']}>
             <KeyHint bare keys="Mod+Enter" />
           </span>
         )}
       </Button>
-      {!presenter && (
+      {!presenter && !isDockerfile && (
         <>
           <Button data-testid="dry-run" unavailable={!connected} hint={hint(t('dryRunTitle'))} onClick={() => void applyFile(true)}>
             {t('dryRun')}

@@ -7,6 +7,7 @@ import type { Progress } from '../../protocol/index.ts';
 import type { ApplyAnswer, DiffAnswer, FieldProblem } from './contract.ts';
 import { activeFile, type EditorFile, flushEdits, setText, useFiles } from './files.ts';
 import type { TextRange } from '../../base/text-range.ts';
+import { fileTypeOf } from './file-type.ts';
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;
@@ -77,11 +78,15 @@ function fileToSend(): EditorFile | undefined {
     notify(i18next.t('emptyFile', { ns: 'editor' }));
     return undefined;
   }
-  return file;
+  if (fileTypeOf(file.name) === 'manifest') return file;
+  notify(i18next.t('notManifest', { ns: 'editor', name: file.name }));
+  return undefined;
 }
 
-/** Sends the active file, as kubectl apply does, and shows the answer when the command has ended. */
+/** Sends the active file, as kubectl apply does, and shows the answer when the command has ended. A Dockerfile is built instead. */
 export async function applyFile(dryRun: boolean): Promise<void> {
+  const name = activeFile(useFiles.getState())?.name ?? '';
+  if (!dryRun && fileTypeOf(name) === 'dockerfile') return (await import('./build-image.ts')).buildImage(name);
   const port = usePorts.getState().editor;
   const file = fileToSend();
   if (file === undefined) return;

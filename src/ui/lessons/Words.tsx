@@ -26,7 +26,7 @@ function Code({ children }: Parent): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const hasTerminal = !useIsHidden('terminal');
   const text = typeof children === 'string' ? children.trimEnd() : '';
-  if (!hasTerminal || !/^(?:kubectl|curl|ssh) [^\n]*$/.test(text)) return <code>{text}</code>;
+  if (!hasTerminal || !/^(?:kubectl|curl|docker|ssh) [^\n]*$/.test(text)) return <code>{text}</code>;
   return (
     <button type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(text)}>
       <Icon name="play" />

@@ -9,6 +9,7 @@ import { waitForExit } from '../session/outputs.ts';
 import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';
 import { quote } from '../../shell/tokens.ts';
 import type { ProgramOutput } from './output.ts';
+import { dockerNeeds } from '../../shell/programs/docker-line.ts';
 
 type Kubectl = Extract<UserInput, { readonly type: 'kubectl' }>;
 
@@ -89,6 +90,7 @@ const SSH_SESSION = /^(?:-[ilop] \S+ |-(?![ilop] )\S+ )*[^- ]\S*$|^-t /;
 /** Whether a command reads what is typed while it runs. */
 function inputModeOf({ program, args: [verb = '', ...args], files }: CommandLine): ProgramOutput['reads'] {
   if (files.some(({ name }) => name === '-')) return undefined;
+  if (program === 'docker') return dockerNeeds([verb, ...args]).input;
   if (program === 'ssh') return SSH_SESSION.test([verb, ...args].join(' ')) ? 'terminal' : undefined;
   if (!/^(?:exec|attach|run|debug)$/.test(verb)) return undefined;
   const end = args.indexOf('--');

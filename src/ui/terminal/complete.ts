@@ -1,6 +1,7 @@
 // Tab completion for verbs, kinds, object names, namespaces, editor files and flags.
 import type { Resource } from '../../state/resources.ts';
 import { VERBS } from './verbs.ts';
+import { DOCKER_COMMANDS } from '../../shell/programs/docker-line.ts';
 
 /** The current sources of completions. */
 export interface CompletionSources {
@@ -56,7 +57,24 @@ const KINDS_AFTER = new Set([
 /** Flags whose value is the next word. */
 const VALUE_FLAGS = /^(?:-[nlofcL]|--(?:namespace|selector|output|filename|container|context|image|replicas|type))$/;
 const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
-const PROGRAMS = ['kubectl', 'cat', 'clear', 'curl', 'echo', 'grep', 'head', 'help', 'ls', 'sort', 'ssh', 'tail', 'vi', 'watch', 'wc'];
+const PROGRAMS = [
+  'kubectl',
+  'cat',
+  'clear',
+  'curl',
+  'docker',
+  'echo',
+  'grep',
+  'head',
+  'help',
+  'ls',
+  'sort',
+  'ssh',
+  'tail',
+  'vi',
+  'watch',
+  'wc',
+];
 const READERS = new Set(['cat', 'vi', 'vim', 'nano', 'code', 'grep', 'head', 'tail', 'sort', 'wc']);
 
 /** Splits the last command of a text into words. The last word is the one being typed. */
@@ -78,6 +96,7 @@ async function choicesFor(words: readonly string[], known: CompletionSources): P
   const word = words.at(-1) ?? '';
   const before = words.at(-2) ?? '';
   if (words.length === 1) return [...PROGRAMS, ...(word === '' ? [] : VERBS)];
+  if (words[0] === 'docker') return words.length === 2 ? DOCKER_COMMANDS : [];
   if (words[0] === 'ssh') return words.length === 2 ? known.names('nodes', '') : [];
   if (words[0] !== 'kubectl') return READERS.has(words[0] ?? '') ? known.files : [];
   if (before === '-f' || before === '--filename') return known.files;

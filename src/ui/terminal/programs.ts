@@ -15,6 +15,8 @@ import { type MinikubeText, minikube } from './minikube.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramResult, type ProgramOutput, NO_OUTPUT, failed, out } from './output.ts';
 import { merged } from './transcript.ts';
 import { isVerb } from './verbs.ts';
+import { docker } from './docker.ts';
+import { fileTypeOf } from '../editor/file-type.ts';
 
 /** The page, as the terminal's programs see it. */
 export interface TerminalEnvironment {
@@ -93,6 +95,10 @@ function external(name: string, args: readonly string[], process: Process): Prog
       return around.kubectl({ program: name, args, files: [] }, hear, signal).then(asResult);
     case 'ssh':
       return around.kubectl({ program: name, args, files: stdinFile(args, process) }, hear, signal).then(asResult);
+    case 'docker':
+      return docker(args, around.files, (words, files) =>
+        around.kubectl({ program: name, args: words, files: [...files, ...stdinFile([], process)] }, hear, signal).then(asResult),
+      );
     // Tutorials on security create their cluster with kind.
     case 'minikube':
     case 'kind':
@@ -277,14 +283,15 @@ function stdinFile(args: readonly string[], process: Process): CommandLine['file
   return stdin && (stdin.isOwn || args.includes('-')) ? [{ name: '-', text: readAll(process) }] : [];
 }
 
-/** Passes kubectl the files that its arguments name. `.` stands for all of the editor's files. */
+/** Passes kubectl the files that its arguments name. `.` stands for all of the editor's manifests. */
 async function kubectl(words: readonly string[], process: Process): Promise<ProgramResult> {
   const { around } = process;
   const tabs = withTabs(around.files, withKubeconfig(words, process.variables));
   if ('exitCode' in tabs) return tabs;
   const all = around.files.all();
+  const manifests = all.map(({ name }) => name).filter((name) => fileTypeOf(name) === 'manifest');
   const args = tabs.map((word, i) =>
-    tabs[i - 1] === '-f' && /^\.\/?$/.test(word) ? all.map(({ name }) => name).join(',') : word.replace(/^(-f|.*=)?\.\/(?=.)/, '$1'),
+    tabs[i - 1] === '-f' && /^\.\/?$/.test(word) ? manifests.join(',') : word.replace(/^(-f|.*=)?\.\/(?=.)/, '$1'),
   );
   const named = args.flatMap((arg) => [...arg.split(/[=,:]/), arg.replace(/^-f/, '')]).filter((path) => !/^(?:-.*|\.?\/?)$/.test(path));
   // A kustomization names files that name other files.

@@ -35,7 +35,7 @@ const t = (
 const UNAVAILABLE_PROGRAMS = [
   [/^(?:wget|nc|telnet|ping)$/, 'fromPod'],
   [/^(?:nslookup|dig|host)$/, 'names'],
-  [/^(?:docker|podman|nerdctl|buildah)$/, 'images'],
+  [/^(?:podman|nerdctl|buildah)$/, 'images'],
   [/^(?:openssl|cfssl|cfssljson|ssh-keygen)$/, 'keys'],
   [/^cd$/, 'folders'],
   [/^read$/, 'nothingToRead'],

@@ -8,6 +8,8 @@ export const MACHINE_PRESENTERS = {
   'power-on': internal('power-on'),
   'kill-container': internal('kill-container'),
   'set-missing-images': internal('set-missing-images'),
+  'register-image': internal('register-image'),
+  'set-user-images': internal('set-user-images'),
   'switch-service': internal('switch-service'),
   'journal-entry': internal('journal-entry'),
   'runtime-lost': internal('runtime-lost'),

@@ -4,10 +4,12 @@ import { crictl } from './crictl.ts';
 import { journalctl } from './journalctl.ts';
 import { iptables, iptablesSave, ipvsadm, nft } from './netfilter.ts';
 import { systemctl } from './systemctl.ts';
+import { docker } from '../docker/cli/docker.ts';
 
 /** By name; each returns its exit code. */
 export const MACHINE_PROGRAMS: ReadonlyMap<string, (args: readonly string[], process: ProgramProcess) => number> = new Map([
   ['crictl', crictl],
+  ['docker', docker],
   ['iptables', iptables],
   ['iptables-save', iptablesSave],
   ['ipvsadm', ipvsadm],

@@ -225,7 +225,7 @@ export function containerEnvironment(
         volume: id,
         subPath: '',
         readOnly: readOnlyRoot,
-        files: [...etcFiles(config), ...filesOfImage(config.image)],
+        files: [...etcFiles(config), ...filesOfImage(config.image), ...(config.imageFiles ?? NO_FILES)],
         ...knownImage(config.image),
       },
       ...mounts,

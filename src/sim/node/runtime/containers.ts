@@ -32,6 +32,8 @@ import { cpuUsedNs } from './stats.ts';
 import { endStreamsOf } from './streams.ts';
 import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
 import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
+import { applyImage } from '../docker/image-config.ts';
+import { isInPod } from '../docker/state.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -82,9 +84,16 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     reason: '',
     message: '',
   };
-  state.containers.set(id, {
+  const withDevices = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
+  state.containers.set(id, newContainerRecord(container, image.built ? applyImage(withDevices, image.built) : withDevices));
+  const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
+  sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
+}
+
+export function newContainerRecord(container: RuntimeContainer, config: ContainerConfig): ContainerRecord {
+  return {
     container,
-    config: config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config,
+    config,
     plan: NOT_STARTED,
     input: inputOf(config),
     past: EMPTY_HISTORY,
@@ -94,9 +103,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     exitTimer: 0,
     exitAtUs: 0,
     stopWaiters: [],
-  });
-  const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
-  sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
+  };
 }
 
 /** Returns containerd's error for a security profile that the node lacks. AppArmor profiles cannot be loaded in the simulator. */
@@ -173,7 +180,8 @@ function startFailed(
 
 function sendEvent(state: RuntimeState, event: ContainerEvent['event'], container: RuntimeContainer, ctx: Context, processingUs = 0): void {
   const message: ContainerEvent = { type: 'cri-container-event', event, container };
-  sendToKubelet(state, ctx, message, processingUs);
+  if (isInPod(container)) sendToKubelet(state, ctx, message, processingUs);
+  else ctx.after(processingUs, message);
 }
 
 /** The exit that containerd reports for a process that it cannot find after a restart. */

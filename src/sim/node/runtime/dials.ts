@@ -14,6 +14,7 @@ import { executeServiceRequest } from './services.ts';
 import { LOCALHOST, respondToRequest, filesOf, listenerOf } from './serving.ts';
 import type { Caller, ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
+import { BRIDGE_GATEWAY, bridgeSandbox, forwardPublishedPort } from '../docker/network.ts';
 
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -55,7 +56,9 @@ export function dialFor(
     client: sandbox?.ip ?? '',
     isTyped: caller.by === 'stream' || (caller.by === 'process' && record.config.stdin),
   };
+  const onBridge = bridgeSandbox(state, dial.host);
   if (isInside) ctx.after(ACCEPT_US, connectWithinPod(state, sandboxId, message, ctx));
+  else if (onBridge !== undefined) ctx.after(ACCEPT_US, connectOverBridge(state, onBridge, message, ctx));
   else ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
 }
@@ -89,8 +92,18 @@ function connectWithinPod(
   };
 }
 
+/** Handles a connection to one of Docker's containers from its own node. */
+function connectOverBridge(state: RuntimeState, sandboxId: string, { requestId, dial, client }: NetDial, ctx: Context): NetDialResponse {
+  const { host, port, asked, protocol } = dial;
+  const server = listenerOf(state, sandboxId, port, ctx.unixUs);
+  const text = server && asked ? serveRequest(state, server, port, asked, client || BRIDGE_GATEWAY, ctx)?.text : '';
+  const outcome = server || protocol !== 'TCP' ? 'answered' : 'refused';
+  return { type: 'net-dial-response', requestId, outcome, name: host, addresses: [host], missing: '', secure: false, text: text ?? '' };
+}
+
 /** Handles an incoming connection to this node or one of its pods. */
-export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: Context): void {
+export function acceptConnection(state: RuntimeState, incoming: NetConnect, ctx: Context): void {
+  const message = forwardPublishedPort(state, incoming);
   const { requestId, protocol, port, client, asked } = message;
   const reply = (outcome: NetConnectResponse['outcome'], text: string, processingUs: number): void => {
     const response: NetConnectResponse = {

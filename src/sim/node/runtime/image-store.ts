@@ -1,17 +1,19 @@
 // The image store and pulls. A pull takes a round of requests to the registry plus the bytes over the node's link.
 import type { Context } from '../../kernel/actor.ts';
-import { fullName } from '../../../catalog/images/reference.ts';
-import { imageRefOf, notFound, resolveImage } from '../../../catalog/images/registry.ts';
-import type { FoundImage, MissingImage } from '../../../catalog/images/registry.ts';
+import { fullName, parseImage } from '../../../catalog/images/reference.ts';
+import { imageRefOf, notFound, resolveImage, unknownRepository } from '../../../catalog/images/registry.ts';
+import type { MissingImage } from '../../../catalog/images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
 import { sendToKubelet } from './state.ts';
 import type { PullDone, RuntimeState } from './state.ts';
+import { missingLayers, runtimeImageOf, storeKeyOf, totalBytes } from '../docker/image-cache.ts';
+import { lookUpUserImage } from '../docker/registry.ts';
 
 /** 50 MB/s: a machine's share of a fast link. */
 const BYTES_PER_US = 50;
 /** Fetching the token, manifest and config from the registry, which happens even when all layers are cached. */
-const REGISTRY_US = 250_000;
+export const REGISTRY_US = 250_000;
 const REGISTRY_JITTER_US = 200_000;
 /** Unpacking overlaps with the download. This is the part that remains afterwards. */
 const UNPACK_US_PER_MB = 1_500;
@@ -25,9 +27,29 @@ export function storedImage(state: RuntimeState, name: string): RuntimeImage | u
   return isTreatedAsMissing(state, name) ? undefined : state.images.get(fullName(name));
 }
 
-function lookUpInRegistry(state: RuntimeState, name: string): FoundImage | MissingImage {
+/** Returns the image that a pull would get. A name that was only built or tagged on some node is not in the registry. */
+export function lookUpInRegistry(state: RuntimeState, name: string): RuntimeImage | MissingImage {
+  const reference = parseImage(name);
+  const own = lookUpUserImage(state.docker.userImages, name);
+  if (own && typeof reference !== 'string') {
+    if (own.pushed && !isTreatedAsMissing(state, name)) return runtimeImageOf(own.pushed, reference.familiar);
+    return own.hasRepository || !reference.repository.startsWith('docker.io/') ? notFound(reference) : unknownRepository(reference);
+  }
   const found = resolveImage(name, state.args.options);
-  return 'image' in found && isTreatedAsMissing(state, name) ? notFound(found.reference) : found;
+  if ('code' in found) return found;
+  if (isTreatedAsMissing(state, name)) return notFound(found.reference);
+  const ref = imageRefOf(found.reference);
+  return { ref, names: [ref, found.reference.familiar], sizeBytes: found.image.sizeBytes };
+}
+
+export const transferUs = (bytes: number): number => Math.round(bytes / BYTES_PER_US + (bytes / 1_000_000) * UNPACK_US_PER_MB);
+
+const isStored = ({ images }: RuntimeState, image: RuntimeImage): boolean => images.get(storeKeyOf(image))?.ref === image.ref;
+
+/** Of an image that a user has pushed, only the layers that the node lacks are downloaded. */
+export function downloadUs(state: RuntimeState, image: RuntimeImage): number {
+  if (isStored(state, image)) return 0;
+  return transferUs(image.built ? totalBytes(missingLayers(state, image.built)) : image.sizeBytes);
 }
 
 export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ctx: Context): void {
@@ -41,31 +63,18 @@ export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ct
 
 export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: Context): void {
   const found = lookUpInRegistry(state, request.image);
-  const bytes = 'code' in found || storedImage(state, request.image) ? 0 : found.image.sizeBytes;
   const timer: PullDone = { type: 'pull-done', requestId: request.requestId, image: request.image };
-  ctx.after(
-    REGISTRY_US + ctx.random.below(REGISTRY_JITTER_US) + Math.round(bytes / BYTES_PER_US + (bytes / 1_000_000) * UNPACK_US_PER_MB),
-    timer,
-  );
+  ctx.after(REGISTRY_US + ctx.random.below(REGISTRY_JITTER_US) + ('code' in found ? 0 : downloadUs(state, found)), timer);
 }
 
 export function onPullDone(state: RuntimeState, { requestId, image }: PullDone, ctx: Context): void {
   const found = lookUpInRegistry(state, image);
-  const known = state.images.size;
+  const isNew = !('code' in found) && !isStored(state, found);
+  if (isNew) state.images.set(storeKeyOf(found), found);
   const response: PullImageResponse =
     'code' in found
       ? { type: 'cri-pull-image-response', requestId, image: undefined, error: { code: found.code, message: found.message } }
-      : { type: 'cri-pull-image-response', requestId, image: addImage(state, found) };
+      : { type: 'cri-pull-image-response', requestId, image: state.images.get(storeKeyOf(found)) };
   sendToKubelet(state, ctx, response);
-  if (state.images.size > known) watchDisk(state, ctx);
-}
-
-/** Stores a pulled image on the disk. */
-function addImage(state: RuntimeState, found: FoundImage): RuntimeImage {
-  const known = state.images.get(found.reference.familiar);
-  if (known) return known;
-  const ref = imageRefOf(found.reference);
-  const image: RuntimeImage = { ref, names: [ref, found.reference.familiar], sizeBytes: found.image.sizeBytes };
-  state.images.set(found.reference.familiar, image);
-  return image;
+  if (isNew) watchDisk(state, ctx);
 }

@@ -7,18 +7,24 @@ import { beginCommand } from './commands.ts';
 import { recordAt } from './host.ts';
 import type { RuntimeState } from './state.ts';
 import { endStream, onInput } from './streams.ts';
+import { internalIpOf } from '../args.ts';
+import { WORKSPACE, syncWorkspace } from '../docker/volumes.ts';
+import { sendPart } from './stream-parts.ts';
 
 /** Time for key exchange and authentication. */
 const LOGIN_US = 150_000;
 
-export function logIn(state: RuntimeState, { requestId, client, user, command, stdin, tty }: Login, ctx: Context): void {
+export function logIn(state: RuntimeState, { requestId, client, user, command, stdin, tty, docker }: Login, ctx: Context): void {
   if (user !== 'root') return void ctx.send(client, errorChunk(requestId, DENIED), LOGIN_US);
   const machine = recordAt(state, HOST);
   if (!machine) return;
   state.logins.set(requestId, client);
   // A leading dash marks a login shell.
-  const words = command === undefined ? ['-bash'] : ['bash', '-c', command];
+  const words = command === undefined ? ['-bash'] : ['bash', '-c', docker ? `cd ${WORKSPACE}; ${command}` : command];
+  if (docker) syncWorkspace(state, docker.files, ctx);
   beginCommand(state, machine, { requestId, command: words, stdin, tty }, LOGIN_US, ctx);
+  if (docker)
+    sendPart(state, requestId, { text: `Docker host: ${state.nodeName} (${internalIpOf(state.args.index)})\n`, to: 'err' }, ctx, LOGIN_US);
 }
 
 /** Forwards input to a login session, or resets the connection if the node has rebooted since. */

@@ -13,6 +13,7 @@ import type { CommandsOf } from './process-list.ts';
 import { receivedInputs } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
+import { isInPod } from '../docker/state.ts';
 
 /** `requestId` identifies the calling command, which lists itself. */
 export function machineFrom(state: RuntimeState, record: ContainerRecord, requestId: number): (atUs: number) => MachineView {
@@ -27,8 +28,8 @@ function servicesOf({ services, journal, sandboxes, containers, images }: Runtim
   return {
     services,
     journal,
-    sandboxes: [...sandboxes.values()],
-    containers: [...containers.values()].map(({ container }) => container),
+    sandboxes: [...sandboxes.values()].filter(isInPod),
+    containers: [...containers.values()].map(({ container }) => container).filter(isInPod),
     images: [...images.values()],
   };
 }

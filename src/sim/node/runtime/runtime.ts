@@ -11,10 +11,18 @@ import { CRI_DOWN } from '../machine/files.ts';
 import { bootedLinux } from '../linux/state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { MachineMessage } from '../../wire/machine.ts';
-import type { CriRequest, ListContainerStatsRequest, ListRequest, ListResponse, StatusRequest, StatusResponse } from '../../wire/cri.ts';
+import type {
+  ContainerEvent,
+  CriRequest,
+  ListContainerStatsRequest,
+  ListRequest,
+  ListResponse,
+  StatusRequest,
+  StatusResponse,
+} from '../../wire/cri.ts';
 import type { VolumeMessage } from '../../wire/volumes.ts';
 import type { CniResponse } from '../../wire/cni.ts';
-import type { LoginMessage, StreamRequest } from '../../wire/streams.ts';
+import type { LoginMessage, StreamChunk, StreamRequest } from '../../wire/streams.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { FromProgram } from '../../wire/programs.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
@@ -44,6 +52,11 @@ import { onStorageDue } from './storage.ts';
 import { sendPart } from './stream-parts.ts';
 import { endStream, onInput, onStreamDue } from './streams.ts';
 import { findPath, onPowerLoss, mountVolume, unmountVolume, writeBack, writeFiles } from './volumes.ts';
+import { onContainerEvent } from '../docker/containers.ts';
+import { onDockerDone } from '../docker/daemon.ts';
+import { onSessionOutput } from '../docker/sessions.ts';
+import { UNUSED_DOCKER, isInPod, updateDocker } from '../docker/state.ts';
+import type { SetUserImages } from '../../wire/docker.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -66,6 +79,9 @@ type RuntimeMessage =
   | ConfigureNginx
   | FromProgram
   | MachineMessage
+  | SetUserImages
+  | ContainerEvent
+  | StreamChunk
   | VolumeMessage
   | RuntimeTimer
   | StartMessage;
@@ -105,6 +121,7 @@ function newState(nodeName: string, args: NodeArgs | undefined, proxyPrograms: r
     volumes: new LazyMap(),
     devices: new LazyMap(),
     services: NEW_SERVICES,
+    docker: UNUSED_DOCKER,
     unheard: [],
     untold: [],
     journal: [],
@@ -185,6 +202,11 @@ const HANDLERS: Handlers = {
   'power-on': (state, _message, ctx) => powerOn(state, ctx),
   'kill-container': killContainer,
   'set-missing-images': setMissingImages,
+  'set-user-images': (state, { images }) => updateDocker(state, { userImages: images }),
+  'docker-done': onDockerDone,
+  // The Docker daemon gets the events and streams of its own containers.
+  'cri-container-event': onContainerEvent,
+  'stream-chunk': onSessionOutput,
   'switch-service': switchService,
   'journal-entry': (state, { unit, text }, ctx) => writeJournal(state, unit, `${unit}[${state.services.kubelet.pid}]`, text, ctx),
   start: (state, _message, ctx) => {
@@ -194,7 +216,7 @@ const HANDLERS: Handlers = {
 };
 
 function receive(state: RuntimeState, message: RuntimeMessage, ctx: Context): void {
-  if (!state.on && message.type !== 'power-on' && message.type !== 'set-missing-images') return;
+  if (!state.on && message.type !== 'power-on' && message.type !== 'set-missing-images' && message.type !== 'set-user-images') return;
   if (!state.services.containerd.isActive && message.type.startsWith('cri-')) {
     if (message.type === 'cri-exec' || message.type === 'cri-attach' || message.type === 'cri-port-forward')
       return sendPart(state, message.requestId, { status: 503, text: CRI_DOWN, done: true }, ctx);
@@ -220,8 +242,8 @@ function list(state: RuntimeState, { requestId }: ListRequest, ctx: Context): vo
   const response: ListResponse = {
     type: 'cri-list-response',
     requestId,
-    sandboxes: [...state.sandboxes.values()],
-    containers: [...state.containers.values()].map((record) => record.container),
+    sandboxes: [...state.sandboxes.values()].filter(isInPod),
+    containers: [...state.containers.values()].map((record) => record.container).filter(isInPod),
     images: [...state.images.values()],
   };
   sendToKubelet(state, ctx, response);
@@ -242,6 +264,7 @@ function powerOff(state: RuntimeState, ctx: Context): void {
   state.execs.clear();
   state.streams.clear();
   state.logins.clear();
+  if (state.docker.sessions.length > 0) updateDocker(state, { sessions: [] });
   state.unheard = [];
   state.untold = [];
 }

@@ -33,8 +33,8 @@ export function serverContext(
 }
 
 /** Whether the server's responses may depend on files that are not part of the image. */
-export function servesFiles(state: RuntimeState, { container, plan }: ContainerRecord): boolean {
-  return plan.root !== undefined || plan.httpPaths === undefined || state.volumes.has(container.id);
+export function servesFiles(state: RuntimeState, { container, config, plan }: ContainerRecord): boolean {
+  return config.imageFiles !== undefined || plan.root !== undefined || plan.httpPaths === undefined || state.volumes.has(container.id);
 }
 
 /** Returns the result of connecting to a container port. Nothing listens if the container is not running. */

@@ -29,6 +29,7 @@ import type { ProcessInput } from '../shell/input.ts';
 import type { ProcessHistory } from '../shell/history.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
+import type { DockerDone, DockerState } from '../docker/state.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -174,6 +175,7 @@ export interface RuntimeState {
   /** Logged-in clients, by stream ID. */
   readonly logins: LazyMap<number, ActorId>;
   services: ServiceStates;
+  docker: DockerState;
   /** Kubelet requests and container events queued while containerd is stopped. */
   unheard: readonly Body[];
   untold: readonly ContainerEvent[];
@@ -292,6 +294,7 @@ export interface ExecDue {
 export type RuntimeTimer =
   | ProcessExit
   | PullDone
+  | DockerDone
   | ExecDone
   | ExecDue
   | StreamDue

@@ -6,6 +6,7 @@ import { cpuTimeNs } from '../process/process.ts';
 import { SYSTEM_MEMORY_BYTES } from './memory.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
+import { isInPod } from '../docker/state.ts';
 
 /** CPU used by the kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;
@@ -31,7 +32,7 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
     path,
     unixUs,
     machine: machineStats(state, containers, unixUs),
-    containers,
+    containers: containers.filter(({ container }) => isInPod(container)),
   };
   sendToKubelet(state, ctx, response);
 }

@@ -90,6 +90,8 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
     // There is no word splitting between [[ and ]].
     const expanded = words.slice(first).flatMap((word) => (words[first] === '[[' ? [expandText(word, this)] : this.expand(word)));
     if (this.hasFailed()) return EXIT_CODE_SYNTAX;
+    // The words are incomplete while a `$(docker …)` among them waits for the daemon.
+    if (this.wanted?.dial.order?.to === 'dockerd') return 0;
     this.trace(expanded.map(quoted));
     return expanded.length === 0 ? this.lastCode : this.variables.with(given, () => this.command(expanded, noErrors));
   }

@@ -51,6 +51,10 @@ export class InputReader {
     return { part: this.part, offset: this.offset };
   }
 
+  isCompleteAt(atUs: number): boolean {
+    return (this.input.endUs ?? Infinity) <= atUs;
+  }
+
   /** Reads the next chunk as it arrived. */
   chunk(): ReadResult {
     const part = this.input.parts[this.part];

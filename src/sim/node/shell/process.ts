@@ -45,6 +45,8 @@ export interface ProgramProcess extends ToolProcess, Connections {
   readonly image: string;
   /** Returns the shell's "not found" message for a program. */
   missing(name: string): string;
+  /** Whether all of stdin has arrived, as from a pipe or a file, so that reading it does not block. */
+  readonly isInputComplete: boolean;
   /** Asks the container's main process to exit. */
   stopMain(): void;
   /** The last unknown program that was run. */

@@ -4,7 +4,7 @@ import { runCommand } from './shell.ts';
 import type { ShellHost, ShellRun } from './host.ts';
 import { OPEN_INPUT } from './input.ts';
 import type { InputPart } from './input.ts';
-import { packTar, unpackTar } from './tar.ts';
+import { packTar, unpackTar } from '../../../base/tar.ts';
 import { typeKeys } from './terminal-line.ts';
 
 const SECOND_US = 1_000_000;

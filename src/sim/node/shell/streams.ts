@@ -61,6 +61,10 @@ export abstract class StreamedProcess extends HostedProcess {
     }
   }
 
+  get isInputComplete(): boolean {
+    return this.plumbing.input.isCompleteAt(this.nowUs);
+  }
+
   chunk(): string | undefined {
     return this.over ? undefined : this.consumeInput(this.plumbing.input.chunk());
   }

@@ -23,4 +23,5 @@ import 'monaco-editor/editor/contrib/wordOperations/browser/wordOperations.js';
 import 'monaco-editor/editor/standalone/browser/quickAccess/standaloneGotoLineQuickAccess.js';
 import 'monaco-editor/features/find/register.js';
 import 'monaco-editor/features/codicon/register.js';
+import 'monaco-editor/languages/definitions/dockerfile/register.js';
 import 'monaco-editor/languages/definitions/yaml/register.js';

@@ -2,6 +2,7 @@
 import { type EditorFile, onFlush, setText, useFiles } from '../files.ts';
 import { replaceText } from './replaceText.ts';
 import { monaco } from './setup.ts';
+import { fileTypeOf } from '../file-type.ts';
 
 /** Above this size, language services are disabled and updates to the store are delayed. */
 export const LARGE_BYTES = 1_000_000;
@@ -15,12 +16,20 @@ interface ModelEntry {
   timer: ReturnType<typeof setTimeout> | undefined;
   /** The text that store and model agree on. */
   text: string;
+  name: string;
 }
 
 const modelEntries = new Map<string, ModelEntry>();
 
-function languageOf(length: number): 'yaml' | 'plaintext' {
-  return length > LARGE_BYTES ? 'plaintext' : 'yaml';
+const LANGUAGES = { manifest: 'yaml', dockerfile: 'dockerfile', text: 'plaintext' } as const;
+
+function languageOf(name: string, length: number): string {
+  return length > LARGE_BYTES ? 'plaintext' : LANGUAGES[fileTypeOf(name)];
+}
+
+function updateLanguage({ model, name }: ModelEntry): void {
+  const language = languageOf(name, model.getValueLength());
+  if (model.getLanguageId() !== language) monaco.editor.setModelLanguage(model, language);
 }
 
 function flushToStore(id: string, entry: ModelEntry): void {
@@ -32,17 +41,16 @@ function flushToStore(id: string, entry: ModelEntry): void {
 
 function createEntry(file: EditorFile): ModelEntry {
   const uri = monaco.Uri.parse(`file:///${file.id}/${encodeURIComponent(file.name)}`);
-  const model = monaco.editor.createModel(file.text, languageOf(file.text.length), uri);
+  const model = monaco.editor.createModel(file.text, languageOf(file.name, file.text.length), uri);
   model.updateOptions({
     tabSize: 2,
     insertSpaces: true,
     bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
   });
-  const entry: ModelEntry = { model, view: null, timer: undefined, text: file.text };
+  const entry: ModelEntry = { model, view: null, timer: undefined, text: file.text, name: file.name };
   model.onDidChangeContent(() => {
     const length = model.getValueLength();
-    const language = languageOf(length);
-    if (model.getLanguageId() !== language) monaco.editor.setModelLanguage(model, language);
+    updateLanguage(entry);
     if (length <= LARGE_BYTES) flushToStore(file.id, entry);
     else entry.timer ??= setTimeout(() => flushToStore(file.id, entry), LARGE_DELAY_MS);
   });
@@ -57,6 +65,8 @@ onFlush(() => {
 /** The model of a file, made on first use; a text that changed outside replaces the model's as one undoable edit. */
 export function modelOf(file: EditorFile): ModelEntry {
   const entry = modelEntries.get(file.id) ?? createEntry(file);
+  entry.name = file.name;
+  updateLanguage(entry);
   if (entry.timer === undefined && entry.text !== file.text) {
     entry.text = file.text;
     replaceText(entry.model, file.text);

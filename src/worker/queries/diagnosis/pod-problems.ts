@@ -5,7 +5,7 @@ import type { ImageMistake } from '../../../catalog/images/lookup.ts';
 import type { Problem, ProblemCode } from '../../../protocol/diagnosis.ts';
 import { findCondition } from '../../../sim/api/conditions.ts';
 import type { ContainerStateTerminated, ContainerStatus, Event, Node, Pod } from '../../../sim/api/generated/types.ts';
-import { imageUse } from '../../stand-ins.ts';
+import { imageUse, userImage } from '../../stand-ins.ts';
 import { lastSeenUs } from './cluster-reader.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { containerStatuses, readLog } from './logs.ts';
@@ -95,7 +95,7 @@ function containerProblem(cluster: ClusterReader, pod: Pod, status: ContainerSta
     case 'ErrImagePull':
     case 'ImagePullBackOff':
     case 'InvalidImageName':
-      return { ...imageProblem(image), ...quote(message) };
+      return { ...imageProblem(cluster, image), ...quote(message) };
     case 'ErrImageNeverPull':
       return { code: 'imageNeverPull', params: { image }, message };
     case 'CreateContainerConfigError':
@@ -112,8 +112,11 @@ function specOf({ spec }: Pod, container: string): Pick<NonNullable<Pod['spec']>
   return [...initContainers, ...containers, ...ephemeralContainers].find(({ name }) => name === container);
 }
 
-function imageProblem(image: string): Problem {
+function imageProblem({ kernel }: ClusterReader, image: string): Problem {
   const params = { image };
+  const own = userImage(kernel, image);
+  if (own?.entry && !own.pushed) return { code: 'imageNotPushed', params: { image, node: own.entry.node } };
+  if (own) return { code: own.pushed ? 'imageJustPushed' : 'imageTag', params };
   const found = lookUpImage(image);
   if (!('mistake' in found)) return { code: 'imageNotSimulated', params };
   return { code: IMAGE_CODES[found.mistake], params, ...(found.suggestion !== undefined && { suggestion: found.suggestion }) };

@@ -1,7 +1,8 @@
 // Executes Go templates on JSON values (models text/template as cli-runtime's GoTemplatePrinter uses it).
-import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { goQuote, goValue } from '../../go/format.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { goQuote, goValue } from '../format.ts';
 import { CallError, FUNCTIONS, isTrue } from './functions.ts';
+import type { TemplateFunctions } from './functions.ts';
 import { TemplateError, lineAt } from './lexer.ts';
 import { parseTemplate } from './parser.ts';
 import type { Node, Operand, Pipe, Template } from './parser.ts';
@@ -11,13 +12,13 @@ import type { Value } from './printf.ts';
 export { TemplateError } from './lexer.ts';
 export type GoTemplate = (value: Value) => string;
 
-const NAMES = new Set(['and', 'or', ...Object.keys(FUNCTIONS)]);
 const MAX_DEPTH = 1000;
 
-/** Parses a template. Both this and the returned function throw TemplateError. */
-export function goTemplate(source: string, allowsMissing: boolean): GoTemplate {
-  const template = parseTemplate(source, NAMES);
-  return (value) => new Execution(template, allowsMissing, value).run();
+/** Parses a template, which may also call the `extra` functions. Both this and the returned function throw TemplateError. */
+export function goTemplate(source: string, allowsMissing: boolean, extra: TemplateFunctions = {}): GoTemplate {
+  const functions = { ...FUNCTIONS, ...extra };
+  const template = parseTemplate(source, new Set(['and', 'or', ...Object.keys(functions)]));
+  return (value) => new Execution(template, functions, allowsMissing, value).run();
 }
 
 interface Variable {
@@ -31,10 +32,12 @@ class Execution {
   private variables: readonly Variable[];
   private depth = 0;
   private readonly template: Template;
+  private readonly functions: TemplateFunctions;
   private readonly allowsMissing: boolean;
   private readonly data: Value;
 
-  constructor(template: Template, allowsMissing: boolean, data: Value) {
+  constructor(template: Template, functions: TemplateFunctions, allowsMissing: boolean, data: Value) {
+    this.functions = functions;
     this.template = template;
     this.allowsMissing = allowsMissing;
     this.data = data;
@@ -162,7 +165,7 @@ class Execution {
   private apply(at: Operand & { readonly kind: 'function' }, operands: readonly Operand[], dot: Value, last: readonly Value[]): Value {
     const { name } = at;
     if (name === 'and' || name === 'or') return this.shortCircuit(name === 'or', at, operands, dot, last);
-    const { least, most = Infinity, run } = FUNCTIONS[name] ?? { least: 0, run: () => undefined };
+    const { least, most = Infinity, run } = this.functions[name] ?? { least: 0, run: () => undefined };
     const count = operands.length + last.length;
     if (count < least || count > most)
       throw this.fail(at, `wrong number of args for ${name}: want ${most === Infinity ? `at least ${least}` : least} got ${count}`);

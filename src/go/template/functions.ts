@@ -1,9 +1,8 @@
 // Template functions (models text/template's builtins, and exists and base64decode of cli-runtime).
-import { decodeBytes } from '../../base/base64.ts';
-import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../go/format.ts';
-import { bytesOfText } from '../../base/byte-text.ts';
-import { decodeUtf8 } from '../../sim/api/utf8.ts';
+import { bytesOf, decodeBytes } from '../../base/base64.ts';
+import type { JsonObject } from '../../base/json.ts';
+import { goValue } from '../format.ts';
+import { bytesOfText, utf8Text } from '../../base/byte-text.ts';
 import { goSprintf, goType } from './printf.ts';
 import type { Value } from './printf.ts';
 
@@ -88,10 +87,12 @@ function base64decode([text]: readonly Value[]): string {
   if (typeof text !== 'string') throw new CallError(`expected string; got ${goType(text)}`);
   const decoded = decodeBytes(text);
   if (!decoded.ok) throw new CallError(`base64 decode failed: illegal base64 data at input byte ${decoded.offset}`);
-  return decodeUtf8(text);
+  return utf8Text(bytesOf(text));
 }
 
-export const FUNCTIONS: Readonly<Record<string, TemplateFunction | undefined>> = {
+export type TemplateFunctions = Readonly<Record<string, TemplateFunction | undefined>>;
+
+export const FUNCTIONS: TemplateFunctions = {
   not: { least: 1, most: 1, run: ([value]) => !isTrue(value) },
   len: {
     least: 1,

@@ -1,6 +1,6 @@
 // Parses Go templates in one pass over the tokens, with a stack of the blocks that are still open.
-import type { Json } from '../../sim/api/generated/types.ts';
-import { goQuote, goUnquote } from '../../go/format.ts';
+import type { Json } from '../../base/json.ts';
+import { goQuote, goUnquote } from '../format.ts';
 import { parseError, tokensOf } from './lexer.ts';
 import type { TemplateError, Token } from './lexer.ts';
 

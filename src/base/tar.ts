@@ -1,5 +1,5 @@
-// The subset of POSIX tar (ustar) that `kubectl cp` needs: files and folders.
-import { bytesOfText, textOfBytes } from '../../../base/byte-text.ts';
+// The subset of POSIX tar (ustar) that `kubectl cp` and `docker cp` need: files and folders.
+import { bytesOfText, textOfBytes } from './byte-text.ts';
 
 const BLOCK = 512;
 const NAME_LENGTH = 100;

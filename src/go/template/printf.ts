@@ -1,6 +1,6 @@
 // printf of Go templates (models package fmt for values that come from JSON).
-import type { Json } from '../../sim/api/generated/types.ts';
-import { goQuote, goSyntax, goValue } from '../../go/format.ts';
+import type { Json } from '../../base/json.ts';
+import { goQuote, goSyntax, goValue } from '../format.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 
 export type Value = Json | undefined;

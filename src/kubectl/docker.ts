@@ -1,0 +1,32 @@
+// docker in the terminal. It logs in to the default machine and runs the command there, with the editor's files.
+import { dockerNeeds } from '../shell/programs/docker-line.ts';
+import { quote } from '../shell/tokens.ts';
+import { SYN_TIMEOUT_US } from '../sim/node/network/reach.ts';
+import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
+import { KubectlError } from './errors.ts';
+import { pipedInput } from './pod-streams.ts';
+import type { Task } from './program.ts';
+import type { Shell } from './shell.ts';
+import { printUntilExit } from './ssh.ts';
+
+const NO_MACHINE = 'Cannot connect to the Docker daemon: docker runs on a node, and no node is on. Add or start one.';
+
+export function* docker(args: readonly string[], shell: Shell): Task {
+  const needs = dockerNeeds(args);
+  const input = pipedInput(shell);
+  const stream = shell.nextStream();
+  const login = {
+    machine: DEFAULT_MACHINE,
+    user: 'root',
+    command: ['docker', ...args].map(quote).join(' '),
+    stdin: true,
+    tty: input === undefined && needs.input === 'terminal',
+    docker: needs.readsFiles ? { files: shell.files.filter(({ name }) => name !== '-') } : {},
+  };
+  yield { type: 'login', stream, login };
+  const first = yield { type: 'next', stream, withinUs: SYN_TIMEOUT_US };
+  if (first.type !== 'chunk' || first.chunk.done) throw new KubectlError(NO_MACHINE, { isPlain: true });
+  if (input !== undefined) yield { type: 'send', stream, sent: { connection: 0, port: 0, text: input, end: true } };
+  const exitCode = yield* printUntilExit(shell, stream, 'docker');
+  if (exitCode !== 0) throw new KubectlError('', { exitCode });
+}

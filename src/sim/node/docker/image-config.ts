@@ -1,0 +1,151 @@
+// Applies a built image to a container's configuration: its files, environment, user and command.
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import type { ContainerConfig, Variable } from '../../wire/cri.ts';
+import type { BuiltImage } from '../../wire/docker.ts';
+import type { FileEvent, ProcessUser } from '../../wire/files.ts';
+import { MACHINE_DNS } from '../etc-files.ts';
+import { execProblem } from '../images/userland.ts';
+import { containerEnvironment } from '../process/process.ts';
+import { ROOT_PROGRAM, ROOT_USER } from '../shell/access.ts';
+import { absolute } from '../shell/files.ts';
+import { HostedProcess } from '../shell/host.ts';
+import type { ShellHost, Userland } from '../shell/host.ts';
+import { runCommand } from '../shell/shell.ts';
+import { SCRATCH } from './image-cache.ts';
+
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** Like `scratch`, this image has no shell and no other programs. */
+const EMPTY_IMAGE = 'registry.k8s.io/pause';
+/** A stand-in needs a name that no public image has. */
+const ANONYMOUS_IMAGE = 'local/app';
+const SHELL_SCRIPT = /^#!.*\b(?:sh|bash|ash|dash)\b/;
+const NOT_FOUND = 127;
+const FIRST_USER = 1000;
+const NOBODY = 65_534;
+
+/** The configuration of a container that is started without any flags. */
+export const plainConfig = (image: string): ContainerConfig => ({
+  name: '',
+  attempt: 0,
+  image,
+  command: [],
+  args: [],
+  env: [],
+  containerPorts: [],
+  mounts: [],
+  readOnlyRoot: false,
+  stdin: false,
+  stdinOnce: false,
+  tty: false,
+  hostname: 'buildkitsandbox',
+  workingDir: '/',
+  names: { ip: '127.0.0.1', domain: '', aliases: [], resolvConf: `nameserver ${MACHINE_DNS}\n` },
+  user: ROOT_USER,
+  terminationMessage: { path: '', orLog: false },
+  seesProcessesOf: '',
+  behavior: '',
+  memoryLimitBytes: 0,
+  cpuLimitMilli: 0,
+});
+
+/** Reads `USER[:GROUP]`. User databases are not simulated, so other names than root and nobody are the first ordinary user. */
+export function parseUser(text: string): ProcessUser {
+  const idOf = (name: string): number =>
+    /^\d+$/.test(name) ? Number(name) : name === '' || name === 'root' ? 0 : name === 'nobody' ? NOBODY : FIRST_USER;
+  const [user = '', group = /^\d+$/.test(user) ? '0' : user] = text.split(':');
+  return { uid: idOf(user), gid: idOf(group), supplementalGroups: [idOf(group)] };
+}
+
+export const mergeVariables = (first: readonly Variable[], overrides: readonly Variable[]): readonly Variable[] => [
+  ...first.filter(({ name }) => !overrides.some((each) => each.name === name)),
+  ...overrides,
+];
+
+export const hasUnknownFiles = ({ layers }: BuiltImage): boolean => layers.some((layer) => layer.hasUnknownFiles);
+
+/**
+ * The container's own settings win. A command replaces both ENTRYPOINT and CMD, and arguments replace CMD. The result names the base image,
+ * because that decides which programs the container has.
+ */
+export function mergeImage(config: ContainerConfig, { base, layers, config: image }: BuiltImage): ContainerConfig {
+  const hasCommand = config.command.length > 0;
+  const command = hasCommand ? config.command : image.entrypoint;
+  const args = hasCommand || config.args.length > 0 ? config.args : image.cmd;
+  return {
+    ...config,
+    image: base === SCRATCH ? EMPTY_IMAGE : base,
+    imageFiles: layers.flatMap(({ files = [] }) => files),
+    ...(base === SCRATCH ? { command: [...command, ...args], args: [] } : { command, args }),
+    env: mergeVariables(image.env, config.env),
+    containerPorts: [...new Set([...image.ports, ...config.containerPorts])],
+    workingDir: config.workingDir === '/' ? image.workingDir : config.workingDir,
+    user: config.user.uid === 0 && image.user !== '' ? parseUser(image.user) : config.user,
+  };
+}
+
+/** The environment of a command that runs in a new container, with nothing else around it. */
+export function isolatedHost(config: ContainerConfig, startedUnixUs = 0): ShellHost & { readonly userland: Userland } {
+  const userland = { image: pulledImage(config.image), name: config.image };
+  return { startUs: 0, startedUnixUs, by: 'build', listening: () => false, ...containerEnvironment(config, ''), userland };
+}
+
+/** Finds the file of the image that a command word names, directly or through PATH. */
+function findProgram({ imageFiles = [], env, workingDir }: ContainerConfig, word: string): FileEvent | undefined {
+  const folders = word.includes('/') ? [workingDir] : (env.find(({ name }) => name === 'PATH')?.value ?? DEFAULT_PATH).split(':');
+  const paths = folders.map((folder) => absolute(word, folder).slice(1));
+  const file = imageFiles.findLast(({ path, adds }) => !adds && paths.includes(path));
+  return file?.is === 'file' ? file : undefined;
+}
+
+/**
+ * Prepares the image's own program for the simulated shell. A shell script is run by its path. Any other file without a shebang stands for
+ * a compiled binary, because the editor holds only text.
+ */
+function resolveProgram(config: ContainerConfig): ContainerConfig {
+  const [first = '', ...rest] = [...config.command, ...config.args];
+  const isShellForm = /\bsh$/.test(first) && rest[0] === '-c';
+  const word = isShellForm ? (/^\s*(?:exec\s+)?(\S+)/.exec(rest[1] ?? '')?.[1] ?? '') : first;
+  const file = findProgram(config, word);
+  if (file?.content === undefined) return config;
+  const path = `/${file.path}`;
+  const isExecutable = new HostedProcess(isolatedHost(config)).files.isExecutable(path, 0);
+  if (!isExecutable) return config;
+  if (SHELL_SCRIPT.test(file.content) && config.image !== EMPTY_IMAGE) {
+    if (word.includes('/') && !/\/s?bin\//.test(path)) return config;
+    return {
+      ...config,
+      command: isShellForm ? [first, '-c', (rest[1] ?? '').replace(word, `sh ${path}`)] : ['sh', path, ...rest],
+      args: [],
+    };
+  }
+  if (file.content.startsWith('#!') || path.endsWith('.sh')) return config;
+  return { ...config, imageFiles: [...(config.imageFiles ?? []), { ...file, content: undefined, access: ROOT_PROGRAM }] };
+}
+
+/** Tries the command, to see whether it ends up in a program that the simulator does not know. */
+function needsStandIn(config: ContainerConfig, built: BuiltImage): boolean {
+  const host = isolatedHost(config);
+  const { image } = host.userland;
+  const argv = [...config.command, ...config.args];
+  const [program] = argv;
+  if (image.isStandIn) return true;
+  if (program === undefined || (config.command.length === 0 && (image.entrypoint || program.startsWith('-')))) return false;
+  const process = new HostedProcess(host);
+  const file = findProgram(config, program);
+  const path = file ? `/${file.path}` : program;
+  if (execProblem(host.userland, path, process) !== undefined) return !file && hasUnknownFiles(built);
+  const { guessedArgs, serving, end } = runCommand(argv, host);
+  if (serving) return serving.root === undefined && image.kind !== 'server';
+  return guessedArgs !== undefined || (end?.exitCode === NOT_FOUND && hasUnknownFiles(built));
+}
+
+/** Whether a container that runs the image's own command is a stand-in. */
+export function runsAsStandIn(built: BuiltImage): boolean {
+  return needsStandIn(resolveProgram(mergeImage(plainConfig(''), built)), built);
+}
+
+export function applyImage(config: ContainerConfig, built: BuiltImage): ContainerConfig {
+  const merged = resolveProgram(mergeImage(config, built));
+  if (!needsStandIn(merged, built)) return merged;
+  return { ...merged, image: pulledImage(config.image).isStandIn ? config.image : ANONYMOUS_IMAGE };
+}

@@ -1,0 +1,95 @@
+// The daemon's calls about images: tag, push, pull and remove. Docker and the kubelet share the node's image store.
+import { findRepository } from '../../../catalog/images/aliases.ts';
+import { fullName, parseImage, shortName } from '../../../catalog/images/reference.ts';
+import type { RuntimeImage } from '../../wire/cri.ts';
+import type { ImageLayer } from '../../wire/docker.ts';
+import { REGISTRY_US, downloadUs, lookUpInRegistry, transferUs } from '../runtime/image-store.ts';
+import type { RuntimeState } from '../runtime/state.ts';
+import { contentOf, layersOf, missingLayers, runtimeImageOf, storeKeyOf, totalBytes } from './image-cache.ts';
+import { DockerError, daemonError } from './state.ts';
+import type { DockerResult } from './state.ts';
+
+const shortId = ({ id }: ImageLayer): string => id.slice('sha256:'.length, 'sha256:'.length + 12);
+
+/** Finds an image by its name or a prefix of its id. */
+export function findImage({ images }: RuntimeState, name: string): RuntimeImage {
+  const prefix = `sha256:${name.replace(/^sha256:/, '')}`;
+  const found = images.get(fullName(name)) ?? [...images.values()].find((each) => name !== '' && contentOf(each).id.startsWith(prefix));
+  if (!found) throw daemonError(`No such image: ${shortName(fullName(name))}`);
+  return found;
+}
+
+/** Returns the full form of a name that is to be given to an image. */
+export function checkedTag(name: string): string {
+  const reference = parseImage(name);
+  if (typeof reference === 'string') throw new DockerError(`ERROR: invalid tag "${name}": ${reference}`);
+  if (reference.digest !== '') throw new DockerError(`ERROR: invalid tag "${name}": a tag cannot contain a digest`);
+  return reference.familiar;
+}
+
+export function tagImage(state: RuntimeState, source: string, target: string): DockerResult {
+  const [local, name] = [contentOf(findImage(state, source)), checkedTag(target)];
+  state.images.delete(local.id);
+  return { text: '', stored: [runtimeImageOf(local, name)], registered: [{ name, node: state.nodeName, local }] };
+}
+
+export function pushImage(state: RuntimeState, given: string): DockerResult {
+  const name = checkedTag(given);
+  const [repository, tag] = [name.slice(0, name.lastIndexOf(':')), name.slice(name.lastIndexOf(':') + 1)];
+  const stored = state.images.get(name);
+  if (!stored) throw new DockerError(`An image does not exist locally with the tag: ${shortName(name)}`);
+  const head = `The push refers to repository [${repository}]\n`;
+  if (repository.startsWith('docker.io/library/') || findRepository(repository)) {
+    const own = `student/${name.slice(name.lastIndexOf('/') + 1)}`;
+    const advice = `This repository is not yours. Put an account name of your choice in front: docker tag ${given} ${own}`;
+    return { text: `${head}denied: requested access to the resource is denied\n${advice}`, isError: true, afterUs: REGISTRY_US };
+  }
+  const image = contentOf(stored);
+  const inRegistry = new Set(state.docker.userImages.flatMap(({ pushed }) => (pushed ? layersOf(pushed).map(({ id }) => id) : [])));
+  const isOwn = (layer: ImageLayer): boolean => image.layers.some(({ id }) => id === layer.id);
+  const layers = layersOf(image).toReversed();
+  const statusOf = (layer: ImageLayer): string =>
+    inRegistry.has(layer.id) ? 'Layer already exists' : isOwn(layer) ? 'Pushed' : `Mounted from ${image.base.replace(/[:@][^/]*$/, '')}`;
+  const lines = layers.map((layer) => `${shortId(layer)}: ${statusOf(layer)}\n`);
+  return {
+    text: `${head}${lines.join('')}${tag}: digest: ${image.id} size: ${MANIFEST_BYTES + layers.length * MANIFEST_BYTES_PER_LAYER}\n`,
+    afterUs: REGISTRY_US + transferUs(totalBytes(layers.filter((layer) => isOwn(layer) && !inRegistry.has(layer.id)))),
+    registered: [{ name, node: state.nodeName, local: image, pushed: image }],
+  };
+}
+
+const MANIFEST_BYTES = 318;
+const MANIFEST_BYTES_PER_LAYER = 210;
+
+export function pullImage(state: RuntimeState, given: string): DockerResult {
+  const reference = parseImage(given);
+  if (typeof reference === 'string') throw new DockerError(reference);
+  const found = lookUpInRegistry(state, given);
+  if ('code' in found) return { text: daemonError(found.message).message, isError: true, afterUs: REGISTRY_US };
+  const { repository, tag, digest, familiar } = reference;
+  const image = contentOf(found);
+  const isCurrent = state.images.get(familiar)?.ref === found.ref;
+  const missing = new Set(missingLayers(state, image).map(({ id }) => id));
+  const lines = [
+    `${tag || digest}: Pulling from ${repository.slice(repository.indexOf('/') + 1)}`,
+    ...(isCurrent ? [] : layersOf(image)).map(
+      (layer) => `${shortId(layer)}: ${missing.has(layer.id) ? 'Pull complete' : 'Already exists'}`,
+    ),
+    `Digest: ${image.id}`,
+    `Status: ${isCurrent ? 'Image is up to date' : 'Downloaded newer image'} for ${shortName(familiar)}`,
+  ];
+  return { text: `${lines.join('\n')}\n`, afterUs: REGISTRY_US + downloadUs(state, found), stored: [found] };
+}
+
+export function removeImage(state: RuntimeState, name: string, force: boolean): DockerResult {
+  const image = findImage(state, name);
+  const { id } = contentOf(image);
+  const key = storeKeyOf(image);
+  const hasOtherName = [...state.images.values()].some((each) => each !== image && contentOf(each).id === id);
+  const users = [...state.containers.values()].filter(({ container }) => container.imageRef.endsWith(id));
+  const user = users.find(({ container }) => !force || container.state === 'CONTAINER_RUNNING');
+  if (user && !hasOtherName)
+    throw daemonError(`conflict: unable to delete ${shortName(key)} - container ${user.container.id.slice(0, 12)} is using it`);
+  state.images.delete(key);
+  return { text: `${key === id ? '' : `Untagged: ${shortName(key)}\n`}${hasOtherName ? '' : `Deleted: ${id}\n`}` };
+}

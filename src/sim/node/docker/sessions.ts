@@ -1,0 +1,147 @@
+// Connects docker commands to processes in containers. The daemon opens one of the runtime's own streams with itself as the client. It
+// buffers the output for the CLI, and passes on what is typed into the login in which the CLI runs.
+import type { Context } from '../../kernel/actor.ts';
+import type { AttachOptions, DockerRequest, SessionOutput } from '../../wire/docker.ts';
+import { WHOLE_LOG } from '../../wire/streams.ts';
+import type { LogOptions, StreamChunk, StreamInput } from '../../wire/streams.ts';
+import { attach, beginCommand } from '../runtime/commands.ts';
+import { readLog } from '../runtime/logs.ts';
+import { execError } from '../runtime/processes.ts';
+import { reply } from '../runtime/state.ts';
+import type { RuntimeState } from '../runtime/state.ts';
+import { terminateFromInside } from '../runtime/stop.ts';
+import { sendPart } from '../runtime/stream-parts.ts';
+import { endStream, onInput } from '../runtime/streams.ts';
+import { typeKeys } from '../shell/terminal-line.ts';
+import type { FoundContainer } from './containers.ts';
+import { DockerError, updateDocker } from './state.ts';
+import type { DockerCall, DockerSession } from './state.ts';
+
+/** Keeps the daemon's stream ids apart from those of the API server. */
+const FIRST_STREAM = 1_000_000_000;
+const EXEC_US = 25_000;
+const INTERRUPT = '\u0003';
+/** Control-P, Control-Q. */
+const DETACH_KEYS = '\u0010\u0011';
+
+const clientOf = ({ state, requestId }: DockerCall): number => state.dials.get(requestId)?.id ?? 0;
+const sessionOf = ({ docker }: RuntimeState, client: number): DockerSession | undefined =>
+  docker.sessions.find((each) => each.client === client);
+
+function store(state: RuntimeState, session: DockerSession): void {
+  updateDocker(state, { sessions: [...state.docker.sessions.filter(({ client }) => client !== session.client), session] });
+}
+
+function close(state: RuntimeState, { client, stream }: DockerSession, ctx: Context): void {
+  updateDocker(state, { sessions: state.docker.sessions.filter((each) => each.client !== client) });
+  state.logins.delete(stream);
+  endStream(state, stream, ctx);
+}
+
+/** Returns the id for the session's stream. */
+function open(call: DockerCall, options: Pick<DockerSession, 'containerId' | 'kind' | 'stdin' | 'tty'>, text = ''): number {
+  const { state, ctx, requestId } = call;
+  const [client, stream] = [clientOf(call), FIRST_STREAM + requestId];
+  const before = sessionOf(state, client);
+  if (before) close(state, before, ctx);
+  state.logins.set(stream, ctx.self);
+  const parts: DockerSession['parts'] = text === '' ? [] : [{ text, to: 'out' }];
+  store(state, { ...options, client, stream, typed: '', parts, reader: 0, exitCode: 0, isDone: false });
+  return stream;
+}
+
+function sendInput(state: RuntimeState, requestId: number, text: string, end: boolean, ctx: Context): void {
+  onInput(state, { type: 'stream-input', requestId, connection: 0, port: 0, text, end }, ctx);
+}
+
+/** A server reads no input, and its output is in its log. */
+const isServer = (state: RuntimeState, containerId: string): boolean => {
+  const plan = state.containers.get(containerId)?.plan;
+  return plan !== undefined && plan.listensFromUs < Infinity && plan.root === undefined;
+};
+
+export function attachToMain(call: DockerCall, { id, spec }: FoundContainer, { stdin, piped }: AttachOptions, isNew: boolean): void {
+  const { state, ctx } = call;
+  const readsInput = stdin && spec.stdin && !isServer(state, id);
+  const requestId = open(call, { containerId: id, kind: 'main', stdin: readsInput && piped === undefined, tty: spec.tty });
+  if (!readsInput) {
+    const options: LogOptions = { ...WHOLE_LOG, follow: true, tailLines: isNew ? undefined : 0 };
+    return readLog(state, { type: 'read-log', requestId, containerId: id, options }, ctx);
+  }
+  attach(state, { type: 'cri-attach', requestId, containerId: id, stdin, tty: spec.tty, ifEnded: '' }, ctx);
+  if (piped !== undefined) sendInput(state, requestId, piped, true, ctx);
+}
+
+export function openLog(call: DockerCall, { id, earlierLog }: FoundContainer, options: LogOptions): void {
+  const earlier = options.tailLines === undefined && !options.timestamps ? earlierLog : '';
+  const requestId = open(call, { containerId: id, kind: 'log', stdin: false, tty: false }, earlier);
+  readLog(call.state, { type: 'read-log', requestId, containerId: id, options }, call.ctx);
+}
+
+export function openExec(call: DockerCall, { id, record }: FoundContainer, request: Extract<DockerRequest, { call: 'exec' }>): void {
+  const { state, ctx } = call;
+  const { command, tty } = request;
+  const { stdin, piped } = request.attach;
+  const problem = execError(state, record, command, ctx);
+  if (problem !== undefined) throw new DockerError(problem.slice(problem.indexOf('OCI runtime')));
+  const requestId = open(call, { containerId: id, kind: 'exec', stdin: stdin && piped === undefined, tty });
+  beginCommand(state, record, { requestId, command, stdin, tty }, EXEC_US, ctx);
+  if (piped !== undefined) sendInput(state, requestId, piped, true, ctx);
+}
+
+/** Responds to the waiting `read` if there is anything to report. */
+function flush(state: RuntimeState, session: DockerSession, ctx: Context): void {
+  const { reader, parts, isDone, exitCode } = session;
+  if (reader === 0 || (parts.length === 0 && !isDone)) return store(state, session);
+  const output: SessionOutput = { parts, ...(isDone && { exitCode }) };
+  reply(reader, JSON.stringify(output), ctx);
+  if (isDone) close(state, session, ctx);
+  else store(state, { ...session, parts: [], reader: 0 });
+}
+
+export function readSession(call: DockerCall): void {
+  const session = sessionOf(call.state, clientOf(call));
+  if (!session) throw new DockerError('The connection to the container was lost');
+  flush(call.state, { ...session, reader: call.requestId }, call.ctx);
+}
+
+export function onSessionOutput(state: RuntimeState, { requestId, text, to, done, exitCode }: StreamChunk, ctx: Context): void {
+  const session = state.docker.sessions.find(({ stream }) => stream === requestId);
+  if (!session) return;
+  const parts = text === '' ? session.parts : [...session.parts, { text, to }];
+  flush(state, { ...session, parts, isDone: done, ...(session.kind === 'exec' && { exitCode }) }, ctx);
+}
+
+/** Records the exit code with which the commands that are attached to a container will end. */
+export function noteExit(state: RuntimeState, containerId: string, exitCode: number): void {
+  for (const session of state.docker.sessions)
+    if (session.kind === 'main' && session.containerId === containerId) store(state, { ...session, exitCode });
+}
+
+/** Ends a login's session after Control-C or a disconnect. Without a terminal, the CLI passes the signal on to the main process. */
+export function endSessionOf(state: RuntimeState, client: number, ctx: Context): void {
+  const session = sessionOf(state, client);
+  if (!session) return;
+  close(state, session, ctx);
+  if (session.reader !== 0) state.dials.delete(session.reader);
+  if (session.kind === 'main' && !(session.stdin && session.tty)) terminateFromInside(state, session.containerId, ctx);
+}
+
+export const interruptSession = (call: DockerCall): void => endSessionOf(call.state, clientOf(call), call.ctx);
+
+/** Passes a login's input to the container that it is attached to. Returns false if the input is for the login's own shell. */
+export function forwardInput(state: RuntimeState, { requestId, text, end }: StreamInput, ctx: Context): boolean {
+  const session = sessionOf(state, requestId);
+  if (!session?.stdin || session.isDone) return false;
+  const login = state.streams.get(requestId);
+  if (text.includes(DETACH_KEYS)) flush(state, { ...session, isDone: true, parts: [...session.parts, { text: '\n', to: 'out' }] }, ctx);
+  else if (session.tty || login?.kind !== 'command' || !login.tty) sendInput(state, session.stream, text, end, ctx);
+  else if (text.includes(INTERRUPT)) return false;
+  else {
+    const line = typeKeys(session.typed, text);
+    store(state, { ...session, typed: line.pending });
+    sendPart(state, requestId, { text: line.echo }, ctx, 0);
+    sendInput(state, session.stream, line.text, end || line.ends, ctx);
+  }
+  return true;
+}

@@ -1,0 +1,83 @@
+// The state of a node's Docker daemon. It is immutable, and all nodes that never run docker share one empty value.
+import type { Context } from '../../kernel/actor.ts';
+import type { RuntimeImage } from '../../wire/cri.ts';
+import type { ContainerSpec, ImageLayer, SessionOutput, UserImage } from '../../wire/docker.ts';
+import type { RuntimeState } from '../runtime/state.ts';
+
+/** What Docker knows about a container beyond the runtime's record, which has the same id. */
+export interface DockerContainer {
+  readonly id: string;
+  /** With the name, and the host ports that the daemon chose. */
+  readonly spec: ContainerSpec;
+  /** The output of its earlier runs. */
+  readonly earlierLog: string;
+}
+
+/** Connects a docker command to a stream of the runtime: an attach, an exec or a followed log. */
+export interface DockerSession {
+  /** The stream of the login in which the command runs. */
+  readonly client: number;
+  readonly stream: number;
+  readonly containerId: string;
+  readonly kind: 'main' | 'exec' | 'log';
+  /** Whether the login's input goes to the container, and whether the container has a TTY. */
+  readonly stdin: boolean;
+  readonly tty: boolean;
+  /** The line that is being typed, if only the login has a TTY. */
+  readonly typed: string;
+  /** Output that the CLI has not fetched yet. */
+  readonly parts: SessionOutput['parts'];
+  /** The `read` call that waits for output, or 0. */
+  readonly reader: number;
+  readonly exitCode: number;
+  readonly isDone: boolean;
+}
+
+export interface DockerState {
+  readonly containers: readonly DockerContainer[];
+  readonly sessions: readonly DockerSession[];
+  /** The build cache, by layer id. */
+  readonly layers: ReadonlyMap<string, ImageLayer>;
+  /** This node's copy of the cluster's list. */
+  readonly userImages: readonly UserImage[];
+  /** The editor's files that were last copied to this node. */
+  readonly workspace: readonly string[];
+}
+
+export const UNUSED_DOCKER: DockerState = { containers: [], sessions: [], layers: new Map(), userImages: [], workspace: [] };
+
+export function updateDocker(state: RuntimeState, change: Partial<DockerState>): void {
+  state.docker = { ...state.docker, ...change };
+}
+
+/** Whether a container or sandbox belongs to a pod. Those of Docker do not, and the kubelet and crictl never see them. */
+export const isInPod = ({ podUid }: { readonly podUid: string }): boolean => podUid !== '';
+
+/** One call from the CLI. */
+export interface DockerCall {
+  readonly state: RuntimeState;
+  readonly requestId: number;
+  readonly ctx: Context;
+}
+
+/** A call's result. It takes effect when the call ends, after `afterUs`. */
+export interface DockerResult {
+  readonly text: string;
+  readonly isError?: boolean;
+  readonly afterUs?: number;
+  /** Images to put in the node's store. */
+  readonly stored?: readonly RuntimeImage[];
+  /** Names to report to the registry. */
+  readonly registered?: readonly UserImage[];
+}
+
+export interface DockerDone {
+  readonly type: 'docker-done';
+  readonly requestId: number;
+  readonly result: DockerResult;
+}
+
+/** Ends a call with a message for the user. */
+export class DockerError extends Error {}
+
+export const daemonError = (message: string): DockerError => new DockerError(`Error response from daemon: ${message}`);

@@ -1,0 +1,157 @@
+// Images that users build, the registry that they push them to, and the calls from the docker CLI to the daemon on its node.
+import type { ContainerLimits, Variable } from './cri.ts';
+import type { FileEvent } from './files.ts';
+import type { LogOptions, TerminalOptions } from './streams.ts';
+
+/** One Dockerfile instruction's result. Its id covers everything below it, so equal ids mean equal file systems. */
+export interface ImageLayer {
+  readonly id: string;
+  readonly createdBy: string;
+  readonly createdUnixUs: number;
+  readonly sizeBytes: number;
+  /** Undefined for an instruction that only changes the configuration, such as ENV. */
+  readonly files?: readonly FileEvent[];
+  /** A program that is not simulated ran in it, so it may hold any other file too. */
+  readonly hasUnknownFiles?: boolean;
+}
+
+export interface ImageConfig {
+  readonly env: readonly Variable[];
+  readonly entrypoint: readonly string[];
+  readonly cmd: readonly string[];
+  readonly workingDir: string;
+  readonly user: string;
+  readonly ports: readonly number[];
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** An image as layers on top of a public image. */
+export interface BuiltImage {
+  /** `sha256:…` */
+  readonly id: string;
+  /** The public image at the bottom, or `scratch`. */
+  readonly base: string;
+  readonly layers: readonly ImageLayer[];
+  readonly config: ImageConfig;
+  /** Its own command runs a program that the simulator cannot, so a stand-in server takes its place. */
+  readonly isStandIn: boolean;
+}
+
+/** An image name that a user has built, tagged or pushed. Stand-ins no longer answer for its repository. */
+export interface UserImage {
+  /** The full name: `docker.io/student/hello:v1`. */
+  readonly name: string;
+  /** The node that last gave an image this name, and that image. */
+  readonly node: string;
+  readonly local: BuiltImage;
+  /** What the registry serves under this name. */
+  readonly pushed?: BuiltImage;
+}
+
+/** From a node to the cluster actor, which holds the registry. */
+export interface RegisterImage {
+  readonly type: 'register-image';
+  readonly image: UserImage;
+}
+/** From the cluster actor to every node. */
+export interface SetUserImages {
+  readonly type: 'set-user-images';
+  readonly images: readonly UserImage[];
+}
+export type RegistryMessage = RegisterImage | SetUserImages;
+
+/** The name with which the terminal's docker client asks for the first machine that is on. */
+export const DEFAULT_MACHINE = '(default)';
+
+/** A file in a build context or a copy. `content` is undefined if it is not known. */
+export interface PackedFile {
+  readonly path: string;
+  readonly content: string | undefined;
+  readonly mode: number;
+}
+
+export interface BuildSpec {
+  readonly dockerfile: string;
+  readonly context: readonly PackedFile[];
+  readonly tags: readonly string[];
+  readonly buildArgs: readonly Variable[];
+  /** The stage to stop at; '' for the last. */
+  readonly target: string;
+  readonly noCache: boolean;
+}
+
+export interface PortBinding {
+  /** '0.0.0.0' for every address of the node. */
+  readonly hostIp: string;
+  /** 0 lets the daemon choose. */
+  readonly hostPort: number;
+  readonly containerPort: number;
+}
+
+export interface VolumeBinding {
+  /** An absolute path on the node, or the name of a volume. */
+  readonly source: string;
+  readonly target: string;
+  readonly readOnly: boolean;
+}
+
+/** The flags of `docker run`. An empty string means the default. */
+export interface ContainerSpec extends ContainerLimits, TerminalOptions {
+  readonly image: string;
+  readonly name: string;
+  readonly entrypoint: string;
+  readonly args: readonly string[];
+  readonly env: readonly Variable[];
+  readonly ports: readonly PortBinding[];
+  readonly volumes: readonly VolumeBinding[];
+  readonly workingDir: string;
+  readonly user: string;
+  readonly hostname: string;
+  readonly hostNetwork: boolean;
+  readonly autoRemove: boolean;
+}
+
+/** How the CLI connects to a process. `piped` is its whole input, if that does not come from a terminal. */
+export interface AttachOptions {
+  readonly stdin: boolean;
+  readonly piped?: string;
+}
+
+/** `container` and `image` are names or ID prefixes, as the user typed them. */
+export type DockerRequest =
+  | { readonly call: 'list-images' | 'list-containers' }
+  | { readonly call: 'build'; readonly spec: BuildSpec }
+  | { readonly call: 'tag'; readonly image: string; readonly target: string }
+  | { readonly call: 'push' | 'pull'; readonly image: string }
+  | { readonly call: 'remove-image'; readonly image: string; readonly force: boolean }
+  | { readonly call: 'create'; readonly spec: ContainerSpec }
+  | { readonly call: 'start'; readonly container: string; readonly attach?: AttachOptions }
+  | { readonly call: 'stop'; readonly container: string; readonly timeoutSeconds: number }
+  | { readonly call: 'kill'; readonly container: string }
+  | { readonly call: 'remove'; readonly container: string; readonly force: boolean }
+  | { readonly call: 'read-files'; readonly container: string; readonly path: string }
+  | { readonly call: 'write-files'; readonly container: string; readonly path: string; readonly source: CopySource }
+  /** These open a session, whose output the CLI fetches with `read` until it has an exit code. */
+  | { readonly call: 'attach'; readonly container: string; readonly attach: AttachOptions }
+  | { readonly call: 'logs'; readonly container: string; readonly options: LogOptions }
+  | {
+      readonly call: 'exec';
+      readonly container: string;
+      readonly command: readonly string[];
+      readonly tty: boolean;
+      readonly attach: AttachOptions;
+    }
+  | { readonly call: 'read' | 'interrupt' };
+
+/** What `docker cp` copies. A single file has the path ''. */
+export interface CopySource {
+  /** The last part of the source path; '.' copies a directory's contents. */
+  readonly name: string;
+  readonly files: readonly PackedFile[];
+}
+
+/** The response to `read`, as JSON. */
+export interface SessionOutput {
+  readonly parts: readonly { readonly text: string; readonly to: 'out' | 'err' }[];
+  readonly exitCode?: number;
+}

@@ -1,0 +1,14 @@
+// Tells manifests from the other files that the editor holds, by their names.
+
+export type FileType = 'manifest' | 'dockerfile' | 'text';
+
+const MANIFEST = /\.(?:ya?ml|json)$/i;
+/** `Dockerfile`, `Dockerfile.dev`, `web.Dockerfile` or `Containerfile`. */
+const DOCKERFILE = /(?:^|[/.])(?:docker|container)file(?:[.-][^/]*)?$/i;
+/** The files that are usually copied into an image. */
+const TEXT = /\.(?:html?|css|[cm]?js|py|go|mod|rb|java|c|sh|conf|md|dockerignore)$|(?:^|\/)(?:bin\/|requirements\.txt$)/i;
+
+export function fileTypeOf(name: string): FileType {
+  if (MANIFEST.test(name)) return 'manifest';
+  return DOCKERFILE.test(name) ? 'dockerfile' : TEXT.test(name) ? 'text' : 'manifest';
+}
