@@ -7,7 +7,7 @@ about:
   zh-CN: 把 Dockerfile 变成镜像，再弄清为什么不推送，集群就运行不了它。
 cluster:
   nodes: 3
-view: flow
+view: node
 
 files:
   - name: Dockerfile
@@ -78,6 +78,7 @@ tasks:
   - ask:
       en: 'Now let Kubernetes run three copies: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`. Watch which of them start.'
       zh-CN: 现在让 Kubernetes 运行三个副本：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`。看看哪些能启动。
+    view: apps
     goal:
       any:
         - objects:

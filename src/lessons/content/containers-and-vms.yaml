@@ -7,7 +7,7 @@ about:
   zh-CN: 容器只是共享内核的一个进程。比一比它的启动时间和大小。
 cluster:
   nodes: 1
-view: flow
+view: node
 
 tasks:
   - ask:

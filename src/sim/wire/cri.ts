@@ -3,7 +3,7 @@ import type { HostAlias, Sysctl } from '../api/generated/types.ts';
 import type { QosClass } from '../api/qos.ts';
 import type { DeviceClaimReference } from './dra.ts';
 import type { PodStorage } from './machine.ts';
-import type { BuiltImage } from './docker.ts';
+import type { BuiltImage } from './built-image.ts';
 import type { FileEvent, Mount, ProcessUser } from './files.ts';
 import type { Request, Response } from './rpc.ts';
 

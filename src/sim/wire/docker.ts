@@ -1,41 +1,7 @@
 // Images that users build, the registry that they push them to, and the calls from the docker CLI to the daemon on its node.
 import type { ContainerLimits, Variable } from './cri.ts';
-import type { FileEvent } from './files.ts';
+import type { BuiltImage, ImageLayer } from './built-image.ts';
 import type { LogOptions, TerminalOptions } from './streams.ts';
-
-/** One Dockerfile instruction's result. Its id covers everything below it, so equal ids mean equal file systems. */
-export interface ImageLayer {
-  readonly id: string;
-  readonly createdBy: string;
-  readonly createdUnixUs: number;
-  readonly sizeBytes: number;
-  /** Undefined for an instruction that only changes the configuration, such as ENV. */
-  readonly files?: readonly FileEvent[];
-  /** A program that is not simulated ran in it, so it may hold any other file too. */
-  readonly hasUnknownFiles?: boolean;
-}
-
-export interface ImageConfig {
-  readonly env: readonly Variable[];
-  readonly entrypoint: readonly string[];
-  readonly cmd: readonly string[];
-  readonly workingDir: string;
-  readonly user: string;
-  readonly ports: readonly number[];
-  readonly labels: Readonly<Record<string, string>>;
-}
-
-/** An image as layers on top of a public image. */
-export interface BuiltImage {
-  /** `sha256:…` */
-  readonly id: string;
-  /** The public image at the bottom, or `scratch`. */
-  readonly base: string;
-  readonly layers: readonly ImageLayer[];
-  readonly config: ImageConfig;
-  /** Its own command runs a program that the simulator cannot, so a stand-in server takes its place. */
-  readonly isStandIn: boolean;
-}
 
 /** An image name that a user has built, tagged or pushed. Stand-ins no longer answer for its repository. */
 export interface UserImage {
@@ -154,4 +120,31 @@ export interface CopySource {
 export interface SessionOutput {
   readonly parts: readonly { readonly text: string; readonly to: 'out' | 'err' }[];
   readonly exitCode?: number;
+}
+
+export type PortMap = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>>;
+
+/** An item of the response to `list-containers`. */
+export interface ContainerDetails {
+  readonly name: string;
+  readonly image: string;
+  readonly command: string;
+  readonly status: 'created' | 'running' | 'exited';
+  readonly exitCode: number;
+  readonly createdUnixUs: number;
+  /** When it started or, if it has exited, when it did. */
+  readonly changedUnixUs: number;
+  readonly ports: PortMap;
+  readonly inspect: { readonly Id: string };
+}
+
+/** An item of the response to `list-images`. */
+export interface ImageDetails {
+  /** Short names with their tags. */
+  readonly names: readonly string[];
+  readonly sizeBytes: number;
+  /** 0 for a public image, whose age is not simulated. */
+  readonly createdUnixUs: number;
+  readonly history: readonly Omit<ImageLayer, 'files'>[];
+  readonly inspect: { readonly Id: string };
 }

@@ -1,6 +1,7 @@
 // The Dockerfile instructions that change files: COPY, ADD, RUN and WORKDIR.
 import type { Variable } from '../../wire/cri.ts';
-import type { BuiltImage, PackedFile } from '../../wire/docker.ts';
+import type { PackedFile } from '../../wire/docker.ts';
+import type { BuiltImage } from '../../wire/built-image.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { execProblem } from '../images/userland.ts';
 import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../shell/access.ts';

@@ -3,7 +3,8 @@
 import { fnv1a } from '../../../base/prng.ts';
 import { digestOf, fullName, shortName } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage, Variable } from '../../wire/cri.ts';
-import type { BuildSpec, BuiltImage, ImageConfig, ImageLayer } from '../../wire/docker.ts';
+import type { BuildSpec } from '../../wire/docker.ts';
+import type { BuiltImage, ImageConfig, ImageLayer } from '../../wire/built-image.ts';
 import { sizeOf } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { downloadUs, lookUpInRegistry } from '../runtime/image-store.ts';
@@ -16,7 +17,8 @@ import { SCRATCH, contentOf, publicImage, runtimeImageOf } from './image-cache.t
 import { DEFAULT_PATH, mergeVariables, runsAsStandIn } from './image-config.ts';
 import { checkedTag } from './images.ts';
 import { DockerError, updateDocker } from './state.ts';
-import type { DockerCall, DockerResult } from './state.ts';
+import type { DockerResult } from './state.ts';
+import type { DockerCall } from './call.ts';
 
 const EXPORT_US = 100_000;
 /** The size assumed for a binary or an installed program. */

@@ -10,23 +10,20 @@ import { endProcess, newContainerRecord, startContainer } from '../runtime/conta
 import { newId } from '../runtime/ids.ts';
 import { filteredLog } from '../runtime/logs.ts';
 import { discardContainer } from '../runtime/sandboxes.ts';
-import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
+import type { RuntimeState } from '../runtime/state.ts';
 import { applyImage, parseUser, plainConfig } from './image-config.ts';
 import { findImage } from './images.ts';
 import { assignPorts, checkPortsAreFree, freeAddress } from './network.ts';
 import { attachToMain, noteExit } from './sessions.ts';
 import { daemonError, updateDocker } from './state.ts';
-import type { DockerCall, DockerContainer, DockerResult } from './state.ts';
+import type { DockerContainer, DockerResult } from './state.ts';
+import type { DockerCall, FoundContainer } from './call.ts';
 import { mountsOf, prepareVolumes } from './volumes.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 const CREATE_US = 40_000;
 const ADJECTIVES = ['bold', 'brave', 'calm', 'clever', 'eager', 'gentle', 'happy', 'keen', 'lucid', 'quirky', 'serene', 'witty'];
 const SURNAMES = ['bohr', 'curie', 'darwin', 'euler', 'fermi', 'gauss', 'hopper', 'kepler', 'lovelace', 'noether', 'tesla', 'turing'];
-
-export interface FoundContainer extends DockerContainer {
-  readonly record: ContainerRecord;
-}
 
 export function dockerContainers({ docker, containers }: RuntimeState): readonly FoundContainer[] {
   return docker.containers.flatMap((each) => {
@@ -139,6 +136,7 @@ function addSandbox({ state, ctx }: DockerCall, { spec: { hostNetwork }, record 
     pausePid: 0,
     createdUnixUs: ctx.unixUs,
     countsStorage: false,
+    qosClass: 'BestEffort',
   };
   state.sandboxes.set(sandbox.id, sandbox);
   return sandbox;

@@ -13,7 +13,8 @@ import { storeKeyOf } from './image-cache.ts';
 import { pullImage, pushImage, removeImage, tagImage } from './images.ts';
 import { attachToMain, interruptSession, openExec, openLog, readSession } from './sessions.ts';
 import { DockerError } from './state.ts';
-import type { DockerCall, DockerDone, DockerResult } from './state.ts';
+import type { DockerCalled, DockerDone, DockerResult } from './state.ts';
+import type { DockerCall } from './call.ts';
 import { readFromContainer, writeToContainer } from './volumes.ts';
 
 const DAEMON_DOWN = 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?';
@@ -87,7 +88,7 @@ function resultOf(call: DockerCall, request: DockerRequest): DockerResult | unde
   }
 }
 
-export function callDocker(state: RuntimeState, requestId: number, request: DockerRequest, ctx: Context): void {
+export function onDockerCalled(state: RuntimeState, { requestId, request }: DockerCalled, ctx: Context): void {
   const result = resultOf({ state, requestId, ctx }, request);
   if (!result) return;
   const done: DockerDone = { type: 'docker-done', requestId, result };

@@ -3,39 +3,15 @@ import { formatMicroTime } from '../../../base/time.ts';
 import { shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ContainerConfig, Variable } from '../../wire/cri.ts';
-import type { BuiltImage, ImageLayer, PortBinding } from '../../wire/docker.ts';
+import type { ContainerDetails, ImageDetails, PortBinding, PortMap } from '../../wire/docker.ts';
+import type { BuiltImage } from '../../wire/built-image.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { dockerContainers, isRunning } from './containers.ts';
-import type { FoundContainer } from './containers.ts';
+import type { FoundContainer } from './call.ts';
 import { SCRATCH, contentOf, historyOf, layersOf, totalBytes } from './image-cache.ts';
 import { DEFAULT_PATH, mergeVariables } from './image-config.ts';
 import { BRIDGE_GATEWAY } from './network.ts';
 import { hostPathOf } from './volumes.ts';
-
-type PortMap = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>>;
-
-export interface ContainerDetails {
-  readonly name: string;
-  readonly image: string;
-  readonly command: string;
-  readonly status: 'created' | 'running' | 'exited';
-  readonly exitCode: number;
-  readonly createdUnixUs: number;
-  /** When it started or, if it has exited, when it did. */
-  readonly changedUnixUs: number;
-  readonly ports: PortMap;
-  readonly inspect: { readonly Id: string };
-}
-
-export interface ImageDetails {
-  /** Short names with their tags. */
-  readonly names: readonly string[];
-  readonly sizeBytes: number;
-  /** 0 for a public image, whose age is not simulated. */
-  readonly createdUnixUs: number;
-  readonly history: readonly Omit<ImageLayer, 'files'>[];
-  readonly inspect: { readonly Id: string };
-}
 
 const timeOf = (unixUs: number): string => (unixUs === 0 ? '0001-01-01T00:00:00Z' : formatMicroTime(unixUs));
 const envOf = (env: readonly Variable[]): readonly string[] =>

@@ -237,7 +237,7 @@ describe('docker build', () => {
 
 test('a Deployment runs a built image on other nodes only after a push', () => {
   const cluster = new PageCluster();
-  const problems = (): unknown => cluster.query({ type: 'diagnosis', key: 'deployments/default/site' }).problems;
+  const problems = (): unknown => cluster.query({ type: 'diagnosis', key: 'deployments.apps/default/site' }).problems;
   const Dockerfile = `${SITE.Dockerfile}ENTRYPOINT echo "started in $COLOUR" && nginx -g "daemon off;"\n`;
   cluster.input({ type: 'kubectl', program: 'docker', args: ['build', '-t', 'me/site:v1', '.'], files: filesOf({ ...SITE, Dockerfile }) });
   cluster.play(5);
@@ -250,7 +250,7 @@ test('a Deployment runs a built image on other nodes only after a push', () => {
   const pod = cluster.kubectl('get pods --field-selector spec.nodeName=node-2 -o name').trim();
   expect(cluster.kubectl(`exec ${pod} -- curl -s localhost`)).toBe('first\n');
   expect(cluster.kubectl(`logs ${pod}`)).toContain('started in blue\n');
-  expect(cluster.query({ type: 'diagnosis', key: 'deployments/default/site' }).images).toMatchObject([{ standIn: false }]);
+  expect(cluster.query({ type: 'diagnosis', key: 'deployments.apps/default/site' }).images).toMatchObject([{ standIn: false }]);
 
   cluster.run(['set', 'image', 'deployment/site', '*=me/site:v2'], 8);
   expect(problems()).toMatchObject([{ code: 'imageTag' }]);

@@ -2,7 +2,7 @@
 import { digestOf, fullName, shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
-import type { BuiltImage, ImageConfig, ImageLayer } from '../../wire/docker.ts';
+import type { BuiltImage, ImageConfig, ImageLayer } from '../../wire/built-image.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 
 export const SCRATCH = 'scratch';

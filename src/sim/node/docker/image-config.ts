@@ -1,7 +1,7 @@
 // Applies a built image to a container's configuration: its files, environment, user and command.
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ContainerConfig, Variable } from '../../wire/cri.ts';
-import type { BuiltImage } from '../../wire/docker.ts';
+import type { BuiltImage } from '../../wire/built-image.ts';
 import type { FileEvent, ProcessUser } from '../../wire/files.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
 import { execProblem } from '../images/userland.ts';

@@ -2,7 +2,7 @@
 import { findRepository } from '../../../catalog/images/aliases.ts';
 import { fullName, parseImage, shortName } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
-import type { ImageLayer } from '../../wire/docker.ts';
+import type { ImageLayer } from '../../wire/built-image.ts';
 import { REGISTRY_US, downloadUs, lookUpInRegistry, transferUs } from '../runtime/image-store.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { contentOf, layersOf, missingLayers, runtimeImageOf, storeKeyOf, totalBytes } from './image-cache.ts';

@@ -1,7 +1,8 @@
 // The part of the registry that users fill with `docker push`.
 import { findRepository } from '../../../catalog/images/aliases.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
-import type { BuiltImage, UserImage } from '../../wire/docker.ts';
+import type { UserImage } from '../../wire/docker.ts';
+import type { BuiltImage } from '../../wire/built-image.ts';
 
 /** Adds or updates a name. Building it again does not change what the registry serves. */
 export function withUserImage(images: readonly UserImage[], image: UserImage): readonly UserImage[] {

@@ -3,7 +3,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { AttachOptions, DockerRequest, SessionOutput } from '../../wire/docker.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
-import type { LogOptions, StreamChunk, StreamInput } from '../../wire/streams.ts';
+import type { LogOptions, LoginInput, StreamChunk } from '../../wire/streams.ts';
 import { attach, beginCommand } from '../runtime/commands.ts';
 import { readLog } from '../runtime/logs.ts';
 import { execError } from '../runtime/processes.ts';
@@ -13,9 +13,9 @@ import { terminateFromInside } from '../runtime/stop.ts';
 import { sendPart } from '../runtime/stream-parts.ts';
 import { endStream, onInput } from '../runtime/streams.ts';
 import { typeKeys } from '../shell/terminal-line.ts';
-import type { FoundContainer } from './containers.ts';
 import { DockerError, updateDocker } from './state.ts';
-import type { DockerCall, DockerSession } from './state.ts';
+import type { DockerSession } from './state.ts';
+import type { DockerCall, FoundContainer } from './call.ts';
 
 /** Keeps the daemon's stream ids apart from those of the API server. */
 const FIRST_STREAM = 1_000_000_000;
@@ -130,7 +130,7 @@ export function endSessionOf(state: RuntimeState, client: number, ctx: Context):
 export const interruptSession = (call: DockerCall): void => endSessionOf(call.state, clientOf(call), call.ctx);
 
 /** Passes a login's input to the container that it is attached to. Returns false if the input is for the login's own shell. */
-export function forwardInput(state: RuntimeState, { requestId, text, end }: StreamInput, ctx: Context): boolean {
+export function forwardInput(state: RuntimeState, { requestId, text, end }: LoginInput, ctx: Context): boolean {
   const session = sessionOf(state, requestId);
   if (!session?.stdin || session.isDone) return false;
   const login = state.streams.get(requestId);

@@ -1,8 +1,7 @@
 // The state of a node's Docker daemon. It is immutable, and all nodes that never run docker share one empty value.
-import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
-import type { ContainerSpec, ImageLayer, SessionOutput, UserImage } from '../../wire/docker.ts';
-import type { RuntimeState } from '../runtime/state.ts';
+import type { ContainerSpec, DockerRequest, SessionOutput, UserImage } from '../../wire/docker.ts';
+import type { ImageLayer } from '../../wire/built-image.ts';
 
 /** What Docker knows about a container beyond the runtime's record, which has the same id. */
 export interface DockerContainer {
@@ -46,19 +45,12 @@ export interface DockerState {
 
 export const UNUSED_DOCKER: DockerState = { containers: [], sessions: [], layers: new Map(), userImages: [], workspace: [] };
 
-export function updateDocker(state: RuntimeState, change: Partial<DockerState>): void {
+export function updateDocker(state: { docker: DockerState }, change: Partial<DockerState>): void {
   state.docker = { ...state.docker, ...change };
 }
 
 /** Whether a container or sandbox belongs to a pod. Those of Docker do not, and the kubelet and crictl never see them. */
 export const isInPod = ({ podUid }: { readonly podUid: string }): boolean => podUid !== '';
-
-/** One call from the CLI. */
-export interface DockerCall {
-  readonly state: RuntimeState;
-  readonly requestId: number;
-  readonly ctx: Context;
-}
 
 /** A call's result. It takes effect when the call ends, after `afterUs`. */
 export interface DockerResult {
@@ -69,6 +61,13 @@ export interface DockerResult {
   readonly stored?: readonly RuntimeImage[];
   /** Names to report to the registry. */
   readonly registered?: readonly UserImage[];
+}
+
+/** A call that has arrived on the daemon's socket. */
+export interface DockerCalled {
+  readonly type: 'docker-called';
+  readonly requestId: number;
+  readonly request: DockerRequest;
 }
 
 export interface DockerDone {

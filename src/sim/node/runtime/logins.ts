@@ -10,6 +10,7 @@ import { endStream, onInput } from './streams.ts';
 import { internalIpOf } from '../args.ts';
 import { WORKSPACE, syncWorkspace } from '../docker/volumes.ts';
 import { sendPart } from './stream-parts.ts';
+import { endSessionOf, forwardInput } from '../docker/sessions.ts';
 
 /** Time for key exchange and authentication. */
 const LOGIN_US = 150_000;
@@ -30,11 +31,13 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
 /** Forwards input to a login session, or resets the connection if the node has rebooted since. */
 export function onLoginInput(state: RuntimeState, message: LoginInput, ctx: Context): void {
   const { requestId, client } = message;
+  if (forwardInput(state, message, ctx)) return;
   if (state.logins.has(requestId)) onInput(state, { ...message, type: 'stream-input' }, ctx);
   else ctx.send(client, errorChunk(requestId, RESET));
 }
 
 export function endLogin(state: RuntimeState, { requestId }: LoginEnd, ctx: Context): void {
   state.logins.delete(requestId);
+  endSessionOf(state, requestId, ctx);
   endStream(state, requestId, ctx);
 }

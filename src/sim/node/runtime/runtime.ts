@@ -53,7 +53,7 @@ import { sendPart } from './stream-parts.ts';
 import { endStream, onInput, onStreamDue } from './streams.ts';
 import { findPath, onPowerLoss, mountVolume, unmountVolume, writeBack, writeFiles } from './volumes.ts';
 import { onContainerEvent } from '../docker/containers.ts';
-import { onDockerDone } from '../docker/daemon.ts';
+import { onDockerCalled, onDockerDone } from '../docker/daemon.ts';
 import { onSessionOutput } from '../docker/sessions.ts';
 import { UNUSED_DOCKER, isInPod, updateDocker } from '../docker/state.ts';
 import type { SetUserImages } from '../../wire/docker.ts';
@@ -203,6 +203,7 @@ const HANDLERS: Handlers = {
   'kill-container': killContainer,
   'set-missing-images': setMissingImages,
   'set-user-images': (state, { images }) => updateDocker(state, { userImages: images }),
+  'docker-called': onDockerCalled,
   'docker-done': onDockerDone,
   // The Docker daemon gets the events and streams of its own containers.
   'cri-container-event': onContainerEvent,

@@ -12,7 +12,7 @@ import { writeJournal } from './journal.ts';
 import { filteredLog } from './logs.ts';
 import { sendToKubelet, reply } from './state.ts';
 import type { RuntimeState } from './state.ts';
-import { callDocker } from '../docker/daemon.ts';
+import type { DockerCalled } from '../docker/state.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */
 const SWITCH_US = 60_000;
@@ -90,8 +90,10 @@ export function executeServiceRequest(state: RuntimeState, requestId: number, or
       else state.services = { ...state.services, [service]: { ...state.services[service], isEnabled: verb === 'enable' } };
       return reply(requestId, '', ctx, SWITCH_US);
     }
-    case 'dockerd':
-      return callDocker(state, requestId, order.request, ctx);
+    case 'dockerd': {
+      const called: DockerCalled = { type: 'docker-called', requestId, request: order.request };
+      return void ctx.after(0, called);
+    }
     case 'journald': {
       const caller = state.dials.get(requestId);
       if ((state.journal.at(-1)?.unixUs ?? 0) > order.afterUnixUs) reply(requestId, '', ctx);

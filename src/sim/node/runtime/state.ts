@@ -29,7 +29,7 @@ import type { ProcessInput } from '../shell/input.ts';
 import type { ProcessHistory } from '../shell/history.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
-import type { DockerDone, DockerState } from '../docker/state.ts';
+import type { DockerCalled, DockerDone, DockerState } from '../docker/state.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -294,6 +294,7 @@ export interface ExecDue {
 export type RuntimeTimer =
   | ProcessExit
   | PullDone
+  | DockerCalled
   | DockerDone
   | ExecDone
   | ExecDue

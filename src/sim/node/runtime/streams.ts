@@ -7,7 +7,6 @@ import { onForwarded } from './port-forward.ts';
 import { followLog } from './logs.ts';
 import type { RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
-import { endSessionOf, forwardInput } from '../docker/sessions.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 
@@ -29,7 +28,6 @@ export function onStreamDue(state: RuntimeState, requestId: number, ctx: Context
 }
 
 export function onInput(state: RuntimeState, message: StreamInput, ctx: Context): void {
-  if (forwardInput(state, message, ctx)) return;
   const { requestId } = message;
   const stream = state.streams.get(requestId);
   switch (stream?.kind) {
@@ -53,7 +51,6 @@ export function endStream(state: RuntimeState, requestId: number, ctx: Context):
   if (!stream) return;
   if (stream.kind !== 'forward' && stream.timer !== 0) ctx.cancel(stream.timer);
   state.streams.delete(requestId);
-  endSessionOf(state, requestId, ctx);
   if (stream.kind === 'attach') detachFromProcess(state, stream, ctx);
 }
 

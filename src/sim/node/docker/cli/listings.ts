@@ -7,7 +7,7 @@ import type { TemplateFunctions } from '../../../../go/template/functions.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import { formatAge, formatSize } from '../../machine/human-units.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
-import type { ContainerDetails, ImageDetails } from '../details.ts';
+import type { ContainerDetails, ImageDetails } from '../../../wire/docker.ts';
 import { CliError, call, forEachWord, lastValue } from './client.ts';
 import type { CliCommand } from './client.ts';
 
