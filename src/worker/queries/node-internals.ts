@@ -1,6 +1,7 @@
 // Answers the Node view's query from the state of a node's kubelet and runtime.
 import type { NodeInternalsAnswer, NodeVolume, NodeWorkload } from '../../protocol/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { imageCacheOf } from '../../sim/node/docker/image-cache.ts';
 import type { KubeletState, PodWorker, VolumeView } from '../../sim/node/kubelet/state.ts';
 import { snapshotOf } from '../../sim/node/linux/snapshot.ts';
 import type { ContainerRecord, RuntimeState } from '../../sim/node/runtime/state.ts';
@@ -112,10 +113,7 @@ export function nodeInternalsAnswer(kernel: Kernel, node: string): NodeInternals
       ...newestRecords(runtime, '').map((record) => dockerWorkload(runtime, record)),
       ...podsOf(kernel, kubelet, runtime, unixUs),
     ],
-    images: [...runtime.images].map(([id, { sizeBytes }]) => {
-      const name = id.replace(/^docker\.io\/(?:library\/)?/, '');
-      return { name, sizeBytes, layers: [{ id, sizeBytes, createdBy: name }] };
-    }),
+    images: imageCacheOf(runtime),
     pulls: [...new Set(kubelet?.pulls.map(({ image }) => image))],
   };
 }

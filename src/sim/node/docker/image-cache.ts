@@ -57,19 +57,17 @@ export function runtimeImageOf(built: BuiltImage, name: string): RuntimeImage {
   return { ref, names: name === '' ? [ref] : [ref, name], sizeBytes: totalBytes(layersOf(built)), built };
 }
 
-export interface CachedImage {
+interface CachedImage {
   readonly name: string;
   readonly sizeBytes: number;
-  readonly origin: 'pulled' | 'built';
   /** Bottom first. Shared layers have the same id. */
   readonly layers: readonly Pick<ImageLayer, 'id' | 'sizeBytes' | 'createdBy'>[];
 }
 
-export function imageCacheOf({ images, docker }: RuntimeState): readonly CachedImage[] {
+export function imageCacheOf({ images }: RuntimeState): readonly CachedImage[] {
   return [...images].map(([name, image]) => ({
     name: shortName(name),
     sizeBytes: image.sizeBytes,
-    origin: docker.layers.has(image.built?.layers.at(-1)?.id ?? '') ? 'built' : 'pulled',
     layers: layersOf(contentOf(image)).map(({ id, sizeBytes, createdBy }) => ({ id, sizeBytes, createdBy })),
   }));
 }
