@@ -131,7 +131,8 @@ function imageDetails(image: BuiltImage, names: readonly string[]): ImageDetails
     Size: sizeBytes,
     RootFS: { Type: 'layers', Layers: layersOf(image).map((layer) => layer.id) },
   };
-  return { names, sizeBytes, createdUnixUs, history: historyOf(image).map(({ files: _, ...layer }) => layer), inspect };
+  const history = historyOf(image).map((layer) => ({ ...layer, files: undefined }));
+  return { names, sizeBytes, createdUnixUs, history, inspect };
 }
 
 /** The newest first. */

@@ -33,17 +33,17 @@ export function mountsOf({ args }: RuntimeState, volumes: readonly VolumeBinding
 }
 
 /** Gives access to the present files of a container or of the node, and keeps the changes. */
-function withFiles<T>(state: RuntimeState, record: ContainerRecord, ctx: Context, use: (files: Files) => T): T {
+function withFiles<T>(state: RuntimeState, record: ContainerRecord, ctx: Context, act: (files: Files) => T): T {
   const { mounts = [] } = environmentAt(state, record, false);
   const files = new Files({ mounts, volumes: state.volumes, by: DAEMON, startedUnixUs: ctx.unixUs, sinceUs: 0, nowUs: 0 });
-  const result = use(files);
+  const result = act(files);
   if (files.made.length > 0) storeFileEvents(state, record, DAEMON, ctx.unixUs, files.made, ctx);
   return result;
 }
 
-function withNodeFiles(state: RuntimeState, ctx: Context, use: (files: Files) => void): void {
+function withNodeFiles(state: RuntimeState, ctx: Context, act: (files: Files) => void): void {
   const node = recordAt(state, HOST);
-  if (node) withFiles(state, node, ctx, use);
+  if (node) withFiles(state, node, ctx, act);
 }
 
 /** Creates the directories that are missing. A new named volume starts with the files that the image has at its mount point. */
