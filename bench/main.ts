@@ -16,12 +16,14 @@ import { benchmarks as page } from './page.ts';
 import { benchmarks as peer, derived as peerDerived } from './peer.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as story } from './story.ts';
+import { benchmarks as traffic } from './traffic.ts';
 
 /** All benchmark modules. Add new ones here. */
 const BENCHMARKS: readonly Benchmark[] = [
   ...cluster,
   ...endToEnd,
   ...story,
+  ...traffic,
   ...kubeProxy,
   ...page,
   ...peer,

@@ -1,4 +1,5 @@
 // The user's objects and their connections, for the Apps view.
+import type { AutoscalerFacts } from './traffic.ts';
 
 /** An object's role in an application, which determines where its card is placed. */
 export type AppRole =
@@ -95,8 +96,15 @@ export interface AppObject {
   readonly node?: string;
   /** A Service's selector, as `key=value`. */
   readonly selector?: readonly string[];
+  /** The pod port of a Service's first port. */
+  readonly targetPort?: string | number | undefined;
   readonly controller?: Controller;
   readonly gauges?: readonly Gauge[];
+  readonly autoscaler?: AutoscalerFacts;
+  /** A Service or an Ingress that has no visitors yet. */
+  readonly acceptsVisitors?: boolean;
+  /** Set on a Visitors card, which is not an API object. It has the namespace and name of its target. */
+  readonly visitors?: { readonly target: string; readonly kind: 'Service' | 'Ingress'; readonly rate: number };
 }
 
 export interface AppLink {
@@ -105,8 +113,9 @@ export interface AppLink {
   /**
    * `owns`: by owner reference. `routes`: traffic goes from an entry to a Service, or from a Service to a pod.
    * `uses`: a pod or a pod template refers to it, and onwards to a volume or a role. `governs`: an autoscaler or a budget applies to it.
+   * `calls`: a pod has recently sent requests there.
    */
-  readonly type: 'owns' | 'routes' | 'uses' | 'governs';
+  readonly type: 'owns' | 'routes' | 'uses' | 'governs' | 'calls';
   /** `idle`: nothing passes yet, as to a pod that is not ready. */
   readonly state: 'ok' | 'idle' | 'broken';
 }

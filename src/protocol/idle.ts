@@ -7,6 +7,8 @@ const QUIET_US = 12_000_000;
 const METRICS_DELAY_US = 32_000_000;
 /** An autoscaler removes pods only when it has wanted fewer of them for 5 minutes. */
 const SCALE_DOWN_DELAY_US = 380_000_000;
+/** Time for an autoscaler to measure more visitors, and to measure again after adding pods. */
+const SCALE_UP_DELAY_US = 75_000_000;
 /** Time for a new pod's liveness probe to fail, with typical probe settings. */
 const PROBE_FAILURE_DELAY_US = 50_000_000;
 
@@ -44,10 +46,24 @@ export function isAutoscaled(objectKeys: Iterable<string>): boolean {
   return false;
 }
 
+/** Whether an input raises the rate of visitors, after which no autoscaler scales down. */
+function raisesLoad(input: SessionInput['input'], inputs: readonly SessionInput[]): boolean {
+  if (input.type !== 'visitors') return false;
+  let rate = 0;
+  for (const { input: each } of inputs) {
+    if (each === input) break;
+    if (each.type === 'visitors' && each.kind === input.kind && each.namespace === input.namespace && each.name === input.name)
+      ({ rate } = each);
+  }
+  return input.rate > rate;
+}
+
 /** Returns how long the cluster must be silent at `nowUs` to count as idle. It is longer after a fault, until its effects appear. */
 export function restHorizonUs(inputs: readonly SessionInput[], nowUs: number, autoscaled = false): number {
   const withinUs = (input: SessionInput['input']): number =>
-    autoscaled && !isQuiet(input) ? Math.max(SCALE_DOWN_DELAY_US, effectDelayUs(input)) : effectDelayUs(input);
+    autoscaled && !isQuiet(input)
+      ? Math.max(raisesLoad(input, inputs) ? SCALE_UP_DELAY_US : SCALE_DOWN_DELAY_US, effectDelayUs(input))
+      : effectDelayUs(input);
   return inputs.reduce(
     (longest, { atUs, input }) => Math.max(longest, atUs + withinUs(input) - nowUs),
     autoscaled ? METRICS_DELAY_US : QUIET_US,

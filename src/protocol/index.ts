@@ -18,4 +18,5 @@ export type * from './queries.ts';
 export type * from './scheduling.ts';
 export type * from './session.ts';
 export * from './story.ts';
+export type * from './traffic.ts';
 export * from './update.ts';

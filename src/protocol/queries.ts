@@ -12,6 +12,7 @@ import type { UserInput } from './inputs.ts';
 import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
+import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
 
 export type Query =
   /** The story step that the playhead is in. */
@@ -33,6 +34,7 @@ export type Query =
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode | undefined }
   /** The user's objects and the links between them. */
   | { readonly type: 'apps'; readonly showSystem: boolean }
+  | TrafficQuery
   /** A Deployment's pods by revision over time. */
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
@@ -193,6 +195,8 @@ export type Answer =
   | ProxyRulesAnswer
   | AppsAnswer
   | RolloutAnswer
+  | TrafficAnswer
+  | FuturesAnswer
   | FindAnswer
   | DryRunAnswer
   | ReadOnlyAnswer

@@ -22,6 +22,7 @@ import { allKinds } from './api/kinds/index.ts';
 import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
+import { visitors } from './addons/visitors/index.ts';
 
 /** Every component that a world can have; a new one is a line here and a step in cluster.ts. */
 const ACTORS = [
@@ -43,6 +44,7 @@ const ACTORS = [
   kubeProxy,
   exampleDriver,
   metricsServer,
+  visitors,
 ] as readonly Actor[];
 
 /** 2026-01-05T09:00:00Z, a Monday morning: where virtual time begins unless a state says otherwise. */

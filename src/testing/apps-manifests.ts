@@ -125,3 +125,22 @@ metadata: {name: solo, namespace: team}
 spec: {containers: [{name: nginx, image: 'nginx:1.27', resources: {requests: {cpu: 500m}}}]}
 ---
 `;
+
+/** One server that takes 60 ms of CPU for a request. Ten requests a second need three of them. */
+export const AUTOSCALED = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: registry.k8s.io/hpa-example, resources: {requests: {cpu: 500m}, limits: {cpu: 700m}}}]}
+---
+${service('web', 'web')}apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+  maxReplicas: 6
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}]
+`;

@@ -1,6 +1,6 @@
 import { fullName } from '../catalog/images/reference.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { CLUSTER } from '../sim/wire/actors.ts';
+import { CLUSTER, VISITORS } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { ActorId, Body, MessageId } from '../sim/kernel/actor.ts';
@@ -15,6 +15,7 @@ import { NAME as SCHEDULER } from '../sim/scheduler/state.ts';
 import type { EditProblem, UserInput } from '../protocol/index.ts';
 import { configurationOf } from './queries/scheduling.ts';
 import { isServed } from './queries/dry-run.ts';
+import { MAX_RATE, type SetVisitors } from '../sim/addons/visitors/index.ts';
 
 export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 
@@ -62,6 +63,8 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return inputTo(CLUSTER, { type: 'link-restore', a: input.a, b: input.b });
     case 'schedulerConfigure':
       return translateConfiguration(input.yaml);
+    case 'visitors':
+      return translateVisitors(input, session);
     case 'request': {
       const message = terminalRequest(input.http);
       return message ? inputTo(TERMINAL, message) : { problem: 'other', detail: input.http.url };
@@ -93,6 +96,15 @@ function translateConfiguration(yaml: string): TranslatedInput {
   if (!configuration) return { problem: 'invalidConfiguration', detail };
   const body: Configure = { type: 'scheduler-configure', configuration };
   return { to: SCHEDULER, body };
+}
+
+function translateVisitors(input: Extract<UserInput, { readonly type: 'visitors' }>, session: Session): TranslatedInput {
+  const { kind, namespace, name, rate, remove = false } = input;
+  if (!isServed(session.kernel)) return { problem: 'notOpen' };
+  if (!Number.isInteger(rate) || rate < 0 || rate > MAX_RATE)
+    return { problem: 'other', detail: `the rate of visitors must be a whole number from 0 to ${MAX_RATE}, not ${rate}` };
+  const body: SetVisitors = { type: 'visitors-set', kind, namespace, name, rate, remove };
+  return { to: VISITORS, body };
 }
 
 function translateKill(session: Session, namespace: string, name: string, container: string): TranslatedInput {

@@ -53,7 +53,15 @@ export default {
     unknownPortName: 'The pods have no port named {{port}}.',
     unknownServicePort: 'Service {{name}} has no port {{port}}.',
   },
-  link: { owns: 'owns', routes: 'sends traffic to', uses: 'uses', governs: 'applies to', broken: 'broken', idle: 'not ready' },
+  link: {
+    owns: 'owns',
+    routes: 'sends traffic to',
+    uses: 'uses',
+    governs: 'applies to',
+    calls: 'sends requests to',
+    broken: 'broken',
+    idle: 'not ready',
+  },
   action: {
     menu: 'Actions for {{kind}} {{name}}',
     scaleUp: 'Add a replica to {{name}}',

@@ -15,3 +15,4 @@ export { default as scenarios } from './scenarios.ts';
 export { default as scheduling } from './scheduling.ts';
 export { default as sharing } from './sharing.ts';
 export { default as terminal } from './terminal.ts';
+export { default as traffic } from './traffic.ts';

@@ -130,6 +130,7 @@ export default {
       linkRestore: 'Restore the link between {{a}} and {{b}}',
       imageRemove: 'Remove the image {{image}}',
       imageRestore: 'Restore the image {{image}}',
+      visitors: 'Send {{rate}} requests/s to {{name}}',
       schedulerConfigure: 'Configure the scheduler',
     },
   },

@@ -48,7 +48,7 @@ export default {
     unknownPortName: 'Pod 没有名为 {{port}} 的端口。',
     unknownServicePort: 'Service {{name}} 没有端口 {{port}}。',
   },
-  link: { owns: '拥有', routes: '把流量发给', uses: '使用', governs: '作用于', broken: '不通', idle: '未就绪' },
+  link: { owns: '拥有', routes: '把流量发给', uses: '使用', calls: '发请求给', governs: '作用于', broken: '不通', idle: '未就绪' },
   action: {
     menu: '{{kind}} {{name}} 的操作',
     scaleUp: '为 {{name}} 增加一个副本',

@@ -29,3 +29,4 @@ export { default as terminal } from './terminal.ts';
 export { default as views } from './views.ts';
 export { default as story } from './story.ts';
 export { default as work } from './work.ts';
+export { default as traffic } from './traffic.ts';

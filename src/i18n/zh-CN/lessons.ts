@@ -122,6 +122,7 @@ export default {
       linkRestore: '恢复 {{a}} 与 {{b}} 之间的连接',
       imageRemove: '移除镜像 {{image}}',
       imageRestore: '恢复镜像 {{image}}',
+      visitors: '每秒向 {{name}} 发送 {{rate}} 个请求',
       schedulerConfigure: '配置 scheduler',
     },
   },

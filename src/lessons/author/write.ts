@@ -56,6 +56,10 @@ function actionOf(action: RecordedAction, files: ReadonlyMap<string, string>): A
   const [{ input }, file] = [action, appliedBy(action)];
   if (file) return { apply: file.name, ...(file.text !== files.get(file.name) && { text: file.text }) };
   if (input.type === 'kubectl') return { run: formatCommand(input), ...(input.files.length > 0 && { files: [...input.files] }) };
+  if (input.type === 'visitors') {
+    const { kind, name, namespace, rate } = input;
+    return { visitors: { ...(kind === 'Service' ? { service: name } : { ingress: name }), namespace, rate } };
+  }
   return { fault: input.type === 'nodeAdd' ? { ...input, node: writable(input.node) } : input };
 }
 

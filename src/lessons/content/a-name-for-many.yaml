@@ -107,3 +107,16 @@ tasks:
         because:
           en: The EndpointSlice tracks the pods, and the nodes watch the EndpointSlice. The customer only needs the name.
           zh-CN: EndpointSlice 跟着 Pod 走，节点跟着 EndpointSlice 走。顾客只需要知道名字。
+
+  - ask:
+      en: 'Reopen the shop with `kubectl scale deployment shop --replicas=3`. Then press **Send visitors** on the Service’s card, and follow the dots.'
+      zh-CN: 用 `kubectl scale deployment shop --replicas=3` 让商店重新开张，再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
+    goal:
+      - objects: {kind: deployment, name: shop, where: {status.readyReplicas: {min: 2}}}
+      - traffic: {service: shop}
+    solution:
+      - run: kubectl scale deployment shop --replicas=3
+      - visitors: {service: shop, rate: 10}
+    learned:
+      en: Each dot is a request. All go to the one name, and each node picks a ready pod for them, so every pod gets about the same share.
+      zh-CN: 每个圆点是一个请求。它们都发往同一个名字，由节点挑选一个就绪的 Pod，所以每个 Pod 分到的比例大致相同。

@@ -28,9 +28,14 @@ files:
             containers:
               - name: php-apache
                 image: registry.k8s.io/hpa-example
+                readinessProbe:
+                  tcpSocket: {port: 80}
+                  periodSeconds: 1
                 resources:
                   requests:
-                    cpu: 200m
+                    cpu: 500m
+                  limits:
+                    cpu: 700m
       ---
       apiVersion: v1
       kind: Service
@@ -90,21 +95,24 @@ tasks:
       zh-CN: metrics-server 向每个 kubelet 询问容器的用量；扩缩器每 15 秒拿它与 Pod 的请求量比较一次。
 
   - ask:
-      en: 'Let the crowd in: apply `crowd.yaml`, and see how many servers it takes.'
-      zh-CN: 让人群进来：应用 `crowd.yaml`，看看需要多少个服务器。
+      en: 'Let the crowd in: press **Send visitors** on the Service’s card. Watch the pod’s CPU, the latency and the autoscaler’s arithmetic.'
+      zh-CN: 让人群进来：点击 Service 卡片上的**发送访客流量**。注意 Pod 的 CPU、请求延迟和扩缩器的算式。
+    hint:
+      en: Ten requests a second are enough. `crowd.yaml` makes the load with a pod instead, as you would in a real cluster.
+      zh-CN: 每秒十个请求就够了。`crowd.yaml` 则用一个 Pod 来制造负载，真实集群里就是这么做的。
     goal:
       output:
         of: kubectl get deployment counter -o jsonpath={.status.readyReplicas}
         matches: ^[3-6]$
     solution:
-      apply: crowd.yaml
+      visitors: {service: counter, rate: 10}
     learned:
-      en: The autoscaler picks a replica count at which pods use, on average, half their CPU request. It only sets that count on the Deployment; you know the rest.
-      zh-CN: 扩缩器会算出一个数量，让每个 Pod 平均只用到请求量的一半。它只把这个数字写进 Deployment，后面的事你已经知道了。
+      en: The autoscaler picks a replica count at which pods use, on average, half their CPU request. It only sets that count on the Deployment. The load spreads, and the latency falls.
+      zh-CN: 扩缩器会算出一个数量，让每个 Pod 平均只用到请求量的一半。它只把这个数字写进 Deployment，负载随之分散，延迟也降了下来。
 
   - ask:
-      en: 'Send the crowd home: `kubectl delete pod crowd`. Then be patient.'
-      zh-CN: 让人群散去：`kubectl delete pod crowd`。然后耐心等待。
+      en: 'Send the crowd home: drag the slider of the Visitors card to 0, or delete the pod `crowd` if you used it. Watch the autoscaler’s countdown.'
+      zh-CN: 让人群散去：把访客卡片的滑块拖到 0；如果用的是 `crowd` 这个 Pod，就删除它。注意扩缩器的倒计时。
     goal:
       objects:
         kind: deployment
@@ -112,7 +120,7 @@ tasks:
         where:
           status.replicas: 1
     solution:
-      run: kubectl delete pod crowd
+      visitors: {service: counter, rate: 0}
     learned:
       en: Scaling up is immediate, but scaling down waits for a five-minute stabilisation window in case the load returns. The clock skips idle time.
       zh-CN: 扩容很快，缩容却要等五分钟的稳定窗口：人群可能还会回来。没有事情发生的时间，时钟会直接跳过。

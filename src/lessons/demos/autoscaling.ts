@@ -1,4 +1,4 @@
-import { type DemoScript, SERVICE, apply, deployment, kubectl, text } from './script.ts';
+import { type DemoScript, SERVICE, apply, deployment, text, visitors } from './script.ts';
 
 const AUTOSCALER = `apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -20,16 +20,8 @@ spec:
           averageUtilization: 50
 `;
 
-const LOAD = `apiVersion: v1
-kind: Pod
-metadata:
-  name: load
-spec:
-  terminationGracePeriodSeconds: 1
-  containers:
-    - name: load
-      image: busybox:1.36
-      command: [sh, -c, 'while sleep 0.5; do wget -qO- http://web > /dev/null; done']
+const SERVER = `${deployment(1, 'registry.k8s.io/hpa-example', '500m')}            limits:
+              cpu: 700m
 `;
 
 export const autoscaling: DemoScript = {
@@ -38,12 +30,12 @@ export const autoscaling: DemoScript = {
   about: text('More pods under load, and fewer once it has passed.', '负载升高时增加 Pod，负载过去后再减少。'),
   chapters: [
     {
-      input: apply('web.yaml', deployment(1, 'registry.k8s.io/hpa-example', '60m'), SERVICE),
+      input: apply('web.yaml', SERVER, SERVICE),
       view: 'apps',
       name: text('One server', '一个服务器'),
       note: text(
-        'This server does some computing for every request. We run one replica behind a Service. Point out its CPU request of 60 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.',
-        '这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。注意它的 CPU requests 是 60m：自动扩缩器以这个数为基准计算使用率，没有它就无法工作。',
+        'This server does some computing for every request. We run one replica behind a Service. Point out its CPU request of 500 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.',
+        '这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。注意它的 CPU requests 是 500m：自动扩缩器以这个数为基准计算使用率，没有它就无法工作。',
       ),
     },
     {
@@ -55,27 +47,27 @@ export const autoscaling: DemoScript = {
       ),
     },
     {
-      input: apply('load.yaml', LOAD),
+      input: visitors(10),
       name: text('The load arrives', '负载到来'),
-      question: text('A client starts sending requests. Do we get more pods at once?', '客户端开始持续发送请求。Pod 会立刻增加吗？'),
+      question: text('Visitors start sending requests. Do we get more pods at once?', '访客开始持续发送请求。Pod 会立刻增加吗？'),
       answer: text('No. The load must be measured first.', '不会。负载要先被测量到。'),
       note: text(
-        'The pod called load sends requests to the Service in a loop. Our single server takes all of them, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.',
-        '名为 load 的 Pod 不停地向 Service 发送请求，全部落在唯一的服务器上。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。',
+        'Visitors send ten requests a second to the Service. Our single server takes all of them, so its CPU use and the latency are high, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.',
+        '访客每秒向 Service 发送十个请求，全部落在唯一的服务器上，CPU 用量和延迟都很高。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。',
       ),
     },
     {
-      after: 'start',
+      after: 'visitorsSet',
       name: text('Scale up', '扩容'),
       note: text(
-        'The rule is simple: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and growth stops short of the maximum.',
-        '规则很简单：副本数乘以当前使用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均使用率降到目标值附近或以下，还没到上限就不再增加。',
+        'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and so does the latency in the chart.',
+        '规则就写在扩缩器的卡片上：副本数乘以当前使用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均使用率降到目标值附近或以下，图表中的延迟也随之下降。',
       ),
     },
     {
-      input: kubectl('delete pod load'),
+      input: visitors(0),
       name: text('The load stops', '负载消失'),
-      question: text('The client is gone. Are the extra pods removed right away?', '客户端停止了。多出来的 Pod 会马上被删除吗？'),
+      question: text('The visitors are gone. Are the extra pods removed right away?', '访客走了。多出来的 Pod 会马上被删除吗？'),
       answer: text('No. They stay for about five minutes.', '不会。它们还会保留大约五分钟。'),
       note: text(
         'The requests have stopped, but every server is still there. Ask why a cluster would keep pods that have nothing to do.',
@@ -83,7 +75,7 @@ export const autoscaling: DemoScript = {
       ),
     },
     {
-      after: 'gone',
+      after: 'visitorsStop',
       name: text('Scale down, slowly', '缓慢缩容'),
       note: text(
         'The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.',

@@ -69,12 +69,14 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   'rolling-update': [
     (now) => expect(field(now, 'endpointslices -l kubernetes.io/service-name=web', 'endpoints[*].addresses[0]')).toHaveLength(3),
+    (now) => expect(codes(now)).toEqual(['visitorsSet', 'visitorsAnswered']),
     (now) => expect([field(now, 'replicasets', 'spec.replicas'), now.pods.length, leastReady(now)]).toEqual([['1', '3'], 4, 3]),
     (now) => {
       expect(leastReady(now)).toBe(3);
       expect(now.steps.some(({ pods }) => new Set(running(pods).map(({ version }) => version)).size === 2)).toBe(true);
       expect(field(now, 'pods', 'spec.containers[0].image')).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
       expect(field(now, 'replicasets', 'spec.replicas')).toEqual(['0', '3']);
+      expect(codes(now).at(-1)).toBe('doneUpdatedLossless');
     },
     (now, earlier) => {
       expect([names(running(now.pods)), leastReady(now)]).toEqual([names(earlier.at(-1)?.pods), 3]);
@@ -106,15 +108,15 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect([now.pods.length, running(now.pods).length, nodes(now).has('node-2')]).toEqual([3, 3, false]),
   ],
   autoscaling: [
-    (now) => expect(field(now, 'pods', 'spec.containers[0].resources.requests.cpu')).toEqual(['60m']),
+    (now) => expect(field(now, 'pods', 'spec.containers[0].resources.requests.cpu')).toEqual(['500m']),
     (now) => expect([servers(now).length, utilization(now) < 10]).toEqual([1, true]),
-    (now) => expect([servers(now).length, nodeOf(now, 'load')]).toEqual([1, expect.stringMatching(/^node/)]),
+    (now) => expect([servers(now).length, codes(now)]).toEqual([1, ['visitorsSet']]),
     (now) => {
       expect(running(servers(now)).length).toBeGreaterThan(2);
       expect(servers(now).length).toBeLessThan(8);
       expect(utilization(now)).toBeLessThanOrEqual(55);
     },
-    (now, earlier) => expect(names(now.pods)).toEqual(names(earlier.at(-1)?.pods).filter((name) => name !== 'load')),
+    (now, earlier) => expect(names(now.pods)).toEqual(names(earlier.at(-1)?.pods)),
     (now) => {
       expect(codes(now)).toContain('wait_stabilization');
       expect(now.seconds).toBeGreaterThan(270);

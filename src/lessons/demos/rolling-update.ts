@@ -1,4 +1,14 @@
-import { type DemoScript, SERVICE, apply, deployment, kubectl, text } from './script.ts';
+import { type DemoScript, SERVICE, apply, deployment, kubectl, text, visitors } from './script.ts';
+
+/** The probe keeps requests from a new pod until it listens, and the pause lets kube-proxy drop an old pod before it stops. */
+const SERVER = `${deployment(3)}          readinessProbe:
+            httpGet: {path: /, port: 80}
+            periodSeconds: 1
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 2
+`;
 
 export const rollingUpdate: DemoScript = {
   id: 'rolling-update',
@@ -6,12 +16,20 @@ export const rollingUpdate: DemoScript = {
   about: text('Release a new version without downtime, then survive a bad one.', '不停机发布新版本，再从一次错误发布中恢复。'),
   chapters: [
     {
-      input: apply('web.yaml', deployment(3), SERVICE),
+      input: apply('web.yaml', SERVER, SERVICE),
       view: 'apps',
       name: text('Version one', '第一个版本'),
       note: text(
         'We start three pods of nginx 1.27 behind a Service. The Deployment owns a ReplicaSet, and the ReplicaSet owns the pods. The Service sends traffic to every ready pod with the label app: web, whatever its version. Our goal is to replace all three pods without ever having fewer than three ready.',
         '先在 Service 后面启动三个 nginx 1.27 的 Pod。Deployment 拥有 ReplicaSet，ReplicaSet 拥有 Pod。Service 把流量发给所有带 app: web 标签的就绪 Pod，不区分版本。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。',
+      ),
+    },
+    {
+      input: visitors(10),
+      name: text('Visitors arrive', '访客到来'),
+      note: text(
+        'Each dot is a request. Keep an eye on the count of failed requests in the chart.',
+        '每个圆点是一个请求。请留意图表中失败请求的数量。',
       ),
     },
     {
@@ -48,8 +66,8 @@ export const rollingUpdate: DemoScript = {
       question: text('How many pods must be started to roll back?', '回滚需要启动几个 Pod？'),
       answer: text('None. Only the broken pod is deleted.', '一个也不用，只需删掉出错的那个。'),
       note: text(
-        'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. Remind the class that a real application needs a readiness probe: without one, a container counts as ready as soon as it starts.',
-        '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。提醒学生：真实应用需要 readiness probe，否则容器一启动就被当作就绪。',
+        'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. No request failed, thanks to the readiness probe: without one, a container counts as ready as soon as it starts.',
+        '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败，这要归功于 readiness probe：没有它，容器一启动就被当作就绪。',
       ),
     },
   ],

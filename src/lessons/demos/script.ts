@@ -23,6 +23,7 @@ export interface DemoScript {
 
 export const text = (en: string, chinese: string): Text => ({ en, 'zh-CN': chinese });
 export const kubectl = (line: string): UserInput => ({ type: 'kubectl', args: line.split(' '), files: [] });
+export const visitors = (rate: number): UserInput => ({ type: 'visitors', kind: 'Service', namespace: 'default', name: 'web', rate });
 export const apply = (name: string, ...documents: readonly string[]): UserInput => ({
   type: 'kubectl',
   args: ['apply', '-f', name],

@@ -39,8 +39,12 @@ function fileOf({ name, text, include }: Written<'files'>[number]): FileText {
   return { name: name ?? include ?? '', text: text ?? INCLUDES.find((file) => file.name === include)?.text ?? '' };
 }
 
-function actOf({ run, files, apply = '', text, replace, fault }: Written<'setup'>[number]): Act {
+function actOf({ run, files, apply = '', text, replace, fault, visitors }: Written<'setup'>[number]): Act {
   if (run !== undefined) return { command: run, files };
+  if (visitors) {
+    const { service, ingress = '', namespace, rate } = visitors;
+    return { input: { type: 'visitors', kind: service === undefined ? 'Ingress' : 'Service', namespace, name: service ?? ingress, rate } };
+  }
   if (fault) return { input: fault.type === 'nodeAdd' ? { ...fault, node: machineOf(fault.node, 0) } : fault };
   return { apply, text, changes: replace?.map(({ from, to }) => [from, to]) };
 }

@@ -64,8 +64,18 @@ const action = z
       .max(20)
       .optional(),
     fault: fault.optional(),
+    visitors: z
+      .strictObject({
+        service: word.optional(),
+        ingress: word.optional(),
+        namespace: word.default('default'),
+        rate: z.int().min(0).max(10_000),
+      })
+      .superRefine(oneOf('service', 'ingress'))
+      .optional()
+      .describe('Sets the requests per second of the Visitors card of a Service or an Ingress.'),
   })
-  .superRefine(oneOf('run', 'apply', 'fault'))
+  .superRefine(oneOf('run', 'apply', 'fault', 'visitors'))
   .superRefine(onlyWith('run', 'files'))
   .superRefine(onlyWith('apply', 'text', 'replace'))
   .meta({ id: 'action' });

@@ -16,6 +16,8 @@ export const LOAD_BALANCER: ActorId = 'load-balancer';
 export const CSI_CONTROLLER: ActorId = 'csi-controller';
 export const STORAGE_BACKEND: ActorId = 'storage-backend';
 
+export const VISITORS = 'visitors';
+
 export const COREDNS = 'coredns';
 
 export const KUBE_PROXY = 'kube-proxy';

@@ -7,6 +7,21 @@ export interface RawHttpRequest {
   /** Exactly as sent, including the case of the names. */
   readonly headers: readonly (readonly [string, string])[];
   readonly body?: string;
+  /** Set if the request stands for many of a steady flow. It is not sent as text. */
+  readonly sample?: FlowSample;
+}
+
+export interface FlowSample {
+  /** The keys of the visitors' target and of the Service behind it, separated by a space. */
+  readonly flow: string;
+  /** The requests per second of the whole flow. */
+  readonly rate: number;
+  /** The number of requests that this one stands for. */
+  readonly weight: number;
+  /** The number of endpoints that share the flow. */
+  readonly sharedBy: number;
+  /** Each node uses only its own endpoints, so its rules do not tell how many share the flow. */
+  readonly isNodeLocal: boolean;
 }
 
 export interface Header {

@@ -36,7 +36,7 @@ export interface FaultTargets {
 }
 
 /** The inputs that break, repair or extend the cluster's machines, components, links and images. */
-export type Fault = Exclude<UserInput, { readonly type: `kubectl${string}` | `request${string}` | 'schedulerConfigure' }>;
+export type Fault = Exclude<UserInput, { readonly type: `kubectl${string}` | `request${string}` | 'schedulerConfigure' | 'visitors' }>;
 
 export interface FramePort {
   readonly status: Live<SessionStatus>;

@@ -74,6 +74,8 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
     case 'link':
     case 'linkRestore':
       return `${input.a} – ${input.b}`;
+    case 'visitors':
+      return `${input.name} ${input.rate}/s`;
     case 'schedulerConfigure':
       return 'KubeSchedulerConfiguration';
     // These continue an earlier input, which is what undo reverts.

@@ -18,17 +18,18 @@ export const scaleCommand = (target: Target, replicas: number): readonly string[
 
 export const deleteCommand = (target: Target): readonly string[] => command(['delete'], target);
 
-export const rolloutCommand = (target: Target, action: 'undo' | 'restart' | 'pause' | 'resume'): readonly string[] =>
+export const rolloutCommand = (target: Target, action: 'undo' | 'restart' | 'pause' | 'resume' | 'status'): readonly string[] =>
   command(['rollout', action], target);
 
 export const imageCommand = (target: Target, images: Labels): readonly string[] =>
   command(['set', 'image'], target, ...Object.entries(images).map(([container, image]) => `${container}=${image}`));
 
-export const partitionCommand = (target: Target, partition: number): readonly string[] =>
-  command(['patch'], target, '-p', JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition } } } }));
+export const patchCommand = (target: Target, patch: object): readonly string[] => command(['patch'], target, '-p', JSON.stringify(patch));
 
-export const suspendCommand = (target: Target, suspend: boolean): readonly string[] =>
-  command(['patch'], target, '-p', JSON.stringify({ spec: { suspend } }));
+export const partitionCommand = (target: Target, partition: number): readonly string[] =>
+  patchCommand(target, { spec: { updateStrategy: { rollingUpdate: { partition } } } });
+
+export const suspendCommand = (target: Target, suspend: boolean): readonly string[] => patchCommand(target, { spec: { suspend } });
 
 /** Returns undefined if no label changes. */
 export function labelCommand(target: Target, before: Labels, after: Labels): readonly string[] | undefined {

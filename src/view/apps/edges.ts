@@ -67,7 +67,7 @@ function routeInColumn(from: Anchor, to: Anchor, type: AppLink['type']): string 
     const [fromY, toY] = a === upper ? [bottomOf(a), b.y] : [a.y, bottomOf(b)];
     return `M${(left + right) / 2} ${fromY}V${toY}`;
   }
-  const onLeft = type === 'uses' || type === 'routes';
+  const onLeft = type === 'uses' || type === 'routes' || type === 'calls';
   const [fromX, toX] = onLeft ? [a.x, b.x] : [rightOf(a), rightOf(b)];
   const x = onLeft ? Math.min(fromX, toX) - SIDE : Math.max(fromX, toX) + SIDE;
   const fromY = type === 'uses' && a === upper ? bottomOf(a) - 12 : portY(a);

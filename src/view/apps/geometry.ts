@@ -45,6 +45,10 @@ const TOUCH_CONTROLS_HEIGHT = 50;
 const CHIP_HEIGHT = 20;
 const GAUGE_HEIGHT = 20;
 const PROGRESS_HEIGHT = 14;
+const VISITORS_HEIGHT = 104;
+const TOUCH_SLIDER_EXTRA = 44;
+/** A gauge, the arithmetic and two lines about what holds it back. */
+const AUTOSCALER_LINES = 4;
 const MAX_WRAPPED_LINES = 6;
 const [MIN_STRETCH, MAX_STRETCH] = [0.9, 1.35];
 
@@ -128,11 +132,13 @@ export function cardHeight(
   { format, isTouch }: { readonly format: Format; readonly isTouch: boolean },
 ): number {
   const { name, facts, problem, missing, selector = [], gauges = [], controller } = object;
+  if (object.visitors) return VISITORS_HEIGHT + (isTouch ? TOUCH_SLIDER_EXTRA : 0);
   const wrapped = [...(problem ? [problem] : []), ...(missing ? facts : [])];
   const lines =
     (name === '' ? 0 : 2) +
     (missing ? 0 : facts.length) +
     (controller?.cron ? 1 : 0) +
+    (object.autoscaler ? AUTOSCALER_LINES : 0) +
     wrapped.reduce((sum, phrase) => sum + wrappedLines(format(phrase), width), 0);
   return (
     CARD_PADDING +
@@ -140,7 +146,7 @@ export function cardHeight(
     selector.length * CHIP_HEIGHT +
     gauges.length * GAUGE_HEIGHT +
     (controller?.job ? PROGRESS_HEIGHT : 0) +
-    (hasControls(object) ? (isTouch ? TOUCH_CONTROLS_HEIGHT : CONTROLS_HEIGHT) : 0)
+    (hasControls(object) || object.acceptsVisitors ? (isTouch ? TOUCH_CONTROLS_HEIGHT : CONTROLS_HEIGHT) : 0)
   );
 }
 

@@ -101,6 +101,8 @@ function titleOf(input: UserInput): ChapterTitle {
       return { key: input.type === 'componentStop' ? 'stop' : 'start', name: input.component };
     case 'containerKill':
       return { key: 'kill', name: input.container };
+    case 'visitors':
+      return { key: 'visitors', name: `${input.name} ${input.rate}/s` };
     case 'link':
     case 'linkRestore':
       return { key: 'link', name: '' };

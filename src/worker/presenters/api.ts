@@ -2,7 +2,7 @@
 import type { Service } from '../../sim/api/generated/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
-import { CLOUD_CONTROLLER_MANAGER, METRICS_SERVER } from '../../sim/wire/actors.ts';
+import { CLOUD_CONTROLLER_MANAGER, METRICS_SERVER, VISITORS } from '../../sim/wire/actors.ts';
 import type { ApiRequest, RequestVerb, WatchEvent } from '../../sim/wire/api.ts';
 import { findCausingRequest } from '../causing-request.ts';
 import { requestCaption, responseCaption } from './api-captions.ts';
@@ -99,5 +99,5 @@ function followsForegroundRequest(_: unknown, entry: TraceEntry, kernel: Kernel)
 /** False for watchers that only update a cache with the event. */
 function actsOn(watcher: string, { resource, object }: WatchEvent): boolean {
   if (watcher === CLOUD_CONTROLLER_MANAGER) return resource === 'services' && (object as Service).spec?.type === 'LoadBalancer';
-  return watcher !== METRICS_SERVER && watcher !== 'cni';
+  return watcher !== METRICS_SERVER && watcher !== 'cni' && watcher !== VISITORS;
 }

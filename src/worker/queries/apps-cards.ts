@@ -9,6 +9,7 @@ import { targetNode } from '../../sim/controllers/daemonset/template.ts';
 import { cellsOf } from '../picture-kinds.ts';
 import { type Cluster, type Stored, phrase, text } from './apps-cluster.ts';
 import { describeController, isOutdated } from './apps-controllers.ts';
+import { autoscalerDecision } from './apps-autoscaler.ts';
 
 const ROLES: Readonly<Record<string, AppRole>> = {
   Ingress: 'entry',
@@ -85,7 +86,10 @@ function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppOb
       return { facts: [text(status?.phase, spec?.capacity?.['storage'], spec?.persistentVolumeReclaimPolicy)] };
     }
     case 'HorizontalPodAutoscaler':
-      return { facts: autoscalerFacts(object as Api.HorizontalPodAutoscaler) };
+      return {
+        facts: autoscalerFacts(object as Api.HorizontalPodAutoscaler),
+        autoscaler: autoscalerDecision(cluster.kernel, object as Api.HorizontalPodAutoscaler),
+      };
     case 'PodDisruptionBudget':
       return { facts: [phrase('disruptions', { count: (object as Api.PodDisruptionBudget).status?.disruptionsAllowed ?? 0 })] };
     case 'Role':

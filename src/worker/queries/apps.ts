@@ -10,6 +10,7 @@ import { Cluster, type Stored } from './apps-cluster.ts';
 import { Graph } from './apps-graph.ts';
 import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './apps-references.ts';
 import { linkBudget, linkIngress, linkRoute, linkService } from './apps-traffic.ts';
+import { addVisitors } from './apps-visitors.ts';
 
 /** Machines and bookkeeping, which have no card. */
 const HIDDEN_KINDS = new Set([
@@ -52,6 +53,7 @@ export function appsAnswer(kernel: Kernel, picture: Picture, showSystem: boolean
   // Bindings come first: one may reveal the default ServiceAccount, which pods then link to.
   for (const stored of graph.shown) if (roleOf(stored.object) === 'binding') linkBinding(graph, stored);
   for (const stored of graph.shown) linkObject(graph, stored);
+  addVisitors(graph);
   return {
     type: 'apps',
     namespaces: cluster

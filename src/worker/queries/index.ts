@@ -40,6 +40,8 @@ import type {
   Query,
   RelatedEvent,
 } from '../../protocol/index.ts';
+import { futuresAnswer } from './traffic/futures.ts';
+import { trafficAnswer } from './traffic/index.ts';
 
 const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
@@ -74,6 +76,10 @@ export function answer(
       return proxyRulesAnswer(session.kernel, query);
     case 'apps':
       return appsAnswer(session.kernel, picture, query.showSystem);
+    case 'traffic':
+      return trafficAnswer(session.kernel);
+    case 'futures':
+      return futuresAnswer(session.kernel, query);
     case 'rollout':
       return rolloutAnswer(session.kernel, picture, query.key);
     case 'find':

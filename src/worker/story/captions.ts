@@ -47,6 +47,8 @@ const FAULTS: Readonly<Record<string, CaptionCode>> = {
   'scheduler-configure': 'schedulerConfigure',
   'image-remove': 'imageRemove',
   'image-restore': 'imageRestore',
+  'visitors-set': 'visitorsSet',
+  'visitors-stop': 'visitorsStop',
   boot: 'boot',
 };
 

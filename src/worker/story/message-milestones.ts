@@ -103,7 +103,7 @@ const COMMAND_INPUT = /^(?:kubectl|terminal)-/;
 
 /** Reads a fault or another change that the user made directly. */
 export function inputFindings({ body }: TraceEntry): readonly Finding[] {
-  if (COMMAND_INPUT.test(body.type)) return NO_FINDINGS;
+  if (COMMAND_INPUT.test(body.type) || body.type === 'visitors-set') return NO_FINDINGS;
   const fields = body as unknown as Readonly<Record<string, unknown>>;
   const params = Object.fromEntries(Object.entries(fields).filter(([, value]) => typeof value === 'string')) as Record<string, string>;
   const node = params['node'] ?? (fields['node'] as { readonly name?: string } | undefined)?.name ?? '';

@@ -9,6 +9,7 @@ import { findingsOf, isForeground } from '../presenters/index.ts';
 import { isWaiting } from '../stepper.ts';
 import { inputFindings } from './message-milestones.ts';
 import type { Burst, Finding, Milestone } from './milestone.ts';
+import { visitorsFindings } from './traffic.ts';
 
 export interface ScanLimits {
   readonly fromPosition: number;
@@ -85,7 +86,7 @@ class Scanner {
   read(entry: TraceEntry, position: number): void {
     const { kernel } = this;
     if (kernel.actorId(entry.to) === KUBECTL) this.lastKubectlPosition = position;
-    if (entry.from === entry.to) return entry.cause === 0 ? this.add(inputFindings(entry), entry, position) : undefined;
+    if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
     // Warning events are background, and the only report of some failures.
     else if (entry.body.type !== 'etcd-watch-event') return;

@@ -10,6 +10,7 @@ import { lostQuorum, outcomeOf, progressCaption } from './outcome.ts';
 import { withoutUnrelatedWorkloads } from './phases.ts';
 import { railOf } from './rail.ts';
 import { scan } from './scan.ts';
+import { withTraffic } from './traffic.ts';
 
 export interface StorySource {
   readonly session: Session;
@@ -201,7 +202,8 @@ export class Storyteller {
       count: episode.scan.ending === 'limit' ? undefined : passed.length - index + episode.steps.length,
     };
     if (caption === 'outcome') {
-      const outcome = outcomeOf(kernel, milestones(), from === 0 ? this.source.outputOf(segment.inputIndex) : undefined);
+      const output = from === 0 ? this.source.outputOf(segment.inputIndex) : undefined;
+      const outcome = withTraffic(outcomeOf(kernel, milestones(), output), kernel, milestones());
       const why = passed.findLast((each) => each.failure)?.messageId ?? 0;
       const result = outcome.isProblem ? 'problem' : 'done';
       return {

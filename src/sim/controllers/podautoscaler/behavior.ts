@@ -1,6 +1,7 @@
 // Stabilization and rate limits of an autoscaler. Times are µs.
 import { SECOND_US } from '../../../base/time.ts';
 import type { HorizontalPodAutoscaler, HPAScalingRules } from '../../api/generated/types.ts';
+import type { Arithmetic } from './replicas.ts';
 
 interface Recommendation {
   readonly replicas: number;
@@ -16,6 +17,16 @@ export interface ScaleHistory {
   readonly recommendations: readonly Recommendation[];
   readonly ups: readonly ScaleEvent[];
   readonly downs: readonly ScaleEvent[];
+  /** The latest decision, kept only to explain it. */
+  readonly decision?: { readonly calculation: Calculation; readonly downWindowUs: number } | undefined;
+}
+
+/** The calculation for one resource metric. `target` is a percentage of the requests, or else in milli-units. */
+export interface Calculation extends Arithmetic {
+  readonly resource: string;
+  readonly target: number;
+  readonly isUtilization: boolean;
+  readonly replicas: number;
 }
 
 export const EMPTY_HISTORY: ScaleHistory = { recommendations: [], ups: [], downs: [] };
@@ -40,6 +51,7 @@ export interface ScaleRequest {
   readonly max: number;
   readonly nowUs: number;
   readonly windowUs: number;
+  readonly calculation?: Calculation | undefined;
 }
 
 const UNSTABILIZED = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
@@ -93,7 +105,8 @@ export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request
   // The new recommendation takes the place of an expired one, so that the history stays as long as the window.
   const expired = memory.recommendations.findLastIndex(({ atUs }) => atUs < nowUs - Math.max(up.windowUs, down.windowUs));
   const recommendations = memory.recommendations.toSpliced(expired < 0 ? Infinity : expired, 1, { replicas: desired, atUs: nowUs });
-  return { replicas, conditions, memory: { ...memory, recommendations } };
+  const decision = request.calculation && { calculation: request.calculation, downWindowUs: down.windowUs };
+  return { replicas, conditions, memory: { ...memory, recommendations, decision } };
 }
 
 interface Rules {

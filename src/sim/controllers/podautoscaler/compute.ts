@@ -4,7 +4,7 @@ import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, M
 import { formatQuantity, milliValue, quantityFromMilli } from '../../api/quantity.ts';
 import { SyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
-import type { Condition } from './behavior.ts';
+import type { Calculation, Condition } from './behavior.ts';
 import { NO_CUSTOM_METRICS, noExternalMetrics, resourceMetrics } from './metrics.ts';
 import { replicasForAverage, replicasForUtilization } from './replicas.ts';
 import type { Settings } from './replicas.ts';
@@ -22,12 +22,15 @@ interface MetricResult {
   readonly replicas: number;
   readonly name: string;
   readonly status: MetricStatus;
+  readonly calculation: Calculation;
 }
 
 export interface ComputedReplicas {
   /** Undefined if no metric is usable, or if some failed and the rest would scale down. */
   readonly replicas: number | undefined;
   readonly metric: string;
+  /** Of the metric that asks for the most replicas. */
+  readonly calculation?: Calculation | undefined;
   readonly statuses: readonly MetricStatus[];
   readonly condition: Condition;
   /** Why some metrics, or all, could not be used. */
@@ -59,7 +62,7 @@ export function computeReplicas(target: Target, steps: Steps): ComputedReplicas 
     reason: 'ValidMetricFound',
     message: `the HPA was able to successfully calculate a replica count from ${metric}`,
   };
-  return { replicas: best?.replicas ?? 0, metric, statuses, condition, error };
+  return { replicas: best?.replicas ?? 0, metric, calculation: best?.calculation, statuses, condition, error };
 }
 
 type Failure = { readonly condition: Condition; readonly message: string };
@@ -178,6 +181,13 @@ function evaluateResourceMetric(
     const described = container === '' ? 'resource' : 'container resource';
     return {
       replicas: proposal.replicas,
+      calculation: {
+        ...proposal.arithmetic,
+        resource: name,
+        target: target.averageValue === undefined ? (target.averageUtilization ?? 0) : milliValue(target.averageValue),
+        isUtilization: target.averageValue === undefined,
+        replicas: proposal.replicas,
+      },
       status,
       name: proposal.utilization === undefined ? `${name} resource` : `${name} ${described} utilization (percentage of request)`,
     };

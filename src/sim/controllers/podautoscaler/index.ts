@@ -12,7 +12,7 @@ import type { ScaleHistory } from './behavior.ts';
 import { explainAutoscaler, syncAutoscaler } from './sync.ts';
 import type { SyncHost, SyncInput } from './sync.ts';
 
-interface State {
+export interface AutoscalerState {
   readonly memories: Map<string, ScaleHistory>;
   /** The selector of each autoscaler's target, by autoscaler key. */
   readonly selectors: Map<string, string>;
@@ -23,7 +23,7 @@ const PERIOD = 'horizontal-pod-autoscaler-sync-period';
 /**
  * Scales workloads by their pods' metrics (models pkg/controller/podautoscaler). Each autoscaler is synced once per period, not on changes.
  */
-export const horizontalPodAutoscalerController: Controller<State, Journal<SyncInput>> = {
+export const horizontalPodAutoscalerController: Controller<AutoscalerState, Journal<SyncInput>> = {
   name: 'horizontal-pod-autoscaler-controller',
   serviceAccount: 'horizontal-pod-autoscaler',
   eventSource: 'horizontal-pod-autoscaler',
@@ -47,7 +47,7 @@ export const horizontalPodAutoscalerController: Controller<State, Journal<SyncIn
   proceed: (_key, journal, results, state, scope) => run(continueSteps(journal, results), state, scope),
 };
 
-function run(journal: Journal<SyncInput>, state: State, scope: Scope): Round<Journal<SyncInput>> {
+function run(journal: Journal<SyncInput>, state: AutoscalerState, scope: Scope): Round<Journal<SyncInput>> {
   const { key, hpa } = journal.input;
   const { namespace = '' } = hpa.metadata;
   const memory = (): ScaleHistory => state.memories.get(key) ?? EMPTY_HISTORY;
@@ -76,7 +76,7 @@ function podsOf(scope: Scope, namespace: string, selector: Selector): readonly P
   );
 }
 
-function conflictingAutoscalers(state: State, namespace: string, pods: readonly Pod[]): readonly string[] {
+function conflictingAutoscalers(state: AutoscalerState, namespace: string, pods: readonly Pod[]): readonly string[] {
   return [...state.selectors]
     .filter(([key, text]) => {
       const selector = key.startsWith(`${namespace}/`) ? parseSelector(text) : MATCH_NOTHING;

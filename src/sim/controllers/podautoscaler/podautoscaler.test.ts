@@ -67,6 +67,7 @@ describe('replicas for a utilization', () => {
   it('also work for an average value target', () => {
     expect(replicasForAverage({ pods: two, metrics: metricsOf({ a: 300, b: 100 }), resource: 'cpu', current: 2, settings }, 100)).toEqual({
       replicas: 4,
+      arithmetic: { pods: 2, ratio: 2, rule: 'ratio' },
       averageMilli: 200,
       utilization: undefined,
     });

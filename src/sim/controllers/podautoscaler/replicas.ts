@@ -20,7 +20,17 @@ export interface Settings {
   readonly initialReadinessUs: number;
 }
 
+/** How a replica count came about: `ratio` times `pods`, unless a rule says otherwise. */
+export interface Arithmetic {
+  readonly pods: number;
+  /** Usage divided by the target. */
+  readonly ratio: number;
+  /** `tolerance`: the ratio is close enough to 1. `cautious`: pods without metrics were counted against the change. */
+  readonly rule: 'ratio' | 'tolerance' | 'cautious';
+}
+
 export interface Proposal {
+  readonly arithmetic: Arithmetic;
   readonly replicas: number;
   /** Average usage in milli-units. */
   readonly averageMilli: number;
@@ -105,17 +115,21 @@ function propose(
   if (metrics.size === 0) throw new SyncError('did not receive metrics for targeted pods (pods might be unready)');
   prepare();
   const { ratio, averageMilli, utilization } = usageOf(metrics);
-  const answer = (replicas: number): Proposal => ({ replicas, averageMilli, utilization });
+  const answer = (replicas: number, arithmetic: Arithmetic): Proposal => ({ replicas, arithmetic, averageMilli, utilization });
   const growsWithUnready = unready.length > 0 && ratio > 1;
-  if (!growsWithUnready && missing.length === 0) return answer(isWithin(ratio, tolerances) ? current : Math.ceil(ratio * ready));
+  if (!growsWithUnready && missing.length === 0)
+    return isWithin(ratio, tolerances)
+      ? answer(current, { pods: ready, ratio, rule: 'tolerance' })
+      : answer(Math.ceil(ratio * ready), { pods: ready, ratio, rule: 'ratio' });
   // Pods without metrics dampen the change in either direction.
   const assumedMetric = (milli: number): PodMetric => ({ milli, unixUs: 0, windowUs: 0 });
   if (ratio !== 1) for (const name of missing) metrics.set(name, assumedMetric(ratio < 1 ? assumed(name) : 0));
   if (growsWithUnready) for (const name of unready) metrics.set(name, assumedMetric(0));
   const { ratio: dampened } = usageOf(metrics);
-  if (isWithin(dampened, tolerances) || (ratio < 1 && dampened > 1) || (ratio > 1 && dampened < 1)) return answer(current);
+  const cautious: Arithmetic = { pods: metrics.size, ratio: dampened, rule: 'cautious' };
+  if (isWithin(dampened, tolerances) || (ratio < 1 && dampened > 1) || (ratio > 1 && dampened < 1)) return answer(current, cautious);
   const replicas = Math.ceil(dampened * metrics.size);
-  return answer((dampened < 1 && replicas > current) || (dampened > 1 && replicas < current) ? current : replicas);
+  return answer((dampened < 1 && replicas > current) || (dampened > 1 && replicas < current) ? current : replicas, cautious);
 }
 
 function isWithin(ratio: number, { down, up }: Tolerances): boolean {

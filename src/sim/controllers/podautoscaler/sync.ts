@@ -163,6 +163,7 @@ class AutoscalerSync {
         max: this.hpa.spec.maxReplicas,
         nowUs: this.host.nowUs(),
         windowUs: this.host.windowUs,
+        calculation: computed.calculation,
       };
       const normalised = normalise(this.hpa.spec, wish, this.host.memory());
       this.host.saveHistory(normalised.memory);

@@ -41,6 +41,7 @@ import { routeOf } from './routes.ts';
 import type { Destination, DnsResult, NetworkSource, NodeProxy, Origin, Route, Step, RouteOutcome } from './routes.ts';
 import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
+import { withEndpointCount } from './flows.ts';
 
 const RESOLVE_US = 300;
 /** How often the userspace proxy tries another endpoint after one refuses. */
@@ -239,7 +240,8 @@ export class NetworkAgent {
         const health = way.node === this.node ? healthText(dial.port, dial.asked, source, ctx.unixUs) : undefined;
         if (health !== undefined) return this.end(id, 'answered', health, ctx);
         explain(dial, steps, ctx);
-        this.connect(id, way, { protocol: dial.protocol === 'ICMP' ? 'ICMP' : 'TCP', asked: dial.asked, secure: dial.secure }, ctx);
+        const asked = withEndpointCount(dial.asked, steps);
+        this.connect(id, way, { protocol: dial.protocol === 'ICMP' ? 'ICMP' : 'TCP', asked, secure: dial.secure }, ctx);
         return;
       }
       case 'named':

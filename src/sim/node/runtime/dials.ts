@@ -15,6 +15,7 @@ import { LOCALHOST, respondToRequest, filesOf, listenerOf } from './serving.ts';
 import type { Caller, ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { BRIDGE_GATEWAY, bridgeSandbox, forwardPublishedPort } from '../docker/network.ts';
+import { serveSample } from './flows.ts';
 
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -124,6 +125,14 @@ export function acceptConnection(state: RuntimeState, incoming: NetConnect, ctx:
   if (upstream) return forwardToUpstream(state, server, message, asked, upstream, ctx);
   const found = asked && serveRequest(state, server, port, asked, client, ctx);
   if (!found) return reply('answered', '', ACCEPT_US);
+  if (asked.sample) {
+    const { text, durationUs } = serveSample(
+      state,
+      { ...found, containerId: server.container.id, request: asked, sample: asked.sample },
+      ctx,
+    );
+    return reply('answered', text, ACCEPT_US + durationUs);
+  }
   reply('answered', found.text, ACCEPT_US + requestDurationUs(state, server.container.id, found.requestMs, ctx.unixUs));
 }
 
@@ -145,7 +154,10 @@ function requestDurationUs(state: RuntimeState, containerId: string, requestMs: 
   const isHeld = cpuLimitMilli > 0 && cpuLimitMilli < 1000;
   const lastsUs = Math.round(isHeld ? (requestMs * 1_000_000) / cpuLimitMilli : requestMs * 1000);
   const busyUnixUs = (isHeld ? Math.max(unixUs, server.served.busyUnixUs) : unixUs) + lastsUs;
-  state.containers.set(containerId, { ...server, served: { cpuNs: server.served.cpuNs + requestMs * 1_000_000, busyUnixUs } });
+  state.containers.set(containerId, {
+    ...server,
+    served: { ...server.served, cpuNs: server.served.cpuNs + requestMs * 1_000_000, busyUnixUs },
+  });
   return busyUnixUs - unixUs;
 }
 

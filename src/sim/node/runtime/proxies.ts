@@ -13,6 +13,7 @@ import type { LocalResponse, UpstreamResult, ProxyProgram } from '../../net/prox
 import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
 import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
+import { withFlowSharedBy } from '../../net/flow.ts';
 
 const HTTP = 80;
 const HTTPS = 443;
@@ -79,7 +80,8 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   const { addresses } = decision;
   const first = ctx.random.below(addresses.length);
   const turned = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
-  return tryUpstream(state, { ...from, ...decision, addresses: turned, sentUs: ctx.nowUs }, ctx);
+  const upstreamRequest = withFlowSharedBy(decision.asked, addresses.length);
+  return tryUpstream(state, { ...from, ...decision, asked: upstreamRequest, addresses: turned, sentUs: ctx.nowUs }, ctx);
 }
 
 type ResponseContext = Omit<ProxiedRequest, 'upstream' | 'asked' | 'addresses' | 'answerHeaders' | 'sentUs'>;

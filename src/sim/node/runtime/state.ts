@@ -37,6 +37,15 @@ export interface RequestLoad {
   readonly recent?: { readonly milli: number; readonly unixUs: number };
   readonly cpuNs: number;
   readonly busyUnixUs: number;
+  readonly flows?: readonly FlowLoad[];
+  /** `cpuNs` includes the flows up to this sample. Since then the server has handled `servedShare` of their requests. */
+  readonly lastSample?: { readonly unixUs: number; readonly servedShare: number };
+}
+/** The CPU that a server's part of one flow asks for, as of its latest sample. It lapses at `untilUnixUs`. */
+interface FlowLoad {
+  readonly id: string;
+  readonly milli: number;
+  readonly untilUnixUs: number;
 }
 export const NO_REQUEST_LOAD: RequestLoad = { cpuNs: 0, busyUnixUs: 0 };
 

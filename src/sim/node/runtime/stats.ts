@@ -7,6 +7,7 @@ import { SYSTEM_MEMORY_BYTES } from './memory.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { isInPod } from '../docker/state.ts';
+import { flowCpuNs } from './flows.ts';
 
 /** CPU used by the kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;
@@ -14,8 +15,10 @@ const SYSTEM_MILLI = 40;
 const PRECISION_US = 1000;
 
 /** Returns a container's CPU time in nanoseconds, up to now or its exit. This is the single source for that figure. */
-export function cpuUsedNs({ container, plan, served }: ContainerRecord, unixUs: number): number {
-  return container.startedUnixUs === 0 ? 0 : served.cpuNs + cpuTimeNs(plan, Math.max(0, unixUs - container.startedUnixUs));
+export function cpuUsedNs(record: ContainerRecord, unixUs: number): number {
+  const { container, plan, served } = record;
+  if (container.startedUnixUs === 0) return 0;
+  return served.cpuNs + flowCpuNs(record, unixUs) + cpuTimeNs(plan, Math.max(0, unixUs - container.startedUnixUs));
 }
 
 export function listContainerStats(state: RuntimeState, { requestId, path }: ListContainerStatsRequest, ctx: Context): void {

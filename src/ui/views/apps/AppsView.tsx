@@ -2,8 +2,8 @@ import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useViews } from '../../../state/views.ts';
 import { chartedDeployment } from '../../../view/apps/chart.ts';
+import { chartedVisitors } from '../../../view/traffic/chart.ts';
 import { sceneOf } from '../../../view/apps/scene.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
 import { Button } from '../../shared/Button.tsx';
 import { EmptyState } from '../../shared/EmptyState.tsx';
 import { usePreferences } from '../../shared/preferences.ts';
@@ -17,6 +17,9 @@ import { useSelectedKey } from './highlight.ts';
 import { ObjectList } from './ObjectList.tsx';
 import { RolloutChart } from './RolloutChart.tsx';
 import { useFormat } from './texts.ts';
+import { TrafficContext, useGraphWithTraffic } from './traffic/context.ts';
+import { CompareButton } from './traffic/FuturesDialog.tsx';
+import { RequestsChart } from './traffic/RequestsChart.tsx';
 
 /** Makes the smallest text 18 px. */
 const PRESENTER_ZOOM = 1.5;
@@ -34,26 +37,29 @@ export function AppsView(): React.JSX.Element {
   const zoom = usePreferences((state) => state.presenter) ? PRESENTER_ZOOM : 1;
   const width = useSize(scroller).width / zoom;
   const height = useSize(view).height / zoom;
-  const graph = useAnswer({ type: 'apps', showSystem: useViews((state) => state.showSystem) }, true);
+  const { graph, traffic } = useGraphWithTraffic(useViews((state) => state.showSystem));
   const isPortrait = usePortrait();
   const isTouch = useTouch();
   const scene = useMemo(
     () => graph && sceneOf(graph, { width, height, isPortrait, isTouch }, format),
     [graph, width, height, isPortrait, isTouch, format],
   );
-  const deployment = chartedDeployment(graph?.objects ?? [], useSelectedKey());
+  const selected = useSelectedKey();
+  const deployment = chartedDeployment(graph?.objects ?? [], selected);
+  const visitors = chartedVisitors(traffic, graph, selected);
   const [isList, setList] = useState(false);
   const [wantsChart, setWantsChart] = useState<boolean>();
   const hasRoom = scene !== undefined && scene.height + DOCK_HEIGHT <= height;
   const isLow = height < DOCK_MIN_HEIGHT;
   const floats = isLow && width >= FLOAT_MIN_WIDTH;
   const hasRolledOut = deployment?.controller?.rollout?.canUndo === true;
-  const showsChart = wantsChart ?? (hasRoom || (hasRolledOut && (floats || !isLow)));
+  const showsChart = wantsChart ?? (visitors ? hasRolledOut && !isLow && !isPortrait : hasRoom || (hasRolledOut && (floats || !isLow)));
   const isEmpty = scene?.groups.length === 0;
   return (
     <div ref={view} className={styles['view']} data-testid="apps" data-floating={floats || undefined}>
       {scene && !isEmpty && (
         <div className={styles['toolbar']} style={{ zoom }} data-no-export>
+          {graph && visitors && <CompareButton graph={graph} target={visitors.target} />}
           {deployment && (
             <Button small look="outlined" aria-pressed={showsChart} data-testid="apps-chart" onClick={() => setWantsChart(!showsChart)}>
               {t('chart.title')}
@@ -66,11 +72,19 @@ export function AppsView(): React.JSX.Element {
       )}
       <section ref={scroller} className={styles['scroller']} aria-label={t('label')}>
         {isEmpty && <EmptyState title={t('empty.title')} text={t('empty.text')} />}
-        {graph && scene && !isEmpty && (isList ? <ObjectList graph={graph} /> : <Graph scene={scene} zoom={zoom} scroller={scroller} />)}
+        <TrafficContext value={traffic}>
+          {graph && scene && !isEmpty && (isList ? <ObjectList graph={graph} /> : <Graph scene={scene} zoom={zoom} scroller={scroller} />)}
+        </TrafficContext>
       </section>
-      {deployment && showsChart && (
-        <div className={styles['dock']} style={{ zoom }}>
-          <RolloutChart deployment={deployment} />
+      {((deployment && showsChart) || visitors) && (
+        <div
+          className={styles['dock']}
+          style={{ zoom }}
+          data-requests={(visitors && !showsChart) || undefined}
+          data-low={isLow || undefined}
+        >
+          {deployment && showsChart && <RolloutChart deployment={deployment} />}
+          {visitors && <RequestsChart visitors={visitors} nowUs={traffic?.nowUs ?? 0} isStrip={isLow && !floats && !showsChart} />}
         </div>
       )}
       <EditDialog />

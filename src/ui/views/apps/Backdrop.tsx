@@ -8,6 +8,7 @@ import { inspect } from './actions.ts';
 import styles from './Apps.module.css';
 import { identityAttribute } from './CardFrame.tsx';
 import { useSelectedKey } from './highlight.ts';
+import { SceneDots } from './traffic/Dots.tsx';
 
 const place = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -56,6 +57,7 @@ export function Backdrop({ scene }: { readonly scene: Scene }): React.JSX.Elemen
         </div>
       ))}
       <Links scene={scene} />
+      <SceneDots scene={scene} />
     </ViewportPortal>
   );
 }

@@ -12,6 +12,7 @@ import { useSelectedKey } from './highlight.ts';
 import { ObjectCard } from './ObjectCard.tsx';
 import { Partition } from './Partition.tsx';
 import { PodCard, PodGrid, Vacancy } from './PodCards.tsx';
+import { VisitorsCard } from './traffic/VisitorsCard.tsx';
 
 type CardNode = Node<{ readonly card: Card }>;
 type Scroller = RefObject<HTMLElement | null>;
@@ -21,6 +22,7 @@ function CardView({ data: { card } }: NodeProps<CardNode>): React.JSX.Element {
   if (card.shape === 'vacancy') return <Vacancy card={card} />;
   if (card.shape === 'partition') return <Partition card={card} />;
   const { object, shape, workload } = card;
+  if (object.visitors) return <VisitorsCard object={object} visitors={object.visitors} />;
   const View = object.role === 'pod' && !object.missing ? PodCard : ObjectCard;
   return <View object={object} shape={shape} workload={workload} />;
 }

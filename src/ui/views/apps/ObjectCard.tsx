@@ -7,6 +7,8 @@ import { CardFrame } from './CardFrame.tsx';
 import styles from './Cards.module.css';
 import { Controls } from './Controls.tsx';
 import { useFormat } from './texts.ts';
+import { AutoscalerDetails } from './traffic/AutoscalerDetails.tsx';
+import { SendVisitors } from './traffic/VisitorsCard.tsx';
 
 export interface CardProps {
   readonly object: AppObject;
@@ -94,7 +96,10 @@ export function ObjectCard(props: CardProps): React.JSX.Element {
     </span>
   ));
   return (
-    <CardFrame {...props} controls={hasControls(object) && <Controls object={object} />}>
+    <CardFrame
+      {...props}
+      controls={object.acceptsVisitors ? <SendVisitors object={object} /> : hasControls(object) && <Controls object={object} />}
+    >
       {name !== '' && (
         <>
           <span className={styles['kind']}>{object.terminating ? `${kind} · ${t('deleting')}` : kind}</span>
@@ -102,6 +107,7 @@ export function ObjectCard(props: CardProps): React.JSX.Element {
         </>
       )}
       {!object.missing && lines}
+      {object.autoscaler && <AutoscalerDetails facts={object.autoscaler} />}
       {selector?.map((label) => (
         <span key={label} className={styles['chip']} title={label}>
           {label}

@@ -12,6 +12,10 @@ import { NextRun } from './ObjectCard.tsx';
 import { summaryKey } from './PodCards.tsx';
 import { useFormat } from './texts.ts';
 import { openInNodeView } from '../open-node.ts';
+import { AutoscalerDetails } from './traffic/AutoscalerDetails.tsx';
+import { usePodTraffic } from './traffic/context.ts';
+import { CpuText, Share } from './traffic/PodLoad.tsx';
+import { SendVisitors, VisitorsCard } from './traffic/VisitorsCard.tsx';
 
 const PAGE = 200;
 const MAX_LINKS = 12;
@@ -51,6 +55,13 @@ function Item({ object, index }: { readonly object: AppObject; readonly index: L
   const describe = ({ type, to, state }: AppLink): string =>
     `${t(`link.${type}`)} ${index.get(to)?.kind} ${index.get(to)?.name}${state === 'ok' ? '' : ` (${t(`link.${state}`)})`}`;
   const links = index.linksFrom(object);
+  const traffic = usePodTraffic(key);
+  if (object.visitors)
+    return (
+      <li data-testid={`list-${kind}-${name}`}>
+        <VisitorsCard object={object} visitors={object.visitors} />
+      </li>
+    );
   return (
     <li data-testid={`list-${kind}-${name}`}>
       {object.missing ? (
@@ -68,6 +79,13 @@ function Item({ object, index }: { readonly object: AppObject; readonly index: L
         {controller?.cron && ' · '}
         {controller?.cron && <NextRun cron={controller.cron} />}
       </p>
+      {traffic && (
+        <p>
+          <Share traffic={traffic} /> <CpuText traffic={traffic} />
+        </p>
+      )}
+      {object.autoscaler && <AutoscalerDetails facts={object.autoscaler} />}
+      {object.acceptsVisitors && <SendVisitors object={object} />}
       {links.length > 0 && (
         <p>
           {[...links.slice(0, MAX_LINKS).map(describe), ...(links.length > MAX_LINKS ? [`+${links.length - MAX_LINKS}`] : [])].join('; ')}

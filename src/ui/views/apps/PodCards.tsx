@@ -11,6 +11,8 @@ import styles from './Cards.module.css';
 import { useIsInFocus, useIsSelected } from './highlight.ts';
 import type { CardProps } from './ObjectCard.tsx';
 import { openInNodeView } from '../open-node.ts';
+import { usePodTraffic } from './traffic/context.ts';
+import { CpuBar, CpuText, Share } from './traffic/PodLoad.tsx';
 
 export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
 
@@ -24,6 +26,7 @@ export function PodCard(props: CardProps): React.JSX.Element | undefined {
   const { t } = useTranslation(['apps', 'phases']);
   const { object, shape } = props;
   const pod = useWorld(({ model }) => model.pods.get(summaryKey(object)));
+  const traffic = usePodTraffic(object.key);
   if (!pod) return undefined;
   const [prefix, suffix] = shortName(pod);
   const isRunning = pod.phase === 'Running';
@@ -49,8 +52,15 @@ export function PodCard(props: CardProps): React.JSX.Element | undefined {
           <span>{suffix}</span>
         </span>
         {shape === 'line' && details}
+        {traffic && (isRunning || traffic.share > 0) && <Share traffic={traffic} />}
       </span>
-      {shape === 'short' && <span className={styles['row']}>{details}</span>}
+      {shape === 'short' && (
+        <span className={styles['row']}>
+          {details}
+          {traffic && isRunning && <CpuText traffic={traffic} />}
+        </span>
+      )}
+      {traffic && isRunning && <CpuBar traffic={traffic} />}
     </CardFrame>
   );
 }

@@ -3,9 +3,11 @@ import i18next from 'i18next';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '../../../i18n/en/apps.ts';
+import traffic from '../../../i18n/en/traffic.ts';
 import type { Format } from '../../../view/apps/geometry.ts';
 
 i18next.addResourceBundle('en', 'apps', en);
+i18next.addResourceBundle('en', 'traffic', traffic);
 
 /** Returns a function that words a phrase in the current language. */
 export function useFormat(): Format {

@@ -1,0 +1,193 @@
+// Visitors: steady flows of HTTP requests to Services and Ingresses. At most ten requests a second of each flow are simulated. They are
+// real connections through the nodes' rules, and each stands for its share of the flow. The actor exists only once a user has asked for it.
+import type { Ingress, Node, Service } from '../../api/generated/types.ts';
+import { NODES, SERVICES } from '../../api/resources.ts';
+import { ApiClient } from '../../client/client.ts';
+import type { ClientMessage, Identity } from '../../client/client.ts';
+import type { InformerSpec } from '../../client/informer.ts';
+import { SLICES_BY_SERVICE, slicesFrom } from '../../client/service-slices.ts';
+import type { Actor, Context, TimerId } from '../../kernel/actor.ts';
+import { API_SERVER, CLUSTER, VISITORS, cniId } from '../../wire/actors.ts';
+import type { FlowSample } from '../../wire/http.ts';
+import type { NetDial, NetDialResponse } from '../../wire/network.ts';
+import { ingressEntrances, serviceEntrance } from './entrances.ts';
+import type { Entrance } from './entrances.ts';
+import { NO_HISTORY, withResult } from './history.ts';
+import type { TrafficHistory } from './history.ts';
+
+export interface VisitorsTarget {
+  readonly kind: 'Service' | 'Ingress';
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** An input: sets the requests per second to a target. `remove` also discards its history. */
+export interface SetVisitors extends VisitorsTarget {
+  readonly type: 'visitors-set';
+  readonly rate: number;
+  readonly remove: boolean;
+}
+/** Fires shortly after an input, when its first requests have ended. The story describes the change at that moment. */
+export interface VisitorsChanged extends Omit<SetVisitors, 'type'> {
+  readonly type: 'visitors-changed';
+}
+interface NextRequest {
+  readonly type: 'visitors-next';
+  readonly key: string;
+}
+
+export interface VisitorGroup extends VisitorsTarget {
+  readonly rate: number;
+  readonly timer: TimerId;
+  /** The number of samples so far. */
+  readonly sent: number;
+  readonly history: TrafficHistory;
+}
+
+interface OpenRequest {
+  readonly key: string;
+  readonly sentUs: number;
+  readonly weight: number;
+}
+
+export interface VisitorsState {
+  readonly client: ApiClient<never>;
+  /** By the key of their target. */
+  readonly groups: Map<string, VisitorGroup>;
+  /** Oldest first. */
+  readonly open: Map<number, OpenRequest>;
+  nextId: number;
+}
+
+export const MAX_RATE = 10_000;
+export const VISITOR_TIMEOUT_US = 3_000_000;
+const SAMPLES_PER_SECOND = 10;
+const CHANGED_US = 2_000_000;
+/** Visitors have this many addresses in a documentation range, which matters for session affinity. */
+const ADDRESSES = 199;
+
+const IDENTITY: Identity = {
+  userAgent: VISITORS,
+  qps: 0,
+  burst: 0,
+  credentials: { user: 'wheelhouse:visitors', groups: ['system:masters', 'system:authenticated'] },
+};
+const INFORMERS: readonly InformerSpec[] = [
+  { name: 'services', gvr: SERVICES },
+  { name: 'ingresses', gvr: { group: 'networking.k8s.io', version: 'v1', resource: 'ingresses' } },
+  { name: 'nodes', gvr: NODES },
+  SLICES_BY_SERVICE,
+];
+
+/** Returns the page's key of a target, such as `services/default/web`. */
+export function targetKey({ kind, namespace, name }: VisitorsTarget): string {
+  return `${kind === 'Service' ? 'services' : 'ingresses.networking.k8s.io'}/${namespace}/${name}`;
+}
+
+function scheduleNext(key: string, rate: number, ctx: Context): TimerId {
+  const next: NextRequest = { type: 'visitors-next', key };
+  return ctx.after(1_000_000 / Math.min(rate, SAMPLES_PER_SECOND), next);
+}
+
+function setRate(state: VisitorsState, input: SetVisitors, ctx: Context): void {
+  if (state.client.informers.size === 0) {
+    ctx.send(API_SERVER, { type: 'api-connect' });
+    for (const spec of INFORMERS) state.client.watch(ctx, spec);
+  }
+  const { kind, namespace, name, rate } = input;
+  const key = targetKey(input);
+  const { timer = 0, sent = 0, history = NO_HISTORY } = state.groups.get(key) ?? {};
+  if (timer !== 0) ctx.cancel(timer);
+  if (input.remove) state.groups.delete(key);
+  else state.groups.set(key, { kind, namespace, name, rate, sent, history, timer: rate > 0 ? scheduleNext(key, rate, ctx) : 0 });
+  const changed: VisitorsChanged = { ...input, type: 'visitors-changed' };
+  ctx.after(CHANGED_US, changed);
+}
+
+/** Returns the ways in for the next request, or undefined if the target does not exist. Nodes that are on take turns. */
+function entrancesOf({ client }: VisitorsState, group: VisitorGroup, ctx: Context): readonly Entrance[] | undefined {
+  const object = client.informer(group.kind === 'Service' ? 'services' : 'ingresses').get(`${group.namespace}/${group.name}`);
+  if (!object) return undefined;
+  if (group.kind === 'Ingress') return ingressEntrances(object as Ingress);
+  const nodes = ([...client.informer('nodes').objects.values()] as Node[]).filter(({ metadata }) => ctx.exists(cniId(metadata.name ?? '')));
+  return [serviceEntrance(object as Service, nodes[group.sent % nodes.length])];
+}
+
+function record(state: VisitorsState, { key, sentUs, weight }: OpenRequest, failure: string | undefined, ctx: Context): void {
+  const group = state.groups.get(key);
+  if (!group) return;
+  state.groups.set(key, { ...group, history: withResult(group.history, ctx.nowUs, { weight, latencyUs: ctx.nowUs - sentUs, failure }) });
+}
+
+/** Fails the requests that nothing has responded to, as when a load balancer drops them. */
+function expire(state: VisitorsState, ctx: Context): void {
+  for (const [id, request] of state.open) {
+    if (ctx.nowUs - request.sentUs <= 2 * VISITOR_TIMEOUT_US) return;
+    state.open.delete(id);
+    record(state, request, 'timeout', ctx);
+  }
+}
+
+function sendRequest(state: VisitorsState, key: string, ctx: Context): void {
+  const group = state.groups.get(key);
+  if (!group) return;
+  const { rate, sent, namespace } = group;
+  const entrances = state.client.allSynced ? entrancesOf(state, group, ctx) : undefined;
+  state.groups.set(key, { ...group, sent: sent + 1, timer: scheduleNext(key, rate, ctx) });
+  if (!entrances) return;
+  const request = { key, sentUs: ctx.nowUs, weight: Math.max(1, rate / SAMPLES_PER_SECOND) };
+  const entrance = entrances[sent % entrances.length];
+  if (entrance?.address === undefined) return record(state, request, 'noAddress', ctx);
+  const { address, port, node, host, path, isSecure, service, isNodeLocal } = entrance;
+  const endpoints = slicesFrom(state.client)(namespace, service).flatMap((slice) => slice.endpoints ?? []);
+  const sample: FlowSample = {
+    flow: `${key} services/${namespace}/${service}`,
+    rate: rate / entrances.length,
+    weight: request.weight,
+    sharedBy: endpoints.filter(({ conditions }) => conditions?.ready).length,
+    isNodeLocal,
+  };
+  const headers = [['Host', host] as const, ['User-Agent', VISITORS] as const];
+  const asked = { method: 'GET', path, version: 'HTTP/1.1', headers, sample };
+  const message: NetDial = {
+    type: 'net-dial',
+    requestId: state.nextId++,
+    dial: { host: address, port, protocol: 'TCP', secure: isSecure, timeoutUs: VISITOR_TIMEOUT_US, asked },
+    pod: '',
+    namespace,
+    client: `198.51.100.${(sent % ADDRESSES) + 2}`,
+    isTyped: false,
+    outside: ctx.self,
+  };
+  state.open.set(message.requestId, request);
+  ctx.send(node === undefined ? CLUSTER : cniId(node), message);
+}
+
+/** Returns why a request failed: the outcome of its connection, or an HTTP error status. */
+export function failureOf({ outcome, text }: NetDialResponse): string | undefined {
+  return outcome === 'answered' ? /^HTTP\/\S+ ([45]\d\d)/.exec(text)?.[1] : outcome;
+}
+
+export const visitors: Actor<VisitorsState, SetVisitors | VisitorsChanged | NextRequest | NetDialResponse | ClientMessage> = {
+  kind: VISITORS,
+  init: () => ({ client: new ApiClient(IDENTITY), groups: new Map(), open: new Map(), nextId: 1 }),
+  receive(state, message, ctx) {
+    switch (message.type) {
+      case 'visitors-set':
+        return setRate(state, message, ctx);
+      case 'visitors-changed':
+        return;
+      case 'visitors-next':
+        expire(state, ctx);
+        return sendRequest(state, message.key, ctx);
+      case 'net-dial-response': {
+        const request = state.open.get(message.requestId);
+        state.open.delete(message.requestId);
+        return request && record(state, request, failureOf(message), ctx);
+      }
+      default:
+        state.client.receive(ctx, message);
+    }
+  },
+  clone: (state) => ({ ...state, client: state.client.clone(), groups: new Map(state.groups), open: new Map(state.open) }),
+};

@@ -1,0 +1,77 @@
+// The load that flows of requests put on a server. Only samples of a flow are simulated; each tells the server the rate of the rest.
+import type { Context } from '../../kernel/actor.ts';
+import { writeHttp } from '../../net/http-text.ts';
+import type { FlowSample, RawHttpRequest } from '../../wire/http.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
+
+const CORE_MILLI = 1000;
+/** A flow has ended for a server when it has missed this many samples in a row. */
+const MISSED_SAMPLES = 10;
+/** The server's queue is bounded: a request takes at most this many times its own processing time. */
+const MAX_SLOWDOWN = 25;
+
+/** Returns the millicores that a container's current flows ask for. */
+function demandOf({ container, served: { flows = [] } }: ContainerRecord, unixUs: number): number {
+  return container.state === 'CONTAINER_RUNNING' ? flows.reduce((sum, flow) => sum + (flow.untilUnixUs > unixUs ? flow.milli : 0), 0) : 0;
+}
+
+/** Returns the millicores that a container can get: its limit, and its part of the node if the node's servers ask for more than it has. */
+function capacityOf(state: RuntimeState, record: ContainerRecord, unixUs: number): number {
+  const nodeMilli = state.cores * CORE_MILLI;
+  const limitOf = ({ config }: ContainerRecord): number => Math.min(nodeMilli, config.cpuLimitMilli || nodeMilli);
+  const usageOf = (each: ContainerRecord): number => Math.min(limitOf(each), demandOf(each, unixUs));
+  const own = usageOf(record);
+  let others = 0;
+  for (const each of state.containers.values()) if (each.container.id !== record.container.id) others += usageOf(each);
+  return Math.min(limitOf(record), own + others > nodeMilli ? (own * nodeMilli) / (own + others) : nodeMilli - others);
+}
+
+/** Returns the millicores that a container spends on flows. */
+export function flowCpuMilli(state: RuntimeState, record: ContainerRecord, unixUs: number): number {
+  const demand = demandOf(record, unixUs);
+  return demand === 0 ? 0 : Math.min(demand, capacityOf(state, record, unixUs));
+}
+
+/** Returns the CPU time that a container has spent on flows since its latest sample, in nanoseconds. */
+export function flowCpuNs({ served: { flows, lastSample } }: ContainerRecord, unixUs: number): number {
+  if (!flows || !lastSample) return 0;
+  const demandNs = flows.reduce((sum, flow) => sum + flow.milli * (Math.min(unixUs, flow.untilUnixUs) - lastSample.unixUs), 0);
+  return Math.round(demandNs * lastSample.servedShare);
+}
+
+interface SampledRequest {
+  readonly containerId: string;
+  readonly request: RawHttpRequest;
+  readonly sample: FlowSample;
+  /** The server's response, and the CPU time that it takes. */
+  readonly text: string;
+  readonly requestMs: number;
+}
+
+/**
+ * Updates a server's part of a flow, and returns the response with its delay. At utilization u a request
+ * takes 1 / (1 - u) times its processing time. The requests beyond the server's capacity get status 503.
+ */
+export function serveSample(
+  state: RuntimeState,
+  { containerId, request, sample, text, requestMs }: SampledRequest,
+  ctx: Context,
+): { readonly text: string; readonly durationUs: number } {
+  const before = state.containers.get(containerId);
+  if (!before) return { text, durationUs: 0 };
+  const { unixUs } = ctx;
+  const rate = sample.rate / Math.max(1, sample.sharedBy);
+  const gapUs = (sample.weight / rate) * 1_000_000;
+  const others = (before.served.flows ?? []).filter(({ id, untilUnixUs }) => untilUnixUs > unixUs && id !== sample.flow);
+  const flows = [...others, { id: sample.flow, milli: rate * requestMs, untilUnixUs: unixUs + MISSED_SAMPLES * gapUs }];
+  const record = { ...before, served: { ...before.served, flows } };
+  const utilization = demandOf(record, unixUs) / capacityOf(state, record, unixUs);
+  const servedShare = Math.min(1, 1 / utilization);
+  const cpuNs = before.served.cpuNs + flowCpuNs(before, unixUs);
+  state.containers.set(containerId, { ...record, served: { ...record.served, cpuNs, lastSample: { unixUs, servedShare } } });
+
+  const processingUs = (requestMs * 1000 * CORE_MILLI) / Math.min(CORE_MILLI, before.config.cpuLimitMilli || CORE_MILLI);
+  const durationUs = Math.round(processingUs / Math.max(1 / MAX_SLOWDOWN, 1 - utilization));
+  if (ctx.random.below(1000) < servedShare * 1000) return { text, durationUs };
+  return { text: writeHttp({ status: 503, type: 'text/plain', body: 'overloaded\n' }, request, '', unixUs), durationUs: 0 };
+}

@@ -1,0 +1,24 @@
+// Gives the cards of the Apps view the traffic at the playhead.
+import { createContext, use, useMemo } from 'react';
+import type { AppsAnswer, PodTraffic, TrafficAnswer } from '../../../../protocol/index.ts';
+import { unlinkedLegs, withCalls } from '../../../../view/traffic/dots.ts';
+import { useAnswer } from '../../../inspector/useAnswer.ts';
+
+export const TrafficContext = createContext<TrafficAnswer | undefined>(undefined);
+
+export function usePodTraffic(key: string): PodTraffic | undefined {
+  return use(TrafficContext)?.pods.find((pod) => pod.key === key);
+}
+
+/** Queries the objects and the traffic. The graph also gets a link for each call that a pod has made. */
+export function useGraphWithTraffic(showSystem: boolean): {
+  readonly graph: AppsAnswer | undefined;
+  readonly traffic: TrafficAnswer | undefined;
+} {
+  const objects = useAnswer({ type: 'apps', showSystem }, true);
+  const traffic = useAnswer({ type: 'traffic' });
+  // A string, so that the scene is laid out again only when the calls change.
+  const calls = objects && traffic ? unlinkedLegs(objects, traffic.sources).join('\n') : '';
+  const graph = useMemo(() => objects && withCalls(objects, calls.split('\n').filter(Boolean)), [objects, calls]);
+  return { graph, traffic };
+}

@@ -1,0 +1,8 @@
+export const formatCount = (count: number): string => Math.round(count).toLocaleString('en');
+
+export function formatLatency(ms: number): string {
+  return ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.max(1, Math.round(ms))} ms`;
+}
+
+/** Formats seconds as `4:58`. */
+export const formatClock = (seconds: number): string => `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

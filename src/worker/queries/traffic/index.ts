@@ -1,0 +1,144 @@
+// Answers the traffic query: recent requests, each pod's share and CPU, and the history of the visitors.
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import type { PodTraffic, TrafficAnswer, TrafficSecond, TrafficSource, VisitorsTraffic } from '../../../protocol/index.ts';
+import { secondsOf } from '../../../sim/addons/visitors/history.ts';
+import type { VisitorGroup } from '../../../sim/addons/visitors/index.ts';
+import type { Pod } from '../../../sim/api/generated/types.ts';
+import { milliValue } from '../../../sim/api/quantity.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import { cpuTimeNs } from '../../../sim/node/process/process.ts';
+import { flowCpuMilli } from '../../../sim/node/runtime/flows.ts';
+import type { RuntimeState } from '../../../sim/node/runtime/state.ts';
+import { runtimeId } from '../../../sim/wire/actors.ts';
+import { keyOf, podAt, podsBehind, visitorGroups, visitorsKey } from './cluster.ts';
+import { type EndedRequest, recentRequests } from './requests.ts';
+import { parseTime } from '../../../base/time.ts';
+import { findCondition } from '../../../sim/api/conditions.ts';
+
+/** Shares are counted over the window; dots and failures show only its end. */
+const WINDOW_US = 12_000_000;
+const MIN_WINDOW_US = 2_000_000;
+const LATEST_US = 3_000_000;
+const MAX_REQUESTS = 30;
+
+export function sumOf(seconds: readonly TrafficSecond[]): Omit<TrafficSecond, 'second'> {
+  return seconds.reduce(
+    (sum, each) => ({
+      answered: sum.answered + each.answered,
+      failed: sum.failed + each.failed,
+      latencyUs: sum.latencyUs + each.latencyUs,
+    }),
+    { answered: 0, failed: 0, latencyUs: 0 },
+  );
+}
+
+export function visitorsTraffic(target: string, { name, rate, history }: VisitorGroup, nowUs: number): VisitorsTraffic {
+  const seconds = secondsOf(history);
+  const { answered, failed, latencyUs } = sumOf(seconds.filter(({ second }) => second >= Math.floor((nowUs - LATEST_US) / 1e6)));
+  return {
+    target,
+    name,
+    rate,
+    answered: Math.round(history.answered),
+    failed: Math.round(history.failed),
+    failing: failed / (answered + failed || 1),
+    latencyMs: answered > 0 ? latencyUs / answered / 1000 : undefined,
+    lastFailure: history.lastFailure,
+    seconds,
+  };
+}
+
+/** Returns what a pod's containers use at this moment. `plainRate` is the requests per second that are not part of a flow. */
+function cpuOf(kernel: Kernel, { metadata, spec }: Pod, plainRate: number): Pick<PodTraffic, 'cpuMilli' | 'requestMilli' | 'limitMilli'> {
+  const total = (side: 'requests' | 'limits'): number =>
+    (spec?.containers ?? []).reduce((sum, { resources }) => sum + milliValue(resources?.[side]?.['cpu'] ?? 0), 0);
+  const runtime = kernel.stateOf(runtimeId(spec?.nodeName ?? '')) as RuntimeState | undefined;
+  const unixUs = kernel.config.epochUs + kernel.nowUs;
+  let cpuMilli = 0;
+  for (const record of runtime?.on ? runtime.containers.values() : []) {
+    const { container, plan, config } = record;
+    const sandbox = runtime?.sandboxes.get(container.sandboxId);
+    if (!runtime || container.state !== 'CONTAINER_RUNNING' || sandbox?.name !== metadata.name || sandbox?.namespace !== metadata.namespace)
+      continue;
+    const ageUs = unixUs - container.startedUnixUs;
+    const own = cpuTimeNs(plan, ageUs + 1) - cpuTimeNs(plan, ageUs);
+    const used = own + flowCpuMilli(runtime, record, unixUs) + plainRate * (pulledImage(config.image).requestMs ?? 0);
+    cpuMilli += Math.min(used, config.cpuLimitMilli || Infinity);
+  }
+  return { cpuMilli: Math.round(cpuMilli), requestMilli: total('requests'), limitMilli: total('limits') };
+}
+
+function groupBy(requests: readonly EndedRequest[], by: (request: EndedRequest) => string | undefined): Map<string, EndedRequest[]> {
+  const groups = new Map<string, EndedRequest[]>();
+  for (const request of requests) {
+    const key = by(request);
+    if (key === undefined) continue;
+    const group = groups.get(key) ?? [];
+    groups.set(key, group);
+    group.push(request);
+  }
+  return groups;
+}
+
+const weightOf = (requests: readonly EndedRequest[]): number => requests.reduce((sum, { weight }) => sum + weight, 0);
+
+/** Returns when the last of these pods changed its readiness. Shares count from then on, but over two seconds at least. */
+function lastChangeUs({ config, nowUs }: Kernel, pods: readonly Pod[]): number {
+  const times = pods.map(({ status }) => parseTime(findCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '') ?? 0);
+  return Math.min(nowUs - MIN_WINDOW_US, Math.max(0, ...times) - config.epochUs);
+}
+
+/** Describes the pods that got requests, and the other pods of their Services. */
+export function podTraffic(kernel: Kernel, recent: readonly EndedRequest[]): readonly PodTraffic[] {
+  const backends = new Map([...groupBy(recent, ({ service }) => service).keys()].map((service) => [service, podsBehind(kernel, service)]));
+  const changedUs = new Map([...backends].map(([service, pods]) => [service, lastChangeUs(kernel, pods)]));
+  const requests = recent.filter(({ service = '', endUs }) => endUs >= (changedUs.get(service) ?? 0));
+  const byService = groupBy(requests, ({ service }) => service);
+  const byPod = groupBy(requests, ({ pod }) => pod);
+  const idle = [...backends.values()].flat().map((pod) => keyOf('pods', pod));
+  return [...new Set([...byPod.keys(), ...idle])].flatMap((key) => {
+    const pod = podAt(kernel, key);
+    if (!pod) return [];
+    const own = byPod.get(key) ?? [];
+    const services = new Set(own.map(({ service }) => service));
+    const all = [...services].flatMap((service) => byService.get(service ?? '') ?? own.filter((each) => each.service === undefined));
+    const latest = own.filter(({ endUs }) => endUs >= kernel.nowUs - LATEST_US);
+    const spanSeconds = Math.max(1, (kernel.nowUs - (all[0]?.endUs ?? 0)) / 1e6);
+    const plainRate = own.filter(({ isSample, failed }) => !isSample && !failed).length / spanSeconds;
+    return {
+      key,
+      share: weightOf(own) / (weightOf(all) || 1),
+      failing: weightOf(latest.filter(({ failed }) => failed)) / (weightOf(latest) || 1),
+      ...cpuOf(kernel, pod, plainRate),
+    };
+  });
+}
+
+function sourcesOf(requests: readonly EndedRequest[], visitors: readonly VisitorsTraffic[], nowUs: number): readonly TrafficSource[] {
+  const bySource = groupBy(requests, ({ route }) => route[0]);
+  const latestOf = (own: readonly EndedRequest[]): TrafficSource['requests'] => {
+    const fromUs = (own.at(-1)?.endUs ?? nowUs) - LATEST_US;
+    return own
+      .filter(({ endUs }) => endUs >= fromUs)
+      .slice(-MAX_REQUESTS)
+      .map(({ route, failed }) => ({ route, failed }));
+  };
+  const cards = visitors
+    .filter(({ rate }) => rate > 0)
+    .map(({ target, rate, failing, lastFailure }): TrafficSource => {
+      const key = visitorsKey(target);
+      const isUnsent = failing > 0 && lastFailure === 'noAddress';
+      return { key, rate, requests: isUnsent ? [{ route: [key, target], failed: true }] : latestOf(bySource.get(key) ?? []) };
+    });
+  const pods = [...bySource]
+    .filter(([key]) => key.startsWith('pods/'))
+    .map(([key, own]) => ({ key, rate: own.length / (WINDOW_US / 1e6), requests: latestOf(own) }));
+  return [...cards, ...pods];
+}
+
+export function trafficAnswer(kernel: Kernel): TrafficAnswer {
+  const { nowUs } = kernel;
+  const visitors = [...visitorGroups(kernel)].map(([target, group]) => visitorsTraffic(target, group, nowUs));
+  const requests = recentRequests(kernel, WINDOW_US);
+  return { type: 'traffic', nowUs, visitors, sources: sourcesOf(requests, visitors, nowUs), pods: podTraffic(kernel, requests) };
+}

@@ -1,0 +1,113 @@
+// Reads the recent requests of visitors and pods from the trace: where each went, and how it ended.
+import { kindOf } from '../../../base/actor-id.ts';
+import type { TracedRequest } from '../../../protocol/index.ts';
+import { VISITOR_TIMEOUT_US, failureOf } from '../../../sim/addons/visitors/index.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../../sim/kernel/trace.ts';
+import type { RouteExplanation } from '../../../sim/node/network/agent.ts';
+import { VISITORS } from '../../../sim/wire/actors.ts';
+import { hasType } from '../../../sim/wire/message.ts';
+import type { NetDial, NetDialResponse } from '../../../sim/wire/network.ts';
+import { type Addresses, addressesIn, visitorsKey } from './cluster.ts';
+
+export interface EndedRequest extends TracedRequest {
+  readonly endUs: number;
+  /** The number of requests that it stands for. */
+  readonly weight: number;
+  readonly isSample: boolean;
+  readonly service: string | undefined;
+  readonly pod: string | undefined;
+}
+
+interface OpenRequest {
+  readonly entry: TraceEntry;
+  readonly dial: NetDial;
+  /** The addresses that it was sent to, in order. A proxy comes before the pod that it forwards to. */
+  readonly reached: string[];
+  response?: TraceEntry;
+}
+
+/** Bounds the cost of a query in a busy cluster. */
+const MAX_MESSAGES = 20_000;
+
+function firstIdSince({ trace, lastId }: Kernel, fromUs: number): number {
+  let id = lastId;
+  // Entries are in the order in which they were made, but a response carries the later time at which it leaves.
+  while (id > lastId - MAX_MESSAGES && (trace.get(id)?.sentUs ?? -1) >= fromUs) id--;
+  return id + 1;
+}
+
+function isNewRequest(kernel: Kernel, { from }: TraceEntry, { dial, pod }: NetDial): boolean {
+  const sender = kindOf(kernel.actorId(from));
+  if (dial.protocol !== 'TCP' || dial.order) return false;
+  return sender === VISITORS || (sender === 'container-runtime' && pod !== '' && !dial.asked?.sample);
+}
+
+/** Follows each request through the messages that it caused. */
+function followRequests(kernel: Kernel, fromUs: number): readonly OpenRequest[] {
+  const { trace } = kernel;
+  const byMessage = new Map<number, OpenRequest>();
+  const requests: OpenRequest[] = [];
+  for (let id = firstIdSince(kernel, fromUs); id <= kernel.lastId; id++) {
+    const body = trace.bodyOf(id);
+    const entry = body && /^(?:net|health)-/.test(body.type) ? trace.get(id) : undefined;
+    if (!entry) continue;
+    let request = byMessage.get(entry.cause);
+    if (!request || request.response) {
+      if (!hasType(body, 'net-dial') || !isNewRequest(kernel, entry, body)) continue;
+      request = { entry, dial: body, reached: [] };
+      requests.push(request);
+    }
+    byMessage.set(id, request);
+    if (hasType(body, 'net-connect') && body.protocol === 'TCP') request.reached.push(body.address);
+    if (hasType(body, 'net-dial-response') && entry.to === request.entry.from && body.requestId === request.dial.requestId)
+      request.response = entry;
+  }
+  return requests;
+}
+
+/** Returns the pod whose NetworkPolicy dropped a connection. */
+function deniedPod(kernel: Kernel, response: TraceEntry | undefined, addresses: Addresses): string | undefined {
+  const route = kernel.trace.get(response?.during ?? 0)?.explanations.findLast(({ about }) => about === 'route');
+  const address = (route as RouteExplanation | undefined)?.actions.find(({ code }) => code === 'routeDenied')?.params['address'];
+  return addresses.pods.get(String(address).replace(/:\d+$/, ''));
+}
+
+function endedRequest(kernel: Kernel, { entry, dial, reached, response }: OpenRequest, addresses: Addresses): EndedRequest | undefined {
+  const endUs = response?.deliverUs ?? entry.sentUs + Math.max(dial.dial.timeoutUs, VISITOR_TIMEOUT_US) * 2;
+  if (endUs > kernel.nowUs) return undefined;
+  const result = response?.body as NetDialResponse | undefined;
+  const failed = !result || failureOf(result) !== undefined;
+  const { sample } = dial.dial.asked ?? {};
+  const [target = '', backend] = sample?.flow.split(' ') ?? [];
+  const service = backend ?? addresses.services.get(result?.addresses[0] ?? '') ?? addresses.services.get(result?.name ?? '');
+  const pods = reached.map((address) => addresses.pods.get(address));
+  const isIngress = sample !== undefined && target !== backend;
+  // An Ingress's first pod is its controller. Behind a Service, the first pod is the endpoint, whatever that calls in turn.
+  const pod = (isIngress ? pods.slice(1).at(-1) : pods[0]) ?? (failed ? deniedPod(kernel, response, addresses) : undefined);
+  const stopsAtIngress = isIngress && pods.length < 2 && (!result || failureOf(result) !== '503');
+  const source = sample ? visitorsKey(target) : `pods/${dial.namespace}/${dial.pod}`;
+  const route = stopsAtIngress
+    ? [source, target]
+    : [source, isIngress ? target : undefined, service, pod].filter((key) => key !== undefined);
+  return {
+    route,
+    failed,
+    endUs,
+    weight: sample?.weight ?? 1,
+    isSample: sample !== undefined,
+    service,
+    pod: stopsAtIngress ? undefined : pod,
+  };
+}
+
+/** Lists the requests that began in the last `windowUs` and have ended, in the order of their ends. */
+export function recentRequests(kernel: Kernel, windowUs: number): readonly EndedRequest[] {
+  const requests = followRequests(kernel, Math.max(0, kernel.nowUs - windowUs));
+  if (requests.length === 0) return [];
+  const addresses = addressesIn(kernel);
+  return requests
+    .flatMap((request) => endedRequest(kernel, request, addresses) ?? [])
+    .filter(({ route }) => route.length > 1)
+    .sort((a, b) => a.endUs - b.endUs);
+}

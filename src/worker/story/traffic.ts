@@ -1,0 +1,45 @@
+// The part of visitors in a story: the step at which their rate changes, and what an outcome says about their requests.
+import type { Caption } from '../../protocol/index.ts';
+import { type VisitorsChanged, targetKey } from '../../sim/addons/visitors/index.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { visitorGroups } from '../queries/traffic/cluster.ts';
+import { sumOf, visitorsTraffic } from '../queries/traffic/index.ts';
+import { NO_FINDINGS, finding } from './milestone.ts';
+import type { Finding, Milestone } from './milestone.ts';
+import type { Outcome } from './outcome.ts';
+
+/** Returns the findings of a message that the visitors sent to themselves. */
+export function visitorsFindings({ body }: TraceEntry): readonly Finding[] {
+  if (body.type !== 'visitors-changed') return NO_FINDINGS;
+  const { kind, name, rate, remove } = body as VisitorsChanged;
+  const type = rate === 0 || remove ? 'visitors-stop' : 'visitors-set';
+  return [finding('fault', targetKey(body as VisitorsChanged), { type, kind, name, rate: rate.toLocaleString('en') })];
+}
+
+/** Outcomes that say less than the state of the traffic does. */
+const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['unchanged', 'settled']);
+
+/** Restates an outcome in terms of the visitors' requests, if they are what the story was about or if an update ran under them. */
+export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readonly Milestone[]): Outcome {
+  const [first] = milestones;
+  const all = [...visitorGroups(kernel)].map(([target, group]) => visitorsTraffic(target, group, kernel.nowUs));
+  const active = all.filter(({ rate }) => rate > 0);
+  const subject = first?.params['type'] === 'visitors-set' ? active.find(({ target }) => target === first.key) : undefined;
+  const { caption } = outcome;
+  const say = (code: Caption['code'], params: Caption['params'], isProblem: boolean): Outcome => ({
+    caption: { ...caption, code, params: { ...caption.params, ...params } },
+    isProblem,
+  });
+  if (active.length > 0 && first && caption.code === 'doneUpdated') {
+    const fromSecond = Math.floor(first.entry.deliverUs / 1e6);
+    const lost = Math.round(sumOf(active.flatMap(({ seconds }) => seconds.filter(({ second }) => second >= fromSecond))).failed);
+    return say(lost > 0 ? 'doneUpdatedLossy' : 'doneUpdatedLossless', { lost: lost.toLocaleString('en') }, lost > 0);
+  }
+  const shown = subject ?? (PLAIN_OUTCOMES.has(caption.code) ? (active.find(({ failing }) => failing > 0) ?? active[0]) : undefined);
+  if (!shown) return outcome;
+  const { name, failing, latencyMs = 0 } = shown;
+  return failing > 0
+    ? say('visitorsFailing', { name, percent: Math.max(1, Math.round(failing * 100)) }, true)
+    : say('visitorsAnswered', { name, latency: Math.max(1, Math.round(latencyMs)) }, false);
+}
