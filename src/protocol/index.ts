@@ -12,6 +12,7 @@ export type * from './commands.ts';
 export * from './game.ts';
 export * from './inputs.ts';
 export * from './marks.ts';
+export type * from './network.ts';
 export type * from './node-internals.ts';
 export type * from './picture.ts';
 export type * from './queries.ts';

@@ -9,6 +9,7 @@ import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
+import type { NetworkAnswer, NetworkQuery } from './network.ts';
 import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
@@ -21,6 +22,7 @@ export type Query =
   | { readonly type: 'objectHistory'; readonly key: string }
   /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
+  | NetworkQuery
   | DiagnosisQuery
   | DrillCausesQuery
   | GameQuery
@@ -193,6 +195,7 @@ export type Answer =
   | NodeAnswer
   | NodeInternalsAnswer
   | ProxyRulesAnswer
+  | NetworkAnswer
   | AppsAnswer
   | RolloutAnswer
   | TrafficAnswer

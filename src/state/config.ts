@@ -1,4 +1,6 @@
 // The configuration of a new cluster, including URL parameters. The page loads this module first, so it imports no other code.
+import { POD_NETWORKS, POD_NETWORK_OPTION, podNetworkOf } from '../base/pod-network.ts';
+import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 
@@ -16,6 +18,11 @@ export function etcdMembersOf({ options }: WorldConfig): EtcdMembers {
 export function withEtcdMembers(config: WorldConfig, members: EtcdMembers): WorldConfig {
   const { [ETCD_MEMBERS]: _, ...options } = config.options;
   return { ...config, options: members === 1 ? options : { ...options, [ETCD_MEMBERS]: String(members) } };
+}
+
+export function withPodNetwork(config: WorldConfig, network: PodNetwork): WorldConfig {
+  const { [POD_NETWORK_OPTION]: _, ...options } = config.options;
+  return { ...config, options: network === 'bridge' ? options : { ...options, [POD_NETWORK_OPTION]: network } };
 }
 
 /** Configures identical machines spread over three zones. Zero nodes is allowed. */
@@ -44,17 +51,19 @@ export function withCurrentDefaults({ seed, nodes, options }: WorldConfig): Worl
   return { ...DEFAULT_CONFIG, seed, nodes, options: { ...DEFAULT_CONFIG.options, ...options } };
 }
 
-/** `?nodes=30` asks for a cluster of that size, `?etcd.members=3` for three members of etcd. */
+/** `?nodes=30` asks for a cluster of that size, `?etcd.members=3` for three members of etcd, `?network.plugin=calico` for Calico. */
 export function configFromAddress(): WorldConfig | undefined {
   const search = new URLSearchParams(globalThis.location.search);
   const asked = search.get('nodes')?.trim() ?? '';
   const nodes = asked === '' ? Number.NaN : Number(asked);
-  const config = Number.isFinite(nodes) && nodes >= 0 ? configOf(nodes) : undefined;
+  const sized = Number.isFinite(nodes) && nodes >= 0 ? configOf(nodes) : undefined;
+  const network = POD_NETWORKS.find((each) => each === search.get(POD_NETWORK_OPTION)?.toLowerCase());
+  const config = network ? withPodNetwork(sized ?? DEFAULT_CONFIG, network) : sized;
   const members = search.get(ETCD_MEMBERS);
   return members === '1' || members === '3' ? withEtcdMembers(config ?? DEFAULT_CONFIG, members === '3' ? 3 : 1) : config;
 }
 
-/** Whether a saved cluster has the wanted number of nodes and etcd members. */
+/** Whether a saved cluster has the wanted number of nodes, etcd members and pod network. */
 export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
-  return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted);
+  return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted) && podNetworkOf(kept.options) === podNetworkOf(wanted.options);
 }

@@ -26,6 +26,7 @@ import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, describePlayhead, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
+import { LEGACY_CLIENTS_OPTION } from '../sim/wire/network.ts';
 import { withSystemPods } from './system-pods.ts';
 import { LiveStory } from './story/live-story.ts';
 import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './terminal.ts';
@@ -192,7 +193,7 @@ export class WorldHost {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...(this.config.addons ?? [])],
       nodes: this.config.nodes,
-      options: this.config.options,
+      options: format === 2 ? this.config.options : { ...this.config.options, [LEGACY_CLIENTS_OPTION]: 'true' },
     };
     session.input(CLUSTER, withSystemPods(boot, true));
     stepForward(session, 'quiet', false, BOOT_QUIET_US);

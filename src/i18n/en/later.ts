@@ -8,6 +8,7 @@ export { default as drills } from './drills.ts';
 export { default as homework } from './homework.ts';
 export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';
+export { default as network } from './network.ts';
 export { default as node } from './node.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';

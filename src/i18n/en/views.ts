@@ -1,10 +1,11 @@
 export default {
   label: 'Views',
-  name: { flow: 'Flow', apps: 'Apps', scheduling: 'Scheduling', node: 'Node' },
+  name: { flow: 'Flow', apps: 'Apps', scheduling: 'Scheduling', network: 'Network', node: 'Node' },
   hint: {
     flow: 'Which component does what',
     apps: 'Your objects and how they are connected',
     scheduling: 'How the scheduler chooses a node',
+    network: 'The path of one request, hop by hop',
     node: 'The processes, namespaces and cgroups on one node',
   },
   bestSeenHere: 'The current step is best seen here',

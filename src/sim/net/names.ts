@@ -1,6 +1,9 @@
 // Cluster DNS (models CoreDNS's kubernetes plugin). If no DNS server is installed, the network plugins resolve these names.
 import type { EndpointSlice, Service } from '../api/generated/types.ts';
+import { siteNamed } from './sites.ts';
 
+export const CLUSTER_DOMAIN = 'cluster.local';
+const CLUSTER_NAME = new RegExp(`^(.+)\\.([^.]+)\\.(svc|pod)\\.${CLUSTER_DOMAIN}$`);
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 const REVERSE = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa$/;
 const ALIASES_MAX = 8;
@@ -16,6 +19,8 @@ export interface ResolvedName {
   readonly name: string;
   readonly addresses: readonly string[];
   readonly service: Service | undefined;
+  /** The names of the ExternalName Services that led to `name`, in order. */
+  readonly aliases?: readonly string[];
 }
 
 export const isAddress = (host: string): boolean => ADDRESS.test(host);
@@ -44,17 +49,36 @@ export function lookUp(host: string, namespace: string, source: NameSource): Res
 export function recordOf(name: string, source: NameSource, aliases = 0): ResolvedName | undefined {
   const address = addressOfReverseName(name);
   if (address !== undefined) return serviceAt(address, source);
-  const [, labels = '', namespace = '', kind] = new RegExp(`^(.+)\\.([^.]+)\\.(svc|pod)\\.${CLUSTER_DOMAIN}$`).exec(name) ?? [];
+  const [, labels = '', namespace = '', kind] = CLUSTER_NAME.exec(name) ?? [];
   if (kind === 'pod')
     return /^\d+-\d+-\d+-\d+$/.test(labels) ? { name, addresses: [labels.replaceAll('-', '.')], service: undefined } : undefined;
   const [serviceName = '', hostname, ...more] = labels.split('.').reverse();
   const service = kind === undefined || more.length > 0 ? undefined : source.service(namespace, serviceName);
   if (!service) return undefined;
   const { type, externalName = '', clusterIP = '' } = service.spec ?? {};
-  if (type === 'ExternalName') return aliases < ALIASES_MAX ? recordOf(externalName, source, aliases + 1) : undefined;
+  if (type === 'ExternalName') return aliases < ALIASES_MAX ? followAlias(name, externalName, source, aliases) : undefined;
   const addresses =
     hostname === undefined && clusterIP !== 'None' ? [clusterIP] : headlessAddresses(source.slices(namespace, serviceName), hostname);
   return addresses.length > 0 ? { name, addresses, service } : undefined;
+}
+
+/** An ExternalName Service is a CNAME record, which exists whether or not its target has an address. */
+function followAlias(alias: string, externalName: string, source: NameSource, depth: number): ResolvedName {
+  const name = externalName.replace(/\.$/, '');
+  const site = siteNamed(name);
+  const target = recordOf(name, source, depth + 1) ?? { name, addresses: site ? [site.address] : [], service: undefined };
+  return { ...target, aliases: [alias, ...(target.aliases ?? [])] };
+}
+
+/** Whether a name is an alias of something other than a live name in the cluster. */
+export function isExternalAlias({ name, addresses, aliases }: Pick<ResolvedName, 'name' | 'addresses' | 'aliases'>): boolean {
+  return aliases !== undefined && (addresses.length === 0 || siteNamed(name) !== undefined);
+}
+
+/** Returns the Service that a fully qualified name belongs to. */
+export function serviceOfName(name: string, source: NameSource): Service | undefined {
+  const [, labels = '', namespace = '', kind] = CLUSTER_NAME.exec(name) ?? [];
+  return kind === 'svc' ? source.service(namespace, labels.slice(labels.lastIndexOf('.') + 1)) : undefined;
 }
 
 function serviceAt(address: string, source: NameSource): ResolvedName | undefined {
@@ -70,5 +94,3 @@ function headlessAddresses(slices: readonly EndpointSlice[], hostname: string | 
     .filter((endpoint) => endpoint.conditions?.ready !== false && (hostname === undefined || endpoint.hostname === hostname))
     .flatMap((endpoint) => endpoint.addresses);
 }
-
-export const CLUSTER_DOMAIN = 'cluster.local';

@@ -1,5 +1,6 @@
 // Request handling for nginx-based proxies, which either respond directly or forward to a pod.
 import type { Prng } from '../../base/prng.ts';
+import type { Explanation } from '../kernel/actor.ts';
 import { headerOf, nginxPage, writeHttp } from './http-text.ts';
 import type { Header, HeaderChanges, RawHttpRequest } from '../wire/http.ts';
 import type { ProxyConfiguration } from '../wire/nginx.ts';
@@ -16,13 +17,31 @@ export interface ProxyRequest {
   readonly random: Prng;
 }
 
+/** The rule of an Ingress or HTTPRoute that a request matched. */
+export interface MatchedRule {
+  /** '' matches any host. */
+  readonly host: string;
+  readonly path: string;
+  /** The chosen backend's part of the rule's traffic, from 0 to 1. */
+  readonly share: number;
+}
+
+/** How a proxy handled a request. It is attached to the `net-connect` message. */
+export interface ProxyExplanation extends Explanation {
+  readonly about: 'proxy';
+  readonly kind: ProxyConfiguration['kind'];
+  readonly decision: Decision;
+}
+
 export interface LocalResponse {
+  readonly rule?: MatchedRule;
   readonly status: LocalStatus;
   /** The Location header of a redirect. */
   readonly location?: string;
   readonly upstream: string;
 }
 export interface ForwardDecision {
+  readonly rule?: MatchedRule;
   readonly asked: RawHttpRequest;
   /** `address:port` of pods that can answer. */
   readonly addresses: readonly string[];

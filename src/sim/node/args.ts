@@ -1,4 +1,5 @@
 // Spawn arguments for a node's four actors, and the addresses derived from the machine's index.
+import { podNetworkOf } from '../../base/pod-network.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import type { ProxyNode } from './kube-proxy/service-ports.ts';
 import type { MachineSpec } from '../wire/machine.ts';
@@ -32,7 +33,11 @@ export function internalIpOf(index: number): string {
 }
 
 /** The cluster's pod CIDR. */
-export const POD_RANGE = '10.244.0.0/14';
+const POD_RANGE = '10.244.0.0/14';
+/** Weave allocates from a range of its own. */
+export const WEAVE_RANGE = '10.32.0.0/12';
+
+export const podRangeOf = (options: NodeArgs['options']): string => (podNetworkOf(options) === 'weave' ? WEAVE_RANGE : POD_RANGE);
 
 /** Returns the /24 that the machine provider assigns to a machine. */
 export function podCidrOf(index: number): string {
@@ -47,5 +52,6 @@ export function clusterDnsOf(options: NodeArgs['options']): string {
 /** Returns the facts about a machine that kube-proxy's rules depend on. */
 export function proxyNodeOf({ machine, index, options }: NodeArgs): ProxyNode {
   const serviceCidr = options['apiserver.service-cluster-ip-range'] ?? DEFAULT_SERVICE_RANGE;
-  return { family: 'IPv4', node: machine.name, zone: machine.zone, address: internalIpOf(index), podCidr: POD_RANGE, serviceCidr };
+  const podCidr = podRangeOf(options);
+  return { family: 'IPv4', node: machine.name, zone: machine.zone, address: internalIpOf(index), podCidr, serviceCidr };
 }

@@ -1,18 +1,22 @@
-// The network plugin of a node: the `bridge` plugin with `host-local` address management. A pod gets an address of the
-// node's pod CIDR, a veth pair into its namespace, and a default route over the node's bridge.
+// The network plugin of a node. It gives a pod an address from the node's block, a veth pair and a default route, in the style of the
+// cluster's pod network.
 import { instanceOf } from '../../base/actor-id.ts';
 import { LazyMap } from '../../base/lazy-map.ts';
+import { podNetworkOf } from '../../base/pod-network.ts';
+import type { Node } from '../api/generated/types.ts';
 import type { Actor, Context, StartMessage } from '../kernel/actor.ts';
 import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
 import type { Range } from '../net/addresses.ts';
-import { NO_MACHINE } from './args.ts';
+import { NO_MACHINE, internalIpOf, podCidrOf } from './args.ts';
 import type { NodeArgs } from './args.ts';
 import { runtimeId } from '../wire/actors.ts';
 import type { CniAddRequest, CniAddResponse, CniDelRequest, CniRequest, CniResponse, CniResult } from '../wire/cni.ts';
 import { NetworkAgent } from './network/agent.ts';
 import type { NetworkMessage } from './network/agent.ts';
+import type { NetworkNamespace } from './network/ip.ts';
+import { attachPod, nodeNamespace, podBlockOf, podNamespace } from './network/pod-networks.ts';
+import type { NetworkPeer } from './network/pod-networks.ts';
 
-const BRIDGE = 'cni0';
 /** The runtime executes the plugins as programs, so process startup dominates their latency. */
 const ADD_US = 50_000;
 const ADD_JITTER_US = 50_000;
@@ -32,6 +36,8 @@ export interface CniState {
   readonly args: NodeArgs;
   /** Routes connections. Created on the first one. */
   agent: NetworkAgent | undefined;
+  /** The ids of requests for the node's routes, which wait until the other nodes are known. */
+  pendingListings: readonly number[];
 }
 
 function reserve(state: CniState, range: Range, sandboxId: string, ctx: Context): number | undefined {
@@ -49,17 +55,10 @@ function reserve(state: CniState, range: Range, sandboxId: string, ctx: Context)
   return undefined;
 }
 
-function vethName(ctx: Context): string {
-  let name = 'veth';
-  for (let word = ctx.random.uint32(), i = 0; i < 8; i++, word >>>= 4) name += HEX[word & 15];
-  return name;
-}
-
-const byte = (value: number): string => (HEX[(value >> 4) & 15] ?? '') + (HEX[value & 15] ?? '');
-
-/** Derives a locally administered MAC address from the IP, as the bridge plugin does. */
-function macOf(address: number): string {
-  return `0a:58:${byte(address / 16_777_216)}:${byte(address / 65_536)}:${byte(address / 256)}:${byte(address)}`;
+function randomSuffix(ctx: Context): string {
+  let suffix = '';
+  for (let word = ctx.random.uint32(), i = 0; i < 8; i++, word >>>= 4) suffix += HEX[word & 15];
+  return suffix;
 }
 
 function setUp(state: CniState, request: CniAddRequest, ctx: Context): CniResult | string {
@@ -68,16 +67,7 @@ function setUp(state: CniState, request: CniAddRequest, ctx: Context): CniResult
   const address = reserve(state, range, request.containerId, ctx);
   if (address === undefined)
     return `failed to allocate for range 0: no IP addresses available in range set: ${formatAddress(range.gateway)}-${formatAddress(range.last)}`;
-  const gateway = formatAddress(range.gateway);
-  return {
-    address: `${formatAddress(address)}/${range.prefix}`,
-    gateway,
-    bridge: BRIDGE,
-    hostVeth: vethName(ctx),
-    containerVeth: request.ifName,
-    mac: macOf(address),
-    routes: [{ dst: '0.0.0.0/0', gw: gateway }],
-  };
+  return { ...attachPod(podNetworkOf(state.args.options), range, formatAddress(address), randomSuffix(ctx)), containerVeth: request.ifName };
 }
 
 function add(state: CniState, request: CniAddRequest, ctx: Context): void {
@@ -113,14 +103,42 @@ function receive(state: CniState, message: CniRequest | NetworkMessage | StartMe
       del(state, message, ctx);
       return;
     case 'cni-config':
-      if (state.range?.cidr !== message.podCidr) state.range = rangeOf(message.podCidr);
+      state.range = rangeOf(podBlockOf(podNetworkOf(state.args.options), message.podCidr));
       sendCniResponse(state, ctx, { type: 'cni-config-response', requestId: message.requestId });
       return;
     case 'start':
       return;
     default:
-      (state.agent ??= new NetworkAgent(state.nodeName, state.args)).receive(message, ctx);
+      routeMessage(state, message, ctx);
   }
+}
+
+function routeMessage(state: CniState, message: NetworkMessage, ctx: Context): void {
+  const agent = (state.agent ??= new NetworkAgent(state.nodeName, state.args));
+  if (message.type === 'net-dial' && message.dial.order?.to === 'netlink') {
+    const pod = state.results.get(message.dial.order.sandboxId ?? '');
+    if (pod) return sendListing(state, message.requestId, podNamespace(podNetworkOf(state.args.options), pod), ctx);
+    state.pendingListings = [...state.pendingListings, message.requestId];
+  } else agent.receive(message, ctx);
+  const nodes = state.pendingListings.length > 0 ? agent.nodes(ctx) : undefined;
+  if (!nodes) return;
+  for (const requestId of state.pendingListings) sendListing(state, requestId, namespaceOfNode(state, nodes), ctx);
+  state.pendingListings = [];
+}
+
+/** Returns the devices and routes of the node itself. `nodes` are the nodes that it has routes to. */
+export function namespaceOfNode({ nodeName, args, results }: CniState, nodes: readonly Node[]): NetworkNamespace {
+  const peers = nodes.flatMap(({ metadata, spec, status }): readonly NetworkPeer[] => {
+    const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+    return metadata.name !== nodeName && address && spec?.podCIDR ? [{ address, podCidr: spec.podCIDR }] : [];
+  });
+  const own = { address: internalIpOf(args.index), podCidr: podCidrOf(args.index) };
+  return nodeNamespace(podNetworkOf(args.options), own, peers, [...results.values()]);
+}
+
+function sendListing({ nodeName }: CniState, requestId: number, namespace: NetworkNamespace, ctx: Context): void {
+  const result = { outcome: 'answered', text: JSON.stringify(namespace), name: '', addresses: [], missing: '', secure: false } as const;
+  ctx.send(runtimeId(nodeName), { type: 'net-dial-response', requestId, ...result });
 }
 
 export const cni: Actor<CniState, CniRequest | NetworkMessage | StartMessage> = {
@@ -133,6 +151,7 @@ export const cni: Actor<CniState, CniRequest | NetworkMessage | StartMessage> = 
     results: new LazyMap(),
     reserved: new LazyMap(),
     agent: undefined,
+    pendingListings: [],
   }),
   receive,
   clone: (state) => ({ ...state, results: state.results.clone(), reserved: state.reserved.clone(), agent: state.agent?.clone() }),

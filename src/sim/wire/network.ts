@@ -1,11 +1,17 @@
 // Connections and DNS queries between processes, network plugins and container runtimes.
-import type { ActorId } from '../kernel/actor.ts';
+import type { ActorId, MessageId } from '../kernel/actor.ts';
 import type { RawHttpRequest } from './http.ts';
 import type { PullImageRequest, RemoveContainerRequest, StopContainerRequest } from './cri.ts';
 import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
 import type { LogOptions } from './streams.ts';
 import type { DockerRequest } from './docker.ts';
+
+/**
+ * Set for sessions of format 1, which must replay as they ran: there `ip` prints only a pod's address, wget and curl print no headers on
+ * request, and an ExternalName Service resolves only to names in the cluster.
+ */
+export const LEGACY_CLIENTS_OPTION = 'network.legacy-clients';
 
 /** An outgoing connection request from a process. */
 export interface Dial {
@@ -33,6 +39,8 @@ export interface NameAnswer {
   readonly name: string;
   readonly addresses: readonly string[];
   readonly missing: string;
+  /** The CNAME records that led to `name`, starting with the name that was asked for. */
+  readonly aliases?: readonly string[];
 }
 
 /**
@@ -51,6 +59,7 @@ export interface DialResult {
   readonly text: string;
   /** The DNS response code if no address was returned. Absent if no server responded. */
   readonly rcode?: NameAnswer['rcode'];
+  readonly aliases?: readonly string[];
 }
 
 /** A connection request to a node's network plugin, from a process on that node or from a client outside the cluster. */
@@ -68,6 +77,8 @@ export interface NetDial extends Request<'net-dial'> {
   readonly isTyped: boolean;
   /** The external actor that gets the response. Absent: the node's container runtime. */
   readonly outside?: ActorId;
+  /** For a proxy's connection to its upstream, the id of the `net-connect` that it is serving. */
+  readonly proxiedFor?: MessageId;
 }
 export interface NetDialResponse extends Request<'net-dial-response'>, DialResult {}
 
@@ -114,6 +125,8 @@ export type NodeCommand =
   | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
   /** Lists the node's Service rules. Refused if the cluster has no kube-proxy. */
   | { readonly to: 'netfilter'; readonly listing: RulesListing }
+  /** Lists the devices and routes of the caller's network namespace, as JSON. The runtime fills in the sandbox. */
+  | { readonly to: 'netlink'; readonly sandboxId?: string | undefined }
   /** The runtime assigns the request id. */
   | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };
 

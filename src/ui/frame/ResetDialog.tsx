@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { POD_NETWORKS, podNetworkOf } from '../../base/pod-network.ts';
 import { useLesson } from '../../lessons/state.ts';
 import { type EtcdMembers, etcdMembersOf } from '../../state/config.ts';
 import { world } from '../../state/store.ts';
@@ -14,14 +15,15 @@ const CHOICES = [
   [3, 'three'],
 ] as const;
 
-/** Confirms a reset and asks for the number of etcd members, which a lesson sets itself. */
+/** Confirms a reset and asks for the number of etcd members and the pod network, which a lesson sets itself. */
 export function ResetDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const isLesson = useLesson((state) => state.lesson !== undefined);
   const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));
+  const [network, setNetwork] = useState(podNetworkOf(world.config.options));
   const reset = (): void => {
     onClose();
-    port.reset(chosen).then(
+    port.reset(chosen, network).then(
       () => notify(t('reset.done')),
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
@@ -56,6 +58,18 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
               />
               <strong>{t(`reset.members.${word}`)}</strong>
               <small>{t(`reset.membersHint.${word}`)}</small>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {!isLesson && (
+        <fieldset className={styles['choices']}>
+          <legend>{t('reset.podNetwork')}</legend>
+          {POD_NETWORKS.map((each) => (
+            <label key={each} className={styles['choice']}>
+              <input type="radio" name="pod-network" data-testid={`pod-network-${each}`} checked={network === each} onChange={() => setNetwork(each)} />
+              <strong>{t(`reset.networks.${each}`)}</strong>
+              <small>{t(`reset.networksHint.${each}`)}</small>
             </label>
           ))}
         </fieldset>

@@ -1,4 +1,5 @@
 // The interface between the page's frame and a session. The worker client implements it, so the frame does not depend on the worker.
+import type { PodNetwork } from '../../base/pod-network.ts';
 import type { EtcdMembers } from '../../state/config.ts';
 import type { Live } from '../shared/live.ts';
 import type { UserInput } from '../../protocol/index.ts';
@@ -50,7 +51,7 @@ export interface FramePort {
   /** An address that opens exactly this session at this moment. */
   share(): Promise<string>;
   /** Resets the session, optionally with another number of etcd members. */
-  reset(etcdMembers?: EtcdMembers): Promise<void>;
+  reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork): Promise<void>;
   /** A new worker, replaying the inputs kept in this browser. */
   restore(): Promise<void>;
 }

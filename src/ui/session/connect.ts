@@ -1,9 +1,10 @@
 // Opens the first cluster, and connects the page's frame and the editor to whichever cluster is open.
+import { POD_NETWORK_OPTION, podNetworkOf } from '../../base/pod-network.ts';
 import i18next from 'i18next';
 import { useCluster } from '../../state/clusters/current.ts';
 import { type OpenOutcome, library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
-import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers } from '../../state/config.ts';
+import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers, withPodNetwork } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
@@ -40,9 +41,9 @@ const lessons = () => import('../lessons/start.ts');
 const scenarios = () => import('../views/scheduling/scenarios/open.ts');
 
 /** Opens a new cluster; in a lesson, one that is set up for its first task. */
-async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config)): Promise<void> {
+async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config), podNetwork = podNetworkOf(world.config.options)): Promise<void> {
   const { lesson } = useLesson.getState();
-  await (lesson ? (await lessons()).restartLesson(lesson) : world.reset(withEtcdMembers(world.config, etcdMembers)));
+  await (lesson ? (await lessons()).restartLesson(lesson) : world.reset(withPodNetwork(withEtcdMembers(world.config, etcdMembers), podNetwork)));
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */
@@ -67,7 +68,7 @@ const framePort: FramePort = {
   undo: () => rejectOnFailure(world.undo()),
   inject: (fault) => rejectOnFailure(world.input(fault)),
   share,
-  reset: (etcdMembers) => rejectOnFailure(startOver(etcdMembers)),
+  reset: (etcdMembers, podNetwork) => rejectOnFailure(startOver(etcdMembers, podNetwork)),
   restore: () => rejectOnFailure(world.restart()),
 };
 
@@ -92,13 +93,14 @@ function reportProblems(): void {
   });
 }
 
-/** Removes `?nodes=` and `?etcd.members=` if the open cluster has another shape: a reload would otherwise start a new one. */
+/** Removes the parameters of a cluster's shape if the open cluster has another shape: a reload would otherwise start a new one. */
 function dropShapeFromAddress(): void {
   const wanted = configFromAddress();
   if (!wanted || isSameShape(world.config, wanted)) return;
   const address = new URL(globalThis.location.href);
   address.searchParams.delete('nodes');
   address.searchParams.delete('etcd.members');
+  address.searchParams.delete(POD_NETWORK_OPTION);
   globalThis.history.replaceState(globalThis.history.state, '', address);
 }
 

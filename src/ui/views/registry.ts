@@ -7,6 +7,7 @@ export const VIEWS: Readonly<Record<ViewId, ComponentType>> = {
   flow: lazyComponent(async () => (await import('./flow/Stage.tsx')).Stage),
   apps: lazyComponent(async () => (await import('./apps/AppsView.tsx')).AppsView),
   scheduling: lazyComponent(async () => (await import('./scheduling/SchedulingView.tsx')).SchedulingView),
+  network: lazyComponent(async () => (await import('./network/NetworkView.tsx')).NetworkView),
   node: lazyComponent(async () => (await import('./node/NodeView.tsx')).NodeView),
 };
 

@@ -22,6 +22,7 @@ import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { gameAnswer } from './game.ts';
+import { networkAnswer } from './network/index.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
@@ -70,6 +71,8 @@ export function answer(
       return componentAnswer(session.kernel, query.actor);
     case 'node':
       return { type: 'node', node: query.node, inspection: inspectionOf(session.kernel, query.node) };
+    case 'network':
+      return networkAnswer(session.kernel, query);
     case 'nodeInternals':
       return nodeInternalsAnswer(session.kernel, query.node);
     case 'proxyRules':

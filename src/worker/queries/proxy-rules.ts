@@ -7,7 +7,7 @@ import type { CniState } from '../../sim/node/cni.ts';
 import { userspaceRules } from '../../sim/node/kube-proxy/userspace.ts';
 import { cniId } from '../../sim/wire/actors.ts';
 import type { KeyValue } from '../../sim/wire/etcd.ts';
-import { POD_RANGE } from '../../sim/node/args.ts';
+import { podRangeOf } from '../../sim/node/args.ts';
 import { iptablesRules } from '../../sim/node/kube-proxy/iptables.ts';
 import { ipvsRules } from '../../sim/node/kube-proxy/ipvs.ts';
 import type { IpvsRules } from '../../sim/node/kube-proxy/ipvs.ts';
@@ -20,7 +20,8 @@ type ProxyRulesQuery = Extract<Query, { readonly type: 'proxyRules' }>;
 
 export function proxyRulesAnswer(kernel: Kernel, { node, service, mode: wanted }: ProxyRulesQuery): ProxyRulesAnswer {
   const etcd = etcdIn(kernel);
-  const written = (kernel.stateOf(cniId(node)) as CniState | undefined)?.agent?.table?.rules;
+  const plugin = kernel.stateOf(cniId(node)) as CniState | undefined;
+  const written = plugin?.agent?.table?.rules;
   const mode = wanted ?? written?.mode ?? 'iptables';
   const stored = (prefix: string): readonly KeyValue[] => etcd?.store.range(prefix, `${prefix.slice(0, -1)}0`, 0, 0).kvs ?? [];
   const all = stored('/registry/services/specs/')
@@ -31,7 +32,7 @@ export function proxyRulesAnswer(kernel: Kernel, { node, service, mode: wanted }
   const chosen = service ?? services[0] ?? '';
   const slices = written?.slices ?? stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
   const ranges = stored('/registry/servicecidrs/').flatMap(({ value }) => (value as ServiceCIDR).spec?.cidrs ?? []);
-  const place = proxyNodeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges);
+  const place = proxyNodeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges, podRangeOf(plugin?.args.options ?? {}));
   const text = formatRules(
     mode,
     proxyPorts({ services: (written?.services ?? all).filter((each) => chosen === '' || keyOf(each) === chosen), slices }, place),
@@ -48,14 +49,14 @@ export function proxyRulesAnswer(kernel: Kernel, { node, service, mode: wanted }
   };
 }
 
-function proxyNodeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
+function proxyNodeOf(node: Node | undefined, ranges: readonly string[], podCidr: string): ProxyNode {
   const { metadata: { name = '', labels = {} } = {}, status } = node ?? {};
   return {
     family: 'IPv4',
     node: name,
     zone: labels['topology.kubernetes.io/zone'] ?? '',
     address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
-    podCidr: POD_RANGE,
+    podCidr,
     serviceCidr: ranges.join(','),
   };
 }

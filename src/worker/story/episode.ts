@@ -91,8 +91,9 @@ function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly D
   const groups = groupMilestones(milestones, fromPosition);
   if (groups.length > 0 || firstMessages.length === 0) return groups.map((group) => draftOf(kernel, group, milestones));
   const waves = exchangeWaves(kernel, firstMessages);
+  const view = firstMessages.some(({ body }) => body.type === 'net-dial') ? 'network' : 'flow';
   return [
-    { ...PLAIN, toPosition: lastMessagePosition, waves, caption: exchangeCaption(firstMessages), messageId: firstMessages[0]?.id ?? 0 },
+    { ...PLAIN, view, toPosition: lastMessagePosition, waves, caption: exchangeCaption(firstMessages), messageId: firstMessages[0]?.id ?? 0 },
   ];
 }
 

@@ -122,7 +122,11 @@ const kubernetes: Plugin = (directive, name, zones, names) => {
   const pods = directive.block.find(([property]) => property === 'pods')?.[1] ?? 'disabled';
   const usual = isReverse ? name : `${name.slice(0, -domain.length)}${CLUSTER_DOMAIN}`;
   const found = pods === 'disabled' && usual.endsWith(`.pod.${CLUSTER_DOMAIN}`) ? undefined : recordOf(usual, names);
-  if (found) return { rcode: 'NOERROR', name: found.name.replace(CLUSTER_DOMAIN, domain), addresses: found.addresses, missing: '' };
+  if (found) {
+    const inDomain = (each: string): string => each.replace(CLUSTER_DOMAIN, domain);
+    const { addresses, aliases } = found;
+    return { rcode: 'NOERROR', name: inDomain(found.name), addresses, missing: '', ...(aliases && { aliases: aliases.map(inDomain) }) };
+  }
   if (fallsThrough(directive, name)) return undefined;
   return errorAnswer(names.isSynced ? 'NXDOMAIN' : 'SERVFAIL', name);
 };

@@ -3,17 +3,20 @@ import { hostOf, dateParts, headerOf } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { ProxyRequest, Decision, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
 import { capturesOf } from '../../../go/regexp.ts';
-import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
+import type { Location, NginxConfiguration, NginxServer } from '../../wire/nginx.ts';
 
 const HTTPS = 443;
 
-/** Returns the location for a request. Every server has a catch-all. */
-function locationFor({ servers }: NginxConfiguration, asked: RawHttpRequest): Location | undefined {
-  const host = hostOf(asked);
-  const server =
+function serverFor({ servers }: NginxConfiguration, host: string): NginxServer | undefined {
+  return (
     servers.find((each) => each.host === host) ??
     servers.find((each) => each.host === host.replace(/^[^.]+/, '*')) ??
-    servers.find((each) => each.host === '_');
+    servers.find((each) => each.host === '_')
+  );
+}
+
+/** Returns the location for a request. Every server has a catch-all. */
+function locationFor(server: NginxServer | undefined, asked: RawHttpRequest): Location | undefined {
   const locations = server?.locations ?? [];
   const path = asked.path.split('?')[0] ?? '/';
   // If any location of a server is a regex, all are treated as regexes.
@@ -57,15 +60,17 @@ function upstreamRequest(asked: RawHttpRequest, path: string, client: string, id
 /** Decides whether to forward a request or respond directly. */
 function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, client, id } = asking;
-  const location = locationFor(configuration, asked);
+  const server = serverFor(configuration, hostOf(asked));
+  const location = locationFor(server, asked);
+  const rule = { host: server?.host.replace(/^_$/, '') ?? '', path: location?.path ?? '', share: 1 };
   const upstream = location?.upstream ?? '';
   if (port === HTTPS && !secure) return { status: 400, upstream };
   if (location?.needsTls && !secure) return { status: 308, location: `https://${headerOf(asked, 'host')}${asked.path}`, upstream };
   if (!location || upstream === '') return { status: 404, upstream };
   const addresses = configuration.upstreams[upstream] ?? [];
-  if (addresses.length === 0) return { status: 503, upstream };
+  if (addresses.length === 0) return { status: 503, upstream, rule };
   const passed = upstreamRequest(asked, rewritePath(location, asked.path), client, id, secure);
-  return { asked: passed, addresses, upstream, answerHeaders: { remove: ['Server'] } };
+  return { asked: passed, addresses, upstream, rule, answerHeaders: { remove: ['Server'] } };
 }
 
 /** A line of the log, in the controller's format `upstreaminfo`. */

@@ -11,20 +11,23 @@ import { ANY_HOST, covers } from './routes.ts';
 function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, random } = asking;
   if (!secure && configuration.ports.some((each) => each.port === port && each.secure)) return localResponse(400);
-  const rule = serverFor(configuration, port, hostOf(asked))?.rules.find((each) => matchesRule(each, asked));
-  if (!rule) return localResponse(404);
+  const server = serverFor(configuration, port, hostOf(asked));
+  const rule = server?.rules.find((each) => matchesRule(each, asked));
+  if (!server || !rule) return localResponse(404);
   if (rule.redirect) return redirectResponse(rule.redirect, rule, asking);
   const upstream = pickBackend(rule.backends, random.below(10_000) / 10_000);
   if (upstream === '') return localResponse(500);
   const addresses = configuration.upstreams[upstream] ?? [];
-  if (addresses.length === 0) return { status: 503, upstream };
+  const share = totalWeight(rule.backends.filter((each) => each.upstream === upstream)) / totalWeight(rule.backends);
+  const matched = { host: server.host, path: rule.path, share };
+  if (addresses.length === 0) return { status: 503, upstream, rule: matched };
   const { set = [], ...others } = rule.responseHeaders ?? {};
   // nginx sets these two headers itself, overriding the upstream's.
   const between = [
     { name: 'Server', value: 'nginx' },
     { name: 'Connection', value: isKeepAlive(asked) ? 'keep-alive' : 'close' },
   ];
-  return { asked: upstreamRequest(rule, asking), addresses, upstream, answerHeaders: { ...others, set: [...between, ...set] } };
+  return { asked: upstreamRequest(rule, asking), addresses, upstream, rule: matched, answerHeaders: { ...others, set: [...between, ...set] } };
 }
 
 const localResponse = (status: LocalStatus): Decision => ({ status, upstream: '' });
@@ -59,10 +62,11 @@ function matchesRule({ path, kind, method, headers, queryParams }: Rule, asked: 
 const matchesValue = ({ type, value }: ValueMatch, given: string): boolean =>
   type === 'RegularExpression' ? given !== '' && matchesPattern(value, given) : given === value;
 
+const totalWeight = (backends: readonly WeightedUpstream[]): number => backends.reduce((sum, { weight }) => sum + weight, 0);
+
 /** @param chance a random number in [0, 1) */
 function pickBackend(backends: readonly WeightedUpstream[], chance: number): string {
-  const total = backends.reduce((sum, { weight }) => sum + weight, 0);
-  let left = chance * total;
+  let left = chance * totalWeight(backends);
   for (const { upstream, weight } of backends) {
     left -= weight;
     if (left < 0) return upstream;

@@ -1,6 +1,7 @@
 // The part of a node's network stack that routes connections. It follows kube-proxy's rules if the cluster has kube-proxy, and otherwise
 // resolves Services itself. It starts watching the cluster at the node's first outgoing connection.
 import { LazyMap } from '../../../base/lazy-map.ts';
+import { podNetworkOf } from '../../../base/pod-network.ts';
 import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { NAMESPACES, NETWORK_POLICIES, NODES, PODS, SERVICES } from '../../api/resources.ts';
@@ -25,6 +26,10 @@ import type {
   NetDialResponse,
   RulesListing,
 } from '../../wire/network.ts';
+import { LEGACY_CLIENTS_OPTION } from '../../wire/network.ts';
+import { isExternalAlias } from '../../net/names.ts';
+import { withConnection } from './connection-log.ts';
+import type { LoggedConnection } from './connection-log.ts';
 import { KUBE_PROXY_OPTION } from '../../wire/proxy.ts';
 import type { ProxySuspend, ProxySync } from '../../wire/proxy.ts';
 import { clusterDnsOf, proxyNodeOf } from '../args.ts';
@@ -95,6 +100,10 @@ export interface RouteExplanation extends Explanation {
 interface OpenConnection {
   readonly request: NetDial;
   readonly cause: MessageId;
+  readonly atUs: number;
+  readonly sender: ActorId;
+  /** The message that carried it to the destination's machine. */
+  readonly connectId?: MessageId | undefined;
   readonly timer: TimerId;
   readonly route: Route | undefined;
   /** The DNS lookup in progress, and its result. */
@@ -135,6 +144,8 @@ export class NetworkAgent {
   /** The rules that kube-proxy has written. Undefined in a cluster without kube-proxy. */
   table: ServiceTable | undefined;
   readonly client: ApiClient<number>;
+  /** The last connections, for the page. Nothing in the simulator reads them. */
+  log: readonly LoggedConnection<Route>[] = [];
   private readonly open: LazyMap<number, OpenConnection>;
   /** Pending load balancer health checks, which ask which nodes have endpoints. */
   private checks: (HealthCheck & { readonly from: ActorId })[] = [];
@@ -153,6 +164,7 @@ export class NetworkAgent {
     const copy = new NetworkAgent(this.node, this.args, this.client.clone(), this.open.clone());
     copy.nextId = this.nextId;
     copy.table = this.table?.clone();
+    copy.log = this.log;
     copy.checks = [...this.checks];
     return copy;
   }
@@ -211,6 +223,12 @@ export class NetworkAgent {
     }
   }
 
+  /** Returns the cluster's nodes, or starts to fetch them and returns undefined. */
+  nodes(ctx: Context): readonly Node[] | undefined {
+    if (this.client.informers.size === 0) this.startInformers(ctx);
+    return this.client.allSynced ? this.source(ctx).nodes() : undefined;
+  }
+
   private startInformers(ctx: Context): void {
     if (this.client.informers.size > 0) return this.resumePending(ctx);
     ctx.send(API_SERVER, { type: 'api-connect' });
@@ -220,7 +238,8 @@ export class NetworkAgent {
   private dial(request: NetDial, ctx: Context): void {
     const id = this.nextId++;
     const timeout: DialTimeout = { type: 'net-timeout', id };
-    this.open.set(id, { request, cause: ctx.messageId, timer: ctx.after(request.dial.timeoutUs, timeout), route: undefined });
+    const timer = ctx.after(request.dial.timeoutUs, timeout);
+    this.open.set(id, { request, cause: ctx.messageId, atUs: ctx.nowUs, sender: ctx.from, timer, route: undefined });
     this.startInformers(ctx);
   }
 
@@ -241,7 +260,10 @@ export class NetworkAgent {
         if (health !== undefined) return this.end(id, 'answered', health, ctx);
         explain(dial, steps, ctx);
         const asked = withEndpointCount(dial.asked, steps);
-        this.connect(id, way, { protocol: dial.protocol === 'ICMP' ? 'ICMP' : 'TCP', asked, secure: dial.secure }, ctx);
+        const protocol = dial.protocol === 'ICMP' ? 'ICMP' : 'TCP';
+        const connectId = this.connect(id, way, { protocol, asked, secure: dial.secure }, ctx);
+        this.open.set(id, { ...open, route, connectId });
+        this.record({ ...open, route, connectId });
         return;
       }
       case 'named':
@@ -265,7 +287,14 @@ export class NetworkAgent {
         return;
       }
       case 'lost':
+        this.record({ ...open, route });
     }
+  }
+
+  private record({ cause: id, atUs, sender, request, route, connectId }: OpenConnection, outcome?: DialResult['outcome'], text = ''): void {
+    if (!route) return;
+    const result = outcome && { outcome, statusLine: /^HTTP\/\S+ (.*)/.exec(text)?.[1] ?? '' };
+    this.log = withConnection(this.log, { id, atUs, sender, request, route, connectId, ...result });
   }
 
   private connect(
@@ -273,7 +302,7 @@ export class NetworkAgent {
     { node, address, port, client }: Extract<RouteOutcome, { readonly to: 'process' }>,
     what: Pick<NetConnect, 'protocol' | 'asked' | 'secure' | 'question'>,
     ctx: Context,
-  ): void {
+  ): MessageId | undefined {
     const isTyped = this.open.get(id)?.request.isTyped ?? false;
     const pod = this.source(ctx).end(address).name;
     const [target] = this.client.informer('pods').byIndex('address', address) as readonly Pod[];
@@ -290,7 +319,7 @@ export class NetworkAgent {
       ...(isServicePort && { isServicePort }),
     };
     const process = this.isKubelet(node, address, port) && ctx.exists(kubeletId(node)) ? kubeletId(node) : runtimeId(node);
-    if (ctx.exists(process)) ctx.send(process, message, RESOLVE_US);
+    return ctx.exists(process) ? ctx.send(process, message, RESOLVE_US) : undefined;
   }
 
   private isKubelet(node: string, address: string, port: number): boolean {
@@ -350,7 +379,8 @@ export class NetworkAgent {
     const open = this.open.get(id);
     if (!open) return;
     ctx.cause = open.cause;
-    const next = afterAnswer(lookup, answer);
+    const isHidden = this.hasLegacyClients && isExternalAlias(answer);
+    const next = afterAnswer(lookup, isHidden ? { ...answer, rcode: 'NXDOMAIN' } : answer);
     if ('names' in next) return this.queryDns(id, next, ctx);
     ctx.cancel(open.timer);
     const timeout: DialTimeout = { type: 'net-timeout', id };
@@ -394,7 +424,8 @@ export class NetworkAgent {
     } = open;
     if (outcome === 'timeout') ctx.cause = open.cause;
     if (route) explain(dial, route.steps, ctx);
-    const { name = dial.host, addresses = NO_ADDRESSES, missing = '', way } = route ?? {};
+    this.record(open, outcome, text);
+    const { name = dial.host, addresses = NO_ADDRESSES, missing = '', way, aliases } = route ?? {};
     const response: NetDialResponse = {
       type: 'net-dial-response',
       requestId,
@@ -405,8 +436,13 @@ export class NetworkAgent {
       missing,
       secure: secure || way?.to === 'apiserver',
       ...(rcode && { rcode }),
+      ...(aliases && { aliases }),
     };
     ctx.sendApart(outside ?? runtimeId(this.node), response, afterUs);
+  }
+
+  private get hasLegacyClients(): boolean {
+    return this.args.options[LEGACY_CLIENTS_OPTION] === 'true';
   }
 
   private nodeProxy(table: ServiceTable, ctx: Context): NodeProxy {
@@ -426,6 +462,8 @@ export class NetworkAgent {
     return {
       node: this.node,
       dns: this.dns,
+      podNetwork: podNetworkOf(this.args.options),
+      hasLegacyClients: this.hasLegacyClients,
       proxy: this.table && this.nodeProxy(this.table, ctx),
       service: (namespace, name) => client.informer('services').get(`${namespace}/${name}`) as Service | undefined,
       slices: slicesFrom(client),

@@ -72,6 +72,7 @@ function buildRequest(
 
 const CURL_VALUES = [
   'output',
+  'dump-header',
   'header',
   'request',
   'data',
@@ -121,7 +122,7 @@ function formatWriteOut(format: string, { exitCode, problem, status, bytes, took
 }
 
 function curl(words: readonly string[], process: ClientProcess): number | undefined {
-  const args = readArgs(words, 'oHXdmuwAbFE', CURL_VALUES);
+  const args = readArgs(words, 'oDHXdmuwAbFE', CURL_VALUES);
   const quiet = args.has('s', 'silent') && !args.has('S', 'show-error');
   const beganUs = process.nowUs;
   const end = (exitCode: number, problem: string, { status = 0, body = '' }: Partial<HttpResponse> = {}): number => {
@@ -135,18 +136,21 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const body = args.value('d', 'data', 'data-raw', 'data-binary');
   const method = args.value('X', 'request') ?? (args.has('I', 'head') ? 'HEAD' : body === undefined ? 'GET' : 'POST');
   const seconds = Number(args.value('m', 'max-time', 'connect-timeout') ?? 0);
+  const asked = buildRequest(method, url, args.value('A', 'user-agent') ?? 'curl/8.14.1', args.all('H', 'header'), body);
   const dialled = reach(process, {
     host: resolveOverride(url, args.all('resolve')) ?? url.host,
     protocol: 'TCP',
     port: url.port,
     secure: url.secure,
-    asked: buildRequest(method, url, args.value('A', 'user-agent') ?? 'curl/8.14.1', args.all('H', 'header'), body),
+    asked,
     timeoutUs: seconds * 1_000_000 || SYN_TIMEOUT_US,
   });
   const tookMs = Math.round((process.nowUs - beganUs) / 1000);
   if (!dialled) return 0;
   const { outcome } = dialled;
   const why = limitationNote(dialled);
+  const isVerbose = args.has('v', 'verbose') && printsHeaders(process);
+  if (isVerbose && outcome !== 'unresolved') process.emit(`*   Trying ${dialled.addresses[0]}:${url.port}...\n`, 'err');
   if (outcome === 'unresolved') return end(6, `Could not resolve host: ${url.host}${why}`);
   if (outcome === 'timeout' && seconds > 0) return end(28, `Connection timed out after ${tookMs} milliseconds`);
   if (outcome !== 'answered')
@@ -159,6 +163,9 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
     return end(35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long');
   if (dialled.text === '') return end(52, 'Empty reply from server');
   const answer = parseResponse(dialled.text);
+  if (isVerbose) process.emit(formatExchange(url, dialled, asked, answer), 'err');
+  const headerPath = args.value('D', 'dump-header');
+  if (headerPath !== undefined && printsHeaders(process)) writeOutput(process, headerPath, answer.head);
   if (args.has('f', 'fail') && answer.status >= 400) return end(22, `The requested URL returned error: ${answer.status}`, answer);
   writeOutput(
     process,
@@ -166,6 +173,21 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
     `${args.has('I', 'head') || args.has('i', 'include') ? answer.head : ''}${answer.body}`,
   );
   return end(0, '', answer);
+}
+
+const printsHeaders = ({ machine }: ClientProcess): boolean => machine.hasLegacyClients !== true;
+
+const headLines = (head: string): readonly string[] => head.split('\r\n').filter((line) => line !== '');
+
+/** Formats the connection and both heads as `curl -v` does. */
+function formatExchange({ host, port }: Url, { addresses }: DialResult, asked: RawHttpRequest, { head }: HttpResponse): string {
+  const sent = [`${asked.method} ${asked.path} ${asked.version}`, ...asked.headers.map(([name, value]) => `${name}: ${value}`), ''];
+  return [
+    `* Connected to ${host} (${addresses[0]}) port ${port}\n* using HTTP/1.x\n`,
+    ...sent.map((line) => `> ${line}\n`),
+    '* Request completely sent off\n',
+    ...[...headLines(head), ''].map((line) => `< ${line}\n`),
+  ].join('');
 }
 
 /** The path `-` means stdout. */
@@ -207,6 +229,8 @@ function wget(words: readonly string[], process: ClientProcess): number | undefi
   if (url.secure && !dialled.secure) return complain('error getting response: Connection reset by peer');
   if (url.secure) say('wget: note: TLS certificate validation not implemented');
   const { head, body, status } = parseResponse(dialled.text);
+  if (args.has('S', 'server-response') && printsHeaders(process))
+    for (const line of headLines(head).slice(0, status >= 400 ? 1 : undefined)) process.emit(`  ${line}\n`, 'err');
   if (status >= 400) return complain(`server returned error: ${head.split('\r\n')[0] ?? ''}`);
   if (args.has('', 'spider')) return 0;
   const path = args.value('O', 'output-document') ?? (url.path.split('?')[0]?.split('/').at(-1) || 'index.html');

@@ -45,10 +45,10 @@ export function externalDnsAnswer(server: string, name: string, { way, missing }
 }
 
 /** Returns the resolved name, or the lookup advanced to its next candidate name. */
-export function afterAnswer(lookup: Lookup, { rcode, name, addresses, missing }: NameAnswer): Lookup | DnsResult {
+export function afterAnswer(lookup: Lookup, { rcode, name, addresses, missing, aliases }: NameAnswer): Lookup | DnsResult {
   const { servers, names, steps, way } = lookup;
   const [server = ''] = servers;
-  if (rcode === 'NOERROR') return { name, addresses, server, steps: [...steps, ...way] };
+  if (rcode === 'NOERROR') return { name, addresses, aliases, server, steps: [...steps, ...way] };
   const [asked = '', ...left] = names;
   const absent: Step = { code: rcode === 'NXDOMAIN' ? 'nameAbsent' : 'nameFailed', params: { server, name: asked, rcode } };
   // A temporary failure takes precedence over NXDOMAIN.

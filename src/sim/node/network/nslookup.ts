@@ -26,7 +26,8 @@ const queryAddress = (process: ClientProcess, address: string, server: string | 
 export function nslookup(words: readonly string[], process: ClientProcess): number | undefined {
   const [host = '', given] = words.filter((word) => !word.startsWith('-'));
   const server = given === undefined || isAddress(given) ? given : queryName(process, given, undefined)?.addresses[0];
-  if (OLD_BUSYBOX.test(process.image)) return legacyNslookup(host, server, process);
+  const isCname = words.some((word) => /^-(?:t|ty|type|q|query|querytype)=cname$/i.test(word));
+  if (!isCname && OLD_BUSYBOX.test(process.image)) return legacyNslookup(host, server, process);
   const isBusybox = BUSYBOX.test(process.image);
   const names = isAddress(host) ? [`${reverseName(host)}.`] : isBusybox ? questionsFor(host, process) : [host];
   const answers: DialResult[] = [];
@@ -42,10 +43,14 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   const answering = answers[0]?.text;
   process.emit(`Server:\t\t${answering}\nAddress:\t${answering}${isBusybox ? ':' : '#'}53\n\n`);
   const why = isBusybox && answers[0]?.missing ? FQDN_HINT : limitationNote(answers[0] as DialResult);
-  const texts = answers.map((answer, i) => formatLookup(answer, (names[i] ?? '').replace(/\.$/, ''), isAddress(host), why));
+  const texts = answers.map((answer, i) => {
+    const asked = (names[i] ?? '').replace(/\.$/, '');
+    if (!isCname || answer.outcome !== 'answered') return formatLookup(answer, asked, isAddress(host), why, isBusybox);
+    return `${aliasLines(answer, isBusybox)[0] ?? `*** Can't find ${asked}: No answer\n`}\n`;
+  });
   process.emit(texts.join(''));
   // It also queries AAAA records, and prints a blank line for an empty answer.
-  if (isBusybox && !isAddress(host)) process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
+  if (isBusybox && !isCname && !isAddress(host)) process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
   return answers.every(({ outcome }) => outcome === 'answered') ? 0 : FAILED;
 }
 
@@ -58,15 +63,16 @@ function questionsFor(host: string, process: ClientProcess): readonly string[] {
   return host.includes('.') || searches.length === 0 ? [`${host.replace(/\.$/, '')}.`] : searches.map((domain) => `${host}.${domain}.`);
 }
 
-function formatLookup(
-  { outcome, name, addresses, rcode = 'NXDOMAIN' }: DialResult,
-  asked: string,
-  isReverse: boolean,
-  why: string,
-): string {
+/** BIND prints the canonical name with its trailing dot. */
+function aliasLines({ name, aliases = [] }: DialResult, isBusybox: boolean): readonly string[] {
+  return aliases.map((alias, i) => `${alias}\tcanonical name = ${aliases[i + 1] ?? name}${isBusybox ? '' : '.'}\n`);
+}
+
+function formatLookup(answer: DialResult, asked: string, isReverse: boolean, why: string, isBusybox: boolean): string {
+  const { outcome, name, addresses, rcode = 'NXDOMAIN' } = answer;
   if (outcome !== 'answered') return `** server can't find ${asked}: ${rcode}${why}\n\n`;
   if (isReverse) return `${asked}\tname = ${name}\n\n`;
-  return `${addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('')}\n`;
+  return `${[...aliasLines(answer, isBusybox), ...addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`)].join('')}\n`;
 }
 
 const resolverOf = (process: ClientProcess): Resolver => readResolver(process.files.contentOf('/etc/resolv.conf', process.nowUs) ?? '');
@@ -88,7 +94,7 @@ function legacyNslookup(host: string, given: string | undefined, process: Client
   process.emit('\n');
   const dialled = isAddress(host) ? { outcome: 'answered', addresses: [host], missing: '' } : queryName(process, host, given);
   if (!dialled) return 0;
-  if (dialled.outcome === 'answered') {
+  if (dialled.outcome === 'answered' && dialled.addresses.length > 0) {
     print('Name:', host, dialled.addresses);
     return 0;
   }

@@ -25,37 +25,47 @@ export interface ConnectionTarget {
   readonly protocol: 'TCP' | 'UDP' | 'ICMP';
 }
 
-/** Returns the policies that select either end and do not allow the connection. Empty means allowed. */
-export function deniedBy(
+/** The policies that select one end of a connection, and those of them that allow it. */
+export interface PolicySide {
+  readonly selecting: readonly string[];
+  readonly allowing: readonly string[];
+}
+export interface PolicyVerdict {
+  readonly egress: PolicySide;
+  readonly ingress: PolicySide;
+}
+
+export function evaluatePolicies(
   policies: readonly NetworkPolicy[],
   from: ConnectionEnd,
   to: ConnectionEnd,
   target: ConnectionTarget,
-): readonly string[] {
-  const egress = denyingPolicies(policies, from, 'Egress', ({ spec }) =>
-    (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target)),
-  );
-  return egress.length > 0
-    ? egress
-    : denyingPolicies(policies, to, 'Ingress', ({ spec }) =>
-        (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)),
-      );
+): PolicyVerdict {
+  return {
+    egress: evaluateSide(policies, from, 'Egress', ({ spec }) => (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target))),
+    ingress: evaluateSide(policies, to, 'Ingress', ({ spec }) =>
+      (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)),
+    ),
+  };
 }
 
 /** A pod that no policy selects is not isolated. One allowing policy is enough. */
-function denyingPolicies(
+export const denies = ({ selecting, allowing }: PolicySide): boolean => selecting.length > 0 && allowing.length === 0;
+
+function evaluateSide(
   policies: readonly NetworkPolicy[],
   end: ConnectionEnd,
   type: 'Ingress' | 'Egress',
   allowed: (policy: NetworkPolicy) => boolean,
-): readonly string[] {
-  const holding = policies.filter(
+): PolicySide {
+  const selecting = policies.filter(
     ({ metadata, spec }) =>
       metadata.namespace === end.namespace &&
       (spec?.policyTypes ?? ['Ingress']).includes(type) &&
       matchesLabelSelector(spec?.podSelector ?? {}, end.labels),
   );
-  return holding.some(allowed) ? [] : holding.map(({ metadata }) => metadata.name ?? '');
+  const nameOf = ({ metadata }: NetworkPolicy): string => metadata.name ?? '';
+  return { selecting: selecting.map(nameOf), allowing: selecting.filter(allowed).map(nameOf) };
 }
 
 function allows(

@@ -1,12 +1,15 @@
 // Routes a connection to its destination (models the rules of kube-proxy and the routes between nodes).
+import type { PodNetwork } from '../../../base/pod-network.ts';
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
 import { containsAddress, parseAddress } from '../../net/addresses.ts';
 import { joinHostPort, usableEndpoints } from '../../net/endpoints.ts';
 import type { TrafficOrigin, Target } from '../../net/endpoints.ts';
 import type { Dial } from '../../wire/network.ts';
-import { lookUp } from '../../net/names.ts';
+import { isExternalAlias, lookUp, serviceOfName } from '../../net/names.ts';
 import type { ResolvedName, NameSource } from '../../net/names.ts';
-import { deniedBy } from './policies.ts';
+import type { RouteFacts } from './connection-log.ts';
+import { POD_NETWORK_STYLES, podBlockOf } from './pod-networks.ts';
+import { denies, evaluatePolicies } from './policies.ts';
 import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
 import type { BalanceContext, ServiceTable } from './service-table.ts';
 import { LOOPBACK } from './reach.ts';
@@ -26,6 +29,10 @@ export interface NetworkSource extends NameSource {
   readonly dns: string;
   /** If present, Services are routed by its rules, which may be stale, instead of by the current objects. */
   readonly proxy?: NodeProxy | undefined;
+  /** Defaults to `bridge`. */
+  readonly podNetwork?: PodNetwork;
+  /** See LEGACY_CLIENTS_OPTION. */
+  readonly hasLegacyClients?: boolean;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
@@ -58,6 +65,9 @@ export interface Route {
   readonly addresses: readonly string[];
   readonly missing: string;
   readonly steps: readonly Step[];
+  /** The CNAME records that led to `name`, starting with the name that was asked for. */
+  readonly aliases?: readonly string[] | undefined;
+  readonly facts?: RouteFacts;
 }
 const PRIVATE = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
@@ -73,7 +83,7 @@ export interface Destination extends Pick<Dial, 'host' | 'port'> {
   readonly protocol: Dial['protocol'] | 'UDP';
 }
 /** A DNS server's answer, and the steps that led to it. */
-export interface DnsResult extends Pick<Route, 'name' | 'addresses' | 'steps'> {
+export interface DnsResult extends Pick<Route, 'name' | 'addresses' | 'steps' | 'aliases'> {
   readonly server: string;
 }
 
@@ -84,7 +94,7 @@ export function routeOf(aim: Destination, from: Origin, source: NetworkSource, p
 
 const HTTP = 80;
 
-function resolveSite(host: string): Pick<ResolvedName, 'name' | 'addresses'> | undefined {
+function resolveSite(host: string): Pick<ResolvedName, 'name' | 'addresses' | 'aliases'> | undefined {
   const site = siteNamed(host);
   return site && { name: site.name, addresses: [site.address] };
 }
@@ -98,6 +108,8 @@ class RouteFinder {
   private readonly known: DnsResult | undefined;
   /** The client as the server and the policies see it. */
   private from: ConnectionEnd;
+  private facts: RouteFacts;
+  private aliases: Route['aliases'];
 
   constructor(source: NetworkSource, pick: (count: number) => number, origin: Origin, known: DnsResult | undefined) {
     this.steps = [...(known?.steps ?? [])];
@@ -105,28 +117,43 @@ class RouteFinder {
     this.source = source;
     this.services = source.proxy?.table ?? source;
     this.pick = pick;
+    this.facts = { rules: source.proxy?.table.rules };
     this.origin = origin;
     this.from = source.end(origin.address, `${origin.namespace}/${origin.pod}`);
   }
 
   find({ host, port, protocol }: Destination): Route {
-    const found = this.known ?? lookUp(host, this.origin.namespace, this.source) ?? resolveSite(host);
+    const found = this.known ?? this.lookUp(host) ?? resolveSite(host);
     if (!this.known && found?.name !== host && this.isDenied({ ...this.source.end(this.source.dns), ...DNS_POD }, 53, 'UDP'))
       return this.finishRoute({ to: 'unresolved' }, host, []);
     if (!found) {
       this.addStep('nameUnknown', { host });
       return this.finishRoute({ to: 'unresolved' }, host, [], externalHostHint(host));
     }
-    const { name, addresses } = found;
+    const { name, addresses, aliases } = found;
+    this.aliases = aliases;
+    this.note({ resolved: { addresses, service: serviceOfName(name, this.source) } });
     if (name !== host) this.addStep('nameFound', { host, name, address: addresses.join(', ') });
     if (protocol === 'DNS') return this.finishRoute({ to: 'named' }, name, addresses);
-    const address = this.pickOne(addresses) ?? '';
+    const address = this.pickOne(addresses);
+    if (address === undefined) return this.finishRoute({ to: 'unresolved' }, name, [], externalHostHint(name));
+    return this.routeResolved(name, address, { port, protocol });
+  }
+
+  private lookUp(host: string): ResolvedName | undefined {
+    const found = lookUp(host, this.origin.namespace, this.source);
+    return found && this.source.hasLegacyClients && isExternalAlias(found) ? undefined : found;
+  }
+
+  private routeResolved(name: string, address: string, { port, protocol }: ConnectionTarget): Route {
     const end = protocol === 'ICMP' ? this.routePing(address) : this.routeToAddress(address, port, protocol);
     if (typeof end === 'string') return this.finishRoute({ to: end }, name, [address]);
     const node = end.node || this.nodeWith(end.address);
     const isSite = node === '' && siteAt(end.address) !== undefined;
+    const server = this.source.end(end.address);
+    this.note({ server: { end: server, port: end.port, node, source: this.from.address } });
     if (node === '' && !isSite) return this.routeExternal(end.address, name, address);
-    if (this.isDenied(this.source.end(end.address), end.port, protocol)) return this.finishRoute({ to: 'lost' }, name, [address]);
+    if (this.isDenied(server, end.port, protocol)) return this.finishRoute({ to: 'lost' }, name, [address]);
     if (isSite)
       return end.port === HTTP || protocol === 'ICMP'
         ? this.finishRoute({ to: 'site' }, name, [address])
@@ -151,8 +178,12 @@ class RouteFinder {
     this.steps.push({ code, params });
   }
 
+  private note(facts: RouteFacts): void {
+    this.facts = { ...this.facts, ...facts };
+  }
+
   private finishRoute(way: RouteOutcome, name: string, addresses: readonly string[], missing = ''): Route {
-    return { way, name, addresses, missing, steps: this.steps };
+    return { way, name, addresses, missing, steps: this.steps, aliases: this.aliases, facts: this.facts };
   }
 
   private pickOne<T>(all: readonly T[]): T | undefined {
@@ -160,7 +191,10 @@ class RouteFinder {
   }
 
   private isDenied(to: ConnectionEnd, port: number, protocol: ConnectionTarget['protocol']): boolean {
-    const policies = deniedBy(this.source.policies(), this.from, to, { port, protocol });
+    const policy = evaluatePolicies(this.source.policies(), this.from, to, { port, protocol });
+    this.note({ policy });
+    if (!POD_NETWORK_STYLES[this.source.podNetwork ?? 'bridge'].enforcesPolicy) return false;
+    const policies = [policy.egress, policy.ingress].find(denies)?.selecting ?? [];
     if (policies.length > 0)
       this.addStep(protocol === 'UDP' ? 'nameDenied' : 'routeDenied', { policy: policies.join(', '), address: `${to.address}:${port}` });
     return policies.length > 0;
@@ -205,8 +239,10 @@ class RouteFinder {
 
   /** Returns the node that has this address or whose pod CIDR contains it, or '' if there is none. */
   private nodeWith(address: string): string {
-    const node =
-      this.nodeAt(address) ?? this.source.nodes().find(({ spec }) => spec?.podCIDR !== undefined && containsAddress(spec.podCIDR, address));
+    const { podNetwork = 'bridge' } = this.source;
+    const hasAddress = ({ spec }: Node): boolean =>
+      spec?.podCIDR !== undefined && containsAddress(podBlockOf(podNetwork, spec.podCIDR), address);
+    const node = this.nodeAt(address) ?? this.source.nodes().find(hasAddress);
     return node?.metadata.name ?? '';
   }
 
@@ -257,15 +293,21 @@ class RouteFinder {
       metadata: { namespace = '', name: serviceName = '' },
       spec,
     } = service;
-    const { cluster, local, exists } = usableEndpoints(this.services.slices(namespace, serviceName), port, topologyOf(this.source));
+    const slices = this.services.slices(namespace, serviceName);
+    const { cluster, local, exists } = usableEndpoints(slices, port, topologyOf(this.source));
     const targets = this.origin.isOutside
       ? this.fromOutside(service, cluster, local)
       : spec?.internalTrafficPolicy === 'Local' && isClusterIp
         ? local
         : cluster;
-    if (this.source.proxy && targets.length > 0) return this.balance(this.source.proxy, service, port, targets);
+    if (this.source.proxy && targets.length > 0) {
+      const target = this.balance(this.source.proxy, service, port, targets);
+      this.note({ match: { service, slices, port, targets, chosen: target === 'refused' ? undefined : target } });
+      return target;
+    }
     const chosen =
       spec?.sessionAffinity === 'ClientIP' ? targets[parseAddress(this.origin.address) % targets.length] : this.pickOne(targets);
+    this.note({ match: { service, slices, port, targets, chosen } });
     this.addStep(chosen ? 'endpointChosen' : exists ? 'endpointElsewhere' : 'endpointMissing', {
       service: serviceName,
       port: port.port,

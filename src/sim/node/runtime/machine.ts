@@ -1,5 +1,6 @@
 // The machine as programs on it see it.
 import type { MachineView } from '../shell/process.ts';
+import { LEGACY_CLIENTS_OPTION } from '../../wire/network.ts';
 import { DISK_BYTES } from '../args.ts';
 import { usedDisk } from './disk.ts';
 import { usedMemory } from './memory.ts';
@@ -15,5 +16,6 @@ export function machineAt(state: RuntimeState, unixUs: number): MachineView {
     diskUsedBytes: usedDisk(state, unixUs),
     bootUnixUs: state.bootUnixUs,
     processes: [],
+    hasLegacyClients: state.args.options[LEGACY_CLIENTS_OPTION] === 'true',
   };
 }

@@ -9,7 +9,7 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
 import { withHeaders, writeLocalResponse } from '../../net/proxy-program.ts';
-import type { LocalResponse, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
+import type { LocalResponse, UpstreamResult, ProxyExplanation, ProxyProgram } from '../../net/proxy-program.ts';
 import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
 import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
@@ -69,6 +69,8 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   if (!configuration) return reply(from, 'refused', '', ctx);
   if (!asked) return reply(from, 'answered', '', ctx);
   const decision = programFor(state, configuration).decide(configuration, { asked, client, port, secure, id: from.id, random: ctx.random });
+  const explanation: ProxyExplanation = { about: 'proxy', kind: configuration.kind, decision };
+  ctx.explain(explanation);
   if ('status' in decision)
     return finish(
       state,
@@ -133,6 +135,7 @@ function tryUpstream(state: RuntimeState, proxied: ProxiedRequest, ctx: Context)
     namespace: sandbox?.namespace ?? '',
     client: sandbox?.ip ?? '',
     isTyped: proxied.connect.isTyped,
+    proxiedFor: proxied.cause,
   };
   ctx.send(cniId(state.nodeName), message, WORK_US);
 }

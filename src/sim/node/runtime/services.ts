@@ -104,8 +104,11 @@ export function executeServiceRequest(state: RuntimeState, requestId: number, or
       const record = state.containers.get(order.containerId);
       return reply(requestId, record ? filteredLog(state, record, order.options, ctx).text : '', ctx);
     }
+    case 'netlink':
     case 'netfilter': {
-      const dial = { host: order.to, protocol: 'TCP', port: 0, asked: undefined, order, timeoutUs: Infinity } as const;
+      const sandboxId = state.containers.get(state.dials.get(requestId)?.containerId ?? '')?.container.sandboxId;
+      const command = order.to === 'netlink' ? { ...order, sandboxId } : order;
+      const dial = { host: order.to, protocol: 'TCP', port: 0, asked: undefined, order: command, timeoutUs: Infinity } as const;
       return void ctx.send(cniId(state.nodeName), {
         type: 'net-dial',
         requestId,

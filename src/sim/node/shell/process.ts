@@ -71,6 +71,8 @@ export interface MachineView {
   readonly diskUsedBytes: number;
   readonly bootUnixUs: number;
   readonly processes: readonly ProcessEntry[];
+  /** See LEGACY_CLIENTS_OPTION. */
+  readonly hasLegacyClients?: boolean;
   /** Its services; absent in containers. */
   readonly node?: ServicesView;
 }

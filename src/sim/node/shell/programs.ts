@@ -3,6 +3,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { piTo } from '../../../shell/programs/pi.ts';
 import { runPython } from '../../../shell/programs/python.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
+import { ip } from '../network/netlink.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from './files.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';
@@ -70,6 +71,7 @@ export function runProgram(
     case 'nginx':
       return nginx(args, process);
     case 'ip':
+      if (isInstalled && process.machine.hasLegacyClients !== true) return ip(args, process);
       return isInstalled && args[0]?.startsWith('a') === true
         ? addresses(process)
         : runUnknownProgram(name, args, process, isWatched, isInstalled);
@@ -127,7 +129,7 @@ function nginx(args: readonly string[], process: ProgramProcess): number {
   return 0;
 }
 
-/** `ip addr`, as busybox prints it. */
+/** `ip addr` in sessions of format 1. */
 function addresses(process: ProgramProcess): number {
   const lines = process.files.contentOf('/etc/hosts', process.nowUs)?.split('\n') ?? [];
   const [address = '127.0.0.1'] = lines.find((line) => line.split(/\s+/).includes(process.hostname))?.split(/\s+/) ?? [];

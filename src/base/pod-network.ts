@@ -1,0 +1,12 @@
+// The styles of pod network that a cluster can be created with.
+
+/** `bridge` is the default: a bridge on each node and plain routes between nodes. */
+export const POD_NETWORKS = ['bridge', 'flannel', 'calico', 'weave'] as const;
+export type PodNetwork = (typeof POD_NETWORKS)[number];
+
+/** The name of the cluster option, and of the URL parameter. */
+export const POD_NETWORK_OPTION = 'network.plugin';
+
+export function podNetworkOf(options: Readonly<Record<string, string>>): PodNetwork {
+  return POD_NETWORKS.find((each) => each === options[POD_NETWORK_OPTION]) ?? 'bridge';
+}

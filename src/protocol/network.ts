@@ -1,0 +1,167 @@
+// The Network view: recent requests, and the hops of one of them.
+import type { PodNetwork } from '../base/pod-network.ts';
+import type { ProxyMode } from '../sim/wire/proxy.ts';
+
+/** `request` is the id of a listed request. By default it is the newest that a user sent, or else the newest of all. */
+export interface NetworkQuery {
+  readonly type: 'network';
+  readonly request?: number | undefined;
+}
+
+/** A place in the drawing. `pod` is `namespace/name`. */
+export type Station =
+  | { readonly kind: 'outside' | 'balancer' | 'wire' | 'internet' | 'apiserver' }
+  | { readonly kind: 'bridge' | 'rules' | 'uplink'; readonly node: string }
+  | { readonly kind: 'pod' | 'policy'; readonly node: string; readonly pod: string };
+
+export type HopCode =
+  | 'dns'
+  | 'dnsHeadless'
+  | 'dnsAlias'
+  | 'dnsUnknown'
+  | 'dnsAliasUnknown'
+  | 'dnsBlocked'
+  | 'dnsSilent'
+  | 'leavePod'
+  | 'leavePodRouted'
+  | 'leaveHost'
+  | 'balancer'
+  | 'balancerLocal'
+  | 'balancerMissing'
+  | 'enterNode'
+  | 'ruleRandom'
+  | 'ruleOnly'
+  | 'ruleRoundRobin'
+  | 'ruleLeastConnections'
+  | 'ruleAffinity'
+  | 'noEndpoints'
+  | 'noLocalEndpoints'
+  | 'noRule'
+  | 'noServicePort'
+  | 'noPing'
+  | 'sourceDenied'
+  | 'proxyStopped'
+  | 'dnat'
+  | 'dnatSnat'
+  | 'dnatLocal'
+  | 'userspace'
+  | 'sameNode'
+  | 'route'
+  | 'tunnel'
+  | 'toNode'
+  | 'noRoute'
+  | 'nodeDown'
+  | 'podGone'
+  | 'internet'
+  | 'noInternet'
+  | 'apiserver'
+  | 'policyNone'
+  | 'policyAllowed'
+  | 'policyIgnored'
+  | 'ingressDenied'
+  | 'egressDenied'
+  | 'port'
+  | 'targetPort'
+  | 'namedPort'
+  | 'ping'
+  | 'portClosed'
+  | 'noAnswer'
+  | 'proxyRule'
+  | 'proxyWeighted'
+  | 'proxyNoRule'
+  | 'proxyNoEndpoints'
+  | 'proxyAnswered'
+  | 'proxyForward'
+  | 'reply'
+  | 'replyTranslated'
+  | 'replyProxied';
+
+/** The source and destination of a packet. */
+export interface PacketHeader {
+  readonly source: string;
+  readonly destination: string;
+}
+
+export interface PacketHop {
+  readonly code: HopCode;
+  readonly params: Readonly<Record<string, string | number>>;
+  /** The stations that the packet passes during this hop. The last is where the hop happens. */
+  readonly stations: readonly Station[];
+  readonly before: PacketHeader;
+  readonly after: PacketHeader;
+  /** The packet went no further. */
+  readonly failed: boolean;
+  /** Lines of the rules or routes that applied, and the command that prints them, if there is one. */
+  readonly evidence?: { readonly command: string; readonly lines: readonly string[] };
+}
+
+/** A pod, or a bare address, that a request involved or could have reached. */
+export interface PathPod {
+  /** `namespace/name`, or the address if no pod is known to have it. */
+  readonly key: string;
+  readonly name: string;
+  readonly node: string;
+  readonly address: string;
+  readonly role: 'client' | 'server' | 'candidate' | 'dns';
+  /** Its part of the Service's connections, from 0 to 1. */
+  readonly share?: number;
+}
+
+export interface RequestSummary {
+  readonly id: number;
+  readonly atUs: number;
+  /** A pod's name; '' for a client outside the cluster. */
+  readonly from: string;
+  readonly to: string;
+  readonly result: 'answered' | 'failed' | 'pending';
+  /** Sent by a container's own program, not by a user. */
+  readonly isBackground: boolean;
+}
+
+export interface RequestPath extends RequestSummary {
+  readonly hops: readonly PacketHop[];
+  readonly pods: readonly PathPod[];
+}
+
+export interface NetworkNode {
+  readonly name: string;
+  readonly address: string;
+  /** The block of its pods' addresses. */
+  readonly podBlock: string;
+  /** The mode of the rules that are on the node. Undefined in a cluster without kube-proxy, and while the node is off. */
+  readonly mode: ProxyMode | undefined;
+}
+
+/** A running pod that can send a request. One without an HTTP client needs a debug container. */
+export interface RequestSender {
+  readonly namespace: string;
+  readonly name: string;
+  readonly hasClient: boolean;
+}
+
+/** An address worth trying. */
+export interface RequestTarget {
+  /** As written in a URL after `http://`. */
+  readonly address: string;
+  /** The Service's namespace if the address is a cluster name, which works only in pods. */
+  readonly namespace?: string;
+  /** The Host header for an Ingress or Gateway rule. */
+  readonly host?: string;
+  /** Such as `NodePort web`. */
+  readonly label: string;
+}
+
+export interface NetworkAnswer {
+  readonly type: 'network';
+  readonly podNetwork: PodNetwork;
+  /** The names of each node's bridge and tunnel device; '' if it has none. */
+  readonly devices: { readonly bridge: string; readonly tunnel: string };
+  readonly nodes: readonly NetworkNode[];
+  /** The text of kube-proxy's `config.conf`. Undefined in a cluster without kube-proxy. */
+  readonly proxyConfig: string | undefined;
+  readonly senders: readonly RequestSender[];
+  readonly targets: readonly RequestTarget[];
+  /** Newest first. */
+  readonly requests: readonly RequestSummary[];
+  readonly path: RequestPath | undefined;
+}

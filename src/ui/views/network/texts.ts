@@ -1,0 +1,14 @@
+// The view's English texts load with the view; the Chinese ones are part of that language's download.
+import i18next from 'i18next';
+import { useTranslation } from 'react-i18next';
+import en from '../../../i18n/en/network.ts';
+import type { PacketHop } from '../../../protocol/index.ts';
+
+i18next.addResourceBundle('en', 'network', en);
+
+/** Returns a function that gives a hop's short title or its explanation in the current language. */
+export function useHopText(): (hop: PacketHop, part: 'title' | 'text') => string {
+  const { t } = useTranslation('network');
+  // Each code has its own parameters, which the typed `t` cannot express for a union of codes.
+  return ({ code, params }, part) => t(`hop.${code}.${part}` as 'hop.dnsSilent.title', params);
+}

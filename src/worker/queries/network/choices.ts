@@ -1,0 +1,83 @@
+// The pods that can send a request, and the addresses that are worth sending one to.
+import { isBuiltInWorkload, isSystemNamespace, workloadOf } from '../../../base/workload.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import type { RequestSender, RequestTarget } from '../../../protocol/index.ts';
+import type { Ingress, Pod, Service } from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { isInstalled } from '../../../sim/node/images/userland.ts';
+import { addressOf } from './cluster.ts';
+import type { NetworkState } from './cluster.ts';
+
+const CHOICES_MAX = 200;
+const HTTP = 80;
+
+/** Pods that only run a shell come first, because they are there to be clients. */
+export function sendersOf(state: NetworkState): readonly RequestSender[] {
+  const imageOf = ({ spec }: Pod): string => spec?.containers[0]?.image ?? '';
+  const rank = (pod: Pod): number => (isBuiltInWorkload(workloadOf(pod)) ? 2 : Number(pulledImage(imageOf(pod)).kind !== 'shell'));
+  return state
+    .list<Pod>('pods')
+    .filter(({ status, metadata }) => status?.phase === 'Running' && !metadata.deletionTimestamp)
+    .map((pod) => ({ pod, rank: rank(pod) }))
+    .sort((a, b) => a.rank - b.rank)
+    .slice(0, CHOICES_MAX)
+    .map(({ pod }) => {
+      const { namespace = '', name = '' } = pod.metadata;
+      return { namespace, name, hasClient: isInstalled({ image: pulledImage(imageOf(pod)), name: imageOf(pod) }, 'wget') };
+    });
+}
+
+const withPort = (host: string, port: number): string => (port === HTTP ? host : `${host}:${port}`);
+
+export function targetsOf(state: NetworkState): readonly RequestTarget[] {
+  const services = state
+    .list<Service>('services/specs')
+    .filter(({ metadata: { namespace = '', name } }) => !isSystemNamespace(namespace) && `${namespace}/${name}` !== 'default/kubernetes');
+  const nodeAddress = addressOf(state.nodes[0]);
+  return [...ingressTargets(state), ...routeTargets(state), ...services.flatMap((each) => serviceTargets(each, nodeAddress))].slice(0, CHOICES_MAX);
+}
+
+function serviceTargets({ metadata: { namespace = '', name = '' }, spec = {}, status }: Service, nodeAddress: string): readonly RequestTarget[] {
+  const isHeadless = spec.clusterIP === 'None';
+  const kind = isHeadless ? 'Headless' : spec.type === 'ExternalName' ? spec.type : 'ClusterIP';
+  const balancer = status?.loadBalancer?.ingress?.[0]?.ip;
+  return (spec.ports?.length ? spec.ports : [{ port: HTTP }]).flatMap(({ port, targetPort, nodePort }) => [
+    { address: withPort(name, isHeadless && typeof targetPort === 'number' ? targetPort : port), namespace, label: `${kind} ${name}` },
+    ...(balancer ? [{ address: withPort(balancer, port), label: `LoadBalancer ${name}` }] : []),
+    ...(nodePort ? [{ address: `${nodeAddress}:${nodePort}`, label: `NodePort ${name}` }] : []),
+  ]);
+}
+
+function ruleTarget(address: string | undefined, host: string | undefined, path: string | undefined, label: string): readonly RequestTarget[] {
+  return address ? [{ address: `${address}${path ?? '/'}`, label, ...(host && { host: host.replace('*', 'www') }) }] : [];
+}
+
+function ingressTargets(state: NetworkState): readonly RequestTarget[] {
+  return state.list<Ingress>('ingress').flatMap(({ metadata, spec, status }) => {
+    const address = status?.loadBalancer?.ingress?.[0]?.ip;
+    return (spec?.rules ?? []).flatMap(({ host, http }) =>
+      (http?.paths ?? []).flatMap(({ path }) => ruleTarget(address, host, path, `Ingress ${metadata.name}`)),
+    );
+  });
+}
+
+interface Gateway extends ApiObject {
+  readonly status?: { readonly addresses?: readonly { readonly value?: string }[] };
+}
+interface HttpRoute extends ApiObject {
+  readonly spec?: {
+    readonly parentRefs?: readonly { readonly name?: string }[];
+    readonly hostnames?: readonly string[];
+    readonly rules?: readonly { readonly matches?: readonly { readonly path?: { readonly value?: string } }[] }[];
+  };
+}
+
+function routeTargets(state: NetworkState): readonly RequestTarget[] {
+  const gateways = state.list<Gateway>('gateway.networking.k8s.io/gateways');
+  return state.list<HttpRoute>('gateway.networking.k8s.io/httproutes').flatMap(({ metadata, spec }) => {
+    const address = gateways.find((each) => each.metadata.name === spec?.parentRefs?.[0]?.name)?.status?.addresses?.[0]?.value;
+    return (spec?.rules ?? []).flatMap(({ matches }) =>
+      ruleTarget(address, spec?.hostnames?.[0], matches?.[0]?.path?.value, `HTTPRoute ${metadata.name}`),
+    );
+  });
+}
