@@ -65,5 +65,9 @@ export function configFromAddress(): WorldConfig | undefined {
 
 /** Whether a saved cluster has the wanted number of nodes, etcd members and pod network. */
 export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
-  return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted) && podNetworkOf(kept.options) === podNetworkOf(wanted.options);
+  return (
+    kept.nodes.length === wanted.nodes.length &&
+    etcdMembersOf(kept) === etcdMembersOf(wanted) &&
+    podNetworkOf(kept.options) === podNetworkOf(wanted.options)
+  );
 }

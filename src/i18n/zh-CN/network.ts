@@ -1,1 +1,211 @@
-export default {"request": "请求", "hops": "各跳", "detail": "选中的一跳", "recent": "最近的请求", "before": "之前", "after": "之后", "off": "已关机", "gone": "已消失：{{name}}", "morePods": "另有 {{count}} 个", "moreNodes": "未显示的节点：{{count}}", "empty": {"title": "跟踪一个请求", "text": "从 Pod 或集群外部发出一个请求，从域名解析到回包的每一跳都会画在这里。", "example": "看一个例子", "running": "正在启动 Pod…", "creates": "将创建 Pod demo-client，以及带两个 Pod 的 Service demo。"}, "send": {"label": "发送请求", "from": "从", "to": "到", "button": "发送", "problem": {"invalid": "“{{address}}”不是有效的地址。请填写名字或 IP 地址，例如 web 或 172.18.0.2:30080/path。", "loopback": "发往 localhost 的请求不会进入网络。请使用 Service 名或 IP 地址。", "nameOutside": "集群内的名字只能在 Pod 中解析。从外部访问请使用节点或负载均衡器的 IP 地址。"}}, "mode": {"iptables": "iptables：随机", "ipvs-rr": "ipvs：轮询", "ipvs-lc": "ipvs：最少连接", "nftables": "nftables：随机", "userspace": "userspace（1.26 已移除）", "invalid": "配置无效"}, "proxy": {"stop": "停止 kube-proxy", "start": "不再更新：启动 kube-proxy"}, "box": {"outside": "集群外部", "balancer": "负载均衡器", "internet": "互联网", "apiserver": "API server", "bridge": "网桥 {{name}}", "routes": "每个 Pod 一条路由", "rules": "Service 规则", "modeRules": "{{mode}} 规则"}, "network": {"bridge": "节点之间的网络：普通路由", "flannel": "Flannel：VXLAN 隧道，不执行 NetworkPolicy", "calico": "Calico：BGP 路由和 IP-in-IP 隧道", "weave": "Weave：基于 VXLAN 的扁平子网"}, "verdict": {"answered": "{{pod}} 已应答", "done": "已应答", "pending": "正在路上…", "failed": "停在第 {{number}} 跳。{{reason}}"}, "hop": {"dns": {"title": "DNS：{{host}} 是 {{addresses}}", "text": "Pod 依次尝试各个搜索域，直到 DNS 认得这个名字，得到 {{name}} 的地址。"}, "dnsHeadless": {"title": "DNS 直接返回 Pod 的地址", "text": "Headless Service 没有集群 IP。DNS 回答 {{addresses}}，由客户端自己选一个。"}, "dnsAlias": {"title": "DNS：{{host}} 是 {{name}} 的别名", "text": "ExternalName Service 只是一条 CNAME 记录。客户端转而访问 {{name}}，地址是 {{addresses}}。"}, "dnsUnknown": {"title": "DNS 不认识 {{host}}", "text": "加上任何搜索域都找不到这个名字。请检查拼写；如果 Service 在别的命名空间，要写上命名空间。"}, "dnsAliasUnknown": {"title": "{{name}} 没有地址", "text": "{{host}} 是 {{name}} 的别名，而后者在这里没有地址。集群之外，Wheelhouse 只认识 example.com 和 info.cern.ch。"}, "dnsBlocked": {"title": "NetworkPolicy 拦截了 DNS", "text": "NetworkPolicy {{policy}} 丢弃了 DNS 查询，名字无法解析。请放行发往 DNS Pod 的 UDP 53 端口。"}, "dnsSilent": {"title": "DNS 没有应答", "text": "没有 DNS 服务器回应。请检查 kube-system 中的 CoreDNS Pod 和 kube-dns Service。"}, "leavePod": {"title": "从 Pod 的 eth0 发出", "text": "{{pod}} 的 eth0 是一根虚拟网线的一端，另一端 {{veth}} 插在 {{node}} 的网桥 {{bridge}} 上。"}, "leavePodRouted": {"title": "从 Pod 的 eth0 发出", "text": "{{pod}} 的 eth0 是一根虚拟网线的一端，另一端是 {{node}} 上的 {{veth}}。节点直接路由，不经过网桥。"}, "leaveHost": {"title": "从节点自己的网络发出", "text": "{{pod}} 使用 hostNetwork，所以地址就是 {{node}} 的地址，没有自己的虚拟网线。"}, "balancer": {"title": "负载均衡器选中 {{node}}", "text": "云上的负载均衡器把数据包交给任意一个节点，不管该节点上有没有对应的 Pod。"}, "balancerLocal": {"title": "负载均衡器选中 {{node}}", "text": "externalTrafficPolicy 为 Local 时，负载均衡器只选运行着就绪 Pod 的节点。"}, "balancerMissing": {"title": "没有谁接收 {{address}}", "text": "没有运行中的节点或负载均衡器接收这个地址和端口。集群 IP 和 Pod IP 从外部访问不到。"}, "enterNode": {"title": "到达 {{node}} 的 {{port}} 端口", "text": "集群外的客户端连接的是节点自己的地址。"}, "ruleRandom": {"title": "Service {{service}}：{{count}} 选 1，各 {{percent}}%", "text": "{{node}} 上的规则匹配到 Service 的地址，随机选择一个端点。这次选中 {{pod}}。"}, "ruleOnly": {"title": "Service {{service}}：唯一端点，100%", "text": "{{node}} 上的规则匹配到 Service 的地址，可用的端点只有 {{pod}}。"}, "ruleRoundRobin": {"title": "Service {{service}}：{{count}} 个 Pod 轮流，各 {{percent}}%", "text": "{{node}} 把每个新连接交给下一个端点（轮询）。这次轮到 {{pod}}。"}, "ruleLeastConnections": {"title": "Service {{service}}：{{count}} 个 Pod 中最空闲的", "text": "{{node}} 上的 IPVS 选择连接数最少的端点，也就是 {{pod}}。"}, "ruleAffinity": {"title": "Service {{service}}：还是上次的 Pod", "text": "启用会话亲和后，{{node}} 记住了客户端的地址，再次把它交给 {{pod}}。"}, "noEndpoints": {"title": "Service {{service}} 没有端点", "text": "这个端口背后没有就绪的 Pod，{{node}} 拒绝了连接。请对照选择算符和 Pod 的标签，并确认 Pod 已就绪。"}, "noLocalEndpoints": {"title": "{{node}} 上没有端点", "text": "Service {{service}} 的流量策略是 Local，而 {{node}} 上没有它的 Pod，数据包被丢弃。"}, "noRule": {"title": "没有 Service {{service}} 的规则", "text": "{{node}} 上的 kube-proxy 没有为这个 Service 写入规则。集群 IP 只存在于这些规则中，所以数据包丢失了。"}, "noServicePort": {"title": "Service {{service}} 没有 {{port}} 端口", "text": "规则只匹配 Service 列出的端口。应当连接它的 port，而不是 targetPort。"}, "noPing": {"title": "集群 IP 不回应 ping", "text": "Service {{service}} 的地址是虚拟的，规则只转发它的端口。"}, "sourceDenied": {"title": "来源地址不被允许", "text": "{{address}} 不在 Service {{service}} 的 loadBalancerSourceRanges 之内，数据包被丢弃。"}, "proxyStopped": {"title": "kube-proxy 已停止", "text": "userspace 模式下流量由 kube-proxy 进程亲自转发，而它在 {{node}} 上没有运行。"}, "dnat": {"title": "目的地址改为 Pod", "text": "{{node}} 把目的地址改写为 {{pod}}（DNAT）。连接跟踪记下这次改写，以便在回包时还原。"}, "dnatSnat": {"title": "两个地址都被改写", "text": "目的地址改为 {{pod}}（DNAT），源地址改为 {{node}}（SNAT），让回包原路返回。因此 Pod 看不到客户端的地址。"}, "dnatLocal": {"title": "只改写目的地址", "text": "externalTrafficPolicy 为 Local 时数据包不离开 {{node}}，所以 {{pod}} 能看到客户端的真实地址。"}, "userspace": {"title": "kube-proxy 另建一条连接", "text": "kube-proxy 进程接受连接，再自己连接 {{pod}}。这种模式已在 Kubernetes 1.26 中移除。"}, "sameNode": {"title": "留在 {{node}} 上", "text": "目的地在同一个节点上，数据包不必经过节点之间的网络。"}, "route": {"title": "路由到 {{node}}", "text": "{{from}} 上有一条通往 {{node}} 的 Pod 网段的路由，数据包原样穿过网络。"}, "tunnel": {"title": "经 {{protocol}} 隧道到 {{node}}", "text": "{{from}} 上的 {{device}} 把数据包封装进另一个包（{{outer}}）。{{node}} 解开封装，里面的 Pod 地址不变。"}, "toNode": {"title": "发往 {{node}}", "text": "目的地是节点自己的地址，用不到 Pod 网络。"}, "noRoute": {"title": "没有谁拥有 {{address}}", "text": "没有 Service、Pod 或节点使用这个地址。数据包从默认路由发出后丢失。"}, "nodeDown": {"title": "无法到达 {{node}}", "text": "数据包离开了 {{from}}，但 {{node}} 已关机或网络不通。"}, "podGone": {"title": "没有 Pod 使用 {{address}}", "text": "数据包发给了已不存在的 Pod。如果是 Service 选中了它，说明端点已过时：请检查 {{node}} 上的 kube-proxy 是否在运行。"}, "internet": {"title": "发往互联网", "text": "{{address}} 在集群之外。{{node}} 把源地址换成自己的地址，再从默认路由发出。"}, "noInternet": {"title": "{{address}} 不在模拟范围内", "text": "数据包离开了集群。集群之外，Wheelhouse 只模拟 example.com 和 info.cern.ch 的 80 端口。"}, "apiserver": {"title": "发往 API server", "text": "{{address}} 是 API server，它运行在 Pod 网络之外。"}, "policyNone": {"title": "没有 NetworkPolicy 生效", "text": "没有策略选中 {{pod}}，所以它接受来自任何地方的连接。"}, "policyAllowed": {"title": "{{policy}} 放行", "text": "NetworkPolicy {{policy}} 有一条规则匹配这个连接。只要有一条规则匹配就放行。"}, "policyIgnored": {"title": "Flannel 忽略 NetworkPolicy", "text": "NetworkPolicy {{policy}} 适用于这个连接，但 Flannel 不执行任何策略。无论策略怎么写，数据包都会通过。"}, "ingressDenied": {"title": "被 NetworkPolicy {{policy}} 拦截", "text": "{{policy}} 选中了 {{pod}}，却没有入站规则允许这个客户端和端口。数据包被丢弃，客户端只能等到超时。"}, "egressDenied": {"title": "被 NetworkPolicy {{policy}} 拦截", "text": "{{policy}} 选中了客户端 {{pod}}，却没有出站规则允许这个目的地。数据包没能离开节点。"}, "port": {"title": "送达 {{port}} 端口", "text": "数据包到达 {{pod}} 的 {{port}} 端口。"}, "targetPort": {"title": "送达 targetPort {{port}}", "text": "客户端使用 Service 的 {{servicePort}} 端口，{{pod}} 则在 targetPort {{port}} 上收到数据包。"}, "namedPort": {"title": "送达端口“{{name}}”（{{port}}）", "text": "targetPort 写的是名字“{{name}}”。在 {{pod}} 中，叫这个名字的 containerPort 是 {{port}}。"}, "ping": {"title": "ping 已到达", "text": "即使没有开放任何端口，{{pod}} 也会回应 ping。"}, "portClosed": {"title": "{{port}} 端口无人监听", "text": "数据包到达了 {{pod}}，但被拒绝。请对照所用端口（或 Service 的 targetPort）与程序实际监听的端口。"}, "noAnswer": {"title": "没有及时应答", "text": "数据包已发给 {{pod}}，但客户端没等到回复就放弃了。"}, "proxyRule": {"title": "{{kind}} 规则 {{rule}}", "text": "代理读取主机名和路径 {{request}}，匹配到规则 {{rule}}，其后端是 {{backend}}。"}, "proxyWeighted": {"title": "{{kind}} 规则 {{rule}}，{{percent}}% 的后端", "text": "{{request}} 匹配的规则有多个后端。这次选中 {{backend}}，按权重它分到 {{percent}}% 的请求。"}, "proxyNoRule": {"title": "没有匹配的 {{kind}} 规则：404", "text": "没有规则对应主机名和路径 {{request}}，代理自己返回 404。请检查 Host 请求头。"}, "proxyNoEndpoints": {"title": "后端没有 Pod：503", "text": "规则 {{rule}} 匹配，但后端 {{backend}} 没有就绪的端点，代理自己返回 503。"}, "proxyAnswered": {"title": "代理自己返回 {{status}}", "text": "代理对 {{request}} 返回状态码 {{status}}，没有向后转发。"}, "proxyForward": {"title": "代理新建一条连接", "text": "{{pod}} 用自己的连接转发请求，所以源地址变成了代理的地址。"}, "reply": {"title": "回包返回", "text": "{{pod}} 向客户端的地址回复，回包原路返回。"}, "replyTranslated": {"title": "回包的地址被还原", "text": "{{pod}} 发出回复。第一个节点还原最初的地址，所以客户端看到的回复正来自它所访问的地址。"}, "replyProxied": {"title": "回包经代理返回", "text": "{{pod}} 回复代理，代理再通过第一条连接回复客户端。"}}} as const;
+export default {
+  request: '请求',
+  hops: '各跳',
+  detail: '选中的一跳',
+  recent: '最近的请求',
+  before: '之前',
+  after: '之后',
+  off: '已关机',
+  gone: '已消失：{{name}}',
+  morePods: '另有 {{count}} 个',
+  moreNodes: '未显示的节点：{{count}}',
+  empty: {
+    title: '跟踪一个请求',
+    text: '从 Pod 或集群外部发出一个请求，从域名解析到回包的每一跳都会画在这里。',
+    example: '看一个例子',
+    running: '正在启动 Pod…',
+    creates: '将创建 Pod demo-client，以及带两个 Pod 的 Service demo。',
+  },
+  send: {
+    label: '发送请求',
+    from: '从',
+    to: '到',
+    button: '发送',
+    problem: {
+      invalid: '“{{address}}”不是有效的地址。请填写名字或 IP 地址，例如 web 或 172.18.0.2:30080/path。',
+      loopback: '发往 localhost 的请求不会进入网络。请使用 Service 名或 IP 地址。',
+      nameOutside: '集群内的名字只能在 Pod 中解析。从外部访问请使用节点或负载均衡器的 IP 地址。',
+    },
+  },
+  mode: {
+    iptables: 'iptables：随机',
+    'ipvs-rr': 'ipvs：轮询',
+    'ipvs-lc': 'ipvs：最少连接',
+    nftables: 'nftables：随机',
+    userspace: 'userspace（1.26 已移除）',
+    invalid: '配置无效',
+  },
+  proxy: { stop: '停止 kube-proxy', start: '不再更新：启动 kube-proxy' },
+  box: {
+    outside: '集群外部',
+    balancer: '负载均衡器',
+    internet: '互联网',
+    apiserver: 'API server',
+    bridge: '网桥 {{name}}',
+    routes: '每个 Pod 一条路由',
+    rules: 'Service 规则',
+    modeRules: '{{mode}} 规则',
+  },
+  network: {
+    bridge: '节点之间的网络：普通路由',
+    flannel: 'Flannel：VXLAN 隧道，不执行 NetworkPolicy',
+    calico: 'Calico：BGP 路由和 IP-in-IP 隧道',
+    weave: 'Weave：基于 VXLAN 的扁平子网',
+  },
+  verdict: { answered: '{{pod}} 已应答', done: '已应答', pending: '正在路上…', failed: '停在第 {{number}} 跳。{{reason}}' },
+  hop: {
+    dns: { title: 'DNS：{{host}} 是 {{addresses}}', text: 'Pod 依次尝试各个搜索域，直到 DNS 认得这个名字，得到 {{name}} 的地址。' },
+    dnsHeadless: { title: 'DNS 直接返回 Pod 的地址', text: 'Headless Service 没有集群 IP。DNS 回答 {{addresses}}，由客户端自己选一个。' },
+    dnsAlias: {
+      title: 'DNS：{{host}} 是 {{name}} 的别名',
+      text: 'ExternalName Service 只是一条 CNAME 记录。客户端转而访问 {{name}}，地址是 {{addresses}}。',
+    },
+    dnsUnknown: {
+      title: 'DNS 不认识 {{host}}',
+      text: '加上任何搜索域都找不到这个名字。请检查拼写；如果 Service 在别的命名空间，要写上命名空间。',
+    },
+    dnsAliasUnknown: {
+      title: '{{name}} 没有地址',
+      text: '{{host}} 是 {{name}} 的别名，而后者在这里没有地址。集群之外，Wheelhouse 只认识 example.com 和 info.cern.ch。',
+    },
+    dnsBlocked: {
+      title: 'NetworkPolicy 拦截了 DNS',
+      text: 'NetworkPolicy {{policy}} 丢弃了 DNS 查询，名字无法解析。请放行发往 DNS Pod 的 UDP 53 端口。',
+    },
+    dnsSilent: { title: 'DNS 没有应答', text: '没有 DNS 服务器回应。请检查 kube-system 中的 CoreDNS Pod 和 kube-dns Service。' },
+    leavePod: {
+      title: '从 Pod 的 eth0 发出',
+      text: '{{pod}} 的 eth0 是一根虚拟网线的一端，另一端 {{veth}} 插在 {{node}} 的网桥 {{bridge}} 上。',
+    },
+    leavePodRouted: {
+      title: '从 Pod 的 eth0 发出',
+      text: '{{pod}} 的 eth0 是一根虚拟网线的一端，另一端是 {{node}} 上的 {{veth}}。节点直接路由，不经过网桥。',
+    },
+    leaveHost: { title: '从节点自己的网络发出', text: '{{pod}} 使用 hostNetwork，所以地址就是 {{node}} 的地址，没有自己的虚拟网线。' },
+    balancer: { title: '负载均衡器选中 {{node}}', text: '云上的负载均衡器把数据包交给任意一个节点，不管该节点上有没有对应的 Pod。' },
+    balancerLocal: { title: '负载均衡器选中 {{node}}', text: 'externalTrafficPolicy 为 Local 时，负载均衡器只选运行着就绪 Pod 的节点。' },
+    balancerMissing: {
+      title: '没有谁接收 {{address}}',
+      text: '没有运行中的节点或负载均衡器接收这个地址和端口。集群 IP 和 Pod IP 从外部访问不到。',
+    },
+    enterNode: { title: '到达 {{node}} 的 {{port}} 端口', text: '集群外的客户端连接的是节点自己的地址。' },
+    ruleRandom: {
+      title: 'Service {{service}}：{{count}} 选 1，各 {{percent}}%',
+      text: '{{node}} 上的规则匹配到 Service 的地址，随机选择一个端点。这次选中 {{pod}}。',
+    },
+    ruleOnly: { title: 'Service {{service}}：唯一端点，100%', text: '{{node}} 上的规则匹配到 Service 的地址，可用的端点只有 {{pod}}。' },
+    ruleRoundRobin: {
+      title: 'Service {{service}}：{{count}} 个 Pod 轮流，各 {{percent}}%',
+      text: '{{node}} 把每个新连接交给下一个端点（轮询）。这次轮到 {{pod}}。',
+    },
+    ruleLeastConnections: {
+      title: 'Service {{service}}：{{count}} 个 Pod 中最空闲的',
+      text: '{{node}} 上的 IPVS 选择连接数最少的端点，也就是 {{pod}}。',
+    },
+    ruleAffinity: {
+      title: 'Service {{service}}：还是上次的 Pod',
+      text: '启用会话亲和后，{{node}} 记住了客户端的地址，再次把它交给 {{pod}}。',
+    },
+    noEndpoints: {
+      title: 'Service {{service}} 没有端点',
+      text: '这个端口背后没有就绪的 Pod，{{node}} 拒绝了连接。请对照选择算符和 Pod 的标签，并确认 Pod 已就绪。',
+    },
+    noLocalEndpoints: {
+      title: '{{node}} 上没有端点',
+      text: 'Service {{service}} 的流量策略是 Local，而 {{node}} 上没有它的 Pod，数据包被丢弃。',
+    },
+    noRule: {
+      title: '没有 Service {{service}} 的规则',
+      text: '{{node}} 上的 kube-proxy 没有为这个 Service 写入规则。集群 IP 只存在于这些规则中，所以数据包丢失了。',
+    },
+    noServicePort: {
+      title: 'Service {{service}} 没有 {{port}} 端口',
+      text: '规则只匹配 Service 列出的端口。应当连接它的 port，而不是 targetPort。',
+    },
+    noPing: { title: '集群 IP 不回应 ping', text: 'Service {{service}} 的地址是虚拟的，规则只转发它的端口。' },
+    sourceDenied: {
+      title: '来源地址不被允许',
+      text: '{{address}} 不在 Service {{service}} 的 loadBalancerSourceRanges 之内，数据包被丢弃。',
+    },
+    proxyStopped: { title: 'kube-proxy 已停止', text: 'userspace 模式下流量由 kube-proxy 进程亲自转发，而它在 {{node}} 上没有运行。' },
+    dnat: { title: '目的地址改为 Pod', text: '{{node}} 把目的地址改写为 {{pod}}（DNAT）。连接跟踪记下这次改写，以便在回包时还原。' },
+    dnatSnat: {
+      title: '两个地址都被改写',
+      text: '目的地址改为 {{pod}}（DNAT），源地址改为 {{node}}（SNAT），让回包原路返回。因此 Pod 看不到客户端的地址。',
+    },
+    dnatLocal: {
+      title: '只改写目的地址',
+      text: 'externalTrafficPolicy 为 Local 时数据包不离开 {{node}}，所以 {{pod}} 能看到客户端的真实地址。',
+    },
+    userspace: {
+      title: 'kube-proxy 另建一条连接',
+      text: 'kube-proxy 进程接受连接，再自己连接 {{pod}}。这种模式已在 Kubernetes 1.26 中移除。',
+    },
+    sameNode: { title: '留在 {{node}} 上', text: '目的地在同一个节点上，数据包不必经过节点之间的网络。' },
+    route: { title: '路由到 {{node}}', text: '{{from}} 上有一条通往 {{node}} 的 Pod 网段的路由，数据包原样穿过网络。' },
+    tunnel: {
+      title: '经 {{protocol}} 隧道到 {{node}}',
+      text: '{{from}} 上的 {{device}} 把数据包封装进另一个包（{{outer}}）。{{node}} 解开封装，里面的 Pod 地址不变。',
+    },
+    toNode: { title: '发往 {{node}}', text: '目的地是节点自己的地址，用不到 Pod 网络。' },
+    noRoute: { title: '没有谁拥有 {{address}}', text: '没有 Service、Pod 或节点使用这个地址。数据包从默认路由发出后丢失。' },
+    nodeDown: { title: '无法到达 {{node}}', text: '数据包离开了 {{from}}，但 {{node}} 已关机或网络不通。' },
+    podGone: {
+      title: '没有 Pod 使用 {{address}}',
+      text: '数据包发给了已不存在的 Pod。如果是 Service 选中了它，说明端点已过时：请检查 {{node}} 上的 kube-proxy 是否在运行。',
+    },
+    internet: { title: '发往互联网', text: '{{address}} 在集群之外。{{node}} 把源地址换成自己的地址，再从默认路由发出。' },
+    noInternet: {
+      title: '{{address}} 不在模拟范围内',
+      text: '数据包离开了集群。集群之外，Wheelhouse 只模拟 example.com 和 info.cern.ch 的 80 端口。',
+    },
+    apiserver: { title: '发往 API server', text: '{{address}} 是 API server，它运行在 Pod 网络之外。' },
+    policyNone: { title: '没有 NetworkPolicy 生效', text: '没有策略选中 {{pod}}，所以它接受来自任何地方的连接。' },
+    policyAllowed: { title: '{{policy}} 放行', text: 'NetworkPolicy {{policy}} 有一条规则匹配这个连接。只要有一条规则匹配就放行。' },
+    policyIgnored: {
+      title: 'Flannel 忽略 NetworkPolicy',
+      text: 'NetworkPolicy {{policy}} 适用于这个连接，但 Flannel 不执行任何策略。无论策略怎么写，数据包都会通过。',
+    },
+    ingressDenied: {
+      title: '被 NetworkPolicy {{policy}} 拦截',
+      text: '{{policy}} 选中了 {{pod}}，却没有入站规则允许这个客户端和端口。数据包被丢弃，客户端只能等到超时。',
+    },
+    egressDenied: {
+      title: '被 NetworkPolicy {{policy}} 拦截',
+      text: '{{policy}} 选中了客户端 {{pod}}，却没有出站规则允许这个目的地。数据包没能离开节点。',
+    },
+    port: { title: '送达 {{port}} 端口', text: '数据包到达 {{pod}} 的 {{port}} 端口。' },
+    targetPort: {
+      title: '送达 targetPort {{port}}',
+      text: '客户端使用 Service 的 {{servicePort}} 端口，{{pod}} 则在 targetPort {{port}} 上收到数据包。',
+    },
+    namedPort: {
+      title: '送达端口“{{name}}”（{{port}}）',
+      text: 'targetPort 写的是名字“{{name}}”。在 {{pod}} 中，叫这个名字的 containerPort 是 {{port}}。',
+    },
+    ping: { title: 'ping 已到达', text: '即使没有开放任何端口，{{pod}} 也会回应 ping。' },
+    portClosed: {
+      title: '{{port}} 端口无人监听',
+      text: '数据包到达了 {{pod}}，但被拒绝。请对照所用端口（或 Service 的 targetPort）与程序实际监听的端口。',
+    },
+    noAnswer: { title: '没有及时应答', text: '数据包已发给 {{pod}}，但客户端没等到回复就放弃了。' },
+    proxyRule: { title: '{{kind}} 规则 {{rule}}', text: '代理读取主机名和路径 {{request}}，匹配到规则 {{rule}}，其后端是 {{backend}}。' },
+    proxyWeighted: {
+      title: '{{kind}} 规则 {{rule}}，{{percent}}% 的后端',
+      text: '{{request}} 匹配的规则有多个后端。这次选中 {{backend}}，按权重它分到 {{percent}}% 的请求。',
+    },
+    proxyNoRule: {
+      title: '没有匹配的 {{kind}} 规则：404',
+      text: '没有规则对应主机名和路径 {{request}}，代理自己返回 404。请检查 Host 请求头。',
+    },
+    proxyNoEndpoints: { title: '后端没有 Pod：503', text: '规则 {{rule}} 匹配，但后端 {{backend}} 没有就绪的端点，代理自己返回 503。' },
+    proxyAnswered: { title: '代理自己返回 {{status}}', text: '代理对 {{request}} 返回状态码 {{status}}，没有向后转发。' },
+    proxyForward: { title: '代理新建一条连接', text: '{{pod}} 用自己的连接转发请求，所以源地址变成了代理的地址。' },
+    reply: { title: '回包返回', text: '{{pod}} 向客户端的地址回复，回包原路返回。' },
+    replyTranslated: {
+      title: '回包的地址被还原',
+      text: '{{pod}} 发出回复。第一个节点还原最初的地址，所以客户端看到的回复正来自它所访问的地址。',
+    },
+    replyProxied: { title: '回包经代理返回', text: '{{pod}} 回复代理，代理再通过第一条连接回复客户端。' },
+  },
+} as const;

@@ -8,7 +8,7 @@ about:
 cluster:
   nodes: 3
   addons: [metrics-server, cloud-controller-manager, kube-proxy]
-view: apps
+view: network
 
 files:
   - name: shop.yaml

@@ -7,7 +7,7 @@ about:
   zh-CN: Service 是什么：Pod 来来去去，名字不变。
 cluster:
   nodes: 3
-view: apps
+view: network
 
 files:
   - name: shop.yaml
@@ -74,8 +74,8 @@ tasks:
     solution:
       run: kubectl exec customer -- wget -qO- http://shop
     learned:
-      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. To see the rules it used, search for the Service “shop”.
-      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。想看按什么规则选择，就搜索名为 shop 的 Service。
+      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. Select a hop to see the rule that it used.
+      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。选中某一跳，就能看到它用到的规则。
 
   - ask:
       en: 'Close the shop for the night: `kubectl scale deployment shop --replicas=0`'

@@ -9,8 +9,18 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
   { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'build-push-run'] },
   {
     title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
-    ids: ['a-name-for-many', 'kube-proxy-modes', 'from-outside', 'one-address-for-all', 'a-share-for-the-new'],
+    ids: [
+      'a-name-for-many',
+      'ports-and-selectors',
+      'service-discovery',
+      'special-services',
+      'kube-proxy-modes',
+      'from-outside',
+      'one-address-for-all',
+      'a-share-for-the-new',
+    ],
   },
+  { title: { en: 'The pod network', 'zh-CN': 'Pod 网络' }, ids: ['packet-between-nodes', 'network-policy'] },
   {
     title: { en: 'Running an application', 'zh-CN': '运行应用' },
     ids: ['rolling-update', 'no-request-lost', 'settings', 'data-that-stays', 'work-that-ends', 'more-under-load'],

@@ -7,7 +7,7 @@ about:
   zh-CN: Service 的三种类型，可访问的范围依次扩大：ClusterIP、NodePort、LoadBalancer。
 cluster:
   nodes: 3
-view: apps
+view: network
 
 files:
   - name: shop.yaml

@@ -7,7 +7,7 @@ about:
   zh-CN: Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。
 cluster:
   nodes: 3
-view: apps
+view: network
 
 files:
   - name: ingress.yaml

@@ -67,7 +67,10 @@ function setUp(state: CniState, request: CniAddRequest, ctx: Context): CniResult
   const address = reserve(state, range, request.containerId, ctx);
   if (address === undefined)
     return `failed to allocate for range 0: no IP addresses available in range set: ${formatAddress(range.gateway)}-${formatAddress(range.last)}`;
-  return { ...attachPod(podNetworkOf(state.args.options), range, formatAddress(address), randomSuffix(ctx)), containerVeth: request.ifName };
+  return {
+    ...attachPod(podNetworkOf(state.args.options), range, formatAddress(address), randomSuffix(ctx)),
+    containerVeth: request.ifName,
+  };
 }
 
 function add(state: CniState, request: CniAddRequest, ctx: Context): void {

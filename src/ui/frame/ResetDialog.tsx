@@ -67,7 +67,13 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
           <legend>{t('reset.podNetwork')}</legend>
           {POD_NETWORKS.map((each) => (
             <label key={each} className={styles['choice']}>
-              <input type="radio" name="pod-network" data-testid={`pod-network-${each}`} checked={network === each} onChange={() => setNetwork(each)} />
+              <input
+                type="radio"
+                name="pod-network"
+                data-testid={`pod-network-${each}`}
+                checked={network === each}
+                onChange={() => setNetwork(each)}
+              />
               <strong>{t(`reset.networks.${each}`)}</strong>
               <small>{t(`reset.networksHint.${each}`)}</small>
             </label>

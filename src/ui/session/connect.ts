@@ -41,9 +41,14 @@ const lessons = () => import('../lessons/start.ts');
 const scenarios = () => import('../views/scheduling/scenarios/open.ts');
 
 /** Opens a new cluster; in a lesson, one that is set up for its first task. */
-async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config), podNetwork = podNetworkOf(world.config.options)): Promise<void> {
+async function startOver(
+  etcdMembers: EtcdMembers = etcdMembersOf(world.config),
+  podNetwork = podNetworkOf(world.config.options),
+): Promise<void> {
   const { lesson } = useLesson.getState();
-  await (lesson ? (await lessons()).restartLesson(lesson) : world.reset(withPodNetwork(withEtcdMembers(world.config, etcdMembers), podNetwork)));
+  await (lesson
+    ? (await lessons()).restartLesson(lesson)
+    : world.reset(withPodNetwork(withEtcdMembers(world.config, etcdMembers), podNetwork)));
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */

@@ -77,10 +77,18 @@ export function sceneOf(input: SceneInput): NetworkScene {
   const gap = Math.max(6, Math.min(26, Math.floor((height - fixed - rows * ROW) / 5)));
   const columnWidth = Math.min(COLUMN_MAX, (width - COLUMN_GAP * (shown.length - 1)) / Math.max(1, shown.length));
   const left = (width - shown.length * (columnWidth + COLUMN_GAP) + COLUMN_GAP) / 2;
-  const columns = shown.map((node, i) => columnOf(node, lists[i] ?? [], { x: left + i * (columnWidth + COLUMN_GAP), width: columnWidth, rows, gap }));
+  const columns = shown.map((node, i) =>
+    columnOf(node, lists[i] ?? [], { x: left + i * (columnWidth + COLUMN_GAP), width: columnWidth, rows, gap }),
+  );
   const wireY = TOP + (columns[0]?.height ?? 0) + gap + 4;
   const externalWidth = Math.min(150, width / 2 - 24);
-  const externals = kinds.map((kind, i) => ({ kind, x: left + i * (externalWidth + 40), y: wireY + 16, width: externalWidth, height: EXTERNAL }));
+  const externals = kinds.map((kind, i) => ({
+    kind,
+    x: left + i * (externalWidth + 40),
+    y: wireY + 16,
+    width: externalWidth,
+    height: EXTERNAL,
+  }));
   const bottom = wireY + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
   return { width, height: bottom, columns, hiddenNodes: nodes.length - shown.length, wireY, externals };
 }
@@ -106,7 +114,10 @@ function podsOn(node: string, { path, podsByNode, showSystem }: SceneInput): rea
   const keyOf = ({ namespace, name }: PodSummary): string => `${namespace}/${name}`;
   const involved = (path?.pods ?? [])
     .filter((each) => each.node === node)
-    .map((each) => ({ ...each, pod: present.find((pod) => (each.key === each.address ? pod.ip === each.address : keyOf(pod) === each.key)) }));
+    .map((each) => ({
+      ...each,
+      pod: present.find((pod) => (each.key === each.address ? pod.ip === each.address : keyOf(pod) === each.key)),
+    }));
   const others = present
     .filter((pod) => (showSystem || !isBuiltInWorkload(pod.workload)) && !involved.some((each) => each.pod === pod))
     .map((pod) => ({ key: keyOf(pod), name: pod.name, node, address: pod.ip, role: undefined, pod }));
@@ -132,7 +143,25 @@ function columnOf(node: NetworkNode, listed: readonly ListedPod[], { x, width, r
   const pods = listed
     .slice(0, rows)
     .sort((a, b) => Number(b.role === 'dns') - Number(a.role === 'dns') || (a.key < b.key ? -1 : 1))
-    .map((pod, i, all) => ({ ...pod, x: cardX, y: TOP + HEADER + (rows - all.length + i) * ROW, width: x + width - inset - cardX, height: CARD }));
+    .map((pod, i, all) => ({
+      ...pod,
+      x: cardX,
+      y: TOP + HEADER + (rows - all.length + i) * ROW,
+      width: x + width - inset - cardX,
+      height: CARD,
+    }));
   const height = uplink.y + UPLINK + inset - TOP;
-  return { node, x, y: TOP, width, height, pods, hiddenPods: listed.length - pods.length, bridge: box(bridgeY, BRIDGE), rules, uplink, lanes };
+  return {
+    node,
+    x,
+    y: TOP,
+    width,
+    height,
+    pods,
+    hiddenPods: listed.length - pods.length,
+    bridge: box(bridgeY, BRIDGE),
+    rules,
+    uplink,
+    lanes,
+  };
 }

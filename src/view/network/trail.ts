@@ -60,7 +60,13 @@ function pointsTo(station: Station, at: Station | undefined, last: Point | undef
     const box = scene.externals.find(({ kind }) => kind === station.kind);
     const x = box ? box.x + box.width / 2 : (last?.x ?? 0) + 70;
     if (!box) return [...toWire, { x, y: wireY }];
-    if (at?.kind === 'outside' && last) return [{ x: last.x, y: box.y - 7 }, { x: x - 12, y: box.y - 7 }, { x: x - 12, y: box.y }, { x, y: box.y }];
+    if (at?.kind === 'outside' && last)
+      return [
+        { x: last.x, y: box.y - 7 },
+        { x: x - 12, y: box.y - 7 },
+        { x: x - 12, y: box.y },
+        { x, y: box.y },
+      ];
     return [...toWire, ...(last ? [{ x, y: wireY }] : []), { x, y: box.y }];
   }
   const box = boxOf(station, column);

@@ -32,7 +32,11 @@ export function proxyRulesAnswer(kernel: Kernel, { node, service, mode: wanted }
   const chosen = service ?? services[0] ?? '';
   const slices = written?.slices ?? stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
   const ranges = stored('/registry/servicecidrs/').flatMap(({ value }) => (value as ServiceCIDR).spec?.cidrs ?? []);
-  const place = proxyNodeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges, podRangeOf(plugin?.args.options ?? {}));
+  const place = proxyNodeOf(
+    etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined,
+    ranges,
+    podRangeOf(plugin?.args.options ?? {}),
+  );
   const text = formatRules(
     mode,
     proxyPorts({ services: (written?.services ?? all).filter((each) => chosen === '' || keyOf(each) === chosen), slices }, place),

@@ -93,7 +93,14 @@ function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly D
   const waves = exchangeWaves(kernel, firstMessages);
   const view = firstMessages.some(({ body }) => body.type === 'net-dial') ? 'network' : 'flow';
   return [
-    { ...PLAIN, view, toPosition: lastMessagePosition, waves, caption: exchangeCaption(firstMessages), messageId: firstMessages[0]?.id ?? 0 },
+    {
+      ...PLAIN,
+      view,
+      toPosition: lastMessagePosition,
+      waves,
+      caption: exchangeCaption(firstMessages),
+      messageId: firstMessages[0]?.id ?? 0,
+    },
   ];
 }
 

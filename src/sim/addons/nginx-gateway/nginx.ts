@@ -27,7 +27,13 @@ function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest)
     { name: 'Server', value: 'nginx' },
     { name: 'Connection', value: isKeepAlive(asked) ? 'keep-alive' : 'close' },
   ];
-  return { asked: upstreamRequest(rule, asking), addresses, upstream, rule: matched, answerHeaders: { ...others, set: [...between, ...set] } };
+  return {
+    asked: upstreamRequest(rule, asking),
+    addresses,
+    upstream,
+    rule: matched,
+    answerHeaders: { ...others, set: [...between, ...set] },
+  };
 }
 
 const localResponse = (status: LocalStatus): Decision => ({ status, upstream: '' });

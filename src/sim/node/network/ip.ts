@@ -45,7 +45,8 @@ const BROADCAST = { loopback: '00:00:00:00:00:00', ether: 'ff:ff:ff:ff:ff:ff', i
 const print = (lines: readonly string[]): IpOutput => ({ text: lines.map((line) => `${line}\n`).join(''), exitCode: 0 });
 const fail = (text: string): IpOutput => ({ text: `${text}\n`, exitCode: 1 });
 /** `ip` accepts any prefix of a keyword. */
-const abbreviates = (word: string, ...keywords: readonly string[]): boolean => word !== '' && keywords.some((each) => each.startsWith(word));
+const abbreviates = (word: string, ...keywords: readonly string[]): boolean =>
+  word !== '' && keywords.some((each) => each.startsWith(word));
 
 /** `isBusybox` selects busybox's output, which omits a few fields of iproute2's. */
 export function runIp(args: readonly string[], namespace: NetworkNamespace, isBusybox: boolean): IpOutput {

@@ -50,7 +50,8 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   });
   process.emit(texts.join(''));
   // It also queries AAAA records, and prints a blank line for an empty answer.
-  if (isBusybox && !isCname && !isAddress(host)) process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
+  if (isBusybox && !isCname && !isAddress(host))
+    process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
   return answers.every(({ outcome }) => outcome === 'answered') ? 0 : FAILED;
 }
 

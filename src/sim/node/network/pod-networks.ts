@@ -85,7 +85,10 @@ function subnetRoute(cidr: string, device: string): NetworkRoute {
 export function podNamespace(network: PodNetwork, pod: CniResult): NetworkNamespace {
   const { address, gateway, mac, containerVeth: name } = pod;
   return {
-    devices: [LOOPBACK, { index: 2, name, kind: 'ether', mtu: POD_NETWORK_STYLES[network].mtu, mac, address, link: `if${vethIndexOf(pod)}` }],
+    devices: [
+      LOOPBACK,
+      { index: 2, name, kind: 'ether', mtu: POD_NETWORK_STYLES[network].mtu, mac, address, link: `if${vethIndexOf(pod)}` },
+    ],
     routes: [
       { destination: 'default', via: gateway, device: name },
       network === 'calico' ? { destination: gateway, device: name } : subnetRoute(address, name),
@@ -103,19 +106,20 @@ export function nodeNamespace(
   const { bridge, mtu } = POD_NETWORK_STYLES[network];
   const uplink = `${node.address}/16`;
   const own = overlayDevices(network, node).map((device, i): NetworkDevice => ({ index: i + 3, kind: 'ether', mtu, ...device }));
-  const veths = pods.map(
-    (pod): NetworkDevice => ({
-      index: vethIndexOf(pod),
-      name: pod.hostVeth,
-      kind: 'ether',
-      mtu,
-      link: 'if2',
-      ...(bridge === '' ? { mac: CALICO_MAC } : { mac: `1${pod.mac.slice(1)}`, master: bridge }),
-    }),
-  );
+  const veths = pods.map((pod): NetworkDevice => ({
+    index: vethIndexOf(pod),
+    name: pod.hostVeth,
+    kind: 'ether',
+    mtu,
+    link: 'if2',
+    ...(bridge === '' ? { mac: CALICO_MAC } : { mac: `1${pod.mac.slice(1)}`, master: bridge }),
+  }));
   const local: readonly NetworkRoute[] =
     bridge === ''
-      ? [{ destination: node.podCidr, protocol: 'bird' }, ...pods.map((pod) => ({ destination: withoutPrefix(pod.address), device: pod.hostVeth }))]
+      ? [
+          { destination: node.podCidr, protocol: 'bird' },
+          ...pods.map((pod) => ({ destination: withoutPrefix(pod.address), device: pod.hostVeth })),
+        ]
       : own.flatMap(({ name, address }) => (name === bridge && address ? [subnetRoute(address, name)] : []));
   const routes = [...local, ...peers.flatMap((peer) => routesToPeer(network, peer)), subnetRoute(uplink, 'eth0')];
   return {
@@ -139,7 +143,11 @@ function overlayDevices(network: PodNetwork, { podCidr }: NetworkPeer): readonly
   const block = podBlockOf(network, podCidr);
   const gateway = formatAddress(baseOf(block) + 1);
   const mac = (variant: number): string => `${variant}${macOf(gateway).slice(1)}`;
-  const bridge = { name: POD_NETWORK_STYLES[network].bridge, mac: mac(0), address: `${gateway}/${network === 'weave' ? WEAVE_PREFIX : 24}` };
+  const bridge = {
+    name: POD_NETWORK_STYLES[network].bridge,
+    mac: mac(0),
+    address: `${gateway}/${network === 'weave' ? WEAVE_PREFIX : 24}`,
+  };
   switch (network) {
     case 'bridge':
       return [bridge];

@@ -42,7 +42,9 @@ export function evaluatePolicies(
   target: ConnectionTarget,
 ): PolicyVerdict {
   return {
-    egress: evaluateSide(policies, from, 'Egress', ({ spec }) => (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target))),
+    egress: evaluateSide(policies, from, 'Egress', ({ spec }) =>
+      (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target)),
+    ),
     ingress: evaluateSide(policies, to, 'Ingress', ({ spec }) =>
       (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)),
     ),

@@ -27,7 +27,13 @@ export function Drawing({ scene, answer, hops, active }: DrawingProps): React.JS
   const { t } = useTranslation('network');
   const progress = { hops, active };
   return (
-    <div className={styles['drawing']} style={{ height: scene.height }} data-diagram data-testid="network-drawing" data-pod-network={answer.podNetwork}>
+    <div
+      className={styles['drawing']}
+      style={{ height: scene.height }}
+      data-diagram
+      data-testid="network-drawing"
+      data-pod-network={answer.podNetwork}
+    >
       {scene.columns.map((column) => (
         <Column key={column.node.name} column={column} devices={answer.devices} progress={progress} />
       ))}
@@ -92,7 +98,12 @@ function Column({ column, devices, progress }: ColumnProps): React.JSX.Element {
   const isStopped = summary?.stopped.includes('kube-proxy') === true;
   return (
     <>
-      <div className={styles['node']} style={placed(column)} data-testid={`network-node-${name}`} data-off={summary?.up === false || undefined}>
+      <div
+        className={styles['node']}
+        style={placed(column)}
+        data-testid={`network-node-${name}`}
+        data-off={summary?.up === false || undefined}
+      >
         <b>{name}</b>
         <span>{summary?.up === false ? t('off') : column.hiddenPods > 0 && t('morePods', { count: column.hiddenPods })}</span>
       </div>
@@ -158,16 +169,34 @@ function Lines({ scene, hops, active }: Progress & { readonly scene: NetworkScen
   const cables = columns.flatMap(({ lanes, pods, bridge, rules, uplink }) => {
     const x = (lanes.down + lanes.up) / 2;
     const below = ({ y, height }: Box, to: number): string => `M${x} ${y + height}V${to}`;
-    return [...pods.map((pod) => `M${pod.x} ${pod.y + pod.height / 2}H${x}V${bridge.y}`), below(bridge, rules.y), below(rules, uplink.y), below(uplink, wireY)];
+    return [
+      ...pods.map((pod) => `M${pod.x} ${pod.y + pod.height / 2}H${x}V${bridge.y}`),
+      below(bridge, rules.y),
+      below(rules, uplink.y),
+      below(uplink, wireY),
+    ];
   });
   const [first, last] = [columns[0], columns.at(-1)];
   return (
     <svg className={styles['lines']} width={scene.width} height={scene.height} aria-hidden>
-      <path className={styles['cable']} d={[...cables, ...externals.map(({ x, y, width }) => `M${x + width / 2} ${y}V${wireY}`)].join('')} />
+      <path
+        className={styles['cable']}
+        d={[...cables, ...externals.map(({ x, y, width }) => `M${x + width / 2} ${y}V${wireY}`)].join('')}
+      />
       {first && last && <path className={styles['wire']} d={`M${first.x} ${wireY}H${last.x + last.width}`} />}
-      {trail.map(({ line, kind }, index) => kind !== 'reply' && <path key={`${index} ${line}`} className={styles['trail']} d={line} data-kind={kind} data-ahead={index > active || undefined} />)}
+      {trail.map(
+        ({ line, kind }, index) =>
+          kind !== 'reply' && (
+            <path key={`${index} ${line}`} className={styles['trail']} d={line} data-kind={kind} data-ahead={index > active || undefined} />
+          ),
+      )}
       {current && (
-        <g key={`${active} ${current.line}`} className={styles['packet']} style={{ offsetPath: `path('${current.line}')` }} data-kind={hops[active]?.failed ? 'failed' : current.kind}>
+        <g
+          key={`${active} ${current.line}`}
+          className={styles['packet']}
+          style={{ offsetPath: `path('${current.line}')` }}
+          data-kind={hops[active]?.failed ? 'failed' : current.kind}
+        >
           <circle r={hops[active]?.failed ? 10 : 7} />
           {hops[active]?.failed && <path d="m-4 -4 8 8m0 -8 -8 8" />}
         </g>

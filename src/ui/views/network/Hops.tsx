@@ -85,7 +85,13 @@ export function HopDetail({ index, hop }: { readonly index: number; readonly hop
   const { command = '', lines = [] } = hop.evidence ?? {};
   return (
     // The keyboard must be able to scroll a long listing.
-    <section className={styles['detail']} data-testid="hop-detail" data-failed={hop.failed || undefined} aria-label={t('detail')} tabIndex={0}>
+    <div role="tabpanel"
+      className={styles['detail']}
+      data-testid="hop-detail"
+      data-failed={hop.failed || undefined}
+      aria-label={t('detail')}
+      tabIndex={0}
+    >
       <HopNumber index={index} hop={hop} />
       <p>{text(hop, 'text')}</p>
       {lines.length > 0 && (
@@ -94,7 +100,7 @@ export function HopDetail({ index, hop }: { readonly index: number; readonly hop
           {lines.join('\n')}
         </pre>
       )}
-    </section>
+    </div>
   );
 }
 
@@ -109,7 +115,13 @@ const MARKS = { answered: '✓', failed: '✕', pending: '…' } as const;
 export function RequestPicker({ requests, shown, onPick }: RequestPickerProps): React.JSX.Element {
   const { t } = useTranslation('network');
   return (
-    <select className={styles['picker']} value={shown} aria-label={t('recent')} data-testid="network-request" onChange={({ target }) => onPick(Number(target.value))}>
+    <select
+      className={styles['picker']}
+      value={shown}
+      aria-label={t('recent')}
+      data-testid="network-request"
+      onChange={({ target }) => onPick(Number(target.value))}
+    >
       {requests.map(({ id, from, to, result, atUs }) => (
         <option key={id} value={id}>
           {`${MARKS[result]} ${from || t('box.outside')} → ${to} · ${(atUs / 1_000_000).toFixed(1)} s`}

@@ -97,7 +97,10 @@ function FittedDrawing({ answer, active, isPortrait }: FittedDrawingProps): Reac
   const podsByNode = useWorld((state) => state.model.podsByNode);
   const showSystem = useViews((state) => state.showSystem);
   const { nodes, path } = answer;
-  const scene = useMemo(() => sceneOf({ nodes, path, podsByNode, showSystem, width, height }), [nodes, path, podsByNode, showSystem, width, height]);
+  const scene = useMemo(
+    () => sceneOf({ nodes, path, podsByNode, showSystem, width, height }),
+    [nodes, path, podsByNode, showSystem, width, height],
+  );
   return (
     <div ref={space} className={styles['space']}>
       {width > 0 && <Drawing scene={scene} answer={answer} hops={path?.hops ?? []} active={active} />}
@@ -111,11 +114,15 @@ function Verdict({ path: { hops, result } }: { readonly path: RequestPath }): Re
   const text = useHopText();
   const last = hops.at(-1);
   const state = last?.failed ? 'failed' : result;
-  const { pod, status } = last?.params ?? {};
+  const { pod = '', status } = last?.params ?? {};
   const success = last?.code.startsWith('reply') ? t('verdict.answered', { pod }) : t('verdict.done');
   return (
     <p className={styles['verdict']} role="status" data-testid="network-verdict" data-result={state}>
-      {last?.failed ? t('verdict.failed', { number: hops.length, reason: text(last, 'title') }) : state === 'answered' ? success : t('verdict.pending')}
+      {last?.failed
+        ? t('verdict.failed', { number: hops.length, reason: text(last, 'title') })
+        : state === 'answered'
+          ? success
+          : t('verdict.pending')}
       {state === 'answered' && status ? ` · ${status}` : ''}
     </p>
   );

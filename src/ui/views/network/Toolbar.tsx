@@ -1,7 +1,14 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NetworkAnswer, RequestSender } from '../../../protocol/index.ts';
-import { PROXY_CHOICES, addressProblem, proxyChoiceOf, proxyModeCommand, requestCommand, targetsFor } from '../../../view/network/commands.ts';
+import {
+  PROXY_CHOICES,
+  addressProblem,
+  proxyChoiceOf,
+  proxyModeCommand,
+  requestCommand,
+  targetsFor,
+} from '../../../view/network/commands.ts';
 import type { ProxyChoice } from '../../../view/network/commands.ts';
 import { Button } from '../../shared/Button.tsx';
 import { runLine } from './actions.ts';
@@ -10,6 +17,23 @@ import styles from './Network.module.css';
 const OUTSIDE = 'outside';
 const keyOf = ({ namespace, name }: RequestSender): string => `${namespace}/${name}`;
 
+interface FieldProps {
+  readonly label: string;
+  readonly id: string;
+  readonly value: string;
+  readonly list?: string;
+  readonly onChange: (value: string) => void;
+}
+
+function Field({ label, id, value, list, onChange }: FieldProps): React.JSX.Element {
+  return (
+    <label>
+      {label}
+      <input value={value} list={list} spellCheck={false} data-testid={id} onChange={({ target }) => onChange(target.value)} />
+    </label>
+  );
+}
+
 /** Sends a request from a pod or from outside the cluster. */
 export function SendForm({ answer, onSend }: { readonly answer: NetworkAnswer; readonly onSend: () => void }): React.JSX.Element {
   const { t } = useTranslation('network');
@@ -17,7 +41,9 @@ export function SendForm({ answer, onSend }: { readonly answer: NetworkAnswer; r
   const [from, setFrom] = useState<string>();
   const [typed, setTyped] = useState<{ readonly address?: string; readonly host?: string }>({});
   const [problem, setProblem] = useState<ReturnType<typeof addressProblem>>();
-  const fallback = answer.senders.find(({ namespace }) => namespace !== 'kube-system' && !answer.targets[0]?.label.match(/^(?:Ingress|HTTPRoute) /));
+  const fallback = answer.senders.find(
+    ({ namespace }) => namespace !== 'kube-system' && !answer.targets[0]?.label.match(/^(?:Ingress|HTTPRoute) /),
+  );
   const sender = from === OUTSIDE ? undefined : (answer.senders.find((each) => keyOf(each) === from) ?? fallback);
   const targets = targetsFor(answer.targets, sender);
   const address = typed.address ?? targets[0]?.address ?? '';
@@ -43,20 +69,16 @@ export function SendForm({ answer, onSend }: { readonly answer: NetworkAnswer; r
           ))}
         </select>
       </label>
-      <label>
-        {t('send.to')}
-        <input value={address} list={listId} spellCheck={false} data-testid="network-to" onChange={({ target }) => setTyped({ ...typed, address: target.value })} />
-      </label>
+      <Field label={t('send.to')} id="network-to" value={address} list={listId} onChange={(value) => setTyped({ ...typed, address: value })} />
       <datalist id={listId}>
         {targets.map((each) => (
-          <option key={`${each.label} ${each.host} ${each.address}`} value={each.address} label={`${each.label} ${each.host ?? ''}`} />
+          <option key={`${each.label} ${each.host} ${each.address}`} value={each.address}>
+            {`${each.label} ${each.host ?? ''}`}
+          </option>
         ))}
       </datalist>
       {answer.targets.some((each) => each.host) && (
-        <label>
-          Host
-          <input value={host} spellCheck={false} data-testid="network-host" onChange={({ target }) => setTyped({ ...typed, host: target.value })} />
-        </label>
+        <Field label="Host" id="network-host" value={host} onChange={(value) => setTyped({ ...typed, host: value })} />
       )}
       <Button type="submit" small look="primary" data-testid="network-send">
         {t('send.button')}
@@ -77,7 +99,11 @@ export function ProxyMode({ config }: { readonly config: string }): React.JSX.El
   return (
     <label>
       kube-proxy
-      <select value={choice ?? ''} data-testid="network-mode" onChange={({ target }) => runLine(proxyModeCommand(config, target.value as ProxyChoice))}>
+      <select
+        value={choice ?? ''}
+        data-testid="network-mode"
+        onChange={({ target }) => runLine(proxyModeCommand(config, target.value as ProxyChoice))}
+      >
         {!choice && <option value="">{t('mode.invalid')}</option>}
         {PROXY_CHOICES.map((each) => (
           <option key={each} value={each}>

@@ -5,7 +5,7 @@ import { showTerminalBeside } from '../../frame/layout.ts';
 import { editorPort } from '../../session/commands.ts';
 import { notify, reasonOf } from '../../shared/notices.ts';
 
-const report = (error: unknown): void => void notify(reasonOf(error), { kind: 'problem' });
+const report = (error: unknown): void => notify(reasonOf(error), { kind: 'problem' });
 
 /** Types a line into the terminal and runs it. */
 export function runLine(line: string): void {

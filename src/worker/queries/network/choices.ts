@@ -34,10 +34,16 @@ export function targetsOf(state: NetworkState): readonly RequestTarget[] {
     .list<Service>('services/specs')
     .filter(({ metadata: { namespace = '', name } }) => !isSystemNamespace(namespace) && `${namespace}/${name}` !== 'default/kubernetes');
   const nodeAddress = addressOf(state.nodes[0]);
-  return [...ingressTargets(state), ...routeTargets(state), ...services.flatMap((each) => serviceTargets(each, nodeAddress))].slice(0, CHOICES_MAX);
+  return [...ingressTargets(state), ...routeTargets(state), ...services.flatMap((each) => serviceTargets(each, nodeAddress))].slice(
+    0,
+    CHOICES_MAX,
+  );
 }
 
-function serviceTargets({ metadata: { namespace = '', name = '' }, spec = {}, status }: Service, nodeAddress: string): readonly RequestTarget[] {
+function serviceTargets(
+  { metadata: { namespace = '', name = '' }, spec = {}, status }: Service,
+  nodeAddress: string,
+): readonly RequestTarget[] {
   const isHeadless = spec.clusterIP === 'None';
   const kind = isHeadless ? 'Headless' : spec.type === 'ExternalName' ? spec.type : 'ClusterIP';
   const balancer = status?.loadBalancer?.ingress?.[0]?.ip;
@@ -48,7 +54,12 @@ function serviceTargets({ metadata: { namespace = '', name = '' }, spec = {}, st
   ]);
 }
 
-function ruleTarget(address: string | undefined, host: string | undefined, path: string | undefined, label: string): readonly RequestTarget[] {
+function ruleTarget(
+  address: string | undefined,
+  host: string | undefined,
+  path: string | undefined,
+  label: string,
+): readonly RequestTarget[] {
   return address ? [{ address: `${address}${path ?? '/'}`, label, ...(host && { host: host.replace('*', 'www') }) }] : [];
 }
 

@@ -73,7 +73,8 @@ function addTransit(path: Path, connection: Connection, server: Server, isHost: 
     return true;
   }
   const isLost = connectId === undefined || state.kernel.trace.get(connectId)?.fate === FATE_LOST;
-  if (route.way.to === 'process' && isLost) return path.fail('nodeDown', [{ kind: 'uplink', node }, { kind: 'wire' }], { params, evidence });
+  if (route.way.to === 'process' && isLost)
+    return path.fail('nodeDown', [{ kind: 'uplink', node }, { kind: 'wire' }], { params, evidence });
   const stations: readonly Station[] = [
     { kind: 'uplink', node },
     { kind: 'uplink', node: server.node },

@@ -37,7 +37,9 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
       const mode = state.plugin(name)?.agent?.table?.rules.mode;
       return { name, address: addressOf(node), podBlock: podBlockOf(podNetwork, node.spec?.podCIDR ?? ''), mode };
     }),
-    proxyConfig: state.list<ConfigMap>('configmaps/kube-system').find(({ metadata }) => metadata.name === 'kube-proxy')?.data?.['config.conf'],
+    proxyConfig: state.list<ConfigMap>('configmaps/kube-system').find(({ metadata }) => metadata.name === 'kube-proxy')?.data?.[
+      'config.conf'
+    ],
     senders: sendersOf(state),
     targets: targetsOf(state),
     requests: listed.map(summaryOf),
@@ -59,7 +61,11 @@ function unroutedRequests(kernel: Kernel): readonly UnroutedRequest[] {
     const request = entry?.body as NetDial | undefined;
     if (!entry || !request?.isTyped) continue;
     if (kernel.actorId(entry.from) === LOAD_BALANCER) passedOn.add(request.requestId);
-    else if (kernel.actorId(entry.to) === LOAD_BALANCER && !passedOn.has(request.requestId) && entry.deliverUs + BALANCING_US < kernel.nowUs)
+    else if (
+      kernel.actorId(entry.to) === LOAD_BALANCER &&
+      !passedOn.has(request.requestId) &&
+      entry.deliverUs + BALANCING_US < kernel.nowUs
+    )
       found.push({ id, atUs: entry.deliverUs, request });
   }
   return found;

@@ -29,7 +29,11 @@ export function matchedRules(rules: NodeRules, match: ServiceMatch, dialled: Dia
   return { command: `ssh ${node.node} ${COMMANDS[mode]}`, lines: pick(lines, match, dialled) };
 }
 
-function iptablesLines(lines: readonly string[], { chosen }: ServiceMatch, { address, port, isNodePort, isLocal }: Dialled): readonly string[] {
+function iptablesLines(
+  lines: readonly string[],
+  { chosen }: ServiceMatch,
+  { address, port, isNodePort, isLocal }: Dialled,
+): readonly string[] {
   const isEntry = (line: string): boolean =>
     line.includes(` --dport ${port} `) && (isNodePort ? !line.includes(' -d ') : line.includes(` -d ${address}`));
   const entries = lines.filter(isEntry);
@@ -51,7 +55,11 @@ function ipvsLines(lines: readonly string[], _match: ServiceMatch, { address, po
   return lines.slice(start, end).map((line) => line.replace(/(Masq +\d+).*/, '$1'));
 }
 
-function nftablesLines(lines: readonly string[], { chosen, targets }: ServiceMatch, { address, port, isNodePort }: Dialled): readonly string[] {
+function nftablesLines(
+  lines: readonly string[],
+  { chosen, targets }: ServiceMatch,
+  { address, port, isNodePort }: Dialled,
+): readonly string[] {
   const key = isNodePort ? `tcp . ${port} ` : `${address} . tcp . ${port} `;
   const elements = lines.map((line) => line.replace(/^elements = \{ |(?:,| \})$/g, '')).filter((line) => line.startsWith(key));
   if (!chosen) return elements.filter((line) => /(?:drop|reject-chain)$/.test(line));

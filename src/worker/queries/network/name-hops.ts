@@ -8,7 +8,10 @@ import type { Connection, NetworkState } from './cluster.ts';
 import type { Path } from './path.ts';
 
 /** Splits a route's steps into those of the DNS queries and those of the connection itself. */
-export function splitSteps({ route: { steps, way, facts } }: Connection): { readonly lookup: readonly Step[]; readonly own: readonly Step[] } {
+export function splitSteps({ route: { steps, way, facts } }: Connection): {
+  readonly lookup: readonly Step[];
+  readonly own: readonly Step[];
+} {
   if (way.to === 'unresolved' || !facts) return { lookup: steps, own: [] };
   const asked = steps.findLastIndex(({ code }) => code === 'nameAsked');
   const end = asked < 0 ? 0 : steps.findIndex(({ code }, i) => i > asked && /^route(?:Found|Unknown)$/.test(code)) + 1;
@@ -43,11 +46,16 @@ function answerLines({ request: { dial, resolver }, route }: Connection, lookup:
   const { aliases = [], name, facts } = route;
   const chain = [...aliases, name];
   // Without CoreDNS the network plugin walks the search domains itself, and records no step for each.
-  const candidates = resolver && !lookup.some(({ code }) => /^name(?:Asked|Absent|Failed|Unanswered)$/.test(code)) ? candidateNames(dial.host, resolver) : [];
+  const candidates =
+    resolver && !lookup.some(({ code }) => /^name(?:Asked|Absent|Failed|Unanswered)$/.test(code))
+      ? candidateNames(dial.host, resolver)
+      : [];
   const found = facts?.resolved ? candidates.indexOf(chain[0] ?? '') : candidates.length;
   return [
     ...candidates.slice(0, Math.max(0, found)).map((each) => `${each} → NXDOMAIN`),
-    ...lookup.flatMap(({ code, params }) => (code === 'nameAbsent' || code === 'nameFailed' ? `${params['name']} → ${params['rcode']}` : [])),
+    ...lookup.flatMap(({ code, params }) =>
+      code === 'nameAbsent' || code === 'nameFailed' ? `${params['name']} → ${params['rcode']}` : [],
+    ),
     ...aliases.map((alias, i) => `${alias} → CNAME ${chain[i + 1]}`),
     ...(facts?.resolved?.addresses ?? []).map((address) => `${name} → A ${address}`),
   ];

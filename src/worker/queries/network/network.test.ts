@@ -41,7 +41,10 @@ const addressOf = (cluster: PageCluster, name: string) => cluster.kubectl(`get p
 
 describe('the drawn path, the printed rules and the pod that answers', () => {
   const NAMES = ['a', 'b', 'c', 'd'];
-  const cluster = clusterWith('bridge', NAMES.map((name, i) => server(name, `node-${(i % 3) + 1}`, Object.fromEntries(NAMES.slice(i).map((each) => [each, 'yes'])))));
+  const cluster = clusterWith(
+    'bridge',
+    NAMES.map((name, i) => server(name, `node-${(i % 3) + 1}`, Object.fromEntries(NAMES.slice(i).map((each) => [each, 'yes'])))),
+  );
 
   /** The label `c` selects the pods a, b and c. Pod a is on node-1, where all requests enter, so every policy has an endpoint. */
   function randomService(name: string, nodePort: number, random: Prng) {
@@ -65,7 +68,10 @@ describe('the drawn path, the printed rules and the pod that answers', () => {
     type(cluster, proxyModeCommand(cluster.query({ type: 'network' }).proxyConfig ?? '', choice), 10);
     expect(proxyChoiceOf(cluster.query({ type: 'network' }).proxyConfig ?? '')).toBe(choice);
     const services = Array.from({ length: 6 }, (_, i) => randomService(`s${round}-${i}`, 30_100 + round * 10 + i, random));
-    cluster.apply(services.map(({ object }) => object), 25);
+    cluster.apply(
+      services.map(({ object }) => object),
+      25,
+    );
     for (const { name, kind, port, nodePort } of services) {
       const balancer = cluster.kubectl(`get service ${name} -o jsonpath={.status.loadBalancer.ingress[0].ip}`);
       const requests = [
@@ -84,8 +90,10 @@ describe('the drawn path, the printed rules and the pod that answers', () => {
         for (const line of lines) expect(printed).toContain(line);
         expect(lines.join('\n')).toContain(choice === 'userspace' ? 'REDIRECT' : address);
         const eligible = pods.filter(({ share }) => share !== undefined).length;
-        if (choice === 'nftables') expect(lines.join('\n')).toContain(`numgen random mod ${eligible} `);
-        if (choice === 'iptables') expect(Number(/--probability (\S+)/.exec(lines.join('\n'))?.[1] ?? 1)).toBeGreaterThan(1 / eligible - 0.001);
+        // The n-th of the iptables rules has the probability 1 / (eligible - n), and nftables draws one of `eligible` numbers.
+        const odds = Array.from({ length: eligible - 1 }, (_, n) => `--probability ${(1 / (eligible - n)).toFixed(10)}`);
+        const draws = lines.join('\n').match(/--probability \S+|random mod \d+/g) ?? [];
+        expect([...odds, `random mod ${eligible}`]).toEqual(expect.arrayContaining(draws));
       }
     }
   });
@@ -127,7 +135,12 @@ describe('a request', () => {
     serviceWith('headless', { clusterIP: 'None', selector }),
     serviceWith('site', { type: 'ExternalName', externalName: 'example.com' }),
     serviceWith('db', { type: 'ExternalName', externalName: 'db.example.org' }),
-    serviceWith('local', { type: 'NodePort', externalTrafficPolicy: 'Local', selector, ports: [{ port: 80, targetPort: 8080, nodePort: 30_080 }] }),
+    serviceWith('local', {
+      type: 'NodePort',
+      externalTrafficPolicy: 'Local',
+      selector,
+      ports: [{ port: 80, targetPort: 8080, nodePort: 30_080 }],
+    }),
   ]);
 
   it.each([

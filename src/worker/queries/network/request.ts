@@ -25,7 +25,14 @@ export function summaryOf(connection: Connection | UnroutedRequest): RequestSumm
   const { host, port, asked, protocol } = request.dial;
   const address = host.replace(/\.$/, '') + (port === HTTP || port === 0 ? '' : `:${port}`);
   const to = asked ? `${headerOf(asked, 'host') || address}${asked.path === '/' ? '' : asked.path}` : `${address} (${protocol})`;
-  return { id, atUs, from: request.pod, to, result: 'route' in connection ? resultOf(connection) : 'failed', isBackground: !request.isTyped };
+  return {
+    id,
+    atUs,
+    from: request.pod,
+    to,
+    result: 'route' in connection ? resultOf(connection) : 'failed',
+    isBackground: !request.isTyped,
+  };
 }
 
 function resultOf({ outcome, route }: Connection): RequestSummary['result'] {
@@ -76,7 +83,8 @@ function addConnection(path: Path, connection: Connection, state: NetworkState):
   const explanation = state.kernel.trace.get(connectId)?.explanations.find(({ about }) => about === 'proxy');
   // After a failure the proxy tries another pod, so its last connection is the one that counts.
   const upstream = state.connections.findLast((each) => each.request.proxiedFor === connectId);
-  if (explanation && (isAnswered || upstream) && !addProxyRule(path, connection, explanation as ProxyExplanation, last.stations)) return undefined;
+  if (explanation && (isAnswered || upstream) && !addProxyRule(path, connection, explanation as ProxyExplanation, last.stations))
+    return undefined;
   if (!upstream) return isAnswered ? arrival : undefined;
   const behind = addConnection(path, upstream, state);
   return behind && isAnswered ? { ...arrival, server: behind.server, isProxied: true } : undefined;
@@ -89,7 +97,8 @@ function addEntry(path: Path, { node, request, sender, route }: Connection, stat
     const isLocal = route.facts?.match?.service.spec?.externalTrafficPolicy === 'Local';
     const details = { params: { node, port: request.dial.port } };
     const uplink: Station = { kind: 'uplink', node };
-    if (sender === LOAD_BALANCER) path.add(isLocal ? 'balancerLocal' : 'balancer', [{ kind: 'outside' }, { kind: 'balancer' }, uplink], details);
+    if (sender === LOAD_BALANCER)
+      path.add(isLocal ? 'balancerLocal' : 'balancer', [{ kind: 'outside' }, { kind: 'balancer' }, uplink], details);
     else path.add('enterNode', [{ kind: 'outside' }, uplink], details);
     return;
   }

@@ -34,7 +34,8 @@ export function addServiceHops(path: Path, connection: Connection, state: Networ
   if (!match?.chosen) return true;
 
   const { service, targets, chosen, slices } = match;
-  for (const target of targets) path.involve({ ...podAt(slices, target.address), node: target.node, role: 'candidate', share: 1 / targets.length });
+  for (const target of targets)
+    path.involve({ ...podAt(slices, target.address), node: target.node, role: 'candidate', share: 1 / targets.length });
   const isSticky = service.spec?.sessionAffinity === 'ClientIP';
   const method = own.find(({ code }) => code === 'endpointChosen')?.params['method'] ?? (isSticky ? 'affinity' : 'random');
   const params = {
@@ -52,7 +53,11 @@ export function addServiceHops(path: Path, connection: Connection, state: Networ
   const { source: from, destination: to } = path.header;
   const entry = `tcp src=${from} dst=${to.replace(':', ' dport=')} ⇄ src=${chosen.address} sport=${chosen.port} dst=${source}`;
   const change = { source, destination: joinHostPort(chosen) };
-  path.add(code, stations, { params, change, evidence: code === 'userspace' ? undefined : { command: '', lines: [`conntrack: ${entry}`] } });
+  path.add(code, stations, {
+    params,
+    change,
+    evidence: code === 'userspace' ? undefined : { command: '', lines: [`conntrack: ${entry}`] },
+  });
   return true;
 }
 
@@ -69,7 +74,11 @@ function evidenceOf({ node, request, route }: Connection, match: ServiceMatch, s
 }
 
 /** Names an endpoint as its EndpointSlice does. A hand-written endpoint has only its address. */
-export function podAt(slices: readonly EndpointSlice[], address: string): { readonly key: string; readonly name: string; readonly address: string } {
-  const { namespace, name } = slices.flatMap(({ endpoints }) => endpoints ?? []).find(({ addresses }) => addresses.includes(address))?.targetRef ?? {};
+export function podAt(
+  slices: readonly EndpointSlice[],
+  address: string,
+): { readonly key: string; readonly name: string; readonly address: string } {
+  const { namespace, name } =
+    slices.flatMap(({ endpoints }) => endpoints ?? []).find(({ addresses }) => addresses.includes(address))?.targetRef ?? {};
   return name === undefined ? { key: address, name: address, address } : { key: `${namespace}/${name}`, name, address };
 }
