@@ -52,11 +52,11 @@ export interface SceneInput {
 }
 
 export const TOP = 12;
-const COLUMN_MIN = 170;
+const COLUMN_MIN = 160;
 const COLUMN_MAX = 280;
 const COLUMN_GAP = 10;
-const HEADER = 28;
-const ROW = 42;
+const HEADER = 30;
+const ROW = 46;
 const CARD = 36;
 const ROWS_MAX = 4;
 const BRIDGE = 24;
@@ -65,6 +65,9 @@ const UPLINK = 38;
 const EXTERNAL = 28;
 const WIRE_LABEL = 22;
 
+/** Leaves out the template hash of a Deployment's pod, so that the part that tells it from its siblings fits on a card. */
+export const shortName = (pod: string): string => pod.replace(/-[b-df-hj-np-tv-z2-9]{6,10}(-[a-z\d]{5})$/, '-…$1');
+
 export function sceneOf(input: SceneInput): NetworkScene {
   const { nodes, path, width, height } = input;
   const shown = chooseNodes(input);
@@ -72,9 +75,9 @@ export function sceneOf(input: SceneInput): NetworkScene {
   const kinds = EXTERNALS.filter((kind) => path?.hops.some(({ stations }) => stations.some((each) => each.kind === kind)));
   const fixed = TOP + HEADER + BRIDGE + RULES + UPLINK + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
   const needed = Math.max(1, ...lists.map((pods) => pods.filter(({ role }) => role === 'client' || role === 'server').length));
-  const fitting = Math.min(ROWS_MAX, Math.floor((height - fixed - 30) / ROW), Math.max(...lists.map((pods) => pods.length)));
+  const fitting = Math.min(ROWS_MAX, Math.floor((height - fixed - 20) / ROW), Math.max(...lists.map((pods) => pods.length)));
   const rows = Math.max(needed, fitting);
-  const gap = Math.max(6, Math.min(26, Math.floor((height - fixed - rows * ROW) / 5)));
+  const gap = Math.max(6, Math.min(40, Math.floor((height - fixed - rows * ROW) / 5)));
   const columnWidth = Math.min(COLUMN_MAX, (width - COLUMN_GAP * (shown.length - 1)) / Math.max(1, shown.length));
   const left = (width - shown.length * (columnWidth + COLUMN_GAP) + COLUMN_GAP) / 2;
   const columns = shown.map((node, i) =>
@@ -132,9 +135,9 @@ interface ColumnSpace {
 }
 
 function columnOf(node: NetworkNode, listed: readonly ListedPod[], { x, width, rows, gap }: ColumnSpace): NodeColumn {
-  const inset = width < COLUMN_MIN ? 3 : 8;
+  const inset = width < COLUMN_MIN + 20 ? 4 : 8;
   const lanes = { down: x + inset + 9, up: x + inset + 19 };
-  const bridgeY = TOP + HEADER + rows * ROW + gap - (ROW - CARD);
+  const bridgeY = TOP + HEADER + rows * ROW + gap - (ROW - CARD) + 2;
   const box = (y: number, height: number): Box => ({ x: x + inset, y, width: width - 2 * inset, height });
   const rules = box(bridgeY + BRIDGE + gap, RULES);
   const uplink = box(rules.y + RULES + gap, UPLINK);

@@ -282,7 +282,7 @@ export class NetworkAgent {
         this.callApiServer(id, dial, ctx);
         return;
       case 'site': {
-        const site = siteAt(route.addresses[0] ?? '');
+        const site = siteAt(route.facts?.server?.end.address ?? '');
         this.end(id, 'answered', site ? pageOf(site, dial.asked, ctx.unixUs) : '', ctx, { afterUs: INTERNET_RTT_US });
         return;
       }

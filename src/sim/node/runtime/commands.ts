@@ -282,7 +282,7 @@ export function dialAsProcess(state: RuntimeState, containerId: string, ctx: Con
 /** Handles the result of a connection opened by a process on this node. */
 export function onDialled(
   state: RuntimeState,
-  { requestId, outcome, name, addresses, missing, secure, text, rcode }: NetDialResponse,
+  { requestId, outcome, name, addresses, missing, secure, text, rcode, aliases }: NetDialResponse,
   ctx: Context,
 ): void {
   const caller = state.dials.get(requestId);
@@ -297,6 +297,7 @@ export function onDialled(
     secure,
     text,
     ...(rcode && { rcode }),
+    ...(aliases && { aliases }),
     atUs: runSinceUs(record, ctx),
   };
   if (caller.by === 'process') return replanProcess(state, { ...record, past: withDialRecord(record.past, caller.index, dialRecord) }, ctx);

@@ -3,11 +3,13 @@ import type { NetworkAnswer, PacketHop } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Box, NetworkScene, NodeColumn, PodCard } from '../../../view/network/scene.ts';
+import { shortName } from '../../../view/network/scene.ts';
 import { boxKeyOf, trailOf } from '../../../view/network/trail.ts';
 import { inspect } from '../apps/actions.ts';
 import { switchKubeProxy } from './actions.ts';
 import styles from './Drawing.module.css';
 import { HopNumber } from './Hops.tsx';
+import { useHopText } from './texts.ts';
 
 interface Progress {
   readonly hops: readonly PacketHop[];
@@ -19,6 +21,8 @@ interface DrawingProps extends Progress {
   readonly scene: NetworkScene;
   readonly answer: NetworkAnswer;
 }
+
+const FAILURE_WIDTH = 200;
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -37,7 +41,7 @@ export function Drawing({ scene, answer, hops, active }: DrawingProps): React.JS
       {scene.columns.map((column) => (
         <Column key={column.node.name} column={column} devices={answer.devices} progress={progress} />
       ))}
-      <p className={styles['wireLabel']} style={{ top: scene.wireY + 4 }} data-beside={scene.externals.length > 0 || undefined}>
+      <p className={styles['wireLabel']} style={{ top: scene.wireY + 4, left: Math.max(0, ...scene.externals.map(({ x, width }) => x + width + 8)) }}>
         {t(`network.${answer.podNetwork}`)}
         {scene.hiddenNodes > 0 && ` · ${t('moreNodes', { count: scene.hiddenNodes })}`}
       </p>
@@ -47,6 +51,7 @@ export function Drawing({ scene, answer, hops, active }: DrawingProps): React.JS
         </Part>
       ))}
       <Lines scene={scene} hops={hops} active={active} />
+      <Failure scene={scene} hops={hops} active={active} />
     </div>
   );
 }
@@ -95,6 +100,7 @@ function Column({ column, devices, progress }: ColumnProps): React.JSX.Element {
   const { t } = useTranslation('network');
   const { name, address, mode } = column.node;
   const summary = useWorld((state) => state.model.nodes.get(name));
+  const service = progress.hops.find(({ params }) => params['node'] === name && 'service' in params)?.params['service'];
   const isStopped = summary?.stopped.includes('kube-proxy') === true;
   return (
     <>
@@ -115,6 +121,7 @@ function Column({ column, devices, progress }: ColumnProps): React.JSX.Element {
       </Part>
       <Part box={column.rules} id={`rules ${name}`} progress={progress}>
         <b>{mode ? t('box.modeRules', { mode }) : t('box.rules')}</b>
+        {service !== undefined && <span className={styles['service']}>Service {service}</span>}
         {mode && (
           <button
             type="button"
@@ -152,13 +159,28 @@ function Pod({ card, progress }: { readonly card: PodCard; readonly progress: Pr
       data-identity={pod && identityOf(pod.workload)}
       onClick={() => pod && inspect(`pods/${pod.namespace}/${pod.name}`)}
     >
-      <b>{pod ? pod.name : t('gone', { name })}</b>
+      <b>{pod ? shortName(pod.name) : t('gone', { name: shortName(name) })}</b>
       <span>
         <code>{address}</code>
         {share !== undefined && <em>{Math.round(share * 100)}%</em>}
       </span>
       {numbers}
     </button>
+  );
+}
+
+/** Names the reason beside the place where the packet died. */
+function Failure({ scene, hops, active }: Progress & { readonly scene: NetworkScene }): React.ReactNode {
+  const text = useHopText();
+  const hop = hops[active];
+  const end = hop?.failed ? trailOf(hops, scene)[active]?.end : undefined;
+  if (!hop || !end) return null;
+  const left = Math.max(0, Math.min(end.x - 10, scene.width - FAILURE_WIDTH));
+  const side = end.y < scene.wireY ? { top: end.y + 24 } : { bottom: scene.height - scene.wireY + 14 };
+  return (
+    <p className={styles['failure']} style={{ ...side, left, maxWidth: FAILURE_WIDTH }}>
+      {text(hop, 'title')}
+    </p>
   );
 }
 
@@ -184,6 +206,7 @@ function Lines({ scene, hops, active }: Progress & { readonly scene: NetworkScen
         d={[...cables, ...externals.map(({ x, y, width }) => `M${x + width / 2} ${y}V${wireY}`)].join('')}
       />
       {first && last && <path className={styles['wire']} d={`M${first.x} ${wireY}H${last.x + last.width}`} />}
+      {trail.map(({ line }, index) => hops[index]?.code === 'tunnel' && <path key={line} className={styles['tunnel']} d={line} />)}
       {trail.map(
         ({ line, kind }, index) =>
           kind !== 'reply' && (

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { NetworkAnswer, RequestPath } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
-import { sceneOf } from '../../../view/network/scene.ts';
+import { sceneOf, shortName } from '../../../view/network/scene.ts';
 import { useAnswer } from '../../inspector/useAnswer.ts';
 import { Button } from '../../shared/Button.tsx';
 import { usePreferences } from '../../shared/preferences.ts';
@@ -53,7 +53,7 @@ export function NetworkView(): React.JSX.Element {
           <section className={styles['side']} aria-label={t('request')}>
             {path ? (
               <>
-                {!isLow && <RequestPicker requests={answer.requests} shown={path.id} onPick={(id) => setPicked({ id, inputs })} />}
+                {(!isLow || zoom === 1) && <RequestPicker requests={answer.requests} shown={path.id} onPick={(id) => setPicked({ id, inputs })} />}
                 <Verdict path={path} />
                 <HopList hops={path.hops} active={active} follows={!isPortrait} onSelect={select} />
                 {isLow && detail}
@@ -115,7 +115,7 @@ function Verdict({ path: { hops, result } }: { readonly path: RequestPath }): Re
   const last = hops.at(-1);
   const state = last?.failed ? 'failed' : result;
   const { pod = '', status } = last?.params ?? {};
-  const success = last?.code.startsWith('reply') ? t('verdict.answered', { pod }) : t('verdict.done');
+  const success = last?.code.startsWith('reply') ? t('verdict.answered', { pod: shortName(String(pod)) }) : t('verdict.done');
   return (
     <p className={styles['verdict']} role="status" data-testid="network-verdict" data-result={state}>
       {last?.failed
