@@ -22,7 +22,7 @@ interface DrawingProps extends Progress {
   readonly answer: NetworkAnswer;
 }
 
-const FAILURE_WIDTH = 200;
+const FAILURE_WIDTH = 260;
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -41,7 +41,10 @@ export function Drawing({ scene, answer, hops, active }: DrawingProps): React.JS
       {scene.columns.map((column) => (
         <Column key={column.node.name} column={column} devices={answer.devices} progress={progress} />
       ))}
-      <p className={styles['wireLabel']} style={{ top: scene.wireY + 4, left: Math.max(0, ...scene.externals.map(({ x, width }) => x + width + 8)) }}>
+      <p
+        className={styles['wireLabel']}
+        style={{ top: scene.wireY + 4, left: Math.max(0, ...scene.externals.map(({ x, width }) => x + width + 8)) }}
+      >
         {t(`network.${answer.podNetwork}`)}
         {scene.hiddenNodes > 0 && ` · ${t('moreNodes', { count: scene.hiddenNodes })}`}
       </p>

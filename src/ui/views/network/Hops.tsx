@@ -85,7 +85,8 @@ export function HopDetail({ index, hop }: { readonly index: number; readonly hop
   const { command = '', lines = [] } = hop.evidence ?? {};
   return (
     // The keyboard must be able to scroll a long listing.
-    <div role="region"
+    <div
+      role="region"
       className={styles['detail']}
       data-testid="hop-detail"
       data-failed={hop.failed || undefined}

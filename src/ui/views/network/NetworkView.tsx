@@ -53,7 +53,9 @@ export function NetworkView(): React.JSX.Element {
           <section className={styles['side']} aria-label={t('request')}>
             {path ? (
               <>
-                {(!isLow || zoom === 1) && <RequestPicker requests={answer.requests} shown={path.id} onPick={(id) => setPicked({ id, inputs })} />}
+                {(!isLow || zoom === 1) && (
+                  <RequestPicker requests={answer.requests} shown={path.id} onPick={(id) => setPicked({ id, inputs })} />
+                )}
                 <Verdict path={path} />
                 <HopList hops={path.hops} active={active} follows={!isPortrait} onSelect={select} />
                 {isLow && detail}

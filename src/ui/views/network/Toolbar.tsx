@@ -69,7 +69,13 @@ export function SendForm({ answer, onSend }: { readonly answer: NetworkAnswer; r
           ))}
         </select>
       </label>
-      <Field label={t('send.to')} id="network-to" value={address} list={listId} onChange={(value) => setTyped({ ...typed, address: value })} />
+      <Field
+        label={t('send.to')}
+        id="network-to"
+        value={address}
+        list={listId}
+        onChange={(value) => setTyped({ ...typed, address: value })}
+      />
       <datalist id={listId}>
         {targets.map((each) => (
           <option key={`${each.label} ${each.host} ${each.address}`} value={each.address}>

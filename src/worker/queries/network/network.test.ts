@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { POD_NETWORK_OPTION } from '../../../base/pod-network.ts';
 import { Prng } from '../../../base/prng.ts';
 import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
+import { nginxGateway } from '../../../lessons/content/nginx-gateway.ts';
 import type { PacketHop, RequestPath, RequestSender } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { PageCluster, pod, service } from '../../../testing/page-cluster.ts';
@@ -201,6 +202,34 @@ describe('a request', () => {
     expect(hop(/^proxyRule/).params['rule']).toBe('shop.example/cart');
     expect(hop(/^reply/).params['pod']).toBe('a');
     expect(send(cluster, undefined, address, { host: 'other.example' }).codes).toMatch(/ proxyNoRule$/);
+  });
+
+  it('passes the rule of an HTTPRoute, with the weight of its backend', () => {
+    cluster.input({ type: 'kubectl', args: ['apply', '-f', nginxGateway.name], files: [nginxGateway] });
+    cluster.play(40);
+    const object = (kind: string, spec: object) => ({ apiVersion: 'gateway.networking.k8s.io/v1', kind, metadata: { name: 'nginx' }, spec });
+    const backendRefs = ['web', 'local'].map((name) => ({ name, port: 80 }));
+    const rules = [{ matches: [{ path: { value: '/api' } }], backendRefs }];
+    cluster.apply(
+      [
+        object('GatewayClass', { controllerName: 'gateway.nginx.org/nginx-gateway-controller' }),
+        object('Gateway', { gatewayClassName: 'nginx', listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }] }),
+        object('HTTPRoute', { parentRefs: [{ name: 'nginx' }], hostnames: ['api.example'], rules }),
+      ],
+      60,
+    );
+    const { address = '', host } = cluster.query({ type: 'network' }).targets.find(({ label }) => label === 'HTTPRoute nginx') ?? {};
+    const { hop, output } = send(cluster, undefined, address, { host });
+    expect(output).toContain('Hostname: a');
+    expect(hop(/^proxyWeighted/).params).toMatchObject({ rule: 'api.example/api', percent: 50 });
+  });
+
+  it('lets an init container wait for a status line', () => {
+    const script = "until wget --server-response -O /dev/null http://web 2>&1 | grep 'HTTP/1.1 200'; do sleep 5; done";
+    const initContainers = [{ name: 'gate', image: 'busybox:1.36', command: ['sh', '-c', script] }];
+    cluster.apply([pod('buyer', { image: 'nginx:1.27' }, { initContainers })], 30);
+    expect(cluster.kubectl('get pod buyer')).toContain('Running');
+    expect(cluster.query({ type: 'network' }).requests).toContainEqual(expect.objectContaining({ from: 'buyer', isBackground: true }));
   });
 
   it('stops at an egress policy, which blocks DNS too', () => {
