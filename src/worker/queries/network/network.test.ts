@@ -207,7 +207,12 @@ describe('a request', () => {
   it('passes the rule of an HTTPRoute, with the weight of its backend', () => {
     cluster.input({ type: 'kubectl', args: ['apply', '-f', nginxGateway.name], files: [nginxGateway] });
     cluster.play(40);
-    const object = (kind: string, spec: object) => ({ apiVersion: 'gateway.networking.k8s.io/v1', kind, metadata: { name: 'nginx' }, spec });
+    const object = (kind: string, spec: object) => ({
+      apiVersion: 'gateway.networking.k8s.io/v1',
+      kind,
+      metadata: { name: 'nginx' },
+      spec,
+    });
     const backendRefs = ['web', 'local'].map((name) => ({ name, port: 80 }));
     const rules = [{ matches: [{ path: { value: '/api' } }], backendRefs }];
     cluster.apply(
