@@ -12,6 +12,7 @@ import { benchmarks as kernel } from './kernel.ts';
 import { benchmarks as kubeProxy } from './kube-proxy.ts';
 import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from './lib.ts';
 import type { Benchmark, Derived, Result } from './lib.ts';
+import { benchmarks as linux } from './linux.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as peer, derived as peerDerived } from './peer.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
@@ -28,6 +29,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...page,
   ...peer,
   ...kernel,
+  ...linux,
   ...scheduler,
   ...apiFuzz,
   ...apiLoad,

@@ -30,6 +30,10 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     ids: ['bin-packing', 'node-affinity', 'pod-affinity', 'anti-affinity', 'topology-spread', 'priority'],
   },
   {
+    title: { en: 'Inside a container', 'zh-CN': '容器的底层' },
+    ids: ['linux-namespaces', 'limiting-cpu', 'limiting-memory', 'pause-container'],
+  },
+  {
     title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
     ids: [
       'keep-a-node-free',

@@ -46,7 +46,7 @@ test("an SSH session sees the node's files and processes, even without the API s
   expect(login.output.stdout).toBe('root@node-2:~# ');
   expect(login.type('cd /etc/kubernetes && ls && cat ../hostname')).toBe('kubelet.conf\nmanifests\npki\nnode-2\n');
   expect(login.type('grep staticPodPath /var/lib/kubelet/config.yaml')).toBe('staticPodPath: /etc/kubernetes/manifests\n');
-  expect(login.type('ps')).toMatch(/812 root .* \/usr\/bin\/kubelet .*\n.*nginx: master/);
+  expect(login.type('ps -ef')).toMatch(/root +812 .* \/usr\/bin\/kubelet .*\n.*\/pause\n.*nginx: master/);
   expect(login.type('nosuch')).toBe('-bash: nosuch: command not found\n');
   for (const line of ['cat > /etc/kubernetes/note <<EOF', 'one', 'two', 'EOF']) login.type(line);
   expect(login.type('sed -i s/one/1/ note; cat note')).toBe('1\ntwo\n');

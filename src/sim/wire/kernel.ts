@@ -22,7 +22,7 @@ export interface SpawnCall {
   readonly isForkBomb?: boolean;
 }
 
-/** PIDs are the host's. A cgroup path is relative to /sys/fs/cgroup. */
+/** PIDs are the host's. Paths are absolute, below /sys/fs/cgroup. */
 export type SystemCall =
   | SpawnCall
   | { readonly call: 'kill'; readonly pids: readonly number[]; readonly signal: number }

@@ -67,6 +67,8 @@ export type ServiceName = 'containerd' | 'kubelet';
 /** The kubelet's connection to containerd has closed because containerd stopped. */
 export interface RuntimeLost {
   readonly type: 'runtime-lost';
+  /** Set if only this sandbox was lost, because its pause process died. */
+  readonly sandboxId?: string;
 }
 
 /** A machine that becomes a node. Quantities as in a Node's status. */

@@ -6,6 +6,7 @@ import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
 import type { LogOptions } from './streams.ts';
 import type { DockerRequest } from './docker.ts';
+import type { SystemCall } from './kernel.ts';
 
 /**
  * Set for sessions of format 1, which must replay as they ran: there `ip` prints only a pod's address, wget and curl print no headers on
@@ -117,6 +118,8 @@ export interface DnsQuery extends Request<'dns-query'> {
 
 /** A command sent to a service on the node over its local socket. */
 export type NodeCommand =
+  /** A system call by the process with this PID. */
+  | { readonly to: 'kernel'; readonly pid: number; readonly call: SystemCall }
   | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
   | { readonly to: 'dockerd'; readonly request: DockerRequest }
   /** Responds as soon as the journal has lines newer than `afterUnixUs`. */

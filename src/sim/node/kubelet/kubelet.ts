@@ -178,6 +178,7 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
       onStorageUsed(state, message, ctx);
       return;
     case 'runtime-lost':
+      if (message.sandboxId !== undefined) return relist(state, ctx);
       requestRuntimeStatus(state, ctx);
       scheduleContainerGc(state, ctx);
       return;

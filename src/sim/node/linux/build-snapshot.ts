@@ -2,11 +2,11 @@
 import { NAMESPACE_TYPES } from '../../wire/kernel.ts';
 import type { CommandsOf } from '../runtime/process-list.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
-import { cgroupTree, limitMilliOf } from './cgroup-tree.ts';
+import { cgroupTree } from './cgroup-tree.ts';
 import type { CgroupNode } from './cgroup-tree.ts';
 import { divideCpu } from './cpu.ts';
 import type { LinuxCgroup, LinuxNamespace, LinuxProcess, LinuxSnapshot } from './model.ts';
-import { HOST_NAMESPACES, isWithinCgroup } from './placement.ts';
+import { HOST_NAMESPACES, isWithinCgroup, limitMilliOf } from './names.ts';
 import { processTable } from './process-table.ts';
 import { socketsOf } from './sockets.ts';
 import { taskCpuNs } from './state.ts';

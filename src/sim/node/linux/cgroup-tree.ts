@@ -4,14 +4,13 @@ import { podCgroup } from '../linux.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
 import type { CgroupSettings, LinuxCgroup } from './model.ts';
 import { LOGIN_CGROUP, containerCgroup } from './placement.ts';
+import { SHARES_PER_WEIGHT } from './names.ts';
 
 export type CgroupNode = CgroupSettings & Pick<LinuxCgroup, 'path' | 'kind' | 'label' | 'ownerId' | 'controllers'>;
 
 const DEFAULT_SETTINGS: CgroupSettings = { quotaUs: 0, periodUs: 100_000, weight: 100, memoryLimitBytes: 0, pidsLimit: 0 };
 /** pids.max of logins and of each container. */
 const PIDS_LIMIT = 256;
-/** A weight of 100 in version 2 is 1024 shares in version 1. */
-export const SHARES_PER_WEIGHT = 10.24;
 const SYSTEM_CGROUPS = [
   '/init.scope',
   '/system.slice',
@@ -19,8 +18,6 @@ const SYSTEM_CGROUPS = [
   '/system.slice/kubelet.service',
   '/system.slice/ssh.service',
 ];
-
-export const limitMilliOf = ({ quotaUs, periodUs }: CgroupSettings): number => (quotaUs * 1000) / periodUs;
 
 /** Converts a CPU request to shares, and for version 2 maps the range of shares linearly onto that of weights. */
 function weightOf({ linux }: RuntimeState, requestMilli: number): number {

@@ -1,9 +1,8 @@
 // Divides a node's CPU as the kernel's fair scheduler does over time: a cgroup gets at most its quota, and siblings that compete share by
 // weight.
-import { limitMilliOf } from './cgroup-tree.ts';
 import type { CgroupNode } from './cgroup-tree.ts';
 import type { LinuxProcess } from './model.ts';
-import { parentCgroup } from './placement.ts';
+import { limitMilliOf, parentCgroup } from './names.ts';
 
 /** A process competes like a cgroup with the default weight. */
 const PROCESS_WEIGHT = 100;

@@ -115,3 +115,9 @@ export interface LinuxSnapshot {
   readonly sockets: readonly LinuxSocket[];
   readonly oomKills: readonly OomKill[];
 }
+
+/** The kernel as one process sees it. */
+export interface KernelView {
+  readonly snapshot: LinuxSnapshot;
+  readonly self: LinuxProcess;
+}

@@ -7,10 +7,8 @@ import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
 import { HOST } from '../shell/files.ts';
 import type { Membership, Namespaces } from './model.ts';
 import type { Placement } from './state.ts';
+import { FIRST_PROCESS_NAMESPACE, HOST_NAMESPACES } from './names.ts';
 
-export const HOST_NAMESPACES: Namespaces = { ipc: 4026531839, mnt: 4026531841, net: 4026531840, pid: 4026531836, uts: 4026531838 };
-/** Above the inode numbers of sandboxes. */
-const FIRST_PROCESS_NAMESPACE = 4026600000;
 const PAUSE_UID = 65535;
 export const LOGIN_CGROUP = '/user.slice';
 
@@ -18,13 +16,7 @@ export const LOGIN_CGROUP = '/user.slice';
 export const namespaceMadeBy = (pid: number, type: NamespaceType): number =>
   FIRST_PROCESS_NAMESPACE + pid * NAMESPACE_TYPES.length + NAMESPACE_TYPES.indexOf(type);
 
-export const inCgroup = (path: string): Membership => ({ cpu: path, memory: path, pids: path });
-
-/** Whether a cgroup is `ancestor` or lies below it. */
-export const isWithinCgroup = (path: string, ancestor: string): boolean =>
-  ancestor === '/' || path === ancestor || path.startsWith(`${ancestor}/`);
-
-export const parentCgroup = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
+const inCgroup = (path: string): Membership => ({ cpu: path, memory: path, pids: path });
 
 export function hostPlacement(cgroup: string): Placement {
   const namespaces = HOST_NAMESPACES;

@@ -9,7 +9,8 @@ import type { CommandsOf } from '../runtime/process-list.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
 import { cpuUsedNs } from '../runtime/stats.ts';
 import type { LinuxProcess } from './model.ts';
-import { HOST_NAMESPACES, containerPlacement, hostPlacement, namespaceMadeBy, pausePlacement } from './placement.ts';
+import { HOST_NAMESPACES, ZOMBIE_SUFFIX, programName } from './names.ts';
+import { containerPlacement, hostPlacement, namespaceMadeBy, pausePlacement } from './placement.ts';
 import { requestCpuMilli } from './request-load.ts';
 import { readMeter } from './state.ts';
 import type { Placement, Task } from './state.ts';
@@ -23,7 +24,6 @@ export const SSHD_PID = 655;
 const FIRST_INNER_PID = 7;
 /** The host PIDs of the processes that belong to PID n are n * 100 and up, so that they stay the same without being stored. */
 const FAMILY_SIZE = 100;
-const ZOMBIE_SUFFIX = ' <defunct>';
 const WAITING_PROGRAMS = /^(?:sleep|wait|tail|read)$/;
 
 /** Together they use what the runtime reports for the system: 40 millicores and 420 MiB. */
@@ -33,15 +33,6 @@ const DAEMONS = {
   containerd: { milli: 12, mebibytes: 150 },
   kubelet: { milli: 27, mebibytes: 200 },
 };
-
-/** Returns the name that the kernel keeps for a command line. */
-export function programName(command: string): string {
-  const [first = ''] = command.split(' ', 1);
-  return first
-    .slice(first.lastIndexOf('/') + 1)
-    .replaceAll(/^[-[]|[:\]]$/g, '')
-    .slice(0, 15);
-}
 
 type ProcessFields = Pick<LinuxProcess, 'pid' | 'parent' | 'role' | 'command' | 'startedUnixUs'> & Partial<LinuxProcess>;
 
@@ -81,6 +72,10 @@ function shim(firstPid: number, namespace: string, id: string, startedUnixUs: nu
   return newProcess(hostPlacement('/system.slice/containerd.service'), fields);
 }
 
+export function shimPidOf({ sandboxes }: RuntimeState, { container: { pid, podUid, sandboxId } }: ContainerRecord): number {
+  return (podUid === '' ? pid : (sandboxes.get(sandboxId)?.pausePid ?? pid)) * FAMILY_SIZE;
+}
+
 /** Returns the millicores that a container's plan asks for. */
 export function plannedMilli({ container, plan }: ContainerRecord, unixUs: number): number {
   return plan.cpu.findLast(({ fromUs }) => fromUs <= unixUs - container.startedUnixUs)?.milli ?? 0;
@@ -96,7 +91,7 @@ export function withheldCpuNs({ linux }: RuntimeState, { container, plan }: Cont
 
 /** A container's CPU goes to its working children, or to the main process if there are none. */
 function containerProcesses(state: RuntimeState, record: ContainerRecord, unixUs: number, commandsOf: CommandsOf): readonly LinuxProcess[] {
-  const { pid, startedUnixUs, sandboxId, podUid } = record.container;
+  const { pid, startedUnixUs } = record.container;
   const placement = containerPlacement(state, record);
   const [main = '', ...others] = commandsOf(state, record, pulledImage(record.config.image), Math.max(0, unixUs - startedUnixUs));
   const commands = others.slice(0, FAMILY_SIZE - 1);
@@ -120,7 +115,7 @@ function containerProcesses(state: RuntimeState, record: ContainerRecord, unixUs
       ...(command.endsWith(ZOMBIE_SUFFIX) && { state: 'Z', memoryBytes: 0 }),
     }),
   );
-  const parent = (podUid === '' ? pid : (state.sandboxes.get(sandboxId)?.pausePid ?? pid)) * FAMILY_SIZE;
+  const parent = shimPidOf(state, record);
   const memoryBytes = children.reduce((rest, child) => rest - child.memoryBytes, totalBytes);
   const isInit = placement.namespaces.pid === namespaceMadeBy(pid, 'pid');
   const own = { pid, parent, role: 'main', command: main, startedUnixUs, memoryBytes, innerPid: isInit ? 1 : 0 } as const;

@@ -1,5 +1,6 @@
 // The CPU that a server currently spends on requests.
 import type { ContainerRecord, RequestLoad, RuntimeState } from '../runtime/state.ts';
+import { flowCpuMilli } from '../runtime/flows.ts';
 
 /** The time constant of the moving average. */
 const AVERAGE_US = 5_000_000;
@@ -13,6 +14,6 @@ export function recentLoadAfter(served: RequestLoad, requestMs: number, unixUs: 
   return { unixUs, milli: averageMilli(served, unixUs) + (requestMs * 1_000_000) / AVERAGE_US };
 }
 
-export function requestCpuMilli(_state: RuntimeState, record: ContainerRecord, unixUs: number): number {
-  return Math.round(averageMilli(record.served, unixUs));
+export function requestCpuMilli(state: RuntimeState, record: ContainerRecord, unixUs: number): number {
+  return Math.round(averageMilli(record.served, unixUs) + flowCpuMilli(state, record, unixUs));
 }

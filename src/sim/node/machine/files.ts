@@ -8,6 +8,7 @@ import type { FileEvent } from '../../wire/files.ts';
 
 /** staticPodPath, as kubeadm configures it. */
 export const STATIC_PODS = 'etc/kubernetes/manifests';
+export const KERNEL_COMMAND_LINE = 'etc/kernel/cmdline';
 export const CRI_SOCKET = '/run/containerd/containerd.sock';
 /** The error for every call to containerd while it is stopped. */
 export const CRI_DOWN = `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${CRI_SOCKET}: connect: no such file or directory"`;
@@ -70,7 +71,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 `;
 
 /** The config as kubeadm writes it, minus the fields that only select the default. */
-const kubeletConfig = (clusterDns: string): string => `apiVersion: kubelet.config.k8s.io/v1beta1
+const kubeletConfig = (clusterDns: string, allowsCgroupV1: boolean): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
     enabled: false
@@ -86,12 +87,16 @@ clusterDNS:
 - ${clusterDns}
 clusterDomain: ${CLUSTER_DOMAIN}
 containerRuntimeEndpoint: unix://${CRI_SOCKET}
-healthzBindAddress: 127.0.0.1
+${allowsCgroupV1 ? 'failCgroupV1: false\n' : ''}healthzBindAddress: 127.0.0.1
 healthzPort: 10248
 kind: KubeletConfiguration
 rotateCertificates: true
 staticPodPath: /${STATIC_PODS}
 `;
+
+/** The cluster option `machine.cgroup-v1` lists the machines that boot with cgroup version 1, separated by commas. */
+export const isLabMachine = ({ machine, options }: NodeArgs): boolean =>
+  options['machine.cgroup-v1']?.split(',').includes(machine.name) === true;
 
 const filesCache = new WeakMap<NodeArgs, readonly FileEvent[]>();
 
@@ -102,7 +107,12 @@ export function machineFiles(args: NodeArgs): readonly FileEvent[] {
   return files;
 }
 
-function filesOf({ machine: { name }, index, options }: NodeArgs): readonly FileEvent[] {
+function filesOf(args: NodeArgs): readonly FileEvent[] {
+  const {
+    machine: { name },
+    index,
+    options,
+  } = args;
   const texts: Readonly<Record<string, string | undefined>> = {
     'etc/crictl.yaml': `runtime-endpoint: unix://${CRI_SOCKET}\nimage-endpoint: unix://${CRI_SOCKET}\n`,
     'etc/hostname': `${name}\n`,
@@ -113,9 +123,13 @@ function filesOf({ machine: { name }, index, options }: NodeArgs): readonly File
     'etc/resolv.conf': `nameserver ${MACHINE_DNS}\n`,
     'usr/lib/systemd/system/kubelet.service': KUBELET_SERVICE,
     'usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': KUBEADM_DROP_IN,
-    'var/lib/kubelet/config.yaml': kubeletConfig(clusterDnsOf(options)),
+    'var/lib/kubelet/config.yaml': kubeletConfig(clusterDnsOf(options), isLabMachine(args)),
     'var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
     'var/lib/kubelet/pki/kubelet-client-current.pem': undefined,
   };
-  return [{ ...fileFromStart(STATIC_PODS, ''), is: 'folder' }, ...Object.entries(texts).map(([path, text]) => fileFromStart(path, text))];
+  const folders = [STATIC_PODS, 'etc/cni/net.d', 'etc/kernel', 'var/log/pods'].map((path): FileEvent => ({
+    ...fileFromStart(path, ''),
+    is: 'folder',
+  }));
+  return [...folders, ...Object.entries(texts).map(([path, text]) => fileFromStart(path, text))];
 }

@@ -46,7 +46,13 @@ const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, kb: 1024, m: 1
 
 /** Returns the configuration that the server read at startup. Later file changes have no effect. */
 function startupConfiguration(process: ClientProcess): Readonly<Record<string, string>> {
-  const [, path] = /redis-server\s+(\/\S+)/.exec(process.machine.processes.map(({ command }) => command).join('\n')) ?? [];
+  const [, path] =
+    /redis-server\s+(\/\S+)/.exec(
+      process.machine
+        .processes()
+        .map(({ command }) => command)
+        .join('\n'),
+    ) ?? [];
   const lines = (path === undefined ? undefined : process.files.contentOf(path, 0))?.split('\n') ?? [];
   const configEntries = Object.fromEntries(
     lines.flatMap((line) =>

@@ -4,7 +4,7 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { AttachRequest, ExecRequest, StreamInput } from '../../wire/streams.ts';
 import type { NetDialResponse } from '../../wire/network.ts';
 import { execIn, planProcess } from '../process/process.ts';
-import type { ShellRun } from '../shell/host.ts';
+import type { Session, ShellRun } from '../shell/host.ts';
 import { NO_INPUT, OPEN_INPUT } from '../shell/input.ts';
 import type { InputPart, ProcessInput } from '../shell/input.ts';
 import { EMPTY_HISTORY, withDialRecord, withCheckpoint } from '../shell/history.ts';
@@ -13,7 +13,9 @@ import { typeKeys } from '../shell/terminal-line.ts';
 import type { PendingLine } from '../shell/terminal-line.ts';
 import { dialFor } from './dials.ts';
 import { onExecDialResult } from './exec-sync.ts';
-import { recordAt, environmentAt } from './host.ts';
+import { recordAt, environmentAt, environmentOfRoot } from './host.ts';
+import { hasLinuxTools } from './machine.ts';
+import { beginSession, endSession, updatePlans } from '../linux/sessions.ts';
 import { followLog } from './logs.ts';
 import { machineFrom, execError } from './processes.ts';
 import { outputOfProcess } from './process-output.ts';
@@ -22,10 +24,13 @@ import { terminateFromInside } from './stop.ts';
 import type { AttachStream, CommandStream, ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
 import { storeStream, runSinceUs, sendPart, sendOutput } from './stream-parts.ts';
 import { commandName, storeFileEvents, storeProcessFileEvents } from './volumes.ts';
+import { capabilitiesOf } from '../capabilities.ts';
+import { HOST } from '../shell/files.ts';
 
 const EXEC_US = 25_000;
 /** How far ahead to simulate when looking for the next output. */
 const LOOK_AHEAD_US = 60_000_000;
+const QUIT_KEYS = ['q', '\x03'];
 
 /** Returns the running container to exec in or attach to, or sends the client an error. */
 function findRunningContainer(
@@ -65,6 +70,10 @@ export function beginCommand(
   sendPart(state, requestId, {}, ctx, afterUs);
   const stream: CommandStream = {
     kind: 'command',
+    pid: beginSession(state, record, requestId, command.join(' '), ctx.unixUs),
+    kills: new Map(),
+    entered: new Map(),
+    isFullScreen: false,
     containerId: record.container.id,
     command,
     stdin,
@@ -85,17 +94,23 @@ function runOf(
   state: RuntimeState,
   record: ContainerRecord,
   requestId: number,
-  { command, beganUs, input, past, tty, seen }: CommandStream,
+  { command, beganUs, input, past, tty, seen, pid, kills, entered }: CommandStream,
   nowUs: number,
-): { readonly run: ShellRun; readonly seen: CommandStream['seen'] } {
+): { readonly run: ShellRun } & Pick<CommandStream, 'seen' | 'entered'> {
   const { container } = record;
-  const look = machineFrom(state, record, requestId);
+  const look = machineFrom(state, record, pid);
+  const roots = new Map(entered);
+  const environmentOf: Session['environmentOf'] = (rootId) => {
+    if (!roots.has(rootId)) roots.set(rootId, environmentOfRoot(state, rootId, tty));
+    return roots.get(rootId);
+  };
   const sees = new Map([...seen].filter(([atUs]) => atUs >= (past.point?.atUs ?? 0)));
   const run = execIn(record.plan, beganUs, command, false, {
     ...localCaller(state, record),
     input,
     by: commandName(container.id, requestId),
     isWatched: true,
+    ...(hasLinuxTools(state) && { session: { pid, kills, environmentOf } }),
     volumes: state.volumes,
     record: { untilUs: nowUs + LOOK_AHEAD_US },
     heard: past.heard,
@@ -103,13 +118,14 @@ function runOf(
     nowUs,
     startedUnixUs: container.startedUnixUs,
     ...environmentAt(state, record, tty),
+    ...(container.id === HOST && hasLinuxTools(state) && { capabilities: capabilitiesOf({ privileged: true }) }),
     machine(atUs) {
       const view = sees.get(atUs) ?? look(atUs);
       if (atUs <= nowUs) sees.set(atUs, view);
       return view;
     },
   });
-  return { run, seen: sees };
+  return { run, seen: sees, entered: roots };
 }
 
 /** Sends a command's output up to now and schedules the next update. */
@@ -117,7 +133,8 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
   const record = recordAt(state, stream.containerId);
   if (!record) return;
   const nowUs = runSinceUs(record, ctx);
-  const { run, seen } = runOf(state, record, requestId, stream, nowUs);
+  const { run, seen, entered } = runOf(state, record, requestId, stream, nowUs);
+  updatePlans(state, run.taskPlans, record.container.startedUnixUs, ctx);
   storeFileEvents(
     state,
     record,
@@ -131,6 +148,7 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
   if (run.end && run.end.atUs <= nowUs && due.length === run.parts.length) {
     storeStream(state, requestId, stream, Infinity, ctx);
     state.streams.delete(requestId);
+    endSession(state, requestId, ctx);
     sendPart(state, requestId, { done: true, exitCode: run.end.exitCode }, ctx, 0);
     if (run.stopsMainUs !== undefined) terminateFromInside(state, stream.containerId, ctx);
     return;
@@ -150,7 +168,8 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
     run.stopsMainUs !== undefined && run.stopsMainUs > nowUs ? run.stopsMainUs : Infinity,
     dueUs,
   );
-  storeStream(state, requestId, { ...stream, past, seen, sentParts, reads: run.reads }, Math.max(0, nextUs - nowUs), ctx);
+  const { reads, isFullScreen } = run;
+  storeStream(state, requestId, { ...stream, past, seen, entered, sentParts, reads, isFullScreen }, Math.max(0, nextUs - nowUs), ctx);
 }
 
 /** Appends input, after terminal line editing. */
@@ -164,6 +183,11 @@ function appendInput(
   ctx: Context,
 ): { readonly input: ProcessInput; readonly typed: string } {
   if (!stream.tty) return { input: extendInput(before, atUs, { text, interrupts: false, ends: false }, end), typed: '' };
+  if (stream.kind === 'command' && stream.isFullScreen)
+    return {
+      input: extendInput(before, atUs, { text: '', interrupts: QUIT_KEYS.some((key) => text.includes(key)), ends: false }, end),
+      typed: '',
+    };
   const typed = typeKeys(stream.typed, text);
   if (typed.echo !== '') sendPart(state, requestId, { text: typed.echo }, ctx, 0);
   return { input: extendInput(before, atUs, typed, end), typed: typed.pending };

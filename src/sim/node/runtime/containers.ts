@@ -34,6 +34,7 @@ import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './
 import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
 import { applyImage } from '../docker/image-config.ts';
 import { isInPod } from '../docker/state.ts';
+import { onContainerExit } from '../linux/sessions.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -193,6 +194,7 @@ export function endProcess(state: RuntimeState, containerId: string, exitCode: n
   if (record?.container.state !== 'CONTAINER_RUNNING') return;
   if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
   state.endedCpuNs += cpuUsedNs(record, ctx.unixUs);
+  onContainerExit(state, record, reason, ctx);
   endFiles(state, record, ctx);
   if (record.program !== undefined) {
     stopProgram(state, record, ctx);

@@ -16,6 +16,8 @@ import type { Caller, ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { BRIDGE_GATEWAY, bridgeSandbox, forwardPublishedPort } from '../docker/network.ts';
 import { serveSample } from './flows.ts';
+import { recentLoadAfter } from '../linux/request-load.ts';
+import { networkOf } from '../linux/sessions.ts';
 
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -34,10 +36,12 @@ export function dialFor(
   const record = recordAt(state, caller.containerId);
   if (!record || !wanted || wanted.index < past.asked) return { past, dueUs: Infinity };
   if (wanted.atUs > runSinceUs(record, ctx)) return { past, dueUs: wanted.atUs };
-  const { sandboxId } = record.container;
+  const task = wanted.pid === undefined ? undefined : state.linux.tasks.find(({ pid }) => pid === wanted.pid);
+  const network = task ? networkOf(state, task) : record.container.sandboxId;
+  const sandboxId = network ?? '';
   const sandbox = state.sandboxes.get(sandboxId);
   const requestId = state.nextCallId++;
-  state.dials.set(requestId, { ...caller, index: wanted.index });
+  state.dials.set(requestId, { ...caller, index: wanted.index, sandboxId });
   const asked: ProcessHistory = { ...past, asked: wanted.index + 1 };
   if (wanted.dial.order) {
     executeServiceRequest(state, requestId, wanted.dial.order, ctx);
@@ -45,7 +49,7 @@ export function dialFor(
   }
   const isLocal = LOOPBACK.test(wanted.dial.host);
   // For a hostNetwork pod, localhost is the node: it reaches other hostNetwork pods and Service ports.
-  const isInside = isLocal && sandbox?.hostNetwork === false;
+  const isInside = network === undefined || (isLocal && sandbox?.hostNetwork === false);
   const dial = isLocal ? { ...wanted.dial, host: LOCALHOST } : wanted.dial;
   const message: NetDial = {
     type: 'net-dial',
@@ -53,7 +57,8 @@ export function dialFor(
     dial,
     pod: sandbox?.name ?? '',
     namespace: sandbox?.namespace ?? '',
-    ...(!isLocal && !isAddress(dial.host) && { resolver: readResolver(resolvConfOf(state, record, ctx)) }),
+    ...(!isLocal &&
+      !isAddress(dial.host) && { resolver: readResolver(resolvConfOf(state, recordAt(state, task?.rootId ?? '') ?? record, ctx)) }),
     client: sandbox?.ip ?? '',
     isTyped: caller.by === 'stream' || (caller.by === 'process' && record.config.stdin),
   };
@@ -156,7 +161,12 @@ function requestDurationUs(state: RuntimeState, containerId: string, requestMs: 
   const busyUnixUs = (isHeld ? Math.max(unixUs, server.served.busyUnixUs) : unixUs) + lastsUs;
   state.containers.set(containerId, {
     ...server,
-    served: { ...server.served, cpuNs: server.served.cpuNs + requestMs * 1_000_000, busyUnixUs },
+    served: {
+      ...server.served,
+      cpuNs: server.served.cpuNs + requestMs * 1_000_000,
+      busyUnixUs,
+      recent: recentLoadAfter(server.served, requestMs, unixUs),
+    },
   });
   return busyUnixUs - unixUs;
 }

@@ -55,7 +55,7 @@ function resumeExec(state: RuntimeState, requestId: number, call: ExecCall, ctx:
     by,
     volumes: state.volumes,
     startedUnixUs,
-    machine: machineFrom(state, record, requestId),
+    machine: machineFrom(state, record, record.container.pid),
     ...containerEnvironment(record.config, containerId),
   });
   const dialled = dialFor(state, { containerId, by: 'exec', id: requestId }, past, run.wanted, ctx);

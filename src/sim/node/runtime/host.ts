@@ -13,6 +13,7 @@ import { ROOT_USER } from '../shell/access.ts';
 import { NO_REQUEST_LOAD } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
+const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
 const CONFIG: ContainerConfig = {
   name: '',
   attempt: 0,
@@ -87,4 +88,11 @@ export function environmentAt({ args }: RuntimeState, { container: { id }, confi
     userland: { ...userland, isMachine: true },
     ...(tty && { prompt: `root@${config.hostname}:/# ` }),
   };
+}
+
+/** Returns the environment for a process that enters a mount namespace. A pause container has no files and no programs. */
+export function environmentOfRoot(state: RuntimeState, rootId: string, tty: boolean): Partial<ShellHost> | undefined {
+  const record = recordAt(state, rootId);
+  if (record) return environmentAt(state, record, tty);
+  return { mounts: containerEnvironment(CONFIG, rootId).mounts ?? [], userland: { image: pulledImage(PAUSE_IMAGE), name: PAUSE_IMAGE } };
 }

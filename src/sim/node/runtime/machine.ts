@@ -4,10 +4,26 @@ import { LEGACY_CLIENTS_OPTION } from '../../wire/network.ts';
 import { DISK_BYTES } from '../args.ts';
 import { usedDisk } from './disk.ts';
 import { usedMemory } from './memory.ts';
-import type { RuntimeState } from './state.ts';
+import type { CommandsOf } from './process-list.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
+import { buildSnapshot } from '../linux/build-snapshot.ts';
+import type { LinuxSnapshot } from '../linux/model.ts';
+import { visibleProcesses } from '../linux/names.ts';
 
-/** Returns the machine view without any container's processes. */
-export function machineAt(state: RuntimeState, unixUs: number): MachineView {
+/** Sessions saved in format 1 replay without the tools of the Linux model. */
+export const hasLinuxTools = ({ args }: RuntimeState): boolean => args.options[LEGACY_CLIENTS_OPTION] !== 'true';
+
+interface Viewer {
+  readonly record: ContainerRecord;
+  /** Its PID on the host. */
+  readonly pid: number;
+  readonly commandsOf: CommandsOf;
+}
+
+/** Returns the machine as a process sees it. The snapshot of the kernel is built only if a program reads it. */
+export function machineAt(state: RuntimeState, unixUs: number, { record, pid, commandsOf }: Viewer): MachineView {
+  let snapshot: LinuxSnapshot | undefined;
+  const linux = (): LinuxSnapshot => (snapshot ??= buildSnapshot(state, unixUs, commandsOf, record));
   return {
     cores: state.cores,
     memoryBytes: state.memoryBytes,
@@ -15,7 +31,12 @@ export function machineAt(state: RuntimeState, unixUs: number): MachineView {
     diskBytes: DISK_BYTES,
     diskUsedBytes: usedDisk(state, unixUs),
     bootUnixUs: state.bootUnixUs,
-    processes: [],
-    hasLegacyClients: state.args.options[LEGACY_CLIENTS_OPTION] === 'true',
+    hasLegacyClients: !hasLinuxTools(state),
+    processes() {
+      const { processes } = linux();
+      const self = processes.find((process) => process.pid === pid);
+      return self ? visibleProcesses(processes, self) : [];
+    },
+    ...(hasLinuxTools(state) && { kernel: { pid, snapshot: linux } }),
   };
 }

@@ -41,6 +41,10 @@ function memoryUsage(state: RuntimeState, unixUs: number): MemoryUsage {
     growth += growthAt(record.plan, sinceUs);
     forUs = Math.min(forUs, nextStepUs(record.plan, sinceUs) - sinceUs);
   }
+  for (const { plan } of state.linux.tasks) {
+    availableBytes -= memoryAt(plan, unixUs);
+    growth += growthAt(plan, unixUs);
+  }
   return { availableBytes, growth, forUs };
 }
 

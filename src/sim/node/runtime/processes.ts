@@ -8,19 +8,19 @@ import { HostedProcess } from '../shell/host.ts';
 import type { MachineView, ServicesView } from '../shell/process.ts';
 import { execProblem } from '../images/userland.ts';
 import { machineAt } from './machine.ts';
-import { staticCommands, processesOf } from './process-list.ts';
+import { staticCommands } from './process-list.ts';
 import type { CommandsOf } from './process-list.ts';
 import { receivedInputs } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { isInPod } from '../docker/state.ts';
+import { ZOMBIE_SUFFIX } from '../linux/names.ts';
 
-/** `requestId` identifies the calling command, which lists itself. */
-export function machineFrom(state: RuntimeState, record: ContainerRecord, requestId: number): (atUs: number) => MachineView {
+/** `pid` is the calling process's PID on the host. */
+export function machineFrom(state: RuntimeState, record: ContainerRecord, pid: number): (atUs: number) => MachineView {
   return (atUs) => ({
-    ...machineAt(state, record.container.startedUnixUs + atUs),
+    ...machineAt(state, record.container.startedUnixUs + atUs, { record, pid, commandsOf: runningCommands }),
     ...(record.container.id === HOST && { node: servicesOf(state) }),
-    processes: processesOf(state, state.containers.get(record.container.id) ?? record, requestId, atUs, runningCommands),
   });
 }
 
@@ -40,14 +40,17 @@ export const runningCommands: CommandsOf = (state, record, image, atUs) => {
   const own = staticCommands(state, record, image, atUs);
   const words = [...config.command, ...config.args];
   if (words.length === 0 || own.length > 1) return own;
-  const doing = runningCommandsAt(image, config, container.startedUnixUs, atUs, receivedInputs(state, record, atUs)).map((each) =>
+  const all = runningCommandsAt(image, config, container.startedUnixUs, atUs, receivedInputs(state, record, atUs)).map((each) =>
     each.join(' '),
   );
+  const doing = all.filter((command) => !command.endsWith(ZOMBIE_SUFFIX));
   const [last = ''] = doing.slice(-1);
-  // A shell execs its last command, which replaces it in the process list.
+  // A shell execs its last command, which replaces it in the process list and does not reap the shell's background jobs.
   const script = words.length === 3 && words[1] === '-c' ? (words[2] ?? '').trimEnd() : '';
-  const isLast = last !== '' && script.endsWith(last) && /(?:^|[;&\n])\s*$/.test(script.slice(0, -last.length));
-  return isLast ? [last, ...doing.slice(0, -1)] : [words.join(' '), ...doing.filter((each) => each !== words.join(' '))];
+  const isLast = last !== '' && script.endsWith(last) && /(?:^|[;&\n])\s*(?:exec\s+)?$/.test(script.slice(0, -last.length));
+  return isLast
+    ? [last, ...all.toSpliced(all.lastIndexOf(last), 1)]
+    : [words.join(' '), ...doing.filter((each) => each !== words.join(' '))];
 };
 
 /** Returns containerd's error if runc cannot execute a command in a container, otherwise undefined. */

@@ -1,6 +1,7 @@
 // Reads and updates the cgroup usage and limits of running containers.
 import type { Context } from '../../kernel/actor.ts';
 import type {
+  ContainerLimits,
   ReadMemoryRequest,
   ReadMemoryResponse,
   UpdateContainerResourcesRequest,
@@ -29,12 +30,16 @@ export function updateContainerResources(
     sendToKubelet(state, ctx, { ...response, error });
     return;
   }
-  const changed = { ...record, config: { ...record.config, memoryLimitBytes, cpuLimitMilli } };
+  changeLimits(state, record, { memoryLimitBytes, cpuLimitMilli }, ctx);
+  sendToKubelet(state, ctx, response, UPDATE_US + ctx.random.below(UPDATE_JITTER_US));
+}
+
+export function changeLimits(state: RuntimeState, record: ContainerRecord, limits: ContainerLimits, ctx: Context): void {
+  const changed = { ...record, config: { ...record.config, ...limits } };
   if (record.container.state === 'CONTAINER_RUNNING') {
     replanProcess(state, changed, ctx);
     keepCpuTime(state, record, ctx.unixUs);
-  } else state.containers.set(containerId, changed);
-  sendToKubelet(state, ctx, response, UPDATE_US + ctx.random.below(UPDATE_JITTER_US));
+  } else state.containers.set(record.container.id, changed);
 }
 
 /** Preserves the CPU time used so far, so that the new limit applies only from now on. */

@@ -57,6 +57,10 @@ import { onDockerCalled, onDockerDone } from '../docker/daemon.ts';
 import { onSessionOutput } from '../docker/sessions.ts';
 import { UNUSED_DOCKER, isInPod, updateDocker } from '../docker/state.ts';
 import type { SetUserImages } from '../../wire/docker.ts';
+import { hasLinuxTools } from './machine.ts';
+import { accountCpu, needsAccounting } from '../linux/accounting.ts';
+import { bootKernel, runKernel } from '../linux/kernel.ts';
+import { onSystemCall } from '../linux/system-calls.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -140,7 +144,12 @@ type Handlers = {
 const HANDLERS: Handlers = {
   'cri-status': status,
   'cri-list': list,
-  'cri-list-container-stats': listContainerStats,
+  'cri-list-container-stats': (state, message, ctx) => {
+    if (hasLinuxTools(state) && needsAccounting(state, ctx.unixUs)) accountCpu(state, ctx.unixUs);
+    listContainerStats(state, message, ctx);
+  },
+  'system-call': onSystemCall,
+  'kernel-due': (state, _message, ctx) => runKernel(state, ctx),
   'cri-update-runtime-config': updateRuntimeConfig,
   'cri-run-pod-sandbox': runPodSandbox,
   'cri-stop-pod-sandbox': stopPodSandbox,
@@ -212,6 +221,7 @@ const HANDLERS: Handlers = {
   'journal-entry': (state, { unit, text }, ctx) => writeJournal(state, unit, `${unit}[${state.services.kubelet.pid}]`, text, ctx),
   start: (state, _message, ctx) => {
     state.bootUnixUs = ctx.unixUs;
+    bootKernel(state, ctx);
     startServices(state, ctx);
   },
 };
@@ -276,6 +286,7 @@ function powerOn(state: RuntimeState, ctx: Context): void {
   state.nextPid = FIRST_PID;
   state.bootUnixUs = ctx.unixUs;
   state.endedCpuNs = 0;
+  bootKernel(state, ctx);
   for (const [id, sandbox] of state.sandboxes) state.sandboxes.set(id, { ...sandbox, state: 'SANDBOX_NOTREADY' });
   for (const [id, record] of state.containers) state.containers.set(id, afterReboot(record, ctx.unixUs));
   watchMemory(state, ctx);

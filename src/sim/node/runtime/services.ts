@@ -13,6 +13,7 @@ import { filteredLog } from './logs.ts';
 import { sendToKubelet, reply } from './state.ts';
 import type { RuntimeState } from './state.ts';
 import type { DockerCalled } from '../docker/state.ts';
+import type { SystemCallRequest } from '../linux/state.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */
 const SWITCH_US = 60_000;
@@ -84,6 +85,10 @@ function call(request: CriRequest, requestId: number, ctx: Context): void {
 /** Executes a program's request to a service. `requestId` identifies its connection. */
 export function executeServiceRequest(state: RuntimeState, requestId: number, order: NodeCommand, ctx: Context): void {
   switch (order.to) {
+    case 'kernel': {
+      const request: SystemCallRequest = { type: 'system-call', requestId, pid: order.pid, call: order.call };
+      return void ctx.after(0, request);
+    }
     case 'systemd': {
       const { verb, service } = order;
       if (verb === 'start' || verb === 'stop') switchService(state, { verb, service }, ctx);
@@ -106,7 +111,7 @@ export function executeServiceRequest(state: RuntimeState, requestId: number, or
     }
     case 'netlink':
     case 'netfilter': {
-      const sandboxId = state.containers.get(state.dials.get(requestId)?.containerId ?? '')?.container.sandboxId;
+      const sandboxId = state.dials.get(requestId)?.sandboxId;
       const command = order.to === 'netlink' ? { ...order, sandboxId } : order;
       const dial = { host: order.to, protocol: 'TCP', port: 0, asked: undefined, order: command, timeoutUs: Infinity } as const;
       return void ctx.send(cniId(state.nodeName), {

@@ -11,7 +11,7 @@ import { buildHttpResponse, parseDirective, serverName } from '../process/server
 import type { ServerContext } from '../process/server-programs.ts';
 import { Files } from '../shell/files.ts';
 import { machineAt } from './machine.ts';
-import { staticCommands, processesOf } from './process-list.ts';
+import { staticCommands } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 /** Returns a read-only view of a container's files. */
@@ -114,7 +114,7 @@ export function receivedInputs(state: RuntimeState, record: ContainerRecord, now
   } = record;
   const { volumes } = state;
   return {
-    machine: (atUs) => ({ ...machineAt(state, startedUnixUs + atUs), processes: processesOf(state, record, 0, atUs, staticCommands) }),
+    machine: (atUs) => machineAt(state, startedUnixUs + atUs, { record, pid: record.container.pid, commandsOf: staticCommands }),
     input,
     heard: past.heard,
     from: past.point,

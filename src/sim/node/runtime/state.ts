@@ -19,12 +19,12 @@ import type {
 import type { CniResult } from '../../wire/cni.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
-import type { LinuxState } from '../linux/state.ts';
+import type { KernelDue, LinuxState, SystemCallRequest } from '../linux/state.ts';
 import type { ProcessPlan } from '../process/process.ts';
 import type { Answers } from '../../wire/programs.ts';
 import type { LogEntry } from '../process/server-logs.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import type { PrintedPart } from '../shell/host.ts';
+import type { PrintedPart, Session, ShellHost } from '../shell/host.ts';
 import type { ProcessInput } from '../shell/input.ts';
 import type { ProcessHistory } from '../shell/history.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
@@ -81,6 +81,8 @@ export interface Caller {
   readonly index: number;
   /** Waits for the next journal line. */
   readonly awaitsJournal?: boolean;
+  /** The sandbox whose network it uses, or '' for the node's. */
+  readonly sandboxId?: string;
 }
 
 /** A request that an nginx proxy has forwarded to a pod. */
@@ -205,7 +207,7 @@ export interface LogStream extends ContainerStream {
   readonly sentUs: number;
 }
 /** An exec session. */
-export interface CommandStream extends ContainerStream {
+export interface CommandStream extends ContainerStream, Pick<Session, 'pid' | 'kills'> {
   readonly kind: 'command';
   readonly command: readonly string[];
   readonly stdin: boolean;
@@ -220,6 +222,10 @@ export interface CommandStream extends ContainerStream {
   readonly typed: string;
   /** The number of output parts already sent. */
   readonly sentParts: number;
+  /** The environments of the containers that it has entered, kept for the same reason as `seen`. */
+  readonly entered: ReadonlyMap<string, Partial<ShellHost> | undefined>;
+  /** A program such as top has the terminal, and `q` ends it. */
+  readonly isFullScreen: boolean;
   /** Volumes that it has read. */
   readonly reads: readonly string[];
 }
@@ -314,7 +320,9 @@ export type RuntimeTimer =
   | ManifestsDue
   | MemoryDue
   | DiskDue
-  | StorageDue;
+  | StorageDue
+  | KernelDue
+  | SystemCallRequest;
 
 export function cloneRuntime(state: RuntimeState): RuntimeState {
   return {

@@ -8,6 +8,8 @@ import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { isInPod } from '../docker/state.ts';
 import { flowCpuNs } from './flows.ts';
+import { containerCgroup } from '../linux/placement.ts';
+import { taskCpuNs, taskMemory } from '../linux/state.ts';
 
 /** CPU used by the kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;
@@ -27,7 +29,9 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
   for (const record of state.containers.values()) {
     const { container, plan } = record;
     if (container.state !== 'CONTAINER_RUNNING' || container.startedUnixUs >= unixUs) continue;
-    containers.push({ container, cpuNs: cpuUsedNs(record, unixUs), memoryBytes: memoryAt(plan, unixUs - container.startedUnixUs) });
+    const ofTasks = state.linux.accounts.size > 0 ? taskCpuNs(state.linux, containerCgroup(state, record), unixUs) : 0;
+    const memoryBytes = memoryAt(plan, unixUs - container.startedUnixUs) + taskMemory(state.linux, unixUs, container.id);
+    containers.push({ container, cpuNs: cpuUsedNs(record, unixUs) + Math.round(ofTasks), memoryBytes });
   }
   const response: ListContainerStatsResponse = {
     type: 'cri-list-container-stats-response',
@@ -41,8 +45,15 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
 }
 
 /** Returns the stats of the root cgroup, which includes all others, even those of exited containers. */
-function machineStats({ bootUnixUs, endedCpuNs }: RuntimeState, containers: readonly ContainerStats[], unixUs: number): MachineStats {
+function machineStats(
+  { bootUnixUs, endedCpuNs, linux }: RuntimeState,
+  containers: readonly ContainerStats[],
+  unixUs: number,
+): MachineStats {
   let [cpuNs, memoryBytes] = [(unixUs - bootUnixUs) * SYSTEM_MILLI + endedCpuNs, SYSTEM_MEMORY_BYTES];
+  // Tasks in containers are part of their containers' stats.
+  cpuNs += Math.round(taskCpuNs(linux, '/', unixUs) - taskCpuNs(linux, '/kubepods.slice', unixUs));
+  memoryBytes += taskMemory(linux, unixUs, '');
   for (const container of containers) {
     cpuNs += container.cpuNs;
     memoryBytes += container.memoryBytes;

@@ -7,6 +7,7 @@ import { onForwarded } from './port-forward.ts';
 import { followLog } from './logs.ts';
 import type { RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
+import { endSession } from '../linux/sessions.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 
@@ -51,6 +52,7 @@ export function endStream(state: RuntimeState, requestId: number, ctx: Context):
   if (!stream) return;
   if (stream.kind !== 'forward' && stream.timer !== 0) ctx.cancel(stream.timer);
   state.streams.delete(requestId);
+  if (stream.kind === 'command') endSession(state, requestId, ctx);
   if (stream.kind === 'attach') detachFromProcess(state, stream, ctx);
 }
 

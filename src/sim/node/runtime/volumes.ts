@@ -3,7 +3,7 @@
 // flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
 import { divergenceTime } from '../file-history.ts';
-import { machineFiles } from '../machine/files.ts';
+import { KERNEL_COMMAND_LINE, machineFiles } from '../machine/files.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
 import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';
@@ -68,7 +68,7 @@ function replace(
   ctx: Context,
 ): void {
   if (state.volumes.size === 0 && made.length === 0) return;
-  for (const volume of new Set([container.id, ...config.mounts.map((mount) => mount.volume)])) {
+  for (const volume of new Set([container.id, ...config.mounts.map((mount) => mount.volume), ...made.map((event) => event.volume)])) {
     const events = state.volumes.get(volume) ?? NO_FILES;
     const wrong = events.filter(isWrong);
     const right = made.filter((event) => event.volume === volume);
@@ -166,7 +166,8 @@ export function onPowerLoss(state: RuntimeState, ctx: Context): void {
     else
       state.volumes.set(
         volume,
-        events.filter(({ unixUs }) => unixUs <= ctx.unixUs - DIRTY_US),
+        // Boot settings are written through to the disk.
+        events.filter(({ unixUs, path }) => unixUs <= ctx.unixUs - (path === KERNEL_COMMAND_LINE ? 0 : DIRTY_US)),
       );
   }
   state.devices.clear();

@@ -5,6 +5,7 @@ import { absolute } from './files.ts';
 import { globOf } from '../../../shell/globs.ts';
 import type { ToolProcess } from './process.ts';
 import type { Variables } from '../../../shell/variables.ts';
+import { SIGNALS } from '../linux/names.ts';
 
 export interface BuiltinShell extends ToolProcess {
   readonly variables: Variables;
@@ -73,12 +74,10 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
 /** Signals that stop a program that handles them. SIGKILL cannot reach PID 1 from inside its container. */
 const TERMINATING_SIGNALS = /^(?:SIG)?(?:TERM|INT|QUIT|2|3|15)$/i;
 
-const SIGNALS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15 };
-
-/** Only the container's main process can be killed. On a node, use crictl or systemctl instead. */
+/** `kill` in a container's script or probe, which can stop only the main process. Sessions signal through the kernel. */
 function kill(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
-  const { node, processes } = shell.machine;
-  if (node) return undefined;
+  if (shell.machine.node) return undefined;
+  const processes = shell.machine.processes();
   if (args.length === 0) {
     shell.emit('sh: you need to specify whom to kill\n', 'err');
     return 1;
@@ -87,7 +86,7 @@ function kill(name: string, args: readonly string[], shell: BuiltinShell): numbe
   const signal = option === 's' ? (args[1] ?? '') : /^(?:SIG)?[A-Z]+$|^\d+$/.test(option) ? option : 'TERM';
   const targets = args.slice(args[0]?.startsWith('-') ? (option === 's' ? 2 : 1) : 0).filter((word) => !word.startsWith('-'));
   if (name === 'kill' && targets.includes(shell.variable('$') ?? '') && !targets.includes('1')) {
-    shell.exitBySignal(SIGNALS[signal.replace('SIG', '')] ?? Number(signal));
+    shell.exitBySignal(new Map(Object.entries(SIGNALS)).get(signal.replace('SIG', '')) ?? Number(signal));
     return 0;
   }
   // Killing a background job reports success, although the job keeps running.

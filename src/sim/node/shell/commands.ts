@@ -4,7 +4,9 @@ import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { BUILTINS, matchingPaths, runBuiltin } from './builtins.ts';
 import type { BuiltinShell } from './builtins.ts';
 import { absolute } from './files.ts';
-import type { Files } from './files.ts';
+import { isForkBomb } from './fork-bomb.ts';
+import type { KernelFiles } from './kernel-files.ts';
+import { LAB_PROGRAMS, isLinuxTool, runLinuxTool } from '../linux/tools/index.ts';
 import type { ShellHost } from './host.ts';
 import { isBusyWork, runStress } from './load.ts';
 import { parseShell } from '../../../shell/parser.ts';
@@ -12,7 +14,7 @@ import { isUnfinished } from '../../../shell/tokens.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import { notFound, runProgram } from './programs.ts';
 import type { ProgramProcess } from './process.ts';
-import { StreamedProcess } from './streams.ts';
+import { SessionProcess } from './session.ts';
 import { runTool } from './tools.ts';
 import { ASSIGNMENT, Variables, environmentIn } from '../../../shell/variables.ts';
 import type { Variable } from '../../wire/cri.ts';
@@ -40,7 +42,7 @@ const IMAGE_PATHS = /^\/(?:usr\/(?:local\/)?)?s?bin\//;
 /** Quotes a word for `set -x` output. */
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`);
 
-export abstract class CommandRunner extends StreamedProcess implements ProgramProcess, BuiltinShell, ShellScope {
+export abstract class CommandRunner extends SessionProcess implements ProgramProcess, BuiltinShell, ShellScope {
   readonly dialect = 'container';
   exitCode: number | undefined;
   leaving: 'break' | 'continue' | 'return' | undefined;
@@ -61,7 +63,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
   protected inner: Variables | undefined;
   protected readonly doing: (readonly string[])[] = [];
 
-  constructor(host: ShellHost, files?: Files) {
+  constructor(host: ShellHost, files?: KernelFiles) {
     super(host, files);
     this.variables = new Variables(host.env ?? [], this.hostname, this.user.uid === 0 ? '/root' : '/');
     this.ahead = host.from?.way;
@@ -143,14 +145,15 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
 
   variable(name: string): string | undefined {
     if (name === '?') return String(this.lastCode);
-    if (name === '!') return String(this.ownPid + 1);
+    if (name === '!') return this.variables.get(name) ?? String(this.ownPid + 1);
     if (name === '$') return String(this.ownPid);
     if (name === 'PWD') return this.folder;
     return name === 'RANDOM' ? String((Math.imul(this.nowUs % 2 ** 31, 1_103_515_245) >>> 8) & 0x7fff) : this.variables.get(name);
   }
 
   private get ownPid(): number {
-    return this.host.by?.includes('/') === true ? 7 + this.machine.processes.length : 1;
+    if (this.isSession) return this.kernel?.self.innerPid ?? 1;
+    return this.host.by?.includes('/') === true ? 7 + this.machine.processes().length : 1;
   }
 
   outputOf(script: string): string {
@@ -173,9 +176,14 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
     this.muted = noErrors || outer;
     const body = this.functions.get(name);
     // An interactive user gets an error for a missing program. A program given by path may come from a volume.
-    const code = body
-      ? this.call(body, args)
-      : (this.execErrorCode(program) ?? this.scriptAt(program, args) ?? this.program(program, name, args));
+    const status = body
+      ? (this.forkBomb(name, body) ?? this.call(body, args))
+      : (this.labProgram(program, name, args) ??
+        this.execErrorCode(program) ??
+        this.scriptAt(program, args) ??
+        this.program(program, name, args));
+    const code = this.flushFileCalls(name) ? status : 1;
+    if (status !== 0) this.hintAtCgroupVersion(args);
     const untilUs = this.host.record?.untilUs ?? -1;
     if (this.doing.length === before && beganUs <= untilUs && (this.nowUs > untilUs || this.forever)) this.doing.push(words);
     this.muted = outer;
@@ -183,8 +191,28 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
     return code;
   }
 
+  /** The course runs its programs from the login directory, as `./busyloop`. */
+  private labProgram(program: string, name: string, args: readonly string[]): number | undefined {
+    const isLab =
+      LAB_PROGRAMS.includes(name) && program.startsWith('./') && !this.files.isKnown(absolute(program, this.folder), this.nowUs);
+    return isLab ? runLinuxTool(name, args, this) : undefined;
+  }
+
+  /** A fork bomb fills its cgroup at once. Returns undefined for any other function. */
+  private forkBomb(name: string, body: ShellNode): number | undefined {
+    if (!isForkBomb(name, body) || !this.machine.kernel) return undefined;
+    const call = { call: 'spawn', command: this.shellName, isBackground: true, isForkBomb: true } as const;
+    if (!this.isSession || this.systemCall(call)) this.reportForkError();
+    return 1;
+  }
+
+  protected get shellName(): string {
+    return this.isOnMachine ? 'bash' : 'sh';
+  }
+
   hasProgram(name: string): boolean {
     const { userland } = this.host;
+    if (this.isOnMachine && this.isSession && isLinuxTool(name)) return true;
     return userland ? isInstalled(userland, name) || this.isAdded(name) : isSimulated(name);
   }
 
@@ -198,6 +226,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
     const { userland } = this.host;
     if (userland && lacksProgram(userland, name) && !this.isAdded(name)) return notFound(name, this);
     return (
+      runLinuxTool(name, args, this) ??
       this.builtin(name, args) ??
       runTool(name, args, this) ??
       (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this) : undefined) ??
@@ -245,8 +274,11 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
     // When resuming from a checkpoint, use the script text saved in it.
     const line = this.line;
     this.line = this.ahead ? (this.host.from?.line ?? text) : text;
+    const { jobs } = this;
+    this.jobs = [];
     const code = this.run(parseShell(this.line));
     this.runExitTrap();
+    this.jobs = jobs;
     this.line = line;
     this.inner = this.variables;
     this.variables = outer;
@@ -334,13 +366,17 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
         return 0;
       case 'stress':
       case 'stress-ng':
-        return runStress(args, this);
+        return this.runTask([name, ...args], {}, () => runStress(args, this));
       default:
         if (!isBusyWork(name, args, this.plumbing.output?.isLost === true)) return runBuiltin(name, args, this);
-        this.load.occupyCore(this.nowUs);
-        this.runForever();
-        return 0;
+        return this.runTask([name, ...args], {}, () => this.burnCpu());
     }
+  }
+
+  private burnCpu(): number {
+    this.load.occupyCore(this.nowUs);
+    this.runForever();
+    return 0;
   }
 
   /** Implements `command -v NAME`, and `type NAME` if `isSentence` is set. */
@@ -431,6 +467,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
 
   /** Prompts with the working directory and reads a command, including continuation lines. */
   private nextCommand(): string | undefined {
+    if (this.isOnMachine && this.host.prompt !== undefined) this.reportEndedJobs();
     const folder = this.folder.replace(/^\/root(?=\/|$)/, '~');
     if (this.host.prompt !== undefined) this.emit(this.host.prompt.replace('/', folder));
     let text = this.nextLine();
@@ -467,6 +504,9 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
   /** `exec` replaces the shell with the command. */
   private exec(words: readonly string[]): number {
     if (words.length === 0) return 0;
+    // The new program inherits the shell's children, and may not reap them.
+    if (this.jobs.length > 0) this.systemCall({ call: 'execve', command: words.join(' ') });
+    if (this.over) return 0;
     const code = this.command(words);
     if (!this.over) this.exitCode = code;
     return code;

@@ -4,6 +4,7 @@ import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
 import type { Tool, ToolProcess } from './process.ts';
+import { CGROUP_MOUNT } from '../linux/cgroup-files.ts';
 
 /** Each tool's error text for a path that cannot be changed. */
 const ERROR_TEXTS: Readonly<Record<string, (path: string) => string>> = {
@@ -65,7 +66,7 @@ const rmdir: Tool = (args, process, name) => {
     const problem = !files.exists(place, nowUs)
       ? 'No such file or directory'
       : files.isFolder(place, nowUs)
-        ? files.list(place, nowUs).length > 0 && 'Directory not empty'
+        ? !place.startsWith(`${CGROUP_MOUNT}/`) && files.list(place, nowUs).length > 0 && 'Directory not empty'
         : 'Not a directory';
     const refusal = problem || files.writeError(place, nowUs, true);
     if (refusal === undefined) files.remove(place, nowUs);

@@ -15,6 +15,8 @@ export interface PendingDial {
   readonly index: number;
   readonly atUs: number;
   readonly dial: Dial;
+  /** The process whose network namespace it uses, if that is not the session's own. */
+  readonly pid?: number;
 }
 
 /** A server started in the foreground or background. `root` is its document root, if it serves files. */
@@ -44,7 +46,11 @@ export interface ShellCheckpoint {
   /** Number of output parts since the previous checkpoint. */
   readonly parts: number;
   /** Background jobs, each with its own checkpoint, which is no later than this one. */
-  readonly jobs: readonly { readonly node: Extract<ShellNode, { kind: 'command' }>; readonly at: ShellCheckpoint }[];
+  readonly jobs: readonly {
+    readonly node: Extract<ShellNode, { kind: 'command' }>;
+    readonly at: ShellCheckpoint;
+    readonly task: ShellJob | undefined;
+  }[];
 }
 
 /** A process's network history. */
@@ -65,4 +71,13 @@ export function withDialRecord(past: ProcessHistory, index: number, heard: DialR
 export function withCheckpoint(past: ProcessHistory, point: ShellCheckpoint | undefined): ProcessHistory {
   if (!point || point === past.point) return past;
   return { ...past, point, heard: new Map([...past.heard].filter(([index]) => index >= point.calls)) };
+}
+
+/** A background job of a session, which has a process of its own. */
+export interface ShellJob {
+  readonly number: number;
+  /** On the host. */
+  readonly pid: number;
+  readonly command: string;
+  readonly endsUs: number;
 }

@@ -1,6 +1,8 @@
 // The inputs and results of running a command.
 import { DEFAULT_CAPABILITIES, hasCapability } from '../capabilities.ts';
-import { Files } from './files.ts';
+import { KernelFiles } from './kernel-files.ts';
+import type { KernelView } from '../linux/model.ts';
+import type { TaskPlan } from '../linux/state.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileView } from './files.ts';
 import type { FileEvent, Mount, ProcessUser } from '../../wire/files.ts';
@@ -57,6 +59,17 @@ export interface ShellHost {
   readonly capabilities?: number;
   /** The machine at a moment, counted from the start of the container's process. */
   readonly machine?: (atUs: number) => MachineView;
+  readonly session?: Session;
+}
+
+/** A login or exec session. Its shell can make system calls. */
+export interface Session {
+  /** The PID of its process on the host. */
+  readonly pid: number;
+  /** By PID: when and by which signal its tasks were killed. */
+  readonly kills: ReadonlyMap<number, { readonly atUs: number; readonly signal: number }>;
+  /** Returns the environment of a container or of the node, for a process that enters its mount namespace. */
+  readonly environmentOf: (rootId: string) => Partial<ShellHost> | undefined;
 }
 
 /** A piece of output, timed from the process's start. */
@@ -97,26 +110,46 @@ export interface ShellRun {
   readonly point: ShellCheckpoint | undefined;
   /** Whether it has, or will have, loop checkpoints. */
   readonly hasTurns: boolean;
+  /** By PID: the plans of a session's processes. */
+  readonly taskPlans: ReadonlyMap<number, TaskPlan>;
+  /** Whether a program such as top has the terminal now. */
+  readonly isFullScreen: boolean;
 }
 
 const LAYER: readonly Mount[] = [{ containerPath: '/', volume: '', subPath: '', readOnly: false, files: NO_FILES }];
 const NO_VOLUMES = new Map<string, never>();
 
+export function filesFor(host: ShellHost): KernelFiles {
+  const { startUs, mounts = LAYER, volumes = NO_VOLUMES, by = '', startedUnixUs = 0, nowUs = startUs, from, user = ROOT_USER } = host;
+  return new KernelFiles({ mounts, volumes, by, user, folder: host.folder ?? '/', startedUnixUs, nowUs, sinceUs: from?.atUs ?? startUs });
+}
+
 /** Base class for a process: its host, filesystem and clock. */
 export class HostedProcess {
-  readonly files: Files;
+  files: KernelFiles;
   nowUs: number;
   folder: string;
-  protected readonly host: ShellHost;
+  protected host: ShellHost;
+  /** In a session, the PID on the host of the process that is running the current command. */
+  protected pid: number | undefined;
+  private latestView: { readonly atUs: number; readonly view: MachineView } | undefined;
 
   /** `files` shares the filesystem of a concurrent process. */
-  constructor(host: ShellHost, files?: Files) {
-    const { startUs, mounts = LAYER, volumes = NO_VOLUMES, by = '', startedUnixUs = 0, nowUs = startUs, from, user = ROOT_USER } = host;
+  constructor(host: ShellHost, files?: KernelFiles) {
     this.host = host;
     this.folder = host.folder ?? '/';
-    this.nowUs = startUs;
-    const sinceUs = from?.atUs ?? startUs;
-    this.files = files ?? new Files({ mounts, volumes, by, user, folder: this.folder, startedUnixUs, nowUs, sinceUs });
+    this.nowUs = host.startUs;
+    this.pid = host.session?.pid;
+    this.files = files ?? filesFor(host);
+    this.files.reader = this;
+  }
+
+  get kernel(): KernelView | undefined {
+    const { kernel } = this.machine;
+    const snapshot = kernel?.snapshot();
+    const find = (pid: number | undefined): KernelView['self'] | undefined => snapshot?.processes.find((process) => process.pid === pid);
+    const self = find(this.pid) ?? find(kernel?.pid);
+    return snapshot && self && { snapshot, self };
   }
 
   get hostname(): string {
@@ -151,7 +184,8 @@ export class HostedProcess {
   }
 
   get machine(): MachineView {
-    return this.host.machine?.(this.nowUs) ?? NO_MACHINE;
+    if (this.latestView?.atUs !== this.nowUs) this.latestView = { atUs: this.nowUs, view: this.host.machine?.(this.nowUs) ?? NO_MACHINE };
+    return this.latestView.view;
   }
 
   get ask(): LocalCall | undefined {

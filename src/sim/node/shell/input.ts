@@ -55,6 +55,14 @@ export class InputReader {
     return (this.input.endUs ?? Infinity) <= atUs;
   }
 
+  reads(input: ProcessInput | undefined): boolean {
+    return this.input === input;
+  }
+
+  rewind({ part, offset }: InputPosition): void {
+    [this.part, this.offset] = [part, offset];
+  }
+
   /** Reads the next chunk as it arrived. */
   chunk(): ReadResult {
     const part = this.input.parts[this.part];

@@ -82,6 +82,7 @@ function foldersBelow(path: string, options: string, process: ToolProcess): read
 function formatLongListing({ folder, names }: Group, process: ToolProcess, isFollowed: boolean): string {
   const { startedUnixUs } = process;
   const found = names.map((name) => detailsOf(absolute(name, folder === '' ? process.folder : folder), process, isFollowed));
+  if (folder.startsWith('/proc/') && process.machine.node) return formatProcListing(names, found, startedUnixUs + process.nowUs);
   const lines = names.map((name, i) => {
     const { kind, mode, uid, gid, links, sizeBytes, unixUs, link } = found[i] as Details;
     const date = formatDate(unixUs ?? startedUnixUs).slice(4, 16);
@@ -89,6 +90,16 @@ function formatLongListing({ folder, names }: Group, process: ToolProcess, isFol
   });
   const blocks = found.reduce((sum, { kind, sizeBytes }) => sum + (kind === 'l' ? 0 : Math.ceil(sizeBytes / BLOCK_BYTES) * 4), 0);
   return `${folder === '' ? '' : `total ${blocks}\n`}${lines.join('')}`;
+}
+
+/** Formats a directory in /proc as a node's ls does, with narrow columns and no sizes. */
+function formatProcListing(names: readonly string[], found: readonly Details[], unixUs: number): string {
+  const date = formatDate(unixUs).slice(4, 16);
+  const lines = found.map(
+    ({ kind, mode, link }, i) =>
+      `${kind}${modeText(mode)} ${kind === 'd' ? 2 : 1} root root 0 ${date} ${names[i]}${link === undefined ? '' : ` -> ${link}`}\n`,
+  );
+  return `total 0\n${lines.join('')}`;
 }
 
 interface Details extends Access {
@@ -104,7 +115,17 @@ function detailsOf(path: string, { files, nowUs }: ToolProcess, isFollowed: bool
   const { sizeBytes, unixUs } = files.statOf(path, nowUs);
   const link = isFollowed ? undefined : files.linkOf(path, nowUs);
   const access = files.accessOf(path, nowUs);
-  if (link !== undefined) return { kind: 'l', uid: 0, gid: access.gid, mode: 0o777, links: 1, sizeBytes: link.length, unixUs, link };
+  if (link !== undefined)
+    return {
+      kind: 'l',
+      uid: 0,
+      gid: access.gid,
+      mode: 0o777,
+      links: 1,
+      sizeBytes: path.startsWith('/proc/') ? 0 : link.length,
+      unixUs,
+      link,
+    };
   const isFolder = files.isFolder(path, nowUs) || path.slice(path.lastIndexOf('/') + 1).startsWith('..');
   if (!isFolder) return { ...access, kind: '-', links: 1, sizeBytes, unixUs, link };
   return { ...access, kind: 'd', links: linksOf(path, files, nowUs), sizeBytes: BLOCK_BYTES, unixUs, link };
@@ -161,7 +182,9 @@ function namespaceAt(path: string, { files, nowUs }: ToolProcess): string | unde
 /** `-f` resolves any path. Without it, only a symlink gives a result. */
 export const readlink: Tool = (args, process) => {
   const path = absolute(args.at(-1) ?? '', process.folder);
-  const link = namespaceAt(path, process) ?? process.files.linkOf(path, process.nowUs);
+  const link = path.endsWith('/user')
+    ? (namespaceAt(path, process) ?? process.files.linkOf(path, process.nowUs))
+    : (process.files.linkOf(path, process.nowUs) ?? namespaceAt(path, process));
   const isFull = args.some((word) => /^-\w*[fe]/.test(word));
   if (!isFull && link === undefined) return 1;
   process.emit(`${isFull ? process.files.realPath(path, process.nowUs) : link}\n`);

@@ -5,6 +5,7 @@ import type { RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/
 import type { ServiceName } from '../../wire/machine.ts';
 import type { ProcessUser } from '../../wire/files.ts';
 import type { Files } from './files.ts';
+import type { KernelView, LinuxProcess, LinuxSnapshot } from '../linux/model.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -35,6 +36,7 @@ export interface ToolProcess {
   hasProgram(name: string): boolean;
   /** The machine and the container's processes, as of now. */
   readonly machine: MachineView;
+  readonly kernel: KernelView | undefined;
 }
 
 export type Tool = (args: readonly string[], process: ToolProcess, name: string) => number;
@@ -53,15 +55,6 @@ export interface ProgramProcess extends ToolProcess, Connections {
   guessed: AssumedProgram | undefined;
 }
 
-/** A process as seen from inside its container, where the main process is PID 1. */
-export interface ProcessEntry {
-  readonly pid: number;
-  readonly parent: number;
-  readonly uid: number;
-  readonly command: string;
-  readonly cpuUs: number;
-  readonly memoryBytes: number;
-}
 /** Machine details that programs can read. */
 export interface MachineView {
   readonly cores: number;
@@ -70,9 +63,12 @@ export interface MachineView {
   readonly diskBytes: number;
   readonly diskUsedBytes: number;
   readonly bootUnixUs: number;
-  readonly processes: readonly ProcessEntry[];
   /** See LEGACY_CLIENTS_OPTION. */
   readonly hasLegacyClients?: boolean;
+  /** The processes that the caller sees, with the PIDs that they have there. */
+  processes(): readonly LinuxProcess[];
+  /** The caller's PID on the host, and the kernel's state. Absent in sessions of format 1. */
+  readonly kernel?: { readonly pid: number; snapshot(): LinuxSnapshot };
   /** Its services; absent in containers. */
   readonly node?: ServicesView;
 }

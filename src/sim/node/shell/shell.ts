@@ -5,11 +5,12 @@ import { absolute } from './files.ts';
 import { interpretSync } from '../../../shell/interpreter.ts';
 import type { InterpreterHost, ListControl, LoopControl } from '../../../shell/interpreter.ts';
 import { InputReader, NO_INPUT, readerOf } from './input.ts';
-import { isEndless } from './load.ts';
+import { ProcessLoad, isEndless } from './load.ts';
 import { parseShell } from '../../../shell/parser.ts';
 import type { NodeOf, Redirects, ShellNode } from '../../../shell/syntax.ts';
 import type { PrintedPart, ShellHost, ShellRun } from './host.ts';
-import type { ShellCheckpoint } from './history.ts';
+import type { ShellCheckpoint, ShellJob } from './history.ts';
+import { ZOMBIE_SUFFIX, pidIn, programName } from '../linux/names.ts';
 import { closeSink, sinkAt } from './sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
@@ -49,6 +50,7 @@ type Command = NodeOf<'command'>;
 /** A background job of the shell. */
 interface Job {
   readonly node: Command;
+  readonly task: ShellJob | undefined;
   /** Its starting checkpoint and those recorded since. */
   readonly points: readonly ShellCheckpoint[];
   readonly untilUs: number;
@@ -83,7 +85,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
   private knownUntilUs: number | undefined;
   /** Position in the script, as an index into each nested list. Undefined where it cannot be resumed. */
   private way: readonly number[] | undefined = [];
-  private readonly jobs: Job[] = [];
+  private readonly backgroundJobs: Job[] = [];
 
   private get point(): ShellCheckpoint | undefined {
     return this.points.at(-1) ?? this.host.from;
@@ -94,7 +96,8 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       this.forever || this.waiting || this.told
         ? undefined
         : { atUs: this.nowUs, exitCode: this.exitCode ?? (this.interrupted ? EXIT_CODE_SIGINT : exitCode) };
-    if (this.jobs.length > 0) this.parts.sort((a, b) => a.atUs - b.atUs);
+    if (this.load.spans.length + this.load.memory.length > 0) this.recordPlan(Infinity);
+    if (this.backgroundJobs.length > 0) this.parts.sort((a, b) => a.atUs - b.atUs);
     // Drop output that background jobs would print after the shell exits.
     const parts = end && this.busyUntilUs > end.atUs ? this.parts.filter(({ atUs }) => atUs <= end.atUs) : this.parts;
     return {
@@ -115,6 +118,8 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       hasTurns: this.hasTurns,
       doing: this.doing,
       trap: this.trap,
+      taskPlans: this.taskPlans,
+      isFullScreen: this.isFullScreen,
     };
   }
 
@@ -143,6 +148,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       this.leaving !== undefined ||
       this.exitCode !== undefined ||
       this.told ||
+      this.nowUs >= this.killUs ||
       this.nowUs > (this.host.record?.untilUs ?? Infinity)
     );
   }
@@ -200,6 +206,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
   /** Follows a loop as far as its outcome is needed, and extrapolates one that does not end. */
   beginLoop(node: NodeOf<'while'>): LoopControl {
     if (this.ahead) this.restore();
+    this.hasLooped = true;
     const way = this.way;
     const {
       nowUs: startUs,
@@ -245,7 +252,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
    */
   private recordCheckpoint(way: readonly number[]): void {
     // A background job that uses the network must be replayed from the start, so it prevents checkpoints.
-    const jobs = this.jobs.filter(({ untilUs }) => untilUs > this.nowUs);
+    const jobs = this.backgroundJobs.filter(({ untilUs }) => untilUs > this.nowUs);
     if (jobs.some(({ hasCalled }) => hasCalled)) return;
     this.hasTurns = true;
     const done = this.parts.length + this.files.made.length;
@@ -273,9 +280,9 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       input: this.plumbing.input.place,
       // Background jobs have been simulated ahead, so exclude their future output.
       parts: jobs.reduce((count, { printsUs }) => count - printsUs.length + countUntil(printsUs, this.nowUs), this.parts.length),
-      jobs: jobs.flatMap(({ node, points }) => {
+      jobs: jobs.flatMap(({ node, points, task }) => {
         const at = points.findLast(({ atUs }) => atUs <= this.nowUs);
-        return at ? [{ node, at }] : [];
+        return at ? [{ node, at, task }] : [];
       }),
     };
   }
@@ -286,7 +293,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     if (!from) return;
     this.resumeFrom(from);
     this.plumbing = { ...this.plumbing, input: new InputReader(this.host.input ?? NO_INPUT, from.input) };
-    for (const { node, at } of from.jobs) this.inBackground(node, at);
+    for (const { node, at, task } of from.jobs) this.inBackground(node, task, at);
   }
 
   private resumeFrom(from: ShellCheckpoint): void {
@@ -305,8 +312,8 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
    * Runs a background job in a separate shell. `at` resumes it from a checkpoint. Its effects up to this shell's own checkpoint are already
    * recorded.
    */
-  private inBackground(node: Command, at?: ShellCheckpoint): void {
-    const start = at ?? this.checkpointAt(undefined, []);
+  private inBackground(node: Command, task: ShellJob | undefined, at?: ShellCheckpoint): void {
+    const start = at ?? { ...this.checkpointAt(undefined, []), ...(task && { load: new ProcessLoad() }) };
     const { from: _, ...host } = this.host;
     const job = new ShellInterpreter(at?.way ? { ...host, from: at } : host, this.files);
     job.resumeFrom(start);
@@ -315,19 +322,49 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     job.limitUs = this.limitUs;
     job.line = this.line;
     job.noted = this.files.made.length;
+    if (task) this.prepareTask(job, task);
     const settledUs = at ? this.nowUs : -1;
     this.files.settledUs = settledUs;
     job.runCommand({ ...node, background: false });
+    this.files.reader = this;
     this.files.settledUs = -1;
     this.files.resetLookAhead();
-    const printsUs = this.mergeJob(job, settledUs);
+    const printsUs = this.mergeJob(job, settledUs, task);
     const untilUs = job.forever || job.waiting ? Infinity : job.nowUs;
     this.busyUntilUs = Math.max(this.busyUntilUs, untilUs);
-    this.jobs.push({ node, points: [start, ...job.points], untilUs, hasCalled: job.calls > start.calls, printsUs });
+    this.backgroundJobs.push({ node, task, points: [start, ...job.points], untilUs, hasCalled: job.calls > start.calls, printsUs });
+    const hasEnded = untilUs <= (this.host.record?.untilUs ?? -1) && !job.told;
+    if (hasEnded && !task) this.doing.push([`[${programName(node.words[0] ?? 'sh')}]${ZOMBIE_SUFFIX}`]);
+  }
+
+  /** In a session, a job is a process of its own and does not read the terminal. */
+  private startJob(node: Command): number {
+    if (!this.isSession) {
+      this.inBackground(node, undefined);
+      return 0;
+    }
+    const words = node.words.flatMap((word) => (/\$\(|`/.test(word) ? word : this.expand(word)));
+    const command = words.join(' ') || this.shellName;
+    const pid = this.spawn({ call: 'spawn', command, isBackground: true });
+    if (pid === undefined) return 1;
+    const { kernel } = this;
+    const process = kernel?.snapshot.processes.find((each) => each.pid === pid);
+    const ownPid = (kernel && process && pidIn(kernel.self.namespaces.pid, process)) ?? pid;
+    const number = (this.jobs.at(-1)?.number ?? 0) + 1;
+    this.variables.set('!', String(ownPid));
+    if (this.interactive && this.isOnMachine) this.emit(`[${number}] ${ownPid}\n`, 'err');
+    this.inBackground(node, { number, pid, command, endsUs: Infinity });
+    return 0;
+  }
+
+  private prepareTask(job: ShellInterpreter, { pid, command }: ShellJob): void {
+    [job.taskPlans, job.roots] = [this.taskPlans, this.roots];
+    job.becomeTask(pid, command, job.load);
+    if (this.plumbing.input.reads(this.host.input)) job.plumbing = { ...this.plumbing, input: new InputReader(NO_INPUT) };
   }
 
   /** Merges a background job's effects into this shell and returns the times of its output. */
-  private mergeJob(job: ShellInterpreter, settledUs: number): readonly number[] {
+  private mergeJob(job: ShellInterpreter, settledUs: number, task: ShellJob | undefined): readonly number[] {
     const parts = job.parts.filter(({ atUs }) => atUs > settledUs);
     for (const part of parts) this.parts.push(part);
     this.output += job.output;
@@ -338,17 +375,20 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     this.stopsMainUs ??= job.stopsMainUs;
     this.serving = job.serving ?? this.serving;
     if (job.knownUntilUs !== undefined) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, job.knownUntilUs);
+    if (task) {
+      job.recordPlan();
+      this.jobs = [...this.jobs, { ...task, endsUs: job.endsUs }];
+      // Only one system call can be pending, so the shell has waited for those of the job.
+      this.nowUs = Math.max(this.nowUs, job.lastCallUs);
+    }
     // A resumed job's load is already in this shell's checkpoint.
-    if (settledUs < 0) this.load = Object.assign(job.load, { idleUs: this.load.idleUs });
+    else if (settledUs < 0) this.load = Object.assign(job.load, { idleUs: this.load.idleUs });
     return parts.map(({ atUs }) => atUs).sort((a, b) => a - b);
   }
 
   runCommand(node: Command): number {
     const { words, redirects, background, body, isSubshell } = node;
-    if (background) {
-      this.inBackground(node);
-      return 0;
-    }
+    if (background) return this.startJob(node);
     const outer = this.plumbing;
     const from = this.ahead && this.host.from;
     if (from) [this.variables, this.folder] = [Variables.at(from.variables), from.folder];
@@ -357,6 +397,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     const [output, errors] = targets.map((target) => target && sinkAt(target.name, this.folder, target.append));
     const refused = targets.map((target) => target && this.writeError(target.name)).find((problem) => problem !== undefined);
     if (refused !== undefined) this.emit(`sh: can't create ${refused}\n`, 'err');
+    if (refused !== undefined) this.hintAtCgroupVersion(targets.flatMap((target) => target?.name ?? []));
     if (!input || refused !== undefined) return this.command(['false']);
     const { errorsToOutput, outputToErrors } = redirects;
     this.plumbing = {

@@ -1,12 +1,11 @@
 // A running command's I/O: output, stdin, network and elapsed time.
 import { copyString } from '../../../base/copy-string.ts';
-import type { Files } from './files.ts';
+import type { KernelFiles } from './kernel-files.ts';
 import type { Dial, DialResult } from '../../wire/network.ts';
 import { HostedProcess } from './host.ts';
 import type { PrintedPart, ShellHost } from './host.ts';
 import type { AssumedProgram } from './process.ts';
 import { InputReader, NO_INPUT } from './input.ts';
-import type { ReadResult } from './input.ts';
 import { ProcessLoad } from './load.ts';
 import type { RunningServer, PendingDial } from './history.ts';
 import { writeToSink } from './sinks.ts';
@@ -37,8 +36,10 @@ export abstract class StreamedProcess extends HostedProcess {
   protected told = false;
   /** The time at which `timeout` kills the running command. */
   protected limitUs = Infinity;
+  /** The time at which a signal ends the current process of a session. */
+  protected killUs = Infinity;
 
-  constructor(host: ShellHost, files?: Files) {
+  constructor(host: ShellHost, files?: KernelFiles) {
     super(host, files);
     this.plumbing = { input: new InputReader(host.input ?? NO_INPUT), output: undefined, errorsToOutput: false, outputToErrors: false };
   }
@@ -66,14 +67,22 @@ export abstract class StreamedProcess extends HostedProcess {
   }
 
   chunk(): string | undefined {
-    return this.over ? undefined : this.consumeInput(this.plumbing.input.chunk());
+    return this.over ? undefined : this.consumeInput('chunk');
   }
 
   nextLine(): string | undefined {
-    return this.consumeInput(this.plumbing.input.line());
+    return this.consumeInput('line');
   }
 
-  private consumeInput(taken: ReadResult): string | undefined {
+  private consumeInput(unit: 'chunk' | 'line'): string | undefined {
+    const { input } = this.plumbing;
+    const { place } = input;
+    const taken = input[unit]();
+    if (this.killUs < Infinity && (taken.kind === 'wait' || taken.atUs > this.killUs)) {
+      input.rewind(place);
+      this.nowUs = Math.max(this.nowUs, this.killUs);
+      return undefined;
+    }
     if (taken.kind === 'wait') {
       this.waiting = true;
       return undefined;
@@ -85,18 +94,21 @@ export abstract class StreamedProcess extends HostedProcess {
 
   /** Advances time, unless Control-C interrupts. */
   advanceTime(us: number): void {
-    const atUs = this.plumbing.input.interrupt(this.nowUs, this.nowUs + us);
+    const untilUs = Math.max(this.nowUs, Math.min(this.nowUs + us, this.killUs));
+    const atUs = this.plumbing.input.interrupt(this.nowUs, untilUs);
     if (atUs !== undefined) this.interrupted = true;
-    this.load.idleUs += (atUs ?? this.nowUs + us) - this.nowUs;
-    this.nowUs = atUs ?? this.nowUs + us;
+    this.load.idleUs += (atUs ?? untilUs) - this.nowUs;
+    this.nowUs = atUs ?? untilUs;
   }
 
   runForever(): void {
+    if (this.killUs < Infinity) return this.advanceTime(Infinity);
     const atUs = this.plumbing.input.interrupt(this.nowUs, Infinity);
     if (atUs === undefined) this.forever = true;
     else {
       this.interrupted = true;
       this.nowUs = atUs;
+      if (this.host.session) this.load.end(atUs);
     }
   }
 
@@ -115,7 +127,8 @@ export abstract class StreamedProcess extends HostedProcess {
     this.interrupted = interruptedUs !== undefined;
     if (!found && !this.interrupted) {
       this.waiting = true;
-      this.wanted = { index, atUs: this.nowUs, dial: { ...dial, timeoutUs: Math.min(dial.timeoutUs, this.limitUs - this.nowUs) } };
+      const task = this.pid !== this.host.session?.pid && this.pid !== undefined && { pid: this.pid };
+      this.wanted = { index, atUs: this.nowUs, ...task, dial: { ...dial, timeoutUs: Math.min(dial.timeoutUs, this.limitUs - this.nowUs) } };
     }
     const beganUs = this.nowUs;
     this.nowUs = Math.max(beganUs, interruptedUs ?? found?.atUs ?? 0);

@@ -3,7 +3,10 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
 import { absolute } from './files.ts';
 import { globOf } from '../../../shell/globs.ts';
-import type { MachineView, ProcessEntry, Tool, ToolProcess } from './process.ts';
+import type { MachineView, Tool, ToolProcess } from './process.ts';
+import type { LinuxProcess } from '../linux/model.ts';
+import { ZOMBIE_SUFFIX, visibleProcesses } from '../linux/names.ts';
+
 /** The default when the host provides no machine view. */
 export const NO_MACHINE: MachineView = {
   cores: 1,
@@ -12,7 +15,7 @@ export const NO_MACHINE: MachineView = {
   diskBytes: 2 ** 36,
   diskUsedBytes: 2 ** 33,
   bootUnixUs: 0,
-  processes: [],
+  processes: () => [],
 };
 
 const KIB = 1024;
@@ -32,10 +35,22 @@ function formatSize(bytes: number): string {
   return `${size.toFixed(1)}${'KMGT'.charAt(unit)}`;
 }
 
+type ProcessEntry = Pick<LinuxProcess, 'pid' | 'parent' | 'uid' | 'name' | 'command' | 'state' | 'cpuUs' | 'cpuMilli' | 'memoryBytes'>;
+
+function processesSeenBy({ kernel, machine }: ToolProcess): readonly ProcessEntry[] {
+  return kernel ? visibleProcesses(kernel.snapshot.processes, kernel.self) : machine.processes();
+}
+
 /** Lists the existing processes plus the calling command. */
-function visibleProcesses(name: string, args: readonly string[], { machine: { processes }, user }: ToolProcess): readonly ProcessEntry[] {
+function withCaller(name: string, args: readonly string[], process: ToolProcess): readonly ProcessEntry[] {
+  const processes = processesSeenBy(process);
+  const command = [name, ...args].join(' ');
+  if (process.kernel?.self.role === 'task' && process.kernel.self.command === command) return processes;
   const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
-  return [...processes, { pid, parent: 0, uid: user.uid, command: [name, ...args].join(' '), cpuUs: 0, memoryBytes: KIB * KIB }];
+  return [
+    ...processes,
+    { pid, parent: 0, uid: process.user.uid, name, command, state: 'R', cpuUs: 0, cpuMilli: 0, memoryBytes: KIB * KIB },
+  ];
 }
 
 function formatCpuTime(cpuUs: number): string {
@@ -53,11 +68,11 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   ppid: { title: 'PPID', width: -5, of: ({ parent }) => String(parent) },
   user: { title: 'USER', width: 8, of: ({ uid }) => nameOf(uid) },
   time: { title: 'TIME', width: -5, of: ({ cpuUs }) => formatCpuTime(cpuUs) },
-  comm: { title: 'COMMAND', width: 16, of: ({ command }) => (command.split(' ')[0] ?? '').split('/').at(-1) ?? '' },
-  args: { title: 'COMMAND', width: 0, of: ({ command }) => command },
+  comm: { title: 'COMMAND', width: 16, of: ({ name }) => name },
+  args: { title: 'COMMAND', width: 0, of: ({ command }) => command.replace(ZOMBIE_SUFFIX, '') },
   vsz: { title: 'VSZ', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
   rss: { title: 'RSS', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
-  stat: { title: 'STAT', width: 4, of: ({ command }) => (command.startsWith('ps') ? 'R' : 'S') },
+  stat: { title: 'STAT', width: 4, of: ({ state }) => state },
 };
 
 const ps: Tool = (args, process, name) => {
@@ -73,7 +88,7 @@ const ps: Tool = (args, process, name) => {
       columns.map(({ title }) => title),
       true,
     ) +
-      visibleProcesses(name, args, process)
+      withCaller(name, args, process)
         .map((entry) =>
           line(
             columns.map((column) => column.of(entry, process)),
@@ -85,26 +100,36 @@ const ps: Tool = (args, process, name) => {
   return 0;
 };
 
-const loadOf = ({ machine: { processes, cores } }: ToolProcess): string =>
-  Math.min(cores, processes.reduce((sum, { cpuUs }) => sum + cpuUs, 0) / 600_000_000).toFixed(2);
+/** The CPUs' worth of work that wants to run now. It is not averaged over time. */
+function loadAverage({ kernel }: ToolProcess): string {
+  const running = kernel?.snapshot.processes.filter(({ state }) => state === 'R') ?? [];
+  return (running.reduce((sum, { wantedMilli }) => sum + wantedMilli, 0) / 1000).toFixed(2);
+}
+
+/** Returns one screen of busybox's top. 100 % is one CPU, as in procps, so that it can be compared with kubectl top. */
+export function busyboxTop(args: readonly string[], process: ToolProcess, name: string): string {
+  const { machine } = process;
+  const load = loadAverage(process);
+  const cached = kib(machine.usedBytes / 2);
+  const busy = Math.round((process.kernel?.snapshot.cgroups[0]?.cpuMilli ?? 0) / machine.cores / 10);
+  const processes = withCaller(name, args, process);
+  const rows = processes
+    .toSorted((a, b) => b.cpuMilli - a.cpuMilli)
+    .map(({ pid, parent, uid, command, state, cpuMilli, memoryBytes }) => {
+      const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
+      const cpu = `${Math.round(cpuMilli / 10)}%`;
+      return `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)}   0 ${cpu.padStart(4)} ${command}\n`;
+    });
+  return (
+    `Mem: ${kib(machine.usedBytes) + cached}K used, ${kib(machine.memoryBytes - machine.usedBytes) - cached}K free, ${kib(SHARED_BYTES)}K shrd, ${Math.round(cached / 8)}K buff, ${cached}K cached\n` +
+    `CPU: ${String(busy).padStart(3)}% usr   0% sys   0% nic ${String(100 - busy).padStart(3)}% idle   0% io   0% irq   0% sirq\n` +
+    `Load average: ${load} ${load} ${load} 1/${100 + processes.length} ${processes.at(-1)?.pid}\n` +
+    `  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('')}`
+  );
+}
 
 const top: Tool = (args, process, name) => {
-  const { machine } = process;
-  const load = loadOf(process);
-  const cached = kib(machine.usedBytes / 2);
-  process.emit(
-    `Mem: ${kib(machine.usedBytes) + cached}K used, ${kib(machine.memoryBytes - machine.usedBytes) - cached}K free, ${kib(SHARED_BYTES)}K shrd, ${Math.round(cached / 8)}K buff, ${cached}K cached\n` +
-      'CPU:   1% usr   1% sys   0% nic  98% idle   0% io   0% irq   0% sirq\n' +
-      `Load average: ${load} ${load} ${load} 1/${100 + machine.processes.length} ${Math.max(1, ...machine.processes.map(({ pid }) => pid)) + 1}\n` +
-      '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n',
-  );
-  for (const { pid, parent, uid, command, memoryBytes } of visibleProcesses(name, args, process)) {
-    const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
-    const state = command.startsWith(name) ? 'R' : 'S';
-    process.emit(
-      `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)} ${'0'.padStart(3)} ${'0%'.padStart(4)} ${command}\n`,
-    );
-  }
+  process.emit(busyboxTop(args, process, name));
   // Without -n it runs until interrupted.
   if (!args.some((word) => /^-\w*n/.test(word))) process.runForever();
   return 0;
@@ -114,7 +139,7 @@ const free: Tool = (args, process) => {
   const { machine } = process;
   const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
   const unit = KIB ** 'bkmg'.indexOf(letter);
-  const cached = machine.usedBytes / 2;
+  const cached = Math.min(machine.usedBytes / 2, machine.memoryBytes - machine.usedBytes);
   const row = (sizes: readonly number[]): string =>
     sizes.map((bytes, i) => (letter === 'h' ? formatSize(bytes) : String(Math.floor(bytes / unit))).padStart(i === 0 ? 12 : 11)).join(' ');
   const { memoryBytes, usedBytes } = machine;
@@ -126,13 +151,17 @@ const free: Tool = (args, process) => {
   return 0;
 };
 
-const uptime: Tool = (_, process) => {
+export function uptimeLine(process: ToolProcess): string {
   const unixUs = process.startedUnixUs + process.nowUs;
   const minutes = Math.floor((unixUs - process.machine.bootUnixUs) / MINUTE_US);
   const [days, hours] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24];
   const since = `${days > 0 ? `${days} day${days > 1 ? 's' : ''}, ` : ''}${hours > 0 ? `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes % 60} min`}`;
-  const load = loadOf(process);
-  process.emit(` ${formatDate(unixUs).slice(11, 19)} up ${since},  0 users,  load average: ${load}, ${load}, ${load}\n`);
+  const load = loadAverage(process);
+  return ` ${formatDate(unixUs).slice(11, 19)} up ${since},  0 users,  load average: ${load}, ${load}, ${load}`;
+}
+
+const uptime: Tool = (_, process) => {
+  process.emit(`${uptimeLine(process)}\n`);
   return 0;
 };
 
@@ -168,10 +197,13 @@ const uname: Tool = (args, process) => {
 const pgrep: Tool = (args, process, name) => {
   const wanted = args.findLast((word) => !word.startsWith('-')) ?? '';
   const inFull = args.includes('-f');
-  const pids = process.machine.processes
-    .filter(({ command }) => (inFull ? command : (command.split(' ')[0] ?? '')).includes(wanted))
+  const pids = processesSeenBy(process)
+    .filter((each) =>
+      name === 'pidof' || args.includes('-x') ? each.name === wanted : (inFull ? each.command : each.name).includes(wanted),
+    )
     .map(({ pid }) => pid);
-  if (pids.length > 0) process.emit(`${pids.join(name === 'pidof' ? ' ' : '\n')}\n`);
+  const chosen = args.includes('-o') ? pids.slice(0, 1) : args.includes('-n') ? pids.slice(-1) : pids;
+  if (pids.length > 0) process.emit(`${chosen.join(name === 'pidof' ? ' ' : '\n')}\n`);
   return pids.length > 0 ? 0 : 1;
 };
 

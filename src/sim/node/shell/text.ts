@@ -22,7 +22,7 @@ function readFileOrStdin(process: ToolProcess, path: string): string {
 /** Returns commonly read /proc files: process command lines and machine information. */
 function readProcFile(path: string, { machine }: ToolProcess): string | undefined {
   const [, pid, file] = /^\/proc\/(\d+)\/(cmdline|comm)$/.exec(path) ?? [];
-  const command = machine.processes.find((each) => String(each.pid) === pid)?.command.split(' ');
+  const command = (pid === undefined ? [] : machine.processes()).find((each) => String(each.pid) === pid)?.command.split(' ');
   if (command) return file === 'comm' ? `${command[0]?.split('/').at(-1)}\n` : command.map((word) => `${word}\0`).join('');
   if (path === '/proc/cpuinfo') return Array.from({ length: machine.cores }, (_, i) => `processor\t: ${i}\n\n`).join('');
   if (path !== '/proc/meminfo') return undefined;
