@@ -118,7 +118,7 @@ describe('a course transcript', () => {
     expect(node.type('docker rm web')).toContain('container is running');
     expect(node.type('docker stop $(docker ps -q) > /dev/null; docker ps -a --format "{{.Status}}"')).toMatch(/^Exited \(0\) /);
     expect(node.type('curl -s localhost:8080; echo $?')).toBe('7\n');
-    expect(node.type('docker start web; docker exec web cat /tmp/out')).toBe('web\n1\n');
+    expect(node.type('docker start web; curl -s localhost:8080; docker exec web cat /tmp/out', 2)).toBe('web\nmounted\n1\n');
     expect(node.type('docker rm -f web; docker ps -aq')).toBe('web\n');
   });
 

@@ -11,6 +11,8 @@ import { CliError, attachOptions, call, forEachWord, lastValue, relay, variables
 import type { CliCommand } from './client.ts';
 
 const STOP_TIMEOUT_SECONDS = 10;
+/** Long enough for a small server to listen, so that the next command finds it even if the clock stops in between. */
+const DETACH_US = 400_000;
 const NOT_EXECUTABLE = 126;
 const NOT_FOUND = 127;
 
@@ -30,6 +32,7 @@ function withExecExitCode(act: () => void): void {
 
 export function startContainer(process: ProgramProcess, container: string, attach: AttachOptions | undefined): void {
   withExecExitCode(() => call(process, { call: 'start', container, ...(attach && { attach }) }));
+  if (!attach) process.advanceTime(DETACH_US);
 }
 
 /** Acts on each container and prints its name as it was typed. */
