@@ -142,7 +142,8 @@ describe('a replay reports', () => {
 
   it('a format 1 command whose pod has another name', () => {
     const { format: _, ...config } = configOf(3);
-    const { failed: _failed, ...saved } = savedWithLogs(config);
+    // Sessions of format 1 have no system pods.
+    const { failed: _failed, ...saved } = savedWithLogs({ ...config, addons: ['metrics-server', 'cloud-controller-manager'] });
     expect(saved.version).toBe(1);
     changeSimulator();
     expect(reopen(saved).divergence).toEqual({ skipped: 0, missed: 1 });
