@@ -19,7 +19,7 @@ function Process({ row: { process, label, depth, count, cpuMilli } }: { readonly
       style={{ marginLeft: `${depth * 0.625}rem` }}
       title={`${command}\nUID ${uid}`}
       data-testid={`process-${label}`}
-      data-child={depth > 0 || undefined}
+      data-depth={depth > 0 ? depth : undefined}
       data-state={state}
       data-busy={isBusy || undefined}
     >

@@ -17,6 +17,12 @@ import { useReveal } from './useReveal.ts';
 const MIN_COLUMN_REM = 9.5;
 const NAMED_FILES = 2;
 
+/** The pause container, init containers and sidecars get narrower columns. */
+function columnsOf({ kind, containers }: WorkloadScene): string {
+  const shares = [...(kind === 'pod' ? [9] : []), ...containers.map((container) => (container.kind === 'container' ? 13 : 9))];
+  return shares.map((share) => `minmax(0, ${share}fr)`).join(' ');
+}
+
 function Stages({ stages }: { readonly stages: readonly StartStage[] }): React.JSX.Element {
   const { t } = useTranslation('node');
   return (
@@ -103,7 +109,7 @@ export function WorkloadBox({ workload, width, isSelected }: WorkloadBoxProps): 
   const story = useWorld((state) => (state.story?.step.focus.includes(`pods/${key}`) ? state.story : undefined));
   const isPlaying = useWorld((state) => state.playing);
   const wait = story?.step.wait && story;
-  const ref = useReveal<HTMLDivElement>(isSelected ? key : '');
+  const ref = useReveal<HTMLDivElement>(story?.step.focus[0] === `pods/${key}` ? 'story' : isSelected ? 'selection' : '');
   const firstColumn = kind === 'pod' ? 2 : 1;
   const columns = containers.length + firstColumn - 1;
   const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
@@ -122,7 +128,7 @@ export function WorkloadBox({ workload, width, isSelected }: WorkloadBoxProps): 
       {stages.length > 0 && <Stages stages={stages} />}
       <div
         className={styles['inside']}
-        style={isWrapped ? undefined : { gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+        style={isWrapped ? undefined : { gridTemplateColumns: columnsOf(workload) }}
         data-wrapped={isWrapped || undefined}
       >
         {kind === 'pod' && <PauseBox workload={workload} />}
