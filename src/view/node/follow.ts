@@ -10,6 +10,8 @@ const RECENT_INPUTS = 20;
 
 function nodeOfInput(input: UserInput | undefined, { nodes, pods }: Cluster): string | undefined {
   if (input?.type !== 'kubectl') return undefined;
+  // The terminal's docker client uses the first node that is on.
+  if (input.program === 'docker') return [...nodes.values()].find(({ up }) => up)?.name;
   if (input.program === 'ssh') return input.args.map((arg) => arg.slice(arg.indexOf('@') + 1)).find((name) => nodes.has(name));
   const words = new Set([...input.args, ...input.files.map(({ text }) => text)].flatMap((text) => text.split(/[^\w.-]+/)));
   const placed = [...pods.values()].filter(({ node, namespace }) => node !== '' && !isSystemNamespace(namespace));

@@ -78,6 +78,7 @@ describe('a node with a sidecar pod and two failing pods', () => {
     const typed: UserInput = { type: 'kubectlStop', inputIndex: 0 };
     expect(commandTarget([ssh('root@node-3'), command('get nodes'), typed], model)).toEqual({ node: 'node-3', index: 0 });
     expect(commandTarget([ssh('node-3'), command('exec pod/web -- ps')], model)?.node).toBe('node-2');
+    expect(commandTarget([{ type: 'kubectl', program: 'docker', args: ['ps'], files: [] }], model)?.node).toBe('node-1');
     const keys = ['pods/default/web', 'nodes//node-1', 'kubelet/node-3', 'services/default/node-1'];
     expect(keys.map((key) => nodeOfKey(key, model))).toEqual(['node-2', 'node-1', 'node-3', undefined]);
     expect(defaultNode(model)).toBe('node-2');
