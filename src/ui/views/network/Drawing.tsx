@@ -10,6 +10,7 @@ import { switchKubeProxy } from './actions.ts';
 import styles from './Drawing.module.css';
 import { HopNumber } from './Hops.tsx';
 import { useHopText } from './texts.ts';
+import { openInNodeView } from '../open-node.ts';
 
 interface Progress {
   readonly hops: readonly PacketHop[];
@@ -112,6 +113,8 @@ function Column({ column, devices, progress }: ColumnProps): React.JSX.Element {
         style={placed(column)}
         data-testid={`network-node-${name}`}
         data-off={summary?.up === false || undefined}
+        role="presentation"
+        onDoubleClick={() => openInNodeView(`nodes//${name}`)}
       >
         <b>{name}</b>
         <span>{summary?.up === false ? t('off') : column.hiddenPods > 0 && t('morePods', { count: column.hiddenPods })}</span>
@@ -161,6 +164,7 @@ function Pod({ card, progress }: { readonly card: PodCard; readonly progress: Pr
       data-state={state}
       data-identity={pod && identityOf(pod.workload)}
       onClick={() => pod && inspect(`pods/${pod.namespace}/${pod.name}`)}
+      onDoubleClick={() => pod && openInNodeView(`pods/${pod.namespace}/${pod.name}`)}
     >
       <b>{pod ? shortName(pod.name) : t('gone', { name: shortName(name) })}</b>
       <span>
