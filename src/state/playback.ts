@@ -35,10 +35,15 @@ function shownStepOf({ step, result }: StoryFrame, durationMs: number, animate: 
   return { step, startedMs: performance.now(), travelMs, durationMs };
 }
 
+/** The next step only announces a line typed into a shell. Its echo and output come after that step, so it is not held for reading. */
+let isTypedLineNext = false;
+
 async function playStoryStep(): Promise<StepResult> {
+  const isTypedLine = isTypedLineNext;
+  isTypedLineNext = false;
   const update = await worker().update({ type: 'story', move: 'next', playing: true });
   const frame = update.story;
-  const beats = frame ? readingMs(captionParts(frame.caption, i18next)) / beatMs(1) : 0;
+  const beats = frame && !isTypedLine ? readingMs(captionParts(frame.caption, i18next)) / beatMs(1) : 0;
   const { playing, pace } = useWorld.getState();
   commitUpdate(update, 0, false, frame && shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true));
   return { quiet: update.quiet, beats };
@@ -138,6 +143,7 @@ hooks.onJumped = () => {
   if (isStory() && !player.isPlaying) describePlayhead();
 };
 hooks.onInput = () => {
+  isTypedLineNext = isStory() && useWorld.getState().model.inputs.at(-1)?.input.type === 'kubectlType';
   if (isStory()) player.skipWait();
 };
 
