@@ -94,6 +94,14 @@ describe('namespaces', () => {
     expect(login.type('lsns -t net')).not.toContain('unshare');
   });
 
+  it('enters those of a Docker container', () => {
+    const login = new Login(boot());
+    login.type('docker run -d --name web nginx', 20);
+    login.type('PID=$(docker inspect --format "{{.State.Pid}}" web)');
+    expect(login.type('nsenter -t $PID -n ip addr')).toContain('inet 172.17.0.2/16');
+    expect(login.type('nsenter --target $PID --mount --uts --ipc --net --pid cat /proc/1/comm')).toBe('nginx\n');
+  });
+
   it('keeps a hostname and PIDs to their namespace', () => {
     const login = new Login(boot());
     expect(login.type("unshare -u sh -c 'hostname lab; hostname'; hostname")).toBe('lab\nnode-1\n');
