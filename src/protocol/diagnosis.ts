@@ -1,4 +1,5 @@
 // The inspector's questions about an object's health and its logs, and their answers.
+import type { Unsimulated } from '../base/unsimulated.ts';
 
 export type DiagnosisQuery =
   /** An object's problems and images. */
@@ -77,6 +78,7 @@ export interface DiagnosisAnswer {
   /** The most important first. */
   readonly problems: readonly Problem[];
   readonly images: readonly ImageUse[];
+  readonly unsimulated: readonly Unsimulated[];
 }
 
 export interface LogsAnswer {

@@ -29,6 +29,8 @@ export interface PodSummary {
   readonly awaitsResize: boolean;
   /** A container runs a stand-in, because the catalogue does not know its image. */
   readonly standIn: boolean;
+  /** A container has a configuration or a program that is not simulated. */
+  readonly partlySimulated?: boolean;
 }
 
 export interface NodeSummary {

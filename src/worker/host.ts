@@ -47,6 +47,7 @@ import type {
   UserInput,
   WorldConfig,
 } from '../protocol/index.ts';
+import { isPartlySimulated } from './unsimulated.ts';
 
 /** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
@@ -380,7 +381,7 @@ export class WorldHost {
           etcd,
           nowMs,
           (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
-          (pod) => runsStandIn(kernel, pod),
+          (pod) => ({ standIn: runsStandIn(kernel, pod), ...(isPartlySimulated(kernel, pod) && { partlySimulated: true }) }),
         )
       : EMPTY_CHANGE;
     const marks = collectMarks(session, this.reportedPosition, Math.max(position, this.reportedPosition));

@@ -16,7 +16,7 @@ const REGISTRY_END = '/registry0';
 
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
-type RunsStandIn = (pod: Pod) => boolean;
+type FidelityOf = (pod: Pod) => Pick<PodSummary, 'standIn' | 'partlySimulated'>;
 const isSameMachine = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
 /** Tracks what the page has been sent, so that each update carries only the difference. */
@@ -42,10 +42,10 @@ export class Picture {
     return this.etcdKeys.keys();
   }
 
-  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, runsStandIn: RunsStandIn): PictureChange {
+  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, fidelityOf: FidelityOf): PictureChange {
     const { store } = etcd;
     const full = this.reported === 0;
-    const out = new Collector(nowMs, machineOf, this.etcdKeys, store, runsStandIn);
+    const out = new Collector(nowMs, machineOf, this.etcdKeys, store, fidelityOf);
     const changed = full ? store.range(REGISTRY_START, REGISTRY_END, 0, 0).kvs : this.changedSince(etcd);
     for (const kv of changed) out.put(kv);
     if (!full) {
@@ -89,10 +89,10 @@ class Collector {
   private readonly machineOf: MachineOf;
   private readonly etcdKeys: Map<string, string>;
   private readonly store: EtcdState['store'];
-  private readonly runsStandIn: RunsStandIn;
+  private readonly fidelityOf: FidelityOf;
 
-  constructor(nowMs: number, machineOf: MachineOf, etcdKeys: Map<string, string>, store: EtcdState['store'], runsStandIn: RunsStandIn) {
-    this.runsStandIn = runsStandIn;
+  constructor(nowMs: number, machineOf: MachineOf, etcdKeys: Map<string, string>, store: EtcdState['store'], fidelityOf: FidelityOf) {
+    this.fidelityOf = fidelityOf;
     this.nowMs = nowMs;
     this.machineOf = machineOf;
     this.etcdKeys = etcdKeys;
@@ -105,7 +105,7 @@ class Collector {
     if (!kind) return;
     this.etcdKeys.set(summaryKey(kind, kv.value), kv.key);
     if (kind.plural === 'pods') {
-      const pod = summarisePod(kv.value as Pod, this.nowMs, this.runsStandIn(kv.value as Pod));
+      const pod = summarisePod(kv.value as Pod, this.nowMs, this.fidelityOf(kv.value as Pod));
       this.pods.set(pod.key, pod);
     } else if (kind.plural === 'nodes') this.putNode(kv.value);
     else this.objects.set(kv.key, summariseObject(kind, kv.value, this.nowMs));

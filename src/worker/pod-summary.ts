@@ -37,7 +37,11 @@ export function podCaptionParams(
   };
 }
 
-export function summarisePod(pod: Pod, nowMs: number, standIn = false): PodSummary {
+export function summarisePod(
+  pod: Pod,
+  nowMs: number,
+  fidelity: Pick<PodSummary, 'standIn' | 'partlySimulated'> = { standIn: false },
+): PodSummary {
   const { metadata, spec, status } = pod;
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];
@@ -62,7 +66,7 @@ export function summarisePod(pod: Pod, nowMs: number, standIn = false): PodSumma
     cpuMilli: requests.milliCPU,
     memoryBytes: requests.memory,
     awaitsResize: status?.conditions?.some(({ type }) => type.startsWith('PodResize')) ?? false,
-    standIn,
+    ...fidelity,
   };
 }
 

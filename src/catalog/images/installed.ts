@@ -184,6 +184,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
   },
   'docker.io/': {
     'luksa/kubia': [265, 300, 30, 8080],
+    'luksa/kubia-unhealthy': [265, 300, 30, 8080],
     'mccutchen/go-httpbin': [8, 40, 8, 8080],
     'kennethreitz/httpbin': [190, 900, 50, 80],
     'paulbouwer/hello-kubernetes': [35, 400, 30, 8080],

@@ -29,6 +29,15 @@ export default {
   images: 'Images',
   treatAsMissing: 'Treat this image as missing',
   treatAsMissingHint: 'The switch stops the image’s containers and makes every pull of it fail.',
+  unsimulated: {
+    headline: 'Partly simulated: a real cluster may behave differently.',
+    configuration: 'The configuration in {{name}} is not read. The program runs with its defaults.',
+    directive: 'nginx ignores {{name}} here.',
+    code: 'The code in {{name}} is not run.',
+    command: '{{name}} is not run, and is assumed to succeed.',
+    program: '{{name}} starts and listens, but does none of the real program’s work.',
+    restrictions: 'Whether {{name}} can run as this user or on a read-only file system is not checked.',
+  },
   standIn: {
     label: 'stand-in',
     what: 'A stand-in runs in place of {{images}}.',

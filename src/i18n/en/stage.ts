@@ -150,6 +150,8 @@ export default {
   dots: { label: '{{count}} nodes; each square fills with its pods', noZone: 'no zone', tip: '{{node}}: {{count}} pods' },
   message: { open: 'Open this message', lost: 'This message was lost: the link is cut', lostShort: 'lost' },
   pod: {
+    partlySimulated: 'partly simulated',
+    partlySimulatedHint: 'Some of this pod’s configuration or programs are not simulated. Select it for details.',
     standIn: 'stand-in',
     standInHint: 'The simulator does not know this image, so a stand-in runs in its place.',
     older: 'From an older revision',

@@ -28,6 +28,15 @@ export default {
   images: '镜像',
   treatAsMissing: '把这个镜像视为不存在',
   treatAsMissingHint: '打开后，使用该镜像的容器会被停止，之后的拉取都会失败。',
+  unsimulated: {
+    headline: '仅部分模拟：真实集群中的表现可能不同。',
+    configuration: '{{name}} 中的配置不会被读取，程序按默认设置运行。',
+    directive: '这里的 nginx 会忽略 {{name}}。',
+    code: '{{name}} 中的代码不会被执行。',
+    command: '{{name}} 不会真正运行，直接视为成功。',
+    program: '{{name}} 只会启动并监听端口，不做真实程序的工作。',
+    restrictions: '不会检查 {{name}} 能否以该用户身份或在只读文件系统上运行。',
+  },
   standIn: {
     label: '替身',
     what: '{{images}} 由替身代为运行。',

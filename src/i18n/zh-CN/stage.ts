@@ -140,6 +140,8 @@ export default {
   dots: { label: '{{count}} 个节点，方块随 Pod 数量填满', noZone: '无可用区', tip: '{{node}}：{{count}} 个 Pod' },
   message: { open: '打开这条消息', lost: '连接已切断，这条消息丢失了', lostShort: '丢失' },
   pod: {
+    partlySimulated: '部分模拟',
+    partlySimulatedHint: '这个 Pod 的部分配置或程序未被模拟，选中它可查看详情。',
     standIn: '替身',
     standInHint: '模拟器不认识这个镜像，因此用替身代为运行。',
     older: '属于旧版本',

@@ -112,8 +112,8 @@ it('the container status reports the effective user, wherever it was specified',
   world.addPod('p', {
     securityContext: { runAsUser: 1000, fsGroup: 2000 },
     containers: [
-      { name: 'c', image: 'nginx:1.29' },
-      { name: 'd', image: 'nginx:1.29', securityContext: { runAsUser: 7, runAsGroup: 8 } },
+      { name: 'c', image: 'redis:7' },
+      { name: 'd', image: 'memcached:1.6', securityContext: { runAsUser: 7, runAsGroup: 8 } },
     ],
   });
   world.run(20);

@@ -220,8 +220,8 @@ describe('a pod resized in place', () => {
     const restarts = { resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] };
     const containers = [
       { name: 'a', image: 'nginx:1.28' },
-      { name: 'b', image: 'nginx:1.28', ...restarts },
-      { name: 'c', image: 'nginx:1.28', ...restarts, resources: of('100m', '50Mi') },
+      { name: 'b', image: 'redis:7', ...restarts },
+      { name: 'c', image: 'memcached:1.6', ...restarts, resources: of('100m', '50Mi') },
     ];
     const spec = { nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], containers, resources: of('200m', '200Mi') };
     world.world.must(createRequest(PODS, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'whole' }, spec }, 'default'));

@@ -7,6 +7,7 @@ import type { Request } from './rpc.ts';
 import type { LogOptions } from './streams.ts';
 import type { DockerRequest } from './docker.ts';
 import type { SystemCall } from './kernel.ts';
+import type { ServerSetup } from './servers.ts';
 
 /**
  * Set for sessions of format 1, which must replay as they ran: there `ip` prints only a pod's address, wget and curl print no headers on
@@ -24,6 +25,8 @@ export interface Dial {
   readonly port: number;
   /** A command for the local service named by `host`. It does not use the network. */
   readonly order?: NodeCommand;
+  /** A new configuration for the container's own server. It does not use the network. */
+  readonly reload?: ServerSetup;
   /** The client uses TLS. */
   readonly secure?: boolean;
   /** The HTTP request. Undefined: connect without sending data. */

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { Unsimulated } from '../../base/unsimulated.ts';
 import type { ImageUse } from '../../protocol/diagnosis.ts';
 import { useInject } from '../frame/useInject.ts';
 import { Section } from './links.tsx';
@@ -13,6 +14,20 @@ export function StandInNote({ images }: { readonly images: readonly ImageUse[] }
     <div className={styles['card']} data-tone="note" data-testid="stand-in-note">
       <p className={styles['headline']}>{t('standIn.what', { images: names.join(', ') })}</p>
       <p>{t('standIn.how')}</p>
+    </div>
+  );
+}
+
+/** Lists the configuration and programs that have no effect in the simulator. Renders nothing if there are none. */
+export function UnsimulatedNote({ items }: { readonly items: readonly Unsimulated[] }): React.JSX.Element | null {
+  const { t } = useTranslation('inspector');
+  if (items.length === 0) return null;
+  return (
+    <div className={styles['card']} data-tone="note" data-testid="unsimulated-note">
+      <p className={styles['headline']}>{t('unsimulated.headline')}</p>
+      {items.map(({ kind, name }) => (
+        <p key={`${kind} ${name}`}>{t(`unsimulated.${kind}`, { name })}</p>
+      ))}
     </div>
   );
 }

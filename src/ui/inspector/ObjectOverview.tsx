@@ -5,7 +5,7 @@ import { useWorld } from '../../state/store.ts';
 import { PhaseGlyph } from '../shared/PhaseGlyph.tsx';
 import { formatVirtualSecond } from '../frame/virtualTime.ts';
 import { KillContainer, NodeFaults } from './FaultActions.tsx';
-import { Images, StandInNote } from './Images.tsx';
+import { Images, StandInNote, UnsimulatedNote } from './Images.tsx';
 import { ObjectLink, Section } from './links.tsx';
 import { Problems } from './Problems.tsx';
 import { useAnswer } from './useAnswer.ts';
@@ -47,6 +47,7 @@ export function ObjectOverview({ objectKey, hasLogs }: { readonly objectKey: str
     <>
       <Problems problems={diagnosis.problems} hasLogs={hasLogs} />
       <StandInNote images={diagnosis.images} />
+      <UnsimulatedNote items={diagnosis.unsimulated} />
       {objectKey.startsWith('nodes//') && <NodeFaults node={objectKey.slice('nodes//'.length)} />}
       <Facts objectKey={objectKey} object={answer.object} cells={answer.cells} status={status} />
       <Images images={diagnosis.images} />

@@ -2,15 +2,19 @@
 import type { Phrase } from '../../protocol/index.ts';
 import type { Pod, ServicePort } from '../../sim/api/generated/types.ts';
 import { runtimeId } from '../../sim/wire/actors.ts';
-import type { RuntimeState } from '../../sim/node/runtime/state.ts';
+import { isLoopbackOnly } from '../../sim/node/process/listeners.ts';
+import type { ContainerRecord, RuntimeState } from '../../sim/node/runtime/state.ts';
 import { type Cluster, phrase } from './apps-cluster.ts';
 
-/** Lists the TCP ports of a pod's processes, including those that are about to open. Undefined if its node cannot tell. */
-function listeningPorts(cluster: Cluster, pod: Pod): readonly number[] | undefined {
+function runningContainers(cluster: Cluster, pod: Pod): readonly ContainerRecord[] {
   const runtime = cluster.kernel.stateOf(runtimeId(pod.spec?.nodeName ?? '')) as RuntimeState | undefined;
-  const running = [...(runtime?.containers.values() ?? [])].filter(
+  return [...(runtime?.containers.values() ?? [])].filter(
     ({ container }) => container.podUid === pod.metadata.uid && container.state === 'CONTAINER_RUNNING',
   );
+}
+
+/** Lists the TCP ports of a pod's processes, including those that are about to open. Undefined if its node cannot tell. */
+function listeningPorts(running: readonly ContainerRecord[]): readonly number[] | undefined {
   // A stand-in listens on whichever port its Service names.
   if (running.length === 0 || running.some(({ plan }) => plan.isStandInServer)) return undefined;
   const ports = running.flatMap(({ plan, answers }) => {
@@ -23,10 +27,12 @@ function listeningPorts(cluster: Cluster, pod: Pod): readonly number[] | undefin
 /** Describes the first port of a Service that leads nowhere in this pod. */
 export function portProblem(cluster: Cluster, servicePorts: readonly ServicePort[], pod: Pod): Phrase | undefined {
   const declared = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])].flatMap(({ ports = [] }) => ports);
-  const listening = listeningPorts(cluster, pod);
+  const running = runningContainers(cluster, pod);
+  const listening = listeningPorts(running);
   for (const { port: servicePort, targetPort = servicePort, protocol = 'TCP' } of servicePorts) {
     const port = typeof targetPort === 'number' ? targetPort : declared.find(({ name }) => name === targetPort)?.containerPort;
     if (port === undefined) return phrase('unknownPortName', { port: targetPort });
+    if (running.some(({ plan }) => plan.ports.includes(port) && isLoopbackOnly(plan, port))) return phrase('loopbackPort', { port });
     if (protocol !== 'TCP' || !listening || listening.includes(port)) continue;
     return listening.length === 0 ? phrase('closedPort', { port }) : phrase('wrongPort', { port, listening: listening.join(', ') });
   }

@@ -2,6 +2,7 @@
 import { fileFromStart } from '../shell/files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileEvent, Mount } from '../../wire/files.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 
 export const NGINX_INDEX = `<html>
 <head><title>Welcome to nginx!</title></head>
@@ -23,25 +24,53 @@ const NGINX_SERVER = `server {
 `;
 export const HTTPD_INDEX = '<html><body><h1>It works!</h1></body></html>\n';
 
-const NGINX_MAIN = `# The servers are configured in conf.d.
-user nginx;
+const nginxMain = (main: string, http: string): string => `# The servers are configured in conf.d.
 worker_processes auto;
 error_log /var/log/nginx/error.log notice;
+${main}
 
 events {
 }
 
 http {
-    access_log /var/log/nginx/access.log;
+${http}    include /etc/nginx/mime.types;
+    default_type application/octet-stream;
+    log_format main '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
+                    '"$http_referer" "$http_user_agent" "$http_x_forwarded_for"';
+    access_log /var/log/nginx/access.log main;
     include /etc/nginx/conf.d/*.conf;
 }
 `;
 
-const NGINX = [
-  fileFromStart('etc/nginx/nginx.conf', NGINX_MAIN),
+const nginxFiles = (main: string, server: string): readonly FileEvent[] => [
+  fileFromStart('etc/nginx/nginx.conf', main),
   fileFromStart('usr/share/nginx/html/index.html', NGINX_INDEX),
-  fileFromStart('etc/nginx/conf.d/default.conf', NGINX_SERVER),
+  fileFromStart('etc/nginx/conf.d/default.conf', server),
 ];
+const NGINX = nginxFiles(nginxMain('user nginx;\npid /var/run/nginx.pid;', ''), NGINX_SERVER);
+const TEMPORARY_PATHS = ['proxy', 'client_body', 'fastcgi', 'uwsgi', 'scgi']
+  .map((use) => `    ${use}_temp_path /tmp/${use.replace('_body', '')}_temp;\n`)
+  .join('');
+const UNPRIVILEGED_NGINX = nginxFiles(nginxMain('pid /tmp/nginx.pid;', TEMPORARY_PATHS), NGINX_SERVER.replace('80', '8080'));
+const NGINX_PID_FILES = ['var/run/nginx.pid', 'run/nginx.pid'].map((path) => fileFromStart(path, '1\n'));
+
+export function isStockNginxFile(text: string | undefined): boolean {
+  return [...NGINX, ...UNPRIVILEGED_NGINX].some(({ content }) => content === text);
+}
+
+/** Whether a container runs the nginx image as it is, in which case nothing but a port can keep it from starting. */
+export function hasStockNginxSetup(config: ContainerConfig): boolean {
+  const { image, imageFiles, command, args, mounts, user, readOnlyRoot, capabilities } = config;
+  const isUnrestricted = user.uid === 0 && !readOnlyRoot && capabilities === undefined;
+  const hasNoVolumes = mounts.every(({ containerPath }) => containerPath.startsWith('/var/run/secrets/'));
+  return isUnrestricted && hasNoVolumes && !imageFiles && command.length + args.length === 0 && filesOfImage(image) === NGINX;
+}
+
+/** Returns the files that are in a container from its start. They include the PID file of a stock nginx, which need not write it. */
+export function filesOfContainer(config: ContainerConfig): readonly FileEvent[] {
+  return hasStockNginxSetup(config) ? [...NGINX, ...NGINX_PID_FILES] : filesOfImage(config.image);
+}
+
 const HTTPD = [fileFromStart('usr/local/apache2/htdocs/index.html', HTTPD_INDEX)];
 
 /** The server of the first app in the official tutorials. */
@@ -85,6 +114,7 @@ export function filesOfArtifact(reference: string): readonly FileEvent[] {
 
 const FILES: Readonly<Record<string, readonly FileEvent[]>> = {
   nginx: NGINX,
+  'nginx-unprivileged': UNPRIVILEGED_NGINX,
   httpd: HTTPD,
   busybox: BUSYBOX,
   'kubernetes-bootcamp': BOOTCAMP,
@@ -92,6 +122,6 @@ const FILES: Readonly<Record<string, readonly FileEvent[]>> = {
 
 /** @param image as the pod names it */
 export function filesOfImage(image: string): readonly FileEvent[] {
-  const [, program] = /(?:^|\/)(nginx|httpd|busybox|kubernetes-bootcamp)(?::[^/]*|@[^/]*)?$/.exec(image) ?? [];
+  const [, program] = /(?:^|\/)(nginx(?:-unprivileged)?|httpd|busybox|kubernetes-bootcamp)(?::[^/]*|@[^/]*)?$/.exec(image) ?? [];
   return (program !== undefined && FILES[program]) || NO_FILES;
 }

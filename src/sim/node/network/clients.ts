@@ -9,6 +9,7 @@ import type { DialResult } from '../../wire/network.ts';
 import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
+import { listen } from '../process/start-errors.ts';
 
 type Client = (args: readonly string[], process: ClientProcess) => number | undefined;
 
@@ -253,10 +254,10 @@ function getent([database = '', host = '']: readonly string[], process: ClientPr
 
 /** Models busybox nc and nmap's ncat. */
 function nc(words: readonly string[], process: ClientProcess): number | undefined {
-  const args = readArgs(words, 'wpiec', []);
+  const args = readArgs(words, 'wpiecs', []);
   if (args.has('l', 'listen')) {
-    process.serve([Number(args.value('p') ?? args.words.at(-1) ?? 0)]);
-    return 0;
+    const port = Number(args.value('p') ?? args.words.at(-1) ?? 0);
+    return listen(process, 'nc', { address: args.value('s') ?? args.words[0] ?? '', port });
   }
   const [host = '', port = '0'] = args.words;
   const dialled = connect(process, host, Number(port), Number(args.value('w') ?? 0));

@@ -4,12 +4,12 @@ import { parseBehavior } from './behavior.ts';
 import type { Behavior } from './behavior.ts';
 import { etcFiles } from '../etc-files.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { filesOfImage, knownImage } from '../images/files.ts';
+import { filesOfContainer, knownImage } from '../images/files.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { runCommand, signalShell } from '../shell/shell.ts';
 import type { TermTrapResult } from '../shell/shell.ts';
 import { mountProblem } from '../images/mount-conflicts.ts';
-import { portsOf } from './server-ports.ts';
+import { loopbackOf, portsOf } from './server-ports.ts';
 import { SERVER_PROGRAMS } from '../shell/programs.ts';
 import { HostedProcess } from '../shell/host.ts';
 import type { PrintedPart, ShellHost, ShellRun } from '../shell/host.ts';
@@ -18,22 +18,31 @@ import { NO_VOLUMES } from '../shell/files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { EMPTY_HISTORY } from '../shell/history.ts';
-import type { PendingDial } from '../shell/history.ts';
+import type { PendingDial, RunningServer } from '../shell/history.ts';
 import type { BusySpan } from '../shell/load.ts';
 import { outOfMemoryUs } from './memory.ts';
 import type { MemoryStep } from './memory.ts';
 import { requestScript } from './request-scripts.ts';
 import { NO_INPUT, OPEN_INPUT } from '../shell/input.ts';
 import type { ProcessInput } from '../shell/input.ts';
+import type { Unsimulated } from '../../../base/unsimulated.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
+import { SETUP_US, startDefaultServer } from './default-server.ts';
+import { isOfficialNginx } from './server-start.ts';
 
 /** Times count from the start of the process; Infinity is never. */
-export interface ProcessPlan {
+export interface ProcessPlan extends ServerSetup {
   /** undefined: runs until it is stopped. */
   readonly exit: { readonly atUs: number; readonly exitCode: number; readonly reason: string } | undefined;
   readonly listensFromUs: number;
   readonly unhealthyFromUs: number;
   readonly neverReady: boolean;
   readonly ports: readonly number[];
+  /** When it binds its ports, which may be before it is ready. */
+  readonly bindsAtUs: number;
+  /** What the image's default server prints while it starts, such as the reason why it cannot. */
+  readonly startupOutput?: readonly PrintedPart[];
+  readonly unsimulated?: readonly Unsimulated[];
   /** It is a stand-in's server, which also takes the ports that its Services name. */
   readonly isStandInServer?: boolean;
   /** It is a stand-in that completes without doing anything. */
@@ -80,8 +89,10 @@ const DEFAULT_STOP = { exitCode: 143, afterUs: 30_000 };
 /** The inputs that a main process has received since it started, and its output before the checkpoint from which it resumes. */
 export interface ReceivedInputs extends Pick<
   ShellHost,
-  'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine'
+  'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine' | 'bindError'
 > {
+  /** The configuration that its server has reloaded. */
+  readonly reloaded?: ServerSetup | undefined;
   readonly printed: readonly PrintedPart[];
 }
 
@@ -96,7 +107,8 @@ export function planProcess(image: CatalogueImage, config: ContainerConfig, inpu
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
   const behavior = parseBehavior(config.behavior);
   const argv = argvOf(image, config);
-  const base = argv === undefined ? planDefaultProgram(image, config) : planCommand(image, config, argv, inputs);
+  const started = argv === undefined ? planDefaultProgram(image, config, inputs) : planCommand(image, config, argv, inputs);
+  const base = inputs.reloaded ? { ...started, ...inputs.reloaded, ports: inputs.reloaded.bound ?? [] } : started;
   const program = config.command[0] ?? config.args[0] ?? '/entrypoint';
   return withCpu(withMemory(withBehavior(base, behavior, program), behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
 }
@@ -140,6 +152,7 @@ export const NOT_STARTED: ProcessPlan = {
   unhealthyFromUs: NEVER_US,
   neverReady: false,
   ports: [],
+  bindsAtUs: NEVER_US,
   root: undefined,
   httpPaths: undefined,
   stop: undefined,
@@ -169,7 +182,7 @@ export function lacksVariable(image: CatalogueImage, config: ContainerConfig): b
   return !requiresEnv.some((name) => config.env.some((variable) => variable.name === name));
 }
 
-function planDefaultProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
+function planDefaultProgram(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ProcessPlan {
   // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
   const completesAsTask = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
   if (image.kind === 'once' || completesAsTask)
@@ -186,14 +199,35 @@ function planDefaultProgram(image: CatalogueImage, config: ContainerConfig): Pro
   if (lacksVariable(image, config)) {
     return planOf(image, config, { exit: { atUs: MISSING_SETTING_EXIT_US, exitCode: 1, reason: 'Error' } });
   }
+  return planDefaultServer(image, config, inputs);
+}
+
+function planDefaultServer(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ProcessPlan {
+  const { end, serving, wanted, files, parts, unsimulated } = startDefaultServer(image, config, hostOf(image, config, inputs));
+  const shared = {
+    ...(files.length > 0 && { files }),
+    ...(parts.length > 0 && { startupOutput: parts }),
+    ...(unsimulated.length > 0 && { unsimulated }),
+  };
+  const startUs = image.startMs * 1000;
+  if (!serving) return planOf(image, config, { ...shared, ports: [], wanted, exit: end && exitOf(end.atUs + startUs, end.exitCode) });
   return planOf(image, config, {
-    listensFromUs: image.startMs * 1000,
-    ports: portsOf(image, config),
+    ...shared,
+    ...socketsOf(serving, image, config),
+    listensFromUs: serving.atUs - SETUP_US + startUs,
     httpPaths: servedPaths(image, config),
     ...(image.isStandIn && { isStandInServer: true }),
     stop: image.stop ? { exitCode: image.stop.exitCode, afterUs: image.stop.afterMs * 1000 } : undefined,
     unhealthyFromUs: config.args[0] === 'liveness' ? 10_000_000 : NEVER_US,
   });
+}
+
+function exitOf(atUs: number, exitCode: number): ProcessPlan['exit'] {
+  return { atUs, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' };
+}
+
+function socketsOf({ atUs, ports, setup }: RunningServer, image: CatalogueImage, config: ContainerConfig): Partial<ProcessPlan> {
+  return { ...setup, bindsAtUs: atUs, ports: ports.length > 0 || setup?.site ? ports : portsOf(image, config) };
 }
 
 /** Mounted content or configuration may serve any path. */
@@ -225,7 +259,7 @@ export function containerEnvironment(
         volume: id,
         subPath: '',
         readOnly: readOnlyRoot,
-        files: [...etcFiles(config), ...filesOfImage(config.image), ...(config.imageFiles ?? NO_FILES)],
+        files: [...etcFiles(config), ...filesOfContainer(config), ...(config.imageFiles ?? NO_FILES)],
         ...knownImage(config.image),
       },
       ...mounts,
@@ -263,26 +297,29 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
     stop: stopOf(run),
     traps: run.trap !== undefined && !run.serving,
     wanted: run.wanted,
+    ...(run.unsimulated.length > 0 && { unsimulated: run.unsimulated }),
   };
   if (run.serving) {
     return planOf(image, config, {
       ...shared,
       listensFromUs: run.serving.atUs + (image.kind === 'server' ? image.startMs * 1000 : 0),
-      ports: run.serving.ports.length > 0 ? run.serving.ports : portsOf(image, config),
+      ...socketsOf(run.serving, image, config),
+      // A server in the background ends with the script that started it.
+      exit: run.end && isOfficialNginx(image) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
       root: run.serving.root,
       ...(image.isStandIn && (run.guessedArgs !== undefined || run.serving.ports.length === 0) && { isStandInServer: true }),
     });
   }
   if (run.end === undefined) return planOf(image, config, shared);
-  const { atUs, exitCode } = run.end;
-  return planOf(image, config, { ...shared, exit: { atUs, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' } });
+  return planOf(image, config, { ...shared, exit: exitOf(run.end.atUs, run.end.exitCode) });
 }
 
 /** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
 function serverPlanOf(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
   const { end, guessedArgs: args } = run;
   if (!end || !args || !image.bringsPrograms || config.isTask) return run;
-  return { ...run, end: undefined, serving: { atUs: end.atUs, ports: portsOf(image, { ...config, command: [], args }) } };
+  const serving = { atUs: end.atUs, ports: portsOf(image, { ...config, command: [], args }), setup: { loopback: loopbackOf(args) } };
+  return { ...run, end: undefined, serving, unsimulated: [{ kind: 'program', name: config.image }] };
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Access } from '../../net/access-log.ts';
 import type { ProcessPlan } from './process.ts';
 import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
+import { errorLogLine } from './nginx/own-files.ts';
 
 /** A log entry: a request, or a preformatted line. */
 export type LogEntry = Access | { readonly unixUs: number; readonly line: string };
@@ -14,10 +15,7 @@ export type LogEntry = Access | { readonly unixUs: number; readonly line: string
 /** Images named nginx that have a custom entrypoint do not count. */
 const isNginx = (image: CatalogueImage): boolean => !image.entrypoint && /^nginx(?:-unprivileged)?$/.test(programOf(image));
 
-function nginxNotice(unixUs: number, text: string, pid = 1): string {
-  const { day, monthNumber, year, time } = dateParts(unixUs);
-  return `${year}/${monthNumber}/${day} ${time} [notice] ${pid}#${pid}: ${text}`;
-}
+const nginxNotice = (unixUs: number, text: string, pid?: number): string => errorLogLine(unixUs, 'notice', text, pid);
 
 /** Returns the lines that a server logs once it is listening. */
 export function readyLines(image: CatalogueImage, config: ContainerConfig, unixUs: number): readonly string[] {
@@ -39,6 +37,9 @@ export function readyLines(image: CatalogueImage, config: ContainerConfig, unixU
       return [`${date}T${time}.000000Z 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections.`];
     case 'mariadb':
       return [`${date} ${time} 0 [Note] mariadbd: ready for connections.`];
+    case 'kubia':
+    case 'kubia-unhealthy':
+      return ['Kubia server starting...'];
     case 'whoami':
       return [`${year}/${monthNumber}/${day} ${time} Starting up on port ${portsOf(image, config)[0]}`];
     case 'kubernetes-bootcamp':

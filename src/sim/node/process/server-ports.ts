@@ -1,6 +1,9 @@
 // The ports that a server listens on. Declaring a containerPort does not open it: the program's flags, variables or files decide.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
+import type { ServerProcess } from '../shell/process.ts';
+import { isLoopbackAddress } from './listeners.ts';
 
 const PORT_FLAG = /^--?(?:web\.)?(?:http-)?(?:port|listen)(?:-address)?$/;
 /** Controllers listen on several ports, each with its own flag. */
@@ -10,26 +13,62 @@ const ADDRESS = /^(?:.*:)?(\d+)$/;
 /** A mounted config file may set any port, so the pod's declared ports are trusted. */
 const CONFIGURATION = /^\/etc\/|conf|\/etc\//;
 
+const BIND_FLAG = /^--?(?:b|l|bind(?:[-_](?:ip|address))?|host|listen|address)$/;
+/** Variables that may move a port, other than those that the kubelet sets for Services. */
+const PORT_VARIABLE = /^(?!.*_SERVICE_PORT|.*_PORT_\d+_(?:TCP|UDP)).*(?:PORT|ADDR|LISTEN)/;
+
+export const isConfigurationPath = (path: string): boolean => CONFIGURATION.test(path) && !path.startsWith('/var/run/secrets/');
+
 /** The values of the flags of that name, as `-flag=value` or in the next word. */
-function flagValues({ command, args }: ContainerConfig, name: RegExp): readonly string[] {
-  const words = [...command, ...args];
+function flagValues(words: readonly string[], name: RegExp): readonly string[] {
   return words.flatMap((word, i) => {
     const [, flag = '', value = words[i + 1] ?? ''] = /^(--?[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     return name.test(flag) ? [value] : [];
   });
 }
 
-export const flagValue = (config: ContainerConfig, name: RegExp): string | undefined => flagValues(config, name)[0];
+export const flagValue = ({ command, args }: ContainerConfig, name: RegExp): string | undefined =>
+  flagValues([...command, ...args], name)[0];
+
+const portIn = (address = ''): number | undefined => Number(ADDRESS.exec(address)?.[1]) || undefined;
+
+/** Returns the port that a command line names. */
+export const portFlag = (words: readonly string[]): number | undefined => portIn(flagValues(words, PORT_FLAG)[0]);
+
+/** Returns the ports that a command line binds to a loopback address. An address without a port applies to all. */
+export function loopbackOf(words: readonly string[]): ServerSetup['loopback'] {
+  if (words.length === 0) return undefined;
+  const settings = words.flatMap((word) => /^listen_addresses='?([^']*)/.exec(word)?.slice(1) ?? []);
+  if ([...flagValues(words, BIND_FLAG), ...settings].some((list) => list.split(',').every(isLoopbackAddress))) return 'all';
+  const addresses = [...flagValues(words, OTHER_PORT_FLAG), ...flagValues(words, BIND_FLAG)];
+  return addresses.flatMap((text) => (isLoopbackAddress(text.replace(/:\d+$/, '')) ? (portIn(text) ?? []) : []));
+}
+
+/** Returns the port that a server certainly binds, or undefined if its settings may have moved it. */
+export function boundPorts(image: CatalogueImage, words: readonly string[], process: ServerProcess): readonly number[] | undefined {
+  const { ports, isStandIn, actor, bringsPrograms, portVariable, repository } = image;
+  if (isStandIn || actor || ports.length === 0 || (bringsPrograms && (words.length > 0 || ports.length > 1))) return undefined;
+  const { environment, files } = process;
+  const named = portFlag(words) ?? portIn(environment.get(portVariable ?? ''));
+  if (named !== undefined) return [named];
+  if (repository.endsWith('/agnhost')) return words.includes('netexec') ? [8080] : undefined;
+  const mayHaveMoved =
+    words.some((word) => /(?:^|[=:]|^-p)\d{2,5}$/.test(word)) ||
+    files.mounted.some(({ containerPath }) => isConfigurationPath(containerPath) || words.some((word) => word.includes(containerPath))) ||
+    [...environment].some(([name, value]) => PORT_VARIABLE.test(name) && !value.startsWith('tcp://'));
+  return mayHaveMoved ? undefined : ports.slice(0, 1);
+}
 
 /** @param own the program's default ports, or empty if unknown */
 export function portsOf(image: CatalogueImage, config: ContainerConfig, own = image.ports): readonly number[] {
   const variable = image.portVariable && config.env.find(({ name }) => name === image.portVariable)?.value;
-  const [, told] = ADDRESS.exec(flagValue(config, PORT_FLAG) ?? variable ?? '') ?? [];
-  if (told !== undefined && !image.bringsPrograms) return [Number(told)];
-  const isConfigured = config.mounts.some(
-    ({ containerPath }) => CONFIGURATION.test(containerPath) && !containerPath.startsWith('/var/run/secrets/'),
-  );
+  const [, named] = ADDRESS.exec(flagValue(config, PORT_FLAG) ?? variable ?? '') ?? [];
+  if (named !== undefined && !image.bringsPrograms) return [Number(named)];
+  const isConfigured = config.mounts.some(({ containerPath }) => isConfigurationPath(containerPath));
   const ports = own.length === 0 || isConfigured ? [...own, ...config.containerPorts] : own;
   if (!image.bringsPrograms) return ports;
-  return [...ports, ...flagValues(config, OTHER_PORT_FLAG).flatMap((text) => ADDRESS.exec(text)?.slice(1).map(Number) ?? [])];
+  return [
+    ...ports,
+    ...flagValues([...config.command, ...config.args], OTHER_PORT_FLAG).flatMap((text) => ADDRESS.exec(text)?.slice(1).map(Number) ?? []),
+  ];
 }

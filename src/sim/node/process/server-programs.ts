@@ -10,6 +10,7 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 import { flagValue } from './server-ports.ts';
 import { absolute } from '../shell/files.ts';
 import type { Files } from '../shell/files.ts';
+import { demoBody, isDemoApp } from './demo-apps.ts';
 
 /** A server's environment and content. */
 export interface ServerContext {
@@ -97,6 +98,7 @@ export function buildHttpResponse(status: number, asked: RawHttpRequest, from: S
   const folder = root === '/' ? '' : root;
   const found = folder === undefined || status >= 500 ? undefined : (redirect(asked, folder, from) ?? fromFolder(path, folder, from));
   if (found) return found;
+  if (isDemoApp(from.image)) return { status, type: TEXT, body: demoBody(from.config, status) };
   if (status !== 200) return { status, type: HTML, body: failureOf(status, from) };
   return { status, ...bodyOf(asked, from) };
 }

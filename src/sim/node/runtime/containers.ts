@@ -27,7 +27,7 @@ import { recordAccess } from './logs.ts';
 import { watchMemory, checkMemoryAfterStart } from './memory.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { startProgram, stopProgram } from './programs.ts';
-import { LOCALHOST, respondToRequest, connectToPort, listenerOf, receivedInputs, servesFiles } from './serving.ts';
+import { LOCALHOST, respondToRequest, connectToPort, hasRequestEffects, listenerOf, receivedInputs, servesFiles } from './serving.ts';
 import { cpuUsedNs } from './stats.ts';
 import { endStreamsOf } from './streams.ts';
 import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
@@ -35,6 +35,10 @@ import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
 import { applyImage } from '../docker/image-config.ts';
 import { isInPod } from '../docker/state.ts';
 import { onContainerExit } from '../linux/sessions.ts';
+import { isLoopbackOnly } from '../process/listeners.ts';
+import { replanLaterBinders } from './ports.ts';
+import { localConnection, passToUpstream } from './proxies.ts';
+import { serveRequest } from './requests.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -141,6 +145,7 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
     const timer: ProcessDial = { type: 'process-dial', containerId };
     ctx.after(processingUs + plan.wanted.atUs, timer);
   }
+  replanLaterBinders(state, started, ctx);
   if (plan.files.length > 0) storeProcessFileEvents(state, started, ctx);
   startProgram(state, started, image, processingUs, ctx);
   checkMemoryAfterStart(state, ctx);
@@ -278,19 +283,26 @@ export function connect(state: RuntimeState, request: ConnectRequest, ctx: Conte
   const { requestId, port, path } = request;
   const handler = request.handler === 'httpsGet' ? 'httpGet' : request.handler;
   const record = serverFor(state, request, handler, ctx.unixUs);
-  const found = connectToPort(record, ctx.unixUs, handler, port, path);
+  // The kubelet connects to the pod's address, unless the pod shares the node's loopback interface.
+  const isHidden = record && isLoopbackOnly(record.plan, port) && state.sandboxes.get(record.container.sandboxId)?.hostNetwork === false;
+  const found = connectToPort(isHidden ? undefined : record, ctx.unixUs, handler, port, path);
   if (record && request.handler === 'httpsGet' && found.outcome === 'answered' && isPlain(record, port))
     return sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'notTls', statusCode: 0 }, CONNECT_US);
   let statusCode = found.outcome === 'answered' ? found.statusCode : 0;
   if (record && handler === 'httpGet' && found.outcome === 'answered') {
     const client = state.networks.get(record.container.sandboxId)?.gateway ?? LOCALHOST;
-    if (servesFiles(state, record)) statusCode = statusAt(state, record, port, path, client, ctx.unixUs) ?? statusCode;
-    recordAccess(
-      state,
-      record,
-      { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent: PROBE_AGENT },
-      ctx,
-    );
+    const asked: RawHttpRequest = { method: 'GET', path, version: 'HTTP/1.1', headers: [['User-Agent', PROBE_AGENT]] };
+    if (passToUpstream(state, record, localConnection(requestId, port, asked, client), 'probe', ctx)) return;
+    if (hasRequestEffects(record)) statusCode = serveRequest(state, record, port, asked, client, ctx)?.answer.status ?? statusCode;
+    else {
+      if (servesFiles(state, record)) statusCode = statusAt(state, record, port, path, client, ctx.unixUs) ?? statusCode;
+      recordAccess(
+        state,
+        record,
+        { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent: PROBE_AGENT },
+        ctx,
+      );
+    }
   }
   const response: ConnectResponse = { type: 'connect-response', requestId, outcome: found.outcome, statusCode };
   sendToKubelet(state, ctx, response, CONNECT_US);

@@ -8,16 +8,18 @@ import { LOOPBACK } from '../network/reach.ts';
 import { readResolver } from '../../net/resolver.ts';
 import type { ProcessHistory, PendingDial } from '../shell/history.ts';
 import { recordAt } from './host.ts';
-import { forwardToUpstream, isProxyAt, proxy, upstreamOf } from './proxies.ts';
+import { connectWithinPod, forwardToUpstream, isProxyAt, passToUpstream, proxy, upstreamOf } from './proxies.ts';
 import { serveRequest } from './requests.ts';
 import { executeServiceRequest } from './services.ts';
-import { LOCALHOST, respondToRequest, filesOf, listenerOf } from './serving.ts';
+import { LOCALHOST, filesOf, listenerOf } from './serving.ts';
 import type { Caller, ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { BRIDGE_GATEWAY, bridgeSandbox, forwardPublishedPort } from '../docker/network.ts';
 import { serveSample } from './flows.ts';
 import { recentLoadAfter } from '../linux/request-load.ts';
 import { networkOf } from '../linux/sessions.ts';
+import { isLoopbackOnly } from '../process/listeners.ts';
+import { reloadServer } from './nginx-sites.ts';
 
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -47,6 +49,10 @@ export function dialFor(
     executeServiceRequest(state, requestId, wanted.dial.order, ctx);
     return { past: asked, dueUs: Infinity };
   }
+  if (wanted.dial.reload) {
+    reloadServer(state, caller.containerId, wanted.dial.reload, requestId, ctx);
+    return { past: asked, dueUs: Infinity };
+  }
   const isLocal = LOOPBACK.test(wanted.dial.host);
   // For a hostNetwork pod, localhost is the node: it reaches other hostNetwork pods and Service ports.
   const isInside = network === undefined || (isLocal && sandbox?.hostNetwork === false);
@@ -63,7 +69,7 @@ export function dialFor(
     isTyped: caller.by === 'stream' || (caller.by === 'process' && record.config.stdin),
   };
   const onBridge = bridgeSandbox(state, dial.host);
-  if (isInside) ctx.after(ACCEPT_US, connectWithinPod(state, sandboxId, message, ctx));
+  if (isInside) connectWithinPod(state, sandboxId, message, ctx);
   else if (onBridge !== undefined) ctx.after(ACCEPT_US, connectOverBridge(state, onBridge, message, ctx));
   else ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
@@ -77,31 +83,11 @@ function resolvConfOf(state: RuntimeState, record: ContainerRecord, ctx: Context
     : resolvConf;
 }
 
-/** Handles a connection within the pod without the network plugin. */
-function connectWithinPod(
-  state: RuntimeState,
-  sandboxId: string,
-  { requestId, dial: { host, port, asked } }: NetDial,
-  ctx: Context,
-): NetDialResponse {
-  const server = listenerOf(state, sandboxId, port, ctx.unixUs);
-  const text = server && asked ? respondToRequest(state, server, port, asked, LOCALHOST, ctx.unixUs)?.text : '';
-  return {
-    type: 'net-dial-response',
-    requestId,
-    outcome: server ? 'answered' : 'refused',
-    name: host,
-    addresses: [LOCALHOST],
-    missing: '',
-    secure: false,
-    text: text ?? '',
-  };
-}
-
 /** Handles a connection to one of Docker's containers from its own node. */
 function connectOverBridge(state: RuntimeState, sandboxId: string, { requestId, dial, client }: NetDial, ctx: Context): NetDialResponse {
   const { host, port, asked, protocol } = dial;
-  const server = listenerOf(state, sandboxId, port, ctx.unixUs);
+  const listener = listenerOf(state, sandboxId, port, ctx.unixUs);
+  const server = listener && !isLoopbackOnly(listener.plan, port) ? listener : undefined;
   const text = server && asked ? serveRequest(state, server, port, asked, client || BRIDGE_GATEWAY, ctx)?.text : '';
   const outcome = server || protocol !== 'TCP' ? 'answered' : 'refused';
   return { type: 'net-dial-response', requestId, outcome, name: host, addresses: [host], missing: '', secure: false, text: text ?? '' };
@@ -128,6 +114,7 @@ export function acceptConnection(state: RuntimeState, incoming: NetConnect, ctx:
   if (isProxyAt(state, server, port)) return proxy(state, server, message, ctx);
   const upstream = asked && upstreamOf(server);
   if (upstream) return forwardToUpstream(state, server, message, asked, upstream, ctx);
+  if (passToUpstream(state, server, message, undefined, ctx)) return;
   const found = asked && serveRequest(state, server, port, asked, client, ctx);
   if (!found) return reply('answered', '', ACCEPT_US);
   if (asked.sample) {
@@ -177,7 +164,7 @@ function serverAt(state: RuntimeState, { address, port, isServicePort }: NetConn
   const own = sandboxes.filter(({ ip }) => ip === address);
   for (const { id } of own.length > 0 ? own : sandboxes.filter(({ hostNetwork }) => hostNetwork)) {
     const found = listenerOf(state, id, port, ctx.unixUs, isServicePort);
-    if (found) return found;
+    if (found && (LOOPBACK.test(address) || !isLoopbackOnly(found.plan, port))) return found;
   }
   return undefined;
 }

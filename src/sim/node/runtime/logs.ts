@@ -50,9 +50,11 @@ function serverLogLines(state: RuntimeState, record: ContainerRecord, image: Cat
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
-  if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : [];
+  const startup = linesOf(plan.startupOutput ?? []);
+  if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
   return [
+    ...startup,
     ...at(plan.listensFromUs, image.isStandIn ? standInLines(config, plan) : readyLines(image, config, startedUnixUs)),
     ...(state.accesses.get(container.id) ?? []).map((access) => ({
       atUs: access.unixUs - startedUnixUs,

@@ -9,6 +9,7 @@ import { serveRequest } from './requests.ts';
 import { LOCALHOST, listenerOf } from './serving.ts';
 import type { ForwardStream, RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
+import { localConnection, passToUpstream } from './proxies.ts';
 
 const CONNECT_US = 800;
 
@@ -45,6 +46,12 @@ export function onForwarded(
   }
   let open = !end;
   for (const asked of read.requests) {
+    const closes = !open || !isKeepAlive(asked);
+    if (passToUpstream(state, record, localConnection(requestId, port, asked), { connection, closes }, ctx)) {
+      // The upstream's response closes the connection.
+      open = true;
+      continue;
+    }
     sendPart(state, requestId, { connection, text: serveRequest(state, record, port, asked, LOCALHOST, ctx)?.text ?? '' }, ctx, CONNECT_US);
     open &&= isKeepAlive(asked);
   }

@@ -12,8 +12,16 @@ import { withHeaders, writeLocalResponse } from '../../net/proxy-program.ts';
 import type { LocalResponse, UpstreamResult, ProxyExplanation, ProxyProgram } from '../../net/proxy-program.ts';
 import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
-import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 import { withFlowSharedBy } from '../../net/flow.ts';
+import { sendToKubelet } from './state.ts';
+import type { ContainerRecord, LocalClient, ProxiedRequest, RuntimeState } from './state.ts';
+import { bytesOfText } from '../../../base/byte-text.ts';
+import { isLoopbackAddress } from '../process/listeners.ts';
+import { addedHeaders, logLines } from '../process/nginx/responses.ts';
+import { writeLogLines } from './nginx-sites.ts';
+import { serveRequest } from './requests.ts';
+import { LOCALHOST, decideByConfiguration, hasRequestEffects, listenerOf, respondToRequest } from './serving.ts';
+import { sendPart } from './stream-parts.ts';
 
 const HTTP = 80;
 const HTTPS = 443;
@@ -21,6 +29,9 @@ const HTTPS = 443;
 const CONNECT_TIMEOUT_US = 5_000_000;
 const TRIES = 3;
 const WORK_US = 200;
+const LOOPBACK_US = 300;
+/** Ends a loop of proxies, as running out of worker_connections does. */
+const IN_FLIGHT_MAX = 256;
 /** Hide the upstream's Server header from the client. */
 const HIDDEN_HEADERS: HeaderChanges = { remove: ['Server'] };
 
@@ -105,6 +116,64 @@ export function forwardToUpstream(
   tryUpstream(state, { ...from, asked, addresses: [upstream], answerHeaders: HIDDEN_HEADERS, sentUs: ctx.nowUs }, ctx);
 }
 
+/** Forwards a request if the container's nginx configuration says so, and reports whether it did. */
+export function passToUpstream(
+  state: RuntimeState,
+  record: ContainerRecord,
+  connect: NetConnect,
+  localClient: LocalClient | undefined,
+  ctx: Context,
+): boolean {
+  const { asked, port, client } = connect;
+  const { decision } = (asked && decideByConfiguration(state, record, { port, asked, client }, ctx.unixUs)) ?? {};
+  if (!decision?.upstream || state.proxied.size >= IN_FLIGHT_MAX) return false;
+  const { addresses } = decision.upstream;
+  const first = addresses.length > 1 ? ctx.random.below(addresses.length) : 0;
+  const from = { connect, localClient, cause: ctx.messageId, plugin: ctx.from, containerId: record.container.id, id: '', isSecure: false };
+  const answerHeaders = { set: [{ name: 'Server', value: 'nginx' }], add: addedHeaders(decision) };
+  const turned = [...addresses.slice(first), ...addresses.slice(0, first)];
+  tryUpstream(state, { ...from, upstream: '', asked: decision.upstream.asked, addresses: turned, answerHeaders, sentUs: ctx.nowUs }, ctx);
+  return true;
+}
+
+/** Describes a connection that does not come through the network plugin. */
+export function localConnection(requestId: number, port: number, asked: RawHttpRequest | undefined, client = LOCALHOST): NetConnect {
+  return { type: 'net-connect', requestId, address: LOCALHOST, protocol: 'TCP', port, pod: '', client, asked, isTyped: false };
+}
+
+/** Handles a connection within a pod, which needs no network plugin. The result arrives as a dial response. */
+export function connectWithinPod(
+  state: RuntimeState,
+  sandboxId: string,
+  { requestId, dial: { port, asked, host } }: NetDial,
+  ctx: Context,
+): void {
+  const server = listenerOf(state, sandboxId, port, ctx.unixUs);
+  if (server && passToUpstream(state, server, localConnection(requestId, port, asked), 'pod', ctx)) return;
+  const hasEffects = server && hasRequestEffects(server);
+  const response =
+    server &&
+    asked &&
+    (hasEffects
+      ? serveRequest(state, server, port, asked, LOCALHOST, ctx)
+      : respondToRequest(state, server, port, asked, LOCALHOST, ctx.unixUs));
+  replyWithinPod(requestId, host, server ? 'answered' : 'refused', response?.text ?? '', ctx);
+}
+
+function replyWithinPod(requestId: number, name: string, outcome: NetConnectResponse['outcome'], text: string, ctx: Context): void {
+  const response: NetDialResponse = {
+    type: 'net-dial-response',
+    requestId,
+    outcome,
+    name,
+    addresses: [LOCALHOST],
+    missing: '',
+    secure: false,
+    text,
+  };
+  ctx.after(LOOPBACK_US, response);
+}
+
 /** Builds a response from nginx itself. Only an ingress controller's nginx omits its server name. */
 function localResponse(
   { nginx }: RuntimeState,
@@ -137,7 +206,8 @@ function tryUpstream(state: RuntimeState, proxied: ProxiedRequest, ctx: Context)
     isTyped: proxied.connect.isTyped,
     proxiedFor: proxied.cause,
   };
-  ctx.send(cniId(state.nodeName), message, WORK_US);
+  if (sandbox?.hostNetwork === false && isLoopbackAddress(host)) connectWithinPod(state, sandbox.id, message, ctx);
+  else ctx.send(cniId(state.nodeName), message, WORK_US);
 }
 
 /** Handles an upstream's response, or tries the next upstream on failure. */
@@ -168,7 +238,20 @@ function finish(
     const line = programFor(state, configuration).logLine(ctx.unixUs, client, asked, text, { ...passed, upstream }, id);
     appendAccessLog(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
   }
-  reply(proxied, 'answered', text, ctx);
+  const status = Number(text.split(' ', 2)[1]);
+  const record = state.containers.get(containerId);
+  const configured = record && asked && decideByConfiguration(state, record, { port: connect.port, asked, client }, ctx.unixUs);
+  if (configured) {
+    const bytes = bytesOfText(text.slice(text.indexOf('\r\n\r\n') + 4)).length;
+    writeLogLines(state, record, logLines(configured.server, configured.decision, status, bytes), ctx);
+  }
+  const { localClient } = proxied;
+  const { requestId } = connect;
+  if (localClient === undefined) reply(proxied, 'answered', text, ctx);
+  else if (localClient === 'pod') replyWithinPod(requestId, LOCALHOST, 'answered', text, ctx);
+  else if (localClient === 'probe')
+    sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'answered', statusCode: status });
+  else if (state.streams.has(requestId)) sendPart(state, requestId, { ...localClient, text }, ctx);
 }
 
 function reply(

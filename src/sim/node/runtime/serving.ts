@@ -4,7 +4,7 @@ import type { HttpAnswer } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
-import type { LocalCall } from '../shell/process.ts';
+import type { ShellHost } from '../shell/host.ts';
 import { portResponse, containerEnvironment } from '../process/process.ts';
 import type { PortResponse, ReceivedInputs } from '../process/process.ts';
 import { buildHttpResponse, parseDirective, serverName } from '../process/server-programs.ts';
@@ -13,6 +13,13 @@ import { Files } from '../shell/files.ts';
 import { machineAt } from './machine.ts';
 import { staticCommands } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
+import { bytesOfText } from '../../../base/byte-text.ts';
+import { withHeaders } from '../../net/proxy-program.ts';
+import { healthyRequests } from '../process/demo-apps.ts';
+import { addedHeaders, decide, logLines } from '../process/nginx/responses.ts';
+import type { LogLine, NginxDecision, NginxServer } from '../process/nginx/responses.ts';
+import type { NginxRequest } from '../process/nginx/variables.ts';
+import { bindChecker } from './ports.ts';
 
 /** Returns a read-only view of a container's files. */
 export function filesOf({ volumes }: RuntimeState, { container: { id, startedUnixUs }, config }: ContainerRecord): Files {
@@ -50,6 +57,7 @@ export function connectToPort(
   const plan = answers ? { ...record.plan, ports: Object.keys(answers).map((place) => Number.parseInt(place, 10)) } : record.plan;
   const answer = portResponse(plan, unixUs - record.container.startedUnixUs, handler, port, path);
   if (handler !== 'httpGet' || answer.outcome === 'refused' || answer.statusCode !== 200) return answer;
+  if ((record.requests ?? 0) >= (healthyRequests(record.config.image) ?? Infinity)) return { outcome: 'answered', statusCode: 500 };
   if (answers) return { outcome: 'answered', statusCode: answers[`${port}${path}`] ?? 404 };
   return { outcome: 'answered', statusCode: parseDirective(record.config.image, path).status ?? 200 };
 }
@@ -83,10 +91,27 @@ export interface ServerResponse {
   readonly answer: HttpAnswer;
   readonly text: string;
   readonly requestMs: number;
+  /** What a configured nginx logs. */
+  readonly logLines?: readonly LogLine[];
 }
 
 const REQUEST_MS = 0.2;
 export const LOCALHOST = '127.0.0.1';
+
+/** Applies a container's nginx configuration to a request. Returns undefined if it has none, or if an annotation makes it fail. */
+export function decideByConfiguration(
+  state: RuntimeState,
+  record: ContainerRecord,
+  { port, asked, client }: Pick<NginxRequest, 'port' | 'asked' | 'client'>,
+  unixUs: number,
+): { readonly server: NginxServer; readonly decision: NginxDecision } | undefined {
+  const { config, plan } = record;
+  if (!plan.site || connectToPort(record, unixUs, 'tcpSocket', port, '').outcome === 'refused') return undefined;
+  const { image, files, atUs, ip } = serverContext(state, record, pulledImage(config.image), client, unixUs);
+  const server = { site: plan.site, files, atUs, uid: config.user.uid, name: serverName(image, config) };
+  const values = { nginx_version: server.name.slice('nginx/'.length) };
+  return { server, decision: decide(server, { asked, client, port, ip, hostname: config.hostname, unixUs, values }) };
+}
 
 /** Returns a server's response and its wire text, or undefined if it does not respond. */
 export function respondToRequest(
@@ -100,6 +125,13 @@ export function respondToRequest(
   const image = pulledImage(record.config.image);
   const at = connectToPort(record, unixUs, 'httpGet', port, asked.path);
   if (at.outcome === 'refused') return undefined;
+  const configured = decideByConfiguration(state, record, { port, asked, client }, unixUs);
+  if (configured) {
+    const { server, decision } = configured;
+    const { answer } = decision;
+    const text = withHeaders(writeHttp(answer, asked, server.name, unixUs), { add: addedHeaders(decision) });
+    return { answer, text, requestMs: REQUEST_MS, logLines: logLines(server, decision, answer.status, bytesOfText(answer.body).length) };
+  }
   const answer = buildHttpResponse(at.statusCode, asked, serverContext(state, record, image, client, unixUs));
   return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
 }
@@ -115,6 +147,8 @@ export function receivedInputs(state: RuntimeState, record: ContainerRecord, now
   const { volumes } = state;
   return {
     machine: (atUs) => machineAt(state, startedUnixUs + atUs, { record, pid: record.container.pid, commandsOf: staticCommands }),
+    bindError: bindChecker(state, record, true),
+    reloaded: record.reloaded,
     input,
     heard: past.heard,
     from: past.point,
@@ -126,18 +160,24 @@ export function receivedInputs(state: RuntimeState, record: ContainerRecord, now
   };
 }
 
+/** Whether a request changes something: a log file, a count, or a connection to an upstream. */
+export function hasRequestEffects({ plan, config }: ContainerRecord): boolean {
+  return plan.site !== undefined || healthyRequests(config.image) !== undefined;
+}
+
 /**
  * Lets programs in a container call servers in their pod. `atUs` is relative to the container's start. With hostNetwork, localhost is the
- * node instead of the pod.
+ * node instead of the pod. Servers with effects are dialled instead, because a direct call may be repeated.
  */
-export function localCaller(
-  state: RuntimeState,
-  { container: { sandboxId, startedUnixUs } }: ContainerRecord,
-): { readonly ask?: (atUs: number) => LocalCall } {
-  if (state.sandboxes.get(sandboxId)?.hostNetwork !== false) return {};
+export function localCaller(state: RuntimeState, record: ContainerRecord): Pick<ShellHost, 'ask' | 'bindError'> {
+  const { sandboxId, startedUnixUs } = record.container;
+  const bindError = bindChecker(state, record, false);
+  if (state.sandboxes.get(sandboxId)?.hostNetwork !== false) return { bindError };
+  for (const other of state.containers.values())
+    if (other.container.sandboxId === sandboxId && hasRequestEffects(other)) return { bindError };
   const ask = (atUs: number) => (port: number, asked: RawHttpRequest | undefined) => {
     const server = listenerOf(state, sandboxId, port, startedUnixUs + atUs);
     return server && (asked ? respondToRequest(state, server, port, asked, LOCALHOST, startedUnixUs + atUs)?.text : '');
   };
-  return { ask };
+  return { ask, bindError };
 }

@@ -30,6 +30,7 @@ import type { ProcessHistory } from '../shell/history.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
 import type { DockerCalled, DockerDone, DockerState } from '../docker/state.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -69,6 +70,10 @@ export interface ContainerRecord {
   /** The container's actor, and the port responses that the actor has declared. */
   readonly program?: ActorId;
   readonly answers?: Answers;
+  /** The configuration that its server has reloaded. */
+  readonly reloaded?: ServerSetup;
+  /** The requests that it has answered. Counted only for a server that fails after a number of them. */
+  readonly requests?: number;
   /** StopContainer requests that wait for the end. */
   readonly stopWaiters: readonly number[];
 }
@@ -85,8 +90,13 @@ export interface Caller {
   readonly sandboxId?: string;
 }
 
+/** A client on the same node: a process in the pod, the kubelet's prober, or a forwarded connection. */
+export type LocalClient = 'pod' | 'probe' | { readonly connection: number; readonly closes: boolean };
+
 /** A request that an nginx proxy has forwarded to a pod. */
 export interface ProxiedRequest {
+  /** Absent if the request came through the network plugin. */
+  readonly localClient?: LocalClient | undefined;
   /** The client's request, and the ID of the message that carried it. */
   readonly connect: NetConnect;
   readonly cause: MessageId;

@@ -5,6 +5,7 @@ import type { InputPosition } from './input.ts';
 import type { ProcessLoad } from './load.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import type { VariablesPoint } from '../../../shell/variables.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
 
 /** Times count from the start of the container's process. */
 export interface DialRecord extends DialResult {
@@ -24,6 +25,7 @@ export interface RunningServer {
   readonly atUs: number;
   readonly ports: readonly number[];
   readonly root?: string | undefined;
+  readonly setup?: ServerSetup | undefined;
 }
 
 /** A checkpoint: the shell's state at the start of an iteration of its outermost loop, or at its very start (with no `way`). */

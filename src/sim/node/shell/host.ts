@@ -16,6 +16,7 @@ import { NO_MACHINE } from './system.ts';
 import type { LocalCall, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { Unsimulated } from '../../../base/unsimulated.ts';
 
 /** The container environment in which a command runs. */
 export interface ShellHost {
@@ -28,6 +29,8 @@ export interface ShellHost {
   readonly listening: (atUs: number) => boolean;
   /** Calls a server in the same pod. If absent, such servers are dialled like remote ones. */
   readonly ask?: (atUs: number) => LocalCall;
+  /** Returns why a port cannot be bound at the given time. If absent, every port can. */
+  readonly bindError?: (port: number, atUs: number) => string | undefined;
   /** Connection results by index. If absent, the command cannot block and every connection succeeds. */
   readonly heard?: ReadonlyMap<number, DialRecord>;
   /** The checkpoint to resume from. */
@@ -94,6 +97,7 @@ export interface ShellRun {
   /** The stderr part of the output. */
   readonly errors: string;
   readonly serving: RunningServer | undefined;
+  readonly unsimulated: readonly Unsimulated[];
   readonly memory: readonly MemoryStep[];
   readonly busy: readonly BusySpan[];
   /** The time at which the command signalled the main process to stop (`nginx -s quit`, `kill 1`). */

@@ -1,7 +1,8 @@
 // Interpreters that run user code. The code is not simulated, but is assumed to serve the container's declared ports. It is never part of
 // the image: it comes from a volume or was written by a command.
 import { absolute } from './files.ts';
-import type { ToolProcess } from './process.ts';
+import { loopbackOf } from '../process/server-ports.ts';
+import type { ProgramProcess, ToolProcess } from './process.ts';
 
 interface Interpreter {
   /** Returns the entry file, or undefined if none is needed. */
@@ -40,17 +41,14 @@ const INTERPRETERS: Readonly<Record<string, Interpreter>> = {
 };
 
 /** Returns the exit code, or undefined if this is not an interpreter running a user's file. `serve` keeps it running. */
-export function runCode(
-  name: string,
-  args: readonly string[],
-  process: ToolProcess & { serve(ports: readonly number[]): void },
-): number | undefined {
+export function runCode(name: string, args: readonly string[], process: ProgramProcess): number | undefined {
   const interpreter = Object.hasOwn(INTERPRETERS, name) ? INTERPRETERS[name] : undefined;
   const file = interpreter?.fileOf(args);
   if (!interpreter || file === undefined) return undefined;
   const path = absolute(file, process.folder);
   if (process.files.isUserProvided(path, process.nowUs)) {
-    process.serve([]);
+    process.unsimulated.push({ kind: 'code', name: path });
+    process.serve([], undefined, false, { loopback: loopbackOf(args) });
     return 0;
   }
   process.emit(`${interpreter.complaint(path, name)}\n`, 'err');

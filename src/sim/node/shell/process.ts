@@ -6,6 +6,8 @@ import type { ServiceName } from '../../wire/machine.ts';
 import type { ProcessUser } from '../../wire/files.ts';
 import type { Files } from './files.ts';
 import type { KernelView, LinuxProcess, LinuxSnapshot } from '../linux/model.ts';
+import type { Unsimulated } from '../../../base/unsimulated.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -95,8 +97,18 @@ export interface Connections {
   /** Advances time, unless interrupted. */
   advanceTime(us: number): void;
   /** Starts listening, in the foreground or background, and serves files from `root` if given. */
-  serve(ports: readonly number[], root?: string, inBackground?: boolean): void;
+  serve(ports: readonly number[], root?: string, inBackground?: boolean, setup?: ServerSetup): void;
+  /** Returns why a port cannot be bound now, or undefined if it can. */
+  bindError(port: number): string | undefined;
+  /** What it was given or asked to do that has no effect in the simulator. */
+  readonly unsimulated: Unsimulated[];
 }
+
+/** What a server needs in order to start. */
+export type ServerProcess = Pick<
+  ProgramProcess,
+  'files' | 'nowUs' | 'startedUnixUs' | 'image' | 'over' | 'emit' | 'environment' | 'user' | 'isCapable' | 'guessed' | keyof Connections
+>;
 
 /** A service's state. For a stopped service, `pid` is its last PID. */
 export interface ServiceState {

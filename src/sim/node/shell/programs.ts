@@ -9,6 +9,9 @@ import { absolute } from './files.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
 import type { ProgramProcess } from './process.ts';
+import { runNginx } from '../process/nginx/command.ts';
+import { isOfficialNginx, startNginx, startServer } from '../process/server-start.ts';
+import { listen } from '../process/start-errors.ts';
 
 /** Well-known server programs. They run in the foreground and listen on their image's ports. */
 export const SERVER_PROGRAMS = new Set([
@@ -83,10 +86,16 @@ export function runProgram(
     case 'httpd':
       return httpd(args, process);
     default:
-      if (!SERVER_PROGRAMS.has(name)) return runUnknownProgram(name, args, process, isWatched, isInstalled);
-      process.serve([]);
-      return 0;
+      return SERVER_PROGRAMS.has(name) ? runServer(name, args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
   }
+}
+
+function runServer(name: string, args: readonly string[], process: ProgramProcess): number {
+  const image = pulledImage(process.image);
+  if (isOfficialNginx(image)) return startNginx([name, ...args], process, name.endsWith('entrypoint.sh'));
+  if (image.kind === 'server') return startServer(image, args, process);
+  process.serve([]);
+  return 0;
 }
 
 export function notFound(name: string, process: ProgramProcess): number {
@@ -111,6 +120,7 @@ function runUnknownProgram(
     return NOT_FOUND;
   }
   process.advanceTime(UNKNOWN_COMMAND_US);
+  if (!process.unsimulated.some((note) => note.name === name)) process.unsimulated.push({ kind: 'command', name });
   process.guessed = { untilUs: process.nowUs, args };
   for (const path of [process.folder, ...args.filter((word) => word.startsWith('/'))])
     process.files.markUnknownContent(path, process.nowUs);
@@ -119,13 +129,16 @@ function runUnknownProgram(
 
 function nginx(args: readonly string[], process: ProgramProcess): number {
   if (args.includes('-v') || args.includes('-V')) return printLine(process, `nginx version: ${versionOf('nginx/', process)}`);
+  const signal = args.includes('-s') ? args[args.indexOf('-s') + 1] : undefined;
+  if (isOfficialNginx(pulledImage(process.image)) && (signal ?? 'reload') === 'reload') return runNginx(args, process);
   if (args.includes('-t')) {
     const file = '/etc/nginx/nginx.conf';
     return printLine(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);
   }
-  const signal = args[args.indexOf('-s') + 1];
-  if (!args.includes('-s')) process.serve([80]);
-  else if (signal === 'quit' || signal === 'stop') process.stopMain();
+  if (signal === undefined) {
+    process.unsimulated.push({ kind: 'configuration', name: '/etc/nginx' });
+    process.serve([80]);
+  } else if (signal === 'quit' || signal === 'stop') process.stopMain();
   return 0;
 }
 
@@ -155,8 +168,9 @@ function versionOf(title: string, { image }: ProgramProcess): string {
 /** busybox httpd, which runs in the background unless given -f. */
 function httpd(words: readonly string[], process: ProgramProcess): number {
   const args = readArgs(words, 'phcur', []);
-  process.serve([Number(/\d+$/.exec(args.value('p') ?? '')?.[0] ?? 80)], absolute(args.value('h') ?? '.', process.folder), !args.has('f'));
-  return 0;
+  const [, address = '', port = 80] = /^(?:(.*):)?(\d+)$/.exec(args.value('p') ?? '') ?? [];
+  const root = absolute(args.value('h') ?? '.', process.folder);
+  return listen(process, 'busybox httpd', { address, port: Number(port), root, inBackground: !args.has('f') });
 }
 
 const DIGITS_MAX = 10_000;
@@ -176,9 +190,11 @@ function python(words: readonly string[], process: ProgramProcess): number {
   }
   const args = readArgs(words, 'mcdb', ['directory', 'bind']);
   if (args.value('m') === 'http.server') {
-    process.serve([Number(args.words[0] ?? 8000)], absolute(args.value('d', 'directory') ?? '.', process.folder));
-    return 0;
+    const root = absolute(args.value('d', 'directory') ?? '.', process.folder);
+    return listen(process, 'python', { address: args.value('b', 'bind') ?? '', port: Number(args.words[0] ?? 8000), root });
   }
   process.advanceTime(UNKNOWN_COMMAND_US);
-  return runPython(args.value('c') ?? '', process) ?? 0;
+  const exitCode = runPython(args.value('c') ?? '', process);
+  if (exitCode === undefined && words.length > 0) process.unsimulated.push({ kind: 'code', name: `python ${words[0]}` });
+  return exitCode ?? 0;
 }

@@ -109,6 +109,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       output: this.output,
       errors: this.errors,
       serving: this.serving,
+      unsimulated: this.unsimulated,
       memory: this.load.memory,
       busy: this.load.spans,
       stopsMainUs: this.stopsMainUs,
@@ -374,6 +375,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     this.wanted = job.wanted;
     this.stopsMainUs ??= job.stopsMainUs;
     this.serving = job.serving ?? this.serving;
+    for (const note of job.unsimulated) this.unsimulated.push(note);
     if (job.knownUntilUs !== undefined) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, job.knownUntilUs);
     if (task) {
       job.recordPlan();

@@ -10,6 +10,8 @@ import { ProcessLoad } from './load.ts';
 import type { RunningServer, PendingDial } from './history.ts';
 import { writeToSink } from './sinks.ts';
 import type { StageStreams } from './sinks.ts';
+import type { Unsimulated } from '../../../base/unsimulated.ts';
+import type { ServerSetup } from '../../wire/servers.ts';
 
 const OUTPUT_MAX = 10_240;
 const LEAKED_BYTES_PER_SECOND = 512 * 1024 * 1024;
@@ -29,6 +31,7 @@ export abstract class StreamedProcess extends HostedProcess {
   load = new ProcessLoad();
   protected stopsMainUs: number | undefined;
   guessed: AssumedProgram | undefined;
+  readonly unsimulated: Unsimulated[] = [];
   /** Connections so far. */
   protected calls = 0;
   protected wanted: PendingDial | undefined;
@@ -136,9 +139,14 @@ export abstract class StreamedProcess extends HostedProcess {
     return this.interrupted ? undefined : found;
   }
 
-  serve(ports: readonly number[], root?: string, inBackground = false): void {
-    this.serving = { atUs: this.nowUs, ports, root };
+  serve(ports: readonly number[], root?: string, inBackground = false, setup?: ServerSetup): void {
+    this.serving = { atUs: this.nowUs, ports, root, setup };
     this.forever = !inBackground;
+  }
+
+  bindError(port: number): string | undefined {
+    // A file server that this shell has started still runs. Others, such as `nc -l`, may have ended.
+    return this.serving?.root !== undefined && this.serving.ports.includes(port) ? 'Address already in use' : this.host.bindError?.(port, this.nowUs);
   }
 
   stopMain(): void {

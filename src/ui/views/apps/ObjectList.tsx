@@ -32,6 +32,7 @@ function PodFacts({ object }: { readonly object: AppObject }): string | undefine
     pod.node,
     pod.restarts > 0 && t('restarts', { count: pod.restarts }),
     pod.standIn && t('standIn'),
+    pod.partlySimulated && t('partlySimulated'),
     ' ',
   ]
     .filter(Boolean)

@@ -13,6 +13,7 @@ import type { CardProps } from './ObjectCard.tsx';
 import { openInNodeView } from '../open-node.ts';
 import { usePodTraffic } from './traffic/context.ts';
 import { CpuBar, CpuText, Share } from './traffic/PodLoad.tsx';
+import { fidelityLabel } from '../fidelity.ts';
 
 export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
 
@@ -32,13 +33,14 @@ export function PodCard(props: CardProps): React.JSX.Element | undefined {
   const isRunning = pod.phase === 'Running';
   const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : pod.status;
   const place = pod.restarts > 0 && shape === 'short' ? `${pod.node} · ↻${pod.restarts}` : pod.node;
+  const fidelity = fidelityLabel(pod);
   const details = (
     <>
       {(shape === 'short' || isRunning) && <span className={styles['badge']}>{pod.version}</span>}
-      {(shape === 'short' || !isRunning || !pod.standIn) && <span className={styles['status']}>{isRunning ? place : status}</span>}
-      {pod.standIn && (
-        <span className={styles['standIn']} title={t('standInHint')}>
-          {t('standIn')}
+      {(shape === 'short' || !isRunning || !fidelity) && <span className={styles['status']}>{isRunning ? place : status}</span>}
+      {fidelity && (
+        <span className={styles['standIn']} title={t(`${fidelity}Hint`)}>
+          {t(fidelity)}
         </span>
       )}
     </>
@@ -115,11 +117,11 @@ export function PodGrid({ card }: { readonly card: Extract<Card, { shape: 'grid'
       </div>
       <span className={styles['row']}>
         {hidden > 0 && <span className={styles['fact']}>{t('grid.more', { count: hidden })}</span>}
-        {pods.some(({ pod }) => pod.standIn) && (
-          <span className={styles['standIn']} title={t('standInHint')}>
-            {t('standIn')}
+        {[...new Set(pods.flatMap(({ pod }) => fidelityLabel(pod) ?? []))].map((label) => (
+          <span key={label} className={styles['standIn']} title={t(`${label}Hint`)}>
+            {t(label)}
           </span>
-        )}
+        ))}
       </span>
       <WaitBadge keys={card.pods.map(({ key }) => key)} />
     </div>

@@ -13,6 +13,7 @@ import { useFocus, useIsInspected } from './focus.ts';
 import { inspectPod } from './inspect.ts';
 import styles from './PodList.module.css';
 import { openInNodeView } from '../open-node.ts';
+import { fidelityLabel } from '../fidelity.ts';
 
 /** The pods to draw on a node; `''` gives those without one. */
 export function usePodsOn(node: string): readonly PodSummary[] {
@@ -75,7 +76,12 @@ const Pod = memo(function Pod({ pod, density, isDown }: PodProps): React.JSX.Ele
     );
   };
   const summary = `${pod.name} · ${pod.status} · ${pod.ready}/${pod.containers} · ${pod.version}`;
-  const notes = [isDown && t('pod.downHint', { status: pod.status }), isOlder && t('pod.older'), pod.standIn && t('pod.standInHint')];
+  const notes = [
+    isDown && t('pod.downHint', { status: pod.status }),
+    isOlder && t('pod.older'),
+    pod.standIn && t('pod.standInHint'),
+    pod.partlySimulated && t('pod.partlySimulatedHint'),
+  ];
   return (
     <button
       type="button"
@@ -125,9 +131,15 @@ export function PodFace({ pod, density, isDown, isFocused }: PodProps & { readon
       {density === 'card' && (
         <span className={styles['line']}>
           <span className={styles['status']}>{isDown ? t('pod.believed', { status }) : status}</span>
-          {!isDown && (wait ? <Countdown shown={wait} /> : pod.standIn && <span className={styles['standIn']}>{t('pod.standIn')}</span>)}
+          {!isDown && (wait ? <Countdown shown={wait} /> : <FidelityLabel pod={pod} />)}
         </span>
       )}
     </>
   );
+}
+
+function FidelityLabel({ pod }: { readonly pod: PodSummary }): React.JSX.Element | undefined {
+  const { t } = useTranslation('stage');
+  const label = fidelityLabel(pod);
+  return label && <span className={styles['standIn']}>{t(`pod.${label}`)}</span>;
 }

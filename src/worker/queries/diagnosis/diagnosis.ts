@@ -3,12 +3,19 @@ import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { imageUse, imagesOf } from '../../stand-ins.ts';
 import { ClusterReader } from './cluster-reader.ts';
 import { objectProblems } from './object-problems.ts';
+import { unsimulatedIn } from '../../unsimulated.ts';
 
 /** Reports what is wrong with an object at the playhead, and the images of its pods. */
 export function diagnosisAnswer(kernel: Kernel, etcdKey: string): DiagnosisAnswer {
   const cluster = new ClusterReader(kernel);
   const object = cluster.get(etcdKey);
-  if (!object) return { type: 'diagnosis', problems: [], images: [] };
-  const images = new Set(cluster.podsOf(object).flatMap(imagesOf));
-  return { type: 'diagnosis', problems: objectProblems(cluster, object), images: [...images].map((image) => imageUse(kernel, image)) };
+  if (!object) return { type: 'diagnosis', problems: [], images: [], unsimulated: [] };
+  const pods = cluster.podsOf(object);
+  const images = new Set(pods.flatMap(imagesOf));
+  return {
+    type: 'diagnosis',
+    problems: objectProblems(cluster, object),
+    images: [...images].map((image) => imageUse(kernel, image)),
+    unsimulated: unsimulatedIn(kernel, pods),
+  };
 }

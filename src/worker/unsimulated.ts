@@ -1,0 +1,27 @@
+// Reports what a pod's containers were given or asked to do that has no effect in the simulator.
+import type { Unsimulated } from '../base/unsimulated.ts';
+import { pulledImage } from '../catalog/images/registry.ts';
+import type { Pod } from '../sim/api/generated/types.ts';
+import type { Kernel } from '../sim/kernel/kernel.ts';
+import type { RuntimeState } from '../sim/node/runtime/state.ts';
+import { runtimeId } from '../sim/wire/actors.ts';
+
+/** Stand-ins are left out, because they have a label of their own. */
+function unsimulatedInPod(kernel: Kernel, { spec, status }: Pod): readonly Unsimulated[] {
+  if (spec?.nodeName === undefined) return [];
+  const runtime = kernel.stateOf(runtimeId(spec.nodeName)) as RuntimeState | undefined;
+  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(({ containerID = '' }) => {
+    const record = runtime?.containers.get(containerID.replace('containerd://', ''));
+    return record?.plan.unsimulated && !pulledImage(record.config.image).isStandIn ? record.plan.unsimulated : [];
+  });
+}
+
+export function isPartlySimulated(kernel: Kernel, pod: Pod): boolean {
+  return unsimulatedInPod(kernel, pod).length > 0;
+}
+
+/** Lists each item once. */
+export function unsimulatedIn(kernel: Kernel, pods: readonly Pod[]): readonly Unsimulated[] {
+  const items = pods.flatMap((pod) => unsimulatedInPod(kernel, pod));
+  return [...new Map(items.map((item) => [`${item.kind} ${item.name}`, item])).values()];
+}
