@@ -7,7 +7,7 @@ about:
   zh-CN: request 用来预留，limit 用来封顶，两者共同决定 Pod 的等级。
 cluster:
   nodes: 1
-view: apps
+view: node
 
 files:
   - name: classes.yaml

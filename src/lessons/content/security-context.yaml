@@ -7,7 +7,7 @@ about:
   zh-CN: 收回 Web 服务器的 root 权限和可写文件系统，同时让它照常运行。
 cluster:
   nodes: 1
-view: apps
+view: node
 
 files:
   - name: web.yaml
@@ -83,7 +83,6 @@ tasks:
     solution:
       apply: web.yaml
       replace:
-        - { from: 'runAsUser: 0', to: 'runAsUser: 1000' }
         - { from: 'image: nginx', to: 'image: nginxinc/nginx-unprivileged' }
     learned:
       en: This image listens on port 8080 and writes only to `/tmp`, where every user may write.
@@ -109,8 +108,6 @@ tasks:
     solution:
       apply: web.yaml
       replace:
-        - { from: 'runAsUser: 0', to: 'runAsUser: 1000' }
-        - { from: 'image: nginx', to: 'image: nginxinc/nginx-unprivileged' }
         - { from: 'readOnlyRootFilesystem: false', to: 'readOnlyRootFilesystem: true' }
         - { from: 'volumeMounts: []', to: 'volumeMounts: [{name: scratch, mountPath: /tmp}]' }
     learned:

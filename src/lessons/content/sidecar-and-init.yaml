@@ -7,7 +7,7 @@ about:
   zh-CN: 三个容器共用一个 Pod：一个做准备，一个提供服务，一个当帮手。
 cluster:
   nodes: 1
-view: apps
+view: node
 
 files:
   - name: shop.yaml

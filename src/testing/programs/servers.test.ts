@@ -18,7 +18,16 @@ function fixture(file: string, name: string): readonly object[] {
 
 const script = (image: string, text: string): object => ({ image, command: ['sh', '-c', text] });
 const pair = (name: string, first: object, second: object): object =>
-  pod(name, {}, { containers: [{ name: 'first', ...first }, { name: 'second', ...second }] });
+  pod(
+    name,
+    {},
+    {
+      containers: [
+        { name: 'first', ...first },
+        { name: 'second', ...second },
+      ],
+    },
+  );
 
 function withScratch(name: string, container: object, paths: readonly string[]): object {
   const volumeMounts = paths.map((mountPath, i) => ({ name: `v${i}`, mountPath }));
@@ -26,7 +35,13 @@ function withScratch(name: string, container: object, paths: readonly string[]):
 }
 
 /** A pod with a ConfigMap mounted at a path, and its Service. */
-function configured(name: string, mountPath: string, data: object, container: object = {}, others: readonly object[] = []): readonly object[] {
+function configured(
+  name: string,
+  mountPath: string,
+  data: object,
+  container: object = {},
+  others: readonly object[] = [],
+): readonly object[] {
   const app = { name: 'app', image: NGINX, volumeMounts: [{ name: 'config', mountPath }], ...container };
   return [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data },
@@ -80,7 +95,10 @@ const OBJECTS = [
   pod('non-root-httpd', { image: 'httpd:2.4', ...NON_ROOT }),
   pod('no-capabilities', { image: NGINX, securityContext: { capabilities: { drop: ['ALL'] } } }),
   withScratch('cache-only', { image: NGINX, ...READ_ONLY }, ['/var/cache/nginx']),
-  withScratch('scratch', { image: NGINX, securityContext: { runAsUser: 2000, readOnlyRootFilesystem: true } }, ['/var/cache/nginx', '/run']),
+  withScratch('scratch', { image: NGINX, securityContext: { runAsUser: 2000, readOnlyRootFilesystem: true } }, [
+    '/var/cache/nginx',
+    '/run',
+  ]),
   withScratch('scratch-unprivileged', { image: UNPRIVILEGED, ...READ_ONLY }, ['/tmp']),
   pod('daemon', { image: NGINX, command: ['nginx'] }, { restartPolicy: 'Never' }),
   ...site('routes', ROUTES, { readinessProbe: { httpGet: { port: 80, path: '/local/' } } }),
@@ -90,8 +108,16 @@ const OBJECTS = [
   ...site('moved', 'server { listen 8080; }'),
   ...site('rewrite', 'server { rewrite ^/a /b; return 200 ok; }'),
   ...configured('no-main', '/etc/nginx', { 'default.conf': 'server {}' }),
-  ...configured('main', '/etc/nginx', { 'nginx.conf': 'events {}\nhttp { include more.conf; }', 'more.conf': 'server { return 200 main; }' }),
-  ...configured('template', '/etc/nginx/templates', { 'default.conf.template': 'server { return 200 "$DISH $uri"; }' }, { env: [{ name: 'DISH', value: 'rice' }] }),
+  ...configured('main', '/etc/nginx', {
+    'nginx.conf': 'events {}\nhttp { include more.conf; }',
+    'more.conf': 'server { return 200 main; }',
+  }),
+  ...configured(
+    'template',
+    '/etc/nginx/templates',
+    { 'default.conf.template': 'server { return 200 "$DISH $uri"; }' },
+    { env: [{ name: 'DISH', value: 'rice' }] },
+  ),
   ...configured('redis-config', '/usr/local/etc/redis', { 'redis.conf': 'port 7000' }, { image: 'redis:7' }),
 ];
 
@@ -126,7 +152,9 @@ describe('a server that cannot start', () => {
     ['no-main', 'app', 'open() "/etc/nginx/nginx.conf" failed (2: No such file or directory)'],
   ])('%s restarts and says why', (name, container, message) => {
     expect(summaryOf(name)?.restarts).toBeGreaterThan(0);
-    expect(cluster.kubectl(`logs ${name} -c ${container} --previous`)).toContain(message);
+    // A container that has just restarted has not failed yet.
+    const logs = `logs ${name} -c ${container}`;
+    expect(cluster.kubectl(logs) || cluster.kubectl(`${logs} --previous`)).toContain(message);
   });
 
   it('leaves the port with the server that has it', () => {
@@ -168,7 +196,6 @@ describe('nginx', () => {
     ['routes/remote', 'menu from returns\n'],
     ['routes/local/a?b=c', 'inner /inner/a?b=c'],
     ['--header=Host:other routes', 'other'],
-    ['routes/old', 'exact'],
   ])('answers %s as configured', (url, body) => {
     expect(get(url)).toBe(body);
   });
@@ -183,6 +210,10 @@ describe('nginx', () => {
     ['moved', 'Connection refused'],
   ])('answers %s with %s', (url, text) => {
     expect(get(url)).toContain(text);
+  });
+
+  it('redirects', () => {
+    expect(cluster.kubectl('exec routes -- curl -sI routes/old')).toMatch(/301 Moved Permanently[^]*Location: http:\/\/routes\/exact/);
   });
 
   it('proxies for a client in its own pod', () => {

@@ -20,7 +20,7 @@ const mount = (containerPath: string, ...files: readonly FileEvent[]): Mount => 
 function plan(image: string, config: Partial<ContainerConfig> = {}): ProcessPlan {
   const found = CATALOGUE.find(({ repository }) => repository.endsWith(`/${image}`));
   if (!found) throw new Error(`no image ${image}`);
-  return planProcess(found, { ...CONFIG, ...config });
+  return planProcess(found, { ...CONFIG, image, ...config });
 }
 
 describe('the behavior annotation', () => {
@@ -126,7 +126,7 @@ describe('container behaviour', () => {
     const answers = (image: string, port: number, config: Partial<ContainerConfig> = {}): boolean =>
       portResponse(plan(image, { containerPorts: [8080], ...config }), 1_000_000, 'tcpSocket', port, '').outcome === 'answered';
     expect([answers('nginx', 80), answers('nginx', 8080)]).toEqual([true, false]);
-    expect(answers('nginx', 8080, { mounts: [mount('/etc/nginx/conf.d')] })).toBe(true);
+    expect(answers('httpd', 8080, { mounts: [mount('/usr/local/apache2/conf')] })).toBe(true);
     const args = ['-text=hi', '-listen=:8080'];
     expect([answers('hashicorp/http-echo', 5678, { args }), answers('hashicorp/http-echo', 8080, { args })]).toEqual([false, true]);
     expect(answers('google-samples/hello-app', 9000, { env: [{ name: 'PORT', value: '9000' }] })).toBe(true);

@@ -146,7 +146,9 @@ export abstract class StreamedProcess extends HostedProcess {
 
   bindError(port: number): string | undefined {
     // A file server that this shell has started still runs. Others, such as `nc -l`, may have ended.
-    return this.serving?.root !== undefined && this.serving.ports.includes(port) ? 'Address already in use' : this.host.bindError?.(port, this.nowUs);
+    return this.serving?.root !== undefined && this.serving.ports.includes(port)
+      ? 'Address already in use'
+      : this.host.bindError?.(port, this.nowUs);
   }
 
   stopMain(): void {
