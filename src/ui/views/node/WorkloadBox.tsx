@@ -6,6 +6,7 @@ import type { StartStage, WorkloadScene } from '../../../view/node/scene.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
 import { Countdown } from '../../story/Countdown.tsx';
+import { fidelityLabel } from '../fidelity.ts';
 import { inspectPod } from '../flow/inspect.ts';
 import styles from './Boxes.module.css';
 import { ContainerBox, PauseBox } from './ContainerBox.tsx';
@@ -38,9 +39,10 @@ function Stages({ stages }: { readonly stages: readonly StartStage[] }): React.J
 }
 
 function Title({ workload, wait }: { readonly workload: WorkloadScene; readonly wait: ShownStep | undefined }): React.JSX.Element {
-  const { t } = useTranslation('node');
+  const { t } = useTranslation(['node', 'apps']);
   const { kind, namespace, name, shared, ofHost } = workload;
   const pod = useWorld(({ model }) => model.pods.get(`${namespace}/${name}`));
+  const fidelity = pod && fidelityLabel(pod);
   const text = (
     <>
       {t(`kind.${kind}`)} <code>{name}</code>
@@ -57,6 +59,7 @@ function Title({ workload, wait }: { readonly workload: WorkloadScene; readonly 
         <span className={styles['name']}>{text}</span>
       )}
       {pod && pod.status !== 'Running' && <span>{pod.status}</span>}
+      {fidelity && <em title={t(`apps:${fidelity}Hint`)}>{t(`apps:${fidelity}`)}</em>}
       {wait && <Countdown shown={wait} />}
       <Namespaces label={t('shares')} types={shared} />
       <Namespaces label={t('ofHost')} types={ofHost} />
