@@ -23,7 +23,17 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
   { title: { en: 'The pod network', 'zh-CN': 'Pod 网络' }, ids: ['packet-between-nodes', 'network-policy'] },
   {
     title: { en: 'Running an application', 'zh-CN': '运行应用' },
-    ids: ['rolling-update', 'no-request-lost', 'settings', 'sidecar-and-init', 'requests-limits-qos', 'security-context', 'data-that-stays', 'work-that-ends', 'more-under-load'],
+    ids: [
+      'rolling-update',
+      'no-request-lost',
+      'settings',
+      'sidecar-and-init',
+      'requests-limits-qos',
+      'security-context',
+      'data-that-stays',
+      'work-that-ends',
+      'more-under-load',
+    ],
   },
   {
     title: { en: 'Scheduling', 'zh-CN': '调度' },

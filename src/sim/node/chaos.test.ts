@@ -30,7 +30,8 @@ const SPECS: readonly Spec[] = [
     containers: [{ name: 'a', image: 'nginx:1.28', lifecycle: { preStop: { sleep: { seconds: 2 } } } }],
   },
   { containers: [{ name: 'a', image: 'nginx:1.28' }], volumes: [{ name: 'cfg', configMap: { name: 'cfg' } }] },
-  { hostNetwork: true, containers: [{ name: 'a', image: 'nginx:1.28', livenessProbe: { tcpSocket: { port: 80 } } }] },
+  { hostNetwork: true, containers: [{ name: 'a', image: 'registry.k8s.io/pause:3.10' }] },
+  { containers: [{ name: 'a', image: 'nginx:1.28', livenessProbe: { tcpSocket: { port: 80 } } }] },
 ];
 
 /** Performs one random action. */
