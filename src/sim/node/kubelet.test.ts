@@ -184,7 +184,11 @@ describe('init containers and sidecars', () => {
 
   it('sidecars start in order, keep running, and stop last in reverse order', () => {
     const world = new NodeWorld();
-    const sidecar = (name: string): ReturnType<typeof init> => ({ name, image: name === 's1' ? 'redis:7' : 'memcached:1.6', restartPolicy: 'Always' });
+    const sidecar = (name: string): ReturnType<typeof init> => ({
+      name,
+      image: name === 's1' ? 'redis:7' : 'memcached:1.6',
+      restartPolicy: 'Always',
+    });
     world.addPod('p', { initContainers: [sidecar('s1'), sidecar('s2'), init('one', ['true'])], containers: [nginx()] });
     world.run(15);
     expect(world.ready('p')).toBe(true);
