@@ -1,5 +1,6 @@
 // The node files that users look for: system files, and those installed by kubeadm and the Kubernetes packages.
-import { clusterDnsOf, internalIpOf } from '../args.ts';
+import { podNetworkOf } from '../../../base/pod-network.ts';
+import { clusterDnsOf, internalIpOf, podCidrOf } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
@@ -107,6 +108,19 @@ export function machineFiles(args: NodeArgs): readonly FileEvent[] {
   return files;
 }
 
+/** Returns the network plugin's configuration file by its path. */
+function cniConfig({ index, options }: NodeArgs): Readonly<Record<string, string>> {
+  const network = podNetworkOf(options);
+  const plugin = {
+    bridge: { type: 'bridge', bridge: 'cni0', isGateway: true, ipam: { type: 'host-local', subnet: podCidrOf(index) } },
+    flannel: { type: 'flannel', delegate: { isDefaultGateway: true } },
+    calico: { type: 'calico', ipam: { type: 'calico-ipam' }, policy: { type: 'k8s' } },
+    weave: { type: 'weave-net' },
+  }[network];
+  const list = { cniVersion: '1.0.0', name: network, plugins: [plugin] };
+  return { [`etc/cni/net.d/10-${network}.conflist`]: `${JSON.stringify(list, undefined, 2)}\n` };
+}
+
 function filesOf(args: NodeArgs): readonly FileEvent[] {
   const {
     machine: { name },
@@ -114,6 +128,7 @@ function filesOf(args: NodeArgs): readonly FileEvent[] {
     options,
   } = args;
   const texts: Readonly<Record<string, string | undefined>> = {
+    ...cniConfig(args),
     'etc/crictl.yaml': `runtime-endpoint: unix://${CRI_SOCKET}\nimage-endpoint: unix://${CRI_SOCKET}\n`,
     'etc/hostname': `${name}\n`,
     'etc/hosts': `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${internalIpOf(index)}\t${name}\n`,
