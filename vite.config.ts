@@ -12,7 +12,7 @@ import { serviceWorker } from './tools/service-worker-plugin.ts';
 
 generateDescriptions();
 
-/** The policy allows the inline script of index.html by its hash. Browsers normalise line ends before they compute it. */
+/** Returns the CSP hash of index.html's inline script. Browsers normalise line endings before hashing. */
 function inlineScriptSource(): string {
   const [, script = ''] = /<script>(.*?)<\/script>/s.exec(readFileSync(new URL('index.html', import.meta.url), 'utf8')) ?? [];
   return `'sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}'`;
@@ -20,7 +20,7 @@ function inlineScriptSource(): string {
 
 const SCRIPT_POLICY = "script-src 'self' 'wasm-unsafe-eval'";
 
-/** What the built page may load: only its own files. Styles may be inline because Monaco sets them at run time; jq is WebAssembly. */
+/** The built page may load only its own files. Inline styles are allowed for Monaco, and WebAssembly for jq. */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   `${SCRIPT_POLICY} ${inlineScriptSource()}`,
@@ -67,7 +67,7 @@ const sendPolicy =
     next();
   };
 
-/** Sends the policy as a header too, where it also says which pages may be framed. */
+/** Also sends the policy as an HTTP header from the development and preview servers. */
 function policyHeaders(): Plugin {
   return {
     name: 'policy-headers',
@@ -85,16 +85,16 @@ export default defineConfig({
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
   worker: { format: 'es' },
-  // A thousand modules, each asked for by itself, would keep the first page waiting for half a minute.
+  // Bundle in development too, because requesting a thousand modules separately delays the first page by half a minute.
   experimental: { bundledDev: true },
   server: { port: 5173 },
   build: {
     target: 'es2023',
     license: { fileName: 'third-party-licenses.md' },
-    // Every browser of that target preloads modules by itself.
+    // Every targeted browser supports modulepreload natively.
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      // jq asks for modules of Node in Node only.
+      // Ignore warnings about jq-wasm's Node imports, which it uses only when running in Node.
       onLog: (level, log, next) => (log.message.includes('node_modules/jq-wasm') ? undefined : next(level, log)),
       output: {
         codeSplitting: {

@@ -44,7 +44,7 @@ async function costOf(config: WorldConfig): Promise<{ readonly seconds: number; 
   return { seconds, bytes };
 }
 
-/** Runs the two in turns and compares their best rounds. */
+/** Runs the cluster alternately with and without the Linux model, and compares the best round of each. */
 async function overheadPercent(): Promise<Reading> {
   const withModel = configOf(NODES);
   const without = { ...withModel, options: { ...withModel.options, ...SWITCHED_OFF } };

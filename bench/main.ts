@@ -75,7 +75,7 @@ async function main(): Promise<void> {
     const benchmark = BENCHMARKS.find(({ name }) => name === args.child);
     if (!benchmark) throw new Error(`no benchmark "${args.child}"`);
     const text = JSON.stringify(await measureInProcess(benchmark));
-    // The peer leaves timers behind that would keep the process alive.
+    // Exit explicitly, because the peer leaves timers behind that would keep the process alive.
     process.stdout.write(text, () => process.exit(0));
     return;
   }

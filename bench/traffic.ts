@@ -1,4 +1,4 @@
-// Measures what visitors cost: in the worker at a high rate against a low one, and in frame time on the page.
+// Measures the cost of visitors: worker time at a high request rate relative to a low rate, and frame time on the page.
 import { DEFAULT_CONFIG } from '../src/state/config.ts';
 import { deployment, service } from '../src/testing/apps-manifests.ts';
 import { WorldHost } from '../src/worker/host.ts';
@@ -25,7 +25,7 @@ async function minuteCpuSeconds(rate: number): Promise<number> {
   return seconds;
 }
 
-/** Runs the two rates in turns and compares their best rounds. */
+/** Runs the low and high rates alternately, and compares the best round of each. */
 async function highRateRatio(): Promise<number> {
   let [low, high] = [Infinity, Infinity];
   for (let round = 0; round < ROUNDS; round++) {
@@ -35,7 +35,7 @@ async function highRateRatio(): Promise<number> {
   return high / low;
 }
 
-/** The 95th percentile of a frame's time while 10,000 requests a second reach four pods in real time. */
+/** Measures the 95th percentile of the frame time while four pods receive 10,000 requests per second in real time. */
 async function frameMs(): Promise<number> {
   const { TIMEOUT_MS, VIEWPORT, frameTimes, waitUntilUsable, withBrowser } = await import('./browser.ts');
   const { setSpeed, writeFile } = await import('../e2e/world.ts');

@@ -1,4 +1,4 @@
-/** Something that a container is given or asked to do, and that has no effect in the simulator. */
+/** A file, setting or program in a container that has no effect in the simulator. */
 export interface Unsimulated {
   readonly kind: 'configuration' | 'directive' | 'code' | 'command' | 'program' | 'restrictions';
   /** A path, or the name of a directive, variable, program or image. */

@@ -29,7 +29,7 @@ export interface KubectlState {
   usesDocker?: boolean;
 }
 
-/** client-go's limits as kubectl sets them. */
+/** The client-go rate limits that kubectl configures. */
 const IDENTITY: Identity = { userAgent: 'kubectl/v1.36.2', qps: 50, burst: 300, credentials: ADMINISTRATOR };
 
 /** A sleep has ended, or a wait on a stream has timed out. */
@@ -112,7 +112,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
   }),
 };
 
-/** The output so far of the command started by this input message. */
+/** Returns the output so far of the command that this input message started. */
 export function outputOf(state: KubectlState, messageId: number): RunOutput | undefined {
   return state.runs.get(messageId)?.output;
 }
@@ -188,7 +188,7 @@ const EMPTY_DIAL_RESULT = { addresses: [], missing: '', secure: false, text: '' 
 /** Latency between two programs on the same machine. */
 const LOOPBACK_US = 50;
 
-/** Only IP addresses are reachable: cluster DNS names do not resolve outside the cluster, and only kubectl listens on localhost. */
+/** Opens a connection from outside the cluster. Cluster DNS names do not resolve there, and only kubectl listens on localhost. */
 function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Context): EffectEvent | undefined {
   const { host, port, asked } = wanted;
   if (LOOPBACK.test(host))

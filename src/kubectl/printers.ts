@@ -10,7 +10,7 @@ import { kyamlText } from './kyaml.ts';
 import type { Shell } from './shell.ts';
 import { TemplateError, goTemplate } from '../go/template/template.ts';
 
-/** The text of an object, with its line break. Throws KubectlError. */
+/** Formats an object, including the final line break. Throws KubectlError. */
 export type Printer = (object: unknown) => string;
 
 const FORMATS = [
@@ -46,7 +46,7 @@ interface PrinterOptions {
   readonly isTyped?: boolean;
 }
 
-/** The printer for `-o` and `--template`; undefined for the default message or table. */
+/** Returns the printer for `-o` and `--template`, or undefined for the default message or table. */
 export function printerOf(shell: Shell, { also = [], only, isTyped = false }: PrinterOptions = {}): Printer | undefined {
   const { flags } = shell;
   const output = flags.text('output') || (flags.text('template') === '' ? '' : 'go-template');
@@ -152,7 +152,7 @@ interface PrintableObject {
   readonly items?: readonly PrintableObject[];
 }
 
-/** `deployment.apps/web`; one line per item for a list. */
+/** Formats an object as `deployment.apps/web`, or a list as one such line per item. */
 function namesOf(object: unknown): string {
   const { apiVersion = '', kind = '', metadata, items } = object as PrintableObject;
   if (items) return items.map(namesOf).join('');

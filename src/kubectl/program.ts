@@ -31,7 +31,7 @@ export type Effect =
   | { readonly type: 'reply'; readonly to: Connection; readonly text: string }
   | { readonly type: 'sleep'; readonly us: number };
 
-/** A request from another local program to a port, identified by that program's run and its waiting step. */
+/** A request from another local program to a port. It is identified by that program's run and the step at which it is waiting. */
 export interface Connection {
   readonly run: number;
   readonly step: number;

@@ -36,7 +36,7 @@ interface Stream {
 export class Run {
   readonly id: number;
   output = EMPTY_OUTPUT;
-  /** The kubeconfig that the finished command wrote. Undefined if it only read it, so that another command's write is not overwritten. */
+  /** The kubeconfig that the command wrote. Undefined if the command only read it, to avoid overwriting another command's change. */
   config: KubeConfig | undefined;
   private readonly command: RunCommand;
   private readonly before: KubeConfig;
@@ -153,7 +153,7 @@ export class Run {
     return undefined;
   }
 
-  /** Where typed text goes: the newest stream. */
+  /** Returns the stream that receives typed text, which is the newest open one. */
   inputStream(): End | undefined {
     return this.endOf(this.openStreams().at(-1) ?? 0);
   }
@@ -270,7 +270,7 @@ function commandOf(args: readonly string[]): FoundCommand {
   }
 }
 
-/** Any other exception is a bug, so it is rethrown. */
+/** Converts an expected exception to a KubectlError. Any other exception is a bug and is rethrown. */
 function asError(error: unknown): KubectlError {
   if (error instanceof KubectlError) return error;
   throw error;

@@ -84,7 +84,9 @@ export interface Question extends TaskBase {
 export type Task = Deed | Look | Question;
 
 export interface Lesson {
-  /** Used in URLs: `?lesson=first-deployment`. Unless the lesson is built in, a dot and a hash of its source follow the declared id. */
+  /**
+   * Used in URLs: `?lesson=first-deployment`. For a lesson that is not built in, this is the declared id, a dot and a hash of the source.
+   */
   readonly id: string;
   /** The YAML that it was parsed from. */
   readonly source: string;

@@ -8,7 +8,10 @@ import type { Control, Lesson, Text } from './lesson.ts';
 
 export interface LessonState {
   readonly lesson: Lesson | undefined;
-  /** The task's index. It is below the first while the cluster is being prepared, and past the last once the lesson is finished. */
+  /**
+   * The task's index. It is less than the first task's while the cluster is being prepared, and greater than the last task's once the
+   * lesson is finished.
+   */
   readonly at: number;
   /** Whether the goal depends on the typed commands. If so, even read-only commands are recorded in the session. */
   readonly countsCommands: boolean;
@@ -65,7 +68,7 @@ const TASK = 'task';
 /** `?drill=7` is short for `?lesson=drill-7`. */
 const DRILL = 'drill';
 
-/** Returns the lesson and task that an address names. */
+/** Returns the lesson and task that a URL names. */
 export function lessonInAddress({ searchParams }: URL): LessonProgress | undefined {
   const seed = searchParams.get(DRILL);
   const id = seed === null ? searchParams.get(LESSON) : drillId(seed);

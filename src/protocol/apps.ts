@@ -57,7 +57,7 @@ export interface Gauge {
 
 /** The details of an object that runs pods. Each kind sets the fields that apply to it. */
 export interface Controller {
-  /** Pods to make room for: the desired number plus the surge of a rollout. */
+  /** The number of pods to reserve space for: the desired replicas plus the surge of a rollout. */
   readonly plannedPods: number;
   /** Set if `kubectl scale` applies. */
   readonly replicas?: number;
@@ -65,7 +65,7 @@ export interface Controller {
   readonly containers?: readonly { readonly name: string; readonly image: string }[];
   /** Set if `kubectl rollout` applies. */
   readonly rollout?: { readonly canUndo: boolean; readonly paused: boolean; readonly updating: boolean };
-  /** Of a ReplicaSet that a Deployment owns. */
+  /** Set for a ReplicaSet that a Deployment owns. */
   readonly revision?: { readonly number: number; readonly version: string };
   readonly ordinals?: { readonly start: number; readonly partition: number | undefined; readonly claimTemplates: readonly string[] };
   /** Every node, and whether the DaemonSet wants a pod there. */
@@ -88,7 +88,7 @@ export interface AppObject {
   readonly order: number;
   readonly facts: readonly Phrase[];
   readonly problem?: Phrase;
-  /** Something refers to it, but it does not exist. */
+  /** The object is referenced but does not exist. */
   readonly missing?: boolean;
   /** It belongs to an earlier revision of its workload. */
   readonly outdated?: boolean;
@@ -102,7 +102,7 @@ export interface AppObject {
   readonly controller?: Controller;
   readonly gauges?: readonly Gauge[];
   readonly autoscaler?: AutoscalerFacts;
-  /** A Service or an Ingress that has no visitors yet. */
+  /** True for a Service or an Ingress that has no visitors yet. */
   readonly acceptsVisitors?: boolean;
   /** Set on a Visitors card, which is not an API object. It has the namespace and name of its target. */
   readonly visitors?: { readonly target: string; readonly kind: 'Service' | 'Ingress'; readonly rate: number };
@@ -112,12 +112,12 @@ export interface AppLink {
   readonly from: string;
   readonly to: string;
   /**
-   * `owns`: by owner reference. `routes`: traffic goes from an entry to a Service, or from a Service to a pod.
-   * `uses`: a pod or a pod template refers to it, and onwards to a volume or a role. `governs`: an autoscaler or a budget applies to it.
-   * `calls`: a pod has recently sent requests there.
+   * `owns`: an owner reference. `routes`: traffic from an entry to a Service, or from a Service to a pod. `uses`: a reference from a pod or
+   * pod template, or a further reference to a volume or role. `governs`: an autoscaler or budget applies to the target. `calls`: a pod
+   * recently sent requests to the target.
    */
   readonly type: 'owns' | 'routes' | 'uses' | 'governs' | 'calls';
-  /** `idle`: nothing passes yet, as to a pod that is not ready. */
+  /** `idle` means that the link is not in use yet, such as a link to a pod that is not ready. */
   readonly state: 'ok' | 'idle' | 'broken';
 }
 
@@ -130,7 +130,7 @@ export interface AppsAnswer {
   readonly links: readonly AppLink[];
 }
 
-/** The pods of a Deployment after one change. Terminating pods do not count, as for its controller. */
+/** The pod counts of a Deployment after one change. Terminating pods are excluded, as in the Deployment controller. */
 export interface RolloutSample {
   /** One number for each entry of `RolloutAnswer.revisions`. */
   readonly ready: readonly number[];

@@ -1,10 +1,10 @@
-// The inspector's questions about an object's health and its logs, and their answers.
+// The inspector's queries for an object's health and logs, and their results.
 import type { Unsimulated } from '../base/unsimulated.ts';
 
 export type DiagnosisQuery =
   /** An object's problems and images. */
   | { readonly type: 'diagnosis'; readonly key: string }
-  /** The log of a pod, or of one of a workload's pods. A pod or container that does not exist means the default one. */
+  /** Requests the log of a pod, or of one of a workload's pods. Uses the default pod or container if the named one does not exist. */
   | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
 
 export type ProblemCode =
@@ -69,13 +69,13 @@ export interface Problem {
 export interface ImageUse {
   readonly image: string;
   readonly standIn: boolean;
-  /** The user has chosen to treat it as missing. */
+  /** The user has chosen to treat the image as missing. */
   readonly missing: boolean;
 }
 
 export interface DiagnosisAnswer {
   readonly type: 'diagnosis';
-  /** The most important first. */
+  /** Sorted with the most important problem first. */
   readonly problems: readonly Problem[];
   readonly images: readonly ImageUse[];
   readonly unsimulated: readonly Unsimulated[];

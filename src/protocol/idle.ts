@@ -5,9 +5,9 @@ import type { SessionInput } from './session.ts';
 const QUIET_US = 12_000_000;
 /** Time for a new pod's metrics to be scraped twice, after which a HorizontalPodAutoscaler may act. */
 const METRICS_DELAY_US = 32_000_000;
-/** An autoscaler removes pods only when it has wanted fewer of them for 5 minutes. */
+/** Time for an autoscaler to scale down, which it does only after recommending fewer pods for 5 minutes. */
 const SCALE_DOWN_DELAY_US = 380_000_000;
-/** Time for an autoscaler to measure more visitors, and to measure again after adding pods. */
+/** Time for an autoscaler to measure increased traffic, and to measure again after adding pods. */
 const SCALE_UP_DELAY_US = 75_000_000;
 /** Time for a new pod's liveness probe to fail, with typical probe settings. */
 const PROBE_FAILURE_DELAY_US = 50_000_000;

@@ -1,5 +1,5 @@
-// The types that cross between the page and the worker. Everything is plain data, and one Update answers each command that moves the
-// playhead, so at most one batch of changes crosses per frame.
+// The types exchanged between the page and the worker, all plain data. Each command that moves the playhead gets one Update in reply, so
+// the page receives at most one batch of changes per frame.
 export type { CommandLine, FileText, ObjectDiff, Progress, RunOutput } from '../kubectl/messages.ts';
 export type { FieldProblem } from '../kubectl/errors.ts';
 export type { HttpResponse } from '../sim/rest/present.ts';

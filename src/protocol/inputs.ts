@@ -39,7 +39,7 @@ export type UserInput =
   /** Treats an image as missing from every registry and node, or undoes that. */
   | { readonly type: 'imageRemove' | 'imageRestore'; readonly image: string }
   | { readonly type: 'linkRestore'; readonly a: string; readonly b: string }
-  /** Sets the requests per second that visitors send to a Service or an Ingress. `remove` takes their card and its history away. */
+  /** Sets the requests per second that visitors send to a Service or an Ingress. `remove` deletes their card and history. */
   | {
       readonly type: 'visitors';
       readonly kind: 'Service' | 'Ingress';
@@ -48,7 +48,7 @@ export type UserInput =
       readonly rate: number;
       readonly remove?: boolean;
     }
-  /** A KubeSchedulerConfiguration that takes effect with the next attempt; an invalid one is refused and changes nothing. */
+  /** Applies a KubeSchedulerConfiguration from the next scheduling attempt on. An invalid configuration is rejected. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
   /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */
   | { readonly type: 'request'; readonly http: HttpRequest }

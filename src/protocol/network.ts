@@ -2,7 +2,7 @@
 import type { PodNetwork } from '../base/pod-network.ts';
 import type { ProxyMode } from '../sim/wire/proxy.ts';
 
-/** `request` is the id of a listed request. By default it is the newest that a user sent, or else the newest of all. */
+/** `request` is the id of a listed request. Defaults to the newest request that a user sent, or else the newest of all. */
 export interface NetworkQuery {
   readonly type: 'network';
   readonly request?: number | undefined;
@@ -103,7 +103,7 @@ export interface PathPod {
   readonly node: string;
   readonly address: string;
   readonly role: 'client' | 'server' | 'candidate' | 'dns';
-  /** Its part of the Service's connections, from 0 to 1. */
+  /** The pod's share of the Service's connections, from 0 to 1. */
   readonly share?: number;
 }
 
@@ -126,20 +126,20 @@ export interface RequestPath extends RequestSummary {
 export interface NetworkNode {
   readonly name: string;
   readonly address: string;
-  /** The block of its pods' addresses. */
+  /** The CIDR block from which the node's pods get their addresses. */
   readonly podBlock: string;
   /** The mode of the rules that are on the node. Undefined in a cluster without kube-proxy, and while the node is off. */
   readonly mode: ProxyMode | undefined;
 }
 
-/** A running pod that can send a request. One without an HTTP client needs a debug container. */
+/** A running pod that can send a request. A pod without an HTTP client needs a debug container to do so. */
 export interface RequestSender {
   readonly namespace: string;
   readonly name: string;
   readonly hasClient: boolean;
 }
 
-/** An address worth trying. */
+/** A suggested destination for a request. */
 export interface RequestTarget {
   /** As written in a URL after `http://`. */
   readonly address: string;

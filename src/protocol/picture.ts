@@ -73,7 +73,7 @@ export interface ObjectSummary {
   readonly builtIn?: boolean;
 }
 
-/** One of several members of etcd. */
+/** A member of a multi-member etcd cluster. */
 export interface MemberFacts {
   /** `etcd/etcd-0` */
   readonly id: string;
@@ -86,8 +86,8 @@ export interface MemberFacts {
 }
 
 /**
- * Decides where a component is drawn. `control`: a control loop beside the API server. `addon`: a small chip. `occasional`: a chip
- * that appears only while it sends or receives. `external`: the same, outside the cluster.
+ * Decides where a component is drawn. `control`: a control loop beside the API server. `addon`: a small chip. `occasional`: a chip that
+ * appears only while it sends or receives. `external`: like `occasional`, but outside the cluster.
  */
 export type ComponentRole = 'client' | 'api' | 'store' | 'control' | 'addon' | 'occasional' | 'external';
 
@@ -109,7 +109,7 @@ export interface ComponentFacts {
     readonly revision: number;
     readonly keys: number;
     readonly recent: readonly { readonly key: string; readonly revision: number; readonly type: 'PUT' | 'DELETE' }[];
-    /** Empty if there is only one. */
+    /** Empty if etcd has only one member. */
     readonly members: readonly MemberFacts[];
   };
   readonly scheduler: {

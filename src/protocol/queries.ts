@@ -1,4 +1,4 @@
-// Read-only questions about the cluster at the playhead, and their answers.
+// Read-only queries about the cluster at the playhead, and their results.
 import type { ProxyMode as KubeProxyMode } from '../sim/wire/proxy.ts';
 import type { CommandLine, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -20,7 +20,7 @@ export type Query =
   | { readonly type: 'storyStep' }
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'objectHistory'; readonly key: string }
-  /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
+  /** With `detail`, the message is redelivered to record how each admission plugin changed the object. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
   | NetworkQuery
   | DiagnosisQuery
@@ -40,17 +40,17 @@ export type Query =
   /** A Deployment's pods by revision over time. */
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
-  /** Runs a kubectl command in a copy of the world from this moment (diff, dry run): the session does not notice. */
+  /** Runs a kubectl command (diff, dry run) in a copy of the cluster, without affecting the session. */
   | ({ readonly type: 'tryOut'; readonly patienceUs?: number } & CommandLine)
-  /** The same of a command that only reads; one that would write, or follow what happens, is left off there. */
+  /** Like `tryOut`, but for read-only commands. A command is abandoned as soon as it tries to write or watch. */
   | ({ readonly type: 'look' } & CommandLine)
   /** Scheduling attempts of a pod (`namespace/name`), or of all pods when empty, newest first. */
   | { readonly type: 'attempts'; readonly pod: string; readonly limit: number }
-  /** The whole table of an attempt. */
+  /** The full table of one scheduling attempt. */
   | { readonly type: 'attempt'; readonly messageId: number }
-  /** A node as the scheduler knew it when it made that attempt. */
+  /** A node as the scheduler saw it during a scheduling attempt. */
   | { readonly type: 'nodeObject'; readonly messageId: number; readonly node: string }
-  /** That attempt again, from the same moment, with something changed: the session does not notice. */
+  /** Repeats a scheduling attempt with `edits` applied, without affecting the session. */
   | { readonly type: 'whatIf'; readonly messageId: number; readonly edits: WhatIfEdits }
   /** Whether a KubeSchedulerConfiguration could be applied. */
   | { readonly type: 'configuration'; readonly yaml: string };
@@ -76,9 +76,9 @@ export interface ObjectAnswer {
   readonly type: 'object';
   readonly key: string;
   readonly object: ApiObject | undefined;
-  /** The columns of `kubectl get` besides its name and age: Ready, Up-to-date …, or the columns of its definition. */
+  /** The `kubectl get` columns other than name and age, such as Ready and Up-to-date, or a CRD's printer columns. */
   readonly cells: readonly { readonly name: string; readonly value: string }[];
-  /** From the object up: Pod → ReplicaSet → Deployment. */
+  /** The ownership chain, starting from the object: Pod → ReplicaSet → Deployment. */
   readonly owners: readonly { readonly key: string; readonly kind: string; readonly name: string }[];
   readonly dependents: readonly { readonly key: string; readonly kind: string; readonly name: string }[];
   readonly events: readonly RelatedEvent[];
@@ -152,13 +152,13 @@ export interface ReadOnlyAnswer {
   readonly follows: boolean;
   /** The command may change the cluster or the kubeconfig. */
   readonly changes: boolean;
-  /** It was answered from a later moment than the playhead, because the story is still playing. */
+  /** The result comes from a later moment than the playhead, because the story is still playing. */
   readonly ahead?: true;
 }
 
 export type ObservedQuery = Exclude<Query, { readonly type: 'observe' | 'look' | 'storyStep' }>;
 
-/** One look at the cluster for checking a lesson's goal: several queries and the user's inputs, all at the same moment. */
+/** Collects the data for checking a lesson's goal: several query results and the user's inputs, all from the same moment. */
 export interface ObserveQuery {
   readonly type: 'observe';
   readonly queries: readonly ObservedQuery[];

@@ -6,7 +6,7 @@ import type { MessageKind } from './marks.ts';
 export const VIEW_NAMES = ['flow', 'apps', 'scheduling', 'network', 'node'] as const;
 export type ViewId = (typeof VIEW_NAMES)[number];
 
-/** One real message that stands for its step in the picture. */
+/** A real message that is drawn to represent its step. */
 export interface Hop {
   readonly messageId: number;
   /** Actor ids, such as `kube-apiserver` and `kubelet/node-1`. */
@@ -45,7 +45,7 @@ export interface StoryStep {
   readonly waves: readonly (readonly Hop[])[];
   /** Keys of the objects that the step is about, such as `pods/default/web-1` and `nodes//node-1`. */
   readonly focus: readonly string[];
-  /** Set if the step is a wait; its countdown belongs on the objects in focus. */
+  /** Set if the step is a wait. Its countdown is drawn on the objects in `focus`. */
   readonly wait: Wait | undefined;
   readonly view: ViewId;
 }
@@ -60,16 +60,16 @@ export interface Caption {
   readonly workloads: readonly string[];
 }
 
-/** The seven documented steps of a deployment, with the controllers between the second and the third. */
+/** The seven documented steps of a deployment, plus a `controllers` stage after the second. */
 export const RAIL_STAGES = ['submit', 'store', 'controllers', 'notice', 'schedule', 'bind', 'run', 'plugins'] as const;
 export type RailStage = (typeof RAIL_STAGES)[number];
-/** `open`: the stage has begun and waits for the one inside it. */
+/** `open` means that the stage has begun and is waiting for a nested stage to finish. */
 export type RailState = 'todo' | 'active' | 'open' | 'done' | 'failed';
 
 export interface Rail {
   /** In the order of RAIL_STAGES. */
   readonly states: readonly RailState[];
-  /** `reason` is a status as kubectl prints it, or a code below `failure` in the story texts. */
+  /** `reason` is a status as kubectl prints it, or a key under `failure` in the story texts. */
   readonly failure: { readonly stage: RailStage; readonly reason: string } | undefined;
 }
 

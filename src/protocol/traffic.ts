@@ -1,4 +1,4 @@
-// Requests in the Apps view: those of visitors and those that pods send, and two futures under the same traffic.
+// Traffic in the Apps view: requests from visitors and pods, and the comparison of two futures under the same traffic.
 import type { CommandLine } from '../kubectl/messages.ts';
 import type { TrafficSecond } from '../sim/addons/visitors/history.ts';
 import type { PodSummary } from './picture.ts';
@@ -35,9 +35,9 @@ export interface TrafficSource {
 
 export interface PodTraffic {
   readonly key: string;
-  /** The pod's part of the recent requests to its Services, from 0 to 1. */
+  /** The pod's share of the recent requests to its Services, from 0 to 1. */
   readonly share: number;
-  /** The part of its own latest requests that failed, from 0 to 1. */
+  /** The fraction of the pod's latest requests that failed, from 0 to 1. */
   readonly failing: number;
   readonly cpuMilli: number;
   /** 0 if the pod has none. */
@@ -50,10 +50,10 @@ export interface VisitorsTraffic {
   readonly target: string;
   readonly name: string;
   readonly rate: number;
-  /** Since the visitors were attached. */
+  /** Totals since the visitors were attached. */
   readonly answered: number;
   readonly failed: number;
-  /** Over the last few seconds: the part that failed, from 0 to 1, and the mean latency if any was answered. */
+  /** The fraction of requests that failed in the last few seconds (0 to 1), and the mean latency of those that succeeded. */
   readonly failing: number;
   readonly latencyMs: number | undefined;
   /** `refused`, `timeout`, `unresolved`, `noAddress` or an HTTP status. */
@@ -71,7 +71,7 @@ export interface TrafficAnswer {
 
 export interface FuturePod extends Pick<PodSummary, 'name' | 'phase' | 'status' | 'version' | 'workload'> {
   readonly key: string;
-  /** It existed at the fork. */
+  /** The pod existed when the cluster was forked. */
   readonly isOriginal: boolean;
   readonly traffic: PodTraffic | undefined;
 }
@@ -82,7 +82,7 @@ export interface FutureFrame {
   readonly answered: number;
   readonly failed: number;
   readonly pods: readonly FuturePod[];
-  /** The pods that the list has no room for. */
+  /** The number of pods that do not fit in the list. */
   readonly morePods: number;
   readonly requests: readonly TracedRequest[];
 }
@@ -90,7 +90,7 @@ export interface FutureFrame {
 export interface Future {
   readonly frames: readonly FutureFrame[];
   readonly seconds: readonly TrafficSecond[];
-  /** What its failed commands printed. */
+  /** The output of the commands that failed in this future. */
   readonly errors: readonly string[];
 }
 
@@ -109,7 +109,7 @@ export interface AutoscalerFacts {
     /** `current` divided by `target`. */
     readonly ratio: number;
     readonly replicas: number;
-    /** `tolerance`: close enough to the target. `cautious`: pods without metrics were counted against the change. */
+    /** `tolerance`: the metric is close enough to the target. `cautious`: pods without metrics were assumed to dampen the change. */
     readonly rule: 'ratio' | 'tolerance' | 'cautious';
   };
   /** Set if minReplicas or maxReplicas overrides the result. */

@@ -48,7 +48,7 @@ export interface Boot extends Body {
   readonly components: readonly Component[];
   readonly nodes: readonly MachineSpec[];
   readonly options: Readonly<Record<string, string>>;
-  /** Objects that are installed as soon as there is an API server: components that run in pods. */
+  /** The objects of components that run in pods. They are created as soon as the API server is up. */
   readonly addons?: readonly ApiObject[];
 }
 export type ClusterInput =
@@ -180,7 +180,7 @@ export function partsOfPlane({ components = [], options = {} }: Partial<Boot> = 
   return [...parts.filter((id) => isWanted(id, components)), ...membersOf(options)];
 }
 
-/** etcd first, then the API server, then what needs it, then the machines: a second apart, as unit files would order them. */
+/** Starts etcd, the API server, its clients and then the machines, one second apart, as systemd units would order them. */
 function bootStep(state: ClusterState, step: number, ctx: Context): void {
   const { components = [], nodes = [], options = {}, addons = [] } = state.boot ?? {};
   const stage = PLANE[step];
@@ -196,7 +196,9 @@ function bootStep(state: ClusterState, step: number, ctx: Context): void {
   ctx.after(STEP_US, next);
 }
 
-/** `controller-manager.node-monitor-period` is the flag node-monitor-period of kube-controller-manager. */
+/**
+ * Returns a component's flags. For example, `controller-manager.node-monitor-period` sets kube-controller-manager's node-monitor-period.
+ */
 export function flagsFor(id: ActorId, options: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const prefix = `${id.replace(/^kube-/, '')}.`;
   return Object.fromEntries(
@@ -286,12 +288,12 @@ function powerOn(state: ClusterState, node: string, ctx: Context): void {
   if (!machine || machine.up) return;
   state.machines.set(node, { ...machine, up: true });
   send(ctx, runtimeId(node), { type: 'power-on' });
-  // The machine itself starts the kubelet, if it is to start with it.
+  // The kubelet is not spawned here, because the machine itself decides whether to start it.
   for (const id of [cniId(node), csiNodeId(node)])
     ctx.spawn(id, { machine: machine.spec, index: machine.index, options: state.boot?.options ?? {} });
 }
 
-/** The machine is gone for good, and its Node object with it. */
+/** Removes a machine permanently and deletes its Node object. */
 function removeMachine(state: ClusterState, node: string, ctx: Context): void {
   if (!state.machines.delete(node)) return;
   for (const id of partsOf(node)) ctx.halt(id);

@@ -24,7 +24,7 @@ import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { visitors } from './addons/visitors/index.ts';
 
-/** Every component that a world can have; a new one is a line here and a step in cluster.ts. */
+/** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
 const ACTORS = [
   clusterActor,
   etcdActor,
@@ -47,7 +47,7 @@ const ACTORS = [
   visitors,
 ] as readonly Actor[];
 
-/** 2026-01-05T09:00:00Z, a Monday morning: where virtual time begins unless a state says otherwise. */
+/** The default start of virtual time: Monday, 2026-01-05T09:00:00Z. */
 export const EPOCH_US = 1_767_603_600_000_000;
 
 export interface WorldOptions {
@@ -62,7 +62,7 @@ export interface WorldOptions {
   readonly stableRandom?: boolean;
 }
 
-/** A world in which nothing has happened yet: the first input is `boot` to the actor `cluster`. */
+/** Creates an empty world. Its first input must be a `boot` message to the `cluster` actor. */
 export function createWorld(options: WorldOptions): Kernel {
   const { seed, epochUs = EPOCH_US, latency, extraActors = [], freeze, traceLimit, stableRandom = false } = options;
   const replaced = new Set(extraActors.map((actor) => actor.kind));

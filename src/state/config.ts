@@ -7,7 +7,7 @@ import type { WorldConfig } from '../protocol/index.ts';
 const ZONES = ['a', 'b', 'c'];
 const NODES_MAX = 2000;
 
-/** How many members etcd has: with three it survives the loss of one. */
+/** The number of etcd members. With three, etcd survives the loss of one. */
 export type EtcdMembers = 1 | 3;
 const ETCD_MEMBERS = 'etcd.members';
 
@@ -51,7 +51,7 @@ export function withCurrentDefaults({ seed, nodes, options }: WorldConfig): Worl
   return { ...DEFAULT_CONFIG, seed, nodes, options: { ...DEFAULT_CONFIG.options, ...options } };
 }
 
-/** `?nodes=30` asks for a cluster of that size, `?etcd.members=3` for three members of etcd, `?network.plugin=calico` for Calico. */
+/** Reads a configuration from URL parameters such as `?nodes=30`, `?etcd.members=3` and `?network.plugin=calico`. */
 export function configFromAddress(): WorldConfig | undefined {
   const search = new URLSearchParams(globalThis.location.search);
   const asked = search.get('nodes')?.trim() ?? '';

@@ -1,4 +1,4 @@
-// Manifests for the tests of the Apps view. Together they have every kind that it draws in its own way.
+// Manifests for the Apps view tests. They cover every kind that the view draws specially.
 
 /** A Deployment whose pods have the label `app: NAME`. `podSpec` adds fields, each followed by a comma. */
 export function deployment(name: string, replicas: number, podSpec = ''): string {
@@ -126,7 +126,7 @@ spec: {containers: [{name: nginx, image: 'nginx:1.27', resources: {requests: {cp
 ---
 `;
 
-/** One server that takes 60 ms of CPU for a request. Ten requests a second need three of them. */
+/** An autoscaled server that uses 60 ms of CPU per request, so ten requests per second need three replicas. */
 export const AUTOSCALED = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}

@@ -93,7 +93,7 @@ export class WorldHost {
     if (saved) this.restore(saved);
   }
 
-  /** Commands respect the memory budget. A replay does not, because a saved session must open whole. */
+  /** Handles a command within the memory budget. Replays ignore the budget, because a saved session must open completely. */
   handle(command: Exclude<Command, { readonly type: 'open' }>): Reply {
     this.session.guard = () => this.budget.check(this.session.kernel);
     try {

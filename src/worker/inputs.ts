@@ -80,7 +80,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
 }
 
 const END_OF_NO_REQUEST: TerminalStop = { type: 'terminal-stop', requestId: 0 };
-/** Holds the place of an input that a replay has to skip: it does nothing and is not shown. */
+/** A hidden no-op that replaces an input that a replay has to skip. */
 export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
 
 /** Returns an error if the machine does not exist. */

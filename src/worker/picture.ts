@@ -26,7 +26,7 @@ export class Picture {
   /** The last reported machine state of each node. */
   private machines = new Map<string, Machine>();
 
-  /** The next report will be a full one (after a seek the past may have other objects). */
+  /** Makes the next report a full one, because different objects may exist after a seek. */
   reset(): void {
     this.reported = 0;
     this.etcdKeys.clear();

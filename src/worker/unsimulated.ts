@@ -1,4 +1,4 @@
-// Reports what a pod's containers were given or asked to do that has no effect in the simulator.
+// Reports the files, settings and programs in a pod's containers that have no effect in the simulator.
 import type { Unsimulated } from '../base/unsimulated.ts';
 import { pulledImage } from '../catalog/images/registry.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
@@ -6,7 +6,7 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { runtimeId } from '../sim/wire/actors.ts';
 
-/** Stand-ins are left out, because they have a label of their own. */
+/** Lists a pod's unsimulated items. Stand-ins are omitted, because they have their own label. */
 function unsimulatedInPod(kernel: Kernel, { spec, status }: Pod): readonly Unsimulated[] {
   if (spec?.nodeName === undefined) return [];
   const runtime = kernel.stateOf(runtimeId(spec.nodeName)) as RuntimeState | undefined;

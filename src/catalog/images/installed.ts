@@ -1,8 +1,8 @@
-// Images that the manifests of well-known projects, tutorials and documents use: data only, in round figures.
+// Approximate data for the images that well-known projects and tutorials use in their manifests.
 
 /**
- * Compressed size in MB, startup time in ms, memory in Mi, and ports. Without ports, it listens on those in the pod spec, because the image
- * has several programs or configurable ports.
+ * Compressed size in MB, startup time in ms, memory in Mi, and ports. An image that has several programs or configurable ports lists none
+ * here, and listens on the ports in the pod spec.
  */
 export type InstalledImage = readonly [sizeMB: number, startMs: number, memoryMi: number, ...ports: readonly number[]];
 
@@ -334,7 +334,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...withSameSpec('eventing/cmd/broker/filter eventing/cmd/broker/ingress eventing/cmd/mtchannel_broker', 25, 1200, 40),
     ...withSameSpec('pkg/apiextensions/storageversion/cmd/migrate', 20, 500, 20),
   },
-  // Tekton's build tool puts a hash behind each name.
+  // Tekton's build tool appends a hash to each image name.
   'ghcr.io/tektoncd/pipeline/': withSameSpec(
     'controller-10a3e32792f33651396d02b6855a6e36 webhook-d4749e605405422fd87700164e31b2d1 resolvers-ff86b24f130c42b88983d3c13993056d events-a9042f7efb0cbade2a868a1ee5ddd52c',
     35,

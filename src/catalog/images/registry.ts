@@ -11,7 +11,7 @@ import type { ImageReference } from './reference.ts';
 
 const registryOf = (repository: string): string => repository.slice(0, repository.indexOf('/'));
 
-/** Without stand-ins, only these registries' names resolve. */
+/** When stand-in images are disabled, only these registries' host names resolve. */
 const REGISTRIES = new Set([
   ...CATALOGUE.map(({ repository }) => registryOf(repository)),
   'quay.io',
@@ -26,13 +26,13 @@ export interface FoundImage {
   readonly reference: ImageReference;
 }
 
-/** A failed pull, in the words of containerd when it pulls by itself (use_local_image_pull). */
+/** A failed pull, worded as containerd reports it with use_local_image_pull. */
 export interface MissingImage {
   readonly code: 'Unknown' | 'NotFound';
   readonly message: string;
 }
 
-/** Looks an image up as a pull does. `options` are the cluster's; unless they turn stand-ins on, only the catalogue's images exist. */
+/** Looks up an image as a pull does. Only catalogue images exist, unless the cluster's `options` enable stand-ins. */
 export function resolveImage(name: string, options: Readonly<Record<string, string>> = {}): FoundImage | MissingImage {
   const reference = parseImage(name);
   if (typeof reference === 'string') return { code: 'Unknown', message: `failed to parse image reference "${name}": ${reference}` };
@@ -45,7 +45,7 @@ export function resolveImage(name: string, options: Readonly<Record<string, stri
   return reference.tag === '' || image.tags.test(reference.tag) ? { image, reference } : notFound(reference);
 }
 
-/** Returns the entry that describes a pulled image. It needs no options: they decide only whether the pull succeeds. */
+/** Returns the catalogue entry of a pulled image. Cluster options are not needed, because they only affect whether a pull succeeds. */
 export function pulledImage(name: string): CatalogueImage {
   const reference = parseImage(name);
   const found = (typeof reference === 'string' ? undefined : findRepository(reference.repository)) ?? lookUpImage(name);
@@ -59,7 +59,7 @@ export function notFound(reference: ImageReference): MissingImage {
   return { code: 'NotFound', message: failure(reference, `${reference.familiar}: not found`) };
 }
 
-/** With stand-ins every registry is reachable, unless the mistake is in its own name. */
+/** Builds the pull error for a mistaken image name. With stand-ins, a registry is unreachable only if its host name is the mistake. */
 function mistakeError(reference: ImageReference, { mistake, suggestion }: ImageMistake): MissingImage {
   const registry = registryOf(reference.repository);
   const isHostWrong = isNonexistentName(registry) || (mistake === 'typo' && !suggestion?.startsWith(`${registry}/`));

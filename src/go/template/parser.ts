@@ -45,7 +45,7 @@ interface OpenBlock {
   readonly body: Node[];
   readonly otherwise: Node[];
   readonly outerVariables: readonly string[];
-  /** The name that a `define` or `block` gives its body. */
+  /** The template name declared by a `define` or `block`. */
   readonly name?: string;
   /** Opened by `{{else if}}` or `{{else with}}`, so it shares its parent's `{{end}}`. */
   readonly isChained?: boolean;

@@ -1,4 +1,4 @@
-// printf of Go templates (models package fmt for values that come from JSON).
+// The printf function of Go templates (models package fmt for JSON values).
 import type { Json } from '../../base/json.ts';
 import { goQuote, goSyntax, goValue } from '../format.ts';
 import { bytesOfText } from '../../base/byte-text.ts';

@@ -1,4 +1,4 @@
-// Areas of texts whose English comes with the part of the page that shows it. The page itself imports only their types.
+// English texts that load lazily, with the part of the page that shows them. The initial page imports only their types.
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
 export { default as demos } from './demos.ts';

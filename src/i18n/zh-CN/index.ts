@@ -1,4 +1,4 @@
-// Every area of texts: one line here, one in ../en/index.ts.
+// Exports every group of texts. Add a new group both here and in ../en/index.ts.
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
 export { default as demos } from './demos.ts';

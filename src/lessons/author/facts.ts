@@ -119,7 +119,7 @@ export function factsBetween(start: Snapshot, end: Snapshot): readonly Fact[] {
   ];
 }
 
-/** Returns one condition for each object, or several where a list must have several values. */
+/** Converts facts to goals: one per object, or several if a list field must contain several values. */
 export function goalsOf(facts: readonly Fact[]): readonly SingleGoal[] {
   const goals: { readonly key: string; readonly objects: NonNullable<SingleGoal['objects']> }[] = [];
   for (const { kind, name, namespace, says, field, value } of facts) {

@@ -12,7 +12,7 @@ export interface Choices {
   readonly title: string;
   readonly ask: string;
   readonly hint: string;
-  /** The index of the student's first action. Those before it become the set-up, and the others the solution. */
+  /** The index of the student's first action. Earlier actions become the set-up, and the rest become the solution. */
   readonly start: number;
   readonly facts: readonly Fact[];
   readonly view: LessonView['name'];
@@ -44,7 +44,7 @@ function appliedBy({ input }: RecordedAction): FileText | undefined {
   return file && file.name !== '-' && input.type === 'kubectl' && isSame(input.args, ['apply', '-f', file.name]) ? file : undefined;
 }
 
-/** A file has the text that the set-up applied last. One that only the solution applies starts empty. */
+/** Returns the lesson's initial files, each as the set-up last applied it. A file that only the solution applies starts empty. */
 function filesOf(actions: readonly RecordedAction[], start: number): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   for (const [index, file] of actions.map(appliedBy).entries())
@@ -65,7 +65,7 @@ function actionOf(action: RecordedAction, files: ReadonlyMap<string, string>): A
 
 const [WAIT_MIN_S, WAIT_STEP_S, WAIT_MAX_S] = [30, 170, 510];
 
-/** A cluster looks idle while it has yet to notice a fault, so the teacher's wait after one is repeated. */
+/** Repeats the teacher's wait after a fault, because a cluster looks idle until it notices the fault. */
 function waitsAfter({ input, lastedUs }: RecordedAction): readonly ActionDocument[] {
   const seconds = Math.min(WAIT_MAX_S, Math.round(lastedUs / 1_000_000));
   if ((input.type === 'kubectl' && input.program !== 'ssh') || seconds < WAIT_MIN_S) return [];
@@ -82,7 +82,7 @@ function idOf(title: string): string {
 export function writeLesson({ session, actions }: Recording, { title, ask, hint, start, facts, view, offersSolution }: Choices): string {
   const files = filesOf(actions, start);
   const setup = actions.slice(0, start).flatMap((action) => [actionOf(action, files), ...waitsAfter(action)]);
-  // The solution's files change as it goes, so each of its actions carries its own text.
+  // Files change during the solution, so each action carries its own copy of the file's text.
   const solution = actions
     .slice(start)
     .flatMap((action, index, all) => [actionOf(action, new Map()), ...(index < all.length - 1 ? waitsAfter(action) : [])]);

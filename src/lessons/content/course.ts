@@ -1,4 +1,5 @@
-// The course, in its order. A new lesson is a file ID.yaml in this folder and its id here; lessons.test.ts solves it.
+// The lessons of the course, in order. To add a lesson, put ID.yaml in this folder and list its id here. lessons.test.ts solves each
+// lesson.
 import type { Text } from '../lesson.ts';
 
 export const COURSE: readonly { readonly title: Text; readonly ids: readonly string[] }[] = [

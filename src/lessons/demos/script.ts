@@ -1,4 +1,4 @@
-// The form of a ready demo. A script names inputs and story steps, never positions, and is recorded afresh when it is opened.
+// The format of a built-in demo. A script refers to inputs and story steps instead of positions, and is recorded each time it is opened.
 import type { CaptionCode, ChapterScene, DemoText, UserInput } from '../../protocol/index.ts';
 import type { Model } from '../../view/model.ts';
 

@@ -46,7 +46,7 @@ export function splitCommand(command: string): SplitCommand | CommandProblem {
   return program || name === 'kubectl' ? { program, args, stdin } : 'commandProgram';
 }
 
-/** Converts a valid command. It gets those of `files` that it names or builds from, and all of `ownFiles`. */
+/** Converts a valid command to a CommandLine. Attaches all of `ownFiles`, and any of `files` that the command names or builds from. */
 export function commandLineOf(command: string, files: readonly FileText[] = [], ownFiles: readonly FileText[] = []): CommandLine {
   const split = splitCommand(command);
   if (typeof split === 'string') throw new Error(`invalid command: ${command}`);

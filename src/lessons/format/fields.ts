@@ -60,7 +60,7 @@ export const command = z
   })
   .describe('One kubectl, curl, docker, ssh, sleep or date command, quoted as in a shell.');
 
-/** The fields with which a goal tests a text. All that are given must hold. */
+/** The goal fields that match a text. Every field that is set must match. */
 export const matchFields = { equals: scalar.optional(), contains: scalar.optional(), matches: pattern.optional() };
 
 const node = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'name');

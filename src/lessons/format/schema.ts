@@ -16,7 +16,7 @@ const text = z
   .union([markdown, z.strictObject({ en: markdown.optional(), 'zh-CN': markdown.optional() }).superRefine(someOf('en', 'zh-CN'))])
   .meta({ id: 'text', description: 'Markdown without HTML: one text, or one for each language.' });
 
-/** The text of an option may be a number, which YAML does not quote. */
+/** An option's text may be a number, because YAML parses unquoted digits as one. */
 const label = z.union([z.number(), text]);
 
 const cluster = z.strictObject({

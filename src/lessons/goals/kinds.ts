@@ -4,5 +4,5 @@ import { fault } from './fault.ts';
 import { objects } from './objects.ts';
 import { traffic } from './traffic.ts';
 
-/** Every kind of goal, by its field name in a lesson. An entry here gives it validation, the JSON Schema, checking and marking. */
+/** Every kind of goal, by its field name in a lesson. Validation, the JSON Schema, checking and grading all derive from this table. */
 export const GOAL_KINDS = { objects, output, ran, fault, traffic, answer };

@@ -33,7 +33,7 @@ function addressOfReverseName(name: string): string | undefined {
   return REVERSE.exec(name)?.slice(1).reverse().join('.');
 }
 
-/** Tries the search domains of a pod first, as `ndots:5` makes it do for all short names. */
+/** Resolves a name, trying the pod's search domains first, as `ndots:5` does for short names. */
 export function lookUp(host: string, namespace: string, source: NameSource): ResolvedName | undefined {
   if (isAddress(host)) return { name: host, addresses: [host], service: undefined };
   const whole = host.replace(/\.$/, '').toLowerCase();
@@ -70,7 +70,7 @@ function followAlias(alias: string, externalName: string, source: NameSource, de
   return { ...target, aliases: [alias, ...(target.aliases ?? [])] };
 }
 
-/** Whether a name is an alias of something other than a live name in the cluster. */
+/** Whether a name is a CNAME whose target is not an existing in-cluster name. */
 export function isExternalAlias({ name, addresses, aliases }: Pick<ResolvedName, 'name' | 'addresses' | 'aliases'>): boolean {
   return aliases !== undefined && (addresses.length === 0 || siteNamed(name) !== undefined);
 }

@@ -22,7 +22,7 @@ export interface MatchedRule {
   /** '' matches any host. */
   readonly host: string;
   readonly path: string;
-  /** The chosen backend's part of the rule's traffic, from 0 to 1. */
+  /** The chosen backend's share of the rule's traffic, from 0 to 1. */
   readonly share: number;
 }
 
@@ -43,7 +43,7 @@ export interface LocalResponse {
 export interface ForwardDecision {
   readonly rule?: MatchedRule;
   readonly asked: RawHttpRequest;
-  /** `address:port` of pods that can answer. */
+  /** The `address:port` of each pod that can serve the request. */
   readonly addresses: readonly string[];
   /** The upstream's name in the access log. */
   readonly upstream: string;

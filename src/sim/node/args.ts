@@ -18,7 +18,7 @@ export interface NodeArgs {
 /** Default for an actor spawned without arguments. */
 export const NO_MACHINE: NodeArgs = { machine: { name: '', cpu: '0', memory: '0', pods: 0, zone: '' }, index: 0, options: {} };
 
-/** The default hard eviction threshold, memory.available<100Mi: allocatable leaves it out. */
+/** The default hard eviction threshold, memory.available<100Mi. It is subtracted from allocatable memory. */
 export const EVICTION_MEMORY_BYTES = 100 * 1024 * 1024;
 
 /** Disk size, and the default hard eviction thresholds nodefs.available<10% and imagefs.available<15%. */

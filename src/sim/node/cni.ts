@@ -34,16 +34,16 @@ export interface CniState {
   /** Address → sandbox. */
   readonly reserved: LazyMap<number, string>;
   readonly args: NodeArgs;
-  /** Routes connections. Created on the first one. */
+  /** Routes connections. Created when the first connection is made. */
   agent: NetworkAgent | undefined;
-  /** The ids of requests for the node's routes, which wait until the other nodes are known. */
+  /** The ids of route listing requests that are waiting until the other nodes are known. */
   pendingListings: readonly number[];
 }
 
 function reserve(state: CniState, range: Range, sandboxId: string, ctx: Context): number | undefined {
   const count = range.last - range.first + 1;
   const next = state.lastReserved >= range.first && state.lastReserved < range.last ? state.lastReserved + 1 : range.first;
-  // Real host-local counts upwards, which would make a pod's address depend on every pod that started before it.
+  // Pick a stable random address. The real host-local counts upwards, which would make an address depend on all earlier pods.
   const begin = ctx.stable ? range.first + ctx.stable.streamFor(sandboxId, 'address').below(count) : next;
   for (let i = 0; i < count; i++) {
     const address = range.first + ((begin - range.first + i) % count);

@@ -1,7 +1,7 @@
 // The contents of an image that a user has built.
 import type { FileEvent } from './files.ts';
 
-/** One Dockerfile instruction's result. Its id covers everything below it, so equal ids mean equal file systems. */
+/** The result of one Dockerfile instruction. Its id also hashes all lower layers, so equal ids mean equal filesystems. */
 export interface ImageLayer {
   readonly id: string;
   readonly createdBy: string;
@@ -9,7 +9,7 @@ export interface ImageLayer {
   readonly sizeBytes: number;
   /** Undefined for an instruction that only changes the configuration, such as ENV. */
   readonly files?: readonly FileEvent[];
-  /** A program that is not simulated ran in it, so it may hold any other file too. */
+  /** An unsimulated program ran in this layer, so the layer may contain unknown files. */
   readonly hasUnknownFiles?: boolean;
 }
 
@@ -31,6 +31,6 @@ export interface BuiltImage {
   readonly base: string;
   readonly layers: readonly ImageLayer[];
   readonly config: ImageConfig;
-  /** Its own command runs a program that the simulator cannot, so a stand-in server takes its place. */
+  /** The image's command runs an unsimulated program, so a stand-in server runs instead. */
   readonly isStandIn: boolean;
 }

@@ -43,7 +43,7 @@ export interface RuntimeContainer {
   readonly sandboxId: string;
   readonly podUid: string;
   readonly name: string;
-  /** How often the container was started before (its restart count). */
+  /** The container's restart count. */
   readonly attempt: number;
   /** The image name as written in the pod spec. */
   readonly image: string;
@@ -128,7 +128,7 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly workingDir: string;
   readonly names: PodNames;
   readonly terminationMessage: TerminationMessage;
-  /** The CPU request, from which the cgroup's weight follows. */
+  /** The CPU request, which determines the cgroup's weight. */
   readonly cpuRequestMilli?: number;
   /** The PID namespace to share: another container's name, `pod`, HOST for the node's, or '' for none. */
   readonly seesProcessesOf: string;
@@ -249,7 +249,7 @@ export interface FindPathResponse extends Response<'find-path-response'> {
 export interface ExecSyncRequest extends Request<'cri-exec-sync'> {
   readonly containerId: string;
   readonly command: readonly string[];
-  /** 0 is no limit. */
+  /** 0 means no timeout. */
   readonly timeoutSeconds: number;
 }
 export interface ExecSyncResponse extends Response<'cri-exec-sync-response'> {

@@ -3,14 +3,14 @@ import type { ContainerLimits, Variable } from './cri.ts';
 import type { BuiltImage, ImageLayer } from './built-image.ts';
 import type { LogOptions, TerminalOptions } from './streams.ts';
 
-/** An image name that a user has built, tagged or pushed. Stand-ins no longer answer for its repository. */
+/** An image name that a user has built, tagged or pushed. Its repository no longer resolves to a stand-in. */
 export interface UserImage {
   /** The full name: `docker.io/student/hello:v1`. */
   readonly name: string;
-  /** The node that last gave an image this name, and that image. */
+  /** The node on which this name was last built or tagged, and the resulting image. */
   readonly node: string;
   readonly local: BuiltImage;
-  /** What the registry serves under this name. */
+  /** The image that the registry serves under this name. */
   readonly pushed?: BuiltImage;
 }
 
@@ -26,7 +26,7 @@ export interface SetUserImages {
 }
 export type RegistryMessage = RegisterImage | SetUserImages;
 
-/** The name with which the terminal's docker client asks for the first machine that is on. */
+/** The machine name that the terminal's docker client uses to select the first running machine. */
 export const DEFAULT_MACHINE = '(default)';
 
 /** A file in a build context or a copy. `content` is undefined if it is not known. */
@@ -132,7 +132,7 @@ export interface ContainerDetails {
   readonly status: 'created' | 'running' | 'exited';
   readonly exitCode: number;
   readonly createdUnixUs: number;
-  /** When it started or, if it has exited, when it did. */
+  /** The time at which the container exited, or else the time at which it started. */
   readonly changedUnixUs: number;
   readonly ports: PortMap;
   readonly inspect: { readonly Id: string };

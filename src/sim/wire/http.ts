@@ -7,7 +7,7 @@ export interface RawHttpRequest {
   /** Exactly as sent, including the case of the names. */
   readonly headers: readonly (readonly [string, string])[];
   readonly body?: string;
-  /** Set if the request stands for many of a steady flow. It is not sent as text. */
+  /** Set if the request is a sample that represents many requests of a flow. It is not part of the HTTP text. */
   readonly sample?: FlowSample;
 }
 
@@ -20,7 +20,7 @@ export interface FlowSample {
   readonly weight: number;
   /** The number of endpoints that share the flow. */
   readonly sharedBy: number;
-  /** Each node uses only its own endpoints, so its rules do not tell how many share the flow. */
+  /** Each node uses only its own endpoints, so its rules do not show how many endpoints share the flow. */
   readonly isNodeLocal: boolean;
 }
 

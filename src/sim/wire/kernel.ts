@@ -12,11 +12,11 @@ export interface SpawnCall {
   readonly command: string;
   /** A background process outlives its session. */
   readonly isBackground?: boolean;
-  /** The namespaces that it gets afresh. */
+  /** The namespaces to create for the process. */
   readonly unshare?: readonly NamespaceType[];
   /** Mounts a /proc that shows its children's PID namespace. */
   readonly mountsProc?: boolean;
-  /** The namespaces that it takes from another process. */
+  /** The namespaces to join from another process. */
   readonly enter?: { readonly pid: number; readonly types: readonly NamespaceType[] };
   /** Forks until the PID limit stops it. */
   readonly isForkBomb?: boolean;

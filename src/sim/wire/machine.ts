@@ -71,7 +71,7 @@ export interface RuntimeLost {
   readonly sandboxId?: string;
 }
 
-/** A machine that becomes a node. Quantities as in a Node's status. */
+/** A machine that becomes a node. Quantities use the same format as a Node's status. */
 export interface MachineSpec {
   readonly name: string;
   readonly cpu: string;

@@ -10,8 +10,8 @@ import type { SystemCall } from './kernel.ts';
 import type { ServerSetup } from './servers.ts';
 
 /**
- * Set for sessions of format 1, which must replay as they ran: there `ip` prints only a pod's address, wget and curl print no headers on
- * request, and an ExternalName Service resolves only to names in the cluster.
+ * Set for format 1 sessions, so that they replay unchanged. In those sessions, `ip` prints only a pod's address, wget and curl cannot print
+ * headers, and an ExternalName Service resolves only to in-cluster names.
  */
 export const LEGACY_CLIENTS_OPTION = 'network.legacy-clients';
 
@@ -55,7 +55,7 @@ export interface DialResult {
   /** The fully qualified name that resolved, or the host if it is an IP address. */
   readonly name: string;
   readonly addresses: readonly string[];
-  /** Names the unsimulated feature with which a real cluster might have got further; otherwise ''. */
+  /** The unsimulated feature that might have let the connection succeed in a real cluster, or ''. */
   readonly missing: string;
   /** The server uses TLS. */
   readonly secure: boolean;

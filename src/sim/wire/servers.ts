@@ -1,4 +1,4 @@
-// What a server has set up when it starts to listen. Plain data.
+// The ports and configuration that a server has when it starts listening, as plain data.
 
 /** A directive of an nginx configuration, with the place where it was written. */
 export interface NginxDirective {
@@ -18,7 +18,7 @@ export interface NginxSite {
 }
 
 export interface ServerSetup {
-  /** The ports that it certainly binds. Absent if its ports are a guess. */
+  /** The ports that the server is known to bind. Absent if its ports are guessed. */
   readonly bound?: readonly number[] | undefined;
   /** The ports that accept connections only from their own network namespace. */
   readonly loopback?: readonly number[] | 'all' | undefined;

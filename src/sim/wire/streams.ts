@@ -10,7 +10,7 @@ export interface LogOptions {
   readonly timestamps: boolean;
   /** Only this many lines from the end; undefined for all. */
   readonly tailLines: number | undefined;
-  /** Only lines from the last so many seconds; 0 for all. */
+  /** Only lines from the last `sinceSeconds` seconds; 0 for all. */
   readonly sinceSeconds: number;
   /** Only lines since this time, in Unix microseconds; 0 for all. */
   readonly sinceUnixUs: number;

@@ -22,7 +22,7 @@ import styles from './FileTabs.module.css';
 
 const NEW_FILE = 'untitled.yaml';
 
-/** Scrolls a tab into view. `scrollIntoView` would also move the starting point of the Tab key past the top bar. */
+/** Scrolls a tab into view. Avoids `scrollIntoView`, which would make the Tab key skip the top bar. */
 function scrollTabIntoView(part: HTMLElement): void {
   const row = part.parentElement;
   if (!row) return;

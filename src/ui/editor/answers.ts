@@ -27,7 +27,7 @@ interface AnswersState {
   /** The pending command's progress through the file's objects. */
   readonly progress: Progress | undefined;
   readonly answer: ShownAnswer | undefined;
-  /** Counts commands, so that an answer to an earlier one is not shown over a later one's. */
+  /** Counts commands, so that a late response to an earlier command does not replace a newer response. */
   readonly turn: number;
   /** A range to scroll to and select. Each request is a new object. */
   readonly reveal: { readonly fileId: string; readonly range: TextRange } | undefined;
@@ -57,7 +57,7 @@ function pathOf({ item, field, message }: FieldProblem): string {
 /** Further problems are only counted: a longer list is unreadable, and each one costs a search of the text. */
 export const MAX_PROBLEMS = 40;
 
-/** Finds the places of the problems that are shown. The YAML library is loaded only now: most answers have no problems. */
+/** Locates the displayed problems in the text. The YAML library loads on demand, because most responses have no problems. */
 export async function locateProblems(text: string, problems: readonly FieldProblem[]): Promise<readonly LocatedProblem[]> {
   if (problems.length === 0) return [];
   const { locateField } = await import('../../base/locate-field.ts');
@@ -83,7 +83,7 @@ function fileToSend(): EditorFile | undefined {
   return undefined;
 }
 
-/** Sends the active file, as kubectl apply does, and shows the answer when the command has ended. A Dockerfile is built instead. */
+/** Applies the active file, as kubectl apply does, and shows the result when the command ends. Builds the file if it is a Dockerfile. */
 export async function applyFile(dryRun: boolean): Promise<void> {
   const name = activeFile(useFiles.getState())?.name ?? '';
   if (!dryRun && fileTypeOf(name) === 'dockerfile') return (await import('./build-image.ts')).buildImage(name);
@@ -124,7 +124,7 @@ export function clearAnswer(): void {
   useAnswers.setState({ answer: undefined });
 }
 
-/** Whether two problems are reasons for refusing the same value. */
+/** Whether two problems refer to the same field. */
 export const isSameField = (a: FieldProblem, b: FieldProblem): boolean =>
   a.field !== '' && a.field === b.field && a.item === b.item && a.document === b.document;
 

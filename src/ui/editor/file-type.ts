@@ -1,4 +1,4 @@
-// Tells manifests from the other files that the editor holds, by their names.
+// Classifies the editor's files by name.
 
 export type FileType = 'manifest' | 'dockerfile' | 'text';
 

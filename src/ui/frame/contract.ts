@@ -8,7 +8,7 @@ export type SessionStatus =
   | { readonly kind: 'starting' }
   | { readonly kind: 'running' }
   | { readonly kind: 'restoring' }
-  /** The worker died; `message` is the error's own. */
+  /** The worker died. `message` is the error message. */
   | { readonly kind: 'failed'; readonly message: string };
 
 export interface ClusterFacts {
@@ -44,14 +44,14 @@ export interface FramePort {
   readonly facts: Live<ClusterFacts>;
   readonly undoable: Live<UndoableInput | undefined>;
   readonly faults: Live<FaultTargets>;
-  /** Names of a pod's containers, init containers left out. */
+  /** Returns the names of a pod's containers, excluding init containers. */
   containersOf(namespace: string, pod: string): Promise<readonly string[]>;
   undo(): Promise<void>;
   inject(fault: Fault): Promise<void>;
-  /** An address that opens exactly this session at this moment. */
+  /** Returns a URL that opens this session at the current moment. */
   share(): Promise<string>;
   /** Resets the session, optionally with another number of etcd members. */
   reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork): Promise<void>;
-  /** A new worker, replaying the inputs kept in this browser. */
+  /** Starts a new worker and replays the inputs saved in this browser. */
   restore(): Promise<void>;
 }

@@ -119,7 +119,7 @@ function Finished({ lesson, onClose }: { readonly lesson: Lesson; readonly onClo
   );
 }
 
-/** Checks the lesson on request. `source` is undefined while something is missing. */
+/** Checks the lesson when the user asks. `source` is undefined while the lesson is incomplete. */
 function Check({ source, onClose }: { readonly source: string | undefined; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const [requested, setRequested] = useState<string>();

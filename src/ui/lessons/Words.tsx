@@ -10,7 +10,7 @@ import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
 import styles from './Lessons.module.css';
 
-/** A command from a lesson that is not built in sees only that lesson's files, and can change none. */
+/** Runs a lesson's command. Unless the lesson is built in, the command can read only the lesson's files and cannot write any. */
 async function runInTerminal(command: string): Promise<void> {
   const { lesson } = useLesson.getState();
   showTerminal(true);
@@ -38,7 +38,7 @@ function Code({ children }: Parent): React.JSX.Element {
 const plain = (children: ReactNode): ReactNode =>
   Children.map(children, (child) => (typeof child === 'string' ? <Glossed text={child} /> : child));
 
-/** A text is placed inside a paragraph or a button, so blocks are spans. */
+/** Render blocks as spans, because the text is placed inside a paragraph or a button. */
 const block =
   (className: string, role?: 'list' | 'listitem', render = plain) =>
   ({ children }: Parent): React.JSX.Element => (
@@ -76,7 +76,7 @@ const COMPONENTS: Components = {
 /** Inside a button, nothing else may be interactive. */
 const LABEL_COMPONENTS: Components = { ...COMPONENTS, p: ({ children }) => children, li: ({ children }) => children, code: 'code' };
 
-/** Nesting that no lesson needs, and that could exhaust the parser's stack. */
+/** Matches nesting so deep that it could overflow the parser's stack. No lesson needs it. */
 const DEEP_NESTING = /^(?:[ \t>*+-]|\d{1,9}[.)]){60}|[*_[]{40}/m;
 
 export function Words({ text, label = false }: { readonly text: Text; readonly label?: boolean }): React.JSX.Element {

@@ -40,7 +40,7 @@ async function share(): Promise<string> {
 const lessons = () => import('../lessons/start.ts');
 const scenarios = () => import('../views/scheduling/scenarios/open.ts');
 
-/** Opens a new cluster; in a lesson, one that is set up for its first task. */
+/** Opens a new cluster. In a lesson, the cluster is set up for the first task. */
 async function startOver(
   etcdMembers: EtcdMembers = etcdMembersOf(world.config),
   podNetwork = podNetworkOf(world.config.options),
@@ -98,7 +98,7 @@ function reportProblems(): void {
   });
 }
 
-/** Removes the parameters of a cluster's shape if the open cluster has another shape: a reload would otherwise start a new one. */
+/** Removes the cluster parameters from the URL if they do not match the open cluster. Otherwise a reload would start a new cluster. */
 function dropShapeFromAddress(): void {
   const wanted = configFromAddress();
   if (!wanted || isSameShape(world.config, wanted)) return;
@@ -165,8 +165,8 @@ function whenOpened(): Promise<void> {
 }
 
 /**
- * Opens the link in the address, else the saved cluster, else a new one. The cluster boots while the page loads.
- * @param shown resolves once the page can show messages in the user's language
+ * Opens the share link in the URL, or else the saved cluster, or else a new one. The cluster boots while the page loads. `shown` resolves
+ * once the page can show messages in the user's language.
  */
 export async function connectSession(shown: Promise<void>): Promise<void> {
   const lesson = lessonInAddress(new URL(globalThis.location.href));

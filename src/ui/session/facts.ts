@@ -78,7 +78,7 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
       return `${input.name} ${input.rate}/s`;
     case 'schedulerConfigure':
       return 'KubeSchedulerConfiguration';
-    // These continue an earlier input, which is what undo reverts.
+    // These inputs only continue an earlier input, and undo reverts that one.
     case 'kubectlStop':
     case 'kubectlType':
     case 'requestSend':
@@ -103,7 +103,7 @@ const SERVER = 'kube-apiserver';
 const ETCD = 'etcd';
 const COMPONENTS = ['kube-controller-manager', 'kube-scheduler'] as const;
 
-/** Links that a lesson cuts: between the API server and everything that talks to it, and among the members of etcd. */
+/** Lists the links that can be cut: between the API server and each of its peers, and between etcd members. */
 const linksOf = memoized((nodes: Model['nodes'], faults: Model['facts']['faults'], members: string): FaultTargets['links'] => {
   const several = members === '' ? [] : members.split(',');
   const others = [...(several.length > 0 ? several : [ETCD]), ...COMPONENTS, ...[...nodes.keys()].map((node) => `kubelet/${node}`)];

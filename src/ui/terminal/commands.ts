@@ -118,7 +118,7 @@ export function typeInto(text: string, end = false): boolean {
   return true;
 }
 
-/** Control-C for the command of an entry, or for the newest one. */
+/** Sends Control-C to an entry's command. Defaults to the newest running command. */
 export function stopCommand(entry = [...runningCommands.keys()].at(-1) ?? 0): void {
   const command = runningCommands.get(entry);
   if (command && !isInThePast(useWorld.getState())) void submitAndPlay({ type: 'kubectlStop', inputIndex: command.index });
@@ -132,9 +132,9 @@ const interrupted = (signal: AbortSignal): Promise<undefined> =>
   });
 
 /**
- * Runs kubectl. A read-only command is answered at once from a copy of the cluster, and also submitted so that its requests are animated.
- * It is not submitted in the past, where it would discard later history, or while the story is still catching up with the moment that
- * answered it.
+ * Runs kubectl. A read-only command gets its result immediately from a copy of the cluster, and is also submitted so that its requests are
+ * animated. Submission is skipped if the user has rewound, because it would discard later history, or if the story has not yet reached the
+ * moment of the result.
  */
 export async function kubectl(
   entry: number,

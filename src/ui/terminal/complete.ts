@@ -6,7 +6,7 @@ import { DOCKER_COMMANDS } from '../../shell/programs/docker-line.ts';
 /** The current sources of completions. */
 export interface CompletionSources {
   readonly resources: readonly Resource[];
-  /** Names of a kind's objects, by its plural; '' as namespace means all. */
+  /** Returns the object names of a resource, given its plural. An empty namespace means all namespaces. */
   names(resource: string, namespace: string): readonly string[];
   readonly files: readonly string[];
   /** Returns the subcommands and flags that `kubectl WORDS --help` lists. */
@@ -117,7 +117,7 @@ async function choicesFor(words: readonly string[], known: CompletionSources): P
   return objects(plain.slice(0, length).join(' '), plain[length], word, namespace, known);
 }
 
-/** Kinds, then names; `kind/` is followed by names too. */
+/** Completes a kind, or an object name after a kind or `kind/`. */
 function objects(command: string, kind: string | undefined, word: string, namespace: string, known: CompletionSources): readonly string[] {
   const pluralOf = (typed: string): string =>
     known.resources.find(({ name, others }) => name === typed || others.includes(typed))?.name ?? '';

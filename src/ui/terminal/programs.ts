@@ -35,7 +35,7 @@ export interface TerminalEnvironment {
 export interface Stdin {
   /** The part that has not been read. */
   text: string;
-  /** False if it belongs to an enclosing loop or function. */
+  /** False if the input belongs to an enclosing loop or function. */
   isOwn: boolean;
 }
 
@@ -85,7 +85,7 @@ export function runProgram(words: readonly string[], process: Process): ProgramR
   );
 }
 
-/** The programs that wait for the cluster, a download or other commands. */
+/** Runs the asynchronous programs, which wait for the cluster, a download or other commands. */
 function external(name: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> | undefined {
   const { around, hear, signal } = process;
   switch (name) {
@@ -143,7 +143,7 @@ function builtin(name: string, args: readonly string[], process: Process): Progr
       return out(seq(args.map(Number)));
     case 'expr':
       return printed(evaluateExpr(args));
-    // File names are relative, so that $(pwd)/FILE is one.
+    // Editor file names are relative, so print `.` to make $(pwd)/FILE refer to an editor file.
     case 'pwd':
       return out('.\n');
     case 'cd':
@@ -180,7 +180,7 @@ function testFile(test: string, path: string, files: Files): boolean {
   return text !== undefined || (test === '-e' && isFolder);
 }
 
-/** `alias kn='kubectl config set-context --current --namespace'`; without arguments it lists them. */
+/** Defines aliases, as in `alias k=kubectl`. Lists them if there are no arguments. */
 function defineAliases(args: readonly string[], aliases: Map<string, string>): ProgramResult {
   for (const word of args) {
     const [, name, value = ''] = /^([\w-]+)=(.*)$/s.exec(word) ?? [];
@@ -294,7 +294,7 @@ async function kubectl(words: readonly string[], process: Process): Promise<Prog
     tabs[i - 1] === '-f' && /^\.\/?$/.test(word) ? manifests.join(',') : word.replace(/^(-f|.*=)?\.\/(?=.)/, '$1'),
   );
   const named = args.flatMap((arg) => [...arg.split(/[=,:]/), arg.replace(/^-f/, '')]).filter((path) => !/^(?:-.*|\.?\/?)$/.test(path));
-  // A kustomization names files that name other files.
+  // A kustomization can refer to other files indirectly, so its arguments do not name every file that it needs.
   const isBuilt = args[0] === 'kustomize' || args.some((arg) => /^(?:-k|--kustomize)/.test(arg));
   const files = [...all.filter((file) => isBuilt || named.some((path) => isAt(path, file))), ...stdinFile(args, process)];
   const result = asResult(await around.kubectl({ args, files }, process.hear, process.signal));

@@ -70,7 +70,7 @@ const withHint = (name: string, programOutput: ProgramOutput): ProgramOutput =>
 /** Commands that open ports which only this terminal can reach. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
-/** The files as a command from someone else's lesson sees them: only those named, and none can be changed. */
+/** Returns a read-only view of the named files, for a command from a third-party lesson. */
 function readOnlyFiles(names: readonly string[]): TerminalEnvironment['files'] {
   const refuse = (name: string): never => {
     throw new Error(i18next.t('readOnly', { ns: 'lessons', name }));

@@ -40,7 +40,7 @@ export function labelCommand(target: Target, before: Labels, after: Labels): rea
   return command(['label'], target, ...set.map(([key, value]) => `${key}=${value}`), ...removed.map((key) => `${key}-`), ...overwrite);
 }
 
-/** Reads one `key=value` from each line. Returns the number of the first bad line otherwise; the API server checks the finer rules. */
+/** Parses one `key=value` per line, or returns the number of the first invalid line. The API server does the full validation. */
 export function parseLabels(text: string): { readonly labels: Labels } | { readonly badLine: number } {
   const entries: [string, string][] = [];
   for (const [index, line] of text.split('\n').entries()) {

@@ -22,7 +22,7 @@ interface Anchor {
 
 type Point = readonly [x: number, y: number];
 
-/** How far a line runs from the side of a card, and above a band. */
+/** The distance of a line from the side of a card, and from the top of a band. */
 const SIDE = 9;
 const LANE = 8;
 const RADIUS = 6;
@@ -103,13 +103,13 @@ function anchorsOf(layouts: readonly BandLayout[]): ReadonlyMap<string, Anchor> 
   return anchors;
 }
 
-/** Returns the frame of a workload's pods, which stands for them all. */
+/** Returns the frame around a workload's pods, which anchors links that apply to all of them. */
 function frameOf(anchor: Anchor): Anchor {
   const { frame, band } = anchor.layout;
   return frame && band.root?.key === anchor.id ? { ...anchor, id: `frame:${anchor.id}`, box: frame } : anchor;
 }
 
-/** Returns where a link is drawn, or undefined if other links already say the same. */
+/** Returns the two ends of a link, or undefined if other links make it redundant. */
 function endsOf(link: AppLink, from: Anchor, to: Anchor, index: LinkIndex): readonly [Anchor, Anchor] | undefined {
   const [source, target] = [index.get(link.from), index.get(link.to)];
   if (link.type === 'uses' && source?.role !== 'entry') return [frameOf(from), to];

@@ -28,7 +28,7 @@ export type Card =
 export const COLUMN = { entry: 0, service: 1, pod: 2, manager: 3, owner: 4 } as const;
 const COLUMN_WIDTHS = [140, 160, 198, 152, 178];
 export const GUTTER = 28;
-/** Around a namespace, and inside it. */
+/** The spacing outside and inside a namespace's frame. */
 export const MARGIN = 8;
 export const PADDING = 14;
 
@@ -47,7 +47,7 @@ const GAUGE_HEIGHT = 20;
 const PROGRESS_HEIGHT = 14;
 const VISITORS_HEIGHT = 104;
 const TOUCH_SLIDER_EXTRA = 44;
-/** A gauge, the arithmetic and two lines about what holds it back. */
+/** An autoscaler's card has a gauge, the calculation, and two lines for limits on the result. */
 const AUTOSCALER_LINES = 4;
 const MAX_WRAPPED_LINES = 6;
 const [MIN_STRETCH, MAX_STRETCH] = [0.9, 1.35];
@@ -58,8 +58,8 @@ export interface Column {
 }
 
 /**
- * For each column, the place from the left in which it is drawn; -1 if it has none. In a narrow view entries share the place of
- * Services, and ReplicaSets that of their Deployment.
+ * The drawing position of each column, counted from the left, or -1 if it is not drawn. In a narrow view, entries share a position with
+ * Services, and ReplicaSets share one with their Deployment.
  */
 const ARRANGEMENTS = {
   withServices: [
@@ -99,7 +99,7 @@ export function twoColumnsFor(width: number): readonly Column[] {
   return [left, left, left, right, right];
 }
 
-/** Returns the roomiest columns that fit a width, or else the narrowest. Empty columns keep their room while there is enough. */
+/** Returns the widest column layout that fits, or else the narrowest. Empty columns keep their space if the width allows it. */
 export function columnsFor(width: number, hasServices: boolean): readonly Column[] {
   const options = ARRANGEMENTS[hasServices ? 'withServices' : 'withoutServices'].map((places) => fitColumns(places, width));
   return (options.find(({ fits }) => fits) ?? options.at(-1))?.columns ?? [];
@@ -107,7 +107,7 @@ export function columnsFor(width: number, hasServices: boolean): readonly Column
 
 export type Format = (phrase: Phrase) => string;
 
-/** Estimates how many lines a 12 px text takes in a card, on the generous side. */
+/** Estimates how many lines a 12 px text takes in a card, erring on the high side. */
 export function wrappedLines(text: string, cardWidth: number): number {
   const room = cardWidth - 20;
   let [lines, used] = [1, 0];

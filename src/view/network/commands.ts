@@ -10,7 +10,7 @@ const PORT_MAX = 65_535;
 
 const commandLine = (words: readonly string[]): string => words.map(quote).join(' ');
 
-/** Says why a request to this address cannot be sent or drawn. Without a sender it comes from outside the cluster. */
+/** Returns why a request to this address cannot be sent or drawn. Without a sender, the request comes from outside the cluster. */
 export function addressProblem(address: string, sender: RequestSender | undefined): 'invalid' | 'loopback' | 'nameOutside' | undefined {
   const [, host, port = '80'] = URL_PATTERN.exec(address) ?? [];
   if (host === undefined || Number(port) < 1 || Number(port) > PORT_MAX) return 'invalid';

@@ -65,7 +65,7 @@ const UPLINK = 38;
 const EXTERNAL = 28;
 const WIRE_LABEL = 22;
 
-/** Leaves out the template hash of a Deployment's pod, so that the part that tells it from its siblings fits on a card. */
+/** Omits the template hash from a pod's name, so that its unique suffix fits on a card. */
 export const shortName = (pod: string): string => pod.replace(/-[b-df-hj-np-tv-z2-9]{6,10}(-[a-z\d]{5})$/, '-…$1');
 
 export function sceneOf(input: SceneInput): NetworkScene {
@@ -98,7 +98,7 @@ export function sceneOf(input: SceneInput): NetworkScene {
 
 const nodeOf = (station: Station): readonly string[] => ('node' in station ? [station.node] : []);
 
-/** Shows every node that the packet passes, then as many others as fit, starting with those that have a part in the request. */
+/** Chooses every node that the packet passes, then as many others as fit, starting with those involved in the request. */
 function chooseNodes({ nodes, path, width }: SceneInput): readonly NetworkNode[] {
   const passed = new Set(path?.hops.flatMap(({ stations }) => stations.flatMap(nodeOf)));
   const involved = (path?.pods ?? []).toSorted((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role)).map(({ node }) => node);
@@ -107,7 +107,7 @@ function chooseNodes({ nodes, path, width }: SceneInput): readonly NetworkNode[]
   return nodes.filter(({ name }) => wanted.includes(name));
 }
 
-/** In the order in which pods keep their place when there is no room for all. */
+/** Roles in order of priority, for when the pods do not all fit. */
 const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'candidate', 'dns', undefined];
 
 type ListedPod = Omit<PodCard, keyof Box>;

@@ -4,10 +4,10 @@ import type { ChapterMark, DemoText, SessionInput, UserInput } from '../../proto
 import type { Language } from '../../i18n/index.ts';
 import type en from '../../i18n/en/story.ts';
 
-/** Either text as the user typed it, or a key below `chapter` in the story texts. */
+/** Either the text that the user typed, or a key under `chapter` in the story texts. */
 export type ChapterTitle = string | { readonly key: keyof typeof en.chapter; readonly name: string };
 
-/** A place for the playhead. A time stands in for a position that a replay may have shifted. */
+/** A playhead location. It is a time instead of a position if a replay may have shifted the position. */
 export type Moment = { readonly position: number } | { readonly timeUs: number };
 
 export interface Chapter {

@@ -11,7 +11,7 @@ export function chartedVisitors(
   return drawn.find(({ target }) => target === selected) ?? drawn.findLast(({ rate }) => rate > 0) ?? drawn.at(-1);
 }
 
-/** Means over a few seconds. Rates are requests per second. */
+/** Averages over a few seconds. Rates are in requests per second. */
 export interface Column {
   readonly fromSecond: number;
   readonly seconds: number;
@@ -41,13 +41,13 @@ export function columnsOf(history: readonly TrafficSecond[], from: number, until
   });
 }
 
-/** The values at the top of a chart. Two charts that are compared share them. */
+/** The maximum values of a chart's axes. Charts that are compared use the same scale. */
 export interface Scale {
   readonly rate: number;
   readonly latencyMs: number;
 }
 
-/** A fast server's latency stays near the axis, instead of filling the chart with its jitter. */
+/** The minimum latency scale, so that a fast server's jitter does not fill the chart. */
 const MIN_LATENCY_SCALE_MS = 20;
 
 export function scaleOf(columns: readonly Column[]): Scale {
@@ -65,7 +65,7 @@ interface Plot {
   readonly height: number;
 }
 
-/** Even a single failure is this tall. */
+/** The minimum height of a failure bar, so that a single failure is visible. */
 const MIN_FAILED_HEIGHT = 3;
 
 /** Returns SVG paths for the stacked bars and the latency line, and where that line ends. */

@@ -1,4 +1,4 @@
-// Ready-made pairs of futures. The two lists of commands of a pair differ in one thing.
+// Predefined pairs of futures to compare. The two command lists in a pair differ in one respect.
 import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
 import { quote } from '../../shell/tokens.ts';
 import { LinkIndex } from '../apps/bands.ts';
@@ -8,7 +8,7 @@ export interface Experiment {
   readonly id: 'probe' | 'replicas' | 'proxy' | 'own';
   /** One command on each line. */
   readonly commands: readonly [string, string];
-  /** Commands that both futures have completed before they part. */
+  /** Commands that run to completion before the two futures are forked. */
   readonly preparation?: string;
 }
 
@@ -34,7 +34,7 @@ function patchContainer(deployment: AppObject, change: object, annotations: obje
   return kubectl(patchCommand(deployment, { spec: { template: { metadata: { annotations }, spec: { containers } } } }));
 }
 
-/** A rollout also loses requests when a pod stops before kube-proxy has dropped it. A preStop pause rules that out for both futures. */
+/** Adds a preStop pause to both futures. Without it, a rollout also loses requests to pods that stop before kube-proxy removes them. */
 function addStopDelay(deployment: AppObject): string {
   const patch = patchContainer(deployment, { lifecycle: { preStop: { ...NO_HANDLERS, sleep: { seconds: 3 } } } });
   return `${patch}\n${kubectl(rolloutCommand(deployment, 'status'))}`;

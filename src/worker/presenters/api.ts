@@ -40,7 +40,7 @@ export const API_PRESENTERS = {
     foreground: followsForegroundRequest,
     story: responseFindings,
     response: true,
-    // A 404 for a GET is an answer, not a refusal.
+    // A 404 for a GET is a normal result, so it does not count as a rejection.
     refused: ({ code }, entry, kernel) =>
       code === 404 ? findCausingRequest(kernel, entry, 'api-request')?.body.verb !== 'get' : code === 0 || code >= 400,
     caption: responseCaption,

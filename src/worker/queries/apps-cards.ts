@@ -43,7 +43,7 @@ export function roleOfKind(kind: string): AppRole {
 
 export function roleOf({ apiVersion, kind }: ApiObject): AppRole {
   if (apiVersion.startsWith('gateway.networking.k8s.io/')) return kind === 'Gateway' || kind.endsWith('Route') ? 'entry' : 'other';
-  // Any custom resource may own other objects.
+  // Treat every custom resource as an owner, because it may own other objects.
   return byKind(apiVersion, kind) ? roleOfKind(kind) : 'owner';
 }
 
@@ -122,7 +122,7 @@ function formatRule({ verbs, resources, nonResourceURLs }: Api.PolicyRule): stri
   return `${(resources ?? nonResourceURLs ?? []).join(', ')}: ${verbs.join(', ')}`;
 }
 
-/** Users and groups are not API objects, so the binding names them itself. */
+/** Formats a binding's subject. Users and groups are not API objects, so they are shown as text on the binding. */
 function formatPerson({ kind, name }: { readonly kind: string; readonly name: string }): readonly string[] {
   return kind === 'ServiceAccount' ? [] : [`${kind} ${name}`];
 }

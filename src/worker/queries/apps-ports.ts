@@ -24,7 +24,7 @@ function listeningPorts(running: readonly ContainerRecord[]): readonly number[] 
   return [...new Set(ports)];
 }
 
-/** Describes the first port of a Service that leads nowhere in this pod. */
+/** Describes the first Service port on which this pod does not listen. */
 export function portProblem(cluster: Cluster, servicePorts: readonly ServicePort[], pod: Pod): Phrase | undefined {
   const declared = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])].flatMap(({ ports = [] }) => ports);
   const running = runningContainers(cluster, pod);

@@ -12,7 +12,7 @@ import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './app
 import { linkBudget, linkIngress, linkRoute, linkService } from './apps-traffic.ts';
 import { addVisitors } from './apps-visitors.ts';
 
-/** Machines and bookkeeping, which have no card. */
+/** Infrastructure and bookkeeping kinds, which get no card. */
 const HIDDEN_KINDS = new Set([
   'APIService',
   'CSINode',
@@ -50,7 +50,7 @@ export function appsAnswer(kernel: Kernel, picture: Picture, showSystem: boolean
   const cluster = new Cluster(kernel, picture);
   const graph = new Graph(cluster);
   for (const stored of cluster.all) if (!HIDDEN_KINDS.has(stored.object.kind) && (showSystem || !isSystem(stored))) graph.show(stored);
-  // Bindings come first: one may reveal the default ServiceAccount, which pods then link to.
+  // Link bindings first, because a binding may add the default ServiceAccount, which pods then link to.
   for (const stored of graph.shown) if (roleOf(stored.object) === 'binding') linkBinding(graph, stored);
   for (const stored of graph.shown) linkObject(graph, stored);
   addVisitors(graph);

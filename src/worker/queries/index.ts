@@ -213,7 +213,7 @@ function messagesByRevision(kernel: Kernel, wanted: ReadonlySet<number>): Readon
   return found;
 }
 
-/** Why a message was sent: its sender's explanation, and the causes back to the input. */
+/** Explains why a message was sent, with its sender's explanation and the chain of causes back to the input. */
 function explain(session: Session, messageId: MessageId, detail: boolean): ExplainAnswer {
   const { trace } = session.kernel;
   const entry = trace.get(messageId);

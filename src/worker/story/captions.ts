@@ -13,7 +13,7 @@ const ofType = (members: readonly Milestone[], ...types: readonly MilestoneType[
   members.filter(({ type }) => types.includes(type));
 const countKeys = (members: readonly Milestone[]): number => distinct(members.map(({ key }) => key)).length;
 
-/** The kinds that say most about an application come first. */
+/** Kinds in order of how well they describe an application. */
 const LEADING_KINDS = ['Node', 'Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'ReplicaSet', 'ReplicationController', 'Pod'];
 
 export function leadingObject(members: readonly Milestone[]): Milestone | undefined {
@@ -128,7 +128,7 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
 }
 
 function objectChoice(kind: 'submit' | 'store', members: readonly Milestone[], episode: readonly Milestone[]): Choice {
-  // A request names its resource; the stored object has the kind.
+  // Prefer the stored objects, which have a kind. A request names only its resource.
   const stored = ofType(episode, 'store');
   const objects = stored.length > 0 ? stored : members;
   const params = leadingObject(objects)?.params ?? {};
@@ -191,7 +191,7 @@ function endpointsChoice(members: readonly Milestone[]): Choice {
   return latest.length > 1 ? ['endpointsMany', { count: latest.length }] : ['endpoints', { count: latest[0]?.['ready'] ?? 0 }];
 }
 
-/** Describes an action that stores nothing by its messages. */
+/** Builds a caption from the messages of an action that stores nothing. */
 export function exchangeCaption(messages: readonly TraceEntry[]): Caption {
   const requests = messages.filter(({ body }) => body.type === 'api-request').map(({ body }) => body as ApiRequest);
   const makeCaption = (code: CaptionCode): Caption => ({ code, params: { resource: requests.at(-1)?.resource ?? '' }, workloads: [] });

@@ -57,7 +57,7 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
     // A long wait in the control plane belongs to no stage.
     stages: wait && !stages.includes('run') ? [] : stages,
     failure: failureOf(group),
-    // The request, not its write to etcd, has the API server's stages.
+    // Explain the request instead of its etcd write, because only the request records the API server's stages.
     messageId: (kind === 'store' && members[0] && nearestCause(kernel, members[0].entry, 'api-request')?.id) || (request?.messageId ?? 0),
   };
 }

@@ -61,7 +61,7 @@ export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Fi
     const isBlocked = request.verb === 'create' && request.resource === 'pods' && !request.subresource && (code === 403 || code === 422);
     return isBlocked ? [finding('blocked', '', { message: brief(message?.replace(/^pods "[^"]*" is forbidden: /, '')) })] : NO_FINDINGS;
   }
-  // kubectl looks for an object before it creates it, and retries after a conflict.
+  // Ignore expected errors: kubectl looks up an object before creating it, and retries after a conflict.
   if ((code === 404 && !isWrite(request)) || reason === 'Conflict') return NO_FINDINGS;
   const explanation = asked.explanations.find(({ about }) => about === 'request') as RequestExplanation | undefined;
   const stage = STAGES[explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage ?? ''] ?? 'Store';

@@ -88,7 +88,7 @@ class Scanner {
     if (kernel.actorId(entry.to) === KUBECTL) this.lastKubectlPosition = position;
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
-    // Warning events are background, and the only report of some failures.
+    // Read etcd watch events even in the background, because some failures are reported only by Warning events.
     else if (entry.body.type !== 'etcd-watch-event') return;
     this.add(findingsOf(kernel, entry), entry, position);
   }
@@ -116,7 +116,7 @@ class Scanner {
         sinceUs: previous?.entry.deliverUs ?? this.limits.fromUs,
       };
       this.milestones.push(milestone);
-      // A warning repeats during a wait without ending it.
+      // A warning can repeat during a wait, so it must not end the wait.
       if (key !== '' && type !== 'warning') this.last.set(key, milestone);
       this.expect(milestone);
     }
@@ -142,7 +142,7 @@ function withoutBuiltInWorkloads(milestones: readonly Milestone[]): readonly Mil
   return isSubject ? milestones : milestones.filter((each) => !isBuiltIn(each));
 }
 
-/** Scans one episode. The session must stand at the end of its trace, inside `lookAhead`. */
+/** Scans one episode. Call it inside `lookAhead`, with the session at the end of its trace. */
 export function scan(session: Session, limits: ScanLimits): Scan {
   const { trace } = session.kernel;
   const scanner = new Scanner(session.kernel, limits);

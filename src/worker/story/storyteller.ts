@@ -138,7 +138,7 @@ export class Storyteller {
     return after?.toPosition === position ? { ...place, index: place.index + 1 } : place;
   }
 
-  /** The step that holds the delivery after a position. */
+  /** Returns the step that contains the first delivery after a position. */
   private following(position: number): StepLocation {
     const segment = this.segment(this.source.inputs().findLastIndex((input) => input.position <= position));
     for (let at = 0; ; at++) {
@@ -187,7 +187,7 @@ export class Storyteller {
     const { segment, episode, index } = place;
     const { kernel } = this.source.session;
     const { step, caption, stages, failure, messageId } = plannedAt(place);
-    // The windows of a large rollout are one story.
+    // A large rollout is scanned in several windows, which are shown as one story.
     const at = segment.episodes.indexOf(episode);
     const from = segment.episodes.findLastIndex((each, i) => i < at && each.scan.ending !== 'limit') + 1;
     const earlier = segment.episodes.slice(from, at);
@@ -221,7 +221,7 @@ export class Storyteller {
   }
 }
 
-/** An autoscaler that the input itself creates is not in the picture yet. */
+/** Whether an input mentions an autoscaler. An autoscaler that the input creates is not in the cluster's summaries yet. */
 function mentionsAutoscaler(given: SessionInput | undefined): boolean {
   if (given?.input.type !== 'kubectl') return false;
   const { args, files } = given.input;

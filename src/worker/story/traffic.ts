@@ -1,4 +1,4 @@
-// The part of visitors in a story: the step at which their rate changes, and what an outcome says about their requests.
+// Visitors in the story: the step at which their rate changes, and the summary of their requests in the outcome.
 import type { Caption } from '../../protocol/index.ts';
 import { type VisitorsChanged, targetKey } from '../../sim/addons/visitors/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
@@ -17,10 +17,10 @@ export function visitorsFindings({ body }: TraceEntry): readonly Finding[] {
   return [finding('fault', targetKey(body as VisitorsChanged), { type, kind, name, rate: rate.toLocaleString('en') })];
 }
 
-/** Outcomes that say less than the state of the traffic does. */
+/** Generic outcomes, which a summary of the traffic may replace. */
 const PLAIN_OUTCOMES: ReadonlySet<Caption['code']> = new Set(['unchanged', 'settled']);
 
-/** Restates an outcome in terms of the visitors' requests, if they are what the story was about or if an update ran under them. */
+/** Restates an outcome in terms of visitors' requests, if the story was about the visitors or an update ran while they were active. */
 export function withTraffic(outcome: Outcome, kernel: Kernel, milestones: readonly Milestone[]): Outcome {
   const [first] = milestones;
   const all = [...visitorGroups(kernel)].map(([target, group]) => visitorsTraffic(target, group, kernel.nowUs));

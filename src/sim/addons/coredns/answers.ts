@@ -21,7 +21,7 @@ const HOSTS_PROPERTIES = new Set(['fallthrough', 'no_reverse', 'reload', 'ttl'])
 const isInZone = (name: string, zone: string): boolean => zone === '.' || name === zone || name.endsWith(`.${zone}`);
 const errorAnswer = (rcode: NameAnswer['rcode'], name: string, missing = ''): NameAnswer => ({ rcode, name, addresses: [], missing });
 
-/** The longest of the zones that a name is in. */
+/** Returns the longest zone that contains the name. */
 function zoneOf(name: string, zones: readonly string[]): string | undefined {
   return zones
     .filter((zone) => isInZone(name, zone))

@@ -73,7 +73,7 @@ function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): 
   return { asked: passed, addresses, upstream, rule, answerHeaders: { remove: ['Server'] } };
 }
 
-/** A line of the log, in the controller's format `upstreaminfo`. */
+/** Formats an access log line in the controller's `upstreaminfo` format. */
 function logLine(
   unixUs: number,
   client: string,

@@ -123,7 +123,7 @@ function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyReque
   return withRequestHeaders(withRequestHeaders({ ...asked, path }, { set: known }), rule.requestHeaders ?? {});
 }
 
-/** A line of the log, in nginx's format `combined`. */
+/** Formats an access log line in nginx's `combined` format. */
 function logLine(unixUs: number, client: string, asked: RawHttpRequest, text: string): string {
   const [, status = '0'] = capturesOf(String.raw`^HTTP/\S+ (\d+)`, text) ?? [];
   const access = { unixUs, client, request: `${asked.method} ${asked.path} ${asked.version}`, status: Number(status), agent: '' };

@@ -1,7 +1,7 @@
 // Works out where visitors connect to reach a Service or an Ingress.
 import type { Ingress, Node, Service } from '../../api/generated/types.ts';
 
-/** One way in. */
+/** An address and port through which visitors reach their target. */
 export interface Entrance {
   /** The name or address to dial. Undefined while there is none. */
   readonly address: string | undefined;
@@ -20,7 +20,7 @@ export interface Entrance {
 const HTTP = 80;
 const HTTPS = 443;
 
-/** Visitors use a load balancer or a node port if the Service has one. Otherwise they stand for clients inside the cluster, on `node`. */
+/** Returns a Service's load balancer or node port. If it has neither, visitors act as in-cluster clients on `node`. */
 export function serviceEntrance({ metadata: { name = '', namespace }, spec, status }: Service, node: Node | undefined): Entrance {
   const { port = HTTP, nodePort } = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP') ?? {};
   const common = { host: name, path: '/', isSecure: false, service: name, isNodeLocal: spec?.externalTrafficPolicy === 'Local' };
@@ -48,7 +48,7 @@ export function ingressEntrances({ spec, status }: Ingress): readonly Entrance[]
       port: isSecure ? HTTPS : HTTP,
       node: undefined,
       host: host?.replace('*', 'www') ?? address ?? '',
-      // Of a regular expression, only the literal start is requested.
+      // If the path is a regular expression, request only its literal prefix.
       path: /^[^(*?[$]*/.exec(path)?.[0] || '/',
       isSecure,
       service,

@@ -1,11 +1,11 @@
 // What happened to the requests of one group of visitors, second by second.
 
-/** The requests that ended in one virtual second. Counts include the requests that the samples stand for. */
+/** The requests that ended in one virtual second. Each sample counts as the number of requests that it represents. */
 export interface TrafficSecond {
   readonly second: number;
   readonly answered: number;
   readonly failed: number;
-  /** The sum over the answered requests. */
+  /** The total latency of the successful requests. */
   readonly latencyUs: number;
 }
 
@@ -13,7 +13,7 @@ export interface TrafficSecond {
 export interface TrafficHistory {
   /** Oldest first. A second without requests has no entry. */
   readonly seconds: readonly TrafficSecond[];
-  /** The second that is being counted. It is apart, so that a request does not copy the list. */
+  /** The second being counted. It is stored separately so that each request does not have to copy the list. */
   readonly current: TrafficSecond | undefined;
   readonly answered: number;
   readonly failed: number;

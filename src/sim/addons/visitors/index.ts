@@ -1,5 +1,6 @@
-// Visitors: steady flows of HTTP requests to Services and Ingresses. At most ten requests a second of each flow are simulated. They are
-// real connections through the nodes' rules, and each stands for its share of the flow. The actor exists only once a user has asked for it.
+// Visitors are steady flows of HTTP requests to Services and Ingresses. Each flow simulates at most ten requests per second, as real
+// connections through the nodes' rules, and each of these represents a share of the flow. The actor is created when a user first adds
+// visitors.
 import type { Ingress, Node, Service } from '../../api/generated/types.ts';
 import { NODES, SERVICES } from '../../api/resources.ts';
 import { ApiClient } from '../../client/client.ts';
@@ -104,7 +105,7 @@ function setRate(state: VisitorsState, input: SetVisitors, ctx: Context): void {
   ctx.after(CHANGED_US, changed);
 }
 
-/** Returns the ways in for the next request, or undefined if the target does not exist. Nodes that are on take turns. */
+/** Returns the entrances for the next request, or undefined if the target does not exist. Rotates among the running nodes. */
 function entrancesOf({ client }: VisitorsState, group: VisitorGroup, ctx: Context): readonly Entrance[] | undefined {
   const object = client.informer(group.kind === 'Service' ? 'services' : 'ingresses').get(`${group.namespace}/${group.name}`);
   if (!object) return undefined;

@@ -17,7 +17,7 @@ export interface ScaleHistory {
   readonly recommendations: readonly Recommendation[];
   readonly ups: readonly ScaleEvent[];
   readonly downs: readonly ScaleEvent[];
-  /** The latest decision, kept only to explain it. */
+  /** The latest decision, stored only so that the UI can explain it. */
   readonly decision?: { readonly calculation: Calculation; readonly downWindowUs: number } | undefined;
 }
 
@@ -75,8 +75,8 @@ export function seedHistory(memory: ScaleHistory, replicas: number, nowUs: numbe
 }
 
 /**
- * Passes the desired replica count through two ranges: the one that recent recommendations span, then the one that the limits allow.
- * Without `behavior`, only scaling down is stabilized, and a step may double the size (or reach 4).
+ * Clamps the desired replica count to the range of recent recommendations, then to the scaling limits. Without `behavior`, only scaling
+ * down is stabilized, and one step may double the replica count (or raise it to 4).
  */
 export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request: ScaleRequest, memory: ScaleHistory): NormalizedReplicas {
   const { current, desired, min, max, nowUs, windowUs } = request;
@@ -102,7 +102,7 @@ export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request
     { type: 'AbleToScale', status: 'True', ...stabilization },
     { type: 'ScalingLimited', status: replicas === stable ? 'False' : 'True', ...limit },
   ];
-  // The new recommendation takes the place of an expired one, so that the history stays as long as the window.
+  // Replace an expired recommendation instead of appending, so that the history does not outgrow the window.
   const expired = memory.recommendations.findLastIndex(({ atUs }) => atUs < nowUs - Math.max(up.windowUs, down.windowUs));
   const recommendations = memory.recommendations.toSpliced(expired < 0 ? Infinity : expired, 1, { replicas: desired, atUs: nowUs });
   const decision = request.calculation && { calculation: request.calculation, downWindowUs: down.windowUs };

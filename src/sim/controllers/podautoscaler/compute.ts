@@ -29,7 +29,7 @@ export interface ComputedReplicas {
   /** Undefined if no metric is usable, or if some failed and the rest would scale down. */
   readonly replicas: number | undefined;
   readonly metric: string;
-  /** Of the metric that asks for the most replicas. */
+  /** The calculation for the metric that proposes the most replicas. */
   readonly calculation?: Calculation | undefined;
   readonly statuses: readonly MetricStatus[];
   readonly condition: Condition;
@@ -145,7 +145,7 @@ function sourceOf(target: Target, spec: MetricSpec): Source {
   return { reason: 'InvalidMetricSourceType', failed: '', evaluate: failWith(`unknown metric source type "${type}"`) };
 }
 
-/** A LabelSelector as its Go type prints itself. */
+/** Formats a LabelSelector as its Go String method does. */
 function selectorText(selector: { readonly matchLabels?: Readonly<Record<string, string>> } | undefined): string {
   if (!selector) return 'nil';
   const labels = Object.entries(selector.matchLabels ?? {})

@@ -15,17 +15,17 @@ export interface Tolerances {
 export interface Settings {
   readonly tolerances: Tolerances;
   readonly unixUs: number;
-  /** A starting pod's CPU usage is ignored: during this period, or for as long as it has never been ready. */
+  /** A starting pod's CPU usage is ignored during this period, and for as long as the pod has never been ready. */
   readonly cpuInitializationUs: number;
   readonly initialReadinessUs: number;
 }
 
-/** How a replica count came about: `ratio` times `pods`, unless a rule says otherwise. */
+/** How a replica count was computed: `ratio` times `pods`, unless `rule` overrides that. */
 export interface Arithmetic {
   readonly pods: number;
   /** Usage divided by the target. */
   readonly ratio: number;
-  /** `tolerance`: the ratio is close enough to 1. `cautious`: pods without metrics were counted against the change. */
+  /** `tolerance`: the ratio is close enough to 1. `cautious`: pods without metrics were assumed to dampen the change. */
   readonly rule: 'ratio' | 'tolerance' | 'cautious';
 }
 
@@ -58,7 +58,7 @@ interface UsageRatio {
   readonly utilization: number | undefined;
 }
 
-/** For a target in percent of the requests. Throws SyncError. */
+/** Computes the replica count for a utilization target, given as a percentage of requests. Throws SyncError. */
 export function replicasForUtilization(question: CalculatorInput, target: number, container: string): Proposal {
   const requests = new Map<string, number>();
   const usageOf = (metrics: PodMetrics): UsageRatio => {
@@ -82,7 +82,7 @@ export function replicasForUtilization(question: CalculatorInput, target: number
   return propose(question, usageOf, (name) => Math.trunc(((requests.get(name) ?? 0) * Math.max(100, target)) / 100), learnRequests);
 }
 
-/** For an average value target per pod, in milli-units. Throws SyncError. */
+/** Computes the replica count for a per-pod average value target, in milli-units. Throws SyncError. */
 export function replicasForAverage(question: CalculatorInput, targetMilli: number): Proposal {
   const usageOf = (metrics: PodMetrics): UsageRatio => {
     const averageMilli = Math.trunc([...metrics.values()].reduce((sum, { milli }) => sum + milli, 0) / metrics.size);

@@ -36,7 +36,7 @@ export interface SyncInput {
 export interface SyncHost {
   unixUs(): number;
   nowUs(): number;
-  /** The custom resource of a kind. */
+  /** Returns the custom resource that has this group and kind. */
   customResource(group: string, kind: string): Resource | undefined;
   pods(selector: Selector): readonly Pod[];
   /** Returns the keys of all autoscalers whose targets select any of these pods. */

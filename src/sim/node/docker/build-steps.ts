@@ -23,7 +23,7 @@ export interface StepResult {
 
 const COPY_US = 50_000;
 const RUN_US = 200_000;
-/** Compilers, package managers and downloads, which leave files that the simulator cannot know. */
+/** Compilers, package managers and download tools. The simulator cannot know which files they create. */
 const BUILD_TOOLS =
   /\b(?:go|gcc|g\+\+|make|cargo|mvnw?|gradlew?|javac|dotnet|npm|npx|yarn|pnpm|pip3?|gem|bundle|git|curl|wget|tar|unzip)\b/;
 const COMPILER_OUTPUT = /\b(?:go build|gcc|g\+\+|cc|rustc)\s(?:[^;&|]*\s)?-o[\s=]+([\w./-]+)/g;
@@ -36,7 +36,7 @@ export function makeWorkingDir(image: BuiltImage, path: string): StepResult {
   return { files: filesOfImage(image).isFolder(path, 0) ? [] : [folderAt(path, '')], durationUs: 0 };
 }
 
-/** Returns what a source of COPY names, each file by its path below the destination. A single file also has the flag `isFile`. */
+/** Returns the files that a COPY source matches, with paths relative to the destination. `isFile` is set if the source is a single file. */
 function matchSource(source: string, from: readonly PackedFile[] | BuiltImage): readonly (PackedFile & { readonly isFile: boolean })[] {
   const all = 'layers' in from ? (packFiles(filesOfImage(from), '/', 0) ?? []) : from;
   const pattern = pathPattern(source);

@@ -24,7 +24,7 @@ const EXPORT_US = 100_000;
 /** The size assumed for a binary or an installed program. */
 const UNKNOWN_FILE_BYTES = 2_000_000;
 const FILE_KEYWORDS = new Set(['FROM', 'RUN', 'COPY', 'ADD', 'WORKDIR']);
-/** These are kept in the image's history, and have no effect. */
+/** These instructions are recorded in the image's history but have no effect. */
 const IGNORED_KEYWORDS = new Set(['VOLUME', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL', 'ONBUILD']);
 
 const bytesOf = (event: FileEvent): number =>
@@ -34,7 +34,7 @@ interface Stage {
   readonly name: string;
   image: BuiltImage;
   args: readonly Variable[];
-  /** Whether this stage has a CMD. An inherited one is dropped by ENTRYPOINT. */
+  /** Whether this stage has its own CMD. ENTRYPOINT drops an inherited CMD. */
   hasCmd: boolean;
 }
 

@@ -1,4 +1,4 @@
-// What the daemon's handlers work on.
+// The context passed to the Docker daemon's handlers.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
 import type { DockerContainer } from './state.ts';

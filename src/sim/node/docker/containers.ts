@@ -88,7 +88,7 @@ export function createContainer({ state, ctx }: DockerCall, given: ContainerSpec
   const image = findImage(state, given.image);
   const id = newId(`docker/${state.nodeName}`, ctx);
   const spec: ContainerSpec = { ...given, name: nameFor(state, given.name, id), ports: assignPorts(state, given.ports) };
-  // An image that is named by its id still behaves as what it is.
+  // If a public image was given by id, use its name, which determines its simulated behaviour.
   const plain = configOf(state, id, image.built ? spec : { ...spec, image: image.names.at(-1) ?? spec.image });
   const applied = image.built ? applyImage(plain, image.built) : plain;
   const config: ContainerConfig = {

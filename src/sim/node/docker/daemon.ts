@@ -24,7 +24,7 @@ const DONE: DockerResult = { text: '' };
 
 const json = (value: unknown): DockerResult => ({ text: JSON.stringify(value) });
 
-/** Returns undefined if the response is sent later by something else. */
+/** Handles a CLI call. Returns undefined if the response will be sent later. */
 function handle(call: DockerCall, request: DockerRequest): DockerResult | undefined {
   const { state, ctx, requestId } = call;
   switch (request.call) {
@@ -98,7 +98,7 @@ export function onDockerCalled(state: RuntimeState, { requestId, request }: Dock
 
 export function onDockerDone(state: RuntimeState, { requestId, result }: DockerDone, ctx: Context): void {
   const { text, isError, stored = [], registered = [] } = result;
-  // The node has restarted meanwhile.
+  // Skip the result if the node restarted during the call.
   if (!state.dials.has(requestId)) return;
   for (const image of stored) state.images.set(storeKeyOf(image), image);
   if (stored.length > 0) watchDisk(state, ctx);

@@ -32,7 +32,7 @@ function portMap(exposedPorts: readonly number[], bindings: readonly PortBinding
   );
 }
 
-/** The default program of a public image is shown by its name. */
+/** Returns a container's command line. For a public image's default program, returns only the program's name. */
 function argvOf({ command, args, image }: ContainerConfig): readonly string[] {
   const { kind, repository, entrypoint } = pulledImage(image);
   if (command.length > 0 || (args.length > 0 && !entrypoint)) return [...command, ...args];
@@ -103,7 +103,7 @@ function containerDetails(state: RuntimeState, found: FoundContainer): Container
   return { name: spec.name, image: spec.image, command: argv.join(' '), status, exitCode, createdUnixUs, changedUnixUs, ports, inspect };
 }
 
-/** The newest first. */
+/** Lists containers, newest first. */
 export const listContainers = (state: RuntimeState): readonly ContainerDetails[] =>
   dockerContainers(state)
     .map((found) => containerDetails(state, found))
@@ -135,7 +135,7 @@ function imageDetails(image: BuiltImage, names: readonly string[]): ImageDetails
   return { names, sizeBytes, createdUnixUs, history, inspect };
 }
 
-/** The newest first. */
+/** Lists images, newest first. */
 export function listImages({ images }: RuntimeState): readonly ImageDetails[] {
   const byId = new Map<string, ImageDetails>();
   for (const [name, stored] of images) {

@@ -26,7 +26,7 @@ export interface Instruction {
   readonly keyword: (typeof KEYWORDS)[number];
   /** Leading flags, such as `--from=builder`. */
   readonly flags: ReadonlyMap<string, string>;
-  /** What follows the flags. */
+  /** The text after the flags. */
   readonly text: string;
   /** The whole instruction on one line, and the number of the line on which it begins. */
   readonly source: string;

@@ -25,7 +25,7 @@ export function unpackFiles(files: Files, path: string, packed: readonly PackedF
   }
 }
 
-/** Copies as `cp -r` does: into the destination if it is a directory, else under its name. Returns an error message if that fails. */
+/** Copies as `cp -r` does: into the destination if it is a directory, otherwise to that name. Returns an error message on failure. */
 export function copyTo(files: Files, destination: string, folder: string, source: CopySource, atUs: number): string | undefined {
   const path = absolute(destination, folder);
   const isFolder = files.isFolder(path, atUs);

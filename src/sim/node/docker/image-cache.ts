@@ -32,7 +32,7 @@ function publicLayers(name: string): readonly ImageLayer[] {
   return [layer(system.name, system.sizeBytes), ...(rest > 0 ? [layer(own, rest)] : [])];
 }
 
-/** Describes a public image, or `scratch`, as one without layers of its own. */
+/** Wraps a public image, or `scratch`, as a BuiltImage with no added layers. */
 export function publicImage(name: string, id = digestOf(name)): BuiltImage {
   return { id, base: name, layers: [], config: NO_CONFIG, isStandIn: name !== SCRATCH && pulledImage(name).isStandIn === true };
 }

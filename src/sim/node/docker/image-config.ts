@@ -48,7 +48,7 @@ export const plainConfig = (image: string): ContainerConfig => ({
   cpuLimitMilli: 0,
 });
 
-/** Reads `USER[:GROUP]`. User databases are not simulated, so other names than root and nobody are the first ordinary user. */
+/** Parses `USER[:GROUP]`. /etc/passwd is not simulated, so any name other than root or nobody maps to the first ordinary user. */
 export function parseUser(text: string): ProcessUser {
   const idOf = (name: string): number =>
     /^\d+$/.test(name) ? Number(name) : name === '' || name === 'root' ? 0 : name === 'nobody' ? NOBODY : FIRST_USER;
@@ -83,13 +83,13 @@ export function mergeImage(config: ContainerConfig, { base, layers, config: imag
   };
 }
 
-/** The environment of a command that runs in a new container, with nothing else around it. */
+/** Builds the shell environment for running a command in a new, isolated container. */
 export function isolatedHost(config: ContainerConfig, startedUnixUs = 0): ShellHost & { readonly userland: Userland } {
   const userland = { image: pulledImage(config.image), name: config.image };
   return { startUs: 0, startedUnixUs, by: 'build', listening: () => false, ...containerEnvironment(config, ''), userland };
 }
 
-/** Finds the file of the image that a command word names, directly or through PATH. */
+/** Finds the image file that a command name refers to, either directly or through PATH. */
 function findProgram({ imageFiles = [], env, workingDir }: ContainerConfig, word: string): FileEvent | undefined {
   const folders = word.includes('/') ? [workingDir] : (env.find(({ name }) => name === 'PATH')?.value ?? DEFAULT_PATH).split(':');
   const paths = folders.map((folder) => absolute(word, folder).slice(1));
@@ -98,8 +98,8 @@ function findProgram({ imageFiles = [], env, workingDir }: ContainerConfig, word
 }
 
 /**
- * Prepares the image's own program for the simulated shell. A shell script is run by its path. Any other file without a shebang stands for
- * a compiled binary, because the editor holds only text.
+ * Prepares the image's program for the simulated shell. A shell script is run by its path. Any other file without a shebang is treated as a
+ * compiled binary, because the editor holds only text.
  */
 function resolveProgram(config: ContainerConfig): ContainerConfig {
   const [first = '', ...rest] = [...config.command, ...config.args];
@@ -122,7 +122,7 @@ function resolveProgram(config: ContainerConfig): ContainerConfig {
   return { ...config, imageFiles: [...(config.imageFiles ?? []), { ...file, content: undefined, access: ROOT_PROGRAM }] };
 }
 
-/** Tries the command, to see whether it ends up in a program that the simulator does not know. */
+/** Runs the command to check whether it reaches a program that is not simulated. */
 function needsStandIn(config: ContainerConfig, built: BuiltImage): boolean {
   const host = isolatedHost(config);
   const { image } = host.userland;

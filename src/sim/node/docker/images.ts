@@ -19,7 +19,7 @@ export function findImage({ images }: RuntimeState, name: string): RuntimeImage 
   return found;
 }
 
-/** Returns the full form of a name that is to be given to an image. */
+/** Validates a new image tag and returns its full name. */
 export function checkedTag(name: string): string {
   const reference = parseImage(name);
   if (typeof reference === 'string') throw new DockerError(`ERROR: invalid tag "${name}": ${reference}`);

@@ -33,7 +33,7 @@ export function freeAddress(state: RuntimeState): string {
   }
 }
 
-/** Chooses the host ports that the user left open. */
+/** Assigns the host ports that the user did not specify. */
 export function assignPorts({ docker }: RuntimeState, ports: readonly PortBinding[]): readonly PortBinding[] {
   const used = docker.containers.flatMap(({ spec }) => spec.ports.map(({ hostPort }) => hostPort));
   let next = FIRST_EPHEMERAL_PORT;

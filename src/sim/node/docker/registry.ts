@@ -4,7 +4,7 @@ import { parseImage } from '../../../catalog/images/reference.ts';
 import type { UserImage } from '../../wire/docker.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 
-/** Adds or updates a name. Building it again does not change what the registry serves. */
+/** Adds or updates a user image. Rebuilding an image does not change the version that was pushed. */
 export function withUserImage(images: readonly UserImage[], image: UserImage): readonly UserImage[] {
   const before = images.find(({ name }) => name === image.name);
   return [...images.filter((each) => each !== before), { ...before, ...image }];

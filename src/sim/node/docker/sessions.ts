@@ -1,5 +1,5 @@
-// Connects docker commands to processes in containers. The daemon opens one of the runtime's own streams with itself as the client. It
-// buffers the output for the CLI, and passes on what is typed into the login in which the CLI runs.
+// Connects docker commands to processes in containers. The daemon opens a runtime stream with itself as the client, buffers the output for
+// the CLI, and forwards input from the login session in which the CLI runs.
 import type { Context } from '../../kernel/actor.ts';
 import type { AttachOptions, DockerRequest, SessionOutput } from '../../wire/docker.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
@@ -17,7 +17,7 @@ import { DockerError, updateDocker } from './state.ts';
 import type { DockerSession } from './state.ts';
 import type { DockerCall, FoundContainer } from './call.ts';
 
-/** Keeps the daemon's stream ids apart from those of the API server. */
+/** The daemon's stream ids start here, so that they cannot collide with the API server's. */
 const FIRST_STREAM = 1_000_000_000;
 const EXEC_US = 25_000;
 const INTERRUPT = '\u0003';
@@ -54,7 +54,7 @@ function sendInput(state: RuntimeState, requestId: number, text: string, end: bo
   onInput(state, { type: 'stream-input', requestId, connection: 0, port: 0, text, end }, ctx);
 }
 
-/** A server reads no input, and its output is in its log. */
+/** Whether the container runs a server, which reads no input and writes its output to the log. */
 const isServer = (state: RuntimeState, containerId: string): boolean => {
   const plan = state.containers.get(containerId)?.plan;
   return plan !== undefined && plan.listensFromUs < Infinity && plan.root === undefined;
@@ -112,7 +112,7 @@ export function onSessionOutput(state: RuntimeState, { requestId, text, to, done
   flush(state, { ...session, parts, isDone: done, ...(session.kind === 'exec' && { exitCode }) }, ctx);
 }
 
-/** Records the exit code with which the commands that are attached to a container will end. */
+/** Records the exit code that the commands attached to a container will return. */
 export function noteExit(state: RuntimeState, containerId: string, exitCode: number): void {
   for (const session of state.docker.sessions)
     if (session.kind === 'main' && session.containerId === containerId) store(state, { ...session, exitCode });

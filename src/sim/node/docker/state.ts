@@ -3,10 +3,10 @@ import type { RuntimeImage } from '../../wire/cri.ts';
 import type { ContainerSpec, DockerRequest, SessionOutput, UserImage } from '../../wire/docker.ts';
 import type { ImageLayer } from '../../wire/built-image.ts';
 
-/** What Docker knows about a container beyond the runtime's record, which has the same id. */
+/** Docker's additional data about a container. The runtime's record has the same id. */
 export interface DockerContainer {
   readonly id: string;
-  /** With the name, and the host ports that the daemon chose. */
+  /** The spec, including the name and host ports that the daemon assigned. */
   readonly spec: ContainerSpec;
   /** The output of its earlier runs. */
   readonly earlierLog: string;
@@ -37,7 +37,7 @@ export interface DockerState {
   readonly sessions: readonly DockerSession[];
   /** The build cache, by layer id. */
   readonly layers: ReadonlyMap<string, ImageLayer>;
-  /** This node's copy of the cluster's list. */
+  /** This node's copy of the cluster-wide list of user images. */
   readonly userImages: readonly UserImage[];
   /** The editor's files that were last copied to this node. */
   readonly workspace: readonly string[];
@@ -49,7 +49,7 @@ export function updateDocker(state: { docker: DockerState }, change: Partial<Doc
   state.docker = { ...state.docker, ...change };
 }
 
-/** Whether a container or sandbox belongs to a pod. Those of Docker do not, and the kubelet and crictl never see them. */
+/** Whether a container or sandbox belongs to a pod. Docker's containers do not, so the kubelet and crictl never see them. */
 export const isInPod = ({ podUid }: { readonly podUid: string }): boolean => podUid !== '';
 
 /** A call's result. It takes effect when the call ends, after `afterUs`. */

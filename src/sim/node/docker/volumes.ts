@@ -15,7 +15,7 @@ import { baseName, copyTo, packFiles, unpackFiles } from './files.ts';
 import { isolatedHost } from './image-config.ts';
 import { daemonError, updateDocker } from './state.ts';
 
-/** Where a docker command from the terminal runs, with the editor's files. */
+/** The directory that holds the editor's files, in which the terminal's docker commands run. */
 export const WORKSPACE = '/root/workspace';
 const DAEMON = 'dockerd';
 
@@ -32,7 +32,7 @@ export function mountsOf({ args }: RuntimeState, volumes: readonly VolumeBinding
   }));
 }
 
-/** Gives access to the present files of a container or of the node, and keeps the changes. */
+/** Calls `act` with the current files of a container or of the node, and stores its changes. */
 function withFiles<T>(state: RuntimeState, record: ContainerRecord, ctx: Context, act: (files: Files) => T): T {
   const { mounts = [] } = environmentAt(state, record, false);
   const files = new Files({ mounts, volumes: state.volumes, by: DAEMON, startedUnixUs: ctx.unixUs, sinceUs: 0, nowUs: 0 });

@@ -58,7 +58,7 @@ export function isStockNginxFile(text: string | undefined): boolean {
   return [...NGINX, ...UNPRIVILEGED_NGINX].some(({ content }) => content === text);
 }
 
-/** Whether a container runs the nginx image as it is, in which case nothing but a port can keep it from starting. */
+/** Whether a container runs the unmodified nginx image, in which case only a failure to bind its port can stop it from starting. */
 export function hasStockNginxSetup(config: ContainerConfig): boolean {
   const { image, imageFiles, command, args, mounts, user, readOnlyRoot, capabilities } = config;
   const isUnrestricted = user.uid === 0 && !readOnlyRoot && capabilities === undefined;
@@ -66,7 +66,7 @@ export function hasStockNginxSetup(config: ContainerConfig): boolean {
   return isUnrestricted && hasNoVolumes && !imageFiles && command.length + args.length === 0 && filesOfImage(image) === NGINX;
 }
 
-/** Returns the files that are in a container from its start. They include the PID file of a stock nginx, which need not write it. */
+/** Returns a container's initial files. For a stock nginx they include the PID file, so that startup can skip writing it. */
 export function filesOfContainer(config: ContainerConfig): readonly FileEvent[] {
   return hasStockNginxSetup(config) ? [...NGINX, ...NGINX_PID_FILES] : filesOfImage(config.image);
 }

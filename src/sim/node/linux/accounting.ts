@@ -1,4 +1,4 @@
-// CPU accounting. Between two accountings each task runs at a constant rate, and each container gets a constant fraction of its plan.
+// CPU accounting. Between two updates, each task runs at a constant rate and each container gets a constant fraction of its planned CPU.
 import { staticCommands } from '../runtime/process-list.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { buildSnapshot, isTask } from './build-snapshot.ts';
@@ -8,7 +8,7 @@ import { plannedMilli, withheldCpuNs } from './process-table.ts';
 import { readMeter, taskCpuNs } from './state.ts';
 import type { CgroupAccount, LinuxState } from './state.ts';
 
-/** Whether containers may get less than their plans say, or tasks are using the CPU. */
+/** Whether any container may get less CPU than planned, or any task is using CPU. */
 export function needsAccounting(state: RuntimeState, unixUs: number): boolean {
   const { shares, tasks, cgroups } = state.linux;
   if (shares.size > 0 || cgroups.size > 0 || tasks.some(({ plan }) => plan.busy.length > 0)) return true;
@@ -31,7 +31,7 @@ function sharesOf({ processes }: LinuxSnapshot): LinuxState['shares'] {
   return new Map(waiting.map(({ containerId, cpuMilli, wantedMilli }) => [containerId, cpuMilli / wantedMilli]));
 }
 
-/** Books the CPU time used since the last accounting, and divides the CPU anew. */
+/** Records the CPU time used since the last update, and redistributes the CPU. */
 export function accountCpu(state: RuntimeState, unixUs: number): void {
   const { linux } = state;
   const snapshot = buildSnapshot(state, unixUs, staticCommands);

@@ -11,7 +11,7 @@ import { processTable } from './process-table.ts';
 import { socketsOf } from './sockets.ts';
 import { taskCpuNs } from './state.ts';
 
-/** A process that asks for less than this is asleep most of the time. */
+/** A process that demands less CPU than this counts as sleeping. */
 const RUNNING_MILLI = 100;
 const ROUNDING_MILLI = 0.001;
 
@@ -21,7 +21,7 @@ function sumOf(processes: readonly LinuxProcess[], field: 'wantedMilli' | 'cpuMi
   return processes.reduce((sum, process) => sum + process[field], 0);
 }
 
-/** Returns for how long a container's plan has run at its CPU limit. */
+/** Returns how long a container has been at its CPU limit, according to its plan. */
 function plannedThrottleUs({ container, config, plan }: ContainerRecord, unixUs: number): number {
   const sinceUs = unixUs - container.startedUnixUs;
   const lengthOf = (fromUs: number, i: number): number => Math.max(0, Math.min(sinceUs, plan.cpu[i + 1]?.fromUs ?? Infinity) - fromUs);

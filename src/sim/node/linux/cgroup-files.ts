@@ -14,7 +14,7 @@ const PAGE_BYTES = 4096;
 interface CgroupFile {
   /** `pids` are the cgroup's own processes. */
   readonly read: (cgroup: LinuxCgroup, pids: readonly number[]) => string;
-  /** Returns the settings that a written text selects, or undefined if it is invalid. */
+  /** Parses text written to the file into settings. Returns undefined if the text is invalid. */
   readonly parse?: (text: string) => Partial<CgroupSettings> | undefined;
   /** Writing a PID to it moves that process. */
   readonly isMembers?: boolean;
@@ -32,7 +32,7 @@ function setting(name: keyof CgroupSettings, value: number | undefined): Partial
 const parseQuota = (text: string, unlimited: RegExp): number | undefined =>
   unlimited.test(text) ? 0 : integerIn(text, MIN_QUOTA_US, Number.MAX_SAFE_INTEGER);
 
-/** Takes bytes with an optional K, M or G, and rounds down to whole pages. */
+/** Parses a byte count with an optional K, M or G suffix, and rounds it down to whole pages. */
 function parseMemory(text: string, unlimited: string): Partial<CgroupSettings> | undefined {
   if (text === unlimited) return { memoryLimitBytes: 0 };
   const [, digits, unit = ''] = /^(\d{1,15})([kmg]?)$/.exec(text.toLowerCase()) ?? [];
@@ -63,7 +63,7 @@ function periodsOf({ cpuUs, cpuLimitMilli, throttledUs, periodUs }: LinuxCgroup)
   return { nr_periods: cpuLimitMilli > 0 ? Math.max(throttled, Math.ceil(cpuUs / periodUs)) : throttled, nr_throttled: throttled };
 }
 
-/** In a throttled period, the processes wait for the part that the quota does not cover. */
+/** Returns the time that processes spent waiting: the part of each throttled period that the quota does not cover. */
 const waitedUs = ({ throttledUs, cpuLimitMilli, wantedMilli }: LinuxCgroup): number =>
   throttledUs * Math.max(0, 1 - cpuLimitMilli / Math.max(wantedMilli, Math.ceil((cpuLimitMilli + 1) / 1000) * 1000));
 

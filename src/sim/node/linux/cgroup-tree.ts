@@ -19,7 +19,7 @@ const SYSTEM_CGROUPS = [
   '/system.slice/ssh.service',
 ];
 
-/** Converts a CPU request to shares, and for version 2 maps the range of shares linearly onto that of weights. */
+/** Converts a CPU request to cgroup v1 shares. For cgroup v2, maps the shares linearly to a weight. */
 function weightOf({ linux }: RuntimeState, requestMilli: number): number {
   const shares = Math.max(2, Math.floor(requestMilli * 1.024));
   return linux.cgroupVersion === 1 ? shares / SHARES_PER_WEIGHT : 1 + Math.floor(((shares - 2) * 9999) / 262_142);
@@ -28,7 +28,7 @@ function weightOf({ linux }: RuntimeState, requestMilli: number): number {
 const requestOf = (records: readonly ContainerRecord[]): number =>
   records.reduce((sum, { config }) => sum + (config.cpuRequestMilli ?? 0), 0);
 
-/** A pod has a limit only if each of its containers has one. */
+/** Sums the containers' limits. A pod has a limit only if all of its containers do. */
 function totalLimit(records: readonly ContainerRecord[], limit: 'cpuLimitMilli' | 'memoryLimitBytes'): number {
   return records.every(({ config }) => config[limit] > 0) ? records.reduce((sum, { config }) => sum + config[limit], 0) : 0;
 }

@@ -11,7 +11,7 @@ const PROCESS_WEIGHT = 100;
 interface Claim {
   readonly key: number | string;
   readonly weight: number;
-  /** What it would use if nothing else ran. */
+  /** The CPU that it would use without contention, in millicores. */
   readonly milli: number;
   readonly members: readonly Claim[];
 }
@@ -37,7 +37,7 @@ export function divideCpu(
   return granted;
 }
 
-/** Serves the most modest members first, so that what they leave goes to the others. */
+/** Grants CPU to the members with the lowest demand first, so that their unused share goes to the others. */
 function grant({ key, members }: Claim, milli: number, granted: Map<number | string, number>): void {
   granted.set(key, milli);
   let [left, weights] = [milli, members.reduce((sum, { weight }) => sum + weight, 0)];

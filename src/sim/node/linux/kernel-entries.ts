@@ -25,7 +25,7 @@ export function kernelEntry(view: KernelView, path: string): KernelEntry | undef
   return path.startsWith(CGROUP_MOUNT) ? cgroupEntry(view, path.slice(CGROUP_MOUNT.length)) : procEntry(view, path);
 }
 
-/** A container sees its own cgroup as the root. */
+/** Returns the cgroup that a process sees as the root. In a container, this is the container's own cgroup. */
 function cgroupRootOf({ snapshot, self }: KernelView): string {
   return snapshot.cgroups.find(({ kind, ownerId }) => kind === 'container' && ownerId === self.rootId)?.path ?? '/';
 }
@@ -101,7 +101,7 @@ function statusOf({ name, state, innerPid, uid, memoryBytes }: LinuxProcess, pid
   ].join('\n');
 }
 
-/** A node has a directory for each pod, and in it one for each container. The logs themselves are read with crictl. */
+/** Models a node's pod log directories: one per pod, with a subdirectory per container. The logs themselves are read with crictl. */
 export function podLogsEntry(node: ServicesView | undefined, path: string): KernelEntry | undefined {
   if (!node || !`${path}/`.startsWith(`${POD_LOGS}/`)) return undefined;
   const [, pod, container, ...rest] = path.slice(POD_LOGS.length).split('/');

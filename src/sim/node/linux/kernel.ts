@@ -1,5 +1,5 @@
-// The kernel's own activity: it ends the tasks that are due, runs the OOM killer, and accounts for CPU time. It has a timer only while a
-// user's process or cgroup gives it something to wait for.
+// The kernel's periodic work: ending tasks that are due, running the OOM killer and accounting for CPU time. Its timer runs only while a
+// user's process or cgroup has a pending event.
 import type { Context } from '../../kernel/actor.ts';
 import { endProcess } from '../runtime/containers.ts';
 import { watchMemory } from '../runtime/memory.ts';
@@ -27,13 +27,13 @@ export function bootKernel(state: RuntimeState, ctx: Context): void {
   state.linux = bootedLinux(unified === '0' ? 1 : 2);
 }
 
-/** The node's memory is the root cgroup's limit. Pods alone do not reach it, because the kubelet evicts them first. */
+/** Returns a cgroup's memory limit. The root's is the node's memory, which pods alone never reach because the kubelet evicts them first. */
 function memoryLimitOf(state: RuntimeState, { path, memoryLimitBytes }: LinuxCgroup, unixUs: number): number {
   if (path !== '/') return memoryLimitBytes || Infinity;
   return taskMemory(state.linux, unixUs) > 0 ? state.memoryBytes : Infinity;
 }
 
-/** Kills the largest process of a cgroup that is over its limit, and returns whether there was one. A container dies as a whole. */
+/** Kills the largest process of a cgroup that is over its memory limit, and returns whether it did. A container is killed as a whole. */
 function killForMemory(state: RuntimeState, { cgroups, processes, unixUs }: LinuxSnapshot, ctx: Context): boolean {
   const full = cgroups.findLast((cgroup) => cgroup.memoryBytes > memoryLimitOf(state, cgroup, unixUs));
   const [victim] = processes
@@ -75,7 +75,7 @@ function endDueTasks(state: RuntimeState, ctx: Context): void {
   if (due.length === 0) return;
   const { processes } = snapshotOf(state, ctx.unixUs);
   for (const { pid, namespaces } of due) {
-    // A process dies with PID 1 of its namespace.
+    // A process is killed when PID 1 of its namespace exits.
     const hasInit = processes.some((each) => each.namespaces.pid === namespaces.pid && each.innerPid === 1);
     exitTask(state, pid, hasInit ? undefined : SIGNALS.KILL, processes, ctx);
   }

@@ -20,7 +20,7 @@ export interface LinuxProcess {
   /** Running, sleeping, stopped or zombie. */
   readonly state: 'R' | 'S' | 'T' | 'Z';
   readonly startedUnixUs: number;
-  /** The CPU that it asks for and that it gets. 1000 is one CPU, or 100 % in top. */
+  /** The CPU demanded and the CPU granted, in millicores. 1000 is one CPU, or 100% in top. */
   readonly wantedMilli: number;
   readonly cpuMilli: number;
   /** CPU time so far. */
@@ -32,7 +32,7 @@ export interface LinuxProcess {
   /** '' outside a container or pod. */
   readonly containerId: string;
   readonly sandboxId: string;
-  /** Whose root filesystem it sees: a container ID, a sandbox ID for a pause process, or HOST. */
+  /** The owner of the process's root filesystem: a container ID, a sandbox ID for a pause process, or HOST. */
   readonly rootId: string;
   /** The PID namespace that its /proc shows. */
   readonly procNamespace: number;
@@ -65,7 +65,7 @@ export interface LinuxCgroup extends CgroupSettings {
   readonly kind: 'root' | 'system' | 'qos' | 'pod' | 'container' | 'custom';
   /** `namespace/name` for a pod, the container's name, or the directory's name. */
   readonly label: string;
-  /** The sandbox of a pod, or the container. Otherwise ''. */
+  /** The sandbox ID for a pod, the container ID for a container, and otherwise ''. */
   readonly ownerId: string;
   /** In version 1, the hierarchies that have this directory. */
   readonly controllers: readonly Controller[];
@@ -74,7 +74,7 @@ export interface LinuxCgroup extends CgroupSettings {
   readonly cpuMilli: number;
   readonly isThrottled: boolean;
   readonly cpuUs: number;
-  /** For how long its quota has held it back. */
+  /** The total time for which the cgroup has been throttled. */
   readonly throttledUs: number;
   readonly memoryBytes: number;
   readonly oomKills: number;

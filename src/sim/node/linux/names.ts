@@ -4,7 +4,7 @@ import type { CgroupSettings, LinuxProcess, Namespaces } from './model.ts';
 export const HOST_NAMESPACES: Namespaces = { ipc: 4026531839, mnt: 4026531841, net: 4026531840, pid: 4026531836, uts: 4026531838 };
 /** The namespaces that processes create have inode numbers from here on, above those of sandboxes. */
 export const FIRST_PROCESS_NAMESPACE = 4026600000;
-/** The kinds of namespace that are not simulated, so that every process is in the host's. */
+/** These namespace types are not simulated, so every process shares the host's. */
 export const SHARED_NAMESPACES = { cgroup: 4026531835, time: 4026531834, user: 4026531837 };
 
 export const SIGNALS = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15, CONT: 18, STOP: 19 };
@@ -30,7 +30,7 @@ export function programName(command: string): string {
     .slice(0, 15);
 }
 
-/** Whether a command line is a shell that reads commands, and so keeps running beside them. */
+/** Whether a command line starts an interactive shell, which keeps running alongside its commands. */
 export const isInteractiveShell = (command: string): boolean => /^(?:ba|a|da)?sh$/.test(programName(command)) && !/ -\w*c\b/.test(command);
 
 /** Returns a process's PID as a PID namespace sees it, or undefined if it is not visible there. */
@@ -40,8 +40,8 @@ export function pidIn(namespace: number, process: LinuxProcess): number | undefi
 }
 
 /**
- * Lists the processes in a process's /proc, with `pid` and `parent` as they appear there. A session that only runs one command is left
- * out, because that command lists itself.
+ * Lists the processes in a process's /proc, with `pid` and `parent` as they appear there. Omits a session that runs a single command,
+ * because that command adds its own entry.
  */
 export function visibleProcesses(processes: readonly LinuxProcess[], self: LinuxProcess): readonly LinuxProcess[] {
   const isReplaced = self.role === 'session' && !isInteractiveShell(self.command) && !processes.some(({ parent }) => parent === self.pid);

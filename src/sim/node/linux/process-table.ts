@@ -1,5 +1,5 @@
-// Builds a node's process table from its daemons, sandboxes, containers and tasks. Each process has the CPU that it asks for, before the
-// scheduler divides it.
+// Builds a node's process table from its daemons, sandboxes, containers and tasks. CPU values are demands, which the scheduler has not yet
+// divided.
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { SERVICES } from '../machine/services.ts';
 import { memoryAt } from '../process/memory.ts';
@@ -22,11 +22,11 @@ const NGINX_UID = 101;
 export const SSHD_PID = 655;
 /** runc's own threads use the PIDs between 1 and this one. */
 const FIRST_INNER_PID = 7;
-/** The host PIDs of the processes that belong to PID n are n * 100 and up, so that they stay the same without being stored. */
+/** The processes that belong to PID n get host PIDs from n * 100 upwards, so that their PIDs are stable without being stored. */
 const FAMILY_SIZE = 100;
 const WAITING_PROGRAMS = /^(?:sleep|wait|tail|read)$/;
 
-/** Together they use what the runtime reports for the system: 40 millicores and 420 MiB. */
+/** The daemons' usage adds up to the system usage that the runtime reports: 40 millicores and 420 MiB. */
 const DAEMONS = {
   init: { milli: 1, mebibytes: 62 },
   sshd: { milli: 0, mebibytes: 8 },
@@ -81,7 +81,7 @@ export function plannedMilli({ container, plan }: ContainerRecord, unixUs: numbe
   return plan.cpu.findLast(({ fromUs }) => fromUs <= unixUs - container.startedUnixUs)?.milli ?? 0;
 }
 
-/** Returns the planned CPU time that a container has not got since the last accounting, in nanoseconds. */
+/** Returns the planned CPU time that a container was denied since the last accounting, in nanoseconds. */
 export function withheldCpuNs({ linux }: RuntimeState, { container, plan }: ContainerRecord, unixUs: number): number {
   const share = linux.shares.get(container.id);
   if (share === undefined || unixUs <= linux.accountedUnixUs) return 0;
@@ -132,7 +132,7 @@ function taskProcess(state: RuntimeState, task: Task, unixUs: number): LinuxProc
   return newProcess(task, { ...fields, memoryBytes, ...(status === 'stopped' ? { state: 'T' } : { wantedMilli }) });
 }
 
-/** Gives each process that has no PID in its namespace yet the next free one. */
+/** Assigns the next free PID in its namespace to each process that does not have one yet. */
 function withInnerPids(processes: readonly LinuxProcess[]): readonly LinuxProcess[] {
   const taken = new Set(processes.map(({ namespaces, innerPid }) => `${namespaces.pid}/${innerPid}`));
   return processes.map((process) => {

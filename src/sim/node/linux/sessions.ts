@@ -1,5 +1,5 @@
-// Keeps the process table in step with the runtime: sessions begin and end, their tasks' plans change, and containers exit. What
-// follows from a process's end is left to the kernel's timer.
+// Keeps the process table in sync with the runtime as sessions start and end, task plans change and containers exit. The kernel's timer
+// handles the effects of a process's exit.
 import type { Context } from '../../kernel/actor.ts';
 import { memoryUsedBy } from '../runtime/memory.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
@@ -13,7 +13,7 @@ import type { KernelDue, LinuxState, Task, TaskPlan } from './state.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { staticCommands } from '../runtime/process-list.ts';
 
-/** Leaves the lower numbers to the processes of the container's own script. */
+/** Lower PIDs are reserved for the processes of the container's script. */
 const FIRST_INNER_PID = 30;
 const OOM_KILLS_MAX = 50;
 const DUE: KernelDue = { type: 'kernel-due' };
@@ -56,7 +56,7 @@ function inUnixTime({ endsUs, busy, memory }: TaskPlan, startedUnixUs: number): 
   };
 }
 
-/** Takes the plans from the latest evaluation of a session, whose times count from `startedUnixUs`. */
+/** Stores the task plans from a session's latest evaluation. Their times are relative to `startedUnixUs`. */
 export function updatePlans(state: RuntimeState, plans: ReadonlyMap<number, TaskPlan>, startedUnixUs: number, ctx: Context): void {
   const tasks = state.linux.tasks.map((task) => {
     const given = task.status === 'zombie' ? undefined : plans.get(task.pid);

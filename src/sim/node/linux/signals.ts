@@ -26,7 +26,7 @@ function setTasks(state: RuntimeState, change: (task: Task) => Task | readonly T
   state.linux = { ...state.linux, tasks: state.linux.tasks.flatMap(change) };
 }
 
-/** Tells the session that started a task about its death, so that its shell goes on from there. */
+/** Notifies a session that one of its tasks has ended, so that its shell can continue. */
 function notifySession(state: RuntimeState, { pid, role, requestId }: Task, signal: number, ctx: Context): void {
   const stream = state.streams.get(requestId);
   if (stream?.kind !== 'command') return;
@@ -40,7 +40,7 @@ function notifySession(state: RuntimeState, { pid, role, requestId }: Task, sign
   ctx.after(0, due);
 }
 
-/** Ends a task, by itself or by a signal. `processes` is the process table before that. */
+/** Ends a task, normally or by a signal. `processes` is the process table from before the exit. */
 export function exitTask(
   state: RuntimeState,
   pid: number,
@@ -75,7 +75,7 @@ function signalTask(state: RuntimeState, target: LinuxProcess, signal: number, p
   if (!isIgnored) exitTask(state, target.pid, signal, processes, ctx);
 }
 
-/** The pod loses its namespaces, so its containers end and the kubelet makes a new sandbox. */
+/** Kills a pod's sandbox. The pod loses its namespaces, so its containers exit and the kubelet creates a new sandbox. */
 function killSandbox(state: RuntimeState, sandboxId: string, ctx: Context): void {
   const sandbox = state.sandboxes.get(sandboxId);
   if (sandbox) state.sandboxes.set(sandboxId, { ...sandbox, state: 'SANDBOX_NOTREADY' });

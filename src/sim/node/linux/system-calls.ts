@@ -13,7 +13,7 @@ import { deliverSignal } from './signals.ts';
 import { snapshotOf } from './snapshot.ts';
 import type { SystemCallRequest, Task } from './state.ts';
 
-/** The most processes that users can have on one node, whatever pids.max says. */
+/** The maximum number of user processes on one node, regardless of pids.max. */
 const TASKS_MAX = 1024;
 const NO_PROCESS = 'No such process';
 

@@ -6,7 +6,7 @@ import { iptables, iptablesSave, ipvsadm, nft } from './netfilter.ts';
 import { systemctl } from './systemctl.ts';
 import { docker } from '../docker/cli/docker.ts';
 
-/** By name; each returns its exit code. */
+/** Maps each program's name to a function that runs it and returns the exit code. */
 export const MACHINE_PROGRAMS: ReadonlyMap<string, (args: readonly string[], process: ProgramProcess) => number> = new Map([
   ['crictl', crictl],
   ['docker', docker],

@@ -49,7 +49,7 @@ import { pageOf, siteAt } from '../../net/sites.ts';
 import { withEndpointCount } from './flows.ts';
 
 const RESOLVE_US = 300;
-/** How often the userspace proxy tries another endpoint after one refuses. */
+/** How many times the userspace proxy tries another endpoint after a refused connection. */
 const USERSPACE_RETRIES = 3;
 /** Round trip to the internet. */
 const INTERNET_RTT_US = 30_000;
@@ -144,7 +144,7 @@ export class NetworkAgent {
   /** The rules that kube-proxy has written. Undefined in a cluster without kube-proxy. */
   table: ServiceTable | undefined;
   readonly client: ApiClient<number>;
-  /** The last connections, for the page. Nothing in the simulator reads them. */
+  /** The most recent connections, recorded only for the UI. */
   log: readonly LoggedConnection<Route>[] = [];
   private readonly open: LazyMap<number, OpenConnection>;
   /** Pending load balancer health checks, which ask which nodes have endpoints. */

@@ -24,7 +24,7 @@ export interface RouteFacts {
   readonly resolved?: { readonly addresses: readonly string[]; readonly service: Service | undefined };
   /** The destination after translation, and the source address that it sees. `node` is '' outside the cluster. */
   readonly server?: { readonly end: ConnectionEnd; readonly port: number; readonly node: string; readonly source: string };
-  /** Set even if the pod network does not enforce it. */
+  /** Set even if the pod network does not enforce NetworkPolicy. */
   readonly policy?: PolicyVerdict;
 }
 
@@ -47,7 +47,7 @@ export interface LoggedConnection<Route> {
 const TYPED_MAX = 24;
 const BACKGROUND_MAX = 4;
 
-/** Adds or replaces a connection. Those of programs never push out those that a user typed. */
+/** Adds or replaces a log entry. Typed and background connections have separate limits, so neither evicts the other. */
 export function withConnection<Route>(
   log: readonly LoggedConnection<Route>[],
   connection: LoggedConnection<Route>,

@@ -1,4 +1,4 @@
-// Passes the number of endpoints in a node's rules on to the server of a sampled request.
+// Tells the server of a sampled request how many endpoints the node's rules list.
 import { withFlowSharedBy } from '../../net/flow.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { Step } from './routes.ts';

@@ -1,4 +1,4 @@
-// The `ip` command: prints the devices and routes of one network namespace, which it takes as data.
+// The `ip` command. Prints the devices and routes of the network namespace that is passed in.
 import { containsAddress, formatAddress, rangeOf } from '../../net/addresses.ts';
 import { isAddress } from '../../net/names.ts';
 

@@ -1,4 +1,4 @@
-// What each style of pod network creates: pod addresses, and the devices and routes in the namespaces of pods and nodes.
+// The pod addresses, devices and routes that each style of pod network creates in pods and on nodes.
 import type { PodNetwork } from '../../../base/pod-network.ts';
 import { formatAddress, parseAddress, rangeOf } from '../../net/addresses.ts';
 import type { Range } from '../../net/addresses.ts';
@@ -14,9 +14,9 @@ export interface NetworkPeer {
 }
 
 export interface PodNetworkStyle {
-  /** The bridge that joins a node's pods; '' if they are routed one by one. */
+  /** The bridge that connects a node's pods, or '' if each pod has its own route. */
   readonly bridge: string;
-  /** Absent if packets travel between nodes as they are. `port` is the UDP port, or 0 for IP-in-IP. */
+  /** Absent if packets between nodes are not encapsulated. `port` is the UDP port, or 0 for IP-in-IP. */
   readonly tunnel?: { readonly device: string; readonly protocol: 'VXLAN' | 'IP-in-IP'; readonly port: number };
   readonly mtu: number;
   readonly enforcesPolicy: boolean;

@@ -25,7 +25,7 @@ export interface ConnectionTarget {
   readonly protocol: 'TCP' | 'UDP' | 'ICMP';
 }
 
-/** The policies that select one end of a connection, and those of them that allow it. */
+/** The policies that select one end of a connection, and the subset that allows the connection. */
 export interface PolicySide {
   readonly selecting: readonly string[];
   readonly allowing: readonly string[];
@@ -51,7 +51,7 @@ export function evaluatePolicies(
   };
 }
 
-/** A pod that no policy selects is not isolated. One allowing policy is enough. */
+/** Whether policies block this end: at least one selects the pod, and none allows the connection. */
 export const denies = ({ selecting, allowing }: PolicySide): boolean => selecting.length > 0 && allowing.length === 0;
 
 function evaluateSide(

@@ -228,7 +228,7 @@ class RouteFinder {
     return service ? 'lost' : { address, port: 0, node: '' };
   }
 
-  /** Only hostNetwork pods reach this with localhost. */
+  /** Finds the node that has an address. The address can be localhost only for hostNetwork pods. */
   private nodeAt(address: string): Node | undefined {
     return this.source
       .nodes()

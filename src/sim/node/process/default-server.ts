@@ -33,7 +33,7 @@ class DefaultServer extends StreamedProcess {
     const words = [...config.command, ...config.args];
     if (!isOfficialNginx(image)) return startServer(image, words, this);
     if (!hasStockNginxSetup(config)) return startNginx(words, this, config.command[0]?.endsWith('entrypoint.sh') ?? true);
-    // Large clusters are mostly such containers, so they skip reading the configuration.
+    // Skip parsing the stock configuration, because most containers in a large cluster use it.
     const setup = { bound: image.ports };
     const failure = bindPorts(this, 'nginx', setup);
     if (failure === undefined) this.serve(image.ports, undefined, false, setup);

@@ -1,4 +1,4 @@
-// Demo applications whose lesson is a failure: the kubia images of "Kubernetes in Action".
+// Demo applications that fail on purpose: the kubia images of "Kubernetes in Action".
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 

@@ -30,9 +30,9 @@ import type { ServerSetup } from '../../wire/servers.ts';
 import { SETUP_US, startDefaultServer } from './default-server.ts';
 import { isOfficialNginx } from './server-start.ts';
 
-/** Times count from the start of the process; Infinity is never. */
+/** Times are relative to the start of the process. Infinity means never. */
 export interface ProcessPlan extends ServerSetup {
-  /** undefined: runs until it is stopped. */
+  /** Undefined if the process runs until it is stopped. */
   readonly exit: { readonly atUs: number; readonly exitCode: number; readonly reason: string } | undefined;
   readonly listensFromUs: number;
   readonly unhealthyFromUs: number;
@@ -40,17 +40,17 @@ export interface ProcessPlan extends ServerSetup {
   readonly ports: readonly number[];
   /** When it binds its ports, which may be before it is ready. */
   readonly bindsAtUs: number;
-  /** What the image's default server prints while it starts, such as the reason why it cannot. */
+  /** The startup output of the image's default server, such as the reason that it failed to start. */
   readonly startupOutput?: readonly PrintedPart[];
   readonly unsimulated?: readonly Unsimulated[];
-  /** It is a stand-in's server, which also takes the ports that its Services name. */
+  /** True for a stand-in server, which also listens on the ports that its Services target. */
   readonly isStandInServer?: boolean;
-  /** It is a stand-in that completes without doing anything. */
+  /** True for a stand-in that exits successfully without doing anything. */
   readonly isStandInTask?: boolean;
   /** Its document root. */
   readonly root: string | undefined;
   readonly httpPaths: readonly string[] | undefined;
-  /** undefined: ignores the stop signal. */
+  /** Undefined if the process ignores the stop signal. */
   readonly stop: { readonly exitCode: number; readonly afterUs: number } | undefined;
   /** Whether it is a shell with a trap for the stop signal, in which case `stop` is only an estimate. */
   readonly traps: boolean;
@@ -62,7 +62,7 @@ export interface ProcessPlan extends ServerSetup {
   /** It is in a loop that can be resumed at each iteration. */
   readonly hasTurns: boolean;
   readonly memory: readonly MemoryStep[];
-  /** Cores in use: each step lasts until the next one, the last one for ever. */
+  /** CPU usage over time. Each step lasts until the next, and the last one lasts forever. */
   readonly cpu: readonly CpuStep[];
   /** runc's error if it cannot be executed, otherwise ''. */
   readonly startError: string;
@@ -78,7 +78,7 @@ interface CpuStep {
 const MIB = 1024 * 1024;
 /** CPU usage of an idle server: timers and connection polling. */
 const IDLE_SERVER_MILLI = 1;
-/** Loading a program and starting it. */
+/** The CPU time needed to load and start a program. */
 const START_CPU_NS = 20_000_000;
 const NEVER_US = Infinity;
 /** Time until an image's program exits when a required setting is missing. */
@@ -230,7 +230,7 @@ function socketsOf({ atUs, ports, setup }: RunningServer, image: CatalogueImage,
   return { ...setup, bindsAtUs: atUs, ports: ports.length > 0 || setup?.site ? ports : portsOf(image, config) };
 }
 
-/** Mounted content or configuration may serve any path. */
+/** Returns the paths that the server serves, or undefined if mounted content or configuration could add any path. */
 function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
   return config.mounts.some(
     ({ containerPath }) => !containerPath.startsWith('/var/run/secrets/') && /html|htdocs|nginx|apache|httpd|www/.test(containerPath),

@@ -1,4 +1,4 @@
-// The ports that a server listens on. Declaring a containerPort does not open it: the program's flags, variables or files decide.
+// Determines a server's ports from its flags, variables and files. Declaring a containerPort does not open it.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
@@ -14,12 +14,12 @@ const ADDRESS = /^(?:.*:)?(\d+)$/;
 const CONFIGURATION = /^\/etc\/|conf|\/etc\//;
 
 const BIND_FLAG = /^--?(?:b|l|bind(?:[-_](?:ip|address))?|host|listen|address)$/;
-/** Variables that may move a port, other than those that the kubelet sets for Services. */
+/** Variables that may change a port, excluding those that the kubelet sets for Services. */
 const PORT_VARIABLE = /^(?!.*_SERVICE_PORT|.*_PORT_\d+_(?:TCP|UDP)).*(?:PORT|ADDR|LISTEN)/;
 
 export const isConfigurationPath = (path: string): boolean => CONFIGURATION.test(path) && !path.startsWith('/var/run/secrets/');
 
-/** The values of the flags of that name, as `-flag=value` or in the next word. */
+/** Returns the values of matching flags, written as `-flag=value` or `-flag value`. */
 function flagValues(words: readonly string[], name: RegExp): readonly string[] {
   return words.flatMap((word, i) => {
     const [, flag = '', value = words[i + 1] ?? ''] = /^(--?[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
@@ -44,7 +44,7 @@ export function loopbackOf(words: readonly string[]): ServerSetup['loopback'] {
   return addresses.flatMap((text) => (isLoopbackAddress(text.replace(/:\d+$/, '')) ? (portIn(text) ?? []) : []));
 }
 
-/** Returns the port that a server certainly binds, or undefined if its settings may have moved it. */
+/** Returns the ports that a server is known to bind, or undefined if its settings may have changed them. */
 export function boundPorts(image: CatalogueImage, words: readonly string[], process: ServerProcess): readonly number[] | undefined {
   const { ports, isStandIn, actor, bringsPrograms, portVariable, repository } = image;
   if (isStandIn || actor || ports.length === 0 || (bringsPrograms && (words.length > 0 || ports.length > 1))) return undefined;

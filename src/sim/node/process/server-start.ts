@@ -11,7 +11,7 @@ import { bindPorts, hasKnownFiles, writeServerFiles } from './start-errors.ts';
 const PLACEHOLDERS =
   /^(?:caddy|traefik|rabbitmq|wordpress|mongo-express|tomcat|adminer|phpmyadmin|registry|kuard-amd64|node-exporter|fluentd|fluent-bit|prometheus|grafana)$/;
 
-/** Whether the image's nginx reads its configuration. Other images that contain nginx have their own, which is not known. */
+/** Whether this is an official nginx image, whose configuration is simulated. Other nginx-based images have unknown configurations. */
 export function isOfficialNginx({ repository }: CatalogueImage): boolean {
   return repository === 'docker.io/library/nginx' || repository === 'docker.io/nginxinc/nginx-unprivileged';
 }

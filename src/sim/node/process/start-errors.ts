@@ -116,7 +116,7 @@ const nginxError: ServerFile['text'] = (path, reason, errno) => `nginx: [emerg] 
 const mysqlError: ServerFile['text'] = (path, reason, errno) =>
   `[ERROR] Can't create/write to file '${path}' (OS errno ${errno} - ${reason})`;
 
-/** The files without which a server does not start. Data directories are left out, because the images declare them as volumes. */
+/** The files that a server must write to start. Data directories are omitted, because the images declare them as volumes. */
 const SERVER_FILES: readonly ServerFile[] = [
   { programs: /^httpd$/, path: '/usr/local/apache2/logs/httpd.pid', isOpen: false, content: '1\n', text: apacheError },
   { programs: /^(?:wordpress|phpmyadmin)$/, path: '/var/run/apache2/apache2.pid', isOpen: true, content: '1\n', text: apacheError },
@@ -133,7 +133,7 @@ const SERVER_FILES: readonly ServerFile[] = [
   { programs: /^mongo$/, path: '/tmp/mongodb-27017.sock', isOpen: true, text: (_, reason) => `Error setting up listener: ${reason}` },
 ];
 
-/** Whether it is known how a program fares as another user or on a read-only root file system. */
+/** Whether the simulator knows how a program behaves as a non-root user or on a read-only root filesystem. */
 export function hasKnownFiles(program: string): boolean {
   return /^(?:nginx|redis|memcached|traefik)$/.test(program) || SERVER_FILES.some(({ programs }) => programs.test(program));
 }

@@ -232,7 +232,7 @@ export function killContainer(state: RuntimeState, message: KillContainer, ctx: 
   }
 }
 
-/** Takes the list of images that are treated as missing, and kills their containers so that the kubelet has to pull again. */
+/** Stores the list of images treated as missing, and kills their containers so that the kubelet has to pull again. */
 export function setMissingImages(state: RuntimeState, { images }: SetMissingImages, ctx: Context): void {
   state.missingImages = images;
   if (!state.on) return;
@@ -278,7 +278,7 @@ function statusAt(
   return elsewhere === undefined ? answer?.status : statusAt(state, record, port, elsewhere, client, unixUs);
 }
 
-/** A connection from the node to a process. */
+/** Handles a connection from the node to a process. */
 export function connect(state: RuntimeState, request: ConnectRequest, ctx: Context): void {
   const { requestId, port, path } = request;
   const handler = request.handler === 'httpsGet' ? 'httpGet' : request.handler;

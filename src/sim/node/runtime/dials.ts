@@ -158,7 +158,7 @@ function requestDurationUs(state: RuntimeState, containerId: string, requestMs: 
   return busyUnixUs - unixUs;
 }
 
-/** Pods on the host's network have the machine's address. */
+/** Finds the container that listens at an address and port. hostNetwork pods use the node's address. */
 function serverAt(state: RuntimeState, { address, port, isServicePort }: NetConnect, ctx: Context): ContainerRecord | undefined {
   const sandboxes = [...state.sandboxes.values()];
   const own = sandboxes.filter(({ ip }) => ip === address);

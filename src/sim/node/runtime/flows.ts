@@ -1,11 +1,11 @@
-// The load that flows of requests put on a server. Only samples of a flow are simulated; each tells the server the rate of the rest.
+// The load that request flows put on a server. Only samples of a flow are simulated, and each sample carries the flow's rate.
 import type { Context } from '../../kernel/actor.ts';
 import { writeHttp } from '../../net/http-text.ts';
 import type { FlowSample, RawHttpRequest } from '../../wire/http.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 const CORE_MILLI = 1000;
-/** A flow has ended for a server when it has missed this many samples in a row. */
+/** A server considers a flow ended after this many consecutive samples fail to arrive. */
 const MISSED_SAMPLES = 10;
 /** The server's queue is bounded: a request takes at most this many times its own processing time. */
 const MAX_SLOWDOWN = 25;
@@ -15,7 +15,7 @@ function demandOf({ container, served: { flows = [] } }: ContainerRecord, unixUs
   return container.state === 'CONTAINER_RUNNING' ? flows.reduce((sum, flow) => sum + (flow.untilUnixUs > unixUs ? flow.milli : 0), 0) : 0;
 }
 
-/** Returns the millicores that a container can get: its limit, and its part of the node if the node's servers ask for more than it has. */
+/** Returns the millicores available to a container: its limit, capped at its share of the node if the node is overloaded. */
 function capacityOf(state: RuntimeState, record: ContainerRecord, unixUs: number): number {
   const nodeMilli = state.cores * CORE_MILLI;
   const limitOf = ({ config }: ContainerRecord): number => Math.min(nodeMilli, config.cpuLimitMilli || nodeMilli);

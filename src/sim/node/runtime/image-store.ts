@@ -1,4 +1,4 @@
-// The image store and pulls. A pull takes a round of requests to the registry plus the bytes over the node's link.
+// The image store and pulls. A pull's duration is the registry round trips plus the download time.
 import type { Context } from '../../kernel/actor.ts';
 import { fullName, parseImage } from '../../../catalog/images/reference.ts';
 import { imageRefOf, notFound, resolveImage, unknownRepository } from '../../../catalog/images/registry.ts';
@@ -46,7 +46,7 @@ export const transferUs = (bytes: number): number => Math.round(bytes / BYTES_PE
 
 const isStored = ({ images }: RuntimeState, image: RuntimeImage): boolean => images.get(storeKeyOf(image))?.ref === image.ref;
 
-/** Of an image that a user has pushed, only the layers that the node lacks are downloaded. */
+/** Returns an image's download time. For a user-pushed image, only the layers that the node lacks are downloaded. */
 export function downloadUs(state: RuntimeState, image: RuntimeImage): number {
   if (isStored(state, image)) return 0;
   return transferUs(image.built ? totalBytes(missingLayers(state, image.built)) : image.sizeBytes);

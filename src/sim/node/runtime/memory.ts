@@ -54,7 +54,7 @@ function scheduleMemoryCheck(state: RuntimeState, delayUs: number, ctx: Context)
   state.memoryTimer = delayUs === Infinity ? 0 : ctx.after(delayUs, timer);
 }
 
-/** Schedules a memory check after a process starts. It allocates before that check, so the current balance is not needed. */
+/** Schedules a memory check after a process starts. The process allocates before the check, so current usage need not be computed. */
 export function checkMemoryAfterStart(state: RuntimeState, ctx: Context): void {
   scheduleMemoryCheck(state, CLEANUP_POLL_US, ctx);
 }

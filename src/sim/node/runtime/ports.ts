@@ -1,4 +1,4 @@
-// A port can be bound once in a network namespace.
+// Detects port conflicts. A port can be bound only once per network namespace.
 import type { Context } from '../../kernel/actor.ts';
 import { DEFAULT_CAPABILITIES, hasCapability } from '../capabilities.ts';
 import type { ShellHost } from '../shell/host.ts';
@@ -34,7 +34,7 @@ function mayBind(state: RuntimeState, record: ContainerRecord, port: number): bo
   return port >= Number(given ?? (isOnHostNetwork(state, record) ? UNPRIVILEGED_PORT_START : 0));
 }
 
-/** Checks the binds of a process in a container. A main process does not conflict with its own plan. */
+/** Returns a function that checks whether a process can bind a port. A main process does not conflict with its own plan. */
 export function bindChecker(state: RuntimeState, record: ContainerRecord, isMain: boolean): NonNullable<ShellHost['bindError']> {
   const { id, startedUnixUs } = record.container;
   return (port, atUs) => {

@@ -1,4 +1,4 @@
-// The commands that run in a container, as far as its image and configuration tell.
+// Derives the commands running in a container from its image and configuration.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 

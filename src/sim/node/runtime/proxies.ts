@@ -30,7 +30,7 @@ const CONNECT_TIMEOUT_US = 5_000_000;
 const TRIES = 3;
 const WORK_US = 200;
 const LOOPBACK_US = 300;
-/** Ends a loop of proxies, as running out of worker_connections does. */
+/** Limits requests in flight so that a proxy loop ends, like worker_connections in nginx. */
 const IN_FLIGHT_MAX = 256;
 /** Hide the upstream's Server header from the client. */
 const HIDDEN_HEADERS: HeaderChanges = { remove: ['Server'] };

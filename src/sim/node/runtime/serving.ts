@@ -63,8 +63,8 @@ export function connectToPort(
 }
 
 /**
- * Finds the container of a pod that listens on a port. A stand-in takes a port that no container has if it names no ports of its
- * own, or if the port is `isTargeted` by a Service or a port-forward.
+ * Finds the container of a pod that listens on a port. If none does, a stand-in accepts the connection, provided that it declares no ports
+ * or a Service or port-forward targets the port (`isTargeted`).
  */
 export function listenerOf(
   state: RuntimeState,
@@ -91,7 +91,7 @@ export interface ServerResponse {
   readonly answer: HttpAnswer;
   readonly text: string;
   readonly requestMs: number;
-  /** What a configured nginx logs. */
+  /** The lines to log, for an nginx with a custom configuration. */
   readonly logLines?: readonly LogLine[];
 }
 

@@ -42,7 +42,7 @@ export interface RequestLoad {
   /** `cpuNs` includes the flows up to this sample. Since then the server has handled `servedShare` of their requests. */
   readonly lastSample?: { readonly unixUs: number; readonly servedShare: number };
 }
-/** The CPU that a server's part of one flow asks for, as of its latest sample. It lapses at `untilUnixUs`. */
+/** A server's CPU demand from one flow, as of the latest sample. It expires at `untilUnixUs`. */
 interface FlowLoad {
   readonly id: string;
   readonly milli: number;
@@ -72,9 +72,9 @@ export interface ContainerRecord {
   readonly answers?: Answers;
   /** The configuration that its server has reloaded. */
   readonly reloaded?: ServerSetup;
-  /** The requests that it has answered. Counted only for a server that fails after a number of them. */
+  /** The number of requests served. Counted only for a server that fails after a fixed number of requests. */
   readonly requests?: number;
-  /** StopContainer requests that wait for the end. */
+  /** StopContainer requests that are waiting for the container to exit. */
   readonly stopWaiters: readonly number[];
 }
 
@@ -151,7 +151,7 @@ export interface RuntimeState {
   on: boolean;
   networkReady: boolean;
   podCidr: string;
-  /** Counts sandboxes: their namespaces get their numbers from it. */
+  /** A counter of sandboxes, used to number their namespaces. */
   sandboxSerial: number;
   nextPid: number;
   linux: LinuxState;
@@ -185,7 +185,7 @@ export interface RuntimeState {
   /** nginx configurations from ingress controllers, by container (undefined: none yet), and the upstream requests in flight. */
   readonly nginx: LazyMap<string, ProxyConfiguration | undefined>;
   readonly proxied: LazyMap<number, ProxiedRequest>;
-  /** By the number of the ExecSync request. */
+  /** Running ExecSync commands, by request ID. */
   readonly execs: LazyMap<number, ExecCall>;
   /** Recent access log entries, by container. */
   readonly accesses: LazyMap<string, readonly LogEntry[]>;
@@ -354,7 +354,7 @@ export function cloneRuntime(state: RuntimeState): RuntimeState {
   };
 }
 
-/** Sends an answer or an event to the node's kubelet, after `processingUs` of work. */
+/** Sends a response or an event to the node's kubelet after `processingUs`. */
 export function sendToKubelet(
   state: RuntimeState,
   ctx: Context,

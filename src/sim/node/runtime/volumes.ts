@@ -40,7 +40,7 @@ export function storeFileEvents(
   replace(state, record, by, (event) => event.by === by && event.unixUs > sinceUnixUs, made, ctx);
 }
 
-/** Like keepFiles, for the main process's plan. Schedules more planning for when the plan runs out. */
+/** Calls `storeFileEvents` for the main process's plan, and schedules replanning for when the plan runs out. */
 export function storeProcessFileEvents(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const {
     container: { id, startedUnixUs },
@@ -129,7 +129,7 @@ export function writeFiles(state: RuntimeState, { podUid, name, files }: WriteFi
   if (gone.length + written.length > 0) put(state, volume, [...events, ...gone, ...written], '', ctx.unixUs, ctx);
 }
 
-/** The machine's own files as they are now, below /host. */
+/** Returns the node's current files, mounted at /host. */
 export function filesOfMachine(state: RuntimeState, ctx: Context): Files {
   const mount = { containerPath: '/host', volume: HOST, subPath: '', readOnly: false, files: machineFiles(state.args) };
   const layer = { ...mount, containerPath: '/', volume: '', files: NO_FILES };

@@ -123,7 +123,7 @@ function printExports(shell: BuiltinShell): string {
   return [...shell.variables.environment].map(lineOf).toSorted().join('');
 }
 
-/** `read NAME…`: the last one gets the rest of the line. */
+/** Implements `read NAME…`. The last variable gets the rest of the line. */
 function readLine(names: readonly string[], shell: BuiltinShell): number {
   const line = shell.nextLine();
   if (line === undefined) return 1;

@@ -92,7 +92,7 @@ export abstract class CommandRunner extends SessionProcess implements ProgramPro
     // There is no word splitting between [[ and ]].
     const expanded = words.slice(first).flatMap((word) => (words[first] === '[[' ? [expandText(word, this)] : this.expand(word)));
     if (this.hasFailed()) return EXIT_CODE_SYNTAX;
-    // The words are incomplete while a `$(docker …)` among them waits for the daemon.
+    // Do not run the command while a `$(docker …)` in its arguments is still waiting for the daemon.
     if (this.wanted?.dial.order?.to === 'dockerd') return 0;
     this.trace(expanded.map(quoted));
     return expanded.length === 0 ? this.lastCode : this.variables.with(given, () => this.command(expanded, noErrors));
@@ -198,7 +198,7 @@ export abstract class CommandRunner extends SessionProcess implements ProgramPro
     return isLab ? runLinuxTool(name, args, this) : undefined;
   }
 
-  /** A fork bomb fills its cgroup at once. Returns undefined for any other function. */
+  /** Simulates a fork bomb, which fills its cgroup immediately. Returns undefined if the function is not one. */
   private forkBomb(name: string, body: ShellNode): number | undefined {
     if (!isForkBomb(name, body) || !this.machine.kernel) return undefined;
     const call = { call: 'spawn', command: this.shellName, isBackground: true, isForkBomb: true } as const;

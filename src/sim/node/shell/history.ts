@@ -60,7 +60,7 @@ export interface ProcessHistory {
   /** Connection results by index. Those before the checkpoint are dropped. */
   readonly heard: ReadonlyMap<number, DialRecord>;
   readonly point: ShellCheckpoint | undefined;
-  /** How many connections were asked for. */
+  /** The number of connections requested so far. */
   readonly asked: number;
 }
 export const EMPTY_HISTORY: ProcessHistory = { heard: new Map(), point: undefined, asked: 0 };
@@ -78,7 +78,7 @@ export function withCheckpoint(past: ProcessHistory, point: ShellCheckpoint | un
 /** A background job of a session, which has a process of its own. */
 export interface ShellJob {
   readonly number: number;
-  /** On the host. */
+  /** The PID on the host. */
   readonly pid: number;
   readonly command: string;
   readonly endsUs: number;

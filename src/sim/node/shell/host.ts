@@ -29,7 +29,7 @@ export interface ShellHost {
   readonly listening: (atUs: number) => boolean;
   /** Calls a server in the same pod. If absent, such servers are dialled like remote ones. */
   readonly ask?: (atUs: number) => LocalCall;
-  /** Returns why a port cannot be bound at the given time. If absent, every port can. */
+  /** Returns why a port cannot be bound at the given time. If absent, every port can be bound. */
   readonly bindError?: (port: number, atUs: number) => string | undefined;
   /** Connection results by index. If absent, the command cannot block and every connection succeeds. */
   readonly heard?: ReadonlyMap<number, DialRecord>;
@@ -102,7 +102,7 @@ export interface ShellRun {
   readonly busy: readonly BusySpan[];
   /** The time at which the command signalled the main process to stop (`nginx -s quit`, `kill 1`). */
   readonly stopsMainUs: number | undefined;
-  /** With `record`: the commands that were under way at its end. */
+  /** The commands still running when recording ended. Set only with `record`. */
   readonly doing: readonly (readonly string[])[];
   /** Its SIGTERM trap, if it has set one. */
   readonly trap: string | undefined;
@@ -205,6 +205,6 @@ export class HostedProcess {
 export interface Userland {
   readonly image: CatalogueImage;
   readonly name: string;
-  /** A whole machine, with the programs that a node has. */
+  /** True for a node, which has a node's programs instead of an image's. */
   readonly isMachine?: boolean;
 }

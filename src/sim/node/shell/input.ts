@@ -35,7 +35,7 @@ export function readerOf(text: string, atUs: number): InputReader {
   return new InputReader({ parts: [{ atUs, text }], endUs: atUs });
 }
 
-/** Reads an input from its beginning, or from where another reader was. */
+/** Reads an input from the beginning, or from another reader's position. */
 export class InputReader {
   private part: number;
   private offset: number;

@@ -25,7 +25,7 @@ export class KernelFiles extends Files {
   private entryAt(path: string, atUs: number): KernelEntry | undefined {
     if (path.startsWith(POD_LOGS)) return podLogsEntry(this.reader?.machine.node, path);
     if (!KERNEL_PATH.test(path)) return undefined;
-    // A container's /proc/1/status is a file of its own, with its capabilities.
+    // A container's /proc/1/status is stored as an ordinary file that lists its capabilities, so stored files take precedence.
     if (path.startsWith('/proc/') && super.isKnown(path, atUs)) return undefined;
     if (this.pendingCalls.some((each) => each.call === 'mkdir' && each.path === path)) return { is: 'folder', names: [] };
     const view = this.reader?.kernel;

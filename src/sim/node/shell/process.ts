@@ -100,11 +100,11 @@ export interface Connections {
   serve(ports: readonly number[], root?: string, inBackground?: boolean, setup?: ServerSetup): void;
   /** Returns why a port cannot be bound now, or undefined if it can. */
   bindError(port: number): string | undefined;
-  /** What it was given or asked to do that has no effect in the simulator. */
+  /** The files, settings and programs of this process that have no effect in the simulator. */
   readonly unsimulated: Unsimulated[];
 }
 
-/** What a server needs in order to start. */
+/** The part of the process interface that a server needs to start. */
 export type ServerProcess = Pick<
   ProgramProcess,
   'files' | 'nowUs' | 'startedUnixUs' | 'image' | 'over' | 'emit' | 'environment' | 'user' | 'isCapable' | 'guessed' | keyof Connections

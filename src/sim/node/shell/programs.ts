@@ -51,7 +51,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
 };
 
 const NOT_FOUND = 127;
-/** A program that is not known takes this long and succeeds. */
+/** An unknown program is assumed to succeed after this long. */
 const UNKNOWN_COMMAND_US = 50_000;
 
 /**

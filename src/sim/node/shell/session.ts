@@ -1,4 +1,4 @@
-// What a login or exec session can do beyond a container's script: make system calls, and run programs as processes of their own.
+// The features of login and exec sessions that container scripts lack: system calls, and programs that run as separate processes.
 import type { SpawnCall, SystemCall } from '../../wire/kernel.ts';
 import { versionHint } from '../linux/cgroup-files.ts';
 import { NO_MORE_PIDS, SIGNALS, programName } from '../linux/names.ts';
@@ -12,7 +12,7 @@ import { ProcessLoad } from './load.ts';
 import { StreamedProcess } from './streams.ts';
 
 const CLEAR_SCREEN = '\x1b[H\x1b[2J';
-/** A session is evaluated from its start for each screen, so a program that is left running has to end. */
+/** Limits how many screens a program draws, because the session is re-evaluated from the start for each one. */
 const SCREENS_MAX = 200;
 const SIGNAL_EXIT_CODE = 128;
 const SIGNAL_TEXTS: Readonly<Record<number, string>> = { [SIGNALS.HUP]: 'Hangup', [SIGNALS.INT]: 'Interrupt', [SIGNALS.KILL]: 'Killed' };
@@ -22,7 +22,7 @@ export abstract class SessionProcess extends StreamedProcess {
   protected taskPlans = new Map<number, TaskPlan>();
   /** The filesystems of the containers that it has entered. */
   protected roots = new Map<string, KernelFiles>();
-  /** The program that the current process was started for, which therefore needs no further process. */
+  /** The program that the current process was spawned to run. Running it does not spawn another process. */
   protected taskProgram: string | undefined;
   protected lastCallUs = 0;
   protected hasLooped = false;

@@ -204,7 +204,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     };
   }
 
-  /** Follows a loop as far as its outcome is needed, and extrapolates one that does not end. */
+  /** Simulates a loop as far as needed, and extrapolates it if it does not end. */
   beginLoop(node: NodeOf<'while'>): LoopControl {
     if (this.ahead) this.restore();
     this.hasLooped = true;
@@ -226,7 +226,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
       (this.host.record !== undefined || (ahead < LOOPS_MAX && !this.files.isFull)) &&
       (i < LOOPS_MAX || !isBusy());
     const extrapolate = (): void => {
-      // A loop that took no time has a condition that cannot be simulated, so it ends here.
+      // If the loop took almost no time, assume that its condition cannot be simulated and end it here.
       if (this.nowUs - startUs <= LOOPS_MAX * COMMAND_US * 2 && !isEndless(node) && !this.files.isFull) return;
       this.load.repeat(startUs, this.nowUs, this.load.idleUs - idleUs);
       if (isBusy()) this.nowUs = startUs;

@@ -100,7 +100,7 @@ const ps: Tool = (args, process, name) => {
   return 0;
 };
 
-/** The CPUs' worth of work that wants to run now. It is not averaged over time. */
+/** Returns the current CPU demand, in CPUs. Unlike a real load average, it is not averaged over time. */
 function loadAverage({ kernel }: ToolProcess): string {
   const running = kernel?.snapshot.processes.filter(({ state }) => state === 'R') ?? [];
   return (running.reduce((sum, { wantedMilli }) => sum + wantedMilli, 0) / 1000).toFixed(2);

@@ -14,7 +14,7 @@ interface ModelEntry {
   readonly model: monaco.editor.ITextModel;
   view: monaco.editor.ICodeEditorViewState | null;
   timer: ReturnType<typeof setTimeout> | undefined;
-  /** The text that store and model agree on. */
+  /** The text at the last sync between the store and the model. */
   text: string;
   name: string;
 }
@@ -62,7 +62,7 @@ onFlush(() => {
   for (const [id, entry] of modelEntries) if (entry.timer !== undefined) flushToStore(id, entry);
 });
 
-/** The model of a file, made on first use; a text that changed outside replaces the model's as one undoable edit. */
+/** Returns a file's model, creating it on first use. If the text changed outside Monaco, applies the change as one undoable edit. */
 export function modelOf(file: EditorFile): ModelEntry {
   const entry = modelEntries.get(file.id) ?? createEntry(file);
   entry.name = file.name;

@@ -23,7 +23,7 @@ import { RequestsChart } from './traffic/RequestsChart.tsx';
 
 /** Makes the smallest text 18 px. */
 const PRESENTER_ZOOM = 1.5;
-/** In a lower view the charts float over the corner below the owners, if the view is wide enough for that to hide no pod. */
+/** Below this height, the charts float in the corner below the owners, provided that the view is wide enough for them to hide no pod. */
 const DOCK_MIN_HEIGHT = 440;
 const FLOAT_MIN_WIDTH = 760;
 const DOCK_HEIGHT = 140;

@@ -13,7 +13,7 @@ export function identityAttribute(workload: string): number | undefined {
   return workload === '' ? undefined : identityOf(workload);
 }
 
-/** The countdown of the current story step, if it is a wait for one of these objects. */
+/** Shows the countdown of the current story step, if the step is waiting for one of these objects. */
 export function WaitBadge({ keys }: { readonly keys: readonly string[] }): React.JSX.Element | undefined {
   const shown = useWorld(({ story }) => (story?.step.wait && keys.some((key) => story.step.focus.includes(key)) ? story : undefined));
   return (

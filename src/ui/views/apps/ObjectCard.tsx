@@ -18,7 +18,7 @@ export interface CardProps {
 
 const MAX_SEGMENTS = 20;
 
-/** One segment for each completion, or for each share of them if there are many. */
+/** Draws a Job's progress as one segment per completion, or per group of completions if there are many. */
 function Completions({ job }: { readonly job: NonNullable<Controller['job']> }): React.JSX.Element {
   const count = Math.min(job.completions, MAX_SEGMENTS);
   const stateOf = (segment: number): string => {

@@ -76,7 +76,7 @@ interface CellProps {
 const Cell = memo(function Cell({ objectKey, pod, outdated }: CellProps): React.JSX.Element {
   const isSelected = useIsSelected(objectKey);
   const isInFocus = useIsInFocus(objectKey);
-  // The list is the keyboard's way to these pods; a hundred tab stops would bury the other cards.
+  // Keyboard users reach these pods through the list, because a hundred tab stops would make the other cards hard to reach.
   return (
     <button
       type="button"
@@ -105,7 +105,7 @@ export function PodGrid({ card }: { readonly card: Extract<Card, { shape: 'grid'
   });
   const running = pods.filter(({ pod }) => pod.phase === 'Running');
   const hidden = pods.length - card.capacity;
-  // If not all fit, the pods that need attention are the ones to keep.
+  // If the pods do not all fit, show those that are not Running first.
   const shown = hidden > 0 ? [...pods.filter(({ pod }) => pod.phase !== 'Running'), ...running].slice(0, card.capacity) : pods;
   return (
     <div className={styles['grid']} data-identity={identityAttribute(card.workload)} data-testid="pod-grid">

@@ -9,7 +9,7 @@ import type { Format } from '../../../view/apps/geometry.ts';
 i18next.addResourceBundle('en', 'apps', en);
 i18next.addResourceBundle('en', 'traffic', traffic);
 
-/** Returns a function that words a phrase in the current language. */
+/** Returns a function that formats a phrase in the current language. */
 export function useFormat(): Format {
   const { t } = useTranslation('apps');
   // Each code has its own parameters, which the typed `t` cannot express for a union of codes.

@@ -15,7 +15,7 @@ import styles from './PodList.module.css';
 import { openInNodeView } from '../open-node.ts';
 import { fidelityLabel } from '../fidelity.ts';
 
-/** The pods to draw on a node; `''` gives those without one. */
+/** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
 export function usePodsOn(node: string): readonly PodSummary[] {
   const pods = useWorld((state) => state.model.podsByNode.get(node));
   const showSystem = useViews((state) => state.showSystem);
@@ -55,7 +55,7 @@ export function PodList({ pods, grid, box, label, isOff = false, testId }: PodLi
 interface PodProps {
   readonly pod: PodSummary;
   readonly density: Density;
-  /** Its node is powered off, whatever the API server says. */
+  /** The pod's node is powered off, even if the API server still reports it as Ready. */
   readonly isDown: boolean;
 }
 

@@ -176,7 +176,7 @@ function Pod({ card, progress }: { readonly card: PodCard; readonly progress: Pr
   );
 }
 
-/** Names the reason beside the place where the packet died. */
+/** Shows the failure reason beside the place where the packet stopped. */
 function Failure({ scene, hops, active }: Progress & { readonly scene: NetworkScene }): React.ReactNode {
   const text = useHopText();
   const hop = hops[active];

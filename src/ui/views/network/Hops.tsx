@@ -61,7 +61,7 @@ export function HopNumber({ index, hop }: { readonly index: number; readonly hop
 
 interface HeaderProps {
   readonly header: PacketHeader;
-  /** The fields that differ from these are marked. */
+  /** Fields that differ from this header are highlighted. */
   readonly other: PacketHeader;
   readonly label: string | undefined;
 }

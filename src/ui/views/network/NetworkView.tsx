@@ -19,7 +19,7 @@ import { ProxyMode, SendForm } from './Toolbar.tsx';
 /** Makes the smallest text 18 px. */
 const PRESENTER_ZOOM = 1.5;
 const HOP_MS = 1300;
-/** In a lower view the explanation of a hop moves beside the drawing. */
+/** Below this height, the explanation of a hop moves beside the drawing. */
 const LOW_HEIGHT = 400;
 const PORTRAIT_DRAWING_HEIGHT = 330;
 
@@ -30,7 +30,7 @@ export function NetworkView(): React.JSX.Element {
   const zoom = usePreferences((state) => state.presenter) ? PRESENTER_ZOOM : 1;
   const isPortrait = usePortrait();
   const isLow = useSize(view).height / zoom < LOW_HEIGHT && !isPortrait;
-  // A choice holds only until the user sends another request.
+  // The selected request stays selected only until the user sends another.
   const [picked, setPicked] = useState<{ readonly id: number; readonly inputs: number }>();
   const inputs = useWorld((state) => state.model.inputs.length);
   const answer = useAnswer({ type: 'network', request: picked?.inputs === inputs ? picked.id : undefined }, true);
@@ -75,7 +75,7 @@ function useActiveHop(path: RequestPath | undefined): readonly [number, (index: 
   const [cursor, setCursor] = useState({ id: 0, index: 0, isHeld: false });
   const { id = 0, hops = [], isBackground = false } = path ?? {};
   const last = hops.length - 1;
-  // A program's requests follow each other too quickly for that.
+  // Background requests arrive too quickly to animate, so start them at the last hop.
   const { index, isHeld } = cursor.id === id ? cursor : { index: isBackground ? last : 0, isHeld: false };
   const isWalking = !isHeld && index < last;
   useEffect(() => {

@@ -43,7 +43,7 @@ spec:
   ports: [{port: 80, targetPort: 8080}]
 `;
 
-/** Resolves when playback stops: true if the cluster is idle, false if the user has paused it or gone elsewhere. */
+/** Resolves when playback stops: to true if the cluster is idle, or to false if the user paused or moved away. */
 function playbackStopped(): Promise<boolean> {
   return new Promise((resolve) => {
     const unsubscribe = useWorld.subscribe(({ playing, model }) => {

@@ -23,7 +23,7 @@ const IMAGE_CODES: Readonly<Record<ImageMistake['mistake'], ProblemCode>> = {
   tag: 'imageTag',
 };
 
-/** The scheduler's reasons, from the most specific: a taint on some nodes rarely explains why the others were rejected. */
+/** The scheduler's reasons, most specific first. A taint on some nodes rarely explains why the others were rejected. */
 const SCHEDULING_CODES: readonly (readonly [RegExp, ProblemCode])[] = [
   [/persistentvolumeclaim/i, 'waitsForClaim'],
   [/Insufficient ([\w./-]*\w)|Too many (pods)/, 'noRoom'],
@@ -69,7 +69,7 @@ function schedulingProblems({ status }: Pod): readonly Problem[] {
 function mountProblems(cluster: ClusterReader, pod: Pod): readonly Problem[] {
   if (pod.status?.phase !== 'Pending' || containerStatuses(pod).some(({ containerID }) => containerID)) return [];
   const events = cluster.events(pod);
-  // The kubelet turns to images only after it has mounted every volume.
+  // The kubelet pulls images only after mounting every volume, so a pull event means that the mounts succeeded.
   if (events.some(({ reason }) => reason === 'Pulling' || reason === 'Pulled')) return [];
   const failures = events.filter(({ reason }) => reason === 'FailedMount' || reason === 'FailedAttachVolume');
   const missing = failures.map(({ message = '' }) => missingReference(message)).find((problem) => problem !== undefined);
@@ -88,7 +88,7 @@ function containerProblem(cluster: ClusterReader, pod: Pod, status: ContainerSta
   const { name: container, state } = status;
   const { reason, message = '' } = state?.waiting ?? {};
   const image = specOf(pod, container)?.image ?? '';
-  // A container that was stopped with its image alternates between the crash back-off and the pull back-off.
+  // A container that was killed because its image was removed alternates between crash back-off and pull back-off.
   if (!state?.running && state?.terminated?.exitCode !== 0 && imageUse(cluster.kernel, image).missing)
     return { code: 'imageMarkedMissing', params: { image }, ...quote(message) };
   switch (reason) {

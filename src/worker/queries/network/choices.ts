@@ -11,7 +11,7 @@ import type { NetworkState } from './cluster.ts';
 const CHOICES_MAX = 200;
 const HTTP = 80;
 
-/** Pods that only run a shell come first, because they are there to be clients. */
+/** Lists the pods that can send a request. Pods that only run a shell come first, because they are usually meant as clients. */
 export function sendersOf(state: NetworkState): readonly RequestSender[] {
   const imageOf = ({ spec }: Pod): string => spec?.containers[0]?.image ?? '';
   const rank = (pod: Pod): number => (isBuiltInWorkload(workloadOf(pod)) ? 2 : Number(pulledImage(imageOf(pod)).kind !== 'shell'));

@@ -62,7 +62,7 @@ function addExit(path: Path, { node, route }: Connection, { end: { address } }: 
   return true;
 }
 
-/** Takes the packet to the destination's node. Returns whether it arrives. */
+/** Adds the hops to the destination's node. Returns whether the packet arrives. */
 function addTransit(path: Path, connection: Connection, server: Server, isHost: boolean, state: NetworkState): boolean {
   const { node, route, connectId } = connection;
   const params = { from: node, node: server.node };

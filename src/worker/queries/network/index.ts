@@ -13,7 +13,7 @@ import type { UnroutedRequest } from './request.ts';
 
 const TYPED_MAX = 20;
 const BACKGROUND_MAX = 5;
-/** How many messages back the trace is searched for requests that reached no node. */
+/** The number of recent trace messages to search for requests that reached no node. */
 const TRACE_WINDOW = 50_000;
 /** A load balancer's health check takes less than this. */
 const BALANCING_US = 500_000;

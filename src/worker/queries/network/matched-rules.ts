@@ -1,4 +1,4 @@
-// Picks, from a node's Service rules as its tools print them, the lines that one connection matched.
+// Selects the lines of a node's Service rule listing that one connection matched.
 import type { PacketHop } from '../../../protocol/index.ts';
 import { joinHostPort } from '../../../sim/net/endpoints.ts';
 import { listRules } from '../../../sim/node/kube-proxy/listings.ts';

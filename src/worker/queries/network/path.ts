@@ -20,13 +20,13 @@ export class Path {
     this.hops.push({ code, params, stations, before, after: this.header, failed, ...(evidence && { evidence }) });
   }
 
-  /** Adds the hop at which the packet died. Returns false, for callers that report whether it travels on. */
+  /** Adds the hop at which the packet stopped. Returns false, so that callers can return it to mean that the packet went no further. */
   fail(code: HopCode, stations: readonly Station[], details?: HopDetails): false {
     this.add(code, stations, details, true);
     return false;
   }
 
-  /** A pod keeps its share, and any role more specific than `candidate`. */
+  /** Records a pod's involvement. A pod that is already recorded keeps its share, and any role more specific than `candidate`. */
   involve(pod: PathPod): void {
     const known = this.pods.get(pod.key);
     this.pods.set(pod.key, { ...known, ...pod, role: known && known.role !== 'candidate' ? known.role : pod.role });

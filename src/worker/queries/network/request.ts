@@ -53,7 +53,7 @@ export function pathOf(connection: Connection | UnroutedRequest, state: NetworkS
   return { ...summaryOf(connection), hops: path.hops, pods: [...path.pods.values()] };
 }
 
-/** The packet as the server received it, and who that server is. */
+/** The server that received the packet, and the header that it saw. */
 interface Arrival {
   readonly header: PacketHeader;
   readonly server: string;
@@ -90,7 +90,7 @@ function addConnection(path: Path, connection: Connection, state: NetworkState):
   return behind && isAnswered ? { ...arrival, server: behind.server, isProxied: true } : undefined;
 }
 
-/** Takes the packet from the client into its first node. */
+/** Adds the hops from the client to the first node. */
 function addEntry(path: Path, { node, request, sender, route }: Connection, state: NetworkState): void {
   const { pod, client, proxiedFor } = request;
   if (pod === '') {

@@ -15,7 +15,7 @@ import { type EndedRequest, recentRequests } from './requests.ts';
 import { parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../../sim/api/conditions.ts';
 
-/** Shares are counted over the window; dots and failures show only its end. */
+/** Shares are computed over this window. Dots and failures use only its most recent part. */
 const WINDOW_US = 12_000_000;
 const MIN_WINDOW_US = 2_000_000;
 const LATEST_US = 3_000_000;
@@ -82,7 +82,7 @@ function groupBy(requests: readonly EndedRequest[], by: (request: EndedRequest) 
 
 const weightOf = (requests: readonly EndedRequest[]): number => requests.reduce((sum, { weight }) => sum + weight, 0);
 
-/** Returns when the last of these pods changed its readiness. Shares count from then on, but over two seconds at least. */
+/** Returns when any of these pods last changed readiness. Shares are computed from that time, over at least two seconds. */
 function lastChangeUs({ config, nowUs }: Kernel, pods: readonly Pod[]): number {
   const times = pods.map(({ status }) => parseTime(findCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '') ?? 0);
   return Math.min(nowUs - MIN_WINDOW_US, Math.max(0, ...times) - config.epochUs);

@@ -12,7 +12,7 @@ import { type Addresses, addressesIn, visitorsKey } from './cluster.ts';
 
 export interface EndedRequest extends TracedRequest {
   readonly endUs: number;
-  /** The number of requests that it stands for. */
+  /** The number of real requests that this request represents. */
   readonly weight: number;
   readonly isSample: boolean;
   readonly service: string | undefined;
@@ -32,7 +32,7 @@ const MAX_MESSAGES = 20_000;
 
 function firstIdSince({ trace, lastId }: Kernel, fromUs: number): number {
   let id = lastId;
-  // Entries are in the order in which they were made, but a response carries the later time at which it leaves.
+  // Entries are in creation order, but a response's `sentUs` is the later time at which it is sent.
   while (id > lastId - MAX_MESSAGES && (trace.get(id)?.sentUs ?? -1) >= fromUs) id--;
   return id + 1;
 }
@@ -83,7 +83,7 @@ function endedRequest(kernel: Kernel, { entry, dial, reached, response }: OpenRe
   const service = backend ?? addresses.services.get(result?.addresses[0] ?? '') ?? addresses.services.get(result?.name ?? '');
   const pods = reached.map((address) => addresses.pods.get(address));
   const isIngress = sample !== undefined && target !== backend;
-  // An Ingress's first pod is its controller. Behind a Service, the first pod is the endpoint, whatever that calls in turn.
+  // For an Ingress, skip the first pod, which is the controller. For a Service, use the first pod, which is the endpoint.
   const pod = (isIngress ? pods.slice(1).at(-1) : pods[0]) ?? (failed ? deniedPod(kernel, response, addresses) : undefined);
   const stopsAtIngress = isIngress && pods.length < 2 && (!result || failureOf(result) !== '503');
   const source = sample ? visitorsKey(target) : `pods/${dial.namespace}/${dial.pod}`;
@@ -101,7 +101,7 @@ function endedRequest(kernel: Kernel, { entry, dial, reached, response }: OpenRe
   };
 }
 
-/** Lists the requests that began in the last `windowUs` and have ended, in the order of their ends. */
+/** Lists the finished requests that began in the last `windowUs`, ordered by end time. */
 export function recentRequests(kernel: Kernel, windowUs: number): readonly EndedRequest[] {
   const requests = followRequests(kernel, Math.max(0, kernel.nowUs - windowUs));
   if (requests.length === 0) return [];

@@ -84,7 +84,7 @@ describe('visitors', () => {
     const middle = cluster.model.position;
     const fast = cluster.run(visitors(10_000), 20);
     expect(cluster.model.position - middle).toBeLessThan(1.5 * (middle - start));
-    // 700m serve about 12 of 20 requests a second.
+    // A limit of 700m is enough for about 12 of the 20 requests per second.
     expect(slow?.failed).toBeGreaterThan(120);
     expect(slow?.failed).toBeLessThan(220);
     expect(fast.visitors[0]).toMatchObject({ lastFailure: '503', failed: expect.closeTo(200_000, -4) });

@@ -19,7 +19,7 @@ export class CliError extends Error {
   }
 }
 
-/** Unwinds a command that is waiting or was interrupted. The shell evaluates it again when there is more to know. */
+/** Unwinds a command that is waiting or was interrupted. The shell re-evaluates the command when a response or input arrives. */
 export class Suspended extends Error {}
 
 /** Calls the daemon and returns its response. Throws CliError if the call fails. */
@@ -56,7 +56,7 @@ export function forEachWord({ words }: DockerLine, process: ProgramProcess, act:
   return exitCode;
 }
 
-/** Input from a pipe or a file is sent at once. The daemon takes a terminal's input itself. */
+/** Builds the attach options. Piped or redirected input is sent at once, while the daemon reads terminal input directly. */
 export function attachOptions(process: ProgramProcess, stdin: boolean): AttachOptions {
   if (!stdin || !process.isInputComplete) return { stdin };
   let piped = '';

@@ -11,12 +11,12 @@ import { CliError, attachOptions, call, forEachWord, lastValue, relay, variables
 import type { CliCommand } from './client.ts';
 
 const STOP_TIMEOUT_SECONDS = 10;
-/** Long enough for a small server to listen, so that the next command finds it even if the clock stops in between. */
+/** Long enough for a small server to start listening, so that the next command can reach it even if the clock stops in between. */
 const DETACH_US = 400_000;
 const NOT_EXECUTABLE = 126;
 const NOT_FOUND = 127;
 
-/** Gives runc's errors the exit codes that a shell would. */
+/** Maps runc's errors to the exit codes that a shell would return. */
 function withExecExitCode(act: () => void): void {
   try {
     act();

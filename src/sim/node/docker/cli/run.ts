@@ -19,7 +19,7 @@ function parsePort(text: string): PortBinding {
   throw new CliError(`invalid port "${text}": use HOST_PORT:CONTAINER_PORT with TCP ports, such as 8080:80`);
 }
 
-/** A path alone makes a volume that is named after it. */
+/** Parses a `-v` value. A container path without a source creates a volume named after that path. */
 function parseVolume(text: string, { folder, nowUs }: ProgramProcess): VolumeBinding {
   const parts = text.split(':');
   const [source = '', target = '', options = ''] = parts.length === 1 ? [`${nowUs}${text.replaceAll(/\W/g, '-')}`, text] : parts;

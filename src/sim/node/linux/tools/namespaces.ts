@@ -1,4 +1,4 @@
-// lsns, unshare and nsenter, with the options and output of util-linux, and the commands whose answer depends on a namespace.
+// lsns, unshare and nsenter, with util-linux's options and output, and other commands whose output depends on a namespace.
 import { readArgs } from '../../../../shell/programs/args.ts';
 import { NAMESPACE_TYPES } from '../../../wire/kernel.ts';
 import type { NamespaceType } from '../../../wire/kernel.ts';
@@ -107,7 +107,7 @@ function splitCommand(words: readonly string[], shell: LinuxShell): { options: r
 
 const LONG_FLAGS = Object.values(FLAGS).map(([, long]) => long);
 
-/** Runs the program, or fails as `name` does if the current root filesystem lacks it. */
+/** Runs the program, or prints the error of the tool `name` if the program is missing from the current root filesystem. */
 function execute(shell: LinuxShell, name: string, program: readonly string[]): number {
   const [path = ''] = program;
   const isThere = /^\.|^\/(?!(?:usr\/)?s?bin\/)/.test(path) || shell.hasProgram(path.slice(path.lastIndexOf('/') + 1));
@@ -162,7 +162,10 @@ export const hostname: LinuxTool = (args, shell, { snapshot, self }) => {
   return 0;
 };
 
-/** A network namespace that no plugin has set up has only a loopback device, which is down. The plugin answers for all others. */
+/**
+ * Handles `ip` in a network namespace that no plugin has set up, which has only a loopback device that is down. The network plugin handles
+ * all other namespaces.
+ */
 export const ip: LinuxTool = (args, shell, { self }) => {
   const [object = '', verb = 'show'] = args.filter((word) => !word.startsWith('-'));
   if (self.namespaces.net < FIRST_PROCESS_NAMESPACE || !/^(?:sh|l)/.test(verb)) return undefined;

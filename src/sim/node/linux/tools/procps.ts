@@ -10,7 +10,7 @@ import type { LinuxShell, LinuxTool } from './shell.ts';
 const KIB = 1024;
 const MIB = KIB * KIB;
 const SECOND_US = 1_000_000;
-/** The processes that fit on top's screen. */
+/** The number of processes that fit on top's screen. */
 const SCREEN_ROWS = 15;
 
 const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
@@ -21,7 +21,7 @@ const memoryPercent = (process: LinuxProcess, { memoryBytes }: LinuxSnapshot): s
   ((process.memoryBytes / memoryBytes) * 100).toFixed(1);
 const minutesOf = ({ cpuUs }: LinuxProcess): string => `${Math.floor(cpuUs / 60 / SECOND_US)}:${twoDigits((cpuUs / SECOND_US) % 60)}`;
 const hasTerminal = ({ role, parent }: LinuxProcess): boolean => role === 'session' || (role === 'task' && parent !== 1);
-/** ps reports the average over the process's life, where top reports the current use. */
+/** Returns the average CPU use over the process's lifetime, as ps reports it. top reports current use instead. */
 const lifetimePercent = ({ cpuUs, startedUnixUs }: LinuxProcess, { unixUs }: LinuxSnapshot): number =>
   (cpuUs / Math.max(SECOND_US, unixUs - startedUnixUs)) * 100;
 

@@ -11,7 +11,7 @@ export interface SystemCallResult {
 }
 
 export interface SpawnOptions extends Pick<SpawnCall, 'unshare' | 'enter' | 'mountsProc'> {
-  /** The program that execs the command. Defaults to the command's own. */
+  /** The program that execs the command. Defaults to the command itself. */
   readonly replaces?: string;
   /** Always starts a child process. */
   readonly forks?: boolean;

@@ -38,7 +38,7 @@ export const httpBlockOf = (main: readonly NginxDirective[]): readonly NginxDire
 export interface UpstreamUrl {
   /** `HOST[:PORT]`, or the name of an upstream block. */
   readonly authority: string;
-  /** '' if the URL has no path, in which case the request's own is passed on. */
+  /** '' if the URL has no path, in which case the request's path is forwarded unchanged. */
   readonly path: string;
   readonly isSecure: boolean;
 }
@@ -51,7 +51,7 @@ export function parseUpstreamUrl(url: string): UpstreamUrl | undefined {
 export interface UpstreamServer {
   readonly host: string;
   readonly port: number;
-  /** The address as written, and where. */
+  /** The address as written, and its location in the configuration. */
   readonly authority: string;
   readonly place: string;
 }

@@ -41,7 +41,7 @@ function resolveUpstreams(process: ServerProcess, http: readonly NginxDirective[
     const found = listed ? undefined : process.dial({ host, protocol: 'DNS', port: 0, asked: undefined, timeoutUs: LOOKUP_TIMEOUT_US });
     if (!listed && !found) return undefined;
     if (found && found.outcome !== 'answered') {
-      // A name outside the cluster may well exist in reality.
+      // A public name may exist in the real world, so do not fail on it.
       if (!/\.(?:com|org|net|io|dev|edu|cn)$/.test(host)) throw new NginxError(`host not found in upstream "${authority}"`, place);
       process.unsimulated.push({ kind: 'directive', name: `proxy_pass ${host}` });
     }

@@ -1,10 +1,10 @@
-// The directives of the official nginx images: those that are simulated, those without a visible effect, and the rest.
+// Classifies the directives of the official nginx images as simulated, without visible effect, or not simulated.
 import type { NginxDirective } from '../../../wire/servers.ts';
 import { listenerOf, parseUpstreamUrl, patternOf } from './addresses.ts';
 import { NginxError, directivesNamed } from './syntax.ts';
 import { isKnownVariable, variablesIn } from './variables.ts';
 
-/** The contexts that allow a directive, the least and greatest number of its arguments, and whether it opens a block. */
+/** The contexts that allow a directive, its minimum and maximum number of arguments, and whether it opens a block. */
 type Rule = readonly [contexts: string, least: number, most: number, isBlock?: boolean];
 
 const HTTP = 'http server location';

@@ -13,7 +13,7 @@ const INCLUDES_MAX = 200;
 
 export interface LoadedConfiguration {
   readonly directives: readonly NginxDirective[];
-  /** Every file is as the image ships it. */
+  /** True if no configuration file differs from the image's. */
   readonly isStock: boolean;
   /** A file or directory whose contents are unknown, because a program that is not simulated wrote it. */
   readonly unknownPath: string | undefined;

@@ -27,7 +27,7 @@ export interface NginxServer {
 }
 
 export interface NginxDecision {
-  /** For a proxied request, the answer if no upstream is tried. */
+  /** For a proxied request, the response to send if no upstream is tried. */
   readonly answer: HttpAnswer;
   readonly upstream?: { readonly asked: RawHttpRequest; readonly addresses: readonly string[] };
   /** The message for the error log. */
@@ -115,7 +115,7 @@ function pathOf(route: Route, uri: string): string {
 
 const isFile = ({ files, atUs }: NginxServer, path: string): boolean => files.isUserProvided(path, atUs) && !files.isFolder(path, atUs);
 
-/** Serves a file. A string is the URI of an internal redirect. */
+/** Serves a file. Returns a URI string for an internal redirect. */
 function fromFiles(route: Route, server: NginxServer, uri: string): NginxDecision | string {
   const { files, atUs, name, uid } = server;
   const path = pathOf(route, uri);

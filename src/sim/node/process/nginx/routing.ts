@@ -45,7 +45,7 @@ function selectServer(http: readonly NginxDirective[], { asked, port }: NginxReq
 }
 
 interface LocationMatch {
-  /** The matching location, followed by those around it. */
+  /** The matching location, followed by its enclosing locations. */
   readonly locations: readonly NginxDirective[];
   /** The matched text, followed by a pattern's groups. */
   readonly captures: readonly string[];

@@ -1,4 +1,4 @@
-// The lower part of an autoscaler's card: its metric against the target, its arithmetic, and what holds the result back.
+// The lower part of an autoscaler's card: the metric and its target, the calculation, and any limits on the result.
 import { useTranslation } from 'react-i18next';
 import type { AutoscalerFacts } from '../../../../protocol/index.ts';
 import { type ShownStep, useWorld } from '../../../../state/store.ts';
@@ -25,7 +25,7 @@ export function AutoscalerDetails({
   readonly facts: AutoscalerFacts;
 }): React.JSX.Element {
   const { t } = useTranslation('traffic');
-  // A story skips the wait in one step, during which its own countdown runs.
+  // The Story level skips the wait in a single step, so use that step's countdown.
   const step = useWorld(({ story }) => (story?.step.wait?.reason === 'stabilization' ? story : undefined));
   if (!calculation) return <span className={styles['note']}>{t('autoscaler.measuring')}</span>;
   const { pods, current, target, ratio, replicas, rule } = calculation;

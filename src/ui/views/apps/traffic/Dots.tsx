@@ -7,7 +7,7 @@ import { type Legs, dotCounts, legsOf, pathOf } from '../../../../view/traffic/d
 import { TrafficContext } from './context.ts';
 import styles from './Traffic.module.css';
 
-/** `resting`: the clock stands, and the dots repeat the latest requests. `frozen`: the user has paused. */
+/** `resting`: the clock has stopped, and the dots repeat the latest requests. `frozen`: the user has paused. */
 type Motion = 'playing' | 'resting' | 'frozen';
 
 interface DotsProps {

@@ -38,7 +38,7 @@ function PodRow({ pod: { name, phase, status, version, workload, isOriginal, tra
 interface Props {
   readonly name: string;
   readonly frame: FutureFrame;
-  /** The most pods that either future ever has. */
+  /** The maximum number of pods in either future. */
   readonly rows: number;
   readonly isPlaying: boolean;
 }

@@ -23,7 +23,7 @@ export function Share({ traffic: { share, failing } }: Props): React.JSX.Element
   );
 }
 
-/** A pod is overloaded when it uses more than it requested, or all that it may. */
+/** A pod is overloaded when its CPU use exceeds its request or reaches its limit. */
 const isOverloaded = ({ cpuMilli, requestMilli, limitMilli }: PodTraffic): boolean =>
   (requestMilli > 0 && cpuMilli > requestMilli) || (limitMilli > 0 && cpuMilli >= limitMilli);
 

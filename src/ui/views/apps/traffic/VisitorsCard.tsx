@@ -12,7 +12,7 @@ type Visitors = NonNullable<AppObject['visitors']>;
 
 const RATES = [0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 const FIRST_RATE = 10;
-/** Several presses of an arrow key become one input. */
+/** Debounces the slider, so that several arrow key presses become one input. */
 const SETTLE_MS = 350;
 const FAILURES = ['refused', 'timeout', 'unresolved', 'noAddress'] as const;
 

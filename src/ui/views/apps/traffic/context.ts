@@ -17,7 +17,7 @@ export function useGraphWithTraffic(showSystem: boolean): {
 } {
   const objects = useAnswer({ type: 'apps', showSystem }, true);
   const traffic = useAnswer({ type: 'traffic' });
-  // A string, so that the scene is laid out again only when the calls change.
+  // Join the calls into a string, so that the scene is laid out again only when they change.
   const calls = objects && traffic ? unlinkedLegs(objects, traffic.sources).join('\n') : '';
   const graph = useMemo(() => objects && withCalls(objects, calls.split('\n').filter(Boolean)), [objects, calls]);
   return { graph, traffic };
