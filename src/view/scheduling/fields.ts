@@ -12,9 +12,9 @@ export interface RequestField {
   readonly value: string;
 }
 
-/** Kubernetes reads YAML 1.1, so a value such as `yes` must be written in quotes. */
+/** Kubernetes reads YAML 1.1, plus 1.2's octal numbers, so values such as `yes` and `0o14` must be written in quotes. */
 const parsed = (text: string): Document | undefined => {
-  const document = parseDocument(text, { version: '1.1' });
+  const document = parseDocument(text, { version: '1.1', compat: 'core' });
   return document.errors.length === 0 && isMap(document.contents) ? document : undefined;
 };
 const written = (document: Document): string => document.toString({ lineWidth: 0 });
