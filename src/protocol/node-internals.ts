@@ -1,4 +1,4 @@
-// What runs on one node, for the Node view. Times are virtual microseconds since the cluster started.
+// The processes, pods and cgroups of one node, for the Node view. Times are virtual microseconds since the cluster started.
 import type { ContainerKind, ProbeType, VolumePhase } from '../sim/node/kubelet/state.ts';
 import type { LinuxSnapshot } from '../sim/node/linux/model.ts';
 

@@ -142,7 +142,7 @@ export function splitCopyPath(word: string): { readonly container: string; reado
   return { container, path };
 }
 
-/** What a command line needs from the terminal that runs it. */
+/** The terminal services that a command line uses. */
 export interface DockerNeeds {
   /** Whether it reads what the user types, and if so, through a TTY. */
   readonly input: 'terminal' | 'stream' | undefined;

@@ -109,7 +109,7 @@ export type DockerRequest =
     }
   | { readonly call: 'read' | 'interrupt' };
 
-/** What `docker cp` copies. A single file has the path ''. */
+/** The files that `docker cp` copies. A single file has the path ''. */
 export interface CopySource {
   /** The last part of the source path; '.' copies a directory's contents. */
   readonly name: string;

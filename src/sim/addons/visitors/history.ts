@@ -1,4 +1,4 @@
-// What happened to the requests of one group of visitors, second by second.
+// Request outcomes of one group of visitors, second by second.
 
 /** The requests that ended in one virtual second. Each sample counts as the number of requests that it represents. */
 export interface TrafficSecond {

@@ -5,7 +5,7 @@ import type { CgroupSettings, LinuxCgroup } from './model.ts';
 import { SHARES_PER_WEIGHT } from './names.ts';
 
 export const CGROUP_MOUNT = '/sys/fs/cgroup';
-/** What version 1 reports for no memory limit. */
+/** The value that cgroup v1 reports when there is no memory limit. */
 const V1_UNLIMITED = '9223372036854771712';
 const MIN_QUOTA_US = 1000;
 const MAX_PERIOD_US = 1_000_000;

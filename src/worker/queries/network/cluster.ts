@@ -1,4 +1,4 @@
-// What the Network view reads from the cluster at the playhead.
+// The cluster state that the Network view reads at the playhead.
 import { podNetworkOf } from '../../../base/pod-network.ts';
 import type { PodNetwork } from '../../../base/pod-network.ts';
 import type { Node } from '../../../sim/api/generated/types.ts';
