@@ -12,7 +12,6 @@ import { storageActors } from './addons/csi-controller/index.ts';
 import { cloudControllerManager } from './controllers/cloud/index.ts';
 import { coreDns } from './addons/coredns/index.ts';
 import { kubeProxy } from './addons/kube-proxy/index.ts';
-import { exampleDriver } from './addons/dra-example-driver/index.ts';
 import { ingressController } from './addons/ingress-nginx/index.ts';
 import { ingressProxy } from './addons/ingress-nginx/nginx.ts';
 import { gatewayController } from './addons/nginx-gateway/index.ts';
@@ -22,6 +21,8 @@ import { allKinds } from './api/kinds/index.ts';
 import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
+import { lazyActor } from './kernel/lazy-actor.ts';
+import { deviceDriver } from './lazy-modules.ts';
 import { visitors } from './addons/visitors/index.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
@@ -42,7 +43,7 @@ const ACTORS = [
   gatewayController,
   coreDns,
   kubeProxy,
-  exampleDriver,
+  lazyActor('dra-example-driver', () => deviceDriver.get().exampleDriver),
   metricsServer,
   visitors,
 ] as readonly Actor[];

@@ -26,6 +26,7 @@ export default {
   },
   world: {
     memoryBudget: 'The cluster has reached its memory budget. Press Play, then choose Undo or Continue.',
+    notDownloaded: 'Part of the simulator could not be downloaded, so nothing was run. Check your connection, then try again.',
     workerDied: 'The control plane stopped: {{detail}}',
     crashed: 'The control plane stopped: {{detail}}',
     notOpen: 'The control plane is still starting. Try again in a moment.',

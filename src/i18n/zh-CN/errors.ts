@@ -25,6 +25,7 @@ export default {
   },
   world: {
     memoryBudget: '集群已达到内存预算。请点击播放，再选择撤销或继续。',
+    notDownloaded: '模拟器的一部分没能下载，因此没有执行任何操作。请检查网络后重试。',
     workerDied: '控制平面已停止：{{detail}}',
     crashed: '控制平面已停止：{{detail}}',
     notOpen: '控制平面还在启动，请稍后再试。',

@@ -1,0 +1,4 @@
+// The parts of the simulator that the page's worker downloads on first use.
+import { lazyModule } from '../base/lazy-module.ts';
+
+export const deviceDriver = await lazyModule(/dra-example-driver/, () => import('./addons/dra-example-driver/index.ts'));
