@@ -1,4 +1,5 @@
 // English texts that load lazily, with the part of the page that shows them. The initial page imports only their types.
+export { default as addons } from './addons.ts';
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
 export { default as demos } from './demos.ts';

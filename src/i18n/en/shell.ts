@@ -59,6 +59,7 @@ export default {
     membersHint: { one: 'Fast, and enough for most uses.', three: 'They use Raft and tolerate the loss of one member.' },
   },
   more: 'More',
+  addons: 'Add-ons',
   cancel: 'Cancel',
   close: 'Close',
   copy: 'Copy',

@@ -44,8 +44,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     dashboard: 'The page itself is the dashboard: it shows the whole cluster, and you can click anything for details.',
     service: 'A browser cannot reach this cluster: use curl with this URL.',
     tunnel: 'No tunnel is needed: Services of type LoadBalancer get an external IP that curl can reach.',
-    addon:
-      'This cluster comes with metrics-server and a default StorageClass. Install other addons as on any cluster, by applying their manifests; the editor has an ingress-nginx sample.',
+    addon: 'Use “Add-ons” in the top bar. It installs and removes them by applying their manifests, as on any cluster.',
     end: 'This cluster runs for as long as the page is open. Use “Reset” to start over.',
     other: 'minikube: Only ip, status, service, ssh and kubectl are supported here. This cluster does not need the other commands.',
   },

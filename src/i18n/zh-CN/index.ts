@@ -2,6 +2,7 @@
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
 export { default as demos } from './demos.ts';
+export { default as addons } from './addons.ts';
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';

@@ -58,6 +58,7 @@ export default {
     membersHint: { one: '启动快，大多数情况够用。', three: '通过 Raft 达成一致，少一个也照常工作。' },
   },
   more: '更多',
+  addons: '附加组件',
   cancel: '取消',
   close: '关闭',
   copy: '复制',

@@ -1,7 +1,5 @@
-import { COREDNS_MANIFEST } from '../../base/manifests/coredns.ts';
+import { ADDONS } from '../../catalog/addons/index.ts';
 import type { FileText } from '../../protocol/index.ts';
-import { ingressNginx } from '../content/ingress-nginx.ts';
-import { nginxGateway } from '../content/nginx-gateway.ts';
 
 /** Long manifests that a lesson can include by name. */
-export const INCLUDES: readonly FileText[] = [COREDNS_MANIFEST, ingressNginx, nginxGateway];
+export const INCLUDES: readonly FileText[] = ADDONS.flatMap(({ manifest, example }) => (example ? [manifest, example] : [manifest]));

@@ -28,6 +28,7 @@ import { Wordmark } from './Wordmark.tsx';
 const ShareDialog = lazyComponent(async () => (await import('./ShareDialog.tsx')).ShareDialog);
 const ResetDialog = lazyComponent(async () => (await import('./ResetDialog.tsx')).ResetDialog);
 const ClustersDialog = lazyComponent(async () => (await import('../clusters/ClustersDialog.tsx')).ClustersDialog);
+const AddonsDialog = lazyComponent(async () => (await import('../addons/AddonsDialog.tsx')).AddonsDialog);
 const LessonList = lazyComponent(async () => (await import('../lessons/LessonList.tsx')).LessonList);
 
 const NOTHING = constant(undefined);
@@ -76,6 +77,7 @@ interface ActionProps {
   readonly onShare: () => void;
   readonly onReset: () => void;
   readonly onClusters: () => void;
+  readonly onAddons: () => void;
 }
 
 function WideActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
@@ -121,7 +123,7 @@ function PresenterButton(): React.JSX.Element {
   );
 }
 
-function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
+function NarrowActions({ ready, onShare, onReset, onClusters, onAddons }: ActionProps): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work', 'story']);
   const switchLanguage = useLanguageSwitch();
   const isPhone = useMediaQuery(PHONE);
@@ -142,6 +144,9 @@ function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): Re
         </MenuItem>
         <MenuItem icon="demo" disabled={!ready} testId="demos" onSelect={() => showDemoDialog('demos')}>
           {t('story:demos')}
+        </MenuItem>
+        <MenuItem icon="addon" disabled={!ready} testId="addons" onSelect={onAddons}>
+          {t('addons')}
         </MenuItem>
         <MenuItem icon="help" testId="help" onSelect={() => showHelp(true)}>
           {t('help.label')}
@@ -201,13 +206,14 @@ export function TopBar(): React.JSX.Element {
   const narrow = useMediaQuery(SMALL) || presenter;
   const hasFaults = !useIsHidden('faults');
   const isPhone = useMediaQuery(PHONE);
-  const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters'>();
+  const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters' | 'addons'>();
   const close = (): void => setDialog(undefined);
   const actions: ActionProps = {
     ready: port !== undefined,
     onShare: () => setDialog('share'),
     onReset: () => setDialog('reset'),
     onClusters: () => setDialog('clusters'),
+    onAddons: () => setDialog('addons'),
   };
   return (
     <>
@@ -215,6 +221,11 @@ export function TopBar(): React.JSX.Element {
         <Wordmark name={t('product')} />
         <Lessons ready={port !== undefined} iconOnly={narrow} />
         {!narrow && <DemosButton ready={port !== undefined} />}
+        {!narrow && (
+          <Button icon="addon" unavailable={port === undefined} data-testid="addons" onClick={actions.onAddons}>
+            {t('addons')}
+          </Button>
+        )}
         <span className={styles['divider']} />
         {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
         <Notices />
@@ -235,6 +246,7 @@ export function TopBar(): React.JSX.Element {
         {port !== undefined && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
         {port !== undefined && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
         {dialog === 'clusters' && <ClustersDialog onClose={close} />}
+        {dialog === 'addons' && <AddonsDialog onClose={close} />}
       </header>
       <SaveBanner onShowClusters={actions.onClusters} />
       <DropZone />

@@ -1,6 +1,6 @@
 // Tests ingress-nginx by installing its manifest and sending requests from outside the cluster.
 import { describe, expect, it } from 'vitest';
-import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
+import { ingressNginx } from '../../../catalog/addons/ingress-nginx.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
 import type { Ingress } from '../../api/generated/types.ts';
 import { hashWorld } from '../../kernel/hash.ts';

@@ -1,4 +1,4 @@
-import { nginxGateway } from '../../../lessons/content/nginx-gateway.ts';
+import { nginxGateway } from '../../../catalog/addons/nginx-gateway.ts';
 import type { Sample } from './sample.ts';
 
 export const gatewayController: Sample = {

@@ -1,4 +1,4 @@
-import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
+import { ingressNginx } from '../../../catalog/addons/ingress-nginx.ts';
 import type { Sample } from './sample.ts';
 
 export const ingressController: Sample = {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../i18n/index.ts';
-import { GATEWAY_API } from '../../../lessons/content/gateway-api.ts';
+import { GATEWAY_API } from '../../../catalog/addons/gateway-api.ts';
 import { customKinds, definitionTexts, readDefinitions } from '../customKinds.ts';
 import { type ApiSchema, editorSchema, kindsOf } from '../schema.ts';
 import { SAMPLES } from './index.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { POD_NETWORK_OPTION } from '../../../base/pod-network.ts';
 import { Prng } from '../../../base/prng.ts';
-import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
-import { nginxGateway } from '../../../lessons/content/nginx-gateway.ts';
+import { ingressNginx } from '../../../catalog/addons/ingress-nginx.ts';
+import { nginxGateway } from '../../../catalog/addons/nginx-gateway.ts';
 import type { PacketHop, RequestPath, RequestSender } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { PageCluster, pod, service } from '../../../testing/page-cluster.ts';

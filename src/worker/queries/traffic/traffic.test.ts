@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
+import { ingressNginx } from '../../../catalog/addons/ingress-nginx.ts';
 import { commandLineOf } from '../../../lessons/format/command.ts';
 import type { Answer, AutoscalerFacts, CommandLine, Query, TrafficAnswer, UserInput } from '../../../protocol/index.ts';
 import { AUTOSCALED, deployment, service } from '../../../testing/apps-manifests.ts';

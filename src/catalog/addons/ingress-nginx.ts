@@ -1,5 +1,5 @@
 import { serviceAccountWith } from '../../base/manifests/access.ts';
-import type { FileText } from '../../protocol/index.ts';
+import type { Manifest } from './addon.ts';
 
 const ACCESS = serviceAccountWith('ingress-nginx', 'ingress-nginx', [
   ['networking.k8s.io', 'ingresses, ingressclasses', 'get, list, watch'],
@@ -11,7 +11,7 @@ const ACCESS = serviceAccountWith('ingress-nginx', 'ingress-nginx', [
 ]);
 
 /** A minimal ingress-nginx behind a cloud load balancer, under the usual object names. It has no admission webhook. */
-export const ingressNginx: FileText = {
+export const ingressNginx: Manifest = {
   name: 'ingress-nginx.yaml',
   text: `apiVersion: v1
 kind: Namespace

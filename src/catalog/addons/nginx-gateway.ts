@@ -1,5 +1,5 @@
 import { serviceAccountWith } from '../../base/manifests/access.ts';
-import type { FileText } from '../../protocol/index.ts';
+import type { Manifest } from './addon.ts';
 import { GATEWAY_API } from './gateway-api.ts';
 
 const ACCESS = serviceAccountWith('nginx-gateway', 'nginx-gateway', [
@@ -13,7 +13,7 @@ const ACCESS = serviceAccountWith('nginx-gateway', 'nginx-gateway', [
 ]);
 
 /** The Gateway API CRDs and a minimal NGINX Gateway Fabric, under the usual object names. It has no CRDs or certificates of its own. */
-export const nginxGateway: FileText = {
+export const nginxGateway: Manifest = {
   name: 'nginx-gateway.yaml',
   text: `${GATEWAY_API}---
 apiVersion: v1

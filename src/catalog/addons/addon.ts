@@ -1,0 +1,25 @@
+export interface Manifest {
+  readonly name: string;
+  readonly text: string;
+}
+
+interface Text {
+  readonly en: string;
+  readonly 'zh-CN': string;
+}
+
+/** An optional part of a cluster, which the Add-ons panel installs with `kubectl apply` and removes with `kubectl delete`. */
+export interface Addon {
+  readonly id: string;
+  readonly title: Text;
+  readonly about: Text;
+  readonly manifest: Manifest;
+  /** The key of the object whose presence means that the add-on is installed, such as `deployments.apps/kube-system/coredns`. */
+  readonly marker: string;
+  /** The view in which the add-on's work is visible. */
+  readonly view?: string;
+  /** A manifest that uses the add-on. */
+  readonly example?: Manifest;
+  /** The arguments of a kubectl command that must finish before the add-on is removed. */
+  readonly cleanup?: readonly string[];
+}
