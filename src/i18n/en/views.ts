@@ -1,12 +1,13 @@
 export default {
   label: 'Views',
-  name: { flow: 'Flow', apps: 'Apps', scheduling: 'Scheduling', network: 'Network', node: 'Node' },
+  name: { flow: 'Flow', apps: 'Apps', scheduling: 'Scheduling', network: 'Network', node: 'Node', dashboard: 'Dashboard' },
   hint: {
     flow: 'Which component does what',
     apps: 'Your objects and how they are connected',
     scheduling: 'How the scheduler chooses a node',
     network: 'The path of one request, hop by hop',
     node: 'The processes, namespaces and cgroups on one node',
+    dashboard: 'Tables of all objects, and their CPU and memory use',
   },
   bestSeenHere: 'The current step is best seen here',
   showSystemItem: 'Show system namespaces',

@@ -1,0 +1,1 @@
+export default { sections: 'Sections of the Dashboard', section: { resources: 'Resources' } } as const;

@@ -1,0 +1,32 @@
+import i18next from 'i18next';
+import { Tabs } from 'radix-ui';
+import { useTranslation } from 'react-i18next';
+import en from '../../../i18n/en/dashboard.ts';
+import styles from './Dashboard.module.css';
+import { SECTIONS, type SectionId, showSection, useSection } from './sections.ts';
+
+i18next.addResourceBundle('en', 'dashboard', en);
+
+const SECTION_IDS = Object.keys(SECTIONS) as readonly SectionId[];
+
+export function DashboardView(): React.JSX.Element {
+  const { t } = useTranslation('dashboard');
+  const section = useSection((state) => state.section);
+  const Section = SECTIONS[section];
+  return (
+    <Tabs.Root className={styles['view']} value={section} onValueChange={(id) => showSection(id as SectionId)} data-testid="dashboard">
+      <div className={styles['header']}>
+        <Tabs.List className={styles['sections']} aria-label={t('sections')}>
+          {SECTION_IDS.map((id) => (
+            <Tabs.Trigger key={id} value={id} className={styles['section']} data-testid={`dashboard-section-${id}`}>
+              {t(`section.${id}`)}
+            </Tabs.Trigger>
+          ))}
+        </Tabs.List>
+      </div>
+      <Tabs.Content value={section} className={styles['content']}>
+        <Section />
+      </Tabs.Content>
+    </Tabs.Root>
+  );
+}

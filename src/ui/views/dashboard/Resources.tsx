@@ -1,0 +1,5 @@
+import { ObjectList } from '../../inspector/ObjectList.tsx';
+
+export function Resources(): React.JSX.Element {
+  return <ObjectList />;
+}

@@ -1,0 +1,16 @@
+// The sections of the Dashboard view. An entry here gives a section its tab and lazy loading.
+import type { ComponentType } from 'react';
+import { create } from 'zustand';
+import { lazyComponent } from '../../shared/lazy.tsx';
+
+export const SECTIONS = { resources: lazyComponent(async () => (await import('./Resources.tsx')).Resources) } satisfies Readonly<
+  Record<string, ComponentType>
+>;
+
+export type SectionId = keyof typeof SECTIONS;
+
+export const useSection = create<{ readonly section: SectionId }>(() => ({ section: 'resources' }));
+
+export function showSection(section: SectionId): void {
+  useSection.setState({ section });
+}
