@@ -2,3 +2,4 @@
 import { lazyModule } from '../base/lazy-module.ts';
 
 export const deviceDriver = await lazyModule(/dra-example-driver/, () => import('./addons/dra-example-driver/index.ts'));
+export const operator = await lazyModule(/website-operator/, () => import('./addons/website-operator/index.ts'));

@@ -1,5 +1,6 @@
 // The add-ons, in the order of the Add-ons panel. Lessons can include their manifests by name.
 import type { Addon } from './addon.ts';
 import { NETWORKING_ADDONS } from './networking.ts';
+import { WEBSITE_OPERATOR } from './website-operator.ts';
 
-export const ADDONS: readonly Addon[] = [...NETWORKING_ADDONS];
+export const ADDONS: readonly Addon[] = [WEBSITE_OPERATOR, ...NETWORKING_ADDONS];

@@ -39,7 +39,7 @@ export interface CatalogueImage {
   readonly program?: string;
   /** The actor that runs in its containers. With `listens`, the actor reports its own ports. */
   readonly actor?: {
-    readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway';
+    readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway' | 'website-operator';
     readonly listens?: boolean;
   };
   /** The program exits with 1 unless one of these variables is set. */
@@ -228,6 +228,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
     actor: { kind: 'kube-proxy', listens: true },
   }),
   server('registry.k8s.io/dra-example-driver/dra-example-driver', tags('arm'), 45, [], 300, 20, { actor: { kind: 'dra-example-driver' } }),
+  server('wheelhouse.dev/website-operator', anyTag, 15, [], 200, 20, { entrypoint: true, bare: true, actor: { kind: 'website-operator' } }),
   server('gcr.io/google-samples/hello-app', tags('alpine'), 12, [8080], 60, 6, { portVariable: 'PORT' }),
   server('gcr.io/google-samples/hello-frontend', tags('arm'), 45, [80], 120, 6, { accessLog: 'nginx', passesTo: 'hello:80' }),
   nodeServer('gcr.io/google-samples/node-hello', tags('alpine'), 260, [8080], 300, 30),

@@ -45,6 +45,7 @@ export default {
     'load-balancer': 'the load balancer',
     'ingress-nginx': 'the ingress controller on {{node}}',
     'nginx-gateway': 'the Gateway controller on {{node}}',
+    'website-operator': 'the Website operator on {{node}}',
     coredns: 'CoreDNS on {{node}}',
     'dra-example-driver': 'the device driver on {{node}}',
     kubelet: 'the kubelet on {{node}}',

@@ -39,6 +39,7 @@ export default {
     'load-balancer': '负载均衡器',
     'ingress-nginx': '{{node}} 上的 Ingress 控制器',
     'nginx-gateway': '{{node}} 上的 Gateway 控制器',
+    'website-operator': '{{node}} 上的 Website Operator',
     coredns: '{{node}} 上的 CoreDNS',
     'dra-example-driver': '{{node}} 上的设备驱动',
     kubelet: '{{node}} 的 kubelet',

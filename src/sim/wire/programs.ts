@@ -3,7 +3,7 @@ import type { ActorId } from '../kernel/actor.ts';
 import type { Variable } from './cri.ts';
 
 /** The kinds of actor that run as the program of an image. */
-export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway';
+export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway' | 'website-operator';
 
 /** The arguments that a program actor is spawned with. */
 export interface ProgramArgs {

@@ -29,6 +29,7 @@ const ABOUT = {
   'load-balancer': 'balancer.hint',
   'ingress-nginx': 'ingress.hint',
   'nginx-gateway': 'gateway.hint',
+  'website-operator': 'operator.hint',
   coredns: 'dns.hint',
   'dra-example-driver': 'devices.hint',
   kubelet: 'part.kubelet',

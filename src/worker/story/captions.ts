@@ -74,6 +74,8 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
       return [first['code'] === 0 ? 'unreachable' : Number(first['code']) >= 500 ? 'notStored' : 'refused', first];
     case 'controllers':
       return controllerChoice(members, episode);
+    case 'operator':
+      return operatorChoice(members);
     case 'round':
       return roundChoice(group);
     case 'repeat':
@@ -137,6 +139,12 @@ function objectChoice(kind: 'submit' | 'store', members: readonly Milestone[], e
   const isRemoval = verb === 'delete' || verb === 'terminate';
   if (kind === 'submit') return [isRemoval ? 'submitDelete' : verb === 'create' ? 'submit' : 'submitChange', { ...params, count }];
   return [verb === 'terminate' ? 'storeTerminate' : isRemoval ? 'storeDelete' : 'store', { ...params, count }];
+}
+
+function operatorChoice(members: readonly Milestone[]): Choice {
+  const created = members.filter(({ params }) => params['verb'] === 'create');
+  if (created.length > 0) return ['operatorCreates', { kinds: distinct(created.map(({ params }) => params['kind'])).join(', ') }];
+  return [members.at(-1)?.params['verb'] === 'delete' ? 'operatorReleases' : 'operatorUpdates'];
 }
 
 function controllerChoice(members: readonly Milestone[], episode: readonly Milestone[]): Choice {

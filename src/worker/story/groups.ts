@@ -45,6 +45,7 @@ const CONDENSED: Merges = {
 const PIPELINE: readonly GroupKind[] = [
   'submit',
   'store',
+  'operator',
   'controllers',
   'notice',
   'schedule',

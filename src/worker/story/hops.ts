@@ -30,6 +30,7 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   store: [WRITE],
   refused: REFUSAL,
   blocked: REFUSAL,
+  operator: CONTROLLER_LOOP,
   controllers: CONTROLLER_LOOP,
   endpoints: CONTROLLER_LOOP,
   notice: [['all', 'watch-event']],

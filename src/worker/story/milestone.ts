@@ -9,6 +9,7 @@ export type MilestoneType =
   | 'store'
   | 'refused'
   // Controllers.
+  | 'operator'
   | 'createObject'
   | 'deleteObject'
   | 'scale'

@@ -59,6 +59,7 @@ function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): read
     const verb = !before ? 'create' : !after ? 'delete' : isDeleted ? 'terminate' : 'update';
     return [objectFinding('store', stored, { verb, custom: byKind(stored.value.apiVersion, stored.value.kind) ? 0 : 1 })];
   }
+  if (writer.component === 'website-operator') return operatorFindings(stored, before, after);
   if (stored.value.kind === 'Pod') return podFindings(before as Pod | undefined, after as Pod | undefined, isDeleted, writer);
   if (OMITTED_KINDS.has(stored.value.kind)) return NO_FINDINGS;
   if (stored.value.kind === 'EndpointSlice') return after ? endpointFindings(before as EndpointSlice, after as EndpointSlice) : NO_FINDINGS;
@@ -67,6 +68,12 @@ function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): read
   if (!after) return NO_FINDINGS;
   if (!before) return [objectFinding(controllerOf(after)?.kind === 'CronJob' ? 'cron' : 'createObject', stored)];
   return updateFindings(before, stored, writer);
+}
+
+/** Reports the operator's writes to the objects that it owns, and the removal of a finalizer. Its bookkeeping is omitted. */
+function operatorFindings(stored: KeyValue, before: ApiObject | undefined, after: ApiObject | undefined): readonly Finding[] {
+  if (after && controllerOf(after)?.kind !== 'Website') return NO_FINDINGS;
+  return [objectFinding('operator', stored, { verb: !after ? 'delete' : before ? 'update' : 'create' })];
 }
 
 function podFindings(before: Pod | undefined, after: Pod | undefined, isDeleted: boolean, writer: Writer): readonly Finding[] {

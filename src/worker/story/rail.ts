@@ -8,6 +8,7 @@ const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
   submit: ['submit'],
   store: ['store', 'refused'],
   controllers: [
+    'operator',
     'createObject',
     'deleteObject',
     'scale',
