@@ -74,6 +74,7 @@ export function isWaiting(session: Session): boolean {
 function isStopping({ kernel }: Session): boolean {
   return kernel.actorIds().some((id) => {
     if (kindOf(id) !== 'container-runtime') return false;
+    if (!kernel.isRunning(id)) return false;
     const { on, containers } = kernel.stateOf(id) as RuntimeState;
     return on && [...containers.values()].some(({ stopWaiters }) => stopWaiters.length > 0);
   });

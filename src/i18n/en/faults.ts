@@ -28,6 +28,7 @@ export default {
   link: '{{from}} to {{to}}',
   stopThis: 'Stop this node',
   startThis: 'Start this node',
+  removeThis: 'Remove this node',
   stopThisKubelet: 'Stop its kubelet',
   startThisKubelet: 'Start its kubelet',
   stopKubeletHint: 'The machine and its containers keep running',

@@ -28,6 +28,7 @@ export default {
   link: '{{from}} 与 {{to}}',
   stopThis: '停止此节点',
   startThis: '启动此节点',
+  removeThis: '移除这个节点',
   stopThisKubelet: '停止它的 kubelet',
   startThisKubelet: '启动它的 kubelet',
   stopKubeletHint: '机器和上面的容器继续运行',

@@ -7,12 +7,13 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
     ids: ['first-pod', 'first-deployment', 'pods-come-back', 'a-request', 'room-on-a-node'],
   },
-  { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'build-push-run'] },
+  { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'running-containers', 'build-push-run'] },
   {
     title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
     ids: [
       'a-name-for-many',
       'ports-and-selectors',
+      'sticky-sessions',
       'service-discovery',
       'special-services',
       'kube-proxy-modes',
@@ -21,20 +22,24 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
       'a-share-for-the-new',
     ],
   },
-  { title: { en: 'The pod network', 'zh-CN': 'Pod 网络' }, ids: ['packet-between-nodes', 'network-policy'] },
+  { title: { en: 'The pod network', 'zh-CN': 'Pod 网络' }, ids: ['packet-between-nodes', 'network-policy', 'calico', 'weave'] },
   {
     title: { en: 'Running an application', 'zh-CN': '运行应用' },
     ids: [
       'rolling-update',
       'no-request-lost',
       'settings',
+      'secrets',
       'sidecar-and-init',
       'requests-limits-qos',
       'security-context',
       'data-that-stays',
-      'work-that-ends',
       'more-under-load',
     ],
+  },
+  {
+    title: { en: 'Kinds of workload', 'zh-CN': '各类工作负载' },
+    ids: ['labels-and-selectors', 'pods-and-templates', 'statefulset-partitions', 'daemonset', 'work-that-ends', 'cronjob'],
   },
   {
     title: { en: 'Scheduling', 'zh-CN': '调度' },
@@ -46,17 +51,10 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
   },
   {
     title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
-    ids: [
-      'keep-a-node-free',
-      'a-node-dies',
-      'behind-a-node',
-      'a-full-disk',
-      'maintenance',
-      'who-may-what',
-      'who-is-missed',
-      'two-of-three',
-    ],
+    ids: ['keep-a-node-free', 'a-node-dies', 'behind-a-node', 'a-full-disk', 'maintenance', 'who-is-missed', 'two-of-three'],
   },
+  { title: { en: 'Policy and identity', 'zh-CN': '策略与身份' }, ids: ['namespaces-and-quotas', 'who-may-what', 'service-accounts'] },
+  { title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' }, ids: ['custom-controller'] },
   {
     title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
     ids: ['detective', 'no-pods-at-all', 'a-reason-per-node', 'starts-and-dies', 'out-of-reach', 'a-lost-name', 'a-silent-part'],

@@ -41,6 +41,9 @@ export function NodeFaults({ node }: { readonly node: string }): React.JSX.Eleme
         </Button>
       )}
       <LinkFault actor={`kubelet/${node}`} />
+      <Button small look="outlined" icon="trash" data-testid="node-remove" onClick={() => inject({ type: 'nodeRemove', node })}>
+        {t('removeThis')}
+      </Button>
     </p>
   );
 }

@@ -50,6 +50,12 @@ function followsOwner(object: AppObject, index: LinkIndex): boolean {
   return canFollow && index.sources(object, 'owns').some(({ role, namespace }) => role === 'owner' && namespace === object.namespace);
 }
 
+/** Whether an object is a custom resource that owns a workload. It is drawn above that workload, in the same band. */
+export function operatesWorkload(object: AppObject, index: LinkIndex): boolean {
+  const isWorkload = (each: AppObject): boolean => each.controller !== undefined && !followsOwner(each, index);
+  return object.role === 'owner' && !object.controller && index.targets(object, 'owns').some(isWorkload);
+}
+
 /** Returns the StatefulSet ordinal and the volume claim template that a claim was created for. */
 export function claimSlot(claim: AppObject, set: AppObject): { readonly ordinal: number; readonly template: number } | undefined {
   const [, prefix, ordinal] = /^(.*)-(\d+)$/.exec(claim.name) ?? [];
@@ -87,10 +93,12 @@ export function bandsOf({ objects }: AppsAnswer, index: LinkIndex): readonly Ban
   ];
   const bands = objects
     .filter((object) => (object.role === 'owner' || object.role === 'pod') && !object.missing && !followsOwner(object, index))
+    .filter((object) => !operatesWorkload(object, index))
     .map((root) => start(root, root));
   for (const band of bands) {
     const { root } = band;
     grow(band, (object) => index.targets(object, 'owns').filter((each) => followsOwner(each, index)));
+    for (const owner of root ? index.sources(root, 'owns') : []) if (operatesWorkload(owner, index)) add(band, owner);
     if (root?.controller?.ordinals) for (const object of objects) if (claimSlot(object, root)) add(band, object);
   }
   for (const band of bands) grow(band, attached);

@@ -1,7 +1,7 @@
 // Lays out the Apps view: one group for each namespace, one band for each workload, and five fixed columns.
 import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
 import { BandLayout, LINK_GAP, type LayoutContext } from './band-layout.ts';
-import { type Band, LinkIndex, bandsOf } from './bands.ts';
+import { type Band, LinkIndex, bandsOf, operatesWorkload } from './bands.ts';
 import { type Edge, edgesOf } from './edges.ts';
 import {
   type Box,
@@ -74,6 +74,7 @@ function placeWide(layout: BandLayout, object: AppObject): void {
 function layOutBand(band: Band, context: LayoutContext, top: number): BandLayout {
   const layout = new BandLayout(band, context, top);
   const { root } = band;
+  for (const owner of layout.remaining((object) => operatesWorkload(object, context.index))) placeWide(layout, owner);
   if (root?.controller?.ordinals) placeWide(layout, root);
   else if (root?.role === 'owner') layout.stack(root, COLUMN.owner);
   const placeServices = (): void => {
