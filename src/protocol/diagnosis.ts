@@ -18,6 +18,7 @@ export type ProblemCode =
   | 'imageNotPushed'
   | 'imageJustPushed'
   | 'imageNeverPull'
+  | 'imagePull'
   | 'crash'
   | 'killed'
   | 'exitsAtOnce'

@@ -31,7 +31,8 @@ export interface PageServer {
   readonly servers: readonly Server[];
 }
 
-function createSiteHandler(site: string): RequestListener {
+/** Serves the built page. `localTag` is added to its head for requests from this machine. */
+export function createSiteHandler(site: string, localTag: string): RequestListener {
   const html = readFileSync(join(site, 'index.html'), 'utf8');
   const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.replaceAll('&#39;', "'");
   const compress = compression({ mimes: /text|javascript|json|svg|wasm/ });
@@ -49,7 +50,7 @@ function createSiteHandler(site: string): RequestListener {
     response.setHeader('X-Content-Type-Options', 'nosniff');
     if (/^\/(index\.html)?(\?|$)/.test(request.url ?? '')) {
       response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' });
-      return void response.end(isLocalRequest(request) ? html.replace('</head>', `${BRIDGE_TAG}</head>`) : html);
+      return void response.end(isLocalRequest(request) ? html.replace('</head>', `${localTag}</head>`) : html);
     }
     // The page needs no ranges, and sirv throws on a reversed one.
     delete request.headers.range;
@@ -76,7 +77,7 @@ function connectPage(socket: WebSocket, pages: Set<Page>, bridge: Bridge): void 
 
 /** Returns a function that creates servers. All of them share one bridge. */
 function createServerFactory(site: string): () => Server {
-  const serveSite = createSiteHandler(site);
+  const serveSite = createSiteHandler(site, BRIDGE_TAG);
   const pages = new Set<Page>();
   const bridge = new Bridge(pages);
   const sockets = new WebSocketServer({ noServer: true });

@@ -20,6 +20,9 @@ const USAGE = `Usage:
   wheelhouse serve [OPTIONS]
       Serve a simulated cluster to real clients, without the page. See wheelhouse serve --help.
 
+  wheelhouse watch --server URL [OPTIONS]
+      Show a real cluster, live and read-only, through kubectl proxy. See wheelhouse watch --help.
+
   wheelhouse kubectl [--state FILE] [--kubeconfig FILE] ARGS...
       Run one command of the built-in kubectl against a new simulated cluster.
 
@@ -61,7 +64,8 @@ async function runPage(args: string[], packageRoot: string): Promise<void> {
   if (values.help || word === 'help') return console.log(USAGE);
   if (values.version)
     return console.log((JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version);
-  if (word !== undefined) throw new UsageError(`unexpected argument "${word}": the first argument may be serve, kubectl, check or export`);
+  if (word !== undefined)
+    throw new UsageError(`unexpected argument "${word}": the first argument may be serve, watch, kubectl, check or export`);
   if (values.host.trim() === '') throw new UsageError('--host: expected an address, such as 127.0.0.1 or 0.0.0.0');
   const port = readPort(values.port);
   const { servePage } = await import('./page-server.ts');
@@ -80,9 +84,10 @@ export async function main(packageRoot: string): Promise<void> {
       process.argv.splice(2, 1);
       await (command === 'serve' ? import('./serve-cli.ts') : import('./kubectl-cli.ts'));
     } else if (command === 'export') runExport(args, packageRoot);
+    else if (command === 'watch') await (await import('./watch/watch-cli.ts')).runWatch(args, join(packageRoot, 'dist'));
     else if (command === 'check') process.exitCode = await (await import('./check-lesson.ts')).checkLessons(args);
     else await runPage(process.argv.slice(2), packageRoot);
   } catch (error) {
-    reportError(error, 'wheelhouse');
+    reportError(error, command === 'watch' ? 'wheelhouse watch' : 'wheelhouse');
   }
 }

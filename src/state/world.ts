@@ -107,10 +107,16 @@ export const useWorld = create<WorldState>(() => ({
 }));
 
 let client: WorldClient | undefined;
+let createWorker = (): WorkerLike => takeWorker() as unknown as WorkerLike;
+
+/** Sends commands to something other than the simulator. Call it before the first command. */
+export function replaceWorker(factory: () => WorkerLike): void {
+  createWorker = factory;
+}
 
 export function worker(): WorldClient {
   client ??= new WorldClient({
-    create: () => takeWorker() as unknown as WorkerLike,
+    create: createWorker,
     onDeath: (detail) => {
       hooks.onDeath();
       useWorld.setState({ status: 'dead', busy: false, failure: { code: 'workerDied', detail } });

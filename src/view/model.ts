@@ -63,8 +63,10 @@ export const EMPTY_MODEL: Model = {
   changed: new Set(),
 };
 
+type ModelUpdate = Omit<Update, 'type' | 'version' | 'truncateAfter' | 'actors' | 'marks' | 'beat' | 'beatCount'>;
+
 /** The model after an update. Parts that did not change keep their identity. */
-export function applyUpdate(model: Model, update: Update): Model {
+export function applyUpdate(model: Model, update: ModelUpdate): Model {
   const pods = merged(update.full ? undefined : model.pods, update.pods, (pod) => pod.key, update.removedPods);
   const nodes = merged(update.full ? undefined : model.nodes, update.nodes, (node) => node.name, update.removedNodes);
   const objects = merged(update.full ? undefined : model.objects, update.objects, (object) => object.key, update.removedObjects);
@@ -121,7 +123,7 @@ function merged<T>(
 function groupByNode(
   pods: ReadonlyMap<string, PodSummary>,
   before: Model | undefined,
-  update: Update,
+  update: ModelUpdate,
 ): ReadonlyMap<string, readonly PodSummary[]> {
   const groups = new Map(before?.podsByNode);
   const touched = new Set<string>();

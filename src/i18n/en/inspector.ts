@@ -81,6 +81,10 @@ export default {
       what: 'The image {{image}} is in the registry now, and the kubelet is waiting before its next attempt.',
       fix: 'Wait, or delete the pod so that its replacement pulls at once.',
     },
+    imagePull: {
+      what: 'The node cannot pull the image {{image}}.',
+      fix: 'Check its name and tag, and that the node may read the registry.',
+    },
     imageNeverPull: {
       what: 'The image {{image}} is not on the node, and the pod forbids pulling it.',
       fix: 'Set imagePullPolicy to IfNotPresent.',

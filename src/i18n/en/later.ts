@@ -12,6 +12,7 @@ export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';
 export { default as network } from './network.ts';
 export { default as node } from './node.ts';
+export { default as real } from './real.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
 export { default as scenarios } from './scenarios.ts';

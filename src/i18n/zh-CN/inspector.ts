@@ -80,6 +80,7 @@ export default {
       what: '镜像 {{image}} 已经在镜像仓库里了，kubelet 正在等待下一次重试。',
       fix: '稍等片刻，或者删除这个 Pod，新建的 Pod 会立即拉取。',
     },
+    imagePull: { what: '节点无法拉取镜像 {{image}}。', fix: '检查镜像名称和标签，以及节点是否有权访问镜像仓库。' },
     imageNeverPull: { what: '节点上没有镜像 {{image}}，而 Pod 又禁止拉取。', fix: '把 imagePullPolicy 改为 IfNotPresent。' },
     crash: { what: '容器 {{container}} 出错退出，退出码为 {{exitCode}}。', fix: '先看日志，再修正它的命令、参数或环境变量。' },
     killed: {

@@ -21,7 +21,7 @@ import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
 import { useViewAddress } from './useViewAddress.ts';
 
-function Inspector({ place: Place }: { readonly place: ComponentType }): React.JSX.Element {
+export function InspectorRegion({ place: Place }: { readonly place: ComponentType }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const open = useLayout((state) => state.inspectorOpen);
   const settled = useLayout((state) => state.inspectorSettled);
@@ -92,7 +92,7 @@ export function AppLayout({ places, editor }: LayoutProps): React.JSX.Element {
       )}
       <main className={styles['work']} data-inspecting={inspecting || undefined}>
         <Layout places={places} editor={editor} />
-        <Inspector place={places.inspector} />
+        <InspectorRegion place={places.inspector} />
         <div id={OVERLAYS_ID} />
       </main>
       {memoryPause && <MemoryDialog pause={memoryPause} />}

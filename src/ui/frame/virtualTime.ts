@@ -1,3 +1,5 @@
+import { isWatching } from '../../state/watch.ts';
+
 const US_PER_MS = 1_000;
 const padTwo = (n: number): string => String(n).padStart(2, '0');
 
@@ -11,5 +13,8 @@ export function formatVirtualTime(us: number): string {
   return hours > 0 ? `${hours}:${padTwo(minutes % 60)}:${tail}` : `${minutes}:${tail}`;
 }
 
-/** Formats a time that has only one-second precision, as most API timestamps do. */
-export const formatVirtualSecond = (us: number): string => formatVirtualTime(Math.max(0, us)).replace(/\.000$/, '');
+/** Formats a time that has only one-second precision, as most API timestamps do. A real cluster's clock counts from 1970. */
+export const formatVirtualSecond = (us: number): string =>
+  isWatching
+    ? new Date(us / US_PER_MS).toLocaleString(document.documentElement.lang)
+    : formatVirtualTime(Math.max(0, us)).replace(/\.000$/, '');

@@ -18,13 +18,17 @@ import { ObjectExplanation } from './ObjectExplanation.tsx';
 import { showDecision } from './showDecision.ts';
 import { YamlTab } from './YamlTab.tsx';
 import styles from './Inspector.module.css';
+import { isWatching } from '../../state/watch.ts';
 
 const RulesTab = lazyComponent(async () => (await import('./RulesTab.tsx')).RulesTab);
+
+const ExplainPodButton = lazyComponent(async () => (await import('../real/ExplainPodButton.tsx')).ExplainPodButton);
 
 const TABS: readonly InspectorTab[] = ['what', 'why', 'history', 'yaml', 'events'];
 const HAS_LOGS = /^(?:pods|replicationcontrollers|(?:deployments|replicasets|statefulsets|daemonsets)\.apps|(?:cron)?jobs\.batch)\//;
 
 function tabsOf(key: string): readonly InspectorTab[] {
+  if (isWatching) return ['what', 'yaml', 'events'];
   if (HAS_LOGS.test(key)) return TABS.toSpliced(1, 0, 'logs');
   // Nodes and Services get a tab for kube-proxy's rules.
   return /^(?:nodes|services)\//.test(key) ? [...TABS, 'rules'] : TABS;
@@ -40,7 +44,10 @@ export function Inspector(): React.JSX.Element {
       <header className={styles['head']}>
         {past.length > 0 && <IconButton small icon="chevronLeft" label={t('back')} onClick={selectPrevious} />}
         <Title selection={selection} />
-        {selection.type === 'object' && selection.key.startsWith('pods/') && (
+        {isWatching && selection.type === 'object' && selection.key.startsWith('pods/') && (
+          <ExplainPodButton pod={selection.key.slice('pods/'.length)} />
+        )}
+        {!isWatching && selection.type === 'object' && selection.key.startsWith('pods/') && (
           <Button
             small
             look="outlined"

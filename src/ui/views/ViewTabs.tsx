@@ -10,14 +10,14 @@ export const VIEW_PANEL_ID = 'view-panel';
 const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** One tab for each view. A dot marks the view in which the current step is best seen. */
-export function ViewTabs(): React.JSX.Element {
+export function ViewTabs({ ids = VIEW_IDS }: { readonly ids?: typeof VIEW_IDS }): React.JSX.Element {
   const { t } = useTranslation('views');
   const current = useCurrentView();
   const best = useWorld((state) => state.story?.step.view);
   const showSystem = useViews((state) => state.showSystem);
   const onKeyDown = (event: React.KeyboardEvent): void => {
     const offset = KEY_OFFSETS[event.key];
-    const next = offset && VIEW_IDS.at((VIEW_IDS.indexOf(current) + offset) % VIEW_IDS.length);
+    const next = offset && ids.at((ids.indexOf(current) + offset) % ids.length);
     if (!next) return;
     event.preventDefault();
     showView(next);
@@ -26,7 +26,7 @@ export function ViewTabs(): React.JSX.Element {
   return (
     <div className={styles['bar']}>
       <div role="tablist" aria-label={t('label')} className={styles['tabs']}>
-        {VIEW_IDS.map((id) => (
+        {ids.map((id) => (
           <button
             key={id}
             id={`view-tab-${id}`}

@@ -121,7 +121,8 @@ export function wrappedLines(text: string, cardWidth: number): number {
   return Math.min(MAX_WRAPPED_LINES, lines);
 }
 
-export function hasControls({ controller }: AppObject): boolean {
+export function hasControls({ controller, isReadOnly }: AppObject): boolean {
+  if (isReadOnly) return false;
   return controller?.containers !== undefined;
 }
 

@@ -15,6 +15,8 @@ export interface Frame {
   readonly variant: Variant;
   /** Whether the workers are below the control plane instead of beside it. The cards then use the `low` variant. */
   readonly isStacked?: boolean;
+  /** Whether the control plane is left out, as for a real cluster. */
+  readonly isNodesOnly?: boolean;
   readonly width: number;
   readonly height: number;
   readonly viewport: { readonly x: number; readonly y: number; readonly zoom: number };
@@ -83,8 +85,16 @@ export function frameFor(width: number, height: number, presenter: boolean): Fra
 }
 
 export function layoutFor(frame: Frame): Layout {
+  if (frame.isNodesOnly) return nodesOnlyLayout(frame);
   if (frame.isStacked) return stackedLayout(frame);
   return frame.variant === 'low' ? lowLayout(frame) : tallLayout(frame);
+}
+
+function nodesOnlyLayout(frame: Frame): Layout {
+  const [edge, titleHeight, toolbarWidth] = [12, 36, 96];
+  const workers = { x: edge, y: edge, width: frame.width - 2 * edge, height: frame.height - 2 * edge };
+  const toolbar = { x: frame.width - 2 * edge - toolbarWidth, y: edge + 3, width: toolbarWidth, height: 30 };
+  return { ...tallLayout(frame), workers, nodeArea: inside(workers, edge, titleHeight), titleHeight, toolbar };
 }
 
 /** Splits `area` into the two zones with a gutter between them. */

@@ -7,6 +7,7 @@ import { Icon, type IconName } from '../../shared/Icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../shared/Menu.tsx';
 import { runKubectl, setEdit } from './actions.ts';
 import styles from './Cards.module.css';
+import { isWatching } from '../../../state/watch.ts';
 
 interface Props {
   readonly object: AppObject;
@@ -97,8 +98,9 @@ export function Controls({ object }: Props): React.JSX.Element {
   );
 }
 
-export function ActionMenu({ object }: Props): React.JSX.Element {
+export function ActionMenu({ object }: Props): React.JSX.Element | null {
   const { t } = useTranslation('apps');
+  if (isWatching) return null;
   const { kind, name, controller } = object;
   const { rollout, containers } = controller ?? {};
   const toggle = rollout?.paused ? 'resume' : 'pause';

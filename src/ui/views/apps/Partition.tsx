@@ -5,6 +5,7 @@ import { partitionCommand } from '../../../view/apps/commands.ts';
 import type { Card } from '../../../view/apps/geometry.ts';
 import { runKubectl } from './actions.ts';
 import styles from './Cards.module.css';
+import { isWatching } from '../../../state/watch.ts';
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
 
@@ -28,7 +29,7 @@ export function Partition({ card: { object, step } }: { readonly card: Extract<C
     cancel();
   };
   return (
-    <div className={styles['partition']} style={{ translate: `0 ${(value - position) * step}px` }}>
+    <div className={styles['partition']} inert={isWatching} style={{ translate: `0 ${(value - position) * step}px` }}>
       <div
         role="slider"
         tabIndex={0}

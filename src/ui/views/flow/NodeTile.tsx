@@ -16,6 +16,7 @@ import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 import { openInNodeView } from '../open-node.ts';
+import { isWatching } from '../../../state/watch.ts';
 
 // A pod's contents are shown only when zoomed in.
 const PodDetails = lazyComponent(async () => (await import('./PodDetail.tsx')).PodDetails);
@@ -42,7 +43,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   );
   const wait = useWait();
   const countdown = hasParts && wait && (isFocused || waitsForPods) && <Countdown shown={wait} />;
-  const isNear = hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
+  const isNear = !isWatching && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
     <section
       className={`${styles['tile']} nopan`}
@@ -60,7 +61,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
         className={styles['head']}
         style={tile.style === 'inline' ? { width: tile.parts[0]?.box.x } : undefined}
         aria-current={inspected || undefined}
-        title={[headTitle(summary, stateText), t('node.lookInside')].join('\n')}
+        title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
         onClick={() => inspectNode(node)}
         onDoubleClick={(event) => (event.shiftKey ? lookInside(node) : openInNodeView(`nodes//${node}`))}
       >
@@ -83,7 +84,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       ) : (
         <PodList pods={pods} grid={grid} box={tile.pods} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
-      {hasParts && summary && <NodeControls node={summary} />}
+      {hasParts && summary && !isWatching && <NodeControls node={summary} />}
     </section>
   );
 }

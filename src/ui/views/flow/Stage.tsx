@@ -18,6 +18,7 @@ import { StoryArrows } from './StoryArrows.tsx';
 import { TravellingPods } from './TravellingPods.tsx';
 import { useFittedScene } from './useFittedScene.ts';
 import { Zones } from './Zones.tsx';
+import { isWatching } from '../../../state/watch.ts';
 
 // Only large clusters are drawn as dots.
 const Dots = lazyComponent(async () => (await import('./Dots.tsx')).Dots);
@@ -104,7 +105,7 @@ function Flow(): React.JSX.Element {
         data-no-export
         style={{ left: view.x + x * zoom, top: view.y + y * zoom, width: width * zoom, height: height * zoom, fontSize: 12 * zoom }}
       >
-        <Legend />
+        {!isWatching && <Legend />}
         <StageControls fit={fit} />
       </div>
     </div>

@@ -8,12 +8,13 @@ import { Chip } from './ComponentCard.tsx';
 import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
 import { anotherNode } from '../../frame/faults.ts';
+import { isWatching } from '../../../state/watch.ts';
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
 /** The two zones behind the cards, the labels of availability zones, and the components that appear only while they are involved. */
 export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
-  const { t } = useTranslation('stage');
+  const { t } = useTranslation(['stage', 'shell']);
   const wait = useWait();
   const actors = useFocus((state) => state.actors);
   const title = { height: scene.titleHeight };
@@ -21,12 +22,12 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
   return (
     <>
-      <div className={styles['zone']} style={placed(scene.controlPlane)} data-testid="zone-control-plane">
+      <div className={styles['zone']} style={placed(scene.controlPlane)} hidden={isWatching} data-testid="zone-control-plane">
         <p style={title}>{t('zone.controlPlane')}</p>
       </div>
       <div className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
         <p style={title}>
-          {t('zone.workers')}
+          {isWatching ? t('shell:facts.nodes') : t('zone.workers')}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>

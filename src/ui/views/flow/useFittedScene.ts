@@ -10,6 +10,7 @@ import { PANEL_IDS, useLayout } from '../../frame/layout.ts';
 import { usePreferences } from '../../shared/preferences.ts';
 import { useSize } from '../../shared/useSize.ts';
 import { usePortrait } from '../portrait.ts';
+import { isWatching } from '../../../state/watch.ts';
 
 /** Returns the components and nodes. The result keeps its identity until one is added, removed or changes zone. */
 function useCluster(): Cluster {
@@ -49,7 +50,7 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
   const cluster = useCluster();
   const isPortrait = usePortrait();
   const frame = useMemo(
-    () => (isPortrait ? portraitFrameFor(width, height) : frameFor(width, height, presenter)),
+    () => ({ ...(isPortrait ? portraitFrameFor(width, height) : frameFor(width, height, presenter)), isNodesOnly: isWatching }),
     [width, height, presenter, isPortrait],
   );
   const view = frame.viewport;
