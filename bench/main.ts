@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { benchmarks as apiFuzz } from './api-fuzz.ts';
 import { benchmarks as apiLoad } from './api-load.ts';
 import { benchmarks as cluster, derived as clusterDerived } from './cluster.ts';
+import { benchmarks as dashboard } from './dashboard.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as kernel } from './kernel.ts';
 import { benchmarks as kubeProxy } from './kube-proxy.ts';
@@ -27,6 +28,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...traffic,
   ...kubeProxy,
   ...page,
+  ...dashboard,
   ...peer,
   ...kernel,
   ...linux,

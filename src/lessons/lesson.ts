@@ -24,6 +24,8 @@ export interface LessonView {
   readonly select?: string;
   readonly tab?: InspectorTab;
   readonly level?: Level;
+  /** A section of the Dashboard view. */
+  readonly section?: string;
   /** Whether the system namespaces are shown. */
   readonly system?: boolean;
 }

@@ -51,7 +51,13 @@ export type UserInput =
   /** Applies a KubeSchedulerConfiguration from the next scheduling attempt on. An invalid configuration is rejected. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
   /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */
-  | { readonly type: 'request'; readonly http: HttpRequest }
+  | {
+      readonly type: 'request';
+      readonly http: HttpRequest;
+      /** Set if the Dashboard sends the request. It then sends `followUps` in turn, until one fails. */
+      readonly client?: 'dashboard';
+      readonly followUps?: readonly HttpRequest[];
+    }
   | { readonly type: 'requestSend'; readonly messageId: number; readonly sent: ClientData }
   | { readonly type: 'requestEnd'; readonly messageId: number };
 

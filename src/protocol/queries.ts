@@ -5,6 +5,7 @@ import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
+import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboard.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
@@ -24,6 +25,8 @@ export type Query =
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
   | NetworkQuery
   | DiagnosisQuery
+  | DashboardQuery
+  | { readonly type: 'nodeUsage'; readonly node: string }
   | DrillCausesQuery
   | GameQuery
   | ObserveQuery
@@ -188,6 +191,8 @@ export type Answer =
   | ObjectAnswer
   | HistoryAnswer
   | DiagnosisAnswer
+  | DashboardAnswer
+  | NodeUsageAnswer
   | DrillCausesAnswer
   | LogsAnswer
   | ExplainAnswer

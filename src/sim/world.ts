@@ -22,7 +22,7 @@ import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { deviceDriver, operator } from './lazy-modules.ts';
+import { dashboard, deviceDriver, operator } from './lazy-modules.ts';
 import { visitors } from './addons/visitors/index.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
@@ -46,6 +46,7 @@ const ACTORS = [
   lazyActor('dra-example-driver', () => deviceDriver.get().exampleDriver),
   lazyActor('website-operator', () => operator.get().websiteOperator),
   metricsServer,
+  lazyActor('dashboard', () => dashboard.get().dashboardActor),
   visitors,
 ] as readonly Actor[];
 

@@ -39,7 +39,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
-    options: STAND_IN_OPTIONS,
+    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true' },
     addons: ['metrics-server', 'cloud-controller-manager', 'kube-proxy', 'coredns'],
   };
 }

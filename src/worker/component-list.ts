@@ -13,6 +13,7 @@ const ROLES = new Map<string, ComponentRole>([
   ['metrics-server', 'occasional'],
   ['cloud-controller-manager', 'occasional'],
   ['load-balancer', 'external'],
+  ['dashboard', 'external'],
 ]);
 
 /** The kinds of actor that run once on every node, in drawing order. */

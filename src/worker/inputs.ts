@@ -1,6 +1,6 @@
 import { fullName } from '../catalog/images/reference.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { CLUSTER, VISITORS } from '../sim/wire/actors.ts';
+import { CLUSTER, DASHBOARD, VISITORS } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { ActorId, Body, MessageId } from '../sim/kernel/actor.ts';
@@ -9,12 +9,13 @@ import { KUBECTL } from '../kubectl/messages.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
 import type { TerminalStop } from '../kubectl/terminal.ts';
 import { stoppableComponents } from './component-facts.ts';
-import { terminalRequest } from './terminal.ts';
+import { terminalRequest, translateHttp } from './terminal.ts';
 import type { Configure } from '../sim/scheduler/actor.ts';
 import { NAME as SCHEDULER } from '../sim/scheduler/state.ts';
-import type { EditProblem, UserInput } from '../protocol/index.ts';
+import type { EditProblem, HttpRequest, UserInput } from '../protocol/index.ts';
 import { configurationOf } from './queries/scheduling.ts';
 import { isServed } from './queries/dry-run.ts';
+import type { DashboardAction } from '../sim/addons/dashboard/index.ts';
 import { MAX_RATE, type SetVisitors } from '../sim/addons/visitors/index.ts';
 
 export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
@@ -66,6 +67,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
     case 'visitors':
       return translateVisitors(input, session);
     case 'request': {
+      if (input.client === 'dashboard') return translateDashboard([input.http, ...(input.followUps ?? [])], session);
       const message = terminalRequest(input.http);
       return message ? inputTo(TERMINAL, message) : { problem: 'other', detail: input.http.url };
     }
@@ -105,6 +107,12 @@ function translateVisitors(input: Extract<UserInput, { readonly type: 'visitors'
     return { problem: 'other', detail: `the rate of visitors must be a whole number from 0 to ${MAX_RATE}, not ${rate}` };
   const body: SetVisitors = { type: 'visitors-set', kind, namespace, name, rate, remove };
   return { to: VISITORS, body };
+}
+
+function translateDashboard(requests: readonly HttpRequest[], session: Session): TranslatedInput {
+  if (!isServed(session.kernel)) return { problem: 'notOpen' };
+  const body: DashboardAction = { type: 'dashboard-action', requests: requests.map((http) => translateHttp(http).request) };
+  return { to: DASHBOARD, body };
 }
 
 function translateKill(session: Session, namespace: string, name: string, container: string): TranslatedInput {

@@ -40,6 +40,7 @@ export default {
     'kube-controller-manager': 'the controller manager',
     'kube-scheduler': 'the scheduler',
     'csi-controller': 'the CSI driver',
+    dashboard: 'the Dashboard',
     'metrics-server': 'metrics-server',
     'cloud-controller-manager': 'the cloud controller manager',
     'load-balancer': 'the load balancer',

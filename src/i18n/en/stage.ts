@@ -54,6 +54,7 @@ export default {
     idle: 'No pods waiting',
   },
   storage: { title: 'CSI driver', hint: 'The storage driver’s controller side: creates volumes and attaches them to nodes.' },
+  dashboard: { title: 'Dashboard', hint: 'A web interface. Like kubectl, it sends requests to the API server with your credentials.' },
   metrics: {
     title: 'metrics-server',
     hint: 'Collects resource usage from every kubelet every 15 seconds. kubectl top and HorizontalPodAutoscalers query it through the API server.',
@@ -116,7 +117,9 @@ export default {
     uncordon: 'Uncordon {{node}}: schedule pods here again',
     powerOff: 'Power off {{node}}',
     powerOn: 'Power on {{node}}',
-    requested: '{{name}} requested: {{amount}}',
+    usage: '{{name}}: {{requested}} requested, {{used}} used, of {{total}}',
+    requested: 'requested',
+    used: 'used',
     label: '{{node}}, {{state}}, {{count}} pods',
     pods: 'Pods on {{node}}: {{count}}',
     lookInside: 'Double-click to open the Node view, or with Shift to zoom in',

@@ -41,7 +41,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
   listens: 'You can reach this port with curl in this terminal, but not from a browser.',
   minikube: {
     runs: 'This page’s cluster is already running: get nodes lists its nodes.',
-    dashboard: 'The page itself is the dashboard: it shows the whole cluster, and you can click anything for details.',
+    dashboard: 'Open the Dashboard tab above the view.',
     service: 'A browser cannot reach this cluster: use curl with this URL.',
     tunnel: 'No tunnel is needed: Services of type LoadBalancer get an external IP that curl can reach.',
     addon: 'Use “Add-ons” in the top bar. It installs and removes them by applying their manifests, as on any cluster.',

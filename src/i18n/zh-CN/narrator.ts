@@ -34,6 +34,7 @@ export default {
     'kube-controller-manager': 'controller manager',
     'kube-scheduler': 'scheduler',
     'csi-controller': 'CSI 驱动',
+    dashboard: 'Dashboard',
     'metrics-server': 'metrics-server',
     'cloud-controller-manager': 'cloud controller manager',
     'load-balancer': '负载均衡器',

@@ -54,6 +54,7 @@ export default {
     idle: '没有待调度的 Pod',
   },
   storage: { title: 'CSI 驱动', hint: '存储驱动的控制端：创建卷，并把卷挂接到节点。' },
+  dashboard: { title: 'Dashboard', hint: '网页界面。和 kubectl 一样，它用你的凭据向 API server 发送请求。' },
   metrics: {
     title: 'metrics-server',
     hint: '每 15 秒向所有 kubelet 询问一次 Pod 的资源用量。kubectl top 和 HorizontalPodAutoscaler 经由 API server 向它查询。',
@@ -106,7 +107,9 @@ export default {
     uncordon: '解除 {{node}} 的封锁（uncordon）：恢复调度',
     powerOff: '给 {{node}} 断电',
     powerOn: '给 {{node}} 通电',
-    requested: '{{name}} 已申请：{{amount}}',
+    usage: '{{name}}：已请求 {{requested}}，已使用 {{used}}，共 {{total}}',
+    requested: '已请求',
+    used: '已使用',
     label: '{{node}}，{{state}}，{{count}} 个 Pod',
     pods: '{{node}} 上的 Pod：{{count}}',
     lookInside: '双击打开节点视图，按住 Shift 双击则放大',

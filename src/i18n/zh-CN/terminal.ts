@@ -39,7 +39,7 @@ Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L �
   listens: '这个端口只能在本终端里用 curl 访问，浏览器访问不到。',
   minikube: {
     runs: '这个页面的集群已经在运行，get nodes 可以查看它的机器。',
-    dashboard: '页面本身就是仪表盘：它展示整个集群，点击任何对象可以查看详情。',
+    dashboard: '请打开视图上方的“仪表板”标签页。',
     service: '浏览器无法进入这个集群，请用 curl 访问这个地址。',
     tunnel: '不需要隧道：LoadBalancer 类型的 Service 在这里会得到一个 curl 能访问的地址。',
     addon: '请使用顶栏的“附加组件”。和在任何集群上一样，它通过应用清单来安装和移除。',

@@ -53,7 +53,10 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
     ids: ['keep-a-node-free', 'a-node-dies', 'behind-a-node', 'a-full-disk', 'maintenance', 'who-is-missed', 'two-of-three'],
   },
-  { title: { en: 'Policy and identity', 'zh-CN': '策略与身份' }, ids: ['namespaces-and-quotas', 'who-may-what', 'service-accounts'] },
+  {
+    title: { en: 'Policy and identity', 'zh-CN': '策略与身份' },
+    ids: ['namespaces-and-quotas', 'who-may-what', 'dashboard-and-metrics', 'service-accounts'],
+  },
   { title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' }, ids: ['custom-controller'] },
   {
     title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },

@@ -38,6 +38,7 @@ const view = z
       select: word.optional().describe('An object, such as pods/default/web, or a component, such as kube-scheduler.'),
       tab: z.enum(['what', 'logs', 'why', 'history', 'yaml', 'events', 'rules']).optional(),
       level: z.enum(LEVELS).optional(),
+      section: z.enum(['resources', 'monitoring', 'logs']).optional().describe('A section of the Dashboard view.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
     }),
   ])

@@ -17,5 +17,8 @@ export interface PodMetrics extends MetricsSample {
   readonly containers: readonly { readonly name: string; readonly usage: Usage }[];
 }
 
+/** On an APIService, names the simulated component that runs while the APIService exists. */
+export const BACKEND_ANNOTATION = 'wheelhouse.dev/backend';
+
 export const METRICS_GROUP = 'metrics.k8s.io';
 export const API_VERSION = `${METRICS_GROUP}/v1beta1`;

@@ -1,8 +1,10 @@
 // Aggregated API groups (models kube-aggregator). Requests are authenticated and authorized here, then proxied to a backend.
 import { apiVersionOf } from '../api/meta.ts';
+import { BACKEND_ANNOTATION } from '../api/metrics.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { METRICS_SERVER } from '../wire/actors.ts';
 import type { AggregatedRequest, AggregatedResponse } from '../wire/api.ts';
+import type { EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Call } from './call.ts';
 import type { Catalog, ResourceEntry } from './catalog.ts';
 import { record, resumeCall } from './call.ts';
@@ -39,6 +41,17 @@ const PROXY_US = 200;
 export function backendOf(group: string, version: string, ctx: Context): ActorId | undefined {
   const actor = BACKENDS.find((backend) => backend.group === group && backend.version === version)?.actor;
   return actor !== undefined && ctx.exists(actor) ? actor : undefined;
+}
+
+/** Starts or stops the backend that a changed APIService names in its annotation. This stands in for the backend's pod. */
+export function followBackends({ events }: EtcdWatchEvent, ctx: Context): void {
+  for (const { type, kv, previous } of events) {
+    const named = (type === 'DELETE' ? previous : kv)?.value.metadata.annotations?.[BACKEND_ANNOTATION];
+    const backend = BACKENDS.find(({ actor, group, version }) => actor === named && kv.key.endsWith(`/apiservices/${version}.${group}`));
+    if (!backend) continue;
+    if (type === 'DELETE') ctx.halt(backend.actor);
+    else if (!ctx.exists(backend.actor)) ctx.spawn(backend.actor, { isRegistered: true });
+  }
 }
 
 /** Adds the resources of running backends to the discovery catalog. */

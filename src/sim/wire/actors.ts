@@ -18,6 +18,8 @@ export const STORAGE_BACKEND: ActorId = 'storage-backend';
 
 export const VISITORS = 'visitors';
 
+export const DASHBOARD = 'dashboard';
+
 export const COREDNS = 'coredns';
 
 export const KUBE_PROXY = 'kube-proxy';

@@ -25,6 +25,7 @@ const ABOUT = {
   'kube-scheduler': 'scheduler.hint',
   'csi-controller': 'storage.hint',
   'metrics-server': 'metrics.hint',
+  dashboard: 'dashboard.hint',
   'cloud-controller-manager': 'cloud.hint',
   'load-balancer': 'balancer.hint',
   'ingress-nginx': 'ingress.hint',

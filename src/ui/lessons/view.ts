@@ -4,13 +4,16 @@ import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
 import { showSystemNamespaces, showView } from '../../state/views.ts';
 import { openInspector } from '../frame/layout.ts';
+import { SECTION_IDS, showSection } from '../views/dashboard/sections.ts';
 
 /** An object's key has three parts, as in `pods/default/web` and `nodes//node-1`; a component's id has at most two. */
 const isObjectKey = (id: string): boolean => id.split('/').length > 2;
 
 /** Opens a view with its selection. The inspector opens only if a tab is named. */
-export function showLessonView({ name, select: selected, tab, level, system }: LessonView): void {
+export function showLessonView({ name, select: selected, tab, level, section, system }: LessonView): void {
   showView(name);
+  const sectionId = SECTION_IDS.find((id) => id === section);
+  if (sectionId) showSection(sectionId);
   if (level && level !== useWorld.getState().level) world.setLevel(level);
   if (system !== undefined) showSystemNamespaces(system);
   if (selected === undefined) return;

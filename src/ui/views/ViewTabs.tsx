@@ -50,15 +50,15 @@ export function ViewTabs({ ids = VIEW_IDS }: { readonly ids?: typeof VIEW_IDS })
           </button>
         ))}
       </div>
-      {current !== 'scheduling' && (
-        <label className={styles['system']}>
+      {current !== 'scheduling' && current !== 'dashboard' && (
+        <label className={styles['system']} title={t('showSystem')}>
           <input
             type="checkbox"
             checked={showSystem}
             data-testid="show-system"
             onChange={(event) => showSystemNamespaces(event.target.checked)}
           />
-          {t('showSystem')}
+          <span>{t('showSystem')}</span>
         </label>
       )}
     </div>

@@ -27,6 +27,7 @@ const exitOf = (api: Box): Box => ({ ...api, width: 2 * ELBOW });
 function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
   switch (to.role) {
     case 'client':
+    case 'external':
       return between(api, to.box);
     case 'control':
       return vertical(api, to.box);

@@ -20,7 +20,7 @@ const [OPEN, CLOSE] = ['\uE000', '\uE001'];
 const MARKED = /\uE000(\d+)\uE001/;
 const NAMED_WORKLOADS = 2;
 const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob|Pod)$/;
-const ACTOR_PARAMS = ['component', 'part', 'a', 'b'];
+const ACTOR_PARAMS = ['component', 'part', 'a', 'b', 'client'];
 
 const nameOf = (workload: string): string => workload.slice(workload.indexOf('/') + 1);
 const mark = (index: number): string => `${OPEN}${index}${CLOSE}`;

@@ -15,6 +15,7 @@ const FIXED: readonly (readonly [string, string])[] = [
 /** Actors without a lane of their own (external systems and control plane add-ons), and the lanes that they use. */
 const SHARED: Readonly<Record<string, string>> = {
   cluster: 'kubectl',
+  dashboard: 'kubectl',
   'load-balancer': 'kubectl',
   'csi-controller': 'kube-controller-manager',
   'metrics-server': 'kube-controller-manager',

@@ -5,6 +5,7 @@ import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { EtcdTxn, Operation } from '../../sim/wire/etcd.ts';
 import { findCausingRequest } from '../causing-request.ts';
+import { isUserClient } from '../user-clients.ts';
 import { senderKind } from './presenter.ts';
 
 /** Leases are heartbeats, and events repeat what is shown anyway. */
@@ -15,7 +16,7 @@ export const isRead = ({ verb }: ApiRequest): boolean => verb === 'get' || verb 
 export function isForegroundRequest(request: ApiRequest, entry: TraceEntry, kernel: Kernel): boolean {
   if (request.resource === '' || BACKGROUND_RESOURCES.has(request.resource)) return false;
   const sender = senderKind(kernel, entry);
-  if (sender === 'kubectl') return true;
+  if (isUserClient(sender)) return true;
   // The network plugin forwards the requests of containers.
   if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) return findCausingRequest(kernel, entry, 'net-dial')?.body.isTyped === true;
   if (isRead(request)) return false;

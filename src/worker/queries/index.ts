@@ -18,12 +18,14 @@ import { describe, narrate } from '../presenters/index.ts';
 import { messageBeingHandled, findCausingRequest } from '../causing-request.ts';
 import { rolloutAnswer } from './apps-rollout.ts';
 import { appsAnswer } from './apps.ts';
+import { dashboardQueries } from './dashboard/lazy-modules.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { gameAnswer } from './game.ts';
 import { networkAnswer } from './network/index.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
+import { nodeUsageAnswer } from './node-usage.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -59,6 +61,13 @@ export function answer(
       return objectAnswer(session.kernel, etcd, picture, query.key);
     case 'objectHistory':
       return historyAnswer(session.kernel, etcd, picture, query.key);
+    case 'dashboardTable':
+    case 'dashboardMetrics':
+    case 'dashboardParse':
+    case 'dashboardSend':
+      return dashboardQueries.get().dashboardAnswer(session.kernel, query);
+    case 'nodeUsage':
+      return nodeUsageAnswer(session.kernel, query.node);
     case 'diagnosis':
       return diagnosisAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '');
     case 'drillCauses':

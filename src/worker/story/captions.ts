@@ -202,7 +202,12 @@ function endpointsChoice(members: readonly Milestone[]): Choice {
 /** Builds a caption from the messages of an action that stores nothing. */
 export function exchangeCaption(messages: readonly TraceEntry[]): Caption {
   const requests = messages.filter(({ body }) => body.type === 'api-request').map(({ body }) => body as ApiRequest);
-  const makeCaption = (code: CaptionCode): Caption => ({ code, params: { resource: requests.at(-1)?.resource ?? '' }, workloads: [] });
+  const client = requests[0]?.userAgent.startsWith('dashboard/') ? 'dashboard' : 'kubectl';
+  const makeCaption = (code: CaptionCode): Caption => ({
+    code,
+    params: { resource: requests.at(-1)?.resource ?? '', client },
+    workloads: [],
+  });
   if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return makeCaption('stream');
   if (requests.length > 0) return makeCaption('read');
   if (messages.some(({ body }) => body.type.startsWith('login'))) return makeCaption('login');

@@ -9,7 +9,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { CniAddRequest } from '../../sim/wire/cni.ts';
 import type { RunPodSandboxRequest } from '../../sim/wire/cri.ts';
-import { KUBECTL } from '../../kubectl/messages.ts';
+import { isUserClient } from '../user-clients.ts';
 import { nearestCause } from './causes.ts';
 import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
 import type { Finding } from './milestone.ts';
@@ -30,11 +30,16 @@ export function requestFindings(kernel: Kernel, entry: TraceEntry): readonly Fin
     const node = (request.body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
     return [finding('schedule', podKey(request.namespace, request.name), { pod: request.name, node })];
   }
-  if (sender !== KUBECTL || !isWrite(request)) return NO_FINDINGS;
+  if (!isUserClient(sender) || !isWrite(request)) return NO_FINDINGS;
   const object = objectIn(request.body) as Partial<ApiObject> | undefined;
   const kind = request.verb === 'create' && request.subresource === '' ? object?.kind : undefined;
   return [
-    finding('submit', '', { verb: request.verb, kind: kind ?? request.resource, name: request.name || (object?.metadata?.name ?? '') }),
+    finding('submit', '', {
+      verb: request.verb,
+      kind: kind ?? request.resource,
+      name: request.name || (object?.metadata?.name ?? ''),
+      client: sender,
+    }),
   ];
 }
 
@@ -57,7 +62,7 @@ export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Fi
   if (!asked || !request) return NO_FINDINGS;
   const { message, reason } = body as { readonly message?: string; readonly reason?: string };
   const receiver = kindOf(kernel.actorId(entry.to));
-  if (receiver !== KUBECTL) {
+  if (!isUserClient(receiver)) {
     const isBlocked = request.verb === 'create' && request.resource === 'pods' && !request.subresource && (code === 403 || code === 422);
     return isBlocked ? [finding('blocked', '', { message: brief(message?.replace(/^pods "[^"]*" is forbidden: /, '')) })] : NO_FINDINGS;
   }
@@ -65,7 +70,7 @@ export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Fi
   if ((code === 404 && !isWrite(request)) || reason === 'Conflict') return NO_FINDINGS;
   const explanation = asked.explanations.find(({ about }) => about === 'request') as RequestExplanation | undefined;
   const stage = STAGES[explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage ?? ''] ?? 'Store';
-  return [finding('refused', '', { code, stage, message: brief(message) })];
+  return [finding('refused', '', { code, stage, message: brief(message), client: receiver })];
 }
 
 export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
@@ -99,7 +104,7 @@ export function stopFindings(kernel: Kernel, entry: TraceEntry): readonly Findin
 const hasError = ({ body }: TraceEntry): boolean => 'error' in body && body.error !== undefined;
 
 /** Commands and requests need no milestone of their own, because the messages that they cause have them. */
-const COMMAND_INPUT = /^(?:kubectl|terminal)-/;
+const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard)-/;
 
 /** Reads a fault or another change that the user made directly. */
 export function inputFindings({ body }: TraceEntry): readonly Finding[] {

@@ -10,7 +10,7 @@ import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { EtcdEvent, EtcdWatchEvent, KeyValue } from '../../sim/wire/etcd.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
-import { KUBECTL } from '../../kubectl/messages.ts';
+import { isUserClient } from '../user-clients.ts';
 import type { CaptionParams } from '../../protocol/index.ts';
 import { nearestCause } from './causes.ts';
 import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
@@ -55,7 +55,7 @@ function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): read
   const before = previous?.value;
   const after = type === 'DELETE' ? undefined : kv.value;
   const isDeleted = before !== undefined && !before.metadata.deletionTimestamp && (!after || Boolean(after.metadata.deletionTimestamp));
-  if (writer.component === KUBECTL && !(OMITTED_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
+  if (isUserClient(writer.component) && !(OMITTED_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
     const verb = !before ? 'create' : !after ? 'delete' : isDeleted ? 'terminate' : 'update';
     return [objectFinding('store', stored, { verb, custom: byKind(stored.value.apiVersion, stored.value.kind) ? 0 : 1 })];
   }

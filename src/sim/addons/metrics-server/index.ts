@@ -13,7 +13,7 @@ import { createRequest, patchRequest } from '../../client/requests.ts';
 import type { Actor, Context, StartMessage, TimerId } from '../../kernel/actor.ts';
 import type { ResourceMetrics, ResourceMetricsRequest } from '../../wire/streams.ts';
 import { answerRequest } from './api.ts';
-import { METRICS_GROUP } from '../../api/metrics.ts';
+import { BACKEND_ANNOTATION, METRICS_GROUP } from '../../api/metrics.ts';
 import { RESOLUTION_US } from './usage.ts';
 import type { Measurements, Rounds } from './usage.ts';
 
@@ -39,7 +39,15 @@ interface Up {
 }
 type Message = Up | StartMessage | ClientMessage | AggregatedRequest | ResourceMetrics | Tick | Deadline;
 
+interface Args {
+  /** Set if the user has created the APIService. Otherwise metrics-server creates it. */
+  readonly isRegistered?: boolean;
+  /** With `removable=true`, deleting the APIService stops metrics-server. */
+  readonly flags?: Readonly<Record<string, string>>;
+}
+
 export interface MetricsServerState extends Rounds {
+  readonly args: Args;
   readonly client: ApiClient<'install' | 'register'>;
   last: Measurements;
   previous: Measurements;
@@ -113,10 +121,16 @@ function receive(state: MetricsServerState, message: Message, ctx: Context): voi
 
 function start(state: MetricsServerState, ctx: Context): void {
   ctx.send(API_SERVER, { type: 'api-connect' });
-  state.client.request(ctx, createRequest(CLUSTER_ROLES, READER, ''), 'install');
-  state.client.request(ctx, createRequest(API_SERVICES, SERVICE, ''), 'register');
+  if (state.args.isRegistered) reportAvailable(state, ctx);
+  else register(state, ctx);
   const up: Up = { type: 'metrics-server-up' };
   ctx.after(START_US, up);
+}
+
+function register({ client, args }: MetricsServerState, ctx: Context): void {
+  const annotated = { ...SERVICE, metadata: { ...SERVICE.metadata, annotations: { [BACKEND_ANNOTATION]: METRICS_SERVER } } };
+  client.request(ctx, createRequest(CLUSTER_ROLES, READER, ''), 'install');
+  client.request(ctx, createRequest(API_SERVICES, args.flags?.['removable'] === 'true' ? annotated : SERVICE, ''), 'register');
 }
 
 function startInformers(state: MetricsServerState, ctx: Context): void {
@@ -189,7 +203,8 @@ function onRequest(state: MetricsServerState, { id, request }: AggregatedRequest
 
 export const metricsServer: Actor<MetricsServerState, Message> = {
   kind: METRICS_SERVER,
-  init: () => ({
+  init: (_id, args) => ({
+    args: args ?? {},
     client: new ApiClient(IDENTITY),
     last: new Map(),
     previous: new Map(),

@@ -5,7 +5,7 @@ import { findCondition } from '../../api/conditions.ts';
 import type { APIService, APIServiceCondition, EndpointSlice, Service } from '../../api/generated/types.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { backendOf } from '../aggregation.ts';
+import { backendOf, followBackends } from '../aggregation.ts';
 import { sendLoopback } from '../loopback.ts';
 import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
@@ -19,8 +19,9 @@ const listObjects = (server: Server, name: string, namespace = ''): readonly unk
   cacheNamed(server, name)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? [];
 
 /** Rechecks the APIServices that a change may affect. */
-export function followAvailability(server: Server, { resource }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
-  if (!WATCHED_RESOURCES.has(resource.name) || events.length === 0) return;
+export function followAvailability(server: Server, { resource }: WatchCache, event: EtcdWatchEvent, ctx: Context): void {
+  if (!WATCHED_RESOURCES.has(resource.name) || event.events.length === 0) return;
+  if (resource.name === API_SERVICES) followBackends(event, ctx);
   for (const each of listObjects(server, API_SERVICES) as readonly APIService[])
     if (each.spec?.service) updateAvailability(server, each, ctx);
 }

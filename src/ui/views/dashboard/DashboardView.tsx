@@ -2,12 +2,11 @@ import i18next from 'i18next';
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import en from '../../../i18n/en/dashboard.ts';
+import { ScopePickers } from './Connection.tsx';
 import styles from './Dashboard.module.css';
-import { SECTIONS, type SectionId, showSection, useSection } from './sections.ts';
+import { SECTIONS, SECTION_IDS, type SectionId, showSection, useSection } from './sections.ts';
 
 i18next.addResourceBundle('en', 'dashboard', en);
-
-const SECTION_IDS = Object.keys(SECTIONS) as readonly SectionId[];
 
 export function DashboardView(): React.JSX.Element {
   const { t } = useTranslation('dashboard');
@@ -23,6 +22,7 @@ export function DashboardView(): React.JSX.Element {
             </Tabs.Trigger>
           ))}
         </Tabs.List>
+        {(section === 'resources' || section === 'monitoring') && <ScopePickers />}
       </div>
       <Tabs.Content value={section} className={styles['content']}>
         <Section />

@@ -3,11 +3,14 @@ import type { ComponentType } from 'react';
 import { create } from 'zustand';
 import { lazyComponent } from '../../shared/lazy.tsx';
 
-export const SECTIONS = { resources: lazyComponent(async () => (await import('./Resources.tsx')).Resources) } satisfies Readonly<
-  Record<string, ComponentType>
->;
+export const SECTIONS = {
+  resources: lazyComponent(async () => (await import('./Resources.tsx')).Resources),
+  monitoring: lazyComponent(async () => (await import('./Monitoring.tsx')).Monitoring),
+} satisfies Readonly<Record<string, ComponentType>>;
 
 export type SectionId = keyof typeof SECTIONS;
+
+export const SECTION_IDS = Object.keys(SECTIONS) as readonly SectionId[];
 
 export const useSection = create<{ readonly section: SectionId }>(() => ({ section: 'resources' }));
 

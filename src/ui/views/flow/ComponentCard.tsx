@@ -115,6 +115,7 @@ function BusyControllers(): React.JSX.Element {
 const CHIP_TEXTS = {
   'csi-controller': 'storage',
   'metrics-server': 'metrics',
+  dashboard: 'dashboard',
   'cloud-controller-manager': 'cloud',
   'load-balancer': 'balancer',
 } as const;

@@ -1,6 +1,6 @@
 import type { NodeProps } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
-import type { NodeSummary, PodSummary } from '../../../protocol/index.ts';
+import type { NodeSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/flow/curve.ts';
 import { insideFits, podGridFor } from '../../../view/flow/density.ts';
@@ -12,6 +12,7 @@ import { Countdown } from '../../story/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
 import { useFocus, useIsInspected, useHighlight, useWait } from './focus.ts';
 import { inspectComponent, inspectNode } from './inspect.ts';
+import { NodeBars } from './NodeBars.tsx';
 import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
@@ -66,7 +67,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
         onDoubleClick={(event) => (event.shiftKey ? lookInside(node) : openInNodeView(`nodes//${node}`))}
       >
         <span className={styles['name']}>{nameOnTile(node, tile.width)}</span>
-        {tile.style === 'stacked' && summary && state === 'ready' && !countdown && <Bars summary={summary} width={tile.width} />}
+        {tile.style === 'stacked' && summary && state === 'ready' && !countdown && <NodeBars summary={summary} width={tile.width} />}
       </button>
       {hasParts && (state !== 'ready' || countdown) && (
         <span className={styles['flags']}>
@@ -96,42 +97,6 @@ function headTitle(summary: NodeSummary | undefined, state: string): string {
     `${summary.cpuMilli / 1000} CPU · ${(summary.memoryBytes / GIB).toFixed(1)} GiB · ${summary.zone}`,
     ...summary.taints,
   ].join('\n');
-}
-
-const NO_PODS: readonly PodSummary[] = [];
-/** The minimum tile width for each bar. */
-const BARS_FROM = [200, 262, 410];
-
-/** Shows the share of the node's resources that its pods request, including hidden system pods. */
-function Bars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {
-  const { t } = useTranslation('stage');
-  const pods = useWorld((state) => state.model.podsByNode.get(summary.name)) ?? NO_PODS;
-  const cpuMilli = pods.reduce((sum, pod) => sum + pod.cpuMilli, 0);
-  const memoryBytes = pods.reduce((sum, pod) => sum + pod.memoryBytes, 0);
-  const bars = [
-    { name: t('node.cpu'), share: cpuMilli / summary.cpuMilli, amount: `${cpuMilli / 1000}/${summary.cpuMilli / 1000}` },
-    {
-      name: t('node.memory'),
-      share: memoryBytes / summary.memoryBytes,
-      amount: `${(memoryBytes / GIB).toFixed(1)}/${(summary.memoryBytes / GIB).toFixed(0)} GiB`,
-    },
-    { name: t('node.podCount'), share: pods.length / summary.maxPods, amount: `${pods.length}/${summary.maxPods}` },
-  ];
-  const lines = bars.map(({ name, amount }, i) => (i < 2 ? t('node.requested', { name, amount }) : `${name} ${amount}`));
-  return (
-    <span className={styles['bars']} role="img" aria-label={lines.join(', ')} title={lines.join('\n')}>
-      {bars
-        .filter((_, i) => width >= (BARS_FROM[i] ?? 0))
-        .map(({ name, share }) => (
-          <span key={name} className={styles['bar']}>
-            <span>{name}</span>
-            <span className={styles['barTrack']}>
-              <span className={styles['barFill']} style={{ transform: `scaleX(${Math.min(1, share || 0)})` }} />
-            </span>
-          </span>
-        ))}
-    </span>
-  );
 }
 
 const EXPLAINED = ['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy'] as const;

@@ -9,6 +9,7 @@ import { nodeScene } from '../../../view/node/scene.ts';
 import { useAnswer } from '../../inspector/useAnswer.ts';
 import { Button } from '../../shared/Button.tsx';
 import { EmptyState } from '../../shared/EmptyState.tsx';
+import { NodeBars } from '../flow/NodeBars.tsx';
 import { Cgroups } from './Cgroups.tsx';
 import { ImageCache } from './ImageCache.tsx';
 import { Machine } from './Machine.tsx';
@@ -19,6 +20,8 @@ import { VirtualMachines } from './VirtualMachines.tsx';
 
 /** CPU and memory change with time alone, so the view also refreshes at this interval of virtual time. */
 const REFRESH_US = 250_000;
+/** The width of a tile that shows both CPU and memory. */
+const BARS_WIDTH = 400;
 
 function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
   const { t } = useTranslation('node');
@@ -69,6 +72,7 @@ export function NodeView(): React.JSX.Element {
   const node = useShownNode();
   const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
   const answer = useAnswer({ type: 'nodeInternals', node }, false, tick);
+  const summary = useWorld(({ model }) => model.nodes.get(node));
   const [isComparing, setComparing] = useState(false);
   return (
     <div className={styles['view']} data-testid="node-view" data-node={node}>
@@ -76,6 +80,7 @@ export function NodeView(): React.JSX.Element {
         {node !== '' && (
           <div className={styles['header']}>
             <NodePicker node={node} />
+            {summary?.up && <NodeBars summary={summary} width={BARS_WIDTH} />}
             <p>{t(isComparing ? 'machines.idea' : 'idea')}</p>
             <Button
               small
