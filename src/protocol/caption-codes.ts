@@ -1,5 +1,8 @@
+import type { FederationCaptionCode } from './federation.ts';
+
 /** The caption codes of the Story level. Their texts are in `i18n/en/story.ts`. */
 export type CaptionCode =
+  | FederationCaptionCode
   | 'boot'
   | 'setting'
   | 'nodeStop'

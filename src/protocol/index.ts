@@ -9,6 +9,7 @@ export type { ClientData } from '../sim/wire/streams.ts';
 export type * from './apps.ts';
 export type * from './causes.ts';
 export type * from './commands.ts';
+export type * from './federation.ts';
 export * from './game.ts';
 export * from './inputs.ts';
 export * from './marks.ts';

@@ -99,6 +99,8 @@ export interface ComponentSummary {
 
 /** A summary of the components' state. */
 export interface ComponentFacts {
+  /** Absent in a single cluster. */
+  readonly federation?: { readonly members: readonly string[]; readonly entered: string | undefined };
   /** The components outside the nodes, in drawing order. */
   readonly components: readonly ComponentSummary[];
   /** The kinds of actor that every node runs, such as `kubelet`. */

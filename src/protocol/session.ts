@@ -22,6 +22,8 @@ export interface SessionMoment {
 /** An input and the moment when it was submitted. */
 export interface SessionInput extends SessionMoment {
   readonly input: UserInput;
+  /** In a federation: the cluster that the user had entered. */
+  readonly cluster?: string;
   /** The input had no effect, because it no longer applied in a diverged replay. */
   readonly skipped?: true;
   /** For `requestSend` and `requestEnd`: the index of the request among the inputs. */
@@ -43,6 +45,8 @@ export interface SavedSession {
   readonly nowUs: number;
   /** The playhead when the worker saved. A closing page may record a later playhead, but without a fingerprint. */
   readonly savedAt?: SessionMoment;
+  /** In a federation: the cluster that the views show. */
+  readonly cluster?: string;
   /** External clients have already received responses from beyond the playhead. */
   readonly ahead?: true;
   /** Written and read by the page. It has no effect on the replay. */

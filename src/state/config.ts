@@ -1,4 +1,5 @@
 // The configuration of a new cluster, including URL parameters. The page loads this module first, so it imports no other code.
+import { MEMBERS_OPTION, MEMBER_COUNTS, memberCountOf } from '../base/federation.ts';
 import { POD_NETWORKS, POD_NETWORK_OPTION, podNetworkOf } from '../base/pod-network.ts';
 import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
@@ -23,6 +24,12 @@ export function withEtcdMembers(config: WorldConfig, members: EtcdMembers): Worl
 export function withPodNetwork(config: WorldConfig, network: PodNetwork): WorldConfig {
   const { [POD_NETWORK_OPTION]: _, ...options } = config.options;
   return { ...config, options: network === 'bridge' ? options : { ...options, [POD_NETWORK_OPTION]: network } };
+}
+
+/** Makes a federation in which each member has these nodes and options. With 0 members, it is a single cluster. */
+export function withMemberClusters(config: WorldConfig, members: number): WorldConfig {
+  const { [MEMBERS_OPTION]: _, ...options } = config.options;
+  return { ...config, options: members === 0 ? options : { ...options, [MEMBERS_OPTION]: String(members) } };
 }
 
 /** Configures identical machines spread over three zones. Zero nodes is allowed. */
@@ -54,6 +61,12 @@ export function withCurrentDefaults({ seed, nodes, options }: WorldConfig): Worl
 /** Reads a configuration from URL parameters such as `?nodes=30`, `?etcd.members=3` and `?network.plugin=calico`. */
 export function configFromAddress(): WorldConfig | undefined {
   const search = new URLSearchParams(globalThis.location.search);
+  const config = clusterFromAddress(search);
+  const members = MEMBER_COUNTS.find((count) => String(count) === search.get('clusters'));
+  return members ? withMemberClusters(config ?? DEFAULT_CONFIG, members) : config;
+}
+
+function clusterFromAddress(search: URLSearchParams): WorldConfig | undefined {
   const asked = search.get('nodes')?.trim() ?? '';
   const nodes = asked === '' ? Number.NaN : Number(asked);
   const sized = Number.isFinite(nodes) && nodes >= 0 ? configOf(nodes) : undefined;
@@ -67,6 +80,7 @@ export function configFromAddress(): WorldConfig | undefined {
 export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
   return (
     kept.nodes.length === wanted.nodes.length &&
+    memberCountOf(kept.options) === memberCountOf(wanted.options) &&
     etcdMembersOf(kept) === etcdMembersOf(wanted) &&
     podNetworkOf(kept.options) === podNetworkOf(wanted.options)
   );

@@ -12,6 +12,8 @@ const ROLES = new Map<string, ComponentRole>([
   ['csi-controller', 'addon'],
   ['metrics-server', 'occasional'],
   ['cloud-controller-manager', 'occasional'],
+  ['karmada-controller-manager', 'occasional'],
+  ['karmada-scheduler', 'occasional'],
   ['load-balancer', 'external'],
   ['dashboard', 'external'],
 ]);

@@ -5,6 +5,8 @@ import type { ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { ActorId, Body, MessageId } from '../sim/kernel/actor.ts';
 import type { Session } from '../sim/session.ts';
+import type { FederationState } from '../sim/federation.ts';
+import { FEDERATION } from '../sim/wire/federation.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
 import type { TerminalStop } from '../kubectl/terminal.ts';
@@ -62,6 +64,9 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return inputTo(CLUSTER, { ...input });
     case 'linkRestore':
       return inputTo(CLUSTER, { type: 'link-restore', a: input.a, b: input.b });
+    case 'clusterCut':
+    case 'clusterRestore':
+      return translateCut(input, session);
     case 'schedulerConfigure':
       return translateConfiguration(input.yaml);
     case 'visitors':
@@ -89,6 +94,13 @@ export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
 function checkNodeExists(session: Session, node: string): TranslatedInput | undefined {
   const cluster = session.kernel.stateOf(CLUSTER) as ClusterState;
   return cluster.machines.has(node) ? undefined : { problem: 'noSuchNode' };
+}
+
+function translateCut({ type, member }: Extract<UserInput, { readonly member: string }>, session: Session): TranslatedInput {
+  const { members = [] } = (session.kernel.stateOf(FEDERATION) as FederationState | undefined) ?? {};
+  if (!members.includes(member)) return { problem: 'other', detail: `there is no member cluster named ${member}` };
+  const body = { type: type === 'clusterCut' ? 'cluster-cut' : 'cluster-restore', member };
+  return { to: FEDERATION, body };
 }
 
 function translateConfiguration(yaml: string): TranslatedInput {

@@ -49,7 +49,7 @@ function findMoment(session: Session, messageId: MessageId): AttemptMoment | und
   const [position, nowUs] = [session.position, kernel.nowUs];
   session.seek(at - 1);
   const unixUs = kernel.config.epochUs + entry.deliverUs;
-  const slot = kernel.checkpoint().slots.find((each) => each.id === NAME);
+  const slot = kernel.checkpoint().slots[kernel.actorIds().indexOf(NAME)];
   const state = slot?.state as SchedulerState | undefined;
   session.seek(position);
   if (nowUs > kernel.nowUs) session.runUntil(nowUs);

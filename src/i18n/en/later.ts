@@ -4,6 +4,7 @@ export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
 export { default as dashboard } from './dashboard.ts';
 export { default as demos } from './demos.ts';
+export { default as federation } from './federation.ts';
 export { default as game } from './game.ts';
 export { default as course } from './course.ts';
 export { default as drills } from './drills.ts';

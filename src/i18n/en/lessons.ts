@@ -131,6 +131,8 @@ export default {
       imageRemove: 'Remove the image {{image}}',
       imageRestore: 'Restore the image {{image}}',
       visitors: 'Send {{rate}} requests/s to {{name}}',
+      clusterCut: 'Cut off a cluster',
+      clusterRestore: 'Reconnect a cluster',
       schedulerConfigure: 'Configure the scheduler',
     },
   },

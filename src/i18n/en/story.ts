@@ -1,5 +1,8 @@
+import federation from './federation-story.ts';
+
 export default {
   say: {
+    ...federation,
     boot: 'The control plane starts, and each kubelet registers its node.',
     setting: 'You changed a setting of the cluster.',
     nodeStop: '{{node}} loses power. Its containers die, but nobody is told.',

@@ -8,6 +8,7 @@ export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';
 export { default as frame } from './frame.ts';
+export { default as federation } from './federation.ts';
 export { default as game } from './game.ts';
 export { default as course } from './course.ts';
 export { default as drills } from './drills.ts';

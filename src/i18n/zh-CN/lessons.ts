@@ -123,6 +123,8 @@ export default {
       imageRemove: '移除镜像 {{image}}',
       imageRestore: '恢复镜像 {{image}}',
       visitors: '每秒向 {{name}} 发送 {{rate}} 个请求',
+      clusterCut: '断开集群',
+      clusterRestore: '恢复集群连接',
       schedulerConfigure: '配置 scheduler',
     },
   },

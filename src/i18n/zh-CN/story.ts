@@ -1,5 +1,8 @@
+import federation from './federation-story.ts';
+
 export default {
   say: {
+    ...federation,
     boot: '控制平面启动，各节点的 kubelet 完成注册。',
     setting: '你修改了集群的一项设置。',
     nodeStop: '{{node}} 断电了。容器随之停止，却没人得到通知。',

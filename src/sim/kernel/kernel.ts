@@ -110,9 +110,9 @@ export class Kernel {
   private readonly definitions: Map<string, Actor>;
   private readonly context: KernelContext;
 
-  constructor(config: KernelConfig) {
+  constructor(config: KernelConfig, trace = new Trace(config.traceLimit)) {
     this.config = config;
-    this.trace = new Trace(config.traceLimit);
+    this.trace = trace;
     this.stable = config.stableRandom ? new StableRandom(config.seed) : undefined;
     this.definitions = new Map(config.actors.map((actor) => [actor.kind, actor]));
     this.context = new KernelContext(this);
@@ -140,6 +140,11 @@ export class Kernel {
   }
 
   actorId(index: number): ActorId {
+    return this.addressAt(index);
+  }
+
+  /** Returns the id under which messages are delivered. It differs from `actorId` only in a FederatedKernel. */
+  addressAt(index: number): ActorId {
     return this.slots[index]?.id ?? '';
   }
 
@@ -152,7 +157,11 @@ export class Kernel {
   }
 
   isRunning(id: ActorId): boolean {
-    const slot = this.slots[this.indexById.get(id) ?? -1];
+    return this.isRunningAt(id);
+  }
+
+  isRunningAt(address: ActorId): boolean {
+    const slot = this.slots[this.indexById.get(address) ?? -1];
     return slot?.running ?? false;
   }
 
@@ -390,7 +399,7 @@ export class Kernel {
   /** Enqueues a held message if its link is no longer cut. It is still dropped on delivery if the receiver has restarted since. */
   private release({ id, from, to, epoch, sentUs, cause, during, body }: HeldMessage): boolean {
     const slot = this.slots[from] as Slot;
-    if (this.faultBetween(slot.id, this.actorId(to))?.cut) return false;
+    if (this.faultBetween(slot.id, this.addressAt(to))?.cut) return false;
     const arrivalUs = slot.arrivals.reserve(to, this.nowUs + this.latencyTo(slot, to).baseUs);
     this.trace.record(id, cause, during, from, to, sentUs, arrivalUs, body);
     this.queue.push(arrivalUs, id, cause, from, to, epoch, body, false);
@@ -489,7 +498,7 @@ class KernelContext implements Context {
   begin(self: ActorId, index: number, from: number, id: MessageId, messageType: string): void {
     this.self = self;
     this.index = index;
-    this.from = from === index ? self : this.kernel.actorId(from);
+    this.from = from === index ? self : this.kernel.addressAt(from);
     this.messageId = id;
     this.cause = id;
     this.messageType = messageType;
@@ -531,7 +540,7 @@ class KernelContext implements Context {
   }
 
   exists(id: ActorId): boolean {
-    return this.kernel.isRunning(id);
+    return this.kernel.isRunningAt(id);
   }
 
   setLinkFault(a: ActorId, b: ActorId, fault: LinkFault | undefined): void {

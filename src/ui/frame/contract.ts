@@ -37,7 +37,10 @@ export interface FaultTargets {
 }
 
 /** The inputs that break, repair or extend the cluster's machines, components, links and images. */
-export type Fault = Exclude<UserInput, { readonly type: `kubectl${string}` | `request${string}` | 'schedulerConfigure' | 'visitors' }>;
+export type Fault = Exclude<
+  UserInput,
+  { readonly type: `kubectl${string}` | `request${string}` | `cluster${string}` | 'schedulerConfigure' | 'visitors' }
+>;
 
 export interface FramePort {
   readonly status: Live<SessionStatus>;

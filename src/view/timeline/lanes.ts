@@ -19,6 +19,9 @@ const SHARED: Readonly<Record<string, string>> = {
   'load-balancer': 'kubectl',
   'csi-controller': 'kube-controller-manager',
   'metrics-server': 'kube-controller-manager',
+  federation: 'kubectl',
+  'karmada-controller-manager': 'kube-controller-manager',
+  'karmada-scheduler': 'kube-scheduler',
   'cloud-controller-manager': 'kube-controller-manager',
 };
 /** With more nodes than this they share one lane. */

@@ -7,6 +7,7 @@ import { groupMilestones } from './groups.ts';
 import type { Group, GroupKind } from './groups.ts';
 import { exchangeWaves, wavesOf } from './hops.ts';
 import type { Milestone } from './milestone.ts';
+import type { Outcome } from './outcome.ts';
 import { failureOf, stagesOf } from './rail.ts';
 import type { Scan } from './scan.ts';
 
@@ -24,6 +25,8 @@ export interface PlannedStep {
 export interface Episode {
   readonly scan: Scan;
   readonly steps: readonly PlannedStep[];
+  /** Replaces the outcome of a single cluster. Call it with the playhead at the end of the episode. */
+  readonly outcome?: () => Outcome;
 }
 
 const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {

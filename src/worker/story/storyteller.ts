@@ -10,6 +10,7 @@ import { lostQuorum, outcomeOf, progressCaption } from './outcome.ts';
 import { withoutUnrelatedWorkloads } from './phases.ts';
 import { railOf } from './rail.ts';
 import { scan } from './scan.ts';
+import type { Scan } from './scan.ts';
 import { withTraffic } from './traffic.ts';
 
 export interface StorySource {
@@ -18,6 +19,8 @@ export interface StorySource {
   /** Returns what the command with this index has printed at the session's current position. */
   outputOf(inputIndex: number): RunOutput | undefined;
   objectKeys(): Iterable<string>;
+  /** Plans an episode that spans several clusters, or returns undefined. */
+  federationEpisode?(scanned: Scan): Episode | undefined;
 }
 
 /** The episodes between one input and the next. Index -1 is the boot. */
@@ -177,7 +180,7 @@ export class Storyteller {
       if (!previous) segment.output = this.source.outputOf(inputIndex);
       // When the user plays an idle cluster, include the recurring milestones.
       const milestones = previous ? scanned.milestones : withoutUnrelatedWorkloads(scanned.milestones);
-      return episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
+      return this.source.federationEpisode?.(scanned) ?? episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
     });
     episodes.push(episode);
     return episode;
@@ -203,7 +206,7 @@ export class Storyteller {
     };
     if (caption === 'outcome') {
       const output = from === 0 ? this.source.outputOf(segment.inputIndex) : undefined;
-      const outcome = withTraffic(outcomeOf(kernel, milestones(), output), kernel, milestones());
+      const outcome = episode.outcome?.() ?? withTraffic(outcomeOf(kernel, milestones(), output), kernel, milestones());
       const why = passed.findLast((each) => each.failure)?.messageId ?? 0;
       const result = outcome.isProblem ? 'problem' : 'done';
       return {

@@ -32,7 +32,7 @@ export interface SetVisitors extends VisitorsTarget {
 export interface VisitorsChanged extends Omit<SetVisitors, 'type'> {
   readonly type: 'visitors-changed';
 }
-interface NextRequest {
+export interface NextRequest {
   readonly type: 'visitors-next';
   readonly key: string;
 }
@@ -62,18 +62,18 @@ export interface VisitorsState {
 
 export const MAX_RATE = 10_000;
 export const VISITOR_TIMEOUT_US = 3_000_000;
-const SAMPLES_PER_SECOND = 10;
-const CHANGED_US = 2_000_000;
+export const SAMPLES_PER_SECOND = 10;
+export const CHANGED_US = 2_000_000;
 /** Visitors have this many addresses in a documentation range, which matters for session affinity. */
 const ADDRESSES = 199;
 
-const IDENTITY: Identity = {
+export const IDENTITY: Identity = {
   userAgent: VISITORS,
   qps: 0,
   burst: 0,
   credentials: { user: 'wheelhouse:visitors', groups: ['system:masters', 'system:authenticated'] },
 };
-const INFORMERS: readonly InformerSpec[] = [
+export const INFORMERS: readonly InformerSpec[] = [
   { name: 'services', gvr: SERVICES },
   { name: 'ingresses', gvr: { group: 'networking.k8s.io', version: 'v1', resource: 'ingresses' } },
   { name: 'nodes', gvr: NODES },
@@ -85,7 +85,7 @@ export function targetKey({ kind, namespace, name }: VisitorsTarget): string {
   return `${kind === 'Service' ? 'services' : 'ingresses.networking.k8s.io'}/${namespace}/${name}`;
 }
 
-function scheduleNext(key: string, rate: number, ctx: Context): TimerId {
+export function scheduleNext(key: string, rate: number, ctx: Context): TimerId {
   const next: NextRequest = { type: 'visitors-next', key };
   return ctx.after(1_000_000 / Math.min(rate, SAMPLES_PER_SECOND), next);
 }
@@ -106,7 +106,7 @@ function setRate(state: VisitorsState, input: SetVisitors, ctx: Context): void {
 }
 
 /** Returns the entrances for the next request, or undefined if the target does not exist. Rotates among the running nodes. */
-function entrancesOf({ client }: VisitorsState, group: VisitorGroup, ctx: Context): readonly Entrance[] | undefined {
+export function entrancesOf({ client }: Pick<VisitorsState, 'client'>, group: VisitorGroup, ctx: Context): readonly Entrance[] | undefined {
   const object = client.informer(group.kind === 'Service' ? 'services' : 'ingresses').get(`${group.namespace}/${group.name}`);
   if (!object) return undefined;
   if (group.kind === 'Ingress') return ingressEntrances(object as Ingress);
@@ -132,17 +132,31 @@ function expire(state: VisitorsState, ctx: Context): void {
 function sendRequest(state: VisitorsState, key: string, ctx: Context): void {
   const group = state.groups.get(key);
   if (!group) return;
-  const { rate, sent, namespace } = group;
+  const { rate, sent } = group;
   const entrances = state.client.allSynced ? entrancesOf(state, group, ctx) : undefined;
   state.groups.set(key, { ...group, sent: sent + 1, timer: scheduleNext(key, rate, ctx) });
   if (!entrances) return;
   const request = { key, sentUs: ctx.nowUs, weight: Math.max(1, rate / SAMPLES_PER_SECOND) };
+  if (sendSample(state.client, group, entrances, { id: state.nextId, weight: request.weight }, ctx))
+    state.open.set(state.nextId++, request);
+  else record(state, request, 'noAddress', ctx);
+}
+
+/** Sends a group's next request, which represents `weight` real ones. Returns false if its entrance has no address. */
+export function sendSample(
+  client: ApiClient<never>,
+  group: VisitorGroup,
+  entrances: readonly Entrance[],
+  request: { readonly id: number; readonly weight: number },
+  ctx: Context,
+): boolean {
+  const { rate, sent, namespace } = group;
   const entrance = entrances[sent % entrances.length];
-  if (entrance?.address === undefined) return record(state, request, 'noAddress', ctx);
+  if (entrance?.address === undefined) return false;
   const { address, port, node, host, path, isSecure, service, isNodeLocal } = entrance;
-  const endpoints = slicesFrom(state.client)(namespace, service).flatMap((slice) => slice.endpoints ?? []);
+  const endpoints = slicesFrom(client)(namespace, service).flatMap((slice) => slice.endpoints ?? []);
   const sample: FlowSample = {
-    flow: `${key} services/${namespace}/${service}`,
+    flow: `${targetKey(group)} services/${namespace}/${service}`,
     rate: rate / entrances.length,
     weight: request.weight,
     sharedBy: endpoints.filter(({ conditions }) => conditions?.ready).length,
@@ -152,7 +166,7 @@ function sendRequest(state: VisitorsState, key: string, ctx: Context): void {
   const asked = { method: 'GET', path, version: 'HTTP/1.1', headers, sample };
   const message: NetDial = {
     type: 'net-dial',
-    requestId: state.nextId++,
+    requestId: request.id,
     dial: { host: address, port, protocol: 'TCP', secure: isSecure, timeoutUs: VISITOR_TIMEOUT_US, asked },
     pod: '',
     namespace,
@@ -160,8 +174,8 @@ function sendRequest(state: VisitorsState, key: string, ctx: Context): void {
     isTyped: false,
     outside: ctx.self,
   };
-  state.open.set(message.requestId, request);
   ctx.send(node === undefined ? CLUSTER : cniId(node), message);
+  return true;
 }
 
 /** Returns why a request failed: the outcome of its connection, or an HTTP error status. */
