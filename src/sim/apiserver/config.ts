@@ -6,6 +6,7 @@ import type { Credentials } from '../wire/api.ts';
 import type { ServiceRange } from '../net/service-range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import { VERSION, customVersion } from '../api/version.ts';
+import { LEGACY_CLIENTS_OPTION } from '../wire/network.ts';
 
 /** Builds the OpenAPI document for a path; undefined if there is none. Optional, because the documents are large. */
 export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;
@@ -29,6 +30,8 @@ export interface ServerConfig {
   readonly seats: number;
   /** The Kubernetes distribution. OpenShift adds a few objects and defaults. */
   readonly distribution: Distribution;
+  /** Keeps the first release's list paging and unchecked log options, so that its sessions replay exactly. */
+  readonly isFirstRelease?: boolean;
   /** Reported by /version. */
   readonly gitVersion: string;
 }
@@ -80,7 +83,7 @@ type Flags = Readonly<Record<string, string | undefined>>;
  * OptionError.
  */
 export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
-  const flags = (args as { readonly flags?: Flags } | undefined)?.flags ?? {};
+  const { flags = {}, options = {} } = (args ?? {}) as { readonly flags?: Flags; readonly options?: Flags };
   const { host, port } = hostAndPort(config);
   const { 'service-cluster-ip-range': range, 'disable-admission-plugins': disabled, distribution, version } = flags;
   const externalHost = flags['external-hostname'];
@@ -94,6 +97,7 @@ export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
       distribution: oneOf(DISTRIBUTIONS, distribution, `distribution ${JSON.stringify(distribution)} is not known`),
     }),
     ...(version !== undefined && { gitVersion: customVersion(version) }),
+    ...(options[LEGACY_CLIENTS_OPTION] === 'true' && { isFirstRelease: true }),
     ...accessFlags(config, flags),
     seats: seatsOf(flags),
   };

@@ -7,6 +7,8 @@ import type { ApiRequest, PatchType, RequestOptions } from '../wire/api.ts';
 import { isTrue } from './routes.ts';
 import type { Query } from './routes.ts';
 import { StatusError, badRequest, invalid } from '../api/status.ts';
+import type { Status } from '../api/status.ts';
+import { readTime } from '../../go/time.ts';
 
 function integer(query: Query, name: string): number | undefined {
   const text = query.get(name)?.[0];
@@ -47,7 +49,7 @@ export function listOptions(query: Query): RequestOptions {
 }
 
 /** Options of pods/log (PodLogOptions). Throws StatusError (400). */
-export function logOptions(query: Query): RequestOptions {
+export function logOptions(query: Query, pod = ''): RequestOptions {
   const sinceTime = parseTime(stringParam(query, 'sinceTime') ?? '');
   const log: LogOptions = {
     follow: isTrue(query, 'follow'),
@@ -58,7 +60,22 @@ export function logOptions(query: Query): RequestOptions {
     sinceSeconds: integer(query, 'sinceSeconds') ?? 0,
     sinceUnixUs: sinceTime ?? 0,
   };
-  return { container: stringParam(query, 'container') ?? '', log };
+  return omitUndefined({ container: stringParam(query, 'container') ?? '', log, logError: logError(query, pod, log) });
+}
+
+/** Models ValidatePodLogOptions. The `stream` option is behind a feature gate that is off. */
+function logError(query: Query, pod: string, { tailLines = 0, limitBytes = 1, sinceSeconds }: LogOptions): Status | undefined {
+  const sinceTime = stringParam(query, 'sinceTime');
+  const time = sinceTime ? readTime(sinceTime) : undefined;
+  if (time?.ok === false) return badRequest(time.message);
+  const errors = new Errors();
+  if (tailLines < 0) errors.invalid('tailLines', tailLines, 'must be greater than or equal to 0');
+  if (limitBytes < 1) errors.invalid('limitBytes', limitBytes, 'must be greater than 0');
+  if (query.has('sinceSeconds') && sinceTime !== undefined)
+    errors.forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified');
+  else if (query.has('sinceSeconds') && sinceSeconds < 1) errors.invalid('sinceSeconds', sinceSeconds, 'must be greater than 0');
+  if (query.has('stream')) errors.forbidden('stream', 'may not be specified');
+  return errors.list.length > 0 ? invalid('', 'PodLogOptions', pod, errors.list) : undefined;
 }
 
 /** Options of pods/exec, pods/attach and pods/portforward (PodExecOptions and its like). */

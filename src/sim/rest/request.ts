@@ -170,8 +170,8 @@ function resourceRequest(http: HttpRequest, info: RequestInfo, query: Query, rea
   }
 }
 
-function getOptions({ subresource }: RequestInfo, query: Query): RequestOptions {
-  if (subresource === 'log') return logOptions(query);
+function getOptions({ subresource, name }: RequestInfo, query: Query): RequestOptions {
+  if (subresource === 'log') return logOptions(query, name);
   return opensStream(subresource) ? streamOptions(query) : readOptions(query);
 }
 

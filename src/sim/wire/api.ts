@@ -56,6 +56,8 @@ export interface RequestOptions {
   readonly proxied?: RawHttpRequest;
   /** An error found while parsing the HTTP request. It is returned only after authorization passes and the path is found. */
   readonly refusal?: Status;
+  /** For pods/log: the error for invalid options. */
+  readonly logError?: Status;
 }
 
 export interface ApiRequest {

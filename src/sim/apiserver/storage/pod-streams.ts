@@ -31,18 +31,19 @@ export function isPodStream(subresource: string): boolean {
 /** GET pods/log; GET or POST pods/exec, pods/attach, pods/portforward. Throws StatusError. */
 export function podStream(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, subresource, options } = call.request;
+  if (options.logError && !server.config.isFirstRelease) throw new StatusError(options.logError);
   const resource = resourceOf(call);
   const pod = cacheOf(server, resource).getByKey(keyIn(resource, namespace, name)) as Pod | undefined;
   if (!pod) throw new StatusError(notFound(subjectOf(call), name));
   const container = subresource === 'portforward' ? '' : containerOf(pod, options.container ?? '');
   const node = pod.spec?.nodeName ?? '';
-  if (subresource === 'exec') checkCommand(options.command ?? []);
   if (node === '') {
     if (subresource !== 'log') throw new StatusError(badRequest(`pod ${name} does not have a host assigned`));
-    return finish(server, call, 200, { plainText: '' } as JsonObject, ANSWER_US, ctx);
+    return finish(server, call, 204, { plainText: '', mediaType: '' } as JsonObject, ANSWER_US, ctx);
   }
   // The kubelet's address comes from the Node. If that is missing, the error still names the pod resource.
   if (!nodeObject(server, node)) throw new StatusError(notFound(subjectOf(call), node));
+  if (subresource === 'exec') checkCommand(options.command ?? []);
   const path = `/${KUBELET_PATHS[subresource]}/${namespace}/${name}${container === '' ? '' : `/${container}`}`;
   forwardToKubelet(server, { call, node, path }, (id) => kubeletRequestOf(call, id, container), ctx);
 }
@@ -116,12 +117,8 @@ function containerOf({ metadata, spec }: Pod, wanted: string): string {
   }
   const [only, ...others] = main;
   if (only !== undefined && others.length === 0) return only;
-  const choice = main.length === 0 ? '' : `, choose one of: [${main.join(' ')}]`;
-  throw new StatusError(
-    badRequest(
-      `a container name must be specified for pod ${name}${choice}${main.length > 0 && init.length > 0 ? ` or one of the init containers: [${init.join(' ')}]` : ''}`,
-    ),
-  );
+  const choice = [...init, ...main, ...ephemeral].join(' ');
+  throw new StatusError(badRequest(`a container name must be specified for pod ${name}, choose one of: [${choice}]`));
 }
 
 function nodeObject(server: Server, node: string): Node | undefined {

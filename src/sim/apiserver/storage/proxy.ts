@@ -11,7 +11,7 @@ import type { Call } from '../call.ts';
 import type { PlainText } from '../../rest/present.ts';
 import { cacheNamed, cacheOf, registerPending, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';
-import { StatusError, failure, notFound } from '../../api/status.ts';
+import { StatusError, badRequest, failure, notFound } from '../../api/status.ts';
 import { forwardToKubelet } from './pod-streams.ts';
 
 const DIAL_TIMEOUT_US = 30_000_000;
@@ -23,9 +23,7 @@ const unavailable = (message: string): StatusError => new StatusError(failure(50
 /** Serves any method on pods/NAME/proxy/PATH, and likewise for services and nodes. Throws StatusError. */
 export function proxy(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, options, resource } = call.request;
-  // The format is `scheme:name:port`; only the name is required.
-  const parts = name.split(':');
-  const [object = '', port = ''] = parts.length === 3 ? parts.slice(1) : parts;
+  const [object, port] = splitTarget(resource, name);
   const found = cacheOf(server, resourceOf(call)).get(namespace, object);
   if (!found) throw new StatusError(notFound(subjectOf(call), object));
   if (resource === 'nodes' && (port === '' || Number(port) === kubeletPortOf(found as Node))) return toKubelet(server, call, object, ctx);
@@ -51,6 +49,15 @@ export function proxy(server: Server, call: Call, ctx: Context): void {
   explainWaiting(call, ctx);
 }
 
+/** Splits `scheme:name:port`, in which only the name is required. Throws StatusError (400). */
+function splitTarget(resource: string, target: string): readonly [name: string, port: string] {
+  const parts = target.split(':');
+  const [scheme, name = '', port = ''] = parts.length > 2 ? parts : ['', ...parts];
+  if (parts.length > 3 || name === '' || (scheme !== '' && scheme !== 'http' && scheme !== 'https'))
+    throw new StatusError(badRequest(`invalid ${resource.slice(0, -1)} request ${JSON.stringify(target)}`));
+  return [name, port];
+}
+
 function toKubelet(server: Server, call: Call, node: string, ctx: Context): void {
   const { method = 'GET', path = '/' } = call.request.options.proxied ?? {};
   forwardToKubelet(server, { call, node, path }, (requestId) => ({ type: 'kubelet-http', requestId, method, path }), ctx);
@@ -62,10 +69,9 @@ const addressOf = ({ status }: Node): string => status?.addresses?.find(({ type 
 const dialErrorPrefix = ({ address, port }: Target): string => `dial tcp ${address}:${port}`;
 
 /** Defaults to the first declared container port. */
-function portOfPod({ metadata, spec, status }: Pod, port: string): Target {
+function portOfPod({ spec, status }: Pod, port: string): Target {
   const ports = (spec?.containers ?? []).flatMap((container) => container.ports ?? []);
-  if (!status?.podIP || !spec?.nodeName)
-    throw new StatusError(failure(500, 'InternalError', `address not allowed: pod ${metadata.name ?? ''} has none`));
+  if (!status?.podIP || !spec?.nodeName) throw new StatusError(badRequest('address not allowed'));
   return { address: status.podIP, port: Number(port) || (ports[0]?.containerPort ?? 80), node: spec.nodeName };
 }
 

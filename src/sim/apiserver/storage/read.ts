@@ -116,17 +116,14 @@ function prefixOf(resource: Resource, { scope }: ListPlan): string {
 
 function answerFromCache(server: Server, call: Call, plan: ListPlan, revision: number, ctx: Context): void {
   const resource = resourceOf(call);
-  const objects = cacheOf(server, resource).list(plan.scope);
-  page(
-    server,
-    call,
-    plan,
-    objects,
-    objects.length,
-    (object) => keyIn(resource, object.metadata.namespace ?? '', object.metadata.name ?? ''),
-    revision,
-    ctx,
-  );
+  const cache = cacheOf(server, resource);
+  const selected = cache.list(plan.scope);
+  const keyOf = ({ metadata }: ApiObject): string => keyIn(resource, metadata.namespace ?? '', metadata.name ?? '');
+  const lastKey = (): string => {
+    const last = cache.list({ ...plan.scope, labels: undefined, fields: undefined }).at(-1);
+    return last ? keyOf(last) : '';
+  };
+  page(server, call, plan, { selected, total: selected.length, keyOf, lastKey }, revision, ctx);
 }
 
 /** The range holds everything from the start key on. Selectors are applied here, as in the real server. */
@@ -137,7 +134,8 @@ function answerFromRange(server: Server, call: Call, plan: ListPlan, kvs: readon
   const selected = kvs
     .map(({ value }) => value)
     .filter((object) => cache.matches(scope, object) && (scope.name === '' || object.metadata.name === scope.name));
-  page(server, call, plan, selected, kvs.length, (object) => keys.get(object) ?? '', revision, ctx);
+  const keyOf = (object: ApiObject): string => keys.get(object) ?? '';
+  page(server, call, plan, { selected, total: kvs.length, keyOf, lastKey: () => kvs.at(-1)?.key ?? '' }, revision, ctx);
 }
 
 interface ListMeta {
@@ -146,24 +144,32 @@ interface ListMeta {
   remainingItemCount?: number;
 }
 
-function page(
-  server: Server,
-  call: Call,
-  plan: ListPlan,
-  objects: readonly ApiObject[],
-  total: number,
-  keyOf: (object: ApiObject) => string,
-  revision: number,
-  ctx: Context,
-): void {
+interface Listing {
+  /** The objects that match the selectors, in key order. */
+  readonly selected: readonly ApiObject[];
+  readonly total: number;
+  readonly keyOf: (object: ApiObject) => string;
+  /** Returns the last key of the range, whether its object matches or not. */
+  readonly lastKey: () => string;
+}
+
+/** A full page has a continue token if any key follows it, even if none of those objects match. The next page is then empty. */
+function hasNextPage({ config }: Server, call: Call, { limit, scope }: ListPlan, { selected, keyOf, lastKey }: Listing): boolean {
+  const last = selected[limit - 1];
+  if (!last || selected.length > limit) return last !== undefined;
+  const isSingleKey = scope.name !== '' && (scope.namespace !== '' || !resourceOf(call).kind.namespaced);
+  return !config.isFirstRelease && !isSingleKey && keyOf(last) < lastKey();
+}
+
+function page(server: Server, call: Call, plan: ListPlan, listing: Listing, revision: number, ctx: Context): void {
   const { kind, custom } = resourceOf(call);
   const metadata: ListMeta = { resourceVersion: String(revision) };
-  let items = objects;
-  if (plan.limit > 0 && objects.length > plan.limit) {
-    items = objects.slice(0, plan.limit);
+  let items = listing.selected;
+  if (hasNextPage(server, call, plan, listing)) {
+    items = items.slice(0, plan.limit);
     const prefix = prefixOf(resourceOf(call), plan);
-    metadata.continue = encodeContinue(keyOf(items[items.length - 1] as ApiObject).slice(prefix.length), revision);
-    if (!plan.scope.labels && !plan.scope.fields) metadata.remainingItemCount = total - plan.limit;
+    metadata.continue = encodeContinue(listing.keyOf(items[items.length - 1] as ApiObject).slice(prefix.length), revision);
+    if (!plan.scope.labels && !plan.scope.fields) metadata.remainingItemCount = listing.total - plan.limit;
   }
   if (kind.storedAs) items = items.map((item) => asVersion(resourceOf(call), item));
   const listKind = (custom ? definitionOf(server, kind)?.spec.names.listKind : undefined) ?? `${kind.kind}List`;
