@@ -14,6 +14,8 @@ export interface WorldConfig {
   readonly options: Readonly<Record<string, string>>;
   /** The installed add-ons. Sessions saved before this field existed have none. */
   readonly addons?: readonly ('metrics-server' | 'cloud-controller-manager' | 'kube-proxy' | 'coredns')[];
+  /** A copy of a real cluster: the objects that are loaded after the boot, and the nodes whose kubelet is stopped. */
+  readonly snapshot?: { readonly objects: readonly { readonly kind: string }[]; readonly downNodes: readonly string[] };
 }
 
 /** A user action. A session stores these inputs, not their effects. */

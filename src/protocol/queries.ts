@@ -15,6 +15,7 @@ import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
 import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
+import type { KindExportAnswer, RealClusterQuery, SnapshotAnswer } from './real-cluster.ts';
 
 export type Query =
   /** The story step that the playhead is in. */
@@ -29,6 +30,7 @@ export type Query =
   | { readonly type: 'nodeUsage'; readonly node: string }
   | DrillCausesQuery
   | GameQuery
+  | RealClusterQuery
   | ObserveQuery
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
@@ -213,5 +215,7 @@ export type Answer =
   | NodeObjectAnswer
   | WhatIfAnswer
   | GameAnswer
+  | SnapshotAnswer
+  | KindExportAnswer
   | ObserveAnswer
   | ConfigurationAnswer;

@@ -48,6 +48,7 @@ import type {
   WorldConfig,
 } from '../protocol/index.ts';
 import { isPartlySimulated } from './unsimulated.ts';
+import { snapshotLoader } from './real-cluster/lazy-modules.ts';
 
 /** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
@@ -199,6 +200,7 @@ export class WorldHost {
     session.input(CLUSTER, withSystemPods(boot, true));
     stepForward(session, 'quiet', false, BOOT_QUIET_US);
     if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + METRICS_WARMUP_US);
+    if (this.config.snapshot) snapshotLoader.get().loadSnapshot(session, this.config.snapshot);
     return session;
   }
 

@@ -4,7 +4,7 @@ import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { cloneMember } from './member-state.ts';
 import { newMember, onMemberMessage, startMember, stopMember } from './member.ts';
 import type { EtcdSynced, EtcdTick } from './member.ts';
-import type { EtcdConnection, EtcdCrash, EtcdWake, MemberMessage, SnapshotEntry, ToEtcd } from '../wire/etcd.ts';
+import type { EtcdConnection, EtcdCrash, EtcdResponse, EtcdWake, MemberMessage, SnapshotEntry, ToEtcd } from '../wire/etcd.ts';
 import { answerRange, answerTxn, checkLeases, execute, notify, openWatch } from './serve.ts';
 import { isWrite } from '../wire/etcd.ts';
 import { syncUs } from './state.ts';
@@ -35,7 +35,7 @@ const SYNCED: EtcdSynced = { type: 'etcd-synced' };
  * during an fsync share the next one, so throughput is not limited to one write per fsync. Reads see the applied state. Only API servers,
  * other members and the cluster actor, which injects faults, may send to it.
  */
-export const etcdActor: Actor<EtcdState, EtcdMessage> = {
+export const etcdActor: Actor<EtcdState, EtcdMessage | EtcdResponse> = {
   kind: ETCD,
   init: newEtcd,
   receive(state, message, ctx) {
@@ -43,6 +43,8 @@ export const etcdActor: Actor<EtcdState, EtcdMessage> = {
       throw new Error(`${ctx.from} sends ${message.type} to etcd: only the API server may talk to etcd`);
     }
     if (!state.up && message.type !== 'start') return;
+    // A transaction that is given as an input is answered to etcd itself.
+    if (message.type === 'etcd-response') return;
     const { member } = state;
     if (message.type === 'start') return member ? startMember(state, member, ctx) : start(state, ctx);
     if (message.type === 'etcd-crash') return member ? stopMember(state, member, ctx) : crash(state);

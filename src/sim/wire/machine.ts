@@ -79,6 +79,10 @@ export interface MachineSpec {
   readonly pods: number;
   readonly zone: string;
   readonly labels?: Readonly<Record<string, string>>;
+  /** For a copy of a real node: replaces the allocatable resources that the kubelet would compute. */
+  readonly allocatable?: Readonly<Record<string, string>>;
+  /** The node registers cordoned. */
+  readonly unschedulable?: true;
   readonly taints?: readonly {
     readonly key: string;
     readonly value?: string;

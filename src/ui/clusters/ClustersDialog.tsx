@@ -12,6 +12,7 @@ import { Dialog } from '../shared/Dialog.tsx';
 import { notify } from '../shared/notices.ts';
 import { ClusterRow } from './ClusterRow.tsx';
 import styles from './Clusters.module.css';
+import { OpenSnapshotButton } from '../real/OpenSnapshotButton.tsx';
 
 /** Loads the list, newest first, and again whenever the open cluster is replaced or stored. */
 function useClusterList(): readonly [readonly ClusterInfo[] | undefined, () => void] {
@@ -68,6 +69,7 @@ export function ClustersDialog({ onClose }: { readonly onClose: () => void }): R
           <Button icon="upload" data-testid="open-session" onClick={() => pickFiles('session', onClose)}>
             {t('clusters.openFile')}
           </Button>
+          <OpenSnapshotButton onPicked={onClose} />
           <Button icon="add" look="outlined" data-testid="cluster-new" onClick={create}>
             {t('clusters.new')}
           </Button>

@@ -66,15 +66,24 @@ async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
 /** Recognises a lesson by top-level fields that a manifest never has. */
 const isLesson = (text: string): boolean => /^tasks:/m.test(text) && /^(?:id|title):/m.test(text);
 
+/** Recognises the output of `kubectl get -o yaml` or `-o json` by the fields that only an API server sets. */
+const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?:/.test(text) && /\bresourceVersion"?:/.test(text);
+/** Nodes cannot be applied, so files with them are copied into the simulator at once. */
+const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
+
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   if (picked !== 'tooMany' && (await isHomework(picked))) return (await import('../homework/marking.ts')).markFiles(picked);
   const read = picked === 'tooMany' ? picked : await readFiles(picked);
   if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
   const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
   if (only && isLesson(read.files[0]?.text ?? '')) return (await import('../lessons/open.ts')).openLessonBlob(only.blob, only.path);
+  const snapshots = read.files.filter(isFromCluster);
+  if (snapshots.some(hasNodes) && snapshots.length === read.files.length && read.refused.length + read.sessions.length === 0)
+    return (await import('../real/open-snapshot.ts')).openSnapshotTexts(snapshots);
   await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);
   const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });
+  else if (snapshots.length > 0) (await import('../real/open-snapshot.ts')).offerSnapshot(snapshots);
   else notify(describe(read));
   // If the replay fails or diverges, its notice replaces the one above.
   await openClusters(read.sessions.flatMap(({ clusters }) => clusters));

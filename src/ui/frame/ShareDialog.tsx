@@ -9,6 +9,7 @@ import { Dialog } from '../shared/Dialog.tsx';
 import { reasonOf } from '../shared/notices.ts';
 import type { FramePort } from './contract.ts';
 import styles from './ShareDialog.module.css';
+import { KindExportSection } from '../real/KindExportSection.tsx';
 
 /** Some chat and mail programs truncate URLs longer than this. */
 const LONG_ADDRESS = 8_000;
@@ -75,6 +76,7 @@ export function ShareDialog({ port, onClose }: { readonly port: FramePort; reado
           {t('work:files.downloadSession')}
         </Button>
       </div>
+      <KindExportSection />
       {link && 'address' in link && <EmbedSection link={link.address} />}
       <ExportSection />
     </Dialog>

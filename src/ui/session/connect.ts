@@ -172,6 +172,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   const lesson = lessonInAddress(new URL(globalThis.location.href));
   const scenario = new URLSearchParams(globalThis.location.search).get('scenario');
   const demo = new URLSearchParams(globalThis.location.search).get('demo');
+  const snapshot = new URLSearchParams(globalThis.location.search).get('snapshot');
   followClusters(shown);
   saveOnLeaving();
   const link = await takeLinkFromAddress();
@@ -186,6 +187,8 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   if ((lesson || hasLessonLink()) && outcome !== 'superseded') await (await import('../lessons/open.ts')).openFromAddress(lesson);
   else if (demo !== null && !link && outcome !== 'superseded') await (await import('../demos/open.ts')).openAddressedDemo(demo);
   else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
+  else if (snapshot !== null && !link && outcome !== 'superseded')
+    await (await import('../real/open-snapshot.ts')).openWatchedCluster(snapshot);
   const hot = import.meta.hot;
   if (hot && !isEmbedded) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
 }

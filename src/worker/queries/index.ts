@@ -45,6 +45,7 @@ import type {
 } from '../../protocol/index.ts';
 import { futuresAnswer } from './traffic/futures.ts';
 import { trafficAnswer } from './traffic/index.ts';
+import { kindExport, snapshotReader } from '../real-cluster/lazy-modules.ts';
 
 const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
@@ -106,6 +107,10 @@ export function answer(
       return nodeObjectAnswer(session, query.messageId, query.node);
     case 'whatIf':
       return whatIfAnswer(session, query.messageId, query.edits);
+    case 'snapshot':
+      return snapshotReader.get().snapshotAnswer(query.text);
+    case 'kindExport':
+      return kindExport.get().kindExportAnswer(session.kernel, picture);
     case 'game':
       return gameAnswer(query);
     case 'configuration':

@@ -29,6 +29,7 @@ type Resources = Readonly<Record<string, string>>;
 function capacityOf({ machine }: NodeArgs): Resources {
   const memory = formatQuantity(addQuantities(parseQuantity('0Ki'), parseQuantity(machine.memory)));
   return {
+    ...machine.allocatable,
     cpu: canonicalQuantity(machine.cpu),
     'ephemeral-storage': DISK,
     'hugepages-1Gi': '0',
@@ -89,7 +90,7 @@ function nodeLabels({ machine }: NodeArgs): Resources {
 export function initialNode(state: KubeletState, unixUs: number): Node {
   const { args } = state;
   const podCidr = podCidrOf(args.index);
-  const { taints } = args.machine;
+  const { taints, unschedulable } = args.machine;
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -98,7 +99,12 @@ export function initialNode(state: KubeletState, unixUs: number): Node {
       labels: nodeLabels(args),
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
-    spec: { podCIDR: podCidr, podCIDRs: [podCidr], ...(taints && taints.length > 0 && { taints }) },
+    spec: {
+      podCIDR: podCidr,
+      podCIDRs: [podCidr],
+      ...(taints && taints.length > 0 && { taints }),
+      ...(unschedulable && { unschedulable }),
+    },
     status: nodeStatus(state, undefined, unixUs),
   };
 }
@@ -128,7 +134,7 @@ function staticStatus(args: NodeArgs): StaticStatus {
         { type: 'Hostname', address: args.machine.name },
       ],
       capacity,
-      allocatable: allocatableOf(capacity),
+      allocatable: args.machine.allocatable ?? allocatableOf(capacity),
       daemonEndpoints: { kubeletEndpoint: { Port: KUBELET_PORT } },
       declaredFeatures: DECLARED_FEATURES,
       features: { supplementalGroupsPolicy: true },
