@@ -23,11 +23,15 @@ const FLAGS = [
   '--disable-sync',
 ];
 
+export async function launchBrowser(): Promise<Browser> {
+  return chromium.launch({ executablePath: await findBrowser(), chromiumSandbox: false, args: FLAGS });
+}
+
 /** Builds and serves the page, then calls `work` with a browser and the URL. */
 export async function withBrowser(work: (browser: Browser, url: string) => Promise<number>): Promise<number> {
   await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
   const server = await preview({ logLevel: 'error', build: { outDir: OUT_DIR }, preview: { host: '127.0.0.1', port: 0 } });
-  const browser = await chromium.launch({ executablePath: await findBrowser(), chromiumSandbox: false, args: FLAGS });
+  const browser = await launchBrowser();
   try {
     return await work(browser, server.resolvedUrls?.local[0] ?? '');
   } finally {

@@ -10,6 +10,8 @@ export interface Benchmark {
   readonly better: 'lower' | 'higher';
   /** Measures once, in a separate process. Throws if the measured work did not happen. */
   run(): number | Promise<number | Reading>;
+  /** Returns the reason why it cannot run on this machine, if there is one. */
+  readonly skipReason?: () => string | undefined;
   /** The limit on peak resident memory in MiB. Setting it adds a row to the results. */
   readonly memoryLimitMiB?: number;
 }

@@ -16,6 +16,7 @@ import type { Benchmark, Derived, Result } from './lib.ts';
 import { benchmarks as linux } from './linux.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as peer, derived as peerDerived } from './peer.ts';
+import { benchmarks as realCluster } from './real-cluster.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as story } from './story.ts';
 import { benchmarks as traffic } from './traffic.ts';
@@ -28,6 +29,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...traffic,
   ...kubeProxy,
   ...page,
+  ...realCluster,
   ...dashboard,
   ...peer,
   ...kernel,
@@ -64,7 +66,9 @@ async function measureAll(wanted: readonly Benchmark[], note: (text: string) => 
   const results: Result[] = [];
   for (const benchmark of wanted) {
     note(benchmark.name);
-    results.push(...rowsOf(benchmark, await measureInChild(script, benchmark)));
+    const reason = benchmark.skipReason?.();
+    if (reason !== undefined) console.error(`Skipped "${benchmark.name}": ${reason}`);
+    else results.push(...rowsOf(benchmark, await measureInChild(script, benchmark)));
   }
   return [...results, ...DERIVED.map((derived) => deriveRow(derived, results)).filter((row) => row !== undefined)];
 }
