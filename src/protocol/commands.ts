@@ -35,6 +35,8 @@ export type Command =
   | { readonly type: 'fork' }
   /** Continue after a pause at the memory budget. */
   | { readonly type: 'raiseMemoryBudget' }
+  /** In a federation: makes updates, queries and inputs apply to this cluster. Undefined stands for the overview. */
+  | { readonly type: 'enter'; readonly cluster: string | undefined }
   | { readonly type: 'save' }
   | { readonly type: 'query'; readonly query: Query };
 

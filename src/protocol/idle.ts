@@ -27,6 +27,8 @@ function effectDelayUs(input: SessionInput['input']): number {
     case 'imageRestore':
       return 360_000_000;
     case 'imageRemove':
+    case 'clusterCut':
+    case 'clusterRestore':
     case 'linkRestore':
     case 'componentStart':
     case 'nodeStart':

@@ -50,6 +50,8 @@ export type UserInput =
       readonly rate: number;
       readonly remove?: boolean;
     }
+  /** Disconnects a member of a federation from the host and from visitors, or reconnects it. */
+  | { readonly type: 'clusterCut' | 'clusterRestore'; readonly member: string }
   /** Applies a KubeSchedulerConfiguration from the next scheduling attempt on. An invalid configuration is rejected. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
   /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */

@@ -1,3 +1,4 @@
+import { memberCountOf } from '../base/federation.ts';
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { apiServerActor } from '../sim/apiserver/actor.ts';
 import { isRead, isStream } from '../sim/rest/query-options.ts';
@@ -6,6 +7,7 @@ import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Boot, ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Actor, ActorId, Body } from '../sim/kernel/actor.ts';
+import { FEDERATION } from '../sim/wire/federation.ts';
 import { Session } from '../sim/session.ts';
 import { createWorld } from '../sim/world.ts';
 import { kubectlActor, outputOf } from '../kubectl/actor.ts';
@@ -15,6 +17,8 @@ import { answer } from './queries/index.ts';
 import { observeAnswer } from './queries/observe.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
 import { FailedCommands } from './failed-commands.ts';
+import type { Federation } from './federation/index.ts';
+import { federationModule } from './federation/lazy-modules.ts';
 import { referencesOf, resolveReferences } from './input-references.ts';
 import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
@@ -65,6 +69,7 @@ const ACTORS = [kubectlActor, apiServerActor(allKinds, { openApi })] as readonly
 export class WorldHost {
   private readonly config: WorldConfig;
   private session: Session;
+  private federation: Federation | undefined;
   private inputs: SessionInput[] = [];
   /** The id of the message that delivered each input, used to look up kubectl's output. */
   private inputMessages: number[] = [];
@@ -90,13 +95,14 @@ export class WorldHost {
       inputs: () => this.inputs,
       outputOf: (inputIndex) => this.outputOf(inputIndex),
       objectKeys: () => this.picture.keys(),
+      federationEpisode: (scanned) => this.federation?.episodeOf(scanned),
     });
     if (saved) this.restore(saved);
   }
 
   /** Handles a command within the memory budget. Replays ignore the budget, because a saved session must open completely. */
   handle(command: Exclude<Command, { readonly type: 'open' }>): Reply {
-    this.session.guard = () => this.budget.check(this.session.kernel);
+    this.session.guard = () => (this.federation ? this.federation.checkBudget(this.budget) : this.budget.check(this.session.kernel));
     try {
       return this.dispatch(command);
     } catch (error) {
@@ -137,6 +143,8 @@ export class WorldHost {
       case 'raiseMemoryBudget':
         this.budget.raise();
         return this.update(NOTHING_MOVED);
+      case 'enter':
+        return this.enter(command.cluster);
       case 'save':
         return { type: 'saved', session: this.save() };
       case 'query':
@@ -167,6 +175,19 @@ export class WorldHost {
     return this.fullUpdate();
   }
 
+  /** Shows another cluster of a federation. The page gets that cluster's messages in place of those that it has. */
+  private enter(cluster: string | undefined): Update {
+    this.federation?.enter(cluster);
+    this.story.reset();
+    return { ...this.fullUpdate(), truncateAfter: 0, marks: collectMarks(this.session, 0, this.reportedPosition) };
+  }
+
+  /** The entered cluster, as a field of an input or a saved session. */
+  private get entered(): Pick<SessionInput, 'cluster'> {
+    const cluster = this.federation?.facts.entered;
+    return cluster === undefined ? {} : { cluster };
+  }
+
   /** Returns a full update instead of a difference. */
   fullUpdate(): Update {
     this.picture.reset();
@@ -183,6 +204,7 @@ export class WorldHost {
       position: this.session.position,
       nowUs: this.session.kernel.nowUs,
       savedAt: momentOf(this.session),
+      ...this.entered,
       ...(this.isAhead && { ahead: true }),
     };
   }
@@ -190,14 +212,17 @@ export class WorldHost {
   /** Creates a cluster and runs it until its nodes are ready and it is idle. */
   private boot(): Session {
     const { seed, format } = this.config;
-    const session = new Session(createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit: TRACE_LIMIT }));
+    const kernel = createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit: TRACE_LIMIT });
+    const members = memberCountOf(this.config.options);
+    this.federation = members > 0 ? new (federationModule.get().Federation)(kernel.config, members) : undefined;
+    const session = new Session(this.federation?.kernel ?? kernel);
     const boot: Boot = {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...(this.config.addons ?? [])],
       nodes: this.config.nodes,
       options: format === 2 ? this.config.options : { ...this.config.options, [LEGACY_CLIENTS_OPTION]: 'true' },
     };
-    session.input(CLUSTER, withSystemPods(boot, true));
+    session.input(this.federation ? FEDERATION : CLUSTER, withSystemPods(boot, true));
     stepForward(session, 'quiet', false, BOOT_QUIET_US);
     if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + METRICS_WARMUP_US);
     if (this.config.snapshot) snapshotLoader.get().loadSnapshot(session, this.config.snapshot);
@@ -215,6 +240,7 @@ export class WorldHost {
     const replay = new Replay(this.session);
     let skipped = 0;
     for (const given of saved.inputs) {
+      this.federation?.enter(given.cluster);
       replay.goToInput(given);
       const isRefused = this.submitAtPlayhead(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
       // Keep a rejected input in the session, so that the user's text is not lost and the indexes of later inputs stay valid.
@@ -223,6 +249,7 @@ export class WorldHost {
       replay.diverged ||= isRefused !== (given.skipped === true);
     }
     const { savedAt, position, nowUs } = saved;
+    this.federation?.enter(saved.cluster);
     this.collectFailures();
     if (savedAt) replay.goToPlayhead(savedAt);
     this.collectFailures();
@@ -257,8 +284,9 @@ export class WorldHost {
     this.dropForkedInputs();
     this.collectFailures();
     const references = referencesOf(what.input, this.session.kernel, this.inputMessages);
-    this.inputs = [...this.inputs, { ...momentOf(this.session), ...references, ...what }];
-    this.session.input(to, body);
+    this.inputs = [...this.inputs, { ...momentOf(this.session), ...references, ...this.entered, ...what }];
+    const bound = this.federation?.kernel.bind(to, body) ?? { to, body };
+    this.session.input(bound.to, bound.body);
     this.inputMessages.push(this.session.kernel.lastId);
   }
 
@@ -406,7 +434,7 @@ export class WorldHost {
       beat: moved.beat,
       beatCount: moved.count,
       narration: entry && entry.from !== entry.to ? narrate(kernel, entry) : undefined,
-      facts: componentFacts(kernel),
+      facts: { ...componentFacts(kernel), ...(this.federation && { federation: this.federation.facts }) },
       inputs: this.newInputs(),
       outputs: this.outputs(change.full),
       quiet: moved.quiet,

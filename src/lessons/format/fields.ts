@@ -94,5 +94,6 @@ export const fault = z.discriminatedUnion('type', [
   }),
   z.strictObject({ type: z.literal('linkRestore'), a: word, b: word }),
   z.strictObject({ type: z.enum(['imageRemove', 'imageRestore']), image: word }),
+  z.strictObject({ type: z.enum(['clusterCut', 'clusterRestore']), member: word }),
   z.strictObject({ type: z.literal('schedulerConfigure'), yaml: z.string() }),
 ]);

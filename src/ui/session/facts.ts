@@ -74,6 +74,9 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
     case 'link':
     case 'linkRestore':
       return `${input.a} – ${input.b}`;
+    case 'clusterCut':
+    case 'clusterRestore':
+      return input.member;
     case 'visitors':
       return `${input.name} ${input.rate}/s`;
     case 'schedulerConfigure':
