@@ -3,7 +3,8 @@ import type { Language } from '../i18n/index.ts';
 import type { FileText, UserInput, ViewId, WorldConfig } from '../protocol/index.ts';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import type { Level } from '../state/level.ts';
-import type { InspectorTab } from '../state/selection.ts';
+import type { ExplorerPanel, InspectorTab } from '../state/selection.ts';
+import type { RequestDraft } from '../view/explorers/http.ts';
 import { commandLineOf } from './format/command.ts';
 import type { Goal } from './goals/goal.ts';
 
@@ -23,6 +24,10 @@ export interface LessonView {
   /** An object's key, such as `pods/default/web`, or a component's id, such as `kube-scheduler`. */
   readonly select?: string;
   readonly tab?: InspectorTab;
+  /** With `etcd`, `select` is a key. With `loop`, it is a controller's name. */
+  readonly explorer?: ExplorerPanel;
+  /** Opens the API explorer with this request in its form. */
+  readonly request?: RequestDraft;
   readonly level?: Level;
   /** A section of the Dashboard view. */
   readonly section?: string;

@@ -79,6 +79,8 @@ export interface MemberFacts {
   readonly id: string;
   readonly role: 'leader' | 'follower' | 'candidate' | 'stopped';
   readonly term: number;
+  /** The election timer. Absent for a leader, a stopped member, and while the group is idle. */
+  readonly election?: { readonly inUs: number; readonly longestUs: number };
   /** The number of committed entries that it has not applied yet. */
   readonly behind: number;
   /** Whether the API server is connected to this member. */

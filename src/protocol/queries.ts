@@ -8,6 +8,7 @@ import type { ExplainAnswer } from './causes.ts';
 import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboard.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
+import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
 import type { NetworkAnswer, NetworkQuery } from './network.ts';
@@ -29,6 +30,7 @@ export type Query =
   | DashboardQuery
   | { readonly type: 'nodeUsage'; readonly node: string }
   | DrillCausesQuery
+  | ExplorerQuery
   | GameQuery
   | RealClusterQuery
   | ObserveQuery
@@ -214,6 +216,7 @@ export type Answer =
   | AttemptAnswer
   | NodeObjectAnswer
   | WhatIfAnswer
+  | ExplorerAnswer
   | GameAnswer
   | SnapshotAnswer
   | KindExportAnswer

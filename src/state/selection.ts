@@ -1,9 +1,13 @@
 import { create } from 'zustand';
 
-/** The inspector's subject: an object by key, a component by actor id, or a message by id. */
+export const EXPLORER_PANELS = ['api', 'etcd', 'loop', 'raft'] as const;
+export type ExplorerPanel = (typeof EXPLORER_PANELS)[number];
+
+/** The inspector's subject: an object by key, a component by actor id, a message by id, or an explorer. */
 export type Selection =
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'component'; readonly actor: string }
+  | { readonly type: 'explorer'; readonly panel: ExplorerPanel; readonly objectKey?: string | undefined }
   | { readonly type: 'message'; readonly id: number };
 export type InspectorTab = 'what' | 'logs' | 'why' | 'history' | 'yaml' | 'events' | 'rules';
 

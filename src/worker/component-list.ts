@@ -1,5 +1,6 @@
 // The list of components from which the page builds its scene.
 import { instanceOf, kindOf } from '../base/actor-id.ts';
+import { TERMINAL } from '../kubectl/terminal.ts';
 import type { ComponentFacts, ComponentRole } from '../protocol/index.ts';
 
 /** The role of each kind of actor that is drawn outside the nodes. Every instance of a listed kind is drawn. */
@@ -21,9 +22,9 @@ const ROLES = new Map<string, ComponentRole>([
 /** The kinds of actor that run once on every node, in drawing order. */
 const NODE_KINDS: readonly string[] = ['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy'];
 
-/** Selects the actors that are drawn in the scene. */
+/** Selects the actors that are drawn in the scene. The user's HTTP requests start at kubectl's card. */
 export function listComponents(actorIds: readonly string[]): Pick<ComponentFacts, 'components' | 'nodeComponents'> {
-  const drawn = actorIds.filter((id) => ROLES.has(kindOf(id)));
+  const drawn = actorIds.filter((id) => id !== TERMINAL && ROLES.has(kindOf(id)));
   return {
     components: [...ROLES].flatMap(([kind, role]) => drawn.filter((id) => kindOf(id) === kind).map((id) => ({ id, role }))),
     nodeComponents: NODE_KINDS.filter((kind) => actorIds.some((id) => kindOf(id) === kind && instanceOf(id) !== '')),

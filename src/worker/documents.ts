@@ -26,11 +26,13 @@ function mayNeedDocuments(command: Command): boolean {
     case 'request':
       return command.http.url.startsWith('/openapi/');
     case 'query':
+      if (command.query.type === 'apiExchange') return command.query.http.url.startsWith('/openapi/');
       return (command.query.type === 'tryOut' || command.query.type === 'look') && argsNeedDocuments(command.query.args);
     default:
       return false;
   }
 }
 
-const inputNeedsDocuments = (input: UserInput): boolean => input.type === 'kubectl' && argsNeedDocuments(input.args);
+const inputNeedsDocuments = (input: UserInput): boolean =>
+  input.type === 'request' ? input.http.url.startsWith('/openapi/') : input.type === 'kubectl' && argsNeedDocuments(input.args);
 const argsNeedDocuments = (args: readonly string[]): boolean => args.some((arg) => arg === 'explain' || arg.includes('/openapi/'));

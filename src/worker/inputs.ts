@@ -73,8 +73,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return translateVisitors(input, session);
     case 'request': {
       if (input.client === 'dashboard') return translateDashboard([input.http, ...(input.followUps ?? [])], session);
-      const message = terminalRequest(input.http);
-      return message ? inputTo(TERMINAL, message) : { problem: 'other', detail: input.http.url };
+      return inputTo(TERMINAL, terminalRequest(input.http));
     }
     case 'requestSend':
       return inputTo(TERMINAL, { type: 'terminal-sent', requestId: input.messageId, sent: input.sent });

@@ -3,6 +3,7 @@ import { instanceOf } from '../base/actor-id.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 import type { Member } from '../sim/etcd/member-state.ts';
 import { membersIn } from '../sim/etcd/members.ts';
+import { ELECTION_US } from '../sim/etcd/raft/state.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import type { MemberFacts } from '../protocol/index.ts';
@@ -19,12 +20,18 @@ export function memberFacts(kernel: Kernel): readonly MemberFacts[] {
             id,
             role: up ? roleOf(member) : 'stopped',
             term: member.raft.term,
+            ...(up && electionOf(member, kernel.nowUs)),
             behind: committed - member.raft.applied,
             serves: server?.etcd.at === id,
           } as const,
         ]
       : [],
   );
+}
+
+function electionOf({ raft: { role, electionUs } }: Member, nowUs: number): Pick<MemberFacts, 'election'> {
+  if (role === 'leader' || electionUs === Infinity) return {};
+  return { election: { inUs: Math.max(0, electionUs - nowUs), longestUs: 2 * ELECTION_US } };
 }
 
 function roleOf({ raft: { role, lead } }: Member): 'leader' | 'follower' | 'candidate' {

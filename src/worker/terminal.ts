@@ -31,10 +31,9 @@ export function translateHttp(http: HttpRequest): TranslatedRequest {
   return translate(http, readJson);
 }
 
-/** Converts an HTTP request to an input message. Requests that cannot be translated are rejected earlier. */
-export function terminalRequest(http: HttpRequest): TerminalRequest | undefined {
-  const translated = translateHttp(http);
-  return translated.ok ? { type: 'terminal-request', request: translated.request } : undefined;
+/** Converts an HTTP request to an input message. A malformed request carries its error, which the API server returns. */
+export function terminalRequest(http: HttpRequest): TerminalRequest {
+  return { type: 'terminal-request', request: translateHttp(http).request };
 }
 
 type ServerMessage = ApiResponse | WatchEvent | WatchEnd | StreamChunk;
@@ -173,7 +172,7 @@ export class Terminal {
 
 const apiServerOf = (kernel: Kernel): Server | undefined => kernel.stateOf(API_SERVER) as Server | undefined;
 
-function kindOf(kernel: Kernel, { info: { isResource, group, version, resource } }: Presentation): Kind | undefined {
+export function kindOf(kernel: Kernel, { info: { isResource, group, version, resource } }: Presentation): Kind | undefined {
   if (!isResource) return undefined;
   return byResource(group, version, resource) ?? apiServerOf(kernel)?.scheme.find(group, version, resource)?.kind;
 }

@@ -1,6 +1,7 @@
 // Lists the translation namespaces. Each needs one line here and one in ../zh-CN/index.ts.
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
+export { default as explorerLinks } from './explorer-links.ts';
 export { default as faults } from './faults.ts';
 export { default as frame } from './frame.ts';
 export { default as phases } from './phases.ts';

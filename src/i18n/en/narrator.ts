@@ -41,6 +41,7 @@ export default {
     'kube-scheduler': 'the scheduler',
     'csi-controller': 'the CSI driver',
     dashboard: 'the Dashboard',
+    'api-explorer': 'the API explorer',
     'metrics-server': 'metrics-server',
     'cloud-controller-manager': 'the cloud controller manager',
     'load-balancer': 'the load balancer',

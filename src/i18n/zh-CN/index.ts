@@ -6,6 +6,8 @@ export { default as demos } from './demos.ts';
 export { default as addons } from './addons.ts';
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
+export { default as explorerLinks } from './explorer-links.ts';
+export { default as explorers } from './explorers.ts';
 export { default as faults } from './faults.ts';
 export { default as frame } from './frame.ts';
 export { default as federation } from './federation.ts';

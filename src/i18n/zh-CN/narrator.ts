@@ -35,6 +35,7 @@ export default {
     'kube-scheduler': 'scheduler',
     'csi-controller': 'CSI 驱动',
     dashboard: 'Dashboard',
+    'api-explorer': 'API 浏览器',
     'metrics-server': 'metrics-server',
     'cloud-controller-manager': 'cloud controller manager',
     'load-balancer': '负载均衡器',

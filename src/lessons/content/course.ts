@@ -5,7 +5,7 @@ import type { Text } from '../lesson.ts';
 export const COURSE: readonly { readonly title: Text; readonly ids: readonly string[] }[] = [
   {
     title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
-    ids: ['first-pod', 'first-deployment', 'pods-come-back', 'a-request', 'room-on-a-node'],
+    ids: ['first-pod', 'first-deployment', 'pods-come-back', 'declarative-and-imperative', 'a-request', 'api-as-http', 'room-on-a-node'],
   },
   { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'running-containers', 'build-push-run'] },
   {

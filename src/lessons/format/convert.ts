@@ -1,8 +1,10 @@
 // Converts a valid document to a Lesson: fills in defaults and the missing language.
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
 import { configOf, withEtcdMembers } from '../../state/config.ts';
+import { httpRequestOf } from '../../view/explorers/http.ts';
 import type { Act, Hint, Lesson, LessonView, Option, Task, Text } from '../lesson.ts';
 import { INCLUDES } from './includes.ts';
+import { draftOf } from './request.ts';
 import type { ValidDocument } from './schema.ts';
 
 type Written<Key extends keyof ValidDocument> = NonNullable<ValidDocument[Key]>;
@@ -33,14 +35,16 @@ function clusterOf({ nodes = 3, etcdMembers = 1, seed, options = {}, addons }: W
   };
 }
 
-const viewOf = (view: Written<'view'>): LessonView => (typeof view === 'string' ? { name: view } : view);
+const viewOf = (view: Written<'view'>): LessonView =>
+  typeof view === 'string' ? { name: view } : { ...view, request: view.request && draftOf(view.request) };
 
 function fileOf({ name, text, include }: Written<'files'>[number]): FileText {
   return { name: name ?? include ?? '', text: text ?? INCLUDES.find((file) => file.name === include)?.text ?? '' };
 }
 
-function actOf({ run, files, apply = '', text, replace, fault, visitors }: Written<'setup'>[number]): Act {
+function actOf({ run, files, apply = '', text, replace, request, fault, visitors }: Written<'setup'>[number]): Act {
   if (run !== undefined) return { command: run, files };
+  if (request) return { input: { type: 'request', http: httpRequestOf(draftOf(request)) } };
   if (visitors) {
     const { service, ingress = '', namespace, rate } = visitors;
     return { input: { type: 'visitors', kind: service === undefined ? 'Ingress' : 'Service', namespace, name: service ?? ingress, rate } };

@@ -4,10 +4,12 @@ import story from '../../i18n/en/story.ts';
 import { RAIL_STAGES, VIEW_NAMES } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { LEVELS } from '../../state/level.ts';
+import { EXPLORER_PANELS } from '../../state/selection.ts';
 import { goalSchema } from '../goals/goal.ts';
 import { CONTROLS } from '../lesson.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
 import { INCLUDES } from './includes.ts';
+import { requestSchema } from './request.ts';
 
 export const NODES_MAX = 100;
 
@@ -37,6 +39,8 @@ const view = z
       name: z.enum(VIEW_NAMES),
       select: word.optional().describe('An object, such as pods/default/web, or a component, such as kube-scheduler.'),
       tab: z.enum(['what', 'logs', 'why', 'history', 'yaml', 'events', 'rules']).optional(),
+      explorer: z.enum(EXPLORER_PANELS).optional().describe('With etcd, select is a key. With loop, it is a controller.'),
+      request: requestSchema.optional().describe('Opens the API explorer with this request in its form.'),
       level: z.enum(LEVELS).optional(),
       section: z.enum(['resources', 'monitoring', 'logs']).optional().describe('A section of the Dashboard view.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
@@ -64,6 +68,7 @@ const action = z
       .array(z.strictObject({ from: z.string().min(1), to: z.string() }))
       .max(20)
       .optional(),
+    request: requestSchema.optional(),
     fault: fault.optional(),
     visitors: z
       .strictObject({
@@ -76,7 +81,7 @@ const action = z
       .optional()
       .describe('Sets the requests per second of the Visitors card of a Service or an Ingress.'),
   })
-  .superRefine(oneOf('run', 'apply', 'fault', 'visitors'))
+  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request'))
   .superRefine(onlyWith('run', 'files'))
   .superRefine(onlyWith('apply', 'text', 'replace'))
   .meta({ id: 'action' });

@@ -20,7 +20,9 @@ function selectionName(selection: NonNullable<ChapterScene['selection']>): strin
 
 function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
   const { t } = useTranslation(['demos', 'views']);
-  const selected = useSelection(({ selection }) => (selection?.type === 'message' ? undefined : selection));
+  const selected = useSelection(({ selection }) =>
+    selection?.type === 'message' || selection?.type === 'explorer' ? undefined : selection,
+  );
   const setView = (view: string): void =>
     editMark(mark, { view: view || undefined, pod: (view === 'scheduling' && useScheduling.getState().place.pod) || undefined });
   const setEmphasis = (value: string): void =>

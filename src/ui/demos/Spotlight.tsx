@@ -15,7 +15,7 @@ const FILL = 0.85;
 const FOLLOW_MS = 250;
 
 function testIdsOf(selection: Selection): readonly string[] {
-  if (selection.type === 'message') return [];
+  if (selection.type === 'message' || selection.type === 'explorer') return [];
   if (selection.type === 'component') return [`component-${selection.actor}`, `part-${selection.actor}`];
   const [resource, , name] = selection.key.split('/');
   if (resource === 'nodes') return [`node-${name}`, `decision-node-${name}`];

@@ -51,7 +51,7 @@ export const useLayout = create<LayoutStore>()(() => ({
   searchOpen: false,
 }));
 
-type FoldRequester = 'audience' | 'decision' | 'inspector';
+type FoldRequester = 'audience' | 'decision' | 'inspector' | 'requests';
 /** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
 const foldRequesters = new Set<FoldRequester>();
 
@@ -128,6 +128,7 @@ export function closeInspector(): void {
   clearTimeout(settling);
   useLayout.setState({ inspectorOpen: false, inspectorSettled: false });
   requestEditorFold('inspector', false);
+  requestEditorFold('requests', false);
 }
 
 export function showHelp(open: boolean): void {
@@ -179,6 +180,11 @@ export function makeRoomBeside(beside: boolean): void {
 /** Folds the editor if a decision's tables would be cut off. Closing the decision unfolds it. */
 export function makeRoomForDecision(): void {
   if (widthOf('stage') < DECISION_REM * remPx()) requestEditorFold('decision', true);
+}
+
+/** Folds the editor until the inspector closes, if the API explorer leaves too little room to follow a request on the stage. */
+export function makeRoomForRequests(): void {
+  if (widthOf('stage') - widthOf('inspector') < DECISION_REM * remPx()) requestEditorFold('requests', true);
 }
 
 export const PANEL_IDS = {

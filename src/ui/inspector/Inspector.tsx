@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { selectPrevious, showTab, useSelection } from '../../state/selection.ts';
 import type { InspectorTab, Selection } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
+import { ExplorerButton } from '../explorers/ExplorerButton.tsx';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { EmptyState } from '../shared/EmptyState.tsx';
 import { lazyComponent } from '../shared/lazy.tsx';
@@ -20,6 +21,7 @@ import { YamlTab } from './YamlTab.tsx';
 import styles from './Inspector.module.css';
 import { isWatching } from '../../state/watch.ts';
 
+const Explorers = lazyComponent(async () => (await import('../explorers/Explorers.tsx')).Explorers);
 const RulesTab = lazyComponent(async () => (await import('./RulesTab.tsx')).RulesTab);
 
 const ExplainPodButton = lazyComponent(async () => (await import('../real/ExplainPodButton.tsx')).ExplainPodButton);
@@ -40,7 +42,7 @@ export function Inspector(): React.JSX.Element {
   const { selection, past } = useSelection();
   if (!selection) return <EmptyState title={t('emptyTitle')} text={t('emptyText')} />;
   return (
-    <div className={styles['inspector']} data-testid="inspector">
+    <div className={styles['inspector']} data-testid="inspector" data-explorer={selection.type === 'explorer' || undefined}>
       <header className={styles['head']}>
         {past.length > 0 && <IconButton small icon="chevronLeft" label={t('back')} onClick={selectPrevious} />}
         <Title selection={selection} />
@@ -57,6 +59,7 @@ export function Inspector(): React.JSX.Element {
             {t('scheduling')}
           </Button>
         )}
+        <ExplorerButton selection={selection} />
       </header>
       <Body selection={selection} />
     </div>
@@ -64,7 +67,7 @@ export function Inspector(): React.JSX.Element {
 }
 
 function Title({ selection }: { readonly selection: Selection }): React.JSX.Element {
-  const { t } = useTranslation('inspector');
+  const { t } = useTranslation(['inspector', 'explorerLinks']);
   switch (selection.type) {
     case 'object': {
       const [resource = '', namespace = '', ...name] = selection.key.split('/');
@@ -85,6 +88,8 @@ function Title({ selection }: { readonly selection: Selection }): React.JSX.Elem
           <small>{t('component')}</small>
         </h2>
       );
+    case 'explorer':
+      return <h2 className={styles['title']}>{t(`title.${selection.panel}`, { ns: 'explorerLinks' })}</h2>;
     case 'message':
       return <MessageTitle id={selection.id} />;
   }
@@ -116,6 +121,8 @@ function Body({ selection }: { readonly selection: Selection }): React.JSX.Eleme
           <ComponentView actor={selection.actor} />
         </div>
       );
+    case 'explorer':
+      return <Explorers panel={selection.panel} objectKey={selection.objectKey} />;
     case 'message':
       return (
         <div className={styles['scroll']}>

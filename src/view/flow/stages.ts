@@ -25,7 +25,9 @@ export const stagesIn = (phase: RequestPhase, stages: readonly StageOutcome[]): 
 
 /** Returns the most significant outcome of a phase's stages, or undefined if the request skipped or never reached them. */
 export function outcomeOf(phase: RequestPhase, stages: readonly StageOutcome[]): (typeof OUTCOMES)[number] | undefined {
-  // NotFound is a normal response, so it does not count as a rejection.
-  const outcomes = new Set(stagesIn(phase, stages).map(({ outcome, code }) => (code === 'NotFound' ? 'passed' : outcome)));
+  // NotFound is a normal response, so it does not count as a rejection, unless admission found no namespace.
+  const outcomes = new Set(
+    stagesIn(phase, stages).map(({ stage, outcome, code }) => (code === 'NotFound' && stage !== 'mutatingAdmission' ? 'passed' : outcome)),
+  );
   return OUTCOMES.find((outcome) => outcomes.has(outcome));
 }

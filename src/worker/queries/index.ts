@@ -22,6 +22,7 @@ import { dashboardQueries } from './dashboard/lazy-modules.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
+import { explorers } from './explorers/lazy-modules.ts';
 import { gameAnswer } from './game.ts';
 import { networkAnswer } from './network/index.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
@@ -111,6 +112,11 @@ export function answer(
       return snapshotReader.get().snapshotAnswer(query.text);
     case 'kindExport':
       return kindExport.get().kindExportAnswer(session.kernel, picture);
+    case 'etcdKeys':
+    case 'apiExchange':
+    case 'controllerLoop':
+    case 'raft':
+      return explorers.get().explorerAnswer(session, query);
     case 'game':
       return gameAnswer(query);
     case 'configuration':

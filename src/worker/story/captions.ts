@@ -1,4 +1,5 @@
 // Chooses a step's caption, as a code with parameters that the page translates.
+import { API_EXPLORER } from '../../protocol/explorers.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Caption, CaptionCode, CaptionParams } from '../../protocol/index.ts';
@@ -202,10 +203,11 @@ function endpointsChoice(members: readonly Milestone[]): Choice {
 /** Builds a caption from the messages of an action that stores nothing. */
 export function exchangeCaption(messages: readonly TraceEntry[]): Caption {
   const requests = messages.filter(({ body }) => body.type === 'api-request').map(({ body }) => body as ApiRequest);
-  const client = requests[0]?.userAgent.startsWith('dashboard/') ? 'dashboard' : 'kubectl';
+  const agent = requests[0]?.userAgent.split('/')[0];
+  const client = agent === 'dashboard' || agent === API_EXPLORER ? agent : 'kubectl';
   const makeCaption = (code: CaptionCode): Caption => ({
     code,
-    params: { resource: requests.at(-1)?.resource ?? '', client },
+    params: { resource: requests.at(-1)?.resource || (requests.at(-1)?.name ?? ''), client },
     workloads: [],
   });
   if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return makeCaption('stream');

@@ -57,7 +57,7 @@ export class LiveStory {
 
   /** Before a command, skips ahead until the earlier commands have taken effect. A fault applies at the moment on screen. */
   catchUp(input: UserInput): void {
-    if (this.isLive && (input.type === 'kubectl' || input.type === 'kubectlType')) this.session.skipTo(this.teller.presentPosition());
+    if (this.isLive && ['kubectl', 'kubectlType', 'request'].includes(input.type)) this.session.skipTo(this.teller.presentPosition());
   }
 
   /** Runs a read-only command at the point where earlier commands have taken effect, without interrupting the story. */

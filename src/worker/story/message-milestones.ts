@@ -9,6 +9,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { CniAddRequest } from '../../sim/wire/cni.ts';
 import type { RunPodSandboxRequest } from '../../sim/wire/cri.ts';
+import { API_EXPLORER } from '../../protocol/explorers.ts';
 import { isUserClient } from '../user-clients.ts';
 import { nearestCause } from './causes.ts';
 import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
@@ -38,7 +39,7 @@ export function requestFindings(kernel: Kernel, entry: TraceEntry): readonly Fin
       verb: request.verb,
       kind: kind ?? request.resource,
       name: request.name || (object?.metadata?.name ?? ''),
-      client: sender,
+      client: request.userAgent === API_EXPLORER ? API_EXPLORER : sender,
     }),
   ];
 }
@@ -70,7 +71,9 @@ export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Fi
   if ((code === 404 && !isWrite(request)) || reason === 'Conflict') return NO_FINDINGS;
   const explanation = asked.explanations.find(({ about }) => about === 'request') as RequestExplanation | undefined;
   const stage = STAGES[explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage ?? ''] ?? 'Store';
-  return [finding('refused', '', { code, stage, message: brief(message), client: receiver })];
+  return [
+    finding('refused', '', { code, stage, message: brief(message), client: request.userAgent === API_EXPLORER ? API_EXPLORER : receiver }),
+  ];
 }
 
 export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {

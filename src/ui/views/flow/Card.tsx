@@ -2,6 +2,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { useWorld } from '../../../state/store.ts';
+import { ExplorerLink } from '../../explorers/ExplorerLink.tsx';
+import { explorerOf } from '../../explorers/open.ts';
 import { cx } from '../../shared/classNames.ts';
 import styles from './Card.module.css';
 import { useIsInspected, useHighlight } from './focus.ts';
@@ -34,6 +36,7 @@ export function Card({ actor, title, hint, purpose, aside, children }: CardProps
   const standing = useHighlight(actor);
   const inspected = useIsInspected(actor);
   const kind = kindOf(actor);
+  const panel = explorerOf(actor);
   const name = `${title} ${instanceOf(actor)}`.trim();
   return (
     <section
@@ -56,7 +59,12 @@ export function Card({ actor, title, hint, purpose, aside, children }: CardProps
           {name}
         </button>
         {!stopped && purpose !== undefined && <p className={styles['purpose']}>{purpose}</p>}
-        {(stopped || aside) && <span className={styles['aside']}>{stopped ? t('node.stopped') : aside}</span>}
+        {(stopped || aside || panel) && (
+          <span className={styles['aside']}>
+            {stopped ? t('node.stopped') : aside}
+            {!stopped && panel && <ExplorerLink panel={panel} />}
+          </span>
+        )}
       </div>
       {stopped && canStop(kind) ? <p className={styles['consequence']}>{t(STOPPED[kind])}</p> : children}
     </section>

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
 import { kindOf } from '../../../base/actor-id.ts';
 import { isSystemNamespace } from '../../../base/workload.ts';
+import { API_EXPLORER } from '../../../protocol/explorers.ts';
 import type { ObjectSummary } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -39,12 +40,23 @@ function ClientCard({ actor }: CardData): React.JSX.Element {
     const input = running && model.inputs[running.inputIndex]?.input;
     return input?.type === 'kubectl' ? [...(input.program ? [input.program] : []), ...input.args].join(' ') : '';
   });
+  const isExploring = useWorld(({ model }) => {
+    const input = model.inputs.findLast(({ position }) => position <= model.position)?.input;
+    return input?.type === 'request' && input.http.headers['user-agent'] === API_EXPLORER;
+  });
   const running = (
     <span className={styles['command']} title={`${command}\n${t('client.busy')}`}>
       {command.split(' ')[0]}
     </span>
   );
-  return <Card actor={actor} title={t('client.title')} hint={t('client.hint')} purpose={command === '' ? t('purpose.kubectl') : running} />;
+  return (
+    <Card
+      actor={actor}
+      title={isExploring ? 'HTTP' : t('client.title')}
+      hint={t('client.hint')}
+      purpose={command === '' ? t('purpose.kubectl') : running}
+    />
+  );
 }
 
 /** Picks the workload to report on: the one in focus, else one that is not at its desired size. */

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { keyOfEtcdKey } from '../../../state/objects.ts';
 import { useWorld } from '../../../state/store.ts';
 import { MEMBERS } from '../../../view/flow/scene.ts';
+import { ExplorerLink } from '../../explorers/ExplorerLink.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
@@ -26,7 +27,12 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       title="etcd"
       hint={t('etcd.hint')}
       purpose={isDetailed ? <LastWrite /> : t('purpose.etcd')}
-      aside={(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
+      aside={
+        <>
+          {(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
+          {hasMembers && <ExplorerLink panel="raft" />}
+        </>
+      }
     >
       {hasMembers && <Members />}
       <ObjectTree height={box.height - taken} width={box.width} />

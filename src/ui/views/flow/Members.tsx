@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { MemberFacts } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
+import { ElectionTimer } from './ElectionTimer.tsx';
 import { useIsInspected, useHighlight } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 import styles from './Members.module.css';
@@ -24,7 +25,8 @@ export function Members(): React.JSX.Element {
   );
 }
 
-function MemberChip({ member: { id, role, behind, serves } }: { readonly member: MemberFacts }): React.JSX.Element {
+function MemberChip({ member }: { readonly member: MemberFacts }): React.JSX.Element {
+  const { id, role, behind, serves } = member;
   const { t } = useTranslation('stage');
   const standing = useHighlight(id);
   const inspected = useIsInspected(id);
@@ -50,6 +52,7 @@ function MemberChip({ member: { id, role, behind, serves } }: { readonly member:
         {isBehind && <span className={styles['behind']}>−{behind}</span>}
       </span>
       <span className={styles['role']}>{t(`etcd.role.${role}`)}</span>
+      <ElectionTimer member={member} />
     </button>
   );
 }
