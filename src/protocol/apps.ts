@@ -97,7 +97,9 @@ export interface AppObject {
   readonly isReadOnly?: boolean;
   /** The node that a pod runs on or is meant for. */
   readonly node?: string;
-  /** A Service's selector, as `key=value`. */
+  /** The labels of a pod that is selected by labels of the user's own, as `key=value`. */
+  readonly labels?: readonly string[];
+  /** The selector of a Service, or of a ReplicaSet or ReplicationController that the user wrote, one requirement each. */
   readonly selector?: readonly string[];
   /** The pod port of a Service's first port. */
   readonly targetPort?: string | number | undefined;

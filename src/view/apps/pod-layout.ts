@@ -2,7 +2,7 @@
 import type { AppObject } from '../../protocol/index.ts';
 import type { BandLayout } from './band-layout.ts';
 import { claimSlot } from './bands.ts';
-import { type Box, COLUMN, GAP, GRID_CELL, GRID_HEADER, LINE_HEIGHT, SHORT_HEIGHT, TEXT_LINE } from './geometry.ts';
+import { type Box, CHIP_HEIGHT, COLUMN, GAP, GRID_CELL, GRID_HEADER, LINE_HEIGHT, SHORT_HEIGHT, TEXT_LINE } from './geometry.ts';
 
 const INSET = 5;
 const FRAME_GAP = 10;
@@ -45,8 +45,9 @@ function slotsOf(root: AppObject, pods: readonly AppObject[]): readonly Slot[] {
 function placeList(layout: BandLayout, root: AppObject, pods: readonly AppObject[], count: number): void {
   const top = layout.nextY(COLUMN.pod);
   const { maxRows, isTouch } = layout.context;
-  const height = count <= maxRows || isTouch ? SHORT_HEIGHT : LINE_HEIGHT;
-  const gap = height === SHORT_HEIGHT ? GAP : 3;
+  const labelsHeight = pods.some(({ labels }) => labels) ? CHIP_HEIGHT : 0;
+  const height = count <= maxRows || isTouch ? SHORT_HEIGHT + labelsHeight : LINE_HEIGHT;
+  const gap = height === LINE_HEIGHT ? 3 : GAP;
   const isRolling = root.kind === 'Deployment' && !isTouch;
   let y = top + INSET;
   for (const slot of slotsOf(root, pods)) {

@@ -67,7 +67,7 @@ function placeManagers(layout: BandLayout): void {
 
 function placeWide(layout: BandLayout, object: AppObject): void {
   const span = layout.span(COLUMN.pod, COLUMN.owner);
-  const height = object.controller ? SHORT_HEIGHT : cardHeight(object, span.width, layout.context);
+  const height = object.role === 'owner' ? SHORT_HEIGHT : cardHeight(object, span.width, layout.context);
   layout.addObject(object, 'wide', { ...span, y: layout.nextY(COLUMN.pod, COLUMN.owner), height }, LINK_GAP);
 }
 
@@ -123,7 +123,10 @@ function layOutGroup(bands: readonly Band[], context: LayoutContext, top: number
 
 /** Lists the namespaces in the order in which the user began to use them. Cluster-wide objects come last. */
 function namespacesOf({ namespaces }: AppsAnswer, bands: readonly Band[]): readonly string[] {
-  const used = bands.map(({ namespace, root, members }) => ({ name: namespace, order: (root ?? members[0])?.order ?? 0 }));
+  const used = bands.map(({ namespace, root, members }) => ({
+    name: namespace,
+    order: (members.find(({ role }) => role === 'owner') ?? root ?? members[0])?.order ?? 0,
+  }));
   const names = new Set([...namespaces, ...used].sort((a, b) => a.order - b.order).map(({ name }) => name));
   return names.delete('') ? [...names, ''] : [...names];
 }

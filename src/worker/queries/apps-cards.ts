@@ -3,7 +3,7 @@ import { workloadOf } from '../../base/workload.ts';
 import type { AppObject, AppRole, Gauge, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
-import type { ApiObject } from '../../sim/api/meta.ts';
+import { type ApiObject, controllerOf } from '../../sim/api/meta.ts';
 import { milliValue } from '../../sim/api/quantity.ts';
 import { targetNode } from '../../sim/controllers/daemonset/template.ts';
 import { cellsOf } from '../picture-kinds.ts';
@@ -69,7 +69,7 @@ export function describeObject(stored: Stored, cluster: Cluster): AppObject {
 function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppObject> {
   switch (byKind(object.apiVersion, object.kind) ? object.kind : '') {
     case 'Pod':
-      return { node: targetNode(object as Api.Pod) ?? '' };
+      return { node: targetNode(object as Api.Pod) ?? '', ...ownLabels(object) };
     case 'Service':
       return describeService(object as Api.Service);
     case 'Ingress':
@@ -106,6 +106,15 @@ function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppOb
       return { facts: cells.slice(0, 2).map(({ name, value }) => text(`${name}: ${value}`)) };
     }
   }
+}
+
+/** Lists the labels of a pod that has no owner, or whose ReplicaSet or ReplicationController the user wrote. */
+function ownLabels(pod: ApiObject): Pick<AppObject, 'labels'> {
+  const { labels = {} } = pod.metadata;
+  const isGenerated = 'pod-template-hash' in labels || !(controllerOf(pod)?.kind.startsWith('Replica') ?? true);
+  // `kubectl run` labels a pod with its own name, which says nothing new.
+  const shown = Object.entries(labels).filter(([key, value]) => key !== 'run' || value !== pod.metadata.name);
+  return isGenerated || shown.length === 0 ? {} : { labels: shown.map(([key, value]) => `${key}=${value}`) };
 }
 
 export function dataKeys(object: ApiObject): readonly string[] {

@@ -1,6 +1,7 @@
 // Describes the desired state and progress of the built-in workload kinds for the Apps view.
 import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
+import { formatSelector, selectorOf, selectorOfLabels } from '../../sim/api/selectors.ts';
 import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
 import { timetableOf } from '../../sim/controllers/cronjob/sync.ts';
 import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
@@ -9,7 +10,7 @@ import { desiredReplicas, maxSurge } from '../../sim/controllers/deployment/size
 import { versionOf } from '../../catalog/images/reference.ts';
 import { type Cluster, type Stored, phrase, templateOf, text } from './apps-cluster.ts';
 
-type Description = Pick<AppObject, 'facts' | 'problem'> & { readonly controller: Controller };
+type Description = Pick<AppObject, 'facts' | 'selector' | 'problem'> & { readonly controller: Controller };
 type Conditions = readonly { readonly type: string; readonly status: string; readonly message?: string }[] | undefined;
 
 /** Puts `node-2` before `node-10`. */
@@ -74,7 +75,15 @@ function describeReplicaSet(stored: Stored, cluster: Cluster): Description {
   const facts = [phrase('ready', { ready: replicaSet.status?.readyReplicas ?? 0, desired: replicas })];
   if (cluster.controller(stored)?.object.kind === 'Deployment')
     return { facts, controller: { plannedPods: replicas, revision: describeRevision(replicaSet) } };
-  return { facts, controller: { plannedPods: replicas, replicas }, ...problemIn(replicaSet.status?.conditions, 'ReplicaFailure', 'True') };
+  const { kind, spec } = stored.object as Api.ReplicationController;
+  const requirements = kind === 'ReplicationController' ? selectorOfLabels(spec?.selector) : selectorOf(replicaSet.spec?.selector);
+  const selector = formatSelector(requirements).split(/,(?![^(]*\))/);
+  return {
+    facts,
+    selector,
+    controller: { plannedPods: replicas, replicas },
+    ...problemIn(replicaSet.status?.conditions, 'ReplicaFailure', 'True'),
+  };
 }
 
 function controllerRevisions(stored: Stored, cluster: Cluster): readonly Api.ControllerRevision[] {

@@ -62,6 +62,11 @@ export function PodCard(props: CardProps): React.JSX.Element | undefined {
           {traffic && isRunning && <CpuText traffic={traffic} />}
         </span>
       )}
+      {shape === 'short' && object.labels && (
+        <span className={styles['chip']} title={object.labels.join('\n')}>
+          {object.labels.join(' ')}
+        </span>
+      )}
       {traffic && isRunning && <CpuBar traffic={traffic} />}
     </CardFrame>
   );
