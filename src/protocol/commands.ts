@@ -72,7 +72,7 @@ export interface LivenessMessage {
   readonly type: 'alive';
   readonly lock: string;
 }
-/** Sent while `open` replays a session. */
+/** Sent while `open` replays a session, and while a seek replays from a checkpoint. */
 export interface ReplayProgressReport {
   readonly type: 'replayProgress';
   /** From 0 to 1. */

@@ -1,7 +1,9 @@
 import { assert } from '../base/assert.ts';
+import { Checkpoints, planFor } from './checkpoints.ts';
+import type { CheckpointPlan, SavedState } from './checkpoints.ts';
 import type { ActorId, Body, MessageId } from './kernel/actor.ts';
 import { EventBudgetError } from './kernel/kernel.ts';
-import type { Checkpoint, Kernel } from './kernel/kernel.ts';
+import type { Kernel } from './kernel/kernel.ts';
 
 /** An external message and the number of deliveries before it. A session is reproduced by replaying its inputs. */
 export interface LoggedInput {
@@ -11,36 +13,42 @@ export interface LoggedInput {
   readonly body: Body;
 }
 
-/** Replaying this many events causes no noticeable delay. */
-const CHECKPOINT_EVERY = 2_000;
-const CHECKPOINTS_MAX = 240;
-/** A checkpoint's cost grows with the number of actors, so large clusters take them less often. */
-const ACTORS_PER_CHECKPOINT = 1_000;
+/** A long run reports its progress and checks its guard once per this many events. */
+const PROGRESS_EVERY = 2_000;
+/** The part of the remaining way to a known position after which the next checkpoint is saved. */
+const APPROACH = 0.75;
 
 /**
  * A world with its history: inputs, checkpoints and a playhead. Seeking back restores the nearest earlier checkpoint and replays. The trace
  * keeps later events until a new input forks the timeline.
  */
 export class Session {
-  /** Observes a long run: called with the position at least once per checkpoint. */
+  /** Observes a long run: called with the position every few thousand events. */
   onAdvance: ((position: number) => void) | undefined;
+  /** Observes a seek: called with the fraction that has been replayed. */
+  onSeek: ((fraction: number) => void) | undefined;
   readonly kernel: Kernel;
   /** Called before events that have never been simulated. It may throw, which leaves the session where it is. */
   guard: (() => void) | undefined;
   private inputs: LoggedInput[] = [];
   /** How many of the inputs the world at the playhead has received. */
   private given = 0;
-  private checkpoints: { readonly checkpoint: Checkpoint; readonly given: number }[] = [];
-  private spacing = CHECKPOINT_EVERY;
+  private readonly checkpoints = new Checkpoints();
+  private plan: CheckpointPlan;
+  /** The position of the checkpoint that was last saved, loaded or passed. */
+  private savedPosition = 0;
+  /** True while `step` runs towards a position far ahead, where dense checkpoints would be wasted. */
+  private isHurrying = false;
   /** The furthest position that the playhead reached before it last moved back. `lookAhead` may have extended the trace further. */
   private reached = 0;
   /** The state at the end of the trace, where the last `lookAhead` stopped. */
-  private frontier: { readonly checkpoint: Checkpoint; readonly given: number } | undefined;
+  private frontier: SavedState | undefined;
 
   /** `kernel` must be new. Submit its first input through `input`. */
   constructor(kernel: Kernel) {
     this.kernel = kernel;
-    this.save();
+    this.plan = planFor(kernel);
+    this.checkpoints.add(this.snapshot(), this.plan.maxCount);
   }
 
   get position(): number {
@@ -60,11 +68,6 @@ export class Session {
     return input ? Math.min(input.atUs, this.kernel.nextTimeUs()) : this.kernel.nextTimeUs();
   }
 
-  /** Events between checkpoints. */
-  private get distance(): number {
-    return this.spacing * Math.ceil(this.kernel.actorCount / ACTORS_PER_CHECKPOINT || 1);
-  }
-
   /** Submits an input at the playhead. In the past this forks the timeline; returns true if later events were discarded. */
   input(to: ActorId, body: Body): boolean {
     const forked = this.fork();
@@ -79,7 +82,7 @@ export class Session {
     this.reached = this.position;
     this.frontier = undefined;
     this.inputs.length = this.given;
-    this.checkpoints = this.checkpoints.filter((saved) => saved.checkpoint.delivered <= this.kernel.delivered);
+    this.checkpoints.dropAfter(this.position);
     this.kernel.trace.truncate(this.kernel.lastId, this.kernel.delivered);
     return lost;
   }
@@ -89,8 +92,21 @@ export class Session {
     this.checkGuard();
     this.deliverInputs();
     const id = this.kernel.step();
-    if (this.kernel.delivered % this.distance === 0 && id !== 0) this.save();
+    if (id === 0) return id;
+    this.saveIfDue(this.isHurrying ? this.plan.sparse : this.plan.dense);
+    if (this.position % PROGRESS_EVERY === 0) this.onAdvance?.(this.position);
     return id;
+  }
+
+  /** Runs `work`, which steps a long way, with sparse checkpoints. */
+  hurry<T>(work: () => T): T {
+    const wasHurrying = this.isHurrying;
+    this.isHurrying = true;
+    try {
+      return work();
+    } finally {
+      this.isHurrying = wasHurrying;
+    }
   }
 
   /** Runs up to and including `untilUs`. Throws EventBudgetError after `budget` events. */
@@ -107,10 +123,13 @@ export class Session {
   /** Moves the playhead to `position`, a count of deliveries, clamped to the known end. */
   seek(position: number): void {
     const target = Math.min(Math.max(position, 0), this.endPosition);
-    // Start from a strictly earlier checkpoint, so that the replay restores events that the trace has dropped.
-    const saved = this.nearest((checkpoint) => checkpoint.delivered < Math.max(target, 1));
+    const { trace } = this.kernel;
+    // If the trace has dropped the events there, start from an earlier checkpoint, so that the replay restores them.
+    const latest = trace.bodyOf(trace.idAt(target)) ? target : Math.max(target - 1, 0);
+    const saved = this.checkpoints.nearest((checkpoint) => checkpoint.delivered <= latest);
     if (target < this.position || saved.checkpoint.delivered > this.position) this.load(saved);
-    while (this.position < target && this.advance(Infinity, target));
+    const from = this.position;
+    while (this.position < target && this.advance(Infinity, target)) this.onSeek?.((this.position - from) / (target - from));
     this.deliverInputs();
   }
 
@@ -120,13 +139,12 @@ export class Session {
    */
   lookAhead<T>(work: () => T, position = this.kernel.trace.lastPosition): T {
     const reached = this.endPosition;
-    const here = { checkpoint: this.kernel.checkpoint(), given: this.given };
+    const here = this.snapshot();
     try {
       this.skipTo(position);
-      return work();
+      return this.hurry(work);
     } finally {
-      if (this.position === this.kernel.trace.lastPosition && this.position > here.checkpoint.delivered)
-        this.frontier = { checkpoint: this.kernel.checkpoint(), given: this.given };
+      if (this.position === this.kernel.trace.lastPosition && this.position > here.checkpoint.delivered) this.saveFrontier();
       this.load(here);
       this.reached = reached;
     }
@@ -142,7 +160,7 @@ export class Session {
 
   /** Puts the playhead after everything that happened up to `timeUs`. */
   seekTime(timeUs: number): void {
-    const saved = this.nearest((checkpoint) => checkpoint.nowUs <= timeUs);
+    const saved = this.checkpoints.nearest((checkpoint) => checkpoint.nowUs <= timeUs);
     if (timeUs < this.kernel.nowUs || saved.checkpoint.delivered > this.position) this.load(saved);
     this.runUntil(timeUs);
   }
@@ -183,9 +201,11 @@ export class Session {
     this.checkGuard();
     this.deliverInputs();
     const before = this.position;
-    const nextCheckpoint = (Math.floor(before / this.distance) + 1) * this.distance;
-    this.kernel.run(untilUs, Math.min(position, this.inputs[this.given]?.position ?? Infinity, nextCheckpoint));
-    if (this.position === nextCheckpoint) this.save();
+    // Checkpoints get closer together as the destination approaches, so that stepping back from there is quick.
+    const spacing = Math.max(this.plan.dense, Math.min(this.plan.sparse, Math.ceil((position - this.savedPosition) * APPROACH)));
+    const pause = Math.min(Math.max(this.savedPosition + spacing, before + 1), before + PROGRESS_EVERY);
+    this.kernel.run(untilUs, Math.min(position, this.inputs[this.given]?.position ?? Infinity, pause));
+    if (this.position > before) this.saveIfDue(spacing);
     this.onAdvance?.(this.position);
     return this.position > before;
   }
@@ -197,7 +217,7 @@ export class Session {
   /** Restores a checkpoint and replays up to, but not including, an input. */
   private rewindBefore(input: LoggedInput): void {
     const index = this.inputs.indexOf(input);
-    this.load(this.nearest((checkpoint, given) => checkpoint.delivered <= input.position && given <= index));
+    this.load(this.checkpoints.nearest((checkpoint, given) => checkpoint.delivered <= input.position && given <= index));
     while (this.position < input.position) {
       this.deliverInputs(index);
       assert(this.kernel.step() !== 0, 'the replay of a session ended early');
@@ -216,26 +236,33 @@ export class Session {
     }
   }
 
-  private nearest(fits: (checkpoint: Checkpoint, given: number) => boolean): { readonly checkpoint: Checkpoint; readonly given: number } {
-    for (let i = this.checkpoints.length - 1; i >= 0; i--) {
-      const saved = this.checkpoints[i];
-      if (saved && fits(saved.checkpoint, saved.given)) return saved;
-    }
-    throw new Error('a session has no checkpoint at its beginning');
-  }
-
-  private load(saved: { readonly checkpoint: Checkpoint; readonly given: number }): void {
+  private load(saved: SavedState): void {
     this.reached = this.endPosition;
     this.kernel.restore(saved.checkpoint);
     this.given = saved.given;
+    this.savedPosition = this.checkpoints.nearest(({ delivered }) => delivered <= this.position).checkpoint.delivered;
+    this.plan = planFor(this.kernel);
   }
 
-  private save(): void {
-    if (this.checkpoints.some((saved) => saved.checkpoint.delivered === this.position)) return;
-    this.checkpoints.push({ checkpoint: this.kernel.checkpoint(), given: this.given });
-    this.checkpoints.sort((x, y) => x.checkpoint.delivered - y.checkpoint.delivered);
-    if (this.checkpoints.length <= CHECKPOINTS_MAX) return;
-    this.spacing *= 2;
-    this.checkpoints = this.checkpoints.filter((saved) => saved.checkpoint.delivered % this.spacing === 0);
+  private snapshot(): SavedState {
+    return { checkpoint: this.kernel.checkpoint(), given: this.given };
+  }
+
+  /** Saves a checkpoint if the last one is `spacing` events back. Call it only straight after a delivery. */
+  private saveIfDue(spacing: number): void {
+    if (this.position - this.savedPosition < spacing) return;
+    this.savedPosition = this.checkpoints.nearest(({ delivered }) => delivered <= this.position).checkpoint.delivered;
+    if (this.position - this.savedPosition < spacing) return;
+    this.plan = planFor(this.kernel);
+    this.savedPosition = this.position;
+    this.checkpoints.add(this.snapshot(), this.plan.maxCount);
+  }
+
+  /** Story steps end at frontiers, so each is also kept as a checkpoint, unless an input or idle time has followed the last delivery. */
+  private saveFrontier(): void {
+    const { trace, nowUs } = this.kernel;
+    this.frontier = this.snapshot();
+    const isAfterInput = this.inputs[this.given - 1]?.position === this.position;
+    if (!isAfterInput && trace.get(trace.idAt(this.position))?.deliverUs === nowUs) this.checkpoints.add(this.frontier, this.plan.maxCount);
   }
 }

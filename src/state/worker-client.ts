@@ -51,6 +51,8 @@ export interface WorkerHooks {
   onDeath(reason: string): void;
   /** Called with true when the worker has not replied for SLOW_MS while a command is pending, and with false on the next reply. */
   onSlow(slow: boolean): void;
+  /** Receives the progress of a long seek, from 0 to 1, and undefined when it ends. */
+  onSeek?(fraction: number | undefined): void;
   /** Resolves when the lock's holder is gone, unless aborted. */
   readonly whenGone?: (lock: string, signal: AbortSignal) => Promise<void>;
 }
@@ -69,6 +71,8 @@ export class WorldClient {
   private readonly hooks: WorkerHooks;
   private watching = new AbortController();
   private onProgress: ((fraction: number) => void) | undefined;
+  private openId = 0;
+  private isSeeking = false;
   private slow = false;
   private slowTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -80,6 +84,7 @@ export class WorldClient {
   /** Opens a cluster. `onProgress` receives the replayed fraction of the session, from 0 to 1. */
   open(config: WorldConfig, session: SavedSession | undefined, onProgress?: (fraction: number) => void): Promise<Update> {
     this.onProgress = onProgress;
+    this.openId = this.nextId;
     return this.update({ type: 'open', config, session });
   }
 
@@ -124,11 +129,18 @@ export class WorldClient {
     const worker = this.hooks.create();
     worker.onmessage = ({ data }) => {
       if ('lock' in data) this.watch(data.lock);
-      else if ('fraction' in data) this.onProgress?.(data.fraction);
+      else if ('fraction' in data) this.reportProgress(data.fraction);
       else this.receive(data);
     };
     worker.onerror = (event) => this.reportDeath(event.message ?? '');
     return worker;
+  }
+
+  /** The worker runs commands in order, so progress belongs to the oldest one that is waiting. */
+  private reportProgress(fraction: number): void {
+    if (this.waiting.keys().next().value === this.openId) return this.onProgress?.(fraction);
+    this.isSeeking = true;
+    this.hooks.onSeek?.(fraction);
   }
 
   private watch(lock: string): void {
@@ -176,6 +188,8 @@ export class WorldClient {
     clearTimeout(this.slowTimer);
     this.slowTimer = this.waiting.size > 0 ? this.startSlowTimer() : undefined;
     this.setSlow(false);
+    if (this.isSeeking) this.hooks.onSeek?.(undefined);
+    this.isSeeking = false;
   }
 
   private setSlow(slow: boolean): void {

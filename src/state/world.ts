@@ -72,6 +72,8 @@ export interface WorldState {
   readonly replayProblem: ReplayProblem | undefined;
   /** Whether the worker has not replied to a pending command for several seconds. It is busy or stuck. */
   readonly slow: boolean;
+  /** The progress of a long seek, from 0 to 1. */
+  readonly seekProgress: number | undefined;
   /** The virtual time that passed in the last move. */
   readonly skippedUs: number;
 }
@@ -103,6 +105,7 @@ export const useWorld = create<WorldState>(() => ({
   restored: false,
   replayProblem: undefined,
   slow: false,
+  seekProgress: undefined,
   skippedUs: 0,
 }));
 
@@ -122,6 +125,7 @@ export function worker(): WorldClient {
       useWorld.setState({ status: 'dead', busy: false, failure: { code: 'workerDied', detail } });
     },
     onSlow: (slow) => useWorld.setState({ slow }),
+    onSeek: (seekProgress) => useWorld.setState({ seekProgress }),
   });
   return client;
 }

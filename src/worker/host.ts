@@ -60,6 +60,8 @@ const BOOT_QUIET_US = 12_000_000;
 const METRICS_WARMUP_US = 9_000_000;
 /** Limits the trace so that hours of playback do not exhaust the tab's memory. A replay restores older messages. */
 const TRACE_LIMIT = 1_000_000;
+/** The messages of a large cluster are mostly about pods, and each keeps an old version of one in memory. */
+const LARGE_CLUSTER = { nodes: 500, traceLimit: 300_000 };
 const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
 const NOTHING_MOVED: Moved = { beat: [], count: 0, quiet: false };
 
@@ -101,7 +103,8 @@ export class WorldHost {
   }
 
   /** Handles a command within the memory budget. Replays ignore the budget, because a saved session must open completely. */
-  handle(command: Exclude<Command, { readonly type: 'open' }>): Reply {
+  handle(command: Exclude<Command, { readonly type: 'open' }>, onSeekProgress?: (fraction: number) => void): Reply {
+    this.session.onSeek = onSeekProgress;
     this.session.guard = () => (this.federation ? this.federation.checkBudget(this.budget) : this.budget.check(this.session.kernel));
     try {
       return this.dispatch(command);
@@ -212,7 +215,8 @@ export class WorldHost {
   /** Creates a cluster and runs it until its nodes are ready and it is idle. */
   private boot(): Session {
     const { seed, format } = this.config;
-    const kernel = createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit: TRACE_LIMIT });
+    const traceLimit = this.config.nodes.length < LARGE_CLUSTER.nodes ? TRACE_LIMIT : LARGE_CLUSTER.traceLimit;
+    const kernel = createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit });
     const members = memberCountOf(this.config.options);
     this.federation = members > 0 ? new (federationModule.get().Federation)(kernel.config, members) : undefined;
     const session = new Session(this.federation?.kernel ?? kernel);
@@ -223,7 +227,7 @@ export class WorldHost {
       options: format === 2 ? this.config.options : { ...this.config.options, [LEGACY_CLIENTS_OPTION]: 'true' },
     };
     session.input(this.federation ? FEDERATION : CLUSTER, withSystemPods(boot, true));
-    stepForward(session, 'quiet', false, BOOT_QUIET_US);
+    session.hurry(() => stepForward(session, 'quiet', false, BOOT_QUIET_US));
     if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + METRICS_WARMUP_US);
     if (this.config.snapshot) snapshotLoader.get().loadSnapshot(session, this.config.snapshot);
     return session;

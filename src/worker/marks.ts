@@ -70,19 +70,25 @@ function labelIndex(labels: Map<string, number>, label: string): number {
 }
 
 function columns(rows: readonly Row[], labels: readonly string[]): Marks {
+  // A loop is several times faster than `Float64Array.from` with a callback.
+  function fill<A extends Float64Array | Uint16Array | Uint8Array>(Column: new (length: number) => A, valueOf: (row: Row) => number): A {
+    const column = new Column(rows.length);
+    for (let index = 0; index < rows.length; index++) column[index] = valueOf(rows[index] as Row);
+    return column;
+  }
   return {
     count: rows.length,
     labels,
-    id: Float64Array.from(rows, (row) => row.entry.id),
-    cause: Float64Array.from(rows, (row) => row.entry.cause),
-    position: Float64Array.from(rows, (row) => row.position),
-    sentUs: Float64Array.from(rows, (row) => row.entry.sentUs),
-    deliverUs: Float64Array.from(rows, (row) => row.entry.deliverUs),
-    from: Uint16Array.from(rows, (row) => row.from),
-    to: Uint16Array.from(rows, (row) => row.entry.to),
-    kind: Uint8Array.from(rows, (row) => row.kind),
-    flags: Uint8Array.from(rows, (row) => row.flags),
-    label: Uint16Array.from(rows, (row) => row.label),
+    id: fill(Float64Array, (row) => row.entry.id),
+    cause: fill(Float64Array, (row) => row.entry.cause),
+    position: fill(Float64Array, (row) => row.position),
+    sentUs: fill(Float64Array, (row) => row.entry.sentUs),
+    deliverUs: fill(Float64Array, (row) => row.entry.deliverUs),
+    from: fill(Uint16Array, (row) => row.from),
+    to: fill(Uint16Array, (row) => row.entry.to),
+    kind: fill(Uint8Array, (row) => row.kind),
+    flags: fill(Uint8Array, (row) => row.flags),
+    label: fill(Uint16Array, (row) => row.label),
   };
 }
 

@@ -12,7 +12,7 @@ const BUDGET_MIB = 1024;
 const KIB_PER_OBJECT = 12;
 /** A running pod counts as itself plus five events. */
 const OBJECTS_PER_POD = 6;
-/** The estimate reads every workload, so it runs only once per this many messages. */
+/** The estimate reads every workload, so it runs only once per this many messages, and less often as etcd grows. */
 const CHECK_EVERY = 32;
 const WORKLOAD_FOLDERS = ['replicasets', 'statefulsets', 'controllers', 'jobs'];
 
@@ -49,6 +49,7 @@ export class MemoryBudget {
   /** The limits on the memory that requested pods will need, and on the memory that stored objects use. */
   private readonly limitsMib: Record<MemoryPause['reason'], number>;
   private checkedPosition = -Infinity;
+  private interval = CHECK_EVERY;
   private exceeded: MemoryPause | undefined;
 
   constructor(budgetMib = BUDGET_MIB) {
@@ -58,9 +59,10 @@ export class MemoryBudget {
 
   /** Throws MemoryBudgetError if the budget is exceeded. */
   check(kernel: Kernel): void {
-    if (Math.abs(kernel.delivered - this.checkedPosition) < CHECK_EVERY) return;
+    if (Math.abs(kernel.delivered - this.checkedPosition) < this.interval) return;
     const store = etcdIn(kernel)?.store;
     if (!store) return;
+    this.interval = Math.max(CHECK_EVERY, store.keyCount / CHECK_EVERY);
     const pods = requestedPods(store);
     const estimates = { used: mibOf(store.keyCount), requested: mibOf(pods * OBJECTS_PER_POD) };
     const reason = (['used', 'requested'] as const).find((each) => estimates[each] > this.limitsMib[each]);

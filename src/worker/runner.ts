@@ -5,6 +5,7 @@ import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
 
 export interface RunnerHooks {
+  /** Receives the progress of opening a session, and of each seek. */
   readonly onReplayProgress: (fraction: number) => void;
   readonly onDownloadFailed: () => void;
 }
@@ -70,7 +71,9 @@ export class CommandRunner {
         this.host = new WorldHost(replay.config, replay);
         this.isRebuilt = true;
       }
-      return this.host ? this.host.handle(command) : { type: 'failure', what: 'notOpen', detail: command.type };
+      return this.host
+        ? this.host.handle(command, this.hooks.onReplayProgress)
+        : { type: 'failure', what: 'notOpen', detail: command.type };
     } catch (error) {
       return {
         type: 'failure',

@@ -36,6 +36,7 @@ export default {
   },
   replay: {
     progress: 'Replaying the saved session',
+    seeking: 'Replaying up to that moment',
     stop: 'Stop',
     stopped: 'Replay stopped. The session is kept in My clusters, and an empty cluster is open.',
     again: 'Replay it again',

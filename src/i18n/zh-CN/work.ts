@@ -34,6 +34,7 @@ export default {
   },
   replay: {
     progress: '正在重放保存的会话',
+    seeking: '正在重放到那个时刻',
     stop: '停止',
     stopped: '已停止重放。会话仍保存在“我的集群”里，现在打开的是一个空集群。',
     again: '再次重放',

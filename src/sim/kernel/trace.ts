@@ -60,7 +60,7 @@ class OrderChunk {
 
 /**
  * Records every message of a session in columns, indexed by id (consecutive from 1). Beyond `limit` entries the oldest chunks are dropped.
- * Replaying from a checkpoint writes the same entries again, which restores them.
+ * Replaying from a checkpoint writes the same entries again, which restores up to `limit` of them.
  */
 export class Trace {
   private chunks: (Chunk | undefined)[] = [];
@@ -68,6 +68,8 @@ export class Trace {
   private end = 0;
   private endPosition = 0;
   private firstChunk = 0;
+  /** The chunks before `firstChunk` that replays have restored, oldest first. */
+  private readonly restored: number[] = [];
   private readonly limit: number;
 
   constructor(limit = 4_000_000) {
@@ -203,6 +205,7 @@ export class Trace {
     this.end = Math.min(this.end, id);
     const keep = Math.ceil(this.end / CHUNK);
     this.chunks.length = Math.min(this.chunks.length, keep);
+    if (keep <= this.firstChunk) this.restartAt(keep);
     const last = this.chunks[keep - 1];
     if (!last) return;
     const from = this.end - (keep - 1) * CHUNK;
@@ -210,10 +213,18 @@ export class Trace {
     last.explanations.fill(undefined, from);
   }
 
+  /** After a branch among the dropped entries, the restored chunks before it become the newest ones. */
+  private restartAt(keep: number): void {
+    this.firstChunk = Math.min(keep, ...this.restored);
+    this.restored.length = 0;
+  }
+
   private newChunk(number: number): Chunk {
     assert(number < MAX_CHUNKS, 'more than 2 billion messages');
     const fresh = new Chunk();
     this.chunks[number] = fresh;
+    if (number < this.firstChunk) this.restored.push(number);
+    if (this.restored.length * CHUNK > this.limit) this.chunks[this.restored.shift() ?? 0] = undefined;
     while ((this.chunks.length - this.firstChunk) * CHUNK > this.limit) this.chunks[this.firstChunk++] = undefined;
     return fresh;
   }

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useCluster } from '../../state/clusters/current.ts';
 import { openSavedCluster, stopReplay } from '../../state/clusters/open.ts';
+import { useWorld } from '../../state/store.ts';
 import { download } from '../files/actions.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
@@ -14,6 +15,7 @@ function ReplayBanner(): React.JSX.Element | null {
   const { t } = useTranslation(['work', 'shell']);
   const replay = useCluster((state) => state.replay);
   const stopped = useCluster((state) => state.stopped);
+  const seekProgress = useWorld((state) => state.seekProgress);
   if (replay?.isLong)
     return (
       <output className={styles['banner']} data-testid="replay">
@@ -22,6 +24,13 @@ function ReplayBanner(): React.JSX.Element | null {
         <Button look="outlined" data-testid="replay-stop" onClick={() => void stopReplay()}>
           {t('replay.stop')}
         </Button>
+      </output>
+    );
+  if (seekProgress !== undefined)
+    return (
+      <output className={styles['banner']} data-testid="seek-progress">
+        {t('replay.seeking')}
+        <progress className={styles['progress']} aria-label={t('replay.seeking')} value={seekProgress} />
       </output>
     );
   if (!stopped) return null;

@@ -6,7 +6,7 @@ import { nearestCause } from './causes.ts';
 import { groupMilestones } from './groups.ts';
 import type { Group, GroupKind } from './groups.ts';
 import { exchangeWaves, wavesOf } from './hops.ts';
-import type { Milestone } from './milestone.ts';
+import type { Milestone, MilestoneType } from './milestone.ts';
 import type { Outcome } from './outcome.ts';
 import { failureOf, stagesOf } from './rail.ts';
 import type { Scan } from './scan.ts';
@@ -119,5 +119,28 @@ export function episodeOf(kernel: Kernel, scan: Scan, followsLimit: boolean): Ep
     };
     return { ...rest, step: { ...range, waves, focus, wait, view } };
   });
-  return { scan, steps };
+  const isBulk = scan.ending === 'limit' || followsLimit;
+  return { scan: isBulk ? { ...scan, milestones: withoutRoutineRepeats(scan.milestones) } : scan, steps };
+}
+
+const ROUTINE: ReadonlySet<MilestoneType> = new Set([
+  'create',
+  'delete',
+  'notice',
+  'schedule',
+  'bind',
+  'sandbox',
+  'network',
+  'start',
+  'ready',
+  'stop',
+  'gone',
+]);
+
+/** Keeps the first and last routine milestone of each type and workload. The others would keep old versions of every pod in memory. */
+function withoutRoutineRepeats(milestones: readonly Milestone[]): readonly Milestone[] {
+  const groupOf = ({ type, workload }: Milestone): string => `${type} ${workload}`;
+  const lastOfEach = (list: readonly Milestone[]): Iterable<Milestone> => new Map(list.map((each) => [groupOf(each), each])).values();
+  const kept = new Set([...lastOfEach(milestones), ...lastOfEach(milestones.toReversed())]);
+  return milestones.filter((each) => !ROUTINE.has(each.type) || kept.has(each));
 }

@@ -43,7 +43,7 @@ const DNS_SERVICE = 'kube-system/kube-dns';
 const BURST_GAP_US = 50_000;
 const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
-const MAX_DELIVERIES = 300_000;
+const MAX_DELIVERIES = 200_000;
 /** If the cluster never becomes idle, as with a CronJob, the scan ends after this much more time. */
 const NEVER_IDLE_LIMIT_US = 180_000_000;
 /** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
