@@ -11,6 +11,7 @@ import { run, useWorld, worker } from '../world.ts';
 import { type LessonProgress, PREPARING } from './cluster.ts';
 import { type ReplayProgress, useCluster } from './current.ts';
 import { type Change, type Cluster, ClusterLibrary, type NewCluster } from './library.ts';
+import { forgetPicture, savePictureSoon, showSavedPicture } from './saved-picture.ts';
 
 /** `superseded`: the user stopped the replay or opened something else meanwhile. */
 export type OpenOutcome = 'opened' | 'failed' | 'superseded';
@@ -56,6 +57,7 @@ export async function saveCluster(change: Change): Promise<void> {
     .catch(() => undefined);
   if (!session || (cluster === current && isReplaying())) return;
   if (change === 'work' && cluster.info.lesson?.task !== PREPARING) requestPersistentStorage();
+  if (cluster === current) savePictureSoon(() => cluster.info.id, session);
   void library.update(cluster, change, {
     session: cluster === current ? withDemo(session) : { ...session, demo: cluster.session?.demo },
     workloads,
@@ -104,6 +106,7 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
   useWorld.setState({ status: 'opening', restored: inputs.length > 0, failure: undefined, flight: undefined, story: undefined });
   select(cluster);
   loadDemo(session?.demo);
+  void showSavedPicture(cluster.info.id, session, () => mine === replays && isReplaying());
   const timer = session && setTimeout(() => progress({ isLong: true }), LONG_REPLAY_MS);
   return run(async () => {
     try {
@@ -227,5 +230,6 @@ export async function renameCluster(id: string, name: string): Promise<void> {
 export async function deleteCluster(id: string): Promise<void> {
   const isOpen = current?.info.id === id;
   await library.remove(id);
+  void forgetPicture(id);
   if (isOpen) await openOwnCluster();
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { rememberAnswer, useSavedPicture } from '../../state/clusters/saved-picture.ts';
 import { useWorld, world } from '../../state/store.ts';
 import type { Answer, Query } from '../../protocol/index.ts';
 
@@ -29,7 +30,10 @@ export function useAnswer<T extends Answer['type']>(
       last.current = { id, askedMs: performance.now() };
       // The worker replies in order, so the last result is the newest. Results are kept even if playback has moved on.
       world.query<T>(asked).then(
-        (next) => setAnswer({ id, answer: next }),
+        (next) => {
+          rememberAnswer(id, position, next);
+          setAnswer({ id, answer: next });
+        },
         () => undefined,
       );
     };
@@ -37,5 +41,6 @@ export function useAnswer<T extends Answer['type']>(
     const timer = setTimeout(ask, again ? last.current.askedMs + PLAYING_MS - performance.now() : 0);
     return () => clearTimeout(timer);
   }, [id, position, playing, ready, tick]);
-  return lasting || answer?.id === id ? answer?.answer : undefined;
+  const saved = useSavedPicture(({ picture }) => (picture?.model.position === position ? picture.answers.get(id) : undefined));
+  return (lasting || answer?.id === id ? answer?.answer : undefined) ?? (saved as AnswerOf<T> | undefined);
 }
