@@ -10,3 +10,6 @@ export const POD_NETWORK_OPTION = 'network.plugin';
 export function podNetworkOf(options: Readonly<Record<string, string>>): PodNetwork {
   return POD_NETWORKS.find((each) => each === options[POD_NETWORK_OPTION]) ?? 'bridge';
 }
+
+/** Overrides the cluster's pod CIDR. The default has room for 1,023 nodes. */
+export const POD_RANGE_OPTION = 'network.pod-range';

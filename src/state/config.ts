@@ -1,12 +1,25 @@
 // The configuration of a new cluster, including URL parameters. The page loads this module first, so it imports no other code.
 import { MEMBERS_OPTION, MEMBER_COUNTS, memberCountOf } from '../base/federation.ts';
-import { POD_NETWORKS, POD_NETWORK_OPTION, podNetworkOf } from '../base/pod-network.ts';
+import { POD_NETWORKS, POD_NETWORK_OPTION, POD_RANGE_OPTION, podNetworkOf } from '../base/pod-network.ts';
 import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 
 const ZONES = ['a', 'b', 'c'];
-const NODES_MAX = 2000;
+/** The largest cluster that Kubernetes supports. */
+const NODES_MAX = 5000;
+/** At the default 20 requests a second, 150,000 pods would take hours of virtual time. */
+export const RAISED_RATE_LIMITS: WorldConfig['options'] = {
+  'controller-manager.kube-api-qps': '5000',
+  'controller-manager.kube-api-burst': '5000',
+  'scheduler.kube-api-qps': '5000',
+  'scheduler.kube-api-burst': '5000',
+};
+
+/** A large cluster needs a wider pod range, and a very large one higher rate limits. */
+function optionsForSize(nodes: number): WorldConfig['options'] {
+  return { ...(nodes > 1023 && { [POD_RANGE_OPTION]: '10.224.0.0/11' }), ...(nodes > 2000 && RAISED_RATE_LIMITS) };
+}
 
 /** The number of etcd members. With three, etcd survives the loss of one. */
 export type EtcdMembers = 1 | 3;
@@ -46,7 +59,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
-    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true' },
+    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true', ...optionsForSize(count) },
     addons: ['metrics-server', 'cloud-controller-manager', 'kube-proxy', 'coredns'],
   };
 }

@@ -1,5 +1,5 @@
 // Spawn arguments for a node's four actors, and the addresses derived from the machine's index.
-import { podNetworkOf } from '../../base/pod-network.ts';
+import { POD_RANGE_OPTION, podNetworkOf } from '../../base/pod-network.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import type { ProxyNode } from './kube-proxy/service-ports.ts';
 import type { MachineSpec } from '../wire/machine.ts';
@@ -37,11 +37,12 @@ const POD_RANGE = '10.244.0.0/14';
 /** Weave allocates from a range of its own. */
 export const WEAVE_RANGE = '10.32.0.0/12';
 
-export const podRangeOf = (options: NodeArgs['options']): string => (podNetworkOf(options) === 'weave' ? WEAVE_RANGE : POD_RANGE);
+export const podRangeOf = (options: NodeArgs['options']): string =>
+  podNetworkOf(options) === 'weave' ? WEAVE_RANGE : (options[POD_RANGE_OPTION] ?? POD_RANGE);
 
-/** Returns the /24 that the machine provider assigns to a machine. */
+/** Returns the /24 that the machine provider assigns to a machine. After 10.255.255.0 it continues at 10.224.0.0, in the same /11. */
 export function podCidrOf(index: number): string {
-  return `10.${244 + Math.floor(index / 256)}.${index % 256}.0/24`;
+  return `10.${224 + ((20 + Math.floor(index / 256)) % 32)}.${index % 256}.0/24`;
 }
 
 /** Returns the kubelet's --cluster-dns. Installers give the DNS Service the tenth address of the Service range. */
