@@ -12,6 +12,9 @@ interface Entry {
   isMissed: boolean;
 }
 
+/** The trigger of modules that almost any input or query may need, but a new cluster does not. */
+export const ON_FIRST_USE = /"type":"(?:input|query|request)"|"inputs":\[\{/;
+
 const unloaded = new Set<Entry>();
 
 /** Declares a module that is loaded before any command whose JSON matches `trigger`. It must not import the file that declares it. */
@@ -39,6 +42,11 @@ export async function lazyModule<T>(trigger: RegExp, importModule: () => Promise
 /** Loads the modules whose trigger matches `text`, and those that were missed. */
 export async function loadModulesFor(text: string): Promise<void> {
   await Promise.all([...unloaded].filter(({ trigger, isMissed }) => isMissed || trigger.test(text)).map(({ load }) => load()));
+}
+
+/** Downloads the modules for `ON_FIRST_USE` ahead of time. A failure is reported when a command needs them. */
+export function prefetchModules(): void {
+  for (const { trigger, load } of unloaded) if (trigger === ON_FIRST_USE) load().catch(() => undefined);
 }
 
 /** Whether code has asked for a module that is still not loaded. A flag is needed because that code may have caught the error. */

@@ -1,5 +1,6 @@
 // Regular expressions in API objects. They use RE2 syntax and always match in linear time.
-import { RE2JS, RE2JSException } from 're2js';
+import type { RE2JS } from 're2js';
+import { re2 } from './lazy-modules.ts';
 
 const compiled = new Map<string, RE2JS | string>();
 const maxCompiled = 1000;
@@ -8,9 +9,10 @@ const maxCompiled = 1000;
 function compile(pattern: string): RE2JS | string {
   const known = compiled.get(pattern);
   if (known !== undefined) return known;
+  const { RE2JS: engine, RE2JSException } = re2.get();
   let result: RE2JS | string;
   try {
-    result = RE2JS.compile(pattern);
+    result = engine.compile(pattern);
   } catch (error) {
     if (!(error instanceof RE2JSException)) throw error;
     result = error.message === trailingBackslash ? `${trailingBackslash}: \`\`` : error.message;

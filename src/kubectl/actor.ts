@@ -12,8 +12,8 @@ import type { Dial, DialResult, NetDial, NetDialResponse } from '../sim/wire/net
 import { LOOPBACK } from '../sim/node/network/reach.ts';
 import type { Login, LoginEnd, LoginInput, ClientData, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Effect, StreamEvent, Connection, EffectEvent } from './program.ts';
-import { Run } from './run.ts';
-import type { End } from './run.ts';
+import { commands } from './lazy-modules.ts';
+import type { End, Run } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
 import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
 
@@ -69,7 +69,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         state.config = message.config;
         return;
       case 'kubectl-run': {
-        const run = new Run(ctx.messageId, message, state.config, ctx.unixUs);
+        const run = new (commands.get().Run)(ctx.messageId, message, state.config, ctx.unixUs);
         state.runs.set(run.id, run);
         if (message.program === 'docker') state.usesDocker = true;
         return runUntilBlocked(state, run, run.begin(), ctx);

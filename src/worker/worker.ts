@@ -1,10 +1,15 @@
 // The worker's side of the protocol. The simulation runs only here.
+import { prefetchModules } from '../base/lazy-module.ts';
 import { holdWhileAlive } from '../protocol/liveness.ts';
 import { buffersOf } from './marks.ts';
 import { CommandRunner } from './runner.ts';
 import type { CommandEnvelope, FromPage, LivenessMessage, ReplayProgressReport, ReplyEnvelope } from '../protocol/index.ts';
 
 const PROGRESS_INTERVAL_MS = 100;
+/** A seek that ends sooner than this reports no progress. */
+const SEEK_DELAY_MS = 500;
+/** Leaves the network to the first view for this long. */
+const PREFETCH_DELAY_MS = 500;
 let reportedMs = -Infinity;
 
 function reportProgress(fraction: number): void {
@@ -16,7 +21,9 @@ function reportProgress(fraction: number): void {
 const runner = new CommandRunner({ onReplayProgress: reportProgress, onDownloadFailed: () => self.postMessage('missingChunk') });
 
 async function handle({ id, command }: CommandEnvelope): Promise<void> {
+  reportedMs = command.type === 'open' ? -Infinity : performance.now() + SEEK_DELAY_MS;
   const reply = await runner.run(command);
+  if (command.type === 'open') setTimeout(prefetchModules, PREFETCH_DELAY_MS);
   const envelope: ReplyEnvelope = { id, reply };
   self.postMessage(envelope, { transfer: reply.type === 'update' ? [...buffersOf(reply.marks)] : [] });
 }

@@ -1,5 +1,6 @@
 // Linear-time matching for user-supplied patterns. JavaScript's engine can backtrack exponentially, as on `(a+)+$`.
-import { RE2JS } from 're2js';
+import type { RE2JS } from 're2js';
+import { re2 } from '../../go/lazy-modules.ts';
 
 /** A drop-in RegExp that matches with RE2, in time linear in the input. */
 class LinearPattern extends RegExp {
@@ -8,7 +9,8 @@ class LinearPattern extends RegExp {
   /** String.split calls this constructor with a RegExp to make a copy. */
   constructor(pattern: string | RegExp, flags: string) {
     super(pattern, flags);
-    this.compiled = RE2JS.compile(typeof pattern === 'string' ? pattern : pattern.source, this.ignoreCase ? RE2JS.CASE_INSENSITIVE : 0);
+    const engine = re2.get().RE2JS;
+    this.compiled = engine.compile(typeof pattern === 'string' ? pattern : pattern.source, this.ignoreCase ? engine.CASE_INSENSITIVE : 0);
   }
 
   override exec(text: string): RegExpExecArray | null {

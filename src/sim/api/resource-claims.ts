@@ -52,3 +52,9 @@ export function claimKeysOf(pod: Pod): readonly string[] {
     return name === undefined ? [] : [keyFor(pod.metadata.namespace, name)];
   });
 }
+
+/** A name without a domain belongs to the driver's domain. */
+export function qualifiedParts(name: string, driver: string): readonly [domain: string, name: string] {
+  const slash = name.indexOf('/');
+  return slash < 0 ? [driver, name] : [name.slice(0, slash), name.slice(slash + 1)];
+}

@@ -1,6 +1,6 @@
 // Type-checks the expressions of ValidatingAdmissionPolicies (models pkg/controller/validatingadmissionpolicystatus).
 import { byKey } from '../../base/order.ts';
-import { checkTypes, propsOf } from '../api/cel/type-checking.ts';
+import { cel } from '../api/lazy-modules.ts';
 import type { CheckedType } from '../api/cel/type-checking.ts';
 import { splitGroupVersion } from '../api/decode-body.ts';
 import type {
@@ -36,7 +36,9 @@ export const validatingAdmissionPolicyStatusController: Controller<undefined, 'a
     const generation = policy?.metadata.generation ?? 0;
     if (!policy || generation <= (policy.status?.observedGeneration ?? 0)) return END;
     const { spec = {} } = policy;
-    const expressionWarnings = checkTypes(spec, typesOf(spec, scope), spec.paramKind && (paramsOf(spec.paramKind, scope) ?? null));
+    const expressionWarnings = cel
+      .get()
+      .checkTypes(spec, typesOf(spec, scope), spec.paramKind && (paramsOf(spec.paramKind, scope) ?? null));
     const applied = {
       apiVersion: 'admissionregistration.k8s.io/v1',
       kind: 'ValidatingAdmissionPolicy',
@@ -92,7 +94,7 @@ function paramsOf({ apiVersion = '', kind }: ParamKind, scope: Scope): JSONSchem
 
 function findServedKind(scope: Scope, isWanted: (served: Omit<ServedKind, 'props'>) => boolean): ServedKind | undefined {
   const builtIn = allKinds.find(isWanted);
-  if (builtIn) return { ...builtIn, props: propsOf(schemaOf(builtIn.schema)) };
+  if (builtIn) return { ...builtIn, props: cel.get().propsOf(schemaOf(builtIn.schema)) };
   for (const object of scope.informer(DEFINITIONS).objects.values()) {
     const {
       group,
@@ -115,7 +117,7 @@ function withMetadata(props: JSONSchemaProps): JSONSchemaProps {
       ...props.properties,
       apiVersion: text,
       kind: text,
-      metadata: propsOf(schemaOf('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')),
+      metadata: cel.get().propsOf(schemaOf('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')),
     },
   };
 }

@@ -1,4 +1,5 @@
 // The CEL environment of device selectors (models dynamic-resource-allocation/cel).
+import { qualifiedParts } from '../resource-claims.ts';
 import type { Environment } from '@marcbachmann/cel-js';
 import type { Device, DeviceAttribute } from '../generated/types.ts';
 import type { CelCompilation, CelOutcome } from './expression.ts';
@@ -30,12 +31,6 @@ export function compileDeviceSelector(text: string): CelCompilation {
   return outputType === 'bool' || outputType === 'dyn'
     ? compiled
     : { ok: false, message: `must evaluate to bool or the unknown type, not ${outputType}` };
-}
-
-/** A name without a domain belongs to the driver's domain. */
-export function qualifiedParts(name: string, driver: string): readonly [domain: string, name: string] {
-  const slash = name.indexOf('/');
-  return slash < 0 ? [driver, name] : [name.slice(0, slash), name.slice(slash + 1)];
 }
 
 type Parts = Map<string, unknown>;

@@ -8,7 +8,7 @@ import { coerceMetadata, CoerceFault, validateEmbedded } from './embedded.ts';
 import { isEmbedded, metaFields, prune } from './objects.ts';
 import type { Props } from './props.ts';
 import { itemsOf, noProps } from './props.ts';
-import { runRulesOnDefault } from './rules.ts';
+import { cel } from '../lazy-modules.ts';
 import { validateValue } from './values.ts';
 
 interface DefaultContext {
@@ -96,7 +96,7 @@ function checkInsideMeta(value: Json, props: Props, place: DefaultContext, path:
 function checkValue(value: Json, props: Props, isResource: boolean, path: Path, errors: Errors): void {
   const before = errors.length;
   validateValue(value, props, path.toString(), errors);
-  if (errors.length === before) runRulesOnDefault(value, props, isResource, path.toString(), errors);
+  if (errors.length === before) cel.get().runRulesOnDefault(value, props, isResource, path.toString(), errors);
 }
 
 /** Whether a default has fields that are not in its schema. */

@@ -28,7 +28,7 @@ import { anySchemaHas, internalSpec, schemasOf } from './internal.ts';
 import { hasBadKeyFields } from './list-checks.ts';
 import type { Props } from './props.ts';
 import { schemaHas } from './props.ts';
-import { validateRules } from './rules.ts';
+import { cel } from '../lazy-modules.ts';
 import type { SchemaOptions } from './schema-checks.ts';
 import { isNonAtomicSet, schemaTypes, validateSchema } from './schema-checks.ts';
 import { structuralProblems, unstructuredReason } from './structural.ts';
@@ -350,6 +350,6 @@ function validateValidation(
     isSound = problems.length === 0 && errors.length === count;
   }
   validateSchema(schema, true, { options, insideMeta: false }, at, errors);
-  if (isSound && schemaHas(schema, (props) => props['x-kubernetes-validations'] !== undefined)) validateRules(schema, at, errors);
+  if (isSound && schemaHas(schema, (props) => props['x-kubernetes-validations'] !== undefined)) cel.get().validateRules(schema, at, errors);
   if (reason !== undefined && errors.length === before) errors.invalid(at, '', reason);
 }

@@ -23,7 +23,7 @@ import { customSchema } from './decoding.ts';
 import { validateEmbedded } from './embedded.ts';
 import { applySchemaDefaults, prune, pruneNulls, validateListTypes } from './objects.ts';
 import type { Props } from './props.ts';
-import { hasRules, runRules } from './rules.ts';
+import { cel } from '../lazy-modules.ts';
 import { scaleOfKind, validateScaleSpec, validateScaleStatus } from './scale.ts';
 import { validateValue } from './values.ts';
 
@@ -193,7 +193,7 @@ function validateCustomObject(
     validate(errors);
     const wasSound = old === undefined || collect((before) => validateListTypes(jsonOf(old), version.props, '', before)).length === 0;
     if (wasSound) validateListTypes(jsonOf(object), version.props, '', errors);
-    if (!hasRules(version.props)) return;
+    if (!cel.get().hasRules(version.props)) return;
     if (errors.list.some(({ type }) => blockingErrorTypes.has(type))) {
       errors.invalid(
         '<nil>',
@@ -201,7 +201,7 @@ function validateCustomObject(
         'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
       );
     } else {
-      runRules(jsonOf(object), version.props, old && jsonOf(old), errors);
+      cel.get().runRules(jsonOf(object), version.props, old && jsonOf(old), errors);
     }
   });
 }
@@ -217,9 +217,9 @@ const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set<FieldError['
 
 /** Returns rule violations in unchanged fields as warnings (ratcheting). */
 function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { props }: Version): readonly string[] {
-  if (old === undefined || !hasRules(props)) return [];
+  if (old === undefined || !cel.get().hasRules(props)) return [];
   const unchanged = new Errors();
-  runRules(jsonOf(object), props, jsonOf(old), new Errors(), unchanged);
+  cel.get().runRules(jsonOf(object), props, jsonOf(old), new Errors(), unchanged);
   return unchanged.list.map(({ path, message }) => `${path}: ${message}`);
 }
 

@@ -1,6 +1,6 @@
 // Admission policies and their bindings (models pkg/apis/admissionregistration/validation).
 import type { CelCompilation } from '../cel/expression.ts';
-import { compileMutatingPolicy, compilePolicy } from '../cel/admission.ts';
+import { cel } from '../lazy-modules.ts';
 import type { CompiledCommon } from '../cel/admission.ts';
 import { reservedWords } from '../cel/reserved-words.ts';
 import { splitGroupVersion } from '../decode-body.ts';
@@ -49,7 +49,7 @@ export function validatePolicy(
   errors: Errors,
 ): void {
   const { validations = [], auditAnnotations = [] } = spec;
-  const compiled = compilePolicy(spec);
+  const compiled = cel.get().compilePolicy(spec);
   validateCommon(spec, old, compiled, errors);
   const annotationsPath = specPath.child('auditAnnotations');
   if (validations.length + auditAnnotations.length === 0) {
@@ -92,7 +92,7 @@ export function validateMutatingPolicy(
   errors: Errors,
 ): void {
   const { matchConstraints, mutations = [], reinvocationPolicy } = spec;
-  const compiled = compileMutatingPolicy(spec);
+  const compiled = cel.get().compileMutatingPolicy(spec);
   validateCommon(spec, old, compiled, errors);
   validateMutatingOperations(matchConstraints, specPath.child('matchConstraints'), errors);
   if (mutations.length === 0) errors.required(specPath.child('mutations'), 'mutations must contain at least one item');

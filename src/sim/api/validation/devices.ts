@@ -1,5 +1,5 @@
 // Validates ResourceClaims, DeviceClasses and ResourceSlices (models pkg/apis/resource/validation).
-import { compileDeviceSelector } from '../cel/device.ts';
+import { cel } from '../lazy-modules.ts';
 import type {
   CounterSet,
   Device,
@@ -83,7 +83,7 @@ function validateExpression(text: string, path: Path, errors: Errors): void {
     errors.tooLong(path, max.expressionBytes);
     return;
   }
-  const compiled = compileDeviceSelector(text);
+  const compiled = cel.get().compileDeviceSelector(text);
   if (!compiled.ok) errors.invalid(path, text, compiled.message);
 }
 

@@ -1,5 +1,5 @@
 // Validates admission webhook configurations (models pkg/apis/admissionregistration/validation).
-import { compileConditions } from '../cel/admission.ts';
+import { cel } from '../lazy-modules.ts';
 import type { MutatingWebhook, WebhookClientConfig } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { failurePolicies, matchPolicies, reinvocationPolicies, validateMatchConditions, validateRule } from './admission-policies.ts';
@@ -27,7 +27,7 @@ export function validateWebhooks(webhooks: readonly Webhook[], old: readonly Web
     if (!sameConditions)
       validateMatchConditions(
         webhook.matchConditions ?? [],
-        compileConditions(webhook).matchConditions,
+        cel.get().compileConditions(webhook).matchConditions,
         at.child('matchConditions'),
         errors,
       );

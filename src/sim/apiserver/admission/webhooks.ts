@@ -1,6 +1,6 @@
 // Admission webhooks (models admission/plugin/webhook). Webhooks are external programs, so they are not run. Webhooks of installed add-ons
 // allow every request; all others fail with the real server's connection error, which is handled according to failurePolicy.
-import { activationOf, compileConditions } from '../../api/cel/admission.ts';
+import { cel } from '../../api/lazy-modules.ts';
 import type {
   EndpointSlice,
   MutatingWebhook,
@@ -91,8 +91,8 @@ function webhookMatches(webhook: Webhook, object: ApiObject | undefined, attribu
   const resource = rules.length > 0 && matchedResource({ ...webhook, resourceRules: rules }, subject);
   if (!resource) return false;
   if (matchConditions.length === 0) return true;
-  const compiled = compileConditions(webhook);
-  const answer = meetsConditions(webhook, compiled, activationOf([], inputOf(subject, resource, undefined)));
+  const compiled = cel.get().compileConditions(webhook);
+  const answer = meetsConditions(webhook, compiled, cel.get().activationOf([], inputOf(subject, resource, undefined)));
   if (typeof answer === 'boolean') return answer;
   return webhook.failurePolicy === 'Ignore' ? false : forbid(attributes, object, answer);
 }

@@ -9,7 +9,7 @@ import type {
   DeviceToleration,
   ResourceResourceClaim,
 } from '../../api/generated/types.ts';
-import { selectsDevice } from '../../api/cel/device.ts';
+import { cel as celModule } from '../../api/lazy-modules.ts';
 import { keyOf } from '../../api/meta.ts';
 import { constraintsOf, keepsConstraints } from './constraints.ts';
 import type { Choice, Constraint, ExactRequest } from './constraints.ts';
@@ -146,7 +146,7 @@ class Search {
 
 function accepts(selectors: readonly DeviceSelector[], { driver, device }: PlacedDevice, whose: string): boolean {
   return selectors.every(({ cel }, at) => {
-    const outcome = selectsDevice(cel?.expression ?? '', driver, device);
+    const outcome = celModule.get().selectsDevice(cel?.expression ?? '', driver, device);
     if (!outcome.ok) throw new AllocationError(`${whose}: selector #${at}: CEL runtime error: ${outcome.message}`);
     return outcome.value === true;
   });

@@ -6,7 +6,7 @@ import type {
   ExactDeviceRequest,
   ResourceResourceClaim,
 } from '../../api/generated/types.ts';
-import { qualifiedParts } from '../../api/cel/device.ts';
+import { qualifiedParts } from '../../api/resource-claims.ts';
 import type { PlacedDevice } from './inventory.ts';
 
 export interface Constraint {

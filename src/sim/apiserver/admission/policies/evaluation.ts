@@ -1,5 +1,5 @@
 // Evaluates a validating policy against a request (models admission/plugin/policy/validating.validator).
-import { activationOf, compilePolicy } from '../../../api/cel/admission.ts';
+import { cel } from '../../../api/lazy-modules.ts';
 import type { AdmissionInput, CompiledCommon } from '../../../api/cel/admission.ts';
 import type { CelCompilation, CelOutcome } from '../../../api/cel/expression.ts';
 import type { Validation, ValidatingAdmissionPolicySpec } from '../../../api/generated/types.ts';
@@ -50,8 +50,8 @@ export function meetsConditions(
 
 /** Evaluates a policy. Evaluation errors count as violations unless failurePolicy is Ignore. */
 export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): PolicyEvaluation {
-  const compiled = compilePolicy(spec);
-  const activation = activationOf(compiled.variables, input);
+  const compiled = cel.get().compilePolicy(spec);
+  const activation = cel.get().activationOf(compiled.variables, input);
   const ignores = spec.failurePolicy === 'Ignore';
   const failuresFor = (message: string): readonly ValidationFailure[] => (ignores ? [] : [{ message, reason: '' }]);
   const answer = meetsConditions(spec, compiled, activation);

@@ -1,7 +1,7 @@
 import { firstOf } from '../../../../base/first-of.ts';
-import { activationOf, compileMutatingPolicy, withObject } from '../../../api/cel/admission.ts';
+import { cel } from '../../../api/lazy-modules.ts';
 import type { CelCompilation } from '../../../api/cel/expression.ts';
-import { CelInitialised, jsonOf, typeNameMismatch } from '../../../api/cel/initialisers.ts';
+import type { CelInitialised } from '../../../api/cel/initialisers.ts';
 import { decodeValue } from '../../../api/decode.ts';
 import type { Json, JsonObject, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation } from '../../../api/generated/types.ts';
 import type { ApiObject } from '../../../api/meta.ts';
@@ -78,9 +78,9 @@ function mutate(
   subject: AdmissionSubject,
   fail: (message: string) => void,
 ): ApiObject {
-  const compiled = compileMutatingPolicy(spec);
+  const compiled = cel.get().compileMutatingPolicy(spec);
   const input = inputOf(subject, resource, params);
-  const activation = activationOf(compiled.variables, input);
+  const activation = cel.get().activationOf(compiled.variables, input);
   const own = subject.object as ApiObject;
   const answer = meetsConditions(spec, compiled, activation);
   if (typeof answer === 'string') fail(answer);
@@ -90,7 +90,7 @@ function mutate(
   for (const [i, mutation] of (spec.mutations ?? []).entries()) {
     try {
       object = resource.kind.applyDefaults(
-        applyMutation(mutation, compiled.mutations[i] as CelCompilation, object, resource, withObject(activation, object)),
+        applyMutation(mutation, compiled.mutations[i] as CelCompilation, object, resource, cel.get().withObject(activation, object)),
       );
     } catch (error) {
       if (!(error instanceof MutationError)) throw error;
@@ -125,7 +125,7 @@ function applyMutation(
 
 function jsonFrom(value: unknown): Json {
   try {
-    return jsonOf(value);
+    return cel.get().jsonOf(value);
   } catch (error) {
     throw new MutationError(error instanceof Error ? error.message : String(error));
   }
@@ -133,7 +133,7 @@ function jsonFrom(value: unknown): Json {
 
 /** Merges fields as server-side apply does, without recording ownership. */
 function mergeApplyConfiguration(document: JsonObject, value: CelInitialised, { kind }: Resource): JsonObject {
-  const wrong = typeNameMismatch(value, 'Object');
+  const wrong = cel.get().typeNameMismatch(value, 'Object');
   if (wrong !== undefined) throw new MutationError(`type mismatch: ${wrong}`);
   const type = typeOf(schemaOf(kind.schema));
   const config = { ...(jsonFrom(value) as JsonObject), apiVersion: document['apiVersion'], kind: document['kind'] } as JsonObject;
@@ -151,7 +151,7 @@ function mergeApplyConfiguration(document: JsonObject, value: CelInitialised, { 
 function applyPatchOperations(document: JsonObject, operations: readonly CelInitialised[]): JsonObject {
   const wrong = firstOf(operations, (operation) => {
     const value = operation.get('value');
-    return value instanceof CelInitialised ? typeNameMismatch(value, value.typeName) : undefined;
+    return value instanceof cel.get().CelInitialised ? cel.get().typeNameMismatch(value, value.typeName) : undefined;
   });
   if (wrong !== undefined) throw new MutationError(`type mismatch: ${wrong}`);
   try {

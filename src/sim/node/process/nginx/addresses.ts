@@ -1,5 +1,6 @@
 // Reads the addresses and patterns in nginx directives.
-import { RE2JS } from 're2js';
+import type { RE2JS } from 're2js';
+import { re2 } from '../../../../go/lazy-modules.ts';
 import type { NginxDirective } from '../../../wire/servers.ts';
 import { isLoopbackAddress } from '../listeners.ts';
 import { NginxError, directivesNamed } from './syntax.ts';
@@ -68,8 +69,9 @@ export function upstreamServers(http: readonly NginxDirective[], url: UpstreamUr
 
 /** Compiles the arguments of `location ~ PATTERN`. Returns undefined for syntax that RE2 lacks, such as lookahead. */
 export function patternOf([modifier, pattern = '']: readonly string[]): RE2JS | undefined {
+  const engine = re2.get().RE2JS;
   try {
-    return RE2JS.compile(pattern, modifier === '~*' ? RE2JS.CASE_INSENSITIVE : 0);
+    return engine.compile(pattern, modifier === '~*' ? engine.CASE_INSENSITIVE : 0);
   } catch {
     return undefined;
   }
