@@ -1,14 +1,16 @@
 // Measures the built page in a local Chromium: time until usable, download size and frame times.
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
-import type { Browser, Locator, Page } from '@playwright/test';
+import type { Browser, Locator, Page, Request } from '@playwright/test';
 import { build, preview } from 'vite';
 import { setSpeed, writeFile } from '../e2e/world.ts';
 import type { ViewId } from '../src/protocol/index.ts';
 import { findBrowser } from '../tools/find-browser.mjs';
 import { median, percentile } from './lib.ts';
+import type { Reading } from './lib.ts';
 
-const OUT_DIR = '.cache/bench/page';
+export const OUT_DIR = '.cache/bench/page';
 export const VIEWPORT = { width: 1440, height: 900 };
 const VISITS = 5;
 const FRAMES_MS = 10_000;
@@ -28,7 +30,7 @@ export async function launchBrowser(): Promise<Browser> {
 }
 
 /** Builds and serves the page, then calls `work` with a browser and the URL. */
-export async function withBrowser(work: (browser: Browser, url: string) => Promise<number>): Promise<number> {
+export async function withBrowser<T>(work: (browser: Browser, url: string) => Promise<T>): Promise<T> {
   await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
   const server = await preview({ logLevel: 'error', build: { outDir: OUT_DIR }, preview: { host: '127.0.0.1', port: 0 } });
   const browser = await launchBrowser();
@@ -40,7 +42,7 @@ export async function withBrowser(work: (browser: Browser, url: string) => Promi
   }
 }
 
-const factLocator = (page: Page, name: string, text: string): Locator =>
+export const factLocator = (page: Page, name: string, text: string): Locator =>
   page.getByTestId(`fact-${name}`).locator('dd').getByText(text, { exact: true });
 
 /** Waits until all nodes are Ready. */
@@ -74,27 +76,26 @@ export function firstViewSeconds(): Promise<number> {
 
 const EDITOR = /Monaco/;
 
-/** Measures the KiB of scripts that the page requests before the editor. The simulator's worker loads in parallel. */
-export function pageScriptKiB(): Promise<number> {
+/** Measures the gzipped KiB of the scripts that the page and its worker request before the cluster is shown, apart from the editor. */
+export function firstScriptKiB(): Promise<Reading> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-    const sizes = new Map<string, Promise<number>>();
-    let isEditorAsked = false;
-    page.on('request', (request) => {
-      isEditorAsked ||= EDITOR.test(request.url());
-      const isScript = request.url().endsWith('.js') && !/\/worker-/.test(request.url());
-      if (isEditorAsked || !isScript) return;
-      sizes.set(
-        request.url(),
-        request.response().then(async (response) => gzipSync((await response?.body()) ?? '').length),
-      );
-    });
+    const requests: Request[] = [];
+    page.on('request', (request) => requests.push(request));
+    await page.addInitScript(recordUsableTime);
     await page.goto(url);
     await waitUntilUsable(page);
-    let bytes = 0;
-    for (const size of sizes.values()) bytes += await size;
-    if (bytes === 0) throw new Error('the page asked for no script');
-    return bytes / 1024;
+    const usableMs = await page.evaluate(() => performance.timeOrigin + (performance.getEntriesByName('usable')[0]?.startTime ?? NaN));
+    const early = requests.filter((request) => request.url().endsWith('.js') && request.timing().startTime < usableMs);
+    const scripts = new Set(early.map((request) => new URL(request.url()).pathname).filter((path) => !EDITOR.test(path)));
+    const kib = (paths: readonly string[]): number =>
+      paths.reduce((sum, path) => sum + gzipSync(readFileSync(OUT_DIR + path)).length, 0) / 1024;
+    const worker = kib([...scripts].filter((path) => path.includes('/worker-')));
+    if (worker === 0) throw new Error('the page asked for no worker');
+    return {
+      value: kib([...scripts]),
+      further: [{ name: 'page: the worker’s entry script, gzipped', value: worker, unit: 'KiB', better: 'lower' }],
+    };
   });
 }
 

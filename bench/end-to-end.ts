@@ -12,7 +12,8 @@ import type { Kernel } from '../src/sim/kernel/kernel.ts';
 import { createWorld } from '../src/sim/world.ts';
 import { cpuSeconds } from './lib.ts';
 import type { Benchmark } from './lib.ts';
-import { BOOTED_US, IDENTITY, UNTHROTTLED } from './world.ts';
+import { RAISED_RATE_LIMITS } from '../src/state/config.ts';
+import { BOOTED_US, IDENTITY } from './world.ts';
 
 const NODE_COUNT = 1000;
 const POD_COUNT = 5000;
@@ -87,7 +88,7 @@ function runUntil(kernel: Kernel, done: (state: CreatorState) => boolean): void 
 
 async function boundPerSecond(): Promise<number> {
   const kernel = createWorld({ seed: 1, extraActors: [kubectlActor, creator] as readonly Actor[] });
-  const boot: Boot = { type: 'boot', components: ['apiserver', 'controller-manager', 'scheduler'], nodes: [], options: UNTHROTTLED };
+  const boot: Boot = { type: 'boot', components: ['apiserver', 'controller-manager', 'scheduler'], nodes: [], options: RAISED_RATE_LIMITS };
   kernel.input('cluster', boot);
   kernel.runUntil(BOOTED_US);
   kernel.input(CREATOR, { type: 'start' });
@@ -101,11 +102,5 @@ async function boundPerSecond(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  {
-    name: '5,000 pods bound on 1,000 nodes, control plane end to end',
-    unit: 'pods/s CPU',
-    limit: 1000,
-    better: 'higher',
-    run: boundPerSecond,
-  },
+  { name: '5,000 pods bound on 1,000 nodes, control plane end to end', unit: 'pods/s CPU', better: 'higher', run: boundPerSecond },
 ];

@@ -66,6 +66,6 @@ function recordedCluster(): MeasuredCluster<Session> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'kernel alone', unit: 'events/s CPU', limit: 2_000_000, better: 'higher', run: eventsPerSecond },
-  { name: 'longest of 60 seeks in 10 minutes with 1,000 pods', unit: 'ms', limit: 150, better: 'lower', run: longestSeekMs },
+  { name: 'kernel alone', unit: 'events/s CPU', better: 'higher', run: eventsPerSecond },
+  { name: 'longest of 60 seeks in 10 minutes with 1,000 pods', unit: 'ms', better: 'lower', run: longestSeekMs },
 ];

@@ -5,13 +5,15 @@ import { execFile } from 'node:child_process';
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** The worst acceptable value. Absent if there is no target, as for the comparison in peer.ts. */
+  /** The worst acceptable value. Absent if there is no target. */
   readonly limit?: number;
   readonly better: 'lower' | 'higher';
   /** Measures once, in a separate process. Throws if the measured work did not happen. */
   run(): number | Promise<number | Reading>;
   /** Returns the reason why it cannot run on this machine, if there is one. */
   readonly skipReason?: () => string | undefined;
+  /** How long the run may take. Ten minutes by default. */
+  readonly timeoutMs?: number;
   /** The limit on peak resident memory in MiB. Setting it adds a row to the results. */
   readonly memoryLimitMiB?: number;
 }
@@ -72,8 +74,8 @@ const RUN_LIMIT_MS = 600_000;
 const OUTPUT_LIMIT_BYTES = 1 << 20;
 
 /** Runs a benchmark in a fresh process, so that heaps and compiled code do not mix. `script` is the bundled main.ts. */
-export function measureInChild(script: string, { name }: Benchmark): Promise<Measurement> {
-  const options = { timeout: RUN_LIMIT_MS, maxBuffer: OUTPUT_LIMIT_BYTES };
+export function measureInChild(script: string, { name, timeoutMs = RUN_LIMIT_MS }: Benchmark): Promise<Measurement> {
+  const options = { timeout: timeoutMs, maxBuffer: OUTPUT_LIMIT_BYTES };
   return new Promise((resolve, reject) => {
     execFile(process.execPath, ['--enable-source-maps', script, '--child', name], options, (error, stdout, stderr) => {
       if (error) reject(new Error(`${name}: ${stderr || error.message}`));

@@ -6,7 +6,6 @@ import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { benchmarks as apiFuzz } from './api-fuzz.ts';
 import { benchmarks as apiLoad } from './api-load.ts';
-import { benchmarks as cluster, derived as clusterDerived } from './cluster.ts';
 import { benchmarks as dashboard } from './dashboard.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as kernel } from './kernel.ts';
@@ -15,15 +14,15 @@ import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from
 import type { Benchmark, Derived, Result } from './lib.ts';
 import { benchmarks as linux } from './linux.ts';
 import { benchmarks as page } from './page.ts';
-import { benchmarks as peer, derived as peerDerived } from './peer.ts';
 import { benchmarks as realCluster } from './real-cluster.ts';
+import { benchmarks as scale } from './scale.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as story } from './story.ts';
 import { benchmarks as traffic } from './traffic.ts';
 
 /** All benchmark modules. Add new ones here. */
 const BENCHMARKS: readonly Benchmark[] = [
-  ...cluster,
+  ...scale,
   ...endToEnd,
   ...story,
   ...traffic,
@@ -31,18 +30,17 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...page,
   ...realCluster,
   ...dashboard,
-  ...peer,
   ...kernel,
   ...linux,
   ...scheduler,
   ...apiFuzz,
   ...apiLoad,
 ];
-const DERIVED: readonly Derived[] = [...clusterDerived, ...peerDerived];
+const DERIVED: readonly Derived[] = [];
 
 const OUT_DIR = '.cache/bench/code';
 
-/** Bundles the benchmarks, because users run bundled code. The peer's modules also load only this way. */
+/** Bundles the benchmarks, because users run bundled code. */
 async function bundle(): Promise<string> {
   await build({
     entryPoints: [fileURLToPath(import.meta.url)],
@@ -81,7 +79,7 @@ async function main(): Promise<void> {
     const benchmark = BENCHMARKS.find(({ name }) => name === args.child);
     if (!benchmark) throw new Error(`no benchmark "${args.child}"`);
     const text = JSON.stringify(await measureInProcess(benchmark));
-    // Exit explicitly, because the peer leaves timers behind that would keep the process alive.
+    // Exit explicitly, in case a benchmark has left a timer or a socket open.
     process.stdout.write(text, () => process.exit(0));
     return;
   }

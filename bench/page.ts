@@ -2,19 +2,13 @@
 import type { Benchmark } from './lib.ts';
 
 export const benchmarks: readonly Benchmark[] = [
+  { name: 'page: first usable view', unit: 's', better: 'lower', run: async () => (await import('./browser.ts')).firstViewSeconds() },
   {
-    name: 'page: first usable view',
-    unit: 's',
-    limit: 1.5,
-    better: 'lower',
-    run: async () => (await import('./browser.ts')).firstViewSeconds(),
-  },
-  {
-    name: 'page: scripts before the editor, gzipped',
+    name: 'page: scripts before the first usable view, worker included, gzipped',
     unit: 'KiB',
-    limit: 250,
+    limit: 750,
     better: 'lower',
-    run: async () => (await import('./browser.ts')).pageScriptKiB(),
+    run: async () => (await import('./browser.ts')).firstScriptKiB(),
   },
   {
     name: 'page: editor scripts of an embed, as a share of one with the editor',

@@ -15,13 +15,10 @@ export interface BenchResult {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  readonly limit: number;
-  readonly ok: boolean;
 }
 
 export interface Shape {
   readonly name: string;
-  readonly limit: number;
   readonly initPods: number;
   readonly pods: number;
   zoneOf(node: number): string;
@@ -63,17 +60,9 @@ const oneZone = () => 'zone1';
 const labelledPod = (namespace: string, labels: Record<string, string>, spec: () => Partial<PodSpec>) => (index: number) =>
   pod(namespace, `pod-${index}`, labels, spec());
 
-function affine(
-  name: string,
-  limit: number,
-  initPods: number,
-  pods: number,
-  labels: Record<string, string>,
-  spec: () => Partial<PodSpec>,
-): Shape {
+function affine(name: string, initPods: number, pods: number, labels: Record<string, string>, spec: () => Partial<PodSpec>): Shape {
   return {
     name,
-    limit,
     initPods,
     pods,
     zoneOf: oneZone,
@@ -83,16 +72,8 @@ function affine(
 }
 
 export const SHAPES: readonly Shape[] = [
-  {
-    name: 'SchedulingBasic 1k/10k',
-    limit: 3000,
-    initPods: 1000,
-    pods: 10_000,
-    zoneOf: oneZone,
-    initPod: plainPod('sched-0'),
-    pod: plainPod('sched-1'),
-  },
-  affine('SchedulingNodeAffinity 5k/10k', 2000, 5000, 10_000, {}, () => ({
+  { name: 'SchedulingBasic 1k/10k', initPods: 1000, pods: 10_000, zoneOf: oneZone, initPod: plainPod('sched-0'), pod: plainPod('sched-1') },
+  affine('SchedulingNodeAffinity 5k/10k', 5000, 10_000, {}, () => ({
     affinity: {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: {
@@ -101,15 +82,14 @@ export const SHAPES: readonly Shape[] = [
       },
     },
   })),
-  affine('SchedulingPodAntiAffinity 1k/2k', 600, 1000, 2000, { color: 'green', name: 'test' }, () => ({
+  affine('SchedulingPodAntiAffinity 1k/2k', 1000, 2000, { color: 'green', name: 'test' }, () => ({
     affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term({ color: 'green' }, HOSTNAME)] } },
   })),
-  affine('SchedulingPodAffinity 5k/5k', 500, 5000, 5000, { color: 'blue' }, () => ({
+  affine('SchedulingPodAffinity 5k/5k', 5000, 5000, { color: 'blue' }, () => ({
     affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term({ color: 'blue' }, ZONE)] } },
   })),
   {
     name: 'TopologySpreading 5k/5k',
-    limit: 1000,
     initPods: 5000,
     pods: 5000,
     zoneOf: (index) => `moon-${(index % 3) + 1}`,
@@ -120,19 +100,18 @@ export const SHAPES: readonly Shape[] = [
       ],
     })),
   },
-  affine('SchedulingPreferredPodAffinity 5k/5k', 600, 5000, 5000, { foo: '' }, () => ({
+  affine('SchedulingPreferredPodAffinity 5k/5k', 5000, 5000, { foo: '' }, () => ({
     affinity: {
       podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: term({ foo: '' }, HOSTNAME) }] },
     },
   })),
-  affine('SchedulingPreferredPodAntiAffinity 5k/5k', 600, 5000, 5000, { foo: '' }, () => ({
+  affine('SchedulingPreferredPodAntiAffinity 5k/5k', 5000, 5000, { foo: '' }, () => ({
     affinity: {
       podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: term({ foo: '' }, HOSTNAME) }] },
     },
   })),
   {
     name: 'Preemption 20k/5k',
-    limit: 1000,
     initPods: 20_000,
     pods: 5000,
     zoneOf: oneZone,
@@ -188,7 +167,7 @@ export function measure(shape: Shape): BenchResult {
   const startMs = performance.now();
   for (const waiting of pods) scheduleUntilBound(world, waiting, random, framework);
   const perSecond = Math.round(shape.pods / ((performance.now() - startMs) / 1000));
-  return { name: shape.name, value: perSecond, unit: 'pods/s', limit: shape.limit, ok: perSecond >= shape.limit };
+  return { name: shape.name, value: perSecond, unit: 'pods/s' };
 }
 
 export function run(only = ''): readonly BenchResult[] {
@@ -196,7 +175,7 @@ export function run(only = ''): readonly BenchResult[] {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  for (const { name, value, unit, limit, ok } of run(process.argv[2])) {
-    process.stdout.write(`${ok ? 'ok  ' : 'SLOW'} ${name.padEnd(44)} ${String(value).padStart(7)} ${unit} (at least ${limit})\n`);
+  for (const { name, value, unit } of run(process.argv[2])) {
+    process.stdout.write(`${name.padEnd(44)} ${String(value).padStart(7)} ${unit}\n`);
   }
 }

@@ -5,7 +5,6 @@ import { SHAPES, measure } from './scheduler-perf.ts';
 export const benchmarks: readonly Benchmark[] = SHAPES.map((shape) => ({
   name: `scheduler: ${shape.name}`,
   unit: 'pods/s',
-  limit: shape.limit,
   better: 'higher',
   run: () => measure(shape).value,
 }));

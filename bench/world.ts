@@ -10,6 +10,7 @@ import type { MachineSpec } from '../src/sim/wire/machine.ts';
 import type { Actor, ActorId, Body, StartMessage } from '../src/sim/kernel/actor.ts';
 import type { Kernel } from '../src/sim/kernel/kernel.ts';
 import { createWorld } from '../src/sim/world.ts';
+import { RAISED_RATE_LIMITS } from '../src/state/config.ts';
 
 const OBSERVER = 'observer';
 interface Apply {
@@ -77,16 +78,6 @@ function machine(index: number): MachineSpec {
 }
 
 export const BOOTED_US = 3_000_000;
-/**
- * Raises client rate limits, as Kubernetes' performance tests do. At the controller manager's default of 20 requests a second, 10,000 pods
- * would take eight virtual minutes, and the benchmark would mostly measure lease renewals.
- */
-export const UNTHROTTLED: Boot['options'] = {
-  'controller-manager.kube-api-qps': '5000',
-  'controller-manager.kube-api-burst': '5000',
-  'scheduler.kube-api-qps': '5000',
-  'scheduler.kube-api-burst': '5000',
-};
 const LIMIT_US = 3_600_000_000;
 
 /** Advances a simulation: either the kernel itself or a session that records history. */
@@ -109,7 +100,7 @@ export class MeasuredCluster<P extends Player> {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes'],
       nodes: Array.from({ length: nodes }, (_, index) => machine(index)),
-      options: UNTHROTTLED,
+      options: RAISED_RATE_LIMITS,
     };
     this.player.input('cluster', boot);
     this.player.runUntil(BOOTED_US);

@@ -1,0 +1,122 @@
+// Measures rollouts in the page's own worker in Chromium, with history and the story on.
+import { readdirSync } from 'node:fs';
+import type { Browser, Page } from '@playwright/test';
+import { build } from 'esbuild';
+import type { Command, Reply, WorldConfig } from '../src/protocol/index.ts';
+import { RAISED_RATE_LIMITS, configOf } from '../src/state/config.ts';
+import { OUT_DIR, withBrowser } from './browser.ts';
+import { openWorker, workerCpuSeconds } from './chromium-worker.ts';
+import { median } from './lib.ts';
+import type { Reading } from './lib.ts';
+
+const WARM_UP_RUNS = 10;
+const WARM_RUNS = 3;
+const STEPS_BACK = 10;
+
+export const createDeployment = (replicas: number): readonly string[] =>
+  `create deployment web --image=registry.k8s.io/pause:3.10 --replicas=${replicas}`.split(' ');
+
+export function largeConfig(nodes: number): WorldConfig {
+  const config = configOf(nodes);
+  return { ...config, options: { ...config.options, ...RAISED_RATE_LIMITS } };
+}
+
+function openSimulator(browser: Browser, url: string): Promise<Page> {
+  const script = readdirSync(`${OUT_DIR}/assets`).find((name) => /^worker-.*\.js$/.test(name));
+  return openWorker(browser, url, `assets/${script}`);
+}
+
+function send(page: Page, command: Command): Promise<void> {
+  return page.evaluate(async (text) => {
+    const reply = (await askWorker(JSON.parse(text))) as Reply;
+    if (reply.type === 'failure') throw new Error(reply.detail);
+  }, JSON.stringify(command));
+}
+
+/** Runs in the page. Plays the story to its outcome, which must say that every pod is running. */
+async function playStory(replicas: number): Promise<void> {
+  for (;;) {
+    const reply = (await askWorker({ type: 'story', move: 'next', playing: true })) as Reply;
+    if (reply.type !== 'update') throw new Error(JSON.stringify(reply));
+    if (reply.memoryPause) await askWorker({ type: 'raiseMemoryBudget' });
+    if (!reply.story?.result) continue;
+    const { code, params } = reply.story.caption;
+    if (code === 'doneRunning' && params['count'] === replicas) return;
+    throw new Error(`the story ended with ${code}`);
+  }
+}
+
+/** Opens a new cluster, and returns the worker's CPU seconds from creating a Deployment to the story's outcome. */
+async function rollOut(browser: Browser, page: Page, config: WorldConfig, replicas: number): Promise<number> {
+  await send(page, { type: 'open', config, session: undefined });
+  // Any query makes the worker download the code that it otherwise fetches while the user reads the first view.
+  await send(page, { type: 'query', query: { type: 'storyStep' } });
+  return workerCpuSeconds(browser, async () => {
+    await send(page, { type: 'input', input: { type: 'kubectl', args: createDeployment(replicas), files: [] } });
+    await page.evaluate(playStory, replicas);
+  });
+}
+
+async function peerSeconds(browser: Browser, url: string): Promise<number> {
+  const options = { bundle: true, minify: true, format: 'esm', platform: 'browser', logLevel: 'error' } as const;
+  await build({ ...options, entryPoints: ['bench/peer-worker.ts'], outfile: `${OUT_DIR}/peer.js` });
+  const page = await openWorker(browser, url, 'peer.js');
+  await page.evaluate(() => askWorker('boot'));
+  const seconds = await workerCpuSeconds(browser, () => page.evaluate(() => askWorker('rollOut')));
+  await page.close();
+  return seconds;
+}
+
+const seconds = (name: string, value: number): Reading['further'][number] => ({ name, value, unit: 's CPU', better: 'lower' });
+
+/** Compares 300 replicas on 3 nodes with the peer's first rollout, in one browser. */
+export function againstPeer(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    const peer = await peerSeconds(browser, url);
+    const page = await openSimulator(browser, url);
+    const runs: number[] = [];
+    for (let run = 0; run < WARM_UP_RUNS + WARM_RUNS; run++) runs.push(await rollOut(browser, page, configOf(3), 300));
+    const [first = NaN] = runs;
+    const warm = median(runs.slice(WARM_UP_RUNS));
+    const further: Reading['further'] = [
+      {
+        name: 'rollout: the same after ten warm-ups, against the peer’s first',
+        value: peer / warm,
+        unit: '×',
+        limit: 40,
+        better: 'higher',
+      },
+      seconds('rollout: 300 replicas on 3 nodes in @ngrok/webernetes 0.3.5', peer),
+      seconds('rollout: 300 replicas on 3 nodes, first', first),
+      seconds('rollout: 300 replicas on 3 nodes, warm', warm),
+    ];
+    return { value: peer / first, further };
+  });
+}
+
+/** Returns the slowest of several steps back, by one message each, as a share of replaying the session. */
+async function stepBackShare(browser: Browser, page: Page, config: WorldConfig): Promise<number> {
+  const steps: number[] = [];
+  const stepBack: Command = { type: 'stepBack', granularity: 'message', background: false };
+  for (let step = 0; step < STEPS_BACK; step++) steps.push(await workerCpuSeconds(browser, () => send(page, stepBack)));
+  const saved = (await page.evaluate(() => askWorker({ type: 'save' }))) as Extract<Reply, { readonly type: 'saved' }>;
+  return Math.max(...steps) / (await workerCpuSeconds(browser, () => send(page, { type: 'open', config, session: saved.session })));
+}
+
+/** Compares the cost per pod of 10,000 pods on 1,000 nodes with that of 1,000 on 100, each in a new worker. */
+export function costAtScale(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    const smallPage = await openSimulator(browser, url);
+    const small = await rollOut(browser, smallPage, largeConfig(100), 1_000);
+    await smallPage.close();
+    const page = await openSimulator(browser, url);
+    const large = await rollOut(browser, page, largeConfig(1_000), 10_000);
+    const share = await stepBackShare(browser, page, largeConfig(1_000));
+    const further: Reading['further'] = [
+      { name: 'scale: a step back at 10,000 pods, against a replay', value: share, unit: '×', limit: 0.01, better: 'lower' },
+      seconds('scale: 1,000 pods on 100 nodes', small),
+      seconds('scale: 10,000 pods on 1,000 nodes', large),
+    ];
+    return { value: large / 10_000 / (small / 1_000), further };
+  });
+}

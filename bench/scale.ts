@@ -1,0 +1,43 @@
+// Rollouts, memory and history, measured in Chromium. Their dependencies load lazily, as in page.ts.
+import type { Benchmark } from './lib.ts';
+
+const HOUR_MS = 3_600_000;
+
+export const benchmarks: readonly Benchmark[] = [
+  {
+    name: 'rollout: times faster than @ngrok/webernetes 0.3.5, first rollout',
+    unit: '×',
+    limit: 15,
+    better: 'higher',
+    run: async () => (await import('./rollouts.ts')).againstPeer(),
+  },
+  {
+    name: 'scale: cost per pod at 10,000 pods against 1,000',
+    unit: '×',
+    limit: 1.3,
+    better: 'lower',
+    run: async () => (await import('./rollouts.ts')).costAtScale(),
+  },
+  {
+    name: 'scale: peak memory with 10,000 pods on 1,000 nodes',
+    unit: 'MiB',
+    limit: 600,
+    better: 'lower',
+    run: async () => (await import('./large-page.ts')).tenThousandPodsMiB(),
+  },
+  {
+    name: 'return: saved picture of one hour with 1,000 pods, against a first visit',
+    unit: '×',
+    limit: 1.5,
+    better: 'lower',
+    run: async () => (await import('./large-page.ts')).returningVisit(),
+  },
+  {
+    name: 'largest: peak memory with 150,000 pods on 5,000 nodes',
+    unit: 'MiB',
+    limit: 4096,
+    better: 'lower',
+    timeoutMs: HOUR_MS,
+    run: async () => (await import('./large-page.ts')).largestCluster(),
+  },
+];
