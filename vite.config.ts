@@ -84,7 +84,14 @@ export default defineConfig({
     // monaco-worker-manager still imports the paths from before Monaco's exports map.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
-  worker: { format: 'es' },
+  // Everything that a worker needs at its start is one chunk, because workers cannot preload their imports.
+  worker: {
+    format: 'es',
+    rolldownOptions: {
+      preserveEntrySignatures: 'allow-extension',
+      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
+    },
+  },
   // Bundle in development too, because requesting a thousand modules separately delays the first page by half a minute.
   experimental: { bundledDev: true },
   server: { port: 5173 },

@@ -8,7 +8,6 @@ import { setSpeed, writeFile } from '../e2e/world.ts';
 import type { ViewId } from '../src/protocol/index.ts';
 import { findBrowser } from '../tools/find-browser.mjs';
 import { median, percentile } from './lib.ts';
-import type { Reading } from './lib.ts';
 
 export const OUT_DIR = '.cache/bench/page';
 export const VIEWPORT = { width: 1440, height: 900 };
@@ -77,7 +76,7 @@ export function firstViewSeconds(): Promise<number> {
 const EDITOR = /Monaco/;
 
 /** Measures the gzipped KiB of the scripts that the page and its worker request before the cluster is shown, apart from the editor. */
-export function firstScriptKiB(): Promise<Reading> {
+export function firstScriptKiB(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     const requests: Request[] = [];
@@ -88,14 +87,8 @@ export function firstScriptKiB(): Promise<Reading> {
     const usableMs = await page.evaluate(() => performance.timeOrigin + (performance.getEntriesByName('usable')[0]?.startTime ?? NaN));
     const early = requests.filter((request) => request.url().endsWith('.js') && request.timing().startTime < usableMs);
     const scripts = new Set(early.map((request) => new URL(request.url()).pathname).filter((path) => !EDITOR.test(path)));
-    const kib = (paths: readonly string[]): number =>
-      paths.reduce((sum, path) => sum + gzipSync(readFileSync(OUT_DIR + path)).length, 0) / 1024;
-    const worker = kib([...scripts].filter((path) => path.includes('/worker-')));
-    if (worker === 0) throw new Error('the page asked for no worker');
-    return {
-      value: kib([...scripts]),
-      further: [{ name: 'page: the worker’s entry script, gzipped', value: worker, unit: 'KiB', better: 'lower' }],
-    };
+    if (![...scripts].some((path) => path.includes('/worker-'))) throw new Error('the page asked for no worker');
+    return [...scripts].reduce((sum, path) => sum + gzipSync(readFileSync(OUT_DIR + path)).length, 0) / 1024;
   });
 }
 
