@@ -85,13 +85,7 @@ export default defineConfig({
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
   // Everything that a worker needs at its start is one chunk, because workers cannot preload their imports.
-  worker: {
-    format: 'es',
-    rolldownOptions: {
-      preserveEntrySignatures: 'allow-extension',
-      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
-    },
-  },
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'] }] } } } },
   // Bundle in development too, because requesting a thousand modules separately delays the first page by half a minute.
   experimental: { bundledDev: true },
   server: { port: 5173 },
