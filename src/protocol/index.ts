@@ -12,6 +12,7 @@ export type * from './commands.ts';
 export type * from './federation.ts';
 export * from './game.ts';
 export * from './inputs.ts';
+export type * from './logging.ts';
 export * from './marks.ts';
 export type * from './network.ts';
 export type * from './node-internals.ts';

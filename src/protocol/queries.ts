@@ -11,6 +11,7 @@ import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
+import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { NetworkAnswer, NetworkQuery } from './network.ts';
 import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
@@ -25,6 +26,7 @@ export type Query =
   | { readonly type: 'objectHistory'; readonly key: string }
   /** With `detail`, the message is redelivered to record how each admission plugin changed the object. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
+  | LoggingQuery
   | NetworkQuery
   | DiagnosisQuery
   | DashboardQuery
@@ -199,6 +201,7 @@ export type Answer =
   | NodeUsageAnswer
   | DrillCausesAnswer
   | LogsAnswer
+  | LoggingAnswer
   | ExplainAnswer
   | ComponentAnswer
   | NodeAnswer

@@ -4,3 +4,4 @@ import { lazyModule } from '../base/lazy-module.ts';
 export const deviceDriver = await lazyModule(/dra-example-driver/, () => import('./addons/dra-example-driver/index.ts'));
 export const operator = await lazyModule(/website-operator/, () => import('./addons/website-operator/index.ts'));
 export const dashboard = await lazyModule(/"(?:client|type)":"dashboard/, () => import('./addons/dashboard/index.ts'));
+export const logging = await lazyModule(/wheelhouse\.dev\/(?:fluentd|elasticsearch)/, () => import('./addons/logging/index.ts'));

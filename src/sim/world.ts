@@ -22,7 +22,7 @@ import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { dashboard, deviceDriver, operator } from './lazy-modules.ts';
+import { dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
 import { visitors } from './addons/visitors/index.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
@@ -44,6 +44,8 @@ const ACTORS = [
   coreDns,
   kubeProxy,
   lazyActor('dra-example-driver', () => deviceDriver.get().exampleDriver),
+  lazyActor('fluentd', () => logging.get().fluentd),
+  lazyActor('elasticsearch', () => logging.get().elasticsearch),
   lazyActor('website-operator', () => operator.get().websiteOperator),
   metricsServer,
   lazyActor('dashboard', () => dashboard.get().dashboardActor),

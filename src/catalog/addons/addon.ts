@@ -18,6 +18,8 @@ export interface Addon {
   readonly marker: string;
   /** The view in which the add-on's work is visible. */
   readonly view?: string;
+  /** The section, if that view is the Dashboard. */
+  readonly section?: string;
   /** A manifest that uses the add-on. */
   readonly example?: Manifest;
   /** The arguments of a kubectl command that must finish before the add-on is removed. */

@@ -1,7 +1,8 @@
 // The add-ons, in the order of the Add-ons panel. Lessons can include their manifests by name.
 import type { Addon } from './addon.ts';
 import { DASHBOARD_ADDON, METRICS_SERVER_ADDON } from './monitoring.ts';
+import { LOGGING } from './logging.ts';
 import { NETWORKING_ADDONS } from './networking.ts';
 import { WEBSITE_OPERATOR } from './website-operator.ts';
 
-export const ADDONS: readonly Addon[] = [DASHBOARD_ADDON, METRICS_SERVER_ADDON, WEBSITE_OPERATOR, ...NETWORKING_ADDONS];
+export const ADDONS: readonly Addon[] = [DASHBOARD_ADDON, METRICS_SERVER_ADDON, LOGGING, WEBSITE_OPERATOR, ...NETWORKING_ADDONS];

@@ -39,8 +39,18 @@ export interface CatalogueImage {
   readonly program?: string;
   /** The actor that runs in its containers. With `listens`, the actor reports its own ports. */
   readonly actor?: {
-    readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway' | 'website-operator';
+    readonly kind:
+      | 'coredns'
+      | 'dra-example-driver'
+      | 'elasticsearch'
+      | 'fluentd'
+      | 'ingress-nginx'
+      | 'kube-proxy'
+      | 'nginx-gateway'
+      | 'website-operator';
     readonly listens?: boolean;
+    /** The actor computes the responses to HTTP requests. */
+    readonly responds?: boolean;
   };
   /** The program exits with 1 unless one of these variables is set. */
   readonly requiresEnv?: readonly string[];
@@ -228,6 +238,11 @@ export const CATALOGUE: readonly CatalogueImage[] = [
     actor: { kind: 'kube-proxy', listens: true },
   }),
   server('registry.k8s.io/dra-example-driver/dra-example-driver', tags('arm'), 45, [], 300, 20, { actor: { kind: 'dra-example-driver' } }),
+  server('wheelhouse.dev/fluentd', anyTag, 60, [], 1500, 60, { entrypoint: true, actor: { kind: 'fluentd' } }),
+  server('wheelhouse.dev/elasticsearch', anyTag, 90, [9200], 3000, 600, {
+    entrypoint: true,
+    actor: { kind: 'elasticsearch', listens: true, responds: true },
+  }),
   server('wheelhouse.dev/website-operator', anyTag, 15, [], 200, 20, { entrypoint: true, bare: true, actor: { kind: 'website-operator' } }),
   server('gcr.io/google-samples/hello-app', tags('alpine'), 12, [8080], 60, 6, { portVariable: 'PORT' }),
   server('gcr.io/google-samples/hello-frontend', tags('arm'), 45, [80], 120, 6, { accessLog: 'nginx', passesTo: 'hello:80' }),

@@ -1,6 +1,6 @@
 export default {
   sections: 'Sections of the Dashboard',
-  section: { resources: 'Resources', monitoring: 'Monitoring' },
+  section: { resources: 'Resources', monitoring: 'Monitoring', logs: 'Logs' },
   install: {
     title: 'The Dashboard is an add-on',
     text: 'It runs in a pod and shows your objects in tables and charts. Like kubectl, it gets everything from the API server.',

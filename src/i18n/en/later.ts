@@ -12,6 +12,7 @@ export { default as explorers } from './explorers.ts';
 export { default as homework } from './homework.ts';
 export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';
+export { default as logging } from './logging.ts';
 export { default as network } from './network.ts';
 export { default as node } from './node.ts';
 export { default as real } from './real.ts';

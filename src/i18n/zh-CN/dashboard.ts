@@ -1,6 +1,6 @@
 export default {
   sections: 'Dashboard 的栏目',
-  section: { resources: '资源', monitoring: '监控' },
+  section: { resources: '资源', monitoring: '监控', logs: '日志' },
   install: {
     title: 'Dashboard 是一个附加组件',
     text: '它运行在一个 Pod 里，用列表和图表展示你的对象。和 kubectl 一样，它的数据全部来自 API server。',

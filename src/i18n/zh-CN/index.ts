@@ -16,6 +16,7 @@ export { default as course } from './course.ts';
 export { default as drills } from './drills.ts';
 export { default as homework } from './homework.ts';
 export { default as lessons } from './lessons.ts';
+export { default as logging } from './logging.ts';
 export { default as network } from './network.ts';
 export { default as phases } from './phases.ts';
 export { default as node } from './node.ts';

@@ -12,7 +12,7 @@ import type { EtcdCrash, EtcdWake, FromEtcd, MemberMessage, ToEtcd } from './etc
 import type { DiskLow, MachineMessage, ManifestsFound, MemoryLow, RuntimeLost, StorageUsed } from './machine.ts';
 import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from './network.ts';
 import type { ConfigureNginx } from './nginx.ts';
-import type { FileRead, FromProgram } from './programs.ts';
+import type { FromProgram, ToProgram } from './programs.ts';
 import type { ProxySuspend, ProxySync } from './proxy.ts';
 import type {
   KubeletServerRequest,
@@ -35,7 +35,7 @@ type NodeMessage = MachineMessage | MemoryLow | DiskLow | StorageUsed | Manifest
 type StreamMessage = KubeletServerRequest | KubeletStream | ResourceMetrics | StreamRequest | StreamPart | StreamChunk | LoginMessage;
 type NetworkMessage = NetDial | NetDialResponse | NetConnect | NetConnectResponse | DnsQuery | ProxySync | ProxySuspend;
 type CloudMessage = CloudRequest | CloudResponse | HealthCheck | HealthCheckResponse;
-type ProgramMessage = FromProgram | FileRead | ConfigureNginx;
+type ProgramMessage = FromProgram | ToProgram | ConfigureNginx;
 
 export type Message =
   | StartMessage

@@ -3,12 +3,14 @@ import { useTranslation } from 'react-i18next';
 import type { Addon, Manifest } from '../../catalog/addons/addon.ts';
 import { ADDONS } from '../../catalog/addons/index.ts';
 import en from '../../i18n/en/addons.ts';
+import type { ViewId } from '../../protocol/index.ts';
 import { showView } from '../../state/views.ts';
 import { foldEditor, showTab } from '../frame/layout.ts';
 import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
+import { SECTION_IDS, showSection } from '../views/dashboard/sections.ts';
 import { VIEW_IDS } from '../views/registry.ts';
 import { installAddon, openManifest, removeAddon, useAddonState } from './actions.ts';
 import styles from './AddonsDialog.module.css';
@@ -19,6 +21,12 @@ function showManifest(manifest: Manifest): void {
   openManifest(manifest);
   foldEditor(false);
   showTab('editor');
+}
+
+function showWork(addon: Addon, view: ViewId): void {
+  const section = SECTION_IDS.find((id) => id === addon.section);
+  if (section) showSection(section);
+  showView(view);
 }
 
 function AddonRow({ addon, onClose }: { readonly addon: Addon; readonly onClose: () => void }): React.JSX.Element {
@@ -64,7 +72,7 @@ function AddonRow({ addon, onClose }: { readonly addon: Addon; readonly onClose:
           </Button>
         )}
         {!isAbsent && view && (
-          <Button icon="chevronRight" data-testid="addon-show" onClick={closing(() => showView(view))}>
+          <Button icon="chevronRight" data-testid="addon-show" onClick={closing(() => showWork(addon, view))}>
             {t('show')}
           </Button>
         )}

@@ -13,6 +13,7 @@ import { MACHINE_PRESENTERS } from './machine.ts';
 import { NETWORK_PRESENTERS } from './network.ts';
 import { instanceAt } from './presenter.ts';
 import type { Column, Presenter, PresenterTable } from './presenter.ts';
+import { PROGRAM_PRESENTERS } from './programs.ts';
 import { RAFT_PRESENTERS } from './raft.ts';
 import { STORAGE_PRESENTERS } from './storage.ts';
 import { STREAM_PRESENTERS } from './streams.ts';
@@ -28,6 +29,7 @@ const TABLE: PresenterTable = {
   ...NETWORK_PRESENTERS,
   ...CLOUD_PRESENTERS,
   ...MACHINE_PRESENTERS,
+  ...PROGRAM_PRESENTERS,
   ...STREAM_PRESENTERS,
 };
 

@@ -1,4 +1,4 @@
-// Power, resource pressure and system services of a machine, and programs that run as actors.
+// Power, resource pressure and system services of a machine.
 import { call, internal } from './calls.ts';
 import type { Presenters } from './presenter.ts';
 
@@ -18,10 +18,5 @@ export const MACHINE_PRESENTERS = {
   'storage-used': call('storage-used'),
   'manifests-found': call('manifests-found'),
 
-  'read-file': internal('read-file'),
-  'file-read': internal('file-read'),
-  'program-prints': internal('program-prints'),
-  'program-serves': internal('program-serves'),
-  'program-exits': internal('program-exits'),
   'configure-nginx': { kind: 'node', label: 'nginx -s reload', foreground: true, caption: ['configureNginx'] },
 } satisfies Presenters;

@@ -24,6 +24,7 @@ import { logsAnswer } from './diagnosis/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { explorers } from './explorers/lazy-modules.ts';
 import { gameAnswer } from './game.ts';
+import { loggingQueries } from './logging/lazy-modules.ts';
 import { networkAnswer } from './network/index.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
 import { nodeUsageAnswer } from './node-usage.ts';
@@ -76,6 +77,9 @@ export function answer(
       return drillCausesAnswer(session, query);
     case 'logs':
       return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
+    case 'logPipeline':
+    case 'logSearch':
+      return loggingQueries.get().loggingAnswer(session.kernel, query);
     case 'explain':
       return explain(session, query.messageId, query.detail ?? false);
     case 'component':

@@ -126,8 +126,13 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
       return [kind];
     default:
       // The other milestones of controllers are merged into their group.
-      return controllerChoice(members, episode);
+      return loggingChoice(group) ?? controllerChoice(members, episode);
   }
+}
+
+function loggingChoice({ kind, members }: Group): Choice | undefined {
+  if (kind !== 'logsFlowing' && kind !== 'logsBuffering' && kind !== 'logsDropping' && kind !== 'logsDrained') return undefined;
+  return [kind, { lines: members.reduce((sum, { params }) => sum + Number(params['lines']), 0) }];
 }
 
 function objectChoice(kind: 'submit' | 'store', members: readonly Milestone[], episode: readonly Milestone[]): Choice {

@@ -25,6 +25,10 @@ const REFUSAL: readonly Wave[] = [REQUEST, ['all', 'api-response']];
 /** Kinds that are not listed show the request that reported them, and its write to etcd. */
 const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   fault: [],
+  logsFlowing: [],
+  logsBuffering: [],
+  logsDropping: [],
+  logsDrained: [],
   wait: [],
   submit: [REQUEST],
   store: [WRITE],

@@ -46,6 +46,10 @@ export type MilestoneType =
   | 'crashAgain'
   | 'restart'
   | 'complete'
+  | 'logsFlowing'
+  | 'logsBuffering'
+  | 'logsDropping'
+  | 'logsDrained'
   | 'stop'
   | 'gone';
 

@@ -4,17 +4,16 @@ import { HOST } from '../shell/files.ts';
 import { CGROUP_MOUNT, filesOfCgroup, resolveCgroupPath } from './cgroup-files.ts';
 import type { KernelView, LinuxCgroup, LinuxProcess } from './model.ts';
 import { SHARED_NAMESPACES, isWithinCgroup, parentCgroup, pidIn } from './names.ts';
-import type { ServicesView } from '../shell/process.ts';
 
 export type KernelEntry =
   | { readonly is: 'folder'; readonly names: readonly string[] }
-  | { readonly is: 'file'; readonly text: string; readonly isWritable: boolean }
+  /** `target` is set if the file was reached through a symlink, and `unixUs` is the time of its last change. */
+  | { readonly is: 'file'; readonly text: string; readonly isWritable: boolean; readonly target?: string; readonly unixUs?: number }
   | { readonly is: 'link'; readonly target: string }
   | { readonly is: 'missing' };
 
 const MISSING: KernelEntry = { is: 'missing' };
 const STATES = { R: 'running', S: 'sleeping', T: 'stopped', Z: 'zombie' };
-export const POD_LOGS = '/var/log/pods';
 export const KERNEL_PATH = /^\/(?:proc(?:$|\/(?:\d+|self)(?:\/|$))|sys\/fs\/cgroup(?:\/|$))/;
 
 const folder = (names: readonly string[]): KernelEntry => ({ is: 'folder', names: names.toSorted() });
@@ -99,15 +98,4 @@ function statusOf({ name, state, innerPid, uid, memoryBytes }: LinuxProcess, pid
     `NSpid:\t${[...new Set([pid, innerPid])].join('\t')}`,
     `VmRSS:\t${String(Math.round(memoryBytes / 1024)).padStart(8)} kB`,
   ].join('\n');
-}
-
-/** Models a node's pod log directories: one per pod, with a subdirectory per container. The logs themselves are read with crictl. */
-export function podLogsEntry(node: ServicesView | undefined, path: string): KernelEntry | undefined {
-  if (!node || !`${path}/`.startsWith(`${POD_LOGS}/`)) return undefined;
-  const [, pod, container, ...rest] = path.slice(POD_LOGS.length).split('/');
-  const pods = new Map(node.sandboxes.map(({ namespace, name, podUid }) => [`${namespace}_${name}_${podUid}`, podUid]));
-  if (pod === undefined) return folder([...pods.keys()]);
-  const names = [...new Set(node.containers.filter(({ podUid }) => podUid === pods.get(pod)).map(({ name }) => name))];
-  if (container === undefined) return pods.has(pod) ? folder(names) : MISSING;
-  return names.includes(container) && rest.length === 0 ? folder([]) : MISSING;
 }

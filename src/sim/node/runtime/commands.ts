@@ -313,6 +313,8 @@ export function onDialled(
   const record = caller && recordAt(state, caller.containerId);
   state.dials.delete(requestId);
   if (!caller || record?.container.state !== 'CONTAINER_RUNNING') return;
+  if (caller.by === 'program' && record.program !== undefined)
+    return void ctx.send(record.program, { type: 'program-dial-response', outcome, text });
   const dialRecord: DialRecord = {
     outcome,
     name,

@@ -23,6 +23,7 @@ import { isTreatedAsMissing, storedImage } from './image-store.ts';
 import { onDriverStopped, variablesOf } from './device-drivers.ts';
 import { NO_REQUEST_LOAD, sendToKubelet } from './state.ts';
 import { readTerminationMessage } from './termination-message.ts';
+import { drainLogFile } from './log-tails.ts';
 import { recordAccess } from './logs.ts';
 import { watchMemory, checkMemoryAfterStart } from './memory.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
@@ -214,6 +215,7 @@ export function endProcess(state: RuntimeState, containerId: string, exitCode: n
       : { ...UNKNOWN_EXIT, message: '' }),
   };
   state.containers.set(containerId, { ...record, container, program: undefined, exitTimer: 0, exitAtUs: 0, stopWaiters: [] });
+  drainLogFile(state, containerId, ctx.unixUs, ctx);
   watchMemory(state, ctx);
   for (const [requestId, call] of state.execs)
     if (call.containerId === containerId)

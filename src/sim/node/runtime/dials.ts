@@ -6,6 +6,8 @@ import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse
 import { isAddress } from '../../net/names.ts';
 import { LOOPBACK } from '../network/reach.ts';
 import { readResolver } from '../../net/resolver.ts';
+import type { ProgramDial } from '../../wire/programs.ts';
+import { EMPTY_HISTORY } from '../shell/history.ts';
 import type { ProcessHistory, PendingDial } from '../shell/history.ts';
 import { recordAt } from './host.ts';
 import { connectWithinPod, forwardToUpstream, isProxyAt, passToUpstream, proxy, upstreamOf } from './proxies.ts';
@@ -73,6 +75,10 @@ export function dialFor(
   else if (onBridge !== undefined) ctx.after(ACCEPT_US, connectOverBridge(state, onBridge, message, ctx));
   else ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
+}
+
+export function dialAsProgram(state: RuntimeState, { containerId, dial }: ProgramDial, ctx: Context): void {
+  dialFor(state, { containerId, by: 'program', id: 0 }, EMPTY_HISTORY, { index: 0, atUs: 0, dial }, ctx);
 }
 
 /** Skips the file lookup if nothing has been written in the container. */

@@ -1,20 +1,16 @@
 // Container logs: process output and server access logs.
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { LogOptions, ReadLogRequest } from '../../wire/streams.ts';
-import { bytesOfText } from '../../../base/byte-text.ts';
-import { lacksVariable, linesOf } from '../process/process.ts';
+import { linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
-import { shutdownLines, missingPasswordLines, readyLines, standInLines } from '../process/server-logs.ts';
-import { accessLine } from '../../net/access-log.ts';
 import type { LogEntry } from '../process/server-logs.ts';
 import type { Access } from '../../net/access-log.ts';
-import { buildHttpResponse } from '../process/server-programs.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import { outputOfProcess } from './process-output.ts';
-import { serverContext } from './serving.ts';
+import { drainLogFile } from './log-tails.ts';
+import { serverLogLines } from './server-log.ts';
 import { cloneRuntime } from './state.ts';
 import type { ContainerRecord, LogStream, RuntimeState } from './state.ts';
 import { storeStream, runSinceUs, sendPart } from './stream-parts.ts';
@@ -44,34 +40,6 @@ function partsAfter(parts: readonly PrintedPart[], afterUs: number): readonly Pr
   return parts.slice(parts.findLastIndex(({ atUs, text }) => atUs <= afterUs && text.endsWith('\n')) + 1);
 }
 
-/** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
-function serverLogLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
-  const { container, config, plan } = record;
-  const { startedUnixUs, finishedUnixUs, exitCode } = container;
-  const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
-  if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
-  const startup = linesOf(plan.startupOutput ?? []);
-  if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
-  const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
-  return [
-    ...startup,
-    ...at(plan.listensFromUs, image.isStandIn ? standInLines(config, plan) : readyLines(image, config, startedUnixUs)),
-    ...(state.accesses.get(container.id) ?? []).map((access) => ({
-      atUs: access.unixUs - startedUnixUs,
-      text: lineOf(state, record, image, access),
-    })),
-    ...(hasStopped ? at(finishedUnixUs - startedUnixUs, shutdownLines(image, finishedUnixUs)) : []),
-  ];
-}
-
-function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueImage, access: LogEntry): string {
-  if ('line' in access) return access.line;
-  const [method = '', path = '', version = ''] = access.request.split(' ');
-  const from = serverContext(state, record, image, access.client, access.unixUs);
-  const { body } = buildHttpResponse(access.status, { method, path, version, headers: [] }, from);
-  return accessLine(image.accessLog ?? 'apache', access, bytesOfText(body).length);
-}
-
 /** Records a request in the access log, if the image keeps one. */
 export function recordAccess(state: RuntimeState, record: ContainerRecord, access: Access, ctx: Context): void {
   const { accessLog, isStandIn } = pulledImage(record.config.image);
@@ -80,7 +48,9 @@ export function recordAccess(state: RuntimeState, record: ContainerRecord, acces
 
 /** Appends to a server's bounded access log and updates the clients that follow it. */
 export function appendAccessLog(state: RuntimeState, id: string, access: LogEntry, ctx: Context): void {
-  state.accesses.set(id, [...(state.accesses.get(id) ?? []).slice(1 - ACCESSES_MAX), access]);
+  const entries = state.accesses.get(id) ?? [];
+  if (entries.length >= ACCESSES_MAX) drainLogFile(state, id, entries[0]?.unixUs ?? 0, ctx);
+  state.accesses.set(id, [...entries.slice(1 - ACCESSES_MAX), access]);
   if (state.streams.size > 0)
     for (const [requestId, stream] of state.streams)
       if (stream.kind === 'log' && stream.containerId === id) followLog(state, requestId, stream, ctx);

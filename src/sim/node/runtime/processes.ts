@@ -5,9 +5,11 @@ import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
 import { runningCommandsAt, containerEnvironment } from '../process/process.ts';
 import { HostedProcess } from '../shell/host.ts';
-import type { MachineView, ServicesView } from '../shell/process.ts';
+import type { MachineView, NodeLogs, ServicesView } from '../shell/process.ts';
 import { execProblem } from '../images/userland.ts';
-import { machineAt } from './machine.ts';
+import type { LogFile, LogLine } from '../../wire/logs.ts';
+import { logFilesOf, peekLogFile } from './log-files.ts';
+import { hasLinuxTools, machineAt } from './machine.ts';
 import { staticCommands } from './process-list.ts';
 import type { CommandsOf } from './process-list.ts';
 import { receivedInputs } from './serving.ts';
@@ -21,7 +23,22 @@ export function machineFrom(state: RuntimeState, record: ContainerRecord, pid: n
   return (atUs) => ({
     ...machineAt(state, record.container.startedUnixUs + atUs, { record, pid, commandsOf: runningCommands }),
     ...(record.container.id === HOST && { node: servicesOf(state) }),
+    ...(hasLinuxTools(state) && { logs: logsAt(state, record.container.startedUnixUs + atUs) }),
   });
+}
+
+/** Remembers what has been read, so that re-evaluating a command gives the same result. */
+function logsAt(state: RuntimeState, unixUs: number): NodeLogs {
+  let files: readonly LogFile[] | undefined;
+  const contents = new Map<string, readonly LogLine[]>();
+  return {
+    files: () => (files ??= logFilesOf(state)),
+    read(containerId) {
+      const lines = contents.get(containerId) ?? peekLogFile(state, containerId, unixUs);
+      contents.set(containerId, lines);
+      return lines;
+    },
+  };
 }
 
 function servicesOf({ services, journal, sandboxes, containers, images }: RuntimeState): ServicesView {

@@ -2,14 +2,26 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { programId } from '../../wire/programs.ts';
-import type { FileRead, ProgramArgs, ProgramExits, ProgramPrints, ProgramServes, ReadFile } from '../../wire/programs.ts';
+import { sizeOf } from '../../wire/files.ts';
+import type {
+  FileRead,
+  ProgramArgs,
+  ProgramExits,
+  ProgramPrints,
+  ProgramServes,
+  ProgramWrites,
+  ReadDirectory,
+  ReadFile,
+} from '../../wire/programs.ts';
 import { appendAccessLog } from './logs.ts';
 import { filesOf } from './serving.ts';
-import type { ContainerRecord, RuntimeState } from './state.ts';
+import type { ContainerRecord, RuntimeState, WriteBackDue } from './state.ts';
 import { scheduleExit } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
+import { storeFileEvents } from './volumes.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
+const FSYNC_US = 1000;
 
 /** Starts the image's actor, if it has one and the container runs the image's default program. */
 export function startProgram(
@@ -55,6 +67,29 @@ export function readFile(state: RuntimeState, { containerId, path }: ReadFile, c
   if (!record) return;
   const response: FileRead = { type: 'file-read', path, text: filesOf(state, record).contentOf(path, runSinceUs(record, ctx)) };
   ctx.send(ctx.from, response);
+}
+
+export function readDirectory(state: RuntimeState, { containerId, path }: ReadDirectory, ctx: Context): void {
+  const record = recordOf(state, containerId);
+  if (!record) return;
+  const [files, atUs] = [filesOf(state, record), runSinceUs(record, ctx)];
+  const contents = files.list(path, atUs).map((name) => [name, files.contentOf(`${path}/${name}`, atUs) ?? ''] as const);
+  ctx.send(ctx.from, { type: 'directory-read', files: Object.fromEntries(contents) });
+}
+
+export function onProgramWrites(state: RuntimeState, { containerId, directory, changes }: ProgramWrites, ctx: Context): void {
+  const record = recordOf(state, containerId);
+  if (!record) return;
+  const files = filesOf(state, record);
+  // The extra microsecond puts the changes after a write-back that has just happened.
+  const atUs = runSinceUs(record, ctx) + 1;
+  for (const { file, appended } of changes)
+    if (appended === undefined) files.remove(`${directory}/${file}`, atUs);
+    else files.write(`${directory}/${file}`, appended, atUs, true);
+  const made = files.made.map((event) => ({ ...event, by: ctx.from, sizeBytes: sizeOf(event) }));
+  storeFileEvents(state, record, ctx.from, Infinity, made, ctx);
+  const due: WriteBackDue = { type: 'write-back-due', volume: made[0]?.volume ?? '' };
+  ctx.after(FSYNC_US, due);
 }
 
 export function onProgramOutput(state: RuntimeState, { containerId, lines }: ProgramPrints, ctx: Context): void {

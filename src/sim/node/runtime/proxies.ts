@@ -7,6 +7,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { HeaderChanges, RawHttpRequest } from '../../wire/http.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
+import type { LocalClient, ProgramResponse, ResponseRoute } from '../../wire/programs.ts';
 import { isAddress } from '../../net/names.ts';
 import { withHeaders, writeLocalResponse } from '../../net/proxy-program.ts';
 import type { LocalResponse, UpstreamResult, ProxyExplanation, ProxyProgram } from '../../net/proxy-program.ts';
@@ -14,13 +15,13 @@ import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
 import { withFlowSharedBy } from '../../net/flow.ts';
 import { sendToKubelet } from './state.ts';
-import type { ContainerRecord, LocalClient, ProxiedRequest, RuntimeState } from './state.ts';
+import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { isLoopbackAddress } from '../process/listeners.ts';
 import { addedHeaders, logLines } from '../process/nginx/responses.ts';
 import { writeLogLines } from './nginx-sites.ts';
 import { serveRequest } from './requests.ts';
-import { LOCALHOST, decideByConfiguration, hasRequestEffects, listenerOf, respondToRequest } from './serving.ts';
+import { LOCALHOST, decideByConfiguration, hasRequestEffects, httpProgramOf, listenerOf, respondToRequest } from './serving.ts';
 import { sendPart } from './stream-parts.ts';
 
 const HTTP = 80;
@@ -116,7 +117,7 @@ export function forwardToUpstream(
   tryUpstream(state, { ...from, asked, addresses: [upstream], answerHeaders: HIDDEN_HEADERS, sentUs: ctx.nowUs }, ctx);
 }
 
-/** Forwards a request if the container's nginx configuration says so, and reports whether it did. */
+/** Forwards a request to the container's actor, or to the upstream that its nginx configuration names, and reports whether it did. */
 export function passToUpstream(
   state: RuntimeState,
   record: ContainerRecord,
@@ -124,7 +125,12 @@ export function passToUpstream(
   localClient: LocalClient | undefined,
   ctx: Context,
 ): boolean {
-  const { asked, port, client } = connect;
+  const { asked, port, client, requestId } = connect;
+  const program = httpProgramOf(record);
+  if (asked && program !== undefined) {
+    ctx.send(program, { type: 'program-request', asked, route: { requestId, cause: ctx.messageId, plugin: ctx.from, localClient } });
+    return true;
+  }
   const { decision } = (asked && decideByConfiguration(state, record, { port, asked, client }, ctx.unixUs)) ?? {};
   if (!decision?.upstream || state.proxied.size >= IN_FLIGHT_MAX) return false;
   const { addresses } = decision.upstream;
@@ -246,12 +252,26 @@ function finish(
     writeLogLines(state, record, logLines(configured.server, configured.decision, status, bytes), ctx);
   }
   const { localClient } = proxied;
-  const { requestId } = connect;
   if (localClient === undefined) reply(proxied, 'answered', text, ctx);
-  else if (localClient === 'pod') replyWithinPod(requestId, LOCALHOST, 'answered', text, ctx);
+  else replyLocally(state, { requestId: connect.requestId, localClient }, text, ctx);
+}
+
+function replyLocally(
+  state: RuntimeState,
+  { requestId, localClient }: Pick<ResponseRoute, 'requestId' | 'localClient'>,
+  text: string,
+  ctx: Context,
+): void {
+  if (localClient === 'pod') replyWithinPod(requestId, LOCALHOST, 'answered', text, ctx);
   else if (localClient === 'probe')
-    sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'answered', statusCode: status });
+    sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'answered', statusCode: Number(text.split(' ', 2)[1]) });
   else if (state.streams.has(requestId)) sendPart(state, requestId, { ...localClient, text }, ctx);
+}
+
+export function onProgramResponse(state: RuntimeState, { route, text }: ProgramResponse, ctx: Context): void {
+  ctx.cause = route.cause;
+  if (route.localClient !== undefined) replyLocally(state, route, text, ctx);
+  else ctx.send(route.plugin, { type: 'net-connect-response', requestId: route.requestId, outcome: 'answered', text }, WORK_US);
 }
 
 function reply(

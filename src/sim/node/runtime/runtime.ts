@@ -32,14 +32,15 @@ import { discardContainer, onCniResponse, removePodSandbox, runPodSandbox, stopP
 import { sendToKubelet, cloneRuntime } from './state.ts';
 import type { ContainerRecord, RuntimeState, RuntimeTimer } from './state.ts';
 import { attach, dialAsProcess, exec, onDialled, onProcessDue } from './commands.ts';
-import { onProgramExit, onProgramOutput, onProgramListening, readFile, stopProgram } from './programs.ts';
-import { configureNginx, onUpstreamResponse } from './proxies.ts';
+import { onProgramExit, onProgramOutput, onProgramListening, onProgramWrites, readDirectory, readFile, stopProgram } from './programs.ts';
+import { configureNginx, onProgramResponse, onUpstreamResponse } from './proxies.ts';
 import { handleDriverRequest } from './device-drivers.ts';
-import { acceptConnection } from './dials.ts';
+import { acceptConnection, dialAsProgram } from './dials.ts';
 import { onExecDone, execSync, onExecDue } from './exec-sync.ts';
 import { portForward } from './port-forward.ts';
 import { writeJournal } from './journal.ts';
 import { endLogin, logIn, onLoginInput } from './logins.ts';
+import { tailLogs } from './log-tails.ts';
 import { readLog } from './logs.ts';
 import { sendManifests } from './manifests.ts';
 import { imageFsInfo, onDiskDue, removeImage, watchDisk } from './disk.ts';
@@ -195,6 +196,11 @@ const HANDLERS: Handlers = {
     state.proxied.has(message.requestId) ? onUpstreamResponse(state, message, ctx) : onDialled(state, message, ctx),
   'configure-nginx': configureNginx,
   'read-file': readFile,
+  'read-directory': readDirectory,
+  'tail-logs': tailLogs,
+  'program-writes': onProgramWrites,
+  'program-dial': dialAsProgram,
+  'program-response': onProgramResponse,
   'program-prints': onProgramOutput,
   'program-serves': onProgramListening,
   'program-exits': onProgramExit,

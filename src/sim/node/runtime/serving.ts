@@ -160,9 +160,15 @@ export function receivedInputs(state: RuntimeState, record: ContainerRecord, now
   };
 }
 
+/** Returns the container's actor if that computes the HTTP responses. */
+export function httpProgramOf({ program, config }: ContainerRecord): string | undefined {
+  return program !== undefined && pulledImage(config.image).actor?.responds ? program : undefined;
+}
+
 /** Whether a request changes something: a log file, a count, or a connection to an upstream. */
-export function hasRequestEffects({ plan, config }: ContainerRecord): boolean {
-  return plan.site !== undefined || healthyRequests(config.image) !== undefined;
+export function hasRequestEffects(record: ContainerRecord): boolean {
+  const { plan, config } = record;
+  return plan.site !== undefined || httpProgramOf(record) !== undefined || healthyRequests(config.image) !== undefined;
 }
 
 /**

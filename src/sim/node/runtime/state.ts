@@ -21,7 +21,7 @@ import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
 import type { KernelDue, LinuxState, SystemCallRequest } from '../linux/state.ts';
 import type { ProcessPlan } from '../process/process.ts';
-import type { Answers } from '../../wire/programs.ts';
+import type { Answers, LocalClient } from '../../wire/programs.ts';
 import type { LogEntry } from '../process/server-logs.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import type { PrintedPart, Session, ShellHost } from '../shell/host.ts';
@@ -81,7 +81,7 @@ export interface ContainerRecord {
 /** The process waiting for a connection: the main process, or a command identified by its stream ID or kubelet request ID. */
 export interface Caller {
   readonly containerId: string;
-  readonly by: 'process' | 'stream' | 'exec';
+  readonly by: 'process' | 'program' | 'stream' | 'exec';
   readonly id: number;
   readonly index: number;
   /** Waits for the next journal line. */
@@ -89,9 +89,6 @@ export interface Caller {
   /** The sandbox whose network it uses, or '' for the node's. */
   readonly sandboxId?: string;
 }
-
-/** A client on the same node: a process in the pod, the kubelet's prober, or a forwarded connection. */
-export type LocalClient = 'pod' | 'probe' | { readonly connection: number; readonly closes: boolean };
 
 /** A request that an nginx proxy has forwarded to a pod. */
 export interface ProxiedRequest {
@@ -189,6 +186,8 @@ export interface RuntimeState {
   readonly execs: LazyMap<number, ExecCall>;
   /** Recent access log entries, by container. */
   readonly accesses: LazyMap<string, readonly LogEntry[]>;
+  /** The read positions of programs that follow log files, as Unix times: by the reader's container, then by the file's. */
+  tails?: ReadonlyMap<string, ReadonlyMap<string, number>>;
   /** Timer for measuring pods with local storage limits. 0 while no files change. */
   storageTimer: TimerId;
   /** Open client streams, by API server request ID. Node logins use negative IDs. */

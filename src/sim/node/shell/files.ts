@@ -123,10 +123,15 @@ export class Files {
     return this.ahead >= EVENTS_MAX;
   }
 
-  private resolvePath(path: string): ResolvedPath {
+  protected mountOf(path: string): Mount {
     let mount = this.view.mounts[0] as Mount;
     for (const each of this.view.mounts)
       if (each.containerPath.length > mount.containerPath.length && isWithin(path, each.containerPath)) mount = each;
+    return mount;
+  }
+
+  private resolvePath(path: string): ResolvedPath {
+    const mount = this.mountOf(path);
     const rest = path
       .slice(isLayer(mount) ? 1 : mount.containerPath.length + 1)
       .replace(mount.isPublished ? ATOMIC_WRITER_PATH : /^(?!)/, '');

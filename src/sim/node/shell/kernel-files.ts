@@ -1,11 +1,14 @@
-// A filesystem with /proc and /sys/fs/cgroup mounted. Reads come from the kernel's snapshot, and changes are queued as system calls.
+// A filesystem with /proc, /sys/fs/cgroup and the container logs. Reads come from the node's state, and changes to cgroups are queued as
+// system calls.
+import { bytesOfText } from '../../../base/byte-text.ts';
 import type { Access } from '../../wire/files.ts';
 import type { SystemCall } from '../../wire/kernel.ts';
 import { CGROUP_MOUNT } from '../linux/cgroup-files.ts';
-import { KERNEL_PATH, POD_LOGS, kernelEntry, podLogsEntry } from '../linux/kernel-entries.ts';
+import { KERNEL_PATH, kernelEntry } from '../linux/kernel-entries.ts';
 import type { KernelEntry } from '../linux/kernel-entries.ts';
+import { LOG_PATH, LOG_ROOT, logEntry } from '../linux/log-entries.ts';
 import type { KernelView } from '../linux/model.ts';
-import { Files, HOST } from './files.ts';
+import { Files, HOST, absolute } from './files.ts';
 import type { MachineView } from './process.ts';
 
 export type FileCall = Extract<SystemCall, { readonly path: string }>;
@@ -22,8 +25,26 @@ export class KernelFiles extends Files {
   /** Changes that the shell has not passed to the kernel yet. */
   readonly pendingCalls: FileCall[] = [];
 
+  /** Translates a path to the node's filesystem. Returns '' if it is neither on the node nor in a hostPath volume. */
+  private hostPathOf(path: string): string {
+    const { containerPath, volume, subPath } = this.mountOf(path);
+    return volume === HOST ? absolute(`${subPath}/${path.slice(containerPath.length)}`, '/') : '';
+  }
+
+  private logEntryAt(path: string): KernelEntry | undefined {
+    const hostPath = this.hostPathOf(path);
+    const logs = LOG_PATH.test(hostPath) ? this.reader?.machine.logs : undefined;
+    return logs && logEntry(logs, hostPath);
+  }
+
+  /** Whether the path is a container's log file. */
+  isContainerLog(path: string): boolean {
+    return this.logEntryAt(path)?.is === 'file';
+  }
+
   private entryAt(path: string, atUs: number): KernelEntry | undefined {
-    if (path.startsWith(POD_LOGS)) return podLogsEntry(this.reader?.machine.node, path);
+    const log = this.logEntryAt(path);
+    if (log) return log;
     if (!KERNEL_PATH.test(path)) return undefined;
     // A container's /proc/1/status is stored as an ordinary file that lists its capabilities, so stored files take precedence.
     if (path.startsWith('/proc/') && super.isKnown(path, atUs)) return undefined;
@@ -59,16 +80,29 @@ export class KernelFiles extends Files {
 
   override linkOf(path: string, atUs: number): string | undefined {
     const entry = this.entryAt(path, atUs);
-    return entry?.is === 'link' ? entry.target : super.linkOf(path, atUs);
+    return entry?.is === 'link' || entry?.is === 'file' ? entry.target : super.linkOf(path, atUs);
+  }
+
+  override realPath(path: string, atUs: number): string {
+    const entry = this.logEntryAt(path);
+    return (entry?.is === 'file' ? entry.target : undefined) ?? super.realPath(path, atUs);
+  }
+
+  override statOf(path: string, atUs: number): ReturnType<Files['statOf']> {
+    const entry = this.logEntryAt(path);
+    return entry?.is === 'file' ? { sizeBytes: bytesOfText(entry.text).length, unixUs: entry.unixUs } : super.statOf(path, atUs);
   }
 
   override list(path: string, atUs: number): readonly string[] {
     const entry = this.entryAt(path, atUs);
-    return entry?.is === 'folder' ? entry.names : super.list(path, atUs);
+    if (entry?.is === 'folder') return entry.names;
+    const names = super.list(path, atUs);
+    const hasLogs = this.hostPathOf(path) === LOG_ROOT && this.reader?.machine.logs !== undefined;
+    return hasLogs ? [...new Set([...names, 'containers'])].sort() : names;
   }
 
   override below(folder: string, atUs: number): readonly string[] {
-    const entry = folder.startsWith(CGROUP_MOUNT) ? this.entryAt(folder, atUs) : undefined;
+    const entry = folder.startsWith(CGROUP_MOUNT) ? this.entryAt(folder, atUs) : this.logEntryAt(folder);
     if (!entry) return super.below(folder, atUs);
     return entry.is === 'folder' ? entry.names.flatMap((name) => [`${folder}/${name}`, ...this.below(`${folder}/${name}`, atUs)]) : [];
   }
@@ -79,6 +113,7 @@ export class KernelFiles extends Files {
   }
 
   override writeError(path: string, atUs: number, removes = false): string | undefined {
+    if (this.logEntryAt(path)) return 'Read-only file system';
     if (!this.isCgroupPath(path)) return super.writeError(path, atUs, removes);
     if (this.reader?.kernel?.self.rootId !== HOST) return 'Read-only file system';
     return removes && !this.isFolder(path, atUs) ? 'Operation not permitted' : undefined;

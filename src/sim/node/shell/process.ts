@@ -1,4 +1,5 @@
 // The process interface that simulated tools and programs are written against.
+import type { LogFile, LogLine } from '../../wire/logs.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { Dial, DialResult } from '../../wire/network.ts';
 import type { RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/cri.ts';
@@ -73,6 +74,13 @@ export interface MachineView {
   readonly kernel?: { readonly pid: number; snapshot(): LinuxSnapshot };
   /** Its services; absent in containers. */
   readonly node?: ServicesView;
+  /** Its container log files; absent for a container's main process. */
+  readonly logs?: NodeLogs;
+}
+
+export interface NodeLogs {
+  files(): readonly LogFile[];
+  read(containerId: string): readonly LogLine[];
 }
 
 /** An unknown program, which is assumed to succeed and exit. */

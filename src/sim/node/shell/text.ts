@@ -3,6 +3,7 @@ import { filesOf, filters, isInPlace } from '../../../shell/programs/filters.ts'
 import type { FilterResult } from '../../../shell/programs/filters.ts';
 import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
+import { KernelFiles } from './kernel-files.ts';
 import type { ToolProcess } from './process.ts';
 
 /** Reads all of stdin. */
@@ -156,6 +157,10 @@ export function follow(process: ToolProcess, args: readonly string[]): number {
   if (failed !== undefined && !args.some((word) => /^-\w*F/.test(word))) return printError(process, 'tail: no files') ?? failed;
   const { files } = process;
   if (absent === undefined) process.emit(filters['tail']?.(args, paths.map((path) => readFileOrStdin(process, path)).join('')).text ?? '');
+  if (files instanceof KernelFiles && paths.some((path) => files.isContainerLog(absolute(path, process.folder)))) {
+    process.emit('tail: Wheelhouse cannot follow a container log file. Use kubectl logs -f instead.\n', 'err');
+    return 1;
+  }
   const changes = paths
     .flatMap((path) => files.changesAfter(absolute(path, process.folder), process.nowUs))
     .sort((a, b) => a.atUs - b.atUs);

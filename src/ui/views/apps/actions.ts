@@ -10,11 +10,15 @@ export function commandLine(args: readonly string[]): string {
   return ['kubectl', ...args].map(quote).join(' ');
 }
 
-/** Types a kubectl command into the terminal and runs it. */
 export function runKubectl(args: readonly string[]): void {
+  runCommandLine(commandLine(args));
+}
+
+/** Types a command into the terminal and runs it. */
+export function runCommandLine(line: string): void {
   showTerminalBeside();
   import('../../terminal/session.ts').then(
-    ({ start }) => start(commandLine(args)),
+    ({ start }) => start(line),
     (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
   );
 }

@@ -6,6 +6,7 @@ import { lazyComponent } from '../../shared/lazy.tsx';
 export const SECTIONS = {
   resources: lazyComponent(async () => (await import('./Resources.tsx')).Resources),
   monitoring: lazyComponent(async () => (await import('./Monitoring.tsx')).Monitoring),
+  logs: lazyComponent(async () => (await import('../logs/LogsSection.tsx')).LogsSection),
 } satisfies Readonly<Record<string, ComponentType>>;
 
 export type SectionId = keyof typeof SECTIONS;

@@ -1,0 +1,2 @@
+export { elasticsearch } from './elasticsearch.ts';
+export { fluentd } from './fluentd.ts';

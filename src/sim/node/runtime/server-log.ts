@@ -1,0 +1,39 @@
+// The log lines of an image's default server.
+import { bytesOfText } from '../../../base/byte-text.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { accessLine } from '../../net/access-log.ts';
+import { lacksVariable, linesOf } from '../process/process.ts';
+import type { PrintedLine } from '../process/process.ts';
+import { missingPasswordLines, readyLines, shutdownLines, standInLines } from '../process/server-logs.ts';
+import type { LogEntry } from '../process/server-logs.ts';
+import { buildHttpResponse } from '../process/server-programs.ts';
+import { serverContext } from './serving.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
+
+/** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
+export function serverLogLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
+  const { container, config, plan } = record;
+  const { startedUnixUs, finishedUnixUs, exitCode } = container;
+  const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
+  if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
+  const startup = linesOf(plan.startupOutput ?? []);
+  if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
+  const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
+  return [
+    ...startup,
+    ...at(plan.listensFromUs, image.isStandIn ? standInLines(config, plan) : readyLines(image, config, startedUnixUs)),
+    ...(state.accesses.get(container.id) ?? []).map((access) => ({
+      atUs: access.unixUs - startedUnixUs,
+      text: lineOf(state, record, image, access),
+    })),
+    ...(hasStopped ? at(finishedUnixUs - startedUnixUs, shutdownLines(image, finishedUnixUs)) : []),
+  ];
+}
+
+function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueImage, access: LogEntry): string {
+  if ('line' in access) return access.line;
+  const [method = '', path = '', version = ''] = access.request.split(' ');
+  const from = serverContext(state, record, image, access.client, access.unixUs);
+  const { body } = buildHttpResponse(access.status, { method, path, version, headers: [] }, from);
+  return accessLine(image.accessLog ?? 'apache', access, bytesOfText(body).length);
+}
