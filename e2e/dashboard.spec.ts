@@ -1,7 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
-import { openWorld } from './world.ts';
+import { expect, expectAccessible, openPage } from './support.ts';
 
 const SLOW = { timeout: 30_000 };
 const VIEW = '[data-testid=dashboard]';
@@ -18,7 +17,7 @@ test(
   'the Dashboard lists, changes and measures objects as a client of the API server',
   steps({
     'one click installs it': async (page) => {
-      await openWorld(page, '?view=dashboard');
+      await openPage(page, '?view=dashboard');
       await page.getByTestId('dashboard-install').click();
       await expect(page.getByTestId('dashboard')).toContainText('There is no Pod in the namespace default.', SLOW);
     },

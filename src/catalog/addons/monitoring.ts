@@ -11,20 +11,20 @@ export const DASHBOARD_ADDON: Addon = {
   view: 'dashboard',
   manifest: {
     name: 'dashboard.yaml',
-    text: `# The Dashboard view works while this pod runs.
-apiVersion: v1
+    text: `apiVersion: v1
 kind: Namespace
 metadata:
   name: kubernetes-dashboard
 ---
-# This account is bound to no role. The Dashboard sends
-# each request with the credentials of its user.
+# This account has no role. The Dashboard
+# uses the credentials of its user.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: kubernetes-dashboard
   namespace: kubernetes-dashboard
 ---
+# The view works while this pod runs.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -72,10 +72,11 @@ export const METRICS_SERVER_ADDON: Addon = {
   view: 'dashboard',
   manifest: {
     name: 'metrics-server.yaml',
-    text: `# The API server forwards requests for metrics.k8s.io to
-# metrics-server. A real cluster also needs a Deployment
-# and a Service. Here metrics-server has no pod: the
-# annotation makes it run while this APIService exists.
+    text: `# The API server forwards metrics.k8s.io
+# to metrics-server. A real cluster also
+# needs a Deployment and a Service. Here
+# the annotation makes metrics-server run
+# while this APIService exists.
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata:
@@ -94,7 +95,7 @@ spec:
     namespace: kube-system
     name: metrics-server
 ---
-# Lets the roles view, edit and admin read metrics.
+# Lets the built-in roles read metrics.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -6,6 +6,7 @@ export default {
   node: 'Node',
   enlarge: 'Enlarge',
   candidates: 'Not ruled out',
+  requests: '{{name}} requests {{amount}}. The scheduler does not look at what it uses.',
   noRequests: 'no requests',
   hasVolume: 'can reach volume {{claim}}',
   request: 'Request {{amount}}',

@@ -6,6 +6,7 @@ export default {
   node: '节点',
   enlarge: '放大',
   candidates: '尚未排除',
+  requests: '{{name}} 请求了 {{amount}}。调度器不看实际用量。',
   noRequests: '未设 requests',
   hasVolume: '可访问卷 {{claim}}',
   request: '请求 {{amount}}',

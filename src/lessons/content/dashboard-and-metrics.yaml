@@ -36,7 +36,6 @@ files:
 setup:
   - apply: worker.yaml
   - run: kubectl create serviceaccount intern
-  - run: sleep 120
 
 tasks:
   - ask:

@@ -11,7 +11,7 @@ export function formatAmount(measure: Measure, amount: number): string {
 }
 
 export interface Level {
-  readonly name: 'request' | 'limit' | 'capacity';
+  readonly name: 'request' | 'limit' | 'podLimits' | 'capacity';
   readonly amount: number;
 }
 
@@ -19,7 +19,7 @@ export interface Level {
 export function levelsOf({ requests, limits, capacity }: UsageRow, measure: Measure): readonly Level[] {
   const levels: readonly Level[] = [
     { name: 'request', amount: requests[measure] },
-    { name: 'limit', amount: limits[measure] },
+    { name: capacity ? 'podLimits' : 'limit', amount: limits[measure] },
     { name: 'capacity', amount: capacity?.[measure] ?? 0 },
   ];
   return levels.filter(({ amount }) => amount > 0).toSorted((a, b) => a.amount - b.amount);

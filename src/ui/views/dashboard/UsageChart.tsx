@@ -13,7 +13,7 @@ interface UsageChartProps {
 
 const MINUTE_US = 60_000_000;
 /** The height of a label, and the width of the margin that holds the labels, in multiples of the font size. */
-const LABEL = { height: 1.2, width: 9.5 } as const;
+const LABEL = { height: 1.2, width: 10 } as const;
 
 /** Plots usage over time, with a line for the request, the limit and a node's capacity. */
 export function UsageChart({ row, measure, history }: UsageChartProps): React.JSX.Element {
@@ -36,11 +36,12 @@ export function UsageChart({ row, measure, history }: UsageChartProps): React.JS
     bottom,
   );
   const texts = labels.map(({ name, amount }) => `${t(`level.${name}`)} ${formatAmount(measure, amount)}`);
-  const unset = row.capacity ? [] : (['request', 'limit'] as const).filter((name) => !levels.some((level) => level.name === name));
+  const unset = (['request', 'limit'] as const).filter((name) => !levels.some((level) => level.name === name));
   return (
     <figure className={styles['chart']} data-testid={`usage-chart-${measure === 'cpuMilli' ? 'cpu' : 'memory'}`}>
       <figcaption>
-        <b>{t(`measure.${measure}`)}</b> <span>{row.name}</span> <small>{unset.map((name) => t(`unset.${name}`)).join(' · ')}</small>
+        <b>{t(`measure.${measure}`)}</b> <span>{row.name}</span>{' '}
+        <small>{row.capacity ? t('includesSystem') : unset.map((name) => t(`unset.${name}`)).join(' · ')}</small>
       </figcaption>
       <div ref={plot} className={styles['plot']}>
         <div ref={ruler} className={styles['ruler']} />

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { DashboardKind } from '../../../protocol/dashboard.ts';
+import { useCluster } from '../../../state/clusters/current.ts';
 import type { Sorting } from '../../../view/dashboard/table.ts';
 
 export interface ObjectRef {
@@ -34,5 +35,10 @@ export const useDashboard = create<DashboardState>(() => ({
   opened: undefined,
   dialog: undefined,
 }));
+
+// The chosen account, namespace and object belong to one cluster.
+useCluster.subscribe((state, before) => {
+  if (state.generation !== before.generation) useDashboard.setState(useDashboard.getInitialState());
+});
 
 export const keyOf = ({ kind, namespace, name }: ObjectRef): string => `${kind.resource}/${namespace}/${name}`;

@@ -50,7 +50,7 @@ function Column({ scene, ghost, resource }: Props & { readonly resource: Resourc
             <span
               key={block.key}
               className={styles['block']}
-              title={`${nameOf(block)}: ${amountText(resource, block.amount)}`}
+              title={t('picture.requests', { name: nameOf(block), amount: amountText(resource, block.amount) })}
               data-state={block.victim ? 'victim' : 'placed'}
               data-identity={identityOf(block.workload)}
               style={heightOf(block.amount)}
