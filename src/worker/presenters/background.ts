@@ -1,4 +1,5 @@
 // Separates routine API and etcd traffic from the traffic that is shown by default.
+import { API_EXPLORER } from '../../protocol/explorers.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';
@@ -14,6 +15,8 @@ const BACKGROUND_RESOURCES = new Set(['leases', 'events', 'compact_rev_key']);
 export const isRead = ({ verb }: ApiRequest): boolean => verb === 'get' || verb === 'list' || verb === 'watch';
 
 export function isForegroundRequest(request: ApiRequest, entry: TraceEntry, kernel: Kernel): boolean {
+  // The user sent it by hand, so even discovery and leases are shown.
+  if (request.userAgent === API_EXPLORER) return true;
   if (request.resource === '' || BACKGROUND_RESOURCES.has(request.resource)) return false;
   const sender = senderKind(kernel, entry);
   if (isUserClient(sender)) return true;
