@@ -1,4 +1,5 @@
 // The styles of pod network that a cluster can be created with.
+import { hasBareMachines } from './bare-machines.ts';
 
 /** `bridge` is the default: a bridge on each node and plain routes between nodes. */
 export const POD_NETWORKS = ['bridge', 'flannel', 'calico', 'weave'] as const;
@@ -8,6 +9,7 @@ export type PodNetwork = (typeof POD_NETWORKS)[number];
 export const POD_NETWORK_OPTION = 'network.plugin';
 
 export function podNetworkOf(options: Readonly<Record<string, string>>): PodNetwork {
+  if (hasBareMachines(options)) return 'flannel';
   return POD_NETWORKS.find((each) => each === options[POD_NETWORK_OPTION]) ?? 'bridge';
 }
 

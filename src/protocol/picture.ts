@@ -1,4 +1,5 @@
 // Summaries of the cluster's state at the playhead.
+import type { SetupFacts } from './setup.ts';
 
 /** The phase a pod is drawn in (kubectl's STATUS column reduced to eight). */
 export type PodPhase = 'Pending' | 'Creating' | 'Running' | 'NotReady' | 'Succeeded' | 'Failed' | 'Terminating' | 'Unknown';
@@ -101,6 +102,8 @@ export interface ComponentSummary {
 
 /** A summary of the components' state. */
 export interface ComponentFacts {
+  /** Present if the cluster started as bare machines. */
+  readonly setup?: SetupFacts;
   /** Absent in a single cluster. */
   readonly federation?: { readonly members: readonly string[]; readonly entered: string | undefined };
   /** The components outside the nodes, in drawing order. */

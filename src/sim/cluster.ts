@@ -31,6 +31,9 @@ import type { LoginMessage } from './wire/streams.ts';
 import { withUserImage } from './node/docker/registry.ts';
 import { DEFAULT_MACHINE } from './wire/docker.ts';
 import type { RegisterImage, UserImage } from './wire/docker.ts';
+import { hasBareMachines } from '../base/bare-machines.ts';
+import { SETUP } from './wire/setup.ts';
+import type { RebootMachine, SetupArgs } from './wire/setup.ts';
 
 export type Component =
   | 'apiserver'
@@ -111,7 +114,7 @@ const STEP_US = 1_000_000;
 /** The infrastructure actor: starts components and machines, and injects faults. */
 export const clusterActor: Actor<
   ClusterState,
-  ClusterInput | BootStep | Install | NetDial | LoginMessage | RegisterImage | ClientMessage | { readonly type: 'start' }
+  ClusterInput | BootStep | Install | NetDial | LoginMessage | RegisterImage | RebootMachine | ClientMessage | { readonly type: 'start' }
 > = {
   kind: CLUSTER,
   init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, missingImages: [], userImages: [], client: new ApiClient(IDENTITY) }),
@@ -121,7 +124,9 @@ export const clusterActor: Actor<
         return;
       case 'boot':
         state.boot = message;
-        return bootStep(state, 0, ctx);
+        return hasBareMachines(message.options) ? bootBareMachines(state, message, ctx) : bootStep(state, 0, ctx);
+      case 'reboot-machine':
+        return reboot(state, message.node, ctx);
       case 'boot-step':
         return bootStep(state, message.step, ctx);
       case 'node-add':
@@ -291,6 +296,22 @@ function powerOn(state: ClusterState, node: string, ctx: Context): void {
   // The kubelet is not spawned here, because the machine itself decides whether to start it.
   for (const id of [cniId(node), csiNodeId(node)])
     ctx.spawn(id, { machine: machine.spec, index: machine.index, options: state.boot?.options ?? {} });
+}
+
+const REBOOT_US = 8_000_000;
+
+function reboot(state: ClusterState, node: string, ctx: Context): void {
+  powerOff(state, node, ctx);
+  const start: ClusterInput = { type: 'node-start', node };
+  ctx.after(REBOOT_US, start);
+}
+
+/** Starts only kubectl and the machines. The control plane starts when kubeadm has written its static pods. */
+function bootBareMachines(state: ClusterState, { nodes, options, addons = [] }: Boot, ctx: Context): void {
+  const args: SetupArgs = { options, addons, flags: Object.fromEntries(PLANE.flat().map((id) => [id, flagsFor(id, options)])) };
+  ctx.spawn(SETUP, args);
+  ctx.spawn('kubectl', { flags: {}, options });
+  for (const node of nodes) addMachine(state, node, options, ctx);
 }
 
 /** Removes a machine permanently and deletes its Node object. */

@@ -5,3 +5,4 @@ export const deviceDriver = await lazyModule(/dra-example-driver/, () => import(
 export const operator = await lazyModule(/website-operator/, () => import('./addons/website-operator/index.ts'));
 export const dashboard = await lazyModule(/"(?:client|type)":"dashboard/, () => import('./addons/dashboard/index.ts'));
 export const logging = await lazyModule(/wheelhouse\.dev\/(?:fluentd|elasticsearch)/, () => import('./addons/logging/index.ts'));
+export const clusterSetup = await lazyModule(/machine\.bare/, () => import('./node/setup/index.ts'));

@@ -22,8 +22,10 @@ import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
+import { clusterSetup, dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
 import { visitors } from './addons/visitors/index.ts';
+import { withBareMachines } from './node/bare-runtime.ts';
+import { SETUP } from './wire/setup.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
 const ACTORS = [
@@ -33,7 +35,9 @@ const ACTORS = [
   controllerManager,
   schedulerActor,
   kubelet,
-  containerRuntime([ingressProxy, gatewayProxy]),
+  withBareMachines(containerRuntime([ingressProxy, gatewayProxy]), () => clusterSetup.get().receiveOnBareMachine),
+  lazyActor(SETUP, () => clusterSetup.get().setupActor),
+  lazyActor('kubeadm', () => clusterSetup.get().kubeadmClient),
   cni,
   csiNode,
   ...storageActors,

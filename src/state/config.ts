@@ -4,8 +4,10 @@ import { POD_NETWORKS, POD_NETWORK_OPTION, POD_RANGE_OPTION, podNetworkOf } from
 import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
+import { BARE_MACHINES_OPTION, hasBareMachines } from '../base/bare-machines.ts';
 
 const ZONES = ['a', 'b', 'c'];
+const BARE_MACHINES_MAX = 6;
 /** The largest cluster that Kubernetes supports. */
 const NODES_MAX = 5000;
 /** At the default 20 requests a second, 150,000 pods would take hours of virtual time. */
@@ -71,10 +73,21 @@ export function withCurrentDefaults({ seed, nodes, options }: WorldConfig): Worl
   return { ...DEFAULT_CONFIG, seed, nodes, options: { ...DEFAULT_CONFIG.options, ...options } };
 }
 
+/** Configures machines that form no cluster yet. The first is named for the control plane. */
+export function bareConfigOf(machines: number): WorldConfig {
+  const config = configOf(Math.min(BARE_MACHINES_MAX, Math.max(1, machines)));
+  return {
+    ...config,
+    nodes: config.nodes.map((node, i) => ({ ...node, name: i === 0 ? 'cp-1' : `node-${i}` })),
+    options: { ...config.options, [BARE_MACHINES_OPTION]: 'true' },
+  };
+}
+
 /** Reads a configuration from URL parameters such as `?nodes=30`, `?etcd.members=3` and `?network.plugin=calico`. */
 export function configFromAddress(): WorldConfig | undefined {
   const search = new URLSearchParams(globalThis.location.search);
   const config = clusterFromAddress(search);
+  if (search.get(BARE_MACHINES_OPTION) === 'true') return bareConfigOf((config ?? DEFAULT_CONFIG).nodes.length);
   const members = MEMBER_COUNTS.find((count) => String(count) === search.get('clusters'));
   return members ? withMemberClusters(config ?? DEFAULT_CONFIG, members) : config;
 }
@@ -93,6 +106,7 @@ function clusterFromAddress(search: URLSearchParams): WorldConfig | undefined {
 export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
   return (
     kept.nodes.length === wanted.nodes.length &&
+    hasBareMachines(kept.options) === hasBareMachines(wanted.options) &&
     memberCountOf(kept.options) === memberCountOf(wanted.options) &&
     etcdMembersOf(kept) === etcdMembersOf(wanted) &&
     podNetworkOf(kept.options) === podNetworkOf(wanted.options)

@@ -37,6 +37,7 @@ import type { SchedulerState } from '../sim/scheduler/actor.ts';
 import { listComponents } from './component-list.ts';
 import { memberFacts, memberRows } from './members.ts';
 import type { ComponentAnswer, ComponentFacts, NodeSummary } from '../protocol/index.ts';
+import { setupOf } from './lazy-setup.ts';
 
 const RECENT_KEYS = 8;
 const KEYS_SHOWN = 200;
@@ -45,6 +46,11 @@ const NO_QUEUE: ComponentFacts['scheduler'] = { active: [], backoff: [], unsched
 
 /** Collects the component facts that the cards on the stage display. */
 export function componentFacts(kernel: Kernel): ComponentFacts {
+  const facts = commonFacts(kernel);
+  return setupOf(kernel)?.withSetupFacts(facts, kernel) ?? facts;
+}
+
+function commonFacts(kernel: Kernel): ComponentFacts {
   const manager = kernel.stateOf('kube-controller-manager') as ControllerManagerState | undefined;
   const scheduler = kernel.stateOf('kube-scheduler') as SchedulerState | undefined;
   return {
@@ -71,6 +77,8 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
 /** Lists the components that a fault can stop and start. */
 export function stoppableComponents(kernel: Kernel): readonly ActorId[] {
   const proxies = kernel.actorIds().filter((id) => kindOf(id) === KUBE_PROXY && kernel.isRunning(id));
+  // On bare machines the control plane starts and stops with its static pods.
+  if (setupOf(kernel)) return proxies.sort();
   return [...partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot), ...proxies.sort()];
 }
 

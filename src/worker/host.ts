@@ -80,6 +80,8 @@ export class WorldHost {
   private sentOutputs: (CommandOutput | undefined)[] = [];
   private picture = new Picture();
   private reportedPosition = 0;
+  /** Identifies the etcd store that the page has been told about. `kubeadm reset` deletes it. */
+  private storeGeneration: number | undefined;
   /** The latest virtual time reached, including the idle time after the last message. */
   private endUs = 0;
   private readonly failed = new FailedCommands();
@@ -410,6 +412,9 @@ export class WorldHost {
     const etcd = etcdIn(kernel);
     const cluster = kernel.stateOf(CLUSTER) as ClusterState;
     const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
+    const facts = componentFacts(kernel);
+    if (facts.setup?.generation !== this.storeGeneration || !etcd) this.picture.reset();
+    this.storeGeneration = facts.setup?.generation;
     const change = etcd
       ? this.picture.change(
           etcd,
@@ -438,7 +443,7 @@ export class WorldHost {
       beat: moved.beat,
       beatCount: moved.count,
       narration: entry && entry.from !== entry.to ? narrate(kernel, entry) : undefined,
-      facts: { ...componentFacts(kernel), ...(this.federation && { federation: this.federation.facts }) },
+      facts: { ...facts, ...(this.federation && { federation: this.federation.facts }) },
       inputs: this.newInputs(),
       outputs: this.outputs(change.full),
       quiet: moved.quiet,

@@ -8,6 +8,7 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../catalog/images/registry.ts';
 import { lookUpUserImage } from '../sim/node/docker/registry.ts';
 import type { UserImageLookup } from '../sim/node/docker/registry.ts';
+import { hasBareMachines } from '../base/bare-machines.ts';
 
 /** Lists the images of a pod's containers as its spec names them. */
 export function imagesOf({ spec }: Pod): readonly string[] {
@@ -20,11 +21,15 @@ export function userImage(kernel: Kernel, image: string): UserImageLookup | unde
   return lookUpUserImage((kernel.stateOf(CLUSTER) as ClusterState).userImages, image);
 }
 
+/** Images whose programs a bare machine simulates itself. */
+const SETUP_IMAGES = /^registry\.k8s\.io\/(?:etcd|kube-[\w-]+):|\/flannel:/;
+
 export function imageUse(kernel: Kernel, image: string): ImageUse {
   const { boot, missingImages } = kernel.stateOf(CLUSTER) as ClusterState;
   const missing = missingImages.includes(fullName(image));
   const own = userImage(kernel, image);
   if (own) return { image, missing, standIn: !missing && (own.pushed ?? own.entry?.local)?.isStandIn === true };
+  if (boot && hasBareMachines(boot.options) && SETUP_IMAGES.test(image)) return { image, missing, standIn: false };
   const found = resolveImage(image, boot?.options);
   return { image, missing, standIn: !missing && 'image' in found && found.image.isStandIn === true };
 }

@@ -11,6 +11,7 @@ import { describe } from './presenters/index.ts';
 import { sameBeat } from './same-beat.ts';
 import { classifyPodChange } from './pod-summary.ts';
 import type { Granularity } from '../protocol/index.ts';
+import { setupOf } from './lazy-setup.ts';
 
 /** The messages delivered by a forward move of the playhead. */
 export interface Moved {
@@ -67,7 +68,7 @@ export function stepForward(session: Session, granularity: Granularity, backgrou
 
 /** Whether the cluster is silent only because a container or a command is waiting for a deadline. */
 export function isWaiting(session: Session): boolean {
-  return isStopping(session) || isAwaited(session);
+  return isStopping(session) || isAwaited(session) || setupOf(session.kernel)?.isKubeadmWaiting(session.kernel) === true;
 }
 
 /** Whether a container is still stopping. It may send nothing for its whole grace period, but the cluster is not idle. */

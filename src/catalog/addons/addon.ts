@@ -16,6 +16,8 @@ export interface Addon {
   readonly manifest: Manifest;
   /** The key of the object whose presence means that the add-on is installed, such as `deployments.apps/kube-system/coredns`. */
   readonly marker: string;
+  /** Offered only in a cluster that started as bare machines. */
+  readonly needsBareMachines?: boolean;
   /** The view in which the add-on's work is visible. */
   readonly view?: string;
   /** The section, if that view is the Dashboard. */

@@ -129,6 +129,7 @@ export default {
     state: {
       ready: 'ready',
       notReady: 'not ready',
+      bare: 'not a node',
       unknown: 'no heartbeat',
       off: 'powered off',
       cordoned: 'cordoned',

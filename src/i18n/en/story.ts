@@ -1,7 +1,10 @@
 import federation from './federation-story.ts';
 
+import machines from './story-machines.ts';
+
 export default {
   say: {
+    ...machines,
     ...federation,
     boot: 'The control plane starts, and each kubelet registers its node.',
     setting: 'You changed a setting of the cluster.',

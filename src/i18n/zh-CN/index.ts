@@ -26,6 +26,7 @@ export { default as samples } from './samples.ts';
 export { default as scenarios } from './scenarios.ts';
 export { default as scheduling } from './scheduling.ts';
 export { default as release } from './release.ts';
+export { default as setup } from './setup.ts';
 export { default as sharing } from './sharing.ts';
 export { default as shell } from './shell.ts';
 export { default as shortcuts } from './shortcuts.ts';

@@ -119,6 +119,7 @@ export default {
     state: {
       ready: '就绪',
       notReady: '未就绪',
+      bare: '还不是节点',
       unknown: '失去心跳',
       off: '已断电',
       cordoned: '已封锁',

@@ -1,7 +1,10 @@
 import federation from './federation-story.ts';
 
+import machines from './story-machines.ts';
+
 export default {
   say: {
+    ...machines,
     ...federation,
     boot: '控制平面启动，各节点的 kubelet 完成注册。',
     setting: '你修改了集群的一项设置。',

@@ -51,7 +51,16 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
   },
   {
     title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
-    ids: ['keep-a-node-free', 'a-node-dies', 'behind-a-node', 'a-full-disk', 'maintenance', 'who-is-missed', 'two-of-three'],
+    ids: [
+      'cluster-setup',
+      'keep-a-node-free',
+      'a-node-dies',
+      'behind-a-node',
+      'a-full-disk',
+      'maintenance',
+      'who-is-missed',
+      'two-of-three',
+    ],
   },
   {
     title: { en: 'Policy and identity', 'zh-CN': '策略与身份' },

@@ -108,7 +108,7 @@ function newServer(scheme: Scheme, config: ServerConfig, args: unknown): Server 
     streams: new Map(),
     clients: new Map(),
     impersonationModes: new Map(),
-    phase: 'starting',
+    phase: (args as { readonly isStopped?: boolean } | undefined)?.isStopped ? 'stopped' : 'starting',
     early: [],
     revision: 0,
     eventLease: undefined,

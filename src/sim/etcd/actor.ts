@@ -11,6 +11,7 @@ import { syncUs } from './state.ts';
 import type { EtcdState, PendingProposal } from './state.ts';
 import { EtcdStore } from './store.ts';
 import { WatchTable } from './watches.ts';
+import { SETUP } from '../wire/setup.ts';
 
 interface EtcdLeaseCheck {
   readonly type: 'etcd-lease-check';
@@ -62,7 +63,7 @@ export const etcdActor: Actor<EtcdState, EtcdMessage | EtcdResponse> = {
   }),
 };
 
-const ALLOWED_SENDERS: ReadonlySet<string> = new Set([API_SERVER, ETCD, CLUSTER]);
+const ALLOWED_SENDERS: ReadonlySet<string> = new Set([API_SERVER, ETCD, CLUSTER, SETUP]);
 
 /** Startup arguments: a snapshot of the initial data, flags, and the simulation's options. */
 export interface EtcdArguments {

@@ -16,6 +16,7 @@ import type { NetworkMessage } from './network/agent.ts';
 import type { NetworkNamespace } from './network/ip.ts';
 import { attachPod, nodeNamespace, podBlockOf, podNamespace } from './network/pod-networks.ts';
 import type { NetworkPeer } from './network/pod-networks.ts';
+import { hasBareMachines } from '../../base/bare-machines.ts';
 
 /** The runtime executes the plugins as programs, so process startup dominates their latency. */
 const ADD_US = 50_000;
@@ -123,20 +124,31 @@ function routeMessage(state: CniState, message: NetworkMessage, ctx: Context): v
     if (pod) return sendListing(state, message.requestId, podNamespace(podNetworkOf(state.args.options), pod), ctx);
     state.pendingListings = [...state.pendingListings, message.requestId];
   } else agent.receive(message, ctx);
-  const nodes = state.pendingListings.length > 0 ? agent.nodes(ctx) : undefined;
+  if (state.pendingListings.length === 0) return;
+  // A bare machine has no routes to other nodes until a plugin is configured.
+  const nodes = hasBareMachines(state.args.options) && !state.range ? [] : agent.nodes(ctx);
   if (!nodes) return;
   for (const requestId of state.pendingListings) sendListing(state, requestId, namespaceOfNode(state, nodes), ctx);
   state.pendingListings = [];
 }
 
 /** Returns the devices and routes of the node itself. `nodes` are the nodes that it has routes to. */
-export function namespaceOfNode({ nodeName, args, results }: CniState, nodes: readonly Node[]): NetworkNamespace {
+export function namespaceOfNode({ nodeName, args, results, range }: CniState, nodes: readonly Node[]): NetworkNamespace {
   const peers = nodes.flatMap(({ metadata, spec, status }): readonly NetworkPeer[] => {
     const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
     return metadata.name !== nodeName && address && spec?.podCIDR ? [{ address, podCidr: spec.podCIDR }] : [];
   });
-  const own = { address: internalIpOf(args.index), podCidr: podCidrOf(args.index) };
-  return nodeNamespace(podNetworkOf(args.options), own, peers, [...results.values()]);
+  const isBare = hasBareMachines(args.options);
+  const own = { address: internalIpOf(args.index), podCidr: (isBare && range?.cidr) || podCidrOf(args.index) };
+  const namespace = nodeNamespace(podNetworkOf(args.options), own, peers, [...results.values()]);
+  return isBare && !range ? withoutPodNetwork(namespace) : namespace;
+}
+
+function withoutPodNetwork({ devices, routes }: NetworkNamespace): NetworkNamespace {
+  return {
+    devices: devices.filter(({ name }) => name === 'lo' || name === 'eth0'),
+    routes: routes.filter(({ device }) => device === 'eth0'),
+  };
 }
 
 function sendListing({ nodeName }: CniState, requestId: number, namespace: NetworkNamespace, ctx: Context): void {

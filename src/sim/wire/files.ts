@@ -40,6 +40,8 @@ export interface Mount {
   readonly volume: string;
   readonly subPath: string;
   readonly readOnly: boolean;
+  /** SELinux denies writes, even by root. */
+  readonly deniesWrites?: boolean;
   /** The volume's path on the node. Set if the mount point may be a file in the image. */
   readonly folder?: string;
   /** The initial contents. */

@@ -62,7 +62,7 @@ export interface SetMissingImages {
 }
 export type MachineMessage = PowerOff | PowerOn | KillContainer | SetMissingImages | JournalEntry | SwitchService;
 
-export type ServiceName = 'containerd' | 'kubelet';
+export type ServiceName = 'containerd' | 'firewalld' | 'kubelet';
 
 /** The kubelet's connection to containerd has closed because containerd stopped. */
 export interface RuntimeLost {

@@ -24,6 +24,7 @@ import type {
   StreamRequest,
 } from './streams.ts';
 import type { ReadStorage, StorageContent, StorageWritten, VolumeMessage, VolumeWritten, WriteStorage } from './volumes.ts';
+import type { SetupMessage } from './setup.ts';
 
 type ApiMessage = ToApiServer | FromApiServer | AggregatedRequest | AggregatedResponse | ApiExit | ApiClientGone;
 type EtcdMessage = ToEtcd | FromEtcd | MemberMessage | EtcdCrash | EtcdWake;
@@ -46,6 +47,7 @@ export type Message =
   | StorageMessage
   | NodeMessage
   | RegistryMessage
+  | SetupMessage
   | StreamMessage
   | NetworkMessage
   | CloudMessage

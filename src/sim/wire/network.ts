@@ -8,6 +8,7 @@ import type { LogOptions } from './streams.ts';
 import type { DockerRequest } from './docker.ts';
 import type { SystemCall } from './kernel.ts';
 import type { ServerSetup } from './servers.ts';
+import type { SetupCall } from './setup.ts';
 
 /**
  * Set for format 1 sessions, so that they replay unchanged. In those sessions, `ip` prints only a pod's address, wget and curl cannot print
@@ -124,6 +125,7 @@ export type NodeCommand =
   /** A system call by the process with this PID. */
   | { readonly to: 'kernel'; readonly pid: number; readonly call: SystemCall }
   | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
+  | { readonly to: 'setup'; readonly call: SetupCall }
   | { readonly to: 'dockerd'; readonly request: DockerRequest }
   /** Responds as soon as the journal has lines newer than `afterUnixUs`. */
   | { readonly to: 'journald'; readonly afterUnixUs: number }

@@ -14,6 +14,7 @@ import { SECTION_IDS, showSection } from '../views/dashboard/sections.ts';
 import { VIEW_IDS } from '../views/registry.ts';
 import { installAddon, openManifest, removeAddon, useAddonState } from './actions.ts';
 import styles from './AddonsDialog.module.css';
+import { useWorld } from '../../state/store.ts';
 
 i18next.addResourceBundle('en', 'addons', en);
 
@@ -84,10 +85,11 @@ function AddonRow({ addon, onClose }: { readonly addon: Addon; readonly onClose:
 /** Lists the add-ons with their state at the playhead. */
 export function AddonsDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['addons', 'shell']);
+  const isBare = useWorld(({ model }) => model.facts.setup !== undefined);
   return (
     <Dialog open size="broad" onClose={onClose} title={t('shell:addons')} explain={t('explain')} testId="addons-dialog">
       <ul className={styles['list']}>
-        {ADDONS.map((addon) => (
+        {ADDONS.filter(({ needsBareMachines }) => isBare || !needsBareMachines).map((addon) => (
           <AddonRow key={addon.id} addon={addon} onClose={onClose} />
         ))}
       </ul>

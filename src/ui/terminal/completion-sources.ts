@@ -18,7 +18,7 @@ async function help(words: readonly string[]): Promise<Help> {
 }
 
 function names({ model }: WorldState, resource: string, namespace: string): readonly string[] {
-  if (resource === 'nodes') return [...model.nodes.keys()];
+  if (resource === 'nodes') return model.facts.setup?.machines.map(({ name }) => name) ?? [...model.nodes.keys()];
   const isWanted = (each: { readonly namespace: string }): boolean =>
     namespace === '' || each.namespace === '' || each.namespace === namespace;
   if (resource === 'pods') return [...model.pods.values()].filter(isWanted).map(({ name }) => name);

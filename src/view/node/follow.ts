@@ -3,7 +3,8 @@ import { isSystemNamespace } from '../../base/workload.ts';
 import type { UserInput } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 
-type Cluster = Pick<Model, 'nodes' | 'pods'>;
+export type Machines = ReadonlyMap<string, { readonly name: string; readonly up: boolean }>;
+type Cluster = Pick<Model, 'pods'> & { readonly nodes: Machines };
 
 /** How many inputs are searched for one that names a node or a pod. */
 const RECENT_INPUTS = 20;
@@ -38,7 +39,7 @@ export function nodeOfKey(key: string, { nodes, pods }: Cluster): string | undef
 }
 
 /** Returns the first node that has one of the user's pods, or else the first node. */
-export function defaultNode({ nodes, podsByNode }: Pick<Model, 'nodes' | 'podsByNode'>): string {
+export function defaultNode({ nodes, podsByNode }: Pick<Model, 'podsByNode'> & Pick<Cluster, 'nodes'>): string {
   const names = [...nodes.keys()].toSorted(new Intl.Collator('en', { numeric: true }).compare);
   return names.find((name) => podsByNode.get(name)?.some(({ namespace }) => !isSystemNamespace(namespace))) ?? names[0] ?? '';
 }

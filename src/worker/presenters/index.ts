@@ -19,6 +19,7 @@ import { STORAGE_PRESENTERS } from './storage.ts';
 import { STREAM_PRESENTERS } from './streams.ts';
 import { NO_FINDINGS } from '../story/milestone.ts';
 import type { Finding } from '../story/milestone.ts';
+import { SETUP_PRESENTERS } from './setup.ts';
 
 const TABLE: PresenterTable = {
   ...API_PRESENTERS,
@@ -30,6 +31,7 @@ const TABLE: PresenterTable = {
   ...CLOUD_PRESENTERS,
   ...MACHINE_PRESENTERS,
   ...PROGRAM_PRESENTERS,
+  ...SETUP_PRESENTERS,
   ...STREAM_PRESENTERS,
 };
 

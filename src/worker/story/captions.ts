@@ -23,6 +23,9 @@ export function leadingObject(members: readonly Milestone[]): Milestone | undefi
 
 export function captionOf(group: Group, episode: readonly Milestone[]): Caption {
   const { members } = group;
+  const [event] = members;
+  if (event?.type === 'setup' && group.kind === 'setup')
+    return { code: event.params['code'] as CaptionCode, params: event.params, workloads: [] };
   const [code, params] = choose(group, episode);
   const pods = members.filter(({ key }) => key.startsWith('pods/'));
   return {

@@ -10,6 +10,7 @@ import type { Milestone, MilestoneType } from './milestone.ts';
 import type { Outcome } from './outcome.ts';
 import { failureOf, stagesOf } from './rail.ts';
 import type { Scan } from './scan.ts';
+import { setupOf } from '../lazy-setup.ts';
 
 export interface PlannedStep {
   readonly step: StoryStep;
@@ -88,7 +89,8 @@ function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly D
   const [first] = milestones;
   if (first?.params['type'] === 'boot') {
     const group: Group = { kind: 'fault', members: [first], toPosition: Math.max(first.position, lastMessagePosition) };
-    return [{ ...draftOf(kernel, group, milestones), waves: exchangeWaves(kernel, firstMessages) }];
+    const caption: Caption = { code: setupOf(kernel) ? 'setup_boot' : 'boot', params: {}, workloads: [] };
+    return [{ ...draftOf(kernel, group, milestones), caption, waves: exchangeWaves(kernel, firstMessages) }];
   }
   if (scan.ending === 'limit' || followsLimit) return bulkDrafts(kernel, scan, !followsLimit);
   const groups = groupMilestones(milestones, fromPosition);

@@ -129,6 +129,8 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
   return (milestone) => {
     const { type, key, params } = milestone;
     switch (type) {
+      case 'setup':
+        return undefined;
       case 'ready':
         if (crashed.has(key)) return looping.has(key) || !restarted.has(key) ? undefined : 'restart';
         return started.has(key) && !waitReasonOf(milestone) ? (merges.start ?? 'start') : type;
@@ -187,6 +189,7 @@ function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Gr
 /** Returns the steps for an episode's milestones, ordered by end position. No two end at the same position. */
 export function groupMilestones(milestones: readonly Milestone[], fromPosition: number): readonly Group[] {
   const groups = [...waitGroups(milestones)];
+  for (const each of milestones) if (each.type === 'setup') groups.push({ kind: 'setup', members: [each], toPosition: each.position });
   const fired = new Map<MilestoneType, number>();
   for (const [index, phase] of splitPhases(milestones).entries()) {
     const trigger = phase[0]?.type ?? 'fault';

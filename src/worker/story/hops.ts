@@ -103,8 +103,16 @@ function waveOf(kernel: Kernel, members: readonly Milestone[], message: string, 
   return [...hops.values()];
 }
 
+function setupWaves(kernel: Kernel, members: readonly Milestone[]): readonly (readonly Hop[])[] {
+  const { message = '', failed } = members[0]?.params ?? {};
+  const types = message === 'login' ? ['login-input', 'login'] : [String(message)];
+  const waves = types.map((type) => waveOf(kernel, members, type, failed === 1 && message !== 'login'));
+  return waves.filter((wave) => wave.length > 0).slice(0, 1);
+}
+
 export function wavesOf(kernel: Kernel, { kind, members: all, toPosition }: Group): readonly (readonly Hop[])[] {
   const members = all.filter(({ position }) => position <= toPosition);
+  if (kind === 'setup') return setupWaves(kernel, members);
   const failed = FAILURES.has(kind);
   const waves =
     kind === 'round' || kind === 'repeat'

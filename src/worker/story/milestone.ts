@@ -32,6 +32,7 @@ export type MilestoneType =
   | 'preempt'
   | 'bind'
   // Nodes.
+  | 'setup'
   | 'volume'
   | 'sandbox'
   | 'network'

@@ -15,6 +15,7 @@ import { leadingObject } from './captions.ts';
 import { brief, podKey } from './milestone.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { PULL_FAILURES, containerStatusesOf, rejectionOf } from './pod-milestones.ts';
+import { setupOf } from '../lazy-setup.ts';
 
 export interface Outcome {
   readonly caption: Caption;
@@ -58,6 +59,8 @@ export function lostQuorum({ etcd: { members } }: ComponentFacts): CaptionParams
 /** Describes how an episode ended. `output` belongs to the command that started it, if any. */
 export function outcomeOf(kernel: Kernel, milestones: readonly Milestone[], output: RunOutput | undefined): Outcome {
   const facts = componentFacts(kernel);
+  const setup = setupOf(kernel)?.setupOutcome(kernel, milestones, Boolean(output?.exitCode));
+  if (setup) return setup;
   const failure = commandFailure(facts, milestones, output);
   if (failure) return failure;
   if (milestones.length === 0) return done(output && output.exitCode === undefined ? 'stillRunning' : 'unchanged');

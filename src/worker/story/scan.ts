@@ -10,6 +10,7 @@ import { isWaiting } from '../stepper.ts';
 import { inputFindings } from './message-milestones.ts';
 import type { Burst, Finding, Milestone } from './milestone.ts';
 import { visitorsFindings } from './traffic.ts';
+import { setupFindings, withoutSetupRoutine } from './setup-milestones.ts';
 
 export interface ScanLimits {
   readonly fromPosition: number;
@@ -86,6 +87,7 @@ class Scanner {
   read(entry: TraceEntry, position: number): void {
     const { kernel } = this;
     if (kernel.actorId(entry.to) === KUBECTL) this.lastKubectlPosition = position;
+    if (entry.body.type === 'setup-event') return this.add(setupFindings(entry), entry, position);
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
     // Read etcd watch events even in the background, because some failures are reported only by Warning events.
@@ -153,7 +155,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
     toPosition: position,
     toUs: nowUs,
     ending,
-    milestones: withoutBuiltInWorkloads(scanner.milestones),
+    milestones: withoutSetupRoutine(withoutBuiltInWorkloads(scanner.milestones)),
     firstMessages: scanner.firstMessages,
     lastMessagePosition: scanner.burst.lastPosition,
     lastKubectlPosition: scanner.lastKubectlPosition,

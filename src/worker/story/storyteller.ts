@@ -12,6 +12,7 @@ import { railOf } from './rail.ts';
 import { scan } from './scan.ts';
 import type { Scan } from './scan.ts';
 import { withTraffic } from './traffic.ts';
+import { withDirectEffects } from './direct-outcome.ts';
 
 export interface StorySource {
   readonly session: Session;
@@ -206,7 +207,9 @@ export class Storyteller {
     };
     if (caption === 'outcome') {
       const output = from === 0 ? this.source.outputOf(segment.inputIndex) : undefined;
-      const outcome = episode.outcome?.() ?? withTraffic(outcomeOf(kernel, milestones(), output), kernel, milestones());
+      const outcome =
+        episode.outcome?.() ??
+        withTraffic(withDirectEffects(outcomeOf(kernel, milestones(), output), kernel, episode.scan), kernel, milestones());
       const why = passed.findLast((each) => each.failure)?.messageId ?? 0;
       const result = outcome.isProblem ? 'problem' : 'done';
       return {

@@ -78,8 +78,8 @@ export function isSimulated(program: string): boolean {
 }
 
 /** Whether an image has a program beyond the simulated basic tools. */
-export function hasImageProgram({ image, name, isMachine }: Userland, program: string): boolean {
-  if (isMachine) return COMMON.has(program) || NODE_PROGRAMS.has(program) || MACHINE_PROGRAMS.has(program);
+export function hasImageProgram({ image, name, isMachine, programs: added }: Userland, program: string): boolean {
+  if (isMachine) return added?.has(program) === true || COMMON.has(program) || NODE_PROGRAMS.has(program) || MACHINE_PROGRAMS.has(program);
   if (SERVER_PROGRAMS.has(program)) return image.kind === 'server';
   return (
     COMMON.has(program) ||

@@ -59,10 +59,11 @@ import { onEnvironmentFetched, onPostStartResponse } from './start.ts';
 import { cloneKubelet, newPods } from './state.ts';
 import { onToken } from './pod-token.ts';
 import type { KubeletState, KubeletTag, KubeletTimer, NodeTimer, PodTimer, PodWorker } from './state.ts';
-import { runHousekeeping, listManifests, onManifestsFound, onMirrorChange, onMirrorWritten } from './static-pods.ts';
+import { runHousekeeping, listManifests, onManifestsFound, onMirrorChange, onMirrorWritten, syncStaticPods } from './static-pods.ts';
 import { onPodDeleted, onStatusRetry, onStatusWritten } from './status-manager.ts';
 import { advance, onClaimsFetched, onPodRelisted, mountNow, requestSync, unmountLocalVolumes } from './sync.ts';
 import { writeVolumes } from './volume-files.ts';
+import { hasBareMachines } from '../../../base/bare-machines.ts';
 
 type KubeletMessage =
   | ClientMessage
@@ -351,6 +352,7 @@ function onClientEvent(state: KubeletState, event: ClientEvent<KubeletTag>, ctx:
       } else if (event.informer === 'pods') {
         removeOrphans(state, ctx);
         retryResizes(state, ctx);
+        if (hasBareMachines(state.args.options)) syncStaticPods(state, ctx);
       }
       return;
     case 'response':

@@ -18,6 +18,7 @@ import { KUBELET_PORT } from '../../wire/ports.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 import { volumesInUse } from './volumes.ts';
+import { hasBareMachines } from '../../../base/bare-machines.ts';
 
 export const KUBELET_VERSION = 'v1.36.2';
 const DISK = formatQuantity(quantityFromValue(DISK_BYTES, 'BinarySI'));
@@ -86,7 +87,7 @@ function nodeLabels({ machine }: NodeArgs): Resources {
   };
 }
 
-/** Builds the Node that is POSTed at registration. The machine's provider assigns the pod CIDR. */
+/** Builds the Node that is POSTed at registration. The machine's provider assigns the pod CIDR, unless the machine started bare. */
 export function initialNode(state: KubeletState, unixUs: number): Node {
   const { args } = state;
   const podCidr = podCidrOf(args.index);
@@ -100,8 +101,7 @@ export function initialNode(state: KubeletState, unixUs: number): Node {
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: {
-      podCIDR: podCidr,
-      podCIDRs: [podCidr],
+      ...(!hasBareMachines(args.options) && { podCIDR: podCidr, podCIDRs: [podCidr] }),
       ...(taints && taints.length > 0 && { taints }),
       ...(unschedulable && { unschedulable }),
     },

@@ -18,6 +18,7 @@ import { sameJson } from './equal.ts';
 import { ensureLease, heartbeat, startLease } from './lease.ts';
 import type { KubeletState, NodeTimer } from './state.ts';
 import { nodeStatusPatch } from './status-patch.ts';
+import { hasBareMachines } from '../../../base/bare-machines.ts';
 
 const REGISTER_FIRST_US = 100_000;
 const REGISTER_MAX_US = 7_000_000;
@@ -43,12 +44,18 @@ export function startKubelet(state: KubeletState, ctx: Context): void {
 
 /** Requests the runtime's status and lists its contents. */
 export function queryRuntime(state: KubeletState, ctx: Context): void {
-  if (state.listed) return;
+  if (state.listed) return hasBareMachines(state.args.options) ? pollRuntime(state, ctx) : undefined;
   for (const [requestId, { kind }] of state.calls)
     if (kind === 'status' || kind === 'list' || kind === 'csi-info') state.calls.delete(requestId);
   requestRuntimeStatus(state, ctx);
   toRuntime(state, ctx, { type: 'cri-list', requestId: newCall(state, ctx, 'list', '', 0) });
   toCsi(state, ctx, { type: 'csi-node-get-info', requestId: newCall(state, ctx, 'csi-info', '', 0) });
+  ctx.after(RUNTIME_CHECK_US, nodeTimer('runtime'));
+}
+
+/** Keeps checking the runtime's status, because a network plugin can be installed on a bare machine at any time. */
+function pollRuntime(state: KubeletState, ctx: Context): void {
+  if (![...state.calls.values()].some(({ kind }) => kind === 'status')) requestRuntimeStatus(state, ctx);
   ctx.after(RUNTIME_CHECK_US, nodeTimer('runtime'));
 }
 
@@ -122,7 +129,7 @@ function reconcilePatch(state: KubeletState, { metadata: { labels = {}, annotati
 /** The runtime gets the pod CIDR as soon as the Node has one. */
 export function configureNetwork(state: KubeletState, ctx: Context): void {
   const podCidr = state.node?.spec?.podCIDR;
-  if (podCidr === undefined || state.networkTrouble === '') return;
+  if (podCidr === undefined || (state.networkTrouble === '' && !hasBareMachines(state.args.options))) return;
   for (const call of state.calls.values()) if (call.kind === 'config') return;
   toRuntime(state, ctx, { type: 'cri-update-runtime-config', requestId: newCall(state, ctx, 'config', '', 0), podCidr });
 }

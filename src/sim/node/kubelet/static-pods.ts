@@ -113,6 +113,14 @@ function staticWorker({ pods, staticPods }: KubeletState, key: string): PodWorke
   return pods.edit(staticPods.get(key)?.pod?.metadata.uid ?? '');
 }
 
+/** Syncs the static pods that started before the API server did, so that they get their mirror pods. */
+export function syncStaticPods(state: KubeletState, ctx: Context): void {
+  for (const key of state.staticPods.keys()) {
+    const worker = staticWorker(state, key);
+    if (worker) requestSync(state, worker, ctx);
+  }
+}
+
 export function onMirrorChange(state: KubeletState, { type, object }: Change, ctx: Context): void {
   const key = keyOf(object);
   const known = state.staticPods.get(key);

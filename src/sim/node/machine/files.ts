@@ -6,6 +6,7 @@ import { MACHINE_DNS } from '../etc-files.ts';
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import { fileFromStart } from '../shell/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
+import { hasBareMachines } from '../../../base/bare-machines.ts';
 
 /** staticPodPath, as kubeadm configures it. */
 export const STATIC_PODS = 'etc/kubernetes/manifests';
@@ -25,11 +26,11 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-const KUBELET_CONF = `apiVersion: v1
+export const kubeletKubeconfig = (server: string): string => `apiVersion: v1
 clusters:
 - cluster:
     certificate-authority: /etc/kubernetes/pki/ca.crt
-    server: https://wheelhouse:6443
+    server: https://${server}
   name: default-cluster
 contexts:
 - context:
@@ -72,7 +73,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 `;
 
 /** The config as kubeadm writes it, minus the fields that only select the default. */
-const kubeletConfig = (clusterDns: string, allowsCgroupV1: boolean): string => `apiVersion: kubelet.config.k8s.io/v1beta1
+export const kubeletConfig = (clusterDns: string, allowsCgroupV1: boolean): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
     enabled: false
@@ -121,6 +122,23 @@ function cniConfig({ index, options }: NodeArgs): Readonly<Record<string, string
   return { [`etc/cni/net.d/10-${network}.conflist`]: `${JSON.stringify(list, undefined, 2)}\n` };
 }
 
+const BARE_FILES = {
+  'etc/fstab': '/dev/vda1  /     ext4  defaults  0 1\n/swapfile  none  swap  defaults  0 0\n',
+  'etc/selinux/config': '# SELINUX is one of enforcing, permissive and disabled.\nSELINUX=enforcing\nSELINUXTYPE=targeted\n',
+};
+
+/** Returns the files that kubeadm and the network plugin have written on a machine that starts as a node. */
+function joinedFiles(args: NodeArgs): Readonly<Record<string, string | undefined>> {
+  return {
+    ...cniConfig(args),
+    'etc/kubernetes/kubelet.conf': kubeletKubeconfig('wheelhouse:6443'),
+    'etc/kubernetes/pki/ca.crt': undefined,
+    'var/lib/kubelet/config.yaml': kubeletConfig(clusterDnsOf(args.options), isLabMachine(args)),
+    'var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
+    'var/lib/kubelet/pki/kubelet-client-current.pem': undefined,
+  };
+}
+
 function filesOf(args: NodeArgs): readonly FileEvent[] {
   const {
     machine: { name },
@@ -128,19 +146,14 @@ function filesOf(args: NodeArgs): readonly FileEvent[] {
     options,
   } = args;
   const texts: Readonly<Record<string, string | undefined>> = {
-    ...cniConfig(args),
+    ...(hasBareMachines(options) ? BARE_FILES : joinedFiles(args)),
     'etc/crictl.yaml': `runtime-endpoint: unix://${CRI_SOCKET}\nimage-endpoint: unix://${CRI_SOCKET}\n`,
     'etc/hostname': `${name}\n`,
     'etc/hosts': `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${internalIpOf(index)}\t${name}\n`,
-    'etc/kubernetes/kubelet.conf': KUBELET_CONF,
-    'etc/kubernetes/pki/ca.crt': undefined,
     'etc/os-release': OS_RELEASE,
     'etc/resolv.conf': `nameserver ${MACHINE_DNS}\n`,
     'usr/lib/systemd/system/kubelet.service': KUBELET_SERVICE,
     'usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': KUBEADM_DROP_IN,
-    'var/lib/kubelet/config.yaml': kubeletConfig(clusterDnsOf(options), isLabMachine(args)),
-    'var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
-    'var/lib/kubelet/pki/kubelet-client-current.pem': undefined,
   };
   const folders = [STATIC_PODS, 'etc/cni/net.d', 'etc/kernel', 'var/log/pods'].map((path): FileEvent => ({
     ...fileFromStart(path, ''),

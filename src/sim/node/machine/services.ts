@@ -22,6 +22,12 @@ export const SERVICES: Readonly<Record<ServiceName, Service>> = {
     pid: 640,
     command: '/usr/bin/containerd',
   },
+  firewalld: {
+    description: 'firewalld - dynamic firewall daemon',
+    documentation: 'man:firewalld(1)',
+    pid: 590,
+    command: '/usr/bin/python3 /usr/sbin/firewalld --nofork --nopid',
+  },
   kubelet: {
     description: 'kubelet: The Kubernetes Node Agent',
     documentation: 'https://kubernetes.io/docs/',

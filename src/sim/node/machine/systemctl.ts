@@ -30,9 +30,10 @@ interface UnitName {
   readonly service: ServiceName | undefined;
 }
 
-function parseUnitName(word: string): UnitName {
+function parseUnitName(word: string, { machine }: ProgramProcess): UnitName {
   const name = word.replace(/\.service$/, '');
-  return { unit: word.includes('.') ? word : `${word}.service`, service: name === 'kubelet' || name === 'containerd' ? name : undefined };
+  const isInstalled = name === 'kubelet' || name === 'containerd' || (name === 'firewalld' && machine.node?.bare !== undefined);
+  return { unit: word.includes('.') ? word : `${word}.service`, service: isInstalled ? name : undefined };
 }
 
 export function systemctl(given: readonly string[], process: ProgramProcess): number {
@@ -49,7 +50,7 @@ export function systemctl(given: readonly string[], process: ProgramProcess): nu
       1,
     );
   let code = 0;
-  for (const each of words.map(parseUnitName)) {
+  for (const each of words.map((word) => parseUnitName(word, process))) {
     if (process.over) return code;
     const next = look
       ? look(each, process, args.has('q', 'quiet'))
@@ -95,7 +96,8 @@ const QUERY_VERBS: Readonly<Record<string, (unit: UnitName, process: ProgramProc
   status,
   'is-active': ({ service }, process, isQuiet) => {
     const isActive = service !== undefined && process.machine.node?.services[service].isActive === true;
-    if (!isQuiet) process.emit(isActive ? 'active\n' : 'inactive\n');
+    const isRestarting = service !== undefined && process.machine.node?.services[service].isRestarting === true;
+    if (!isQuiet) process.emit(isActive ? 'active\n' : isRestarting ? 'activating\n' : 'inactive\n');
     return isActive ? 0 : service ? NOT_RUNNING : NO_SUCH_UNIT;
   },
   'is-enabled': ({ service }, process, isQuiet) => {
@@ -122,15 +124,16 @@ function status({ unit, service }: UnitName, process: ProgramProcess): number {
 }
 
 function describe(unit: string, service: ServiceName, { services }: ServicesView, { startedUnixUs, nowUs }: ProgramProcess): string {
-  const { isActive, isEnabled, sinceUnixUs, pid } = services[service];
+  const { isActive, isEnabled, isRestarting, sinceUnixUs, pid } = services[service];
+  const [stopped, exit] = isRestarting ? ['activating (auto-restart) (Result: exit-code)', '1/FAILURE'] : ['inactive (dead)', '0/SUCCESS'];
   const { description, documentation, command: line, dropIn } = SERVICES[service];
   const since = `since ${formatDate(sinceUnixUs).slice(0, 3)} ${formatTime(sinceUnixUs).replace('T', ' ').replace('Z', ' UTC')}`;
   const rows: readonly (readonly [string, string])[] = [
     ['Loaded', `loaded (${UNITS}/${unit}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`],
     ...(dropIn === undefined ? [] : [['Drop-In', `${UNITS}/${unit}.d\n             └─${dropIn}`] as const]),
-    ['Active', `${isActive ? 'active (running)' : 'inactive (dead)'} ${since}; ${formatAge(startedUnixUs + nowUs - sinceUnixUs)}`],
+    ['Active', `${isActive ? 'active (running)' : stopped} ${since}; ${formatAge(startedUnixUs + nowUs - sinceUnixUs)}`],
     ['Docs', documentation],
-    ['Main PID', `${pid} (${isActive ? service : 'code=exited, status=0/SUCCESS'})`],
+    ['Main PID', `${pid} (${isActive ? service : `code=exited, status=${exit}`})`],
     ...(isActive ? [['CGroup', `/system.slice/${unit}\n             └─${pid} ${line}`] as const] : []),
   ];
   return `${isActive ? '●' : '○'} ${unit} - ${description}\n${rows.map(([name, text]) => `${name.padStart(11)}: ${text}\n`).join('')}`;

@@ -72,6 +72,7 @@ export function dialFor(
   };
   const onBridge = bridgeSandbox(state, dial.host);
   if (isInside) connectWithinPod(state, sandboxId, message, ctx);
+  else if (isBetweenBareMachines(state, dial)) ctx.after(0, { ...message, type: 'machine-dial' });
   else if (onBridge !== undefined) ctx.after(ACCEPT_US, connectOverBridge(state, onBridge, message, ctx));
   else ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
@@ -79,6 +80,11 @@ export function dialFor(
 
 export function dialAsProgram(state: RuntimeState, { containerId, dial }: ProgramDial, ctx: Context): void {
   dialFor(state, { containerId, by: 'program', id: 0 }, EMPTY_HISTORY, { index: 0, atUs: 0, dial }, ctx);
+}
+
+/** Whether a connection goes to another machine from one whose network plugin, which otherwise routes it, does not run yet. */
+function isBetweenBareMachines({ bare }: RuntimeState, { host }: NetDial['dial']): boolean {
+  return bare?.hasSubnet === false && bare.directory?.machines.some(({ name, address }) => name === host || address === host) === true;
 }
 
 /** Skips the file lookup if nothing has been written in the container. */

@@ -77,7 +77,11 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
 }
 
 /** Returns the shell environment for a command run in a container or on the node. */
-export function environmentAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
+export function environmentAt(
+  { args, programs }: RuntimeState,
+  { container: { id }, config }: ContainerRecord,
+  tty: boolean,
+): Partial<ShellHost> {
   const image = pulledImage(config.image);
   const environment = containerEnvironment(config, id, tty);
   const userland = { image, name: config.image };
@@ -85,7 +89,7 @@ export function environmentAt({ args }: RuntimeState, { container: { id }, confi
   return {
     ...environment,
     mounts: [{ containerPath: '/', volume: HOST, subPath: '', readOnly: false, files: machineFiles(args) }],
-    userland: { ...userland, isMachine: true },
+    userland: { ...userland, isMachine: true, programs },
     ...(tty && { prompt: `root@${config.hostname}:/# ` }),
   };
 }

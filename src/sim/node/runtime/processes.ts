@@ -41,8 +41,9 @@ function logsAt(state: RuntimeState, unixUs: number): NodeLogs {
   };
 }
 
-function servicesOf({ services, journal, sandboxes, containers, images }: RuntimeState): ServicesView {
+function servicesOf({ services, journal, sandboxes, containers, images, bare }: RuntimeState): ServicesView {
   return {
+    ...(bare && { bare }),
     services,
     journal,
     sandboxes: [...sandboxes.values()].filter(isInPod),

@@ -15,6 +15,7 @@ import type { RuntimeState } from './state.ts';
 import type { DockerCalled } from '../docker/state.ts';
 import type { SystemCallRequest } from '../linux/state.ts';
 import { bridgeNamespace } from '../linux/bridge-namespace.ts';
+import type { SetupCalled } from '../../wire/setup.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */
 const SWITCH_US = 60_000;
@@ -23,7 +24,12 @@ const LOST: RuntimeLost = { type: 'runtime-lost' };
 
 const INSTALLED: ServiceState = { isActive: false, isEnabled: true, sinceUnixUs: 0, pid: 0 };
 /** Service states before the first boot. */
-export const NEW_SERVICES: ServiceStates = { containerd: INSTALLED, kubelet: INSTALLED };
+export const NEW_SERVICES: ServiceStates = {
+  containerd: INSTALLED,
+  kubelet: INSTALLED,
+  // Only a bare machine has it.
+  firewalld: { ...INSTALLED, isEnabled: false, pid: SERVICES.firewalld.pid },
+};
 
 /** Starts the enabled services at boot. */
 export function startServices(state: RuntimeState, ctx: Context): void {
@@ -32,7 +38,7 @@ export function startServices(state: RuntimeState, ctx: Context): void {
     if (isEnabled) logServiceStart(state, name, ctx);
     return { isActive: isEnabled, isEnabled, sinceUnixUs: ctx.unixUs, pid: SERVICES[name].pid };
   };
-  state.services = { containerd: started('containerd'), kubelet: started('kubelet') };
+  state.services = { ...state.services, containerd: started('containerd'), kubelet: started('kubelet') };
 }
 
 function logServiceStart(state: RuntimeState, name: ServiceName, ctx: Context): void {
@@ -42,9 +48,13 @@ function logServiceStart(state: RuntimeState, name: ServiceName, ctx: Context): 
 function start(state: RuntimeState, name: ServiceName, ctx: Context): void {
   if (state.services[name].isActive) return;
   const pid = state.nextPid++;
-  state.services = { ...state.services, [name]: { ...state.services[name], isActive: true, sinceUnixUs: ctx.unixUs, pid } };
+  state.services = {
+    ...state.services,
+    [name]: { ...state.services[name], isActive: true, isRestarting: false, sinceUnixUs: ctx.unixUs, pid },
+  };
   logServiceStart(state, name, ctx);
   if (name === 'containerd') return reconnectShims(state, ctx);
+  if (name !== 'kubelet') return;
   const args: NodeArgs = { ...state.args, restarted: { pid, bootUs: ctx.nowUs - (ctx.unixUs - state.bootUnixUs) } };
   ctx.spawn(kubeletId(state.nodeName), args);
 }
@@ -59,14 +69,17 @@ function reconnectShims(state: RuntimeState, ctx: Context): void {
 }
 
 function stop(state: RuntimeState, name: ServiceName, ctx: Context): void {
-  if (!state.services[name].isActive) return;
+  if (!state.services[name].isActive && !state.services[name].isRestarting) return;
   const { description } = SERVICES[name];
   writeJournal(state, name, SYSTEMD, `Stopping ${name}.service - ${description}...`, ctx);
   if (name === 'kubelet') {
     ctx.halt(kubeletId(state.nodeName));
     state.unheard = [];
   }
-  state.services = { ...state.services, [name]: { ...state.services[name], isActive: false, sinceUnixUs: ctx.unixUs } };
+  state.services = {
+    ...state.services,
+    [name]: { ...state.services[name], isActive: false, isRestarting: false, sinceUnixUs: ctx.unixUs },
+  };
   if (name === 'containerd') ctx.send(kubeletId(state.nodeName), LOST);
   writeJournal(state, name, SYSTEMD, `${name}.service: Deactivated successfully.`, ctx);
   writeJournal(state, name, SYSTEMD, `Stopped ${name}.service - ${description}.`, ctx);
@@ -98,6 +111,10 @@ export function executeServiceRequest(state: RuntimeState, requestId: number, or
     }
     case 'dockerd': {
       const called: DockerCalled = { type: 'docker-called', requestId, request: order.request };
+      return void ctx.after(0, called);
+    }
+    case 'setup': {
+      const called: SetupCalled = { type: 'setup-called', requestId, call: order.call };
       return void ctx.after(0, called);
     }
     case 'journald': {

@@ -27,10 +27,11 @@ import type { FileEvent } from '../../wire/files.ts';
 import type { PrintedPart, Session, ShellHost } from '../shell/host.ts';
 import type { ProcessInput } from '../shell/input.ts';
 import type { ProcessHistory } from '../shell/history.ts';
-import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
+import type { MachinePrograms, JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
 import type { DockerCalled, DockerDone, DockerState } from '../docker/state.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
+import type { BareMachine } from '../../wire/setup.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -145,6 +146,9 @@ export interface RuntimeState {
   readonly proxyPrograms: readonly ProxyProgram[];
   readonly nodeName: string;
   readonly args: NodeArgs;
+  /** The settings and extra programs of a machine that started bare. */
+  bare?: BareMachine;
+  programs?: MachinePrograms;
   on: boolean;
   networkReady: boolean;
   podCidr: string;

@@ -226,6 +226,7 @@ export abstract class CommandRunner extends SessionProcess implements ProgramPro
     const { userland } = this.host;
     if (userland && lacksProgram(userland, name) && !this.isAdded(name)) return notFound(name, this);
     return (
+      userland?.programs?.get(name)?.(args, this) ??
       runLinuxTool(name, args, this) ??
       this.builtin(name, args) ??
       runTool(name, args, this) ??

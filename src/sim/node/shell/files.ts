@@ -253,6 +253,7 @@ export class Files {
   /** Returns why a path cannot be written, created or (with `removes`) deleted, or undefined if it can. */
   writeError(path: string, atUs: number, removes = false): string | undefined {
     if (this.isReadOnly(path)) return 'Read-only file system';
+    if (this.resolvePath(path).mount.deniesWrites) return 'Permission denied';
     if (this.user.uid === 0) return undefined;
     const folder = path.slice(0, path.lastIndexOf('/')) || '/';
     const isThere = !removes && this.isKnown(path, atUs);

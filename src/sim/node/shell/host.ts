@@ -13,7 +13,7 @@ import type { DialRecord, RunningServer, ShellCheckpoint, PendingDial } from './
 import { ROOT_USER } from './access.ts';
 import { INSTALLED_IN } from './packages.ts';
 import { NO_MACHINE } from './system.ts';
-import type { LocalCall, MachineView } from './process.ts';
+import type { LocalCall, MachinePrograms, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
@@ -207,4 +207,6 @@ export interface Userland {
   readonly name: string;
   /** True for a node, which has a node's programs instead of an image's. */
   readonly isMachine?: boolean;
+  /** Programs that this machine has in addition to those of every node. */
+  readonly programs?: MachinePrograms | undefined;
 }

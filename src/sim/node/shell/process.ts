@@ -9,6 +9,7 @@ import type { Files } from './files.ts';
 import type { KernelView, LinuxProcess, LinuxSnapshot } from '../linux/model.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
+import type { BareMachine } from '../../wire/setup.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -57,6 +58,9 @@ export interface ProgramProcess extends ToolProcess, Connections {
   /** The last unknown program that was run. */
   guessed: AssumedProgram | undefined;
 }
+
+/** Programs by name. Each returns its exit code. */
+export type MachinePrograms = ReadonlyMap<string, (args: readonly string[], process: ProgramProcess) => number>;
 
 /** Machine details that programs can read. */
 export interface MachineView {
@@ -121,6 +125,8 @@ export type ServerProcess = Pick<
 /** A service's state. For a stopped service, `pid` is its last PID. */
 export interface ServiceState {
   readonly isActive: boolean;
+  /** The process has failed, and systemd is about to start it again. */
+  readonly isRestarting?: boolean;
   /** The service starts at boot. */
   readonly isEnabled: boolean;
   readonly sinceUnixUs: number;
@@ -129,6 +135,8 @@ export interface ServiceState {
 export type ServiceStates = Readonly<Record<ServiceName, ServiceState>>;
 
 export interface ServicesView {
+  /** Present on a machine that started bare. */
+  readonly bare?: BareMachine;
   readonly services: ServiceStates;
   readonly journal: readonly JournalLine[];
   readonly sandboxes: readonly RuntimeSandbox[];

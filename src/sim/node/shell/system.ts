@@ -135,6 +135,9 @@ const top: Tool = (args, process, name) => {
   return 0;
 };
 
+/** The size of a bare machine's swap file. */
+const SWAP_BYTES = 2 * KIB ** 3;
+
 const free: Tool = (args, process) => {
   const { machine } = process;
   const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
@@ -143,10 +146,11 @@ const free: Tool = (args, process) => {
   const row = (sizes: readonly number[]): string =>
     sizes.map((bytes, i) => (letter === 'h' ? formatSize(bytes) : String(Math.floor(bytes / unit))).padStart(i === 0 ? 12 : 11)).join(' ');
   const { memoryBytes, usedBytes } = machine;
+  const swapBytes = machine.node?.bare?.isSwapOn ? SWAP_BYTES : 0;
   process.emit(
     `       ${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((title) => title.padStart(12)).join('')}\n` +
       `Mem:   ${row([memoryBytes, usedBytes, memoryBytes - usedBytes - cached, SHARED_BYTES, cached, memoryBytes - usedBytes])}\n` +
-      `Swap:  ${row([0, 0, 0])}\n`,
+      `Swap:  ${row([swapBytes, 0, swapBytes])}\n`,
   );
   return 0;
 };

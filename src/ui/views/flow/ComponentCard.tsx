@@ -16,6 +16,7 @@ import { useFocus, useIsDetailed, useIsInspected, useHighlight } from './focus.t
 import { inspectComponent } from './inspect.ts';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
+import { MissingCard } from './setup/lazy.ts';
 
 /** The kinds with a card of their own. Any other listed component is drawn as a chip. */
 const CARDS: Readonly<Record<string, ComponentType<CardData>>> = {
@@ -28,6 +29,8 @@ const CARDS: Readonly<Record<string, ComponentType<CardData>>> = {
 
 export function ComponentCard({ data }: NodeProps): React.JSX.Element {
   const props = data as CardData;
+  const isMissing = useWorld(({ model }) => model.facts.setup?.missing.includes(props.actor));
+  if (isMissing) return <MissingCard actor={props.actor} />;
   const Drawn = CARDS[kindOf(props.actor)] ?? Chip;
   return <Drawn {...props} />;
 }

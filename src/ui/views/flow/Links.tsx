@@ -5,11 +5,13 @@ import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../frame/useInject.ts';
 import styles from './Stage.module.css';
+import { isRunning } from './setup/machines.ts';
 
 /** The idle connections: every component talks to the API server, and only the API server talks to etcd. */
 export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const faults = useWorld((state) => state.model.facts.faults);
   const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
+  const setup = useWorld((state) => state.model.facts.setup);
   const clients = [
     ...scene.cards.filter(({ role }) => role !== 'api').map(({ id, role }) => (role === 'store' ? (member ?? id) : id)),
     ...(scene.level === 'parts' ? scene.tiles.map(({ node }) => `kubelet/${node}`) : []),
@@ -24,6 +26,7 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
       <svg className={styles['links']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
         {pairs.map(([a, b]) => {
           const curve = curveBetween(scene, a, b);
+          if (!isRunning(setup, a) || !isRunning(setup, b)) return null;
           return curve && <path key={`${a} ${b}`} d={svgPath(curve)} data-fault={faultOf(a, b)} />;
         })}
         {scene.level !== 'parts' && <path d={svgPath(trunkOf(scene))} />}

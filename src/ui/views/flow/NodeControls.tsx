@@ -11,7 +11,7 @@ const ICONS = {
   power: 'M8 2v5.5M4.8 4a5.3 5.3 0 1 0 6.4 0',
 } as const;
 
-function runInTerminal(command: string): void {
+export function runInTerminal(command: string): void {
   showTerminalBeside();
   import('../../terminal/session.ts').then(
     ({ start }) => start(command),
@@ -19,8 +19,14 @@ function runInTerminal(command: string): void {
   );
 }
 
+interface ControlsProps {
+  readonly node: Pick<NodeSummary, 'name' | 'up' | 'unschedulable'>;
+  /** False for a machine that has not joined the cluster, which cannot be cordoned. */
+  readonly isNode: boolean;
+}
+
 /** Cordoning runs kubectl in the terminal. The power switch is a fault, like those in the Faults menu. */
-export function NodeControls({ node: { name, up, unschedulable } }: { readonly node: NodeSummary }): React.JSX.Element {
+export function NodeControls({ node: { name, up, unschedulable }, isNode }: ControlsProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const inject = useInject();
   const verb = unschedulable ? 'uncordon' : 'cordon';
@@ -35,7 +41,7 @@ export function NodeControls({ node: { name, up, unschedulable } }: { readonly n
   ] as const;
   return (
     <div className={styles['controls']}>
-      {controls.map(({ id, isActive, text, run }) => (
+      {controls.slice(isNode ? 0 : 1).map(({ id, isActive, text, run }) => (
         <Tooltip key={id} text={text}>
           <button
             type="button"

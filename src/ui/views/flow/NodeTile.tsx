@@ -5,7 +5,6 @@ import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/flow/curve.ts';
 import { insideFits, podGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
-import { nodeState } from '../../../view/flow/pods.ts';
 import { partName } from '../../../view/flow/tile.ts';
 import { lazyComponent } from '../../shared/lazy.tsx';
 import { Countdown } from '../../story/Countdown.tsx';
@@ -13,11 +12,13 @@ import type { TileData } from './flow-nodes.ts';
 import { useFocus, useIsInspected, useHighlight, useWait } from './focus.ts';
 import { inspectComponent, inspectNode } from './inspect.ts';
 import { NodeBars } from './NodeBars.tsx';
-import { NodeControls } from './NodeControls.tsx';
+import { NodeControls, runInTerminal } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 import { openInNodeView } from '../open-node.ts';
 import { isWatching } from '../../../state/watch.ts';
+import { MachineStatus } from './setup/lazy.ts';
+import { useMachineTile } from './setup/machines.ts';
 
 // A pod's contents are shown only when zoomed in.
 const PodDetails = lazyComponent(async () => (await import('./PodDetail.tsx')).PodDetails);
@@ -34,9 +35,9 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const isLit = useFocus(({ nodes }) => nodes.has(node));
   const isFocused = useFocus(({ objects }) => objects.has(`nodes//${node}`));
   const inspected = useIsInspected(`nodes//${node}`);
-  const state = nodeState(summary);
+  const { state, podBox, stopped, absent, controlled, status } = useMachineTile(node, summary, tile, pods.length);
   const stateText = t(`node.state.${state}`);
-  const grid = podGridFor(pods.length, tile.pods);
+  const grid = podGridFor(pods.length, podBox);
   const hasParts = shown === 'parts';
   // The node shows the countdown only if its pods are drawn too small to show their own.
   const waitsForPods = useFocus(
@@ -63,7 +64,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
         style={tile.style === 'inline' ? { width: tile.parts[0]?.box.x } : undefined}
         aria-current={inspected || undefined}
         title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
-        onClick={() => inspectNode(node)}
+        onClick={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
         onDoubleClick={(event) => (event.shiftKey ? lookInside(node) : openInNodeView(`nodes//${node}`))}
       >
         <span className={styles['name']}>{nameOnTile(node, tile.width)}</span>
@@ -76,16 +77,17 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
         </span>
       )}
       {tile.parts.map(({ kind, box }) => (
-        <Part key={kind} kind={kind} node={node} box={box} isStopped={summary?.stopped.some((each) => each === kind) ?? false} />
+        <Part key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
       ))}
       {isNear ? (
         <div className={styles['near']} style={{ top: tile.pods.y - 8 }}>
           <PodDetails node={node} pods={pods} />
         </div>
       ) : (
-        <PodList pods={pods} grid={grid} box={tile.pods} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
+        <PodList pods={pods} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
-      {hasParts && summary && !isWatching && <NodeControls node={summary} />}
+      {status && !isNear && <MachineStatus {...status} />}
+      {hasParts && controlled && !isWatching && <NodeControls node={controlled} isNode={summary !== undefined} />}
     </section>
   );
 }
@@ -106,9 +108,10 @@ interface PartProps {
   readonly node: string;
   readonly box: Box;
   readonly isStopped: boolean;
+  readonly isAbsent: boolean;
 }
 
-function Part({ kind, node, box, isStopped }: PartProps): React.JSX.Element {
+function Part({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
   const standing = useHighlight(actor);
@@ -122,7 +125,8 @@ function Part({ kind, node, box, isStopped }: PartProps): React.JSX.Element {
       aria-current={inspected || undefined}
       data-standing={standing}
       data-stopped={isStopped || undefined}
-      aria-label={[partName(kind, Infinity), node, ...(isStopped ? [t('node.stopped')] : [])].join(' ')}
+      data-absent={isAbsent || undefined}
+      aria-label={[partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}
       data-testid={`part-${actor}`}
       onClick={() => inspectComponent(actor)}

@@ -9,6 +9,7 @@ import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
 import { anotherNode } from '../../frame/faults.ts';
 import { isWatching } from '../../../state/watch.ts';
+import { ZoneTitle } from './setup/lazy.ts';
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -17,17 +18,18 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const { t } = useTranslation(['stage', 'shell']);
   const wait = useWait();
   const actors = useFocus((state) => state.actors);
+  const isBare = useWorld(({ model }) => model.facts.setup !== undefined);
   const title = { height: scene.titleHeight };
   // Components with the same role share one position, so draw only the first.
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
   return (
     <>
       <div className={styles['zone']} style={placed(scene.controlPlane)} hidden={isWatching} data-testid="zone-control-plane">
-        <p style={title}>{t('zone.controlPlane')}</p>
+        <p style={title}>{isBare ? <ZoneTitle zone="controlPlane" /> : t('zone.controlPlane')}</p>
       </div>
       <div className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
         <p style={title}>
-          {isWatching ? t('shell:facts.nodes') : t('zone.workers')}
+          {isWatching ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>

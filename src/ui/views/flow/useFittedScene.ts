@@ -18,7 +18,12 @@ function useCluster(): Cluster {
   const componentsJson = useWorld(({ model: { facts } }) =>
     JSON.stringify({ components: facts.components, nodeComponents: facts.nodeComponents }),
   );
-  const nodesJson = useMemo(() => JSON.stringify([...nodes.values()].map(({ name, zone }) => ({ name, zone }))), [nodes]);
+  const machines = useWorld(({ model }) => model.facts.setup?.machines);
+  const nodesJson = useMemo(
+    () =>
+      JSON.stringify(machines?.map(({ name }) => ({ name, zone: '' })) ?? [...nodes.values()].map(({ name, zone }) => ({ name, zone }))),
+    [nodes, machines],
+  );
   return useMemo(
     () => ({ ...(JSON.parse(componentsJson) as Omit<Cluster, 'nodes'>), nodes: JSON.parse(nodesJson) as Cluster['nodes'] }),
     [componentsJson, nodesJson],

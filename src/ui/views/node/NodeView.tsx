@@ -17,6 +17,7 @@ import styles from './NodeView.module.css';
 import './texts.ts';
 import { useShownNode } from './useShownNode.ts';
 import { VirtualMachines } from './VirtualMachines.tsx';
+import { useMachines } from './useMachines.ts';
 
 /** CPU and memory change with time alone, so the view also refreshes at this interval of virtual time. */
 const REFRESH_US = 250_000;
@@ -25,7 +26,7 @@ const BARS_WIDTH = 400;
 
 function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
   const { t } = useTranslation('node');
-  const nodes = useWorld(({ model }) => model.nodes);
+  const nodes = useMachines();
   const options = useMemo(
     () => [...nodes.keys()].toSorted(new Intl.Collator('en', { numeric: true }).compare).map((name) => <option key={name}>{name}</option>),
     [nodes],

@@ -2,11 +2,12 @@ import { useMemo, useState } from 'react';
 import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import { commandTarget, defaultNode, nodeOfKey } from '../../../view/node/follow.ts';
+import { useMachines } from './useMachines.ts';
 
 /** Returns the node to draw, taken from the selection or the latest command, whichever changed last. */
 export function useShownNode(): string {
   const inputs = useWorld(({ model }) => model.inputs);
-  const nodes = useWorld(({ model }) => model.nodes);
+  const nodes = useMachines();
   const pods = useWorld(({ model }) => model.pods);
   const podsByNode = useWorld(({ model }) => model.podsByNode);
   const selection = useSelection((state) => state.selection);

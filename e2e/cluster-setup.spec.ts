@@ -1,0 +1,64 @@
+import type { Page } from '@playwright/test';
+import { test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { openWorld, setSpeed } from './world.ts';
+
+/** Clicks a command in the lesson's text, and waits for the caption that ends its story. */
+async function run(page: Page, command: RegExp, outcome: string): Promise<void> {
+  await page.getByTestId('lesson').getByRole('button', { name: command }).click();
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', `setup_${outcome}`);
+}
+
+test('the set-up lesson turns three bare machines into a cluster', async ({ page }) => {
+  await openWorld(page, '?lesson=cluster-setup');
+  const terminal = page.getByTestId('panel-terminal');
+  const next = page.getByTestId('lesson-next');
+  await expect(page.getByTestId('swap-cp-1')).toHaveText('swap on');
+  await expect(page.getByTestId('missing-kube-apiserver')).toBeVisible();
+  await expectAccessible(page, '[data-testid=stage]');
+  await setSpeed(page, 'beats 256');
+
+  await run(page, /kubectl get nodes/, 'noCluster');
+  await expect(terminal).toContainText('6443 was refused');
+  await page.getByTestId('lesson-option-1').click();
+  await next.click();
+
+  await run(page, /kubeadm init/, 'stuckInitSwap');
+  await expect(page.getByTestId('node-cp-1')).toContainText('Swap stops the kubelet');
+  await next.click();
+
+  await run(page, /kubeadm reset/, 'nextSwap');
+  await run(page, /swapoff/, 'nextSelinux');
+  await run(page, /fstab/, 'nextSelinux');
+  await expect(page.getByTestId('swap-cp-1')).toHaveText('swap off');
+  await next.click();
+
+  await run(page, /kubeadm init/, 'noNetwork');
+  await expect(page.getByTestId('component-kube-apiserver')).toBeVisible();
+  await expect(page.getByTestId('node-cp-1')).toHaveAttribute('data-state', 'notReady');
+  await next.click();
+
+  await run(page, /setenforce/, 'changed');
+  await run(page, /flannel\.yaml/, 'nodesReady');
+  await next.click();
+
+  for (const node of ['node-1', 'node-2']) {
+    await run(page, new RegExp(node), 'preparedUntilBoot');
+    await expect(page.getByTestId(`firewall-${node}`)).toHaveText('firewall off');
+  }
+  await next.click();
+
+  await run(page, /node-1/, 'stuckPort');
+  await expect(terminal).toContainText('no route to host');
+  await next.click();
+
+  await run(page, /firewalld/, 'changed');
+  for (const node of ['node-1', 'node-2']) {
+    await run(page, new RegExp(node), 'nodesReady');
+    await expect(page.getByTestId(`node-${node}`)).toHaveAttribute('data-state', 'ready');
+  }
+  await expect(page.getByTestId('lesson-learned')).toContainText('Three nodes are Ready');
+
+  await page.getByTestId('undo').click();
+  await expect(page.getByTestId('node-node-2')).toHaveAttribute('data-state', 'bare');
+});

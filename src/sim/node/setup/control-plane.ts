@@ -1,0 +1,149 @@
+// Runs each component of the control plane for as long as its static pod's container runs on the machine that has the cluster's CA.
+import { OptionError } from '../../../base/option-error.ts';
+import type { Actor, Context, LinkFault, StartMessage } from '../../kernel/actor.ts';
+import { rangeOf } from '../../net/addresses.ts';
+import { API_SERVER, CSI_CONTROLLER, ETCD, kubeletId, membersOf, runtimeId } from '../../wire/actors.ts';
+import { SETUP } from '../../wire/setup.ts';
+import type { MachineDirectory, MachineReport, PlaneComponent, SetupArgs, SetupEvent, SetupEventCode } from '../../wire/setup.ts';
+import { PLANE_COMPONENTS } from './containers.ts';
+import { recordEvent } from './settings.ts';
+import { DEFAULT_SERVICE_RANGE } from '../../net/service-range.ts';
+import { clusterDnsOf } from '../args.ts';
+
+/** The time that a component takes to start after the one that it depends on. */
+const START_US = 1_000_000;
+
+export interface SetupState {
+  readonly args: SetupArgs;
+  machines: readonly MachineReport[];
+  controlPlane: string;
+  running: readonly PlaneComponent[];
+  /** Counts the etcd data directories that have been created. */
+  generation: number;
+  isStarting: boolean;
+  /** The kubelets that cannot reach the API server, and the fault on each link. */
+  cuts: Readonly<Record<string, LinkFault['cut']>>;
+}
+
+interface StartDue {
+  readonly type: 'component-due';
+}
+const START_DUE: StartDue = { type: 'component-due' };
+
+const STARTED: Readonly<Record<PlaneComponent, SetupEventCode>> = {
+  etcd: 'etcdStarted',
+  'kube-apiserver': 'apiServerStarted',
+  'kube-controller-manager': 'controllersStarted',
+  'kube-scheduler': 'schedulerStarted',
+};
+const DEPENDS_ON: Readonly<Partial<Record<PlaneComponent, PlaneComponent>>> = {
+  'kube-apiserver': 'etcd',
+  'kube-controller-manager': 'kube-apiserver',
+  'kube-scheduler': 'kube-apiserver',
+};
+
+const hostOf = ({ machines, controlPlane }: SetupState): MachineReport | undefined => machines.find(({ name }) => name === controlPlane);
+
+function onReport(state: SetupState, report: MachineReport, ctx: Context): void {
+  const others = state.machines.filter(({ name }) => name !== report.name && ctx.exists(runtimeId(name)));
+  state.machines = [...others, report];
+  const host = hostOf(state);
+  for (const component of state.running.toReversed()) if (!host?.ownsCa || !host.components[component]) stop(state, component, ctx);
+  if (!host?.ownsCa) {
+    // etcd's data is deleted together with the CA.
+    ctx.halt(ETCD);
+    ctx.halt(CSI_CONTROLLER);
+    state.controlPlane = state.machines.find(({ ownsCa }) => ownsCa)?.name ?? '';
+  }
+  if (!state.isStarting) startNext(state, ctx);
+  cutLinks(state, ctx);
+  sendDirectory(state, ctx);
+}
+
+function stop(state: SetupState, component: PlaneComponent, ctx: Context): void {
+  state.running = state.running.filter((each) => each !== component);
+  const host = hostOf(state);
+  if (host?.isOn && host.isKubeletActive) recordEvent(state.controlPlane, 'staticPodStopped', ctx, { component });
+  if (component === ETCD) ctx.send(ETCD, { type: 'etcd-crash' });
+  else if (component === API_SERVER) ctx.send(API_SERVER, { type: 'api-exit' });
+  else {
+    ctx.halt(component);
+    ctx.send(API_SERVER, { type: 'api-client-gone', client: component });
+  }
+}
+
+/** Starts the first component whose container runs and whose dependency has started. */
+function startNext(state: SetupState, ctx: Context): void {
+  const containers = hostOf(state)?.components ?? {};
+  const isUp = (component: PlaneComponent | undefined): boolean => component === undefined || state.running.includes(component);
+  const component = PLANE_COMPONENTS.find((each) => containers[each] && !isUp(each) && isUp(DEPENDS_ON[each]));
+  state.isStarting = component !== undefined;
+  if (!component) return;
+  const { flags, options } = state.args;
+  const cidr = containers[component]?.['cluster-cidr'] ?? '';
+  const podNetwork = component === 'kube-controller-manager' && rangeOf(cidr) && { 'allocate-node-cidrs': 'true', 'cluster-cidr': cidr };
+  if (component === ETCD && ctx.exists(ETCD)) ctx.send(ETCD, { type: 'start' });
+  else {
+    if (component === ETCD) state.generation++;
+    ctx.halt(component);
+    ctx.spawn(component, { flags: { ...flags[component], ...podNetwork }, options });
+  }
+  if (component === 'kube-controller-manager' && !ctx.exists(CSI_CONTROLLER)) ctx.spawn(CSI_CONTROLLER, { flags: {}, options });
+  state.running = [...state.running, component];
+  recordEvent(state.controlPlane, STARTED[component], ctx);
+  ctx.after(START_US, START_DUE);
+}
+
+/** Cuts off the kubelets that trust another CA, and those that the control plane's firewall keeps out. */
+function cutLinks(state: SetupState, ctx: Context): void {
+  const host = hostOf(state);
+  for (const { name, caHash } of state.machines) {
+    const isWorker = host !== undefined && name !== host.name && caHash !== '';
+    const cut = isWorker && (caHash !== host.caHash || (host.blocksApiPort && 'held'));
+    if (cut === (state.cuts[name] ?? false)) continue;
+    state.cuts = { ...state.cuts, [name]: cut };
+    ctx.setLinkFault(kubeletId(name), API_SERVER, cut === false ? undefined : { cut });
+  }
+}
+
+function sendDirectory({ machines, controlPlane, running, args }: SetupState, ctx: Context): void {
+  const directory: MachineDirectory = {
+    type: 'machine-directory',
+    machines,
+    controlPlane,
+    running,
+    clusterDns: clusterDnsOf(args.options),
+    serviceCidr: args.options['apiserver.service-cluster-ip-range'] ?? DEFAULT_SERVICE_RANGE,
+    addons: args.addons,
+  };
+  for (const { name } of machines) ctx.send(runtimeId(name), directory);
+}
+
+export const setupActor: Actor<SetupState, StartMessage | MachineReport | StartDue | SetupEvent> = {
+  kind: SETUP,
+  init: (_id, args) => ({
+    args: args as SetupArgs,
+    machines: [],
+    controlPlane: '',
+    running: [],
+    generation: 0,
+    isStarting: false,
+    cuts: {},
+  }),
+  receive(state, message, ctx) {
+    switch (message.type) {
+      case 'start':
+        if (membersOf(state.args.options).length > 1)
+          throw new OptionError('machine.bare needs etcd.members=1: kubeadm init starts one member');
+        // Clients are refused until the API server's static pod runs.
+        return ctx.spawn(API_SERVER, { flags: {}, options: state.args.options, isStopped: true });
+      case 'machine-report':
+        return onReport(state, message, ctx);
+      case 'component-due':
+        startNext(state, ctx);
+        return sendDirectory(state, ctx);
+      case 'setup-event':
+    }
+  },
+  clone: (state) => ({ ...state }),
+};

@@ -1,0 +1,88 @@
+// The kubeadm command line.
+import { readArgs } from '../../../../shell/programs/args.ts';
+import type { ProgramProcess } from '../../shell/process.ts';
+import { exitWith } from '../programs/call.ts';
+import { init } from './init.ts';
+import { join } from './join.ts';
+import { reset } from './reset.ts';
+import { KubeadmError, Run, Suspended, VERSION } from './run.ts';
+import { token } from './tokens.ts';
+
+interface Command {
+  readonly usage: string;
+  readonly run: (run: Run) => void;
+  /** The most positional arguments after its name. */
+  readonly words: number;
+  /** Flags that take a value, and flags that do not. */
+  readonly values: readonly string[];
+  readonly switches: readonly string[];
+}
+
+const ON_MACHINE = ['ignore-preflight-errors', 'cri-socket'];
+const COMMANDS: ReadonlyMap<string, Command> = new Map([
+  [
+    'init',
+    {
+      usage: 'init',
+      run: init,
+      words: 0,
+      values: [
+        'pod-network-cidr',
+        'service-cidr',
+        'apiserver-advertise-address',
+        'control-plane-endpoint',
+        'kubernetes-version',
+        'token',
+        'token-ttl',
+        ...ON_MACHINE,
+      ],
+      switches: [],
+    },
+  ],
+  [
+    'join',
+    {
+      usage: 'join HOST:PORT',
+      run: join,
+      words: 1,
+      values: ['token', 'discovery-token', 'discovery-token-ca-cert-hash', ...ON_MACHINE],
+      switches: ['discovery-token-unsafe-skip-ca-verification'],
+    },
+  ],
+  ['reset', { usage: 'reset', run: reset, words: 0, values: ON_MACHINE, switches: ['f', 'force'] }],
+  [
+    'token',
+    { usage: 'token create|delete|generate|list [TOKEN]', run: token, words: 2, values: ['ttl'], switches: ['print-join-command'] },
+  ],
+  ['version', { usage: 'version', run: version, words: 0, values: ['o', 'output'], switches: [] }],
+]);
+
+function version(run: Run): void {
+  const isShort = run.args.value('o', 'output') === 'short';
+  run.print(isShort ? VERSION : `kubeadm version: &version.Info{Major:"1", Minor:"36", GitVersion:"${VERSION}", Platform:"linux/amd64"}`);
+}
+
+function usageOf({ usage, values, switches }: Command): string {
+  const flags = [...values, ...switches].filter((flag) => flag.length > 1).map((flag) => `\n    --${flag}`);
+  return `  kubeadm ${usage}${flags.join('')}`;
+}
+
+export function kubeadm(given: readonly string[], process: ProgramProcess): number {
+  const [name = 'help'] = given;
+  const command = COMMANDS.get(name);
+  const usage = `Usage:\n${(command ? [command] : [...COMMANDS.values()]).map(usageOf).join('\n')}`;
+  if (name === 'help' || given.includes('--help') || given.includes('-h')) return exitWith(process, usage);
+  if (!command) return exitWith(process, `error: Wheelhouse does not simulate "kubeadm ${name}".\n${usage}`, 1);
+  const args = readArgs(given, 'vo', [...command.values, 'v']);
+  const known = [...command.values, ...command.switches, 'v'];
+  const unknown =
+    given.find((word) => word.startsWith('-') && !known.includes(word.replace(/^--?|=.*/g, ''))) ?? args.words[command.words + 1];
+  if (unknown !== undefined) return exitWith(process, `error: "${unknown}" is unknown, or Wheelhouse does not simulate it.\n${usage}`, 1);
+  try {
+    command.run(new Run(process, args));
+  } catch (error) {
+    if (error instanceof KubeadmError) return exitWith(process, `error: ${error.message}`, 1);
+    if (!(error instanceof Suspended)) throw error;
+  }
+  return 0;
+}

@@ -1,0 +1,20 @@
+// Helpers for the programs of a bare machine.
+import type { DialResult } from '../../../wire/network.ts';
+import type { BareMachine, SetupCall } from '../../../wire/setup.ts';
+import { sendServiceRequest } from '../../machine/services.ts';
+import type { ProgramProcess } from '../../shell/process.ts';
+import { bareOf } from '../settings.ts';
+
+/** Sends a request to the machine. Returns undefined while it is pending or if it was interrupted. */
+export const callMachine = (process: ProgramProcess, call: SetupCall): DialResult | undefined =>
+  sendServiceRequest(process, { to: 'setup', call });
+
+export const machineOf = (process: ProgramProcess): BareMachine => bareOf(process.machine.node);
+
+export const readText = (process: ProgramProcess, path: string): string | undefined => process.files.contentOf(path, process.nowUs);
+
+/** Prints a line, to stderr if the exit code is not 0, and returns the code. */
+export function exitWith(process: ProgramProcess, line: string, code = 0): number {
+  process.emit(`${line}\n`, code === 0 ? 'out' : 'err');
+  return code;
+}

@@ -1,0 +1,71 @@
+// The programs that only bare machines have.
+import { readArgs } from '../../../../shell/programs/args.ts';
+import type { MachinePrograms, ProgramProcess } from '../../shell/process.ts';
+import { kubeadm } from '../kubeadm/kubeadm.ts';
+import { hasSwapEntry, selinuxModeIn } from '../settings.ts';
+import { callMachine, exitWith, machineOf, readText } from './call.ts';
+import { firewallCmd } from './firewall-cmd.ts';
+
+const SWAP_FILE = '/swapfile';
+
+function switchSwap(name: 'swapon' | 'swapoff', given: readonly string[], process: ProgramProcess): number {
+  const args = readArgs(given, '', []);
+  const isSwapOn = name === 'swapon';
+  const [file] = args.words;
+  if (file !== undefined && file !== SWAP_FILE) return exitWith(process, `${name}: ${file}: ${name} failed: No such file or directory`, 4);
+  if (file === undefined && !args.has('a', 'all')) {
+    if (!isSwapOn) return exitWith(process, "swapoff: bad usage\nTry 'swapoff -a', which turns off all swap.", 16);
+    return machineOf(process).isSwapOn ? exitWith(process, `NAME      TYPE SIZE USED PRIO\n${SWAP_FILE} file   2G   0B   -2`) : 0;
+  }
+  if (!isSwapOn || file !== undefined || hasSwapEntry(readText(process, '/etc/fstab')))
+    callMachine(process, { op: 'configure', settings: { isSwapOn } });
+  return 0;
+}
+
+function setenforce([word = '']: readonly string[], process: ProgramProcess): number {
+  const selinux = /^(?:0|permissive)$/i.test(word) ? 'permissive' : /^(?:1|enforcing)$/i.test(word) ? 'enforcing' : undefined;
+  if (!selinux) return exitWith(process, 'usage:  setenforce [ Enforcing | Permissive | 1 | 0 ]', 1);
+  if (machineOf(process).selinux === 'disabled') return exitWith(process, 'setenforce: SELinux is disabled', 1);
+  callMachine(process, { op: 'configure', settings: { selinux } });
+  return 0;
+}
+
+function getenforce(_args: readonly string[], process: ProgramProcess): number {
+  const { selinux } = machineOf(process);
+  return exitWith(process, selinux.charAt(0).toUpperCase() + selinux.slice(1));
+}
+
+function sestatus(_args: readonly string[], process: ProgramProcess): number {
+  const { selinux } = machineOf(process);
+  const row = (name: string, value: string): string => `${`${name}:`.padEnd(32)}${value}`;
+  if (selinux === 'disabled') return exitWith(process, row('SELinux status', 'disabled'));
+  const configured = selinuxModeIn(readText(process, '/etc/selinux/config'));
+  return exitWith(
+    process,
+    [row('SELinux status', 'enabled'), row('Current mode', selinux), row('Mode from config file', configured)].join('\n'),
+  );
+}
+
+function reboot(_args: readonly string[], process: ProgramProcess): number {
+  callMachine(process, { op: 'reboot' });
+  return 0;
+}
+
+const kubectl = (_args: readonly string[], process: ProgramProcess): number =>
+  exitWith(
+    process,
+    'kubectl: Wheelhouse runs it in your own terminal, which is already configured for this cluster. Leave ssh with exit.',
+    1,
+  );
+
+export const BARE_PROGRAMS: MachinePrograms = new Map([
+  ['firewall-cmd', firewallCmd],
+  ['getenforce', getenforce],
+  ['kubeadm', kubeadm],
+  ['kubectl', kubectl],
+  ['reboot', reboot],
+  ['sestatus', sestatus],
+  ['setenforce', setenforce],
+  ['swapoff', (args, process) => switchSwap('swapoff', args, process)],
+  ['swapon', (args, process) => switchSwap('swapon', args, process)],
+]);

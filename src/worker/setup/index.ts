@@ -1,0 +1,2 @@
+export { isKubeadmWaiting, withSetupFacts } from './facts.ts';
+export { setupOutcome } from './outcome.ts';

@@ -1,0 +1,92 @@
+// States where setting up the cluster stands after an action, and what is missing.
+import type { Caption, CaptionCode, CaptionParams } from '../../protocol/index.ts';
+import type { MachineSummary, SetupCaptionCode, SetupFacts } from '../../protocol/setup.ts';
+import { isConditionTrue } from '../../sim/api/conditions.ts';
+import type { Node } from '../../sim/api/generated/types.ts';
+import { etcdIn } from '../../sim/etcd/members.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { API_SERVER } from '../../sim/wire/actors.ts';
+import type { Milestone } from '../story/milestone.ts';
+import { setupFacts } from './facts.ts';
+
+interface SetupOutcome {
+  readonly caption: Caption;
+  readonly isProblem: boolean;
+}
+
+const done = (code: CaptionCode, params: CaptionParams = {}): SetupOutcome => ({
+  caption: { code, params, workloads: [] },
+  isProblem: false,
+});
+const stuck = (code: CaptionCode, params: CaptionParams = {}): SetupOutcome => ({ ...done(code, params), isProblem: true });
+
+/** The advice after a run of kubeadm that ended with this event. */
+const ADVICE: Readonly<Record<string, SetupCaptionCode>> = {
+  setup_preflightFailed: 'setup_stuckCheck',
+  setup_preflightInUse: 'setup_stuckInUse',
+  setup_joinBadToken: 'setup_stuckToken',
+  setup_joinBadHash: 'setup_stuckToken',
+  setup_joinNameTaken: 'setup_stuckName',
+};
+const SETTING = /^setup_(?:firewall|ports|selinux|swap)/;
+
+function kubeadmFailure({ params }: Milestone, machine: MachineSummary | undefined): SetupOutcome | undefined {
+  const { code, outcome } = params;
+  if (code === 'setup_joinTimeout') return stuck(outcome === 'rejected' ? 'setup_stuckPort' : 'setup_stuckAddress', params);
+  if (code === 'setup_kubeletTimeout' && machine?.failsOnSwap) return stuck('setup_stuckInitSwap', params);
+  const advice = ADVICE[String(code)];
+  return advice && stuck(advice, params);
+}
+
+function networkFailure(events: readonly Milestone[], { machines }: SetupFacts): SetupOutcome | undefined {
+  const isEnforcing = (node: unknown): boolean => machines.some(({ name, selinux }) => name === node && selinux === 'enforcing');
+  const denied = events.find(({ params }) => params['code'] === 'setup_selinuxDenied' && isEnforcing(params['node']));
+  if (denied) return stuck('setup_stuckSelinux', denied.params);
+  return events.some(({ params }) => params['code'] === 'setup_networkNoCidr') ? stuck('setup_stuckCidr') : undefined;
+}
+
+function nextStep({ name: node, firewall, selinux, isSwapOn, revertsOnBoot }: MachineSummary): SetupOutcome {
+  if (isSwapOn) return done('setup_nextSwap', { node });
+  if (selinux === 'enforcing') return done('setup_nextSelinux', { node });
+  if (firewall === 'on') return done('setup_nextFirewall', { node });
+  return done(revertsOnBoot.length > 0 ? 'setup_preparedUntilBoot' : 'setup_prepared', { node });
+}
+
+function clusterProgress(kernel: Kernel, { machines, controlPlane }: SetupFacts): SetupOutcome | undefined {
+  const stored = etcdIn(kernel)?.store.range('/registry/minions/', '/registry/minions0', 0, 0).kvs ?? [];
+  const nodes = stored.map(({ value }) => value as Node);
+  const labels = nodes.find(({ metadata }) => metadata.name === controlPlane)?.metadata.labels;
+  if (labels?.['node-role.kubernetes.io/control-plane'] === undefined) return stuck('setup_stuckUnfinished', { node: controlPlane });
+  const notReady = nodes.filter(({ status }) => !isConditionTrue(status?.conditions, 'Ready')).map(({ metadata }) => metadata.name);
+  if (notReady.length === 0) return done('setup_nodesReady', { count: nodes.length, machines: machines.length });
+  const isFirewalled = machines.some(({ name, firewall }) => name === controlPlane && firewall === 'on');
+  if (isFirewalled && notReady.some((name) => name !== controlPlane)) return stuck('setup_apiPortClosed', { node: controlPlane });
+  const waiting = machines.filter(({ name, hasNetworkPlugin }) => notReady.includes(name) && !hasNetworkPlugin);
+  return waiting.length > 0 ? done('setup_noNetwork', { count: waiting.length, node: waiting[0]?.name ?? '' }) : undefined;
+}
+
+/** Returns the outcome of an episode, or undefined if the ordinary one applies. `hasFailed` tells whether its command failed. */
+export function setupOutcome(kernel: Kernel, milestones: readonly Milestone[], hasFailed: boolean): SetupOutcome | undefined {
+  const facts = setupFacts(kernel);
+  const { controlPlane, machines, missing } = facts;
+  const isDown = missing.includes(API_SERVER);
+  const noApiServer = controlPlane === '' ? stuck('setup_noCluster') : stuck('setup_planeDown', { node: controlPlane });
+  if (milestones[0]?.params['type'] === 'boot') return done('setup_noCluster');
+  const events = milestones.filter(({ type }) => type === 'setup');
+  const last = events.at(-1);
+  if (!last) {
+    const isRefused = milestones.some(({ type }) => type === 'refused');
+    return isDown && (isRefused || (controlPlane !== '' && milestones[0]?.type === 'fault')) ? noApiServer : undefined;
+  }
+  const machine = machines.find(({ name }) => name === last.params['node']);
+  const failure = kubeadmFailure(last, machine) ?? networkFailure(events, facts);
+  if (failure || hasFailed || !machine) return failure;
+  const node = machine.name;
+  if (machine.failsOnSwap) return stuck('setup_stuckSwap', { node });
+  if (!machine.isConfigured) return nextStep(machine);
+  if (isDown) return noApiServer;
+  if (missing[0]) return stuck('partStopped', { part: missing[0] });
+  if (!events.every(({ params }) => SETTING.test(String(params['code'])))) return clusterProgress(kernel, facts);
+  const isFirewall = /^setup_(?:firewall|ports)/.test(String(last.params['code']));
+  return done(isFirewall && node === controlPlane && machine.firewall === 'on' ? 'setup_apiPortClosed' : 'setup_changed', { node });
+}
