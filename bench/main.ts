@@ -8,6 +8,7 @@ import { benchmarks as apiFuzz } from './api-fuzz.ts';
 import { benchmarks as apiLoad } from './api-load.ts';
 import { benchmarks as dashboard } from './dashboard.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
+import { benchmarks as federation } from './federation.ts';
 import { benchmarks as kernel } from './kernel.ts';
 import { benchmarks as kubeProxy } from './kube-proxy.ts';
 import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from './lib.ts';
@@ -27,6 +28,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...story,
   ...traffic,
   ...kubeProxy,
+  ...federation,
   ...page,
   ...realCluster,
   ...dashboard,

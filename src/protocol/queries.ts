@@ -9,6 +9,7 @@ import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboa
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
+import type { FederationAnswer } from './federation.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
 import type { LoggingAnswer, LoggingQuery } from './logging.ts';
@@ -20,6 +21,7 @@ import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
 import type { KindExportAnswer, RealClusterQuery, SnapshotAnswer } from './real-cluster.ts';
 
 export type Query =
+  | { readonly type: 'federation' }
   /** The story step that the playhead is in. */
   | { readonly type: 'storyStep' }
   | { readonly type: 'object'; readonly key: string }
@@ -193,6 +195,7 @@ export interface ObserveAnswer {
 }
 
 export type Answer =
+  | FederationAnswer
   | StoryStepAnswer
   | ObjectAnswer
   | HistoryAnswer

@@ -47,6 +47,9 @@ export default {
     confirm: 'Start over',
     done: 'The cluster has been reset. The previous one is in My clusters.',
     etcd: 'etcd members',
+    clusters: 'Clusters',
+    shapes: { single: 'One cluster', federation: 'A federation' },
+    shapesHint: { single: 'A control plane and its nodes.', federation: 'A Karmada host with three member clusters in different zones.' },
     podNetwork: 'Pod network',
     networks: { bridge: 'Default', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
     networksHint: {

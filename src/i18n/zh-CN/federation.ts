@@ -24,9 +24,9 @@ export default {
   notReady: 'NotReady',
   isCut: '已失联',
   cut: '断开',
-  restore: '恢复连接',
+  restore: '恢复',
   cutLabel: '断开 {{member}}',
-  restoreLabel: '恢复连接 {{member}}',
+  restoreLabel: '恢复 {{member}} 的连接',
   noPods: '没有 Pod',
   morePods: '+{{count}}',
   visitors: {

@@ -46,6 +46,9 @@ export default {
     confirm: '从头开始',
     done: '集群已回到起点，原来的集群在“我的集群”里。',
     etcd: 'etcd 的成员',
+    clusters: '集群',
+    shapes: { single: '单个集群', federation: '联邦' },
+    shapesHint: { single: '一个控制平面和它的节点。', federation: '一个 Karmada 主控面，加上位于不同可用区的三个成员集群。' },
     podNetwork: 'Pod 网络',
     networks: { bridge: '默认', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
     networksHint: {

@@ -1,5 +1,6 @@
 import { lazyModule } from '../../base/lazy-module.ts';
 
-const USES_CEL = /CustomResourceDefinition|AdmissionPolic|WebhookConfiguration|DeviceClass|ResourceClaim|"clusters"|"type":"request"/;
+const USES_CEL =
+  /federation\.members|CustomResourceDefinition|AdmissionPolic|WebhookConfiguration|DeviceClass|ResourceClaim|"type":"request"/;
 
 export const cel = await lazyModule(USES_CEL, () => import('./cel/index.ts'));

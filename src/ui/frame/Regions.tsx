@@ -7,6 +7,7 @@ import { useScheduling } from '../../state/scheduling.ts';
 import { useWorld } from '../../state/store.ts';
 import { useCurrentView, useViews } from '../../state/views.ts';
 import { cx } from '../shared/classNames.ts';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { PanelBoundary } from '../shared/PanelBoundary.tsx';
 import { useTabbed } from '../shared/screen.ts';
 import { useSize } from '../shared/useSize.ts';
@@ -16,6 +17,9 @@ import { VIEWS } from '../views/registry.ts';
 import { VIEW_PANEL_ID, ViewTabs } from '../views/ViewTabs.tsx';
 import styles from './AppLayout.module.css';
 import { besidePx, PANEL_IDS, useLayout } from './layout.ts';
+
+const FederationView = lazyComponent(async () => (await import('../views/federation/FederationView.tsx')).FederationView);
+const ClusterBar = lazyComponent(async () => (await import('../views/federation/ClusterBar.tsx')).ClusterBar);
 
 interface RegionProps {
   readonly panel: keyof typeof PANEL_IDS;
@@ -78,8 +82,19 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
 export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: boolean }): React.JSX.Element {
   const hasTabs = !useIsHidden('views') && wantsTabs;
   const view = useCurrentView();
+  const isFederation = useWorld((state) => state.model.facts.federation !== undefined);
+  const hasEntered = useWorld((state) => state.model.facts.federation?.entered !== undefined);
+  if (isFederation && !hasEntered)
+    return (
+      <Region panel="stage" className={styles['stage']}>
+        <div id={VIEW_PANEL_ID} className={styles['view']}>
+          <FederationView />
+        </div>
+      </Region>
+    );
   return (
     <Region panel="stage" className={styles['stage']}>
+      {hasEntered && <ClusterBar />}
       {hasTabs && <ViewTabs />}
       {view === 'flow' && <Rail />}
       <StageArea hasTabs={hasTabs} />

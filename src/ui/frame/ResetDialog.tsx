@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { memberCountOf } from '../../base/federation.ts';
 import { POD_NETWORKS, podNetworkOf } from '../../base/pod-network.ts';
 import { useLesson } from '../../lessons/state.ts';
 import { type EtcdMembers, etcdMembersOf } from '../../state/config.ts';
@@ -8,6 +9,7 @@ import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type { FramePort } from './contract.ts';
+import { FederationChoice } from './FederationChoice.tsx';
 import styles from './ResetDialog.module.css';
 
 const CHOICES = [
@@ -21,9 +23,10 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
   const isLesson = useLesson((state) => state.lesson !== undefined);
   const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));
   const [network, setNetwork] = useState(podNetworkOf(world.config.options));
+  const [memberClusters, setMemberClusters] = useState(memberCountOf(world.config.options));
   const reset = (): void => {
     onClose();
-    port.reset(chosen, network).then(
+    port.reset(chosen, network, memberClusters).then(
       () => notify(t('reset.done')),
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
@@ -44,6 +47,7 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
         </>
       }
     >
+      {!isLesson && <FederationChoice members={memberClusters} onChoose={setMemberClusters} />}
       {!isLesson && (
         <fieldset className={styles['choices']}>
           <legend>{t('reset.etcd')}</legend>

@@ -54,7 +54,7 @@ export interface FramePort {
   /** Returns a URL that opens this session at the current moment. */
   share(): Promise<string>;
   /** Resets the session, optionally with another number of etcd members. */
-  reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork): Promise<void>;
+  reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork, memberClusters?: number): Promise<void>;
   /** Starts a new worker and replays the inputs saved in this browser. */
   restore(): Promise<void>;
 }

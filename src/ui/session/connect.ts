@@ -1,10 +1,11 @@
 // Opens the first cluster, and connects the page's frame and the editor to whichever cluster is open.
 import { POD_NETWORK_OPTION, podNetworkOf } from '../../base/pod-network.ts';
 import i18next from 'i18next';
+import { memberCountOf } from '../../base/federation.ts';
 import { useCluster } from '../../state/clusters/current.ts';
 import { type OpenOutcome, library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
-import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers, withPodNetwork } from '../../state/config.ts';
+import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers, withMemberClusters, withPodNetwork } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
@@ -44,11 +45,12 @@ const scenarios = () => import('../views/scheduling/scenarios/open.ts');
 async function startOver(
   etcdMembers: EtcdMembers = etcdMembersOf(world.config),
   podNetwork = podNetworkOf(world.config.options),
+  memberClusters = memberCountOf(world.config.options),
 ): Promise<void> {
   const { lesson } = useLesson.getState();
   await (lesson
     ? (await lessons()).restartLesson(lesson)
-    : world.reset(withPodNetwork(withEtcdMembers(world.config, etcdMembers), podNetwork)));
+    : world.reset(withPodNetwork(withEtcdMembers(withMemberClusters(world.config, memberClusters), etcdMembers), podNetwork)));
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */
@@ -73,7 +75,7 @@ const framePort: FramePort = {
   undo: () => rejectOnFailure(world.undo()),
   inject: (fault) => rejectOnFailure(world.input(fault)),
   share,
-  reset: (etcdMembers, podNetwork) => rejectOnFailure(startOver(etcdMembers, podNetwork)),
+  reset: (...topology) => rejectOnFailure(startOver(...topology)),
   restore: () => rejectOnFailure(world.restart()),
 };
 
@@ -104,6 +106,7 @@ function dropShapeFromAddress(): void {
   if (!wanted || isSameShape(world.config, wanted)) return;
   const address = new URL(globalThis.location.href);
   address.searchParams.delete('nodes');
+  address.searchParams.delete('clusters');
   address.searchParams.delete('etcd.members');
   address.searchParams.delete(POD_NETWORK_OPTION);
   globalThis.history.replaceState(globalThis.history.state, '', address);

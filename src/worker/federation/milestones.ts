@@ -2,7 +2,6 @@
 import { kindOf } from '../../base/actor-id.ts';
 import { HOST_CLUSTER } from '../../base/federation.ts';
 import { isSystemNamespace, workloadOf } from '../../base/workload.ts';
-import { KUBECTL } from '../../kubectl/messages.ts';
 import type { CaptionParams, FederationCaptionCode } from '../../protocol/index.ts';
 import { isEvicting, isReady } from '../../sim/addons/karmada/clusters.ts';
 import { isDivided } from '../../sim/addons/karmada/placement.ts';
@@ -19,6 +18,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { KARMADA_CONTROLLER_MANAGER } from '../../sim/wire/federation.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { nearestCause } from '../story/causes.ts';
+import { isUserClient } from '../user-clients.ts';
 import { pageKey } from './overview.ts';
 
 interface Finding {
@@ -136,7 +136,7 @@ export function milestonesAt(kernel: FederatedKernel, position: number): readonl
     const writer = request ? kindOf(kernel.addressAt(request.from)) : '';
     const byComponent = (): Finding | undefined =>
       cluster === HOST_CLUSTER ? hostFinding(change) : memberFinding(change, cluster, writer);
-    const found = writer === KUBECTL ? userFinding(change, cluster) : byComponent();
+    const found = isUserClient(writer) ? userFinding(change, cluster) : byComponent();
     return found ? [{ ...found, position, atUs, request }] : [];
   });
 }

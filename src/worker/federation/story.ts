@@ -60,11 +60,24 @@ function draftOf(kernel: FederatedKernel, group: Group, toPosition: number): Dra
   };
 }
 
-function waitDrafts({ code, member = '', position, atUs, focus }: FederationMilestone, fromUs: number): readonly Draft[] {
+/** A wait ends just before the request that changes the Cluster's condition. */
+function waitDrafts(
+  kernel: FederatedKernel,
+  { code, member = '', request, atUs, focus }: FederationMilestone,
+  fromUs: number,
+): readonly Draft[] {
   const waitCode = WAITS[code];
-  if (!waitCode) return [];
+  if (!waitCode || !request) return [];
   const caption = { code: waitCode, params: { member }, workloads: [] };
-  return [{ ...PLAIN, toPosition: position - 1, caption, focus: [focus], wait: { reason: 'timeout', fromUs, untilUs: atUs } }];
+  return [
+    {
+      ...PLAIN,
+      toPosition: kernel.trace.positionOf(request.id) - 1,
+      caption,
+      focus: [focus],
+      wait: { reason: 'timeout', fromUs, untilUs: atUs },
+    },
+  ];
 }
 
 /** Ends each step before the next one ends, even if a slower member passes it later. */
@@ -72,7 +85,7 @@ function draftsOf(kernel: FederatedKernel, milestones: readonly FederationMilest
   const drafts: Draft[] = [];
   for (const group of groupsOf(milestones).toReversed()) {
     const last = group.findLast(({ position }) => position < (drafts[0]?.toPosition ?? Infinity));
-    if (last) drafts.unshift(...waitDrafts(last, fromUs), draftOf(kernel, group, last.position));
+    if (last) drafts.unshift(...waitDrafts(kernel, last, fromUs), draftOf(kernel, group, last.position));
   }
   return drafts;
 }

@@ -13,6 +13,7 @@ import type { Session } from '../../sim/session.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
 import { parseTime } from '../../base/time.ts';
 import { componentAnswer, inspectionOf } from '../component-facts.ts';
+import { federationModule } from '../federation/lazy-modules.ts';
 import { inputLabel } from '../presenters/input-label.ts';
 import { describe, narrate } from '../presenters/index.ts';
 import { messageBeingHandled, findCausingRequest } from '../causing-request.ts';
@@ -100,6 +101,8 @@ export function answer(
       return futuresAnswer(session.kernel, query);
     case 'rollout':
       return rolloutAnswer(session.kernel, picture, query.key);
+    case 'federation':
+      return federationModule.get().federationAnswer(session.kernel);
     case 'find':
       return find(picture, query.text, query.limit);
     case 'tryOut':
