@@ -85,8 +85,8 @@ kind: Namespace
 metadata: {name: logging}
 ---
 ${ELASTICSEARCH}---
-${FLUENTD}---
-${serviceAccountWith('fluentd', 'logging', [['', 'pods', 'get, list, watch']])}`,
+${serviceAccountWith('fluentd', 'logging', [['', 'pods', 'get, list, watch']])}---
+${FLUENTD}`,
   },
   example: {
     name: 'shop.yaml',
