@@ -1,4 +1,5 @@
 import type { FederationCaptionCode } from './federation.ts';
+import type { VolumeProblemCode } from './diagnosis.ts';
 
 import type { SetupCaptionCode } from './setup.ts';
 
@@ -72,6 +73,12 @@ export type CaptionCode =
   | 'endpointsNone'
   | 'balancer'
   | 'provision'
+  | 'provisionDynamic'
+  | 'attach'
+  | 'detach'
+  | 'multiAttach'
+  | 'wait_unmount'
+  | `stuck_${VolumeProblemCode}`
   | 'nodeLost'
   | 'nodeUnhealthy'
   | 'nodeReady'

@@ -7,6 +7,15 @@ export type DiagnosisQuery =
   /** Requests the log of a pod, or of one of a workload's pods. Uses the default pod or container if the named one does not exist. */
   | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
 
+export type VolumeProblemCode =
+  | 'pluginReplaced'
+  | 'pluginRemoved'
+  | 'volumeNode'
+  | 'volumeZone'
+  | 'volumeInUse'
+  | 'volumeHeld'
+  | 'volumeDetaching';
+
 export type ProblemCode =
   | 'imageTypo'
   | 'imageOfficial'
@@ -31,6 +40,7 @@ export type ProblemCode =
   | 'missingKey'
   | 'containerConfig'
   | 'mount'
+  | VolumeProblemCode
   | 'noRoom'
   | 'noMatchingNode'
   | 'taint'

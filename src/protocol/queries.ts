@@ -16,6 +16,7 @@ import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { NetworkAnswer, NetworkQuery } from './network.ts';
 import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
+import type { StorageAnswer, StorageQuery } from './storage.ts';
 import type { StoryStepAnswer } from './story.ts';
 import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
 import type { KindExportAnswer, RealClusterQuery, SnapshotAnswer } from './real-cluster.ts';
@@ -37,6 +38,7 @@ export type Query =
   | ExplorerQuery
   | GameQuery
   | RealClusterQuery
+  | StorageQuery
   | ObserveQuery
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
@@ -226,5 +228,6 @@ export type Answer =
   | GameAnswer
   | SnapshotAnswer
   | KindExportAnswer
+  | StorageAnswer
   | ObserveAnswer
   | ConfigurationAnswer;

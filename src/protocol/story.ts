@@ -3,7 +3,7 @@ import type { CaptionCode } from './caption-codes.ts';
 import type { MessageKind } from './marks.ts';
 
 /** The views of the page. A step names the one in which it is best seen. */
-export const VIEW_NAMES = ['flow', 'apps', 'scheduling', 'network', 'node', 'dashboard'] as const;
+export const VIEW_NAMES = ['flow', 'apps', 'scheduling', 'network', 'node', 'storage', 'dashboard'] as const;
 export type ViewId = (typeof VIEW_NAMES)[number];
 
 /** A real message that is drawn to represent its step. */
@@ -25,6 +25,7 @@ export type WaitReason =
   | 'pullBackOff'
   | 'probe'
   | 'termination'
+  | 'unmount'
   | 'schedule'
   | 'metrics'
   | 'stabilization'

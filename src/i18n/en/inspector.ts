@@ -131,6 +131,31 @@ export default {
       fix: 'Change the setting that the message names, and apply again.',
     },
     mount: { what: 'A volume of the pod cannot be mounted, so no container starts.', fix: 'Check the volume that the message names.' },
+    pluginReplaced: {
+      what: 'The built-in {{plugin}} volume plugin was removed in Kubernetes {{version}}.',
+      fix: 'Storage drivers now run outside Kubernetes, through CSI. Install one, such as {{driver}}, and use a claim of its StorageClass.',
+    },
+    pluginRemoved: {
+      what: 'The built-in {{plugin}} volume plugin was removed from Kubernetes.',
+      fix: 'Install the storage system’s CSI driver, and use a claim of its StorageClass.',
+    },
+    volumeNode: {
+      what: 'The data is on the disk of {{node}}, so the pod can run nowhere else.',
+      fix: 'Bring the node back, or uncordon it.',
+    },
+    volumeZone: { what: 'The disk cannot leave {{zone}}, which has no usable node.', fix: 'Bring a node there back, or add one.' },
+    volumeInUse: {
+      what: 'The disk attaches to one node at a time, and {{holder}} is using it on {{node}}.',
+      fix: 'Stop that pod first, as the Recreate strategy does, or use a ReadWriteMany volume.',
+    },
+    volumeHeld: {
+      what: 'The disk stays attached: {{node}} does not answer, so its pod may still be writing.',
+      fix: 'If the node is really off, give it the out-of-service taint. Force-deleting the old pod starts a six-minute wait instead.',
+    },
+    volumeDetaching: {
+      what: '{{node}} has not confirmed the unmount, so the controller waits six minutes before it detaches by force.',
+      fix: 'If the node is really off, the out-of-service taint ends the wait.',
+    },
     noRoom: {
       what: 'No node has enough room for the pod (not enough {{resource}}).',
       fix: 'Lower its requests, remove other pods, or add a node.',

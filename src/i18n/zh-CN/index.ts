@@ -36,6 +36,7 @@ export { default as narrator } from './narrator.ts';
 export { default as inspector } from './inspector.ts';
 export { default as terminal } from './terminal.ts';
 export { default as views } from './views.ts';
+export { default as storage } from './storage.ts';
 export { default as story } from './story.ts';
 export { default as work } from './work.ts';
 export { default as traffic } from './traffic.ts';

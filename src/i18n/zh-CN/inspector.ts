@@ -112,6 +112,28 @@ export default {
     missingKey: { what: '{{kind}} {{name}} 中没有键 {{entry}}。', fix: '添加这个键，或者改正 Pod 中的引用。' },
     containerConfig: { what: 'kubelet 无法准备容器 {{container}}。', fix: '修改下面消息中提到的配置，再重新应用。' },
     mount: { what: 'Pod 的一个卷无法挂载，所以容器都没有启动。', fix: '检查下面消息中提到的卷。' },
+    pluginReplaced: {
+      what: '内置的 {{plugin}} 卷插件已在 Kubernetes {{version}} 中移除。',
+      fix: '存储驱动如今通过 CSI 在 Kubernetes 之外运行。请安装一个（如 {{driver}}），再使用其 StorageClass 的 claim。',
+    },
+    pluginRemoved: {
+      what: '内置的 {{plugin}} 卷插件已从 Kubernetes 中移除。',
+      fix: '请安装该存储系统的 CSI 驱动，再使用其 StorageClass 的 claim。',
+    },
+    volumeNode: { what: '数据在 {{node}} 的磁盘上，Pod 无法在别处运行。', fix: '让这个节点恢复，或者解除封锁。' },
+    volumeZone: { what: '磁盘离不开 {{zone}}，而那里没有可用的节点。', fix: '恢复那里的节点，或者添加一个。' },
+    volumeInUse: {
+      what: '这块磁盘一次只能挂接到一个节点，{{holder}} 正在 {{node}} 上使用它。',
+      fix: '先停掉那个 Pod（Recreate 策略就是这样做的），或者改用 ReadWriteMany 的卷。',
+    },
+    volumeHeld: {
+      what: '磁盘保持挂接：{{node}} 没有响应，上面的 Pod 可能还在写入。',
+      fix: '如果确认节点已关机，就给它加上 out-of-service taint。强制删除旧 Pod 则还要再等六分钟。',
+    },
+    volumeDetaching: {
+      what: '{{node}} 没有确认卸载，控制器要等六分钟才强制解除挂接。',
+      fix: '如果确认节点已关机，加上 out-of-service taint 就不必再等。',
+    },
     noRoom: { what: '没有节点容得下这个 Pod（{{resource}} 不足）。', fix: '调低它的 requests、删除其他 Pod，或者添加节点。' },
     noMatchingNode: { what: '可用的节点都没有 Pod 要求的标签。', fix: '给节点加上标签，或者修改 Pod 的 nodeSelector 或 node affinity。' },
     taint: { what: '每个节点都有 Pod 无法容忍的 taint。', fix: '给 Pod 添加 toleration，或者去掉某个节点的 taint。' },

@@ -1,127 +1,75 @@
 // The lessons of the course, in order. To add a lesson, put ID.yaml in this folder and list its id here. lessons.test.ts solves each
 // lesson.
-import type { Text } from "../lesson.ts";
+import type { Text } from '../lesson.ts';
 
-export const COURSE: readonly {
-  readonly title: Text;
-  readonly ids: readonly string[];
-}[] = [
+export const COURSE: readonly { readonly title: Text; readonly ids: readonly string[] }[] = [
   {
-    title: { en: "How a cluster works", "zh-CN": "集群如何运转" },
+    title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
+    ids: ['first-pod', 'first-deployment', 'pods-come-back', 'declarative-and-imperative', 'a-request', 'api-as-http', 'room-on-a-node'],
+  },
+  { title: { en: 'Containers', 'zh-CN': '容器' }, ids: ['containers-and-vms', 'running-containers', 'build-push-run'] },
+  {
+    title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
     ids: [
-      "first-pod",
-      "first-deployment",
-      "pods-come-back",
-      "declarative-and-imperative",
-      "a-request",
-      "api-as-http",
-      "room-on-a-node",
+      'a-name-for-many',
+      'ports-and-selectors',
+      'sticky-sessions',
+      'service-discovery',
+      'special-services',
+      'kube-proxy-modes',
+      'from-outside',
+      'one-address-for-all',
+      'a-share-for-the-new',
+    ],
+  },
+  { title: { en: 'The pod network', 'zh-CN': 'Pod 网络' }, ids: ['packet-between-nodes', 'network-policy', 'calico', 'weave'] },
+  {
+    title: { en: 'Running an application', 'zh-CN': '运行应用' },
+    ids: [
+      'rolling-update',
+      'no-request-lost',
+      'settings',
+      'secrets',
+      'sidecar-and-init',
+      'requests-limits-qos',
+      'security-context',
+      'more-under-load',
     ],
   },
   {
-    title: { en: "Containers", "zh-CN": "容器" },
-    ids: ["containers-and-vms", "running-containers", "build-push-run"],
+    title: { en: 'Kinds of workload', 'zh-CN': '各类工作负载' },
+    ids: ['labels-and-selectors', 'pods-and-templates', 'statefulset-partitions', 'daemonset', 'work-that-ends', 'cronjob'],
+  },
+  { title: { en: 'Storage', 'zh-CN': '存储' }, ids: ['data-that-stays', 'data-that-follows'] },
+  {
+    title: { en: 'Scheduling', 'zh-CN': '调度' },
+    ids: ['bin-packing', 'node-affinity', 'pod-affinity', 'anti-affinity', 'topology-spread', 'priority'],
   },
   {
-    title: { en: "Reaching an application", "zh-CN": "访问应用" },
+    title: { en: 'Inside a container', 'zh-CN': '容器的底层' },
+    ids: ['linux-namespaces', 'limiting-cpu', 'limiting-memory', 'pause-container'],
+  },
+  {
+    title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
     ids: [
-      "a-name-for-many",
-      "ports-and-selectors",
-      "sticky-sessions",
-      "service-discovery",
-      "special-services",
-      "kube-proxy-modes",
-      "from-outside",
-      "one-address-for-all",
-      "a-share-for-the-new",
+      'cluster-setup',
+      'keep-a-node-free',
+      'a-node-dies',
+      'behind-a-node',
+      'a-full-disk',
+      'maintenance',
+      'who-is-missed',
+      'two-of-three',
     ],
   },
   {
-    title: { en: "The pod network", "zh-CN": "Pod 网络" },
-    ids: ["packet-between-nodes", "network-policy", "calico", "weave"],
+    title: { en: 'Policy and identity', 'zh-CN': '策略与身份' },
+    ids: ['namespaces-and-quotas', 'who-may-what', 'dashboard-and-metrics', 'service-accounts'],
   },
+  { title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' }, ids: ['cluster-logging', 'custom-controller'] },
   {
-    title: { en: "Running an application", "zh-CN": "运行应用" },
-    ids: [
-      "rolling-update",
-      "no-request-lost",
-      "settings",
-      "secrets",
-      "sidecar-and-init",
-      "requests-limits-qos",
-      "security-context",
-      "data-that-stays",
-      "more-under-load",
-    ],
-  },
-  {
-    title: { en: "Kinds of workload", "zh-CN": "各类工作负载" },
-    ids: [
-      "labels-and-selectors",
-      "pods-and-templates",
-      "statefulset-partitions",
-      "daemonset",
-      "work-that-ends",
-      "cronjob",
-    ],
-  },
-  {
-    title: { en: "Scheduling", "zh-CN": "调度" },
-    ids: [
-      "bin-packing",
-      "node-affinity",
-      "pod-affinity",
-      "anti-affinity",
-      "topology-spread",
-      "priority",
-    ],
-  },
-  {
-    title: { en: "Inside a container", "zh-CN": "容器的底层" },
-    ids: [
-      "linux-namespaces",
-      "limiting-cpu",
-      "limiting-memory",
-      "pause-container",
-    ],
-  },
-  {
-    title: { en: "Operating a cluster", "zh-CN": "运维集群" },
-    ids: [
-      "cluster-setup",
-      "keep-a-node-free",
-      "a-node-dies",
-      "behind-a-node",
-      "a-full-disk",
-      "maintenance",
-      "who-is-missed",
-      "two-of-three",
-    ],
-  },
-  {
-    title: { en: "Policy and identity", "zh-CN": "策略与身份" },
-    ids: [
-      "namespaces-and-quotas",
-      "who-may-what",
-      "dashboard-and-metrics",
-      "service-accounts",
-    ],
-  },
-  {
-    title: { en: "Add-ons and operators", "zh-CN": "附加组件与 Operator" },
-    ids: ["cluster-logging", "custom-controller"],
-  },
-  {
-    title: { en: "Troubleshooting", "zh-CN": "故障排查" },
-    ids: [
-      "detective",
-      "no-pods-at-all",
-      "a-reason-per-node",
-      "starts-and-dies",
-      "out-of-reach",
-      "a-lost-name",
-      "a-silent-part",
-    ],
+    title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
+    ids: ['detective', 'no-pods-at-all', 'a-reason-per-node', 'starts-and-dies', 'out-of-reach', 'a-lost-name', 'a-silent-part'],
   },
 ];
 

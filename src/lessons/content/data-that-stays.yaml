@@ -7,7 +7,7 @@ about:
   zh-CN: 为什么数据库的 Pod 没了，数据还在。
 cluster:
   nodes: 3
-view: apps
+view: storage
 
 files:
   - name: diary.yaml
@@ -53,8 +53,8 @@ tasks:
     solution:
       apply: diary.yaml
     learned:
-      en: The PersistentVolumeClaim waited until the scheduler had chosen a node. Only then was a volume provisioned in that node’s zone, attached and mounted.
-      zh-CN: PVC 先等 scheduler 选好节点，之后才在该节点所在的可用区创建卷，挂接到节点，再为 Pod 挂载。
+      en: The PersistentVolumeClaim waited until the scheduler had chosen a node. Only then was a volume provisioned, attached to that node and mounted in the pod.
+      zh-CN: PVC 先等 scheduler 选好节点，之后才创建卷，挂接到该节点，再为 Pod 挂载。
 
   - ask:
       en: 'Delete the pod: `kubectl delete pod diary-0`. Is its line lost?'

@@ -1,9 +1,10 @@
 // Shared helpers for reading claims and volumes (models component-helpers storage/volume and storage/ephemeral).
-import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from './generated/types.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, TopologySelectorTerm, Volume } from './generated/types.ts';
 import { controllerOf } from './meta.ts';
 import { compareQuantities, parseQuantity, ZERO_QUANTITY } from './quantity.ts';
 import type { Quantity } from './quantity.ts';
-import { matchesSelector, selectorOf } from './selectors.ts';
+import { matchesNodeSelectorTerm, matchesSelector, selectorOf } from './selectors.ts';
+import type { Labels } from './selectors.ts';
 
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
@@ -79,4 +80,23 @@ export function isAvailableFor(volume: PersistentVolume, claim: PersistentVolume
   const { selector } = claim.spec ?? {};
   if (selector !== undefined && !matchesSelector(selectorOf(selector), volume.metadata.labels)) return false;
   return offersAccessModes(volume, claim);
+}
+
+/** Checks a volume's node affinity against the node's labels only, ignoring its name (volume.CheckNodeAffinity). */
+export function volumeFitsNode(volume: PersistentVolume, node: Node): boolean {
+  const required = volume.spec?.nodeAffinity?.required;
+  return required === undefined || required.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node.metadata.labels, ''));
+}
+
+/** Whether the labels match any term. An empty list allows every node, but an empty term matches none (MatchTopologySelectorTerms). */
+export function topologyAllowed(terms: readonly TopologySelectorTerm[] | undefined, labels: Labels | undefined): boolean {
+  if (terms === undefined || terms.length === 0) return true;
+  return terms.some(
+    ({ matchLabelExpressions = [] }) =>
+      matchLabelExpressions.length > 0 &&
+      matchLabelExpressions.every(({ key, values }) => {
+        const actual = labels?.[key];
+        return actual !== undefined && values.includes(actual);
+      }),
+  );
 }

@@ -48,14 +48,14 @@ function receive(state: CsiState, message: CsiNodeMessage, ctx: Context): void {
       respond(state, { type: 'csi-node-get-info-response', requestId, drivers: [state.driver], mounted: mounted(state) }, ctx, 0);
       return;
     case 'csi-node-stage-volume':
-      state.staged.set(volumeOf(state, message.volumeHandle), message.stagingTargetPath);
+      state.staged.set(volumeOf(message), message.stagingTargetPath);
       toStorage({ type: 'storage-read', requestId, volumeId: message.volumeHandle }, ctx);
       return;
     case 'storage-read-response':
       mount(state, message, ctx);
       return;
     case 'csi-node-publish-volume': {
-      const volume = volumeOf(state, message.volumeHandle);
+      const volume = volumeOf(message);
       const error = state.staged.has(volume)
         ? undefined
         : { code: 'Internal' as const, message: `volume ${message.volumeHandle} is not staged` };
@@ -73,16 +73,13 @@ function receive(state: CsiState, message: CsiNodeMessage, ctx: Context): void {
       respond(state, { type: 'csi-node-unpublish-volume-response', requestId }, ctx, PUBLISH_US);
       return;
     case 'csi-node-unstage-volume': {
-      const unmount: UnmountVolume = { type: 'unmount-volume', requestId, volume: volumeOf(state, message.volumeHandle) };
+      const unmount: UnmountVolume = { type: 'unmount-volume', requestId, volume: volumeOf(message) };
       state.staged.delete(unmount.volume);
       ctx.send(runtimeId(state.nodeName), unmount);
       return;
     }
     case 'volume-written':
-      toStorage(
-        { type: 'storage-write', requestId, volumeId: message.volume.slice(state.driver.name.length + 1), files: message.files },
-        ctx,
-      );
+      toStorage({ type: 'storage-write', requestId, volumeId: handleOf(message.volume), files: message.files }, ctx);
       return;
     case 'storage-write-response':
       respond(state, { type: 'csi-node-unstage-volume-response', requestId }, ctx, UNSTAGE_US);
@@ -92,18 +89,20 @@ function receive(state: CsiState, message: CsiNodeMessage, ctx: Context): void {
   }
 }
 
-function mounted({ driver, staged, published }: CsiState): NodeGetInfoResponse['mounted'] {
+function mounted({ staged, published }: CsiState): NodeGetInfoResponse['mounted'] {
   return [...staged.keys()].map((volume) => ({
-    driver: driver.name,
-    handle: volume.slice(driver.name.length + 1),
+    driver: volume.slice(0, volume.indexOf('^')),
+    handle: handleOf(volume),
     targetPaths: [...published.keys()].filter((path) => published.get(path) === volume),
   }));
 }
 
 /** Returns the volume's key in the runtime. */
-function volumeOf({ driver }: CsiState, volumeHandle: string): string {
-  return `${driver.name}^${volumeHandle}`;
+function volumeOf({ driver, volumeHandle }: { readonly driver: string; readonly volumeHandle: string }): string {
+  return `${driver}^${volumeHandle}`;
 }
+
+const handleOf = (volume: string): string => volume.slice(volume.indexOf('^') + 1);
 
 function toStorage(request: ReadStorage | WriteStorage, ctx: Context): void {
   // The backend may not exist yet if the driver has no controller running.
@@ -112,9 +111,11 @@ function toStorage(request: ReadStorage | WriteStorage, ctx: Context): void {
 }
 
 function mount(state: CsiState, { requestId, volumeId, files, isShared }: StorageContent, ctx: Context): void {
-  const volume = volumeOf(state, volumeId);
-  const message: MountVolume = { type: 'mount-volume', volume, files: files.map((event) => ({ ...event, volume })), isShared };
-  if (state.staged.has(volume)) ctx.send(runtimeId(state.nodeName), message);
+  for (const volume of state.staged.keys()) {
+    if (handleOf(volume) !== volumeId) continue;
+    const message: MountVolume = { type: 'mount-volume', volume, files: files.map((event) => ({ ...event, volume })), isShared };
+    ctx.send(runtimeId(state.nodeName), message);
+  }
   if (requestId !== 0)
     respond(state, { type: 'csi-node-stage-volume-response', requestId }, ctx, STAGE_US + ctx.random.below(STAGE_JITTER_US));
 }

@@ -1,9 +1,8 @@
 // Volume matching for the scheduler's volume plugins (models volumebinding's binder and component-helpers storage/volume).
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, TopologySelectorTerm } from '../api/generated/types.ts';
-import type { Labels } from '../api/selectors.ts';
-import { matchesNodeSelectorTerm, matchesSelector, selectorOf } from '../api/selectors.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../api/generated/types.ts';
+import { matchesSelector, selectorOf } from '../api/selectors.ts';
 import { compareQuantities, parseQuantity } from '../api/quantity.ts';
-import { BIND_COMPLETED, couldHold, isAvailableFor, isBoundTo, storageClassOf, storageOf } from '../api/volumes.ts';
+import { BIND_COMPLETED, couldHold, isAvailableFor, isBoundTo, storageClassOf, storageOf, volumeFitsNode } from '../api/volumes.ts';
 import type { Listers } from './listers.ts';
 
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
@@ -19,12 +18,6 @@ export function isFullyBound(claim: PersistentVolumeClaim): boolean {
 
 export function waitsForFirstConsumer(listers: Listers, claim: PersistentVolumeClaim): boolean {
   return listers.get('storageclasses', storageClassOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer';
-}
-
-/** Checks a volume's node affinity against the node's labels only, ignoring its name (volume.CheckNodeAffinity). */
-export function volumeFitsNode(volume: PersistentVolume, node: Node): boolean {
-  const required = volume.spec?.nodeAffinity?.required;
-  return required === undefined || required.nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node.metadata.labels, ''));
 }
 
 /** Orders claims by requested size, so that small claims do not take large volumes. */
@@ -49,19 +42,6 @@ export function findMatchingVolume(
       smallest = volume;
   }
   return smallest;
-}
-
-/** Whether the labels match any term. An empty list allows every node, but an empty term matches none (MatchTopologySelectorTerms). */
-export function topologyAllowed(terms: readonly TopologySelectorTerm[] | undefined, labels: Labels | undefined): boolean {
-  if (terms === undefined || terms.length === 0) return true;
-  return terms.some(
-    ({ matchLabelExpressions = [] }) =>
-      matchLabelExpressions.length > 0 &&
-      matchLabelExpressions.every(({ key, values }) => {
-        const actual = labels?.[key];
-        return actual !== undefined && values.includes(actual);
-      }),
-  );
 }
 
 /** Whether a driver that reports capacity has enough of it where the node can reach it (CSIStorageCapacity). */

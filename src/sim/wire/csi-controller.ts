@@ -15,6 +15,13 @@ interface Response<T extends string> {
   readonly error?: RpcStatus;
 }
 
+export interface VolumeTraits {
+  /** Nodes mount the volume without attaching it. */
+  readonly skipsAttach: boolean;
+  /** Writes reach the storage at once, instead of waiting in the node's page cache. */
+  readonly writesThrough: boolean;
+}
+
 export interface CreateVolumeRequest extends Request<'csi-create-volume'> {
   /** The idempotency key: repeating a request with the same name returns the same volume. */
   readonly name: string;
@@ -22,6 +29,8 @@ export interface CreateVolumeRequest extends Request<'csi-create-volume'> {
   readonly parameters: Readonly<Record<string, string>>;
   /** The node that the volume should be accessible from; '' for any. */
   readonly preferredNode: string;
+  /** Set by the drivers of the storage add-ons. */
+  readonly traits?: VolumeTraits;
 }
 export interface CreateVolumeResponse extends Response<'csi-create-volume-response'> {
   readonly volumeId: string;

@@ -9,6 +9,7 @@ export const VIEWS: Readonly<Record<ViewId, ComponentType>> = {
   scheduling: lazyComponent(async () => (await import('./scheduling/SchedulingView.tsx')).SchedulingView),
   network: lazyComponent(async () => (await import('./network/NetworkView.tsx')).NetworkView),
   node: lazyComponent(async () => (await import('./node/NodeView.tsx')).NodeView),
+  storage: lazyComponent(async () => (await import('./storage/StorageView.tsx')).StorageView),
   dashboard: lazyComponent(async () => (await import('./dashboard/DashboardView.tsx')).DashboardView),
 };
 

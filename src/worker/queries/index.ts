@@ -34,6 +34,7 @@ import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
 import { cellsOf, kindAt } from '../picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling.ts';
+import { storageQueries } from './storage/lazy-modules.ts';
 import { dryRunCommand } from './dry-run.ts';
 import type {
   Answer,
@@ -99,6 +100,8 @@ export function answer(
       return trafficAnswer(session.kernel);
     case 'futures':
       return futuresAnswer(session.kernel, query);
+    case 'storage':
+      return storageQueries.get().storageAnswer(session.kernel, query);
     case 'rollout':
       return rolloutAnswer(session.kernel, picture, query.key);
     case 'federation':

@@ -62,8 +62,35 @@ const WARNINGS: Readonly<Record<string, CaptionCode>> = {
   ProvisioningFailed: 'provisionFails',
 };
 
+/** Kinds of step whose caption has the same name. */
+const PLAIN_KINDS = [
+  'blocked',
+  'balancer',
+  'attach',
+  'detach',
+  'nodeReady',
+  'notice',
+  'schedule',
+  'unschedulable',
+  'preempt',
+  'bind',
+  'place',
+  'volume',
+  'sandbox',
+  'network',
+  'init',
+  'ready',
+  'notReady',
+  'pullFailed',
+  'restart',
+  'complete',
+  'gone',
+] as const;
+
 function choose(group: Group, episode: readonly Milestone[]): Choice {
   const { kind, members, wait } = group;
+  const plain = PLAIN_KINDS.find((each) => each === kind);
+  if (plain) return [plain];
   const first = members[0]?.params ?? {};
   const last = members.at(-1)?.params ?? {};
   switch (kind) {
@@ -96,7 +123,10 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
     case 'pullFailedAgain':
       return [kind, { times: members.filter(({ key }) => key === members[0]?.key).length + 1 }];
     case 'warning':
+      if (String(first['message']).startsWith('Multi-Attach')) return ['multiAttach', first];
       return [WARNINGS[String(first['reason'])] ?? 'cannotStart', first];
+    case 'provision':
+      return [members.every(({ params }) => params['dynamic'] === 1) ? 'provisionDynamic' : kind];
     case 'endpoints':
       return endpointsChoice(members);
     case 'nodeLost':
@@ -106,27 +136,6 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
       ];
     case 'stop':
       return [kind, { count: distinct(members.map(({ params }) => params['node'])).length }];
-    case 'blocked':
-    case 'balancer':
-    case 'provision':
-    case 'nodeReady':
-    case 'notice':
-    case 'schedule':
-    case 'unschedulable':
-    case 'preempt':
-    case 'bind':
-    case 'place':
-    case 'volume':
-    case 'sandbox':
-    case 'network':
-    case 'init':
-    case 'ready':
-    case 'notReady':
-    case 'pullFailed':
-    case 'restart':
-    case 'complete':
-    case 'gone':
-      return [kind];
     default:
       // The other milestones of controllers are merged into their group.
       return loggingChoice(group) ?? controllerChoice(members, episode);

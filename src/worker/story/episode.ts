@@ -38,7 +38,10 @@ const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {
   round: 'apps',
   repeat: 'apps',
   endpoints: 'apps',
-  provision: 'apps',
+  provision: 'storage',
+  attach: 'storage',
+  detach: 'storage',
+  volume: 'storage',
 };
 const MAX_FOCUS = 200;
 
@@ -56,7 +59,7 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
     waves,
     wait,
     focus: [...new Set(members.map(({ key }) => key).filter(Boolean))].slice(0, MAX_FOCUS),
-    view: BEST_VIEW[kind] ?? 'flow',
+    view: wait?.reason === 'unmount' ? 'storage' : (BEST_VIEW[kind] ?? 'flow'),
     caption: captionOf(group, milestones),
     // A long wait in the control plane belongs to no stage.
     stages: wait && !stages.includes('run') ? [] : stages,

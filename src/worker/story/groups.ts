@@ -51,6 +51,7 @@ const PIPELINE: readonly GroupKind[] = [
   'schedule',
   'bind',
   'place',
+  'attach',
   'volume',
   'sandbox',
   'network',
@@ -68,6 +69,7 @@ const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
   pullFailedAgain: 'pullBackOff',
   ready: 'probe',
   gone: 'termination',
+  detach: 'unmount',
   cron: 'schedule',
   autoscale: 'metrics',
   refused: 'timeout',
@@ -80,7 +82,8 @@ const lastPosition = (members: readonly Milestone[]): number => members.at(-1)?.
 
 function waitReasonOf(milestone: Milestone): WaitReason | undefined {
   const { type, params, entry, sinceUs } = milestone;
-  if (entry.deliverUs - sinceUs < MIN_WAIT_US || params['probed'] === 0 || params['silent'] === 0) return undefined;
+  if (entry.deliverUs - sinceUs < MIN_WAIT_US || params['probed'] === 0 || params['silent'] === 0 || params['waited'] === 0)
+    return undefined;
   return type === 'autoscale' && Number(params['to']) < Number(params['from']) ? 'stabilization' : WAITS[type];
 }
 

@@ -23,6 +23,8 @@ export type MilestoneType =
   | 'endpoints'
   | 'balancer'
   | 'provision'
+  | 'attach'
+  | 'detach'
   | 'nodeLost'
   | 'nodeReady'
   // The scheduler.

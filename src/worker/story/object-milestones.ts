@@ -16,9 +16,10 @@ import { nearestCause } from './causes.ts';
 import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
 import type { Finding, MilestoneType } from './milestone.ts';
 import { podFinding, podUpdateFindings } from './pod-milestones.ts';
+import { attachmentFindings } from './storage-milestones.ts';
 
 /** Internal bookkeeping kinds that the story omits. */
-const OMITTED_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'VolumeAttachment', 'CSINode', 'PersistentVolume', 'Lease']);
+const OMITTED_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'CSINode', 'PersistentVolume', 'Lease']);
 /** Warning events that report a failure which no object's status shows. */
 const REPORTED_WARNINGS = new Set(['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'Unhealthy', 'ProvisioningFailed']);
 
@@ -32,6 +33,8 @@ export function etcdEventFindings(kernel: Kernel, entry: TraceEntry): readonly F
   const { events } = entry.body as EtcdWatchEvent;
   if (events[0] === undefined || events[0].kv.key.startsWith('/registry/leases/')) return NO_FINDINGS;
   if (events[0].kv.key.startsWith('/registry/events/')) return events.flatMap(warningFindings);
+  if (events[0].kv.key.startsWith('/registry/volumeattachments/'))
+    return events.flatMap((event) => attachmentFindings(kernel, entry, event));
   const request = nearestCause(kernel, entry, 'api-request');
   const writer = { component: request ? kindOf(kernel.actorId(request.from)) : '', request: request?.body as ApiRequest | undefined };
   return events.flatMap((event) => changeFindings(event, writer));
@@ -56,6 +59,13 @@ function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): read
   const after = type === 'DELETE' ? undefined : kv.value;
   const isDeleted = before !== undefined && !before.metadata.deletionTimestamp && (!after || Boolean(after.metadata.deletionTimestamp));
   if (isUserClient(writer.component) && !(OMITTED_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
+    // A forced deletion first shortens the grace period, and then removes the object.
+    if (
+      before?.metadata.deletionTimestamp &&
+      after &&
+      after.metadata.deletionGracePeriodSeconds !== before.metadata.deletionGracePeriodSeconds
+    )
+      return NO_FINDINGS;
     const verb = !before ? 'create' : !after ? 'delete' : isDeleted ? 'terminate' : 'update';
     return [objectFinding('store', stored, { verb, custom: byKind(stored.value.apiVersion, stored.value.kind) ? 0 : 1 })];
   }
@@ -78,7 +88,9 @@ function operatorFindings(stored: KeyValue, before: ApiObject | undefined, after
 
 function podFindings(before: Pod | undefined, after: Pod | undefined, isDeleted: boolean, writer: Writer): readonly Finding[] {
   if (!before) return after ? [podFinding(after, 'create')] : NO_FINDINGS;
-  if (!isDeleted) return after ? podUpdateFindings(before, after) : [podFinding(before, 'gone')];
+  // The pod garbage collector removes the pods of a failed node without a graceful termination.
+  const waited = writer.component === 'kube-controller-manager' ? 0 : 1;
+  if (!isDeleted) return after ? podUpdateFindings(before, after) : [podFinding(before, 'gone', { waited })];
   if (writer.component === 'kube-scheduler') return [podFinding(before, 'preempt')];
   const disruption = findCondition(before.status?.conditions, 'DisruptionTarget');
   return [podFinding(before, disruption?.reason === 'DeletionByTaintManager' ? 'evict' : 'delete')];
@@ -94,7 +106,8 @@ function updateFindings(before: ApiObject, stored: KeyValue, { request }: Writer
     return [objectFinding(request?.subresource === 'scale' ? 'autoscale' : 'scale', stored, { from: from ?? 0, to: to ?? 0 })];
   if (after.kind === 'PersistentVolumeClaim') {
     const isBound = (claim: ApiObject): boolean => (claim as PersistentVolumeClaim).status?.phase === 'Bound';
-    return isBound(after) && !isBound(before) ? [objectFinding('provision', stored)] : NO_FINDINGS;
+    const dynamic = after.metadata.annotations?.['volume.kubernetes.io/storage-provisioner'] ? 1 : 0;
+    return isBound(after) && !isBound(before) ? [objectFinding('provision', stored, { dynamic })] : NO_FINDINGS;
   }
   const address = after.kind === 'Service' ? addressOf(after as Service) : '';
   return address && address !== addressOf(before as Service) ? [objectFinding('balancer', stored, { address })] : NO_FINDINGS;

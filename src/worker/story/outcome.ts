@@ -11,6 +11,8 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { RunOutput } from '../../kubectl/messages.ts';
 import type { Caption, CaptionCode, CaptionParams, ComponentFacts, RailStage } from '../../protocol/index.ts';
 import { componentFacts } from '../component-facts.ts';
+import { ClusterReader } from '../queries/diagnosis/cluster-reader.ts';
+import { volumeProblem } from '../queries/storage/lazy-modules.ts';
 import { leadingObject } from './captions.ts';
 import { brief, podKey } from './milestone.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
@@ -146,6 +148,9 @@ function stuckPods(kernel: Kernel, pods: readonly Pod[], milestones: readonly Mi
 
 function diagnose(kernel: Kernel, pod: Pod, milestones: readonly Milestone[]): Outcome {
   const nodeName = pod.spec?.nodeName;
+  const storage = volumeProblem(new ClusterReader(kernel), pod);
+  if (storage)
+    return stuck(`stuck_${storage.code}`, storage.params, nodeName ? 'plugins' : 'schedule', nodeName ? 'FailedMount' : 'Pending');
   if (!nodeName) return stuck('stuckUnschedulable', { why: rejectionOf(pod) ?? 'unseen' }, 'schedule', 'Pending');
   const node = etcdIn(kernel)?.store.get(`/registry/minions/${nodeName}`)?.value as Node | undefined;
   if (!isConditionTrue(node?.status?.conditions, 'Ready') || !isPowered(kernel.stateOf(CLUSTER) as ClusterState, nodeName))

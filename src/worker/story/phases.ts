@@ -14,6 +14,7 @@ const NEVER_FOLDED: ReadonlySet<MilestoneType> = new Set([
   'refused',
   'preempt',
 ]);
+const WITHOUT_WORKLOAD: ReadonlySet<MilestoneType> = new Set(['volume', 'provision', 'attach', 'detach', 'createObject']);
 const MAX_ROUNDS = 3;
 /** Triggers this close together belong to one decision. */
 const SAME_TRIGGER_US = 6_000_000;
@@ -69,8 +70,7 @@ export function splitRounds(phase: readonly Milestone[]): Rounds {
     const { type, workload, position } = milestone;
     if (unblocksController(milestone) && position < (lastChange.get(workload) ?? 0)) repeating.add(workload);
     // Volumes and claims do not name their workload, so treat them as repeating if any workload repeats.
-    const repeats =
-      repeating.has(workload) || (repeating.size > 0 && (type === 'volume' || type === 'provision' || type === 'createObject'));
+    const repeats = repeating.has(workload) || (repeating.size > 0 && WITHOUT_WORKLOAD.has(type));
     (repeats && !NEVER_FOLDED.has(type) ? tail : head).push(milestone);
   }
   const total = tail.filter(unblocksController).length;

@@ -13,6 +13,7 @@ export const PULL_FAILURES: ReadonlySet<string> = new Set(['ErrImagePull', 'Imag
 
 /** The scheduler's reasons that have a simplified caption. The first match is used. */
 const REJECTIONS: readonly (readonly [why: string, pattern: RegExp])[] = [
+  ['volumePlace', /PersistentVolume's node affinity/],
   ['claim', /persistentvolume|volume node affinity/i],
   ['cpu', /Insufficient cpu/],
   ['memory', /Insufficient memory/],

@@ -42,7 +42,7 @@ const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
     'stop',
     'gone',
   ],
-  plugins: ['volume', 'network'],
+  plugins: ['attach', 'detach', 'volume', 'network'],
 };
 
 const STAGE_OF = new Map(RAIL_STAGES.flatMap((stage) => MILESTONES[stage].map((type) => [type, stage] as const)));

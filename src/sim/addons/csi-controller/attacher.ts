@@ -1,11 +1,14 @@
 // Attaches and detaches volumes according to VolumeAttachments (models the external-attacher sidecar).
+import { addonStorageOf } from '../../../base/storage-drivers.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { CSINode, PersistentVolume, VolumeAttachment } from '../../api/generated/types.ts';
 import { VOLUME_ATTACHMENTS } from '../../api/resources.ts';
 import { patchRequest } from '../../client/requests.ts';
+import { CSI_DRIVER } from '../../wire/csi-node.ts';
 import { changeFinalizers } from './finalizers.ts';
 import { FlowError } from './flow.ts';
 import type { Flow } from './flow.ts';
+import { addonDrivers } from './lazy-modules.ts';
 import type { Caches } from './provisioner.ts';
 
 const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
@@ -43,9 +46,10 @@ function volumeOf(flow: Flow, attachment: VolumeAttachment, caches: Caches): Per
   return flow.remember(() => caches.get<PersistentVolume>('persistentvolumes', attachment.spec.source.persistentVolumeName ?? ''));
 }
 
-function nodeIdOf(flow: Flow, { metadata, spec }: VolumeAttachment, driver: string, caches: Caches): string | undefined {
+/** Reads the node's id from the built-in driver's registration, which the add-on drivers share. */
+function nodeIdOf(flow: Flow, { metadata, spec }: VolumeAttachment, caches: Caches): string | undefined {
   return (
-    flow.remember(() => caches.get<CSINode>('csinodes', spec.nodeName)?.spec.drivers.find(({ name }) => name === driver)?.nodeID) ??
+    flow.remember(() => caches.get<CSINode>('csinodes', spec.nodeName)?.spec.drivers.find(({ name }) => name === CSI_DRIVER)?.nodeID) ??
     metadata.annotations?.[NODE_ID]
   );
 }
@@ -59,9 +63,10 @@ export function attach(flow: Flow, attachment: VolumeAttachment, driver: string,
   };
   const volume = volumeOf(flow, attachment, caches);
   if (!volume) return fail(`persistentvolume "${attachment.spec.source.persistentVolumeName}" not found`);
+  const mismatch = addonStorageOf(driver) && addonDrivers.get().zoneMismatch(flow, volume, attachment.spec.nodeName);
+  if (mismatch) return fail(mismatch);
   const finalizer = finalizerOf(driver);
-  const nodeId =
-    nodeIdOf(flow, attachment, driver, caches) ?? fail(`CSINode ${attachment.spec.nodeName} does not contain driver ${driver}`);
+  const nodeId = nodeIdOf(flow, attachment, caches) ?? fail(`CSINode ${attachment.spec.nodeName} does not contain driver ${driver}`);
   const { finalizers: onVolume = [], name: volumeName = '' } = volume.metadata;
   if (!onVolume.includes(finalizer)) changeFinalizers(flow, volumeName, (now) => (now.includes(finalizer) ? now : [...now, finalizer]));
   const { finalizers = [], annotations } = attachment.metadata;
@@ -89,7 +94,7 @@ export function attach(flow: Flow, attachment: VolumeAttachment, driver: string,
 export function detach(flow: Flow, attachment: VolumeAttachment, driver: string, nowUs: number, caches: Caches): void {
   const time = flow.remember(() => formatTime(nowUs));
   const volume = volumeOf(flow, attachment, caches);
-  const nodeId = nodeIdOf(flow, attachment, driver, caches) ?? attachment.spec.nodeName;
+  const nodeId = nodeIdOf(flow, attachment, caches) ?? attachment.spec.nodeName;
   const { error } = flow.storage({ type: 'csi-controller-unpublish-volume', volumeId: volume?.spec?.csi?.volumeHandle ?? '', nodeId });
   if (error) {
     const message = `rpc error: code = ${error.code} desc = ${error.message}`;

@@ -1,5 +1,5 @@
 // The controller side of the built-in CSI driver: the external-provisioner, external-attacher and external-resizer sidecars. They talk to
-// the API server, and through CSI to the storage backend.
+// the API server, and through CSI to the storage backend. They also serve the drivers of the storage add-ons.
 import { assert, unreachable } from '../../../base/assert.ts';
 import type { CSIDriver, PersistentVolume, PersistentVolumeClaim, StorageClass, VolumeAttachment } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
@@ -26,13 +26,13 @@ import { attach, detach, canRemoveFinalizer, needsWork, releaseVolume } from './
 import { withResponse, NEW_FLOW, runFlow } from './flow.ts';
 import type { Answer, Call, Flow, FlowState } from './flow.ts';
 import type { CsiControllerRequest, CsiControllerResponse } from '../../wire/csi-controller.ts';
-import { deleteVolume, provision, shouldDelete, shouldProvision } from './provisioner.ts';
+import { deleteVolume, driverOf, provision, shouldDelete, shouldProvision } from './provisioner.ts';
 import type { Caches } from './provisioner.ts';
 import { requestsMoreStorage, resize, shouldResize } from './resizer.ts';
 import { storageBackend } from './storage-backend.ts';
 
 /** The default StorageClass. */
-export const STANDARD_CLASS = 'standard';
+const STANDARD_CLASS = 'standard';
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 const CLAIM = 'claim/';
 const VOLUME = 'volume/';
@@ -269,18 +269,20 @@ function candidate(state: CsiControllerState, key: string): ApiObject | undefine
     const claim = caches.get<PersistentVolumeClaim>('persistentvolumeclaims', name);
     const uid = claim?.metadata.uid ?? '';
     const made = state.provisioned.has(uid) || caches.get('persistentvolumes', `pvc-${uid}`) !== undefined;
-    return claim && !made && shouldProvision(claim, CSI_DRIVER, caches) ? claim : undefined;
+    return claim && !made && shouldProvision(claim, driverOf(claim, caches), caches) ? claim : undefined;
   }
   if (key.startsWith(RESIZE)) {
     const claim = caches.get<PersistentVolumeClaim>('persistentvolumeclaims', name);
-    return claim && shouldResize(claim, CSI_DRIVER, caches) ? claim : undefined;
+    return claim && shouldResize(claim, driverOf(claim, caches), caches) ? claim : undefined;
   }
   if (key.startsWith(ATTACHMENT)) {
     const attachment = caches.get<VolumeAttachment>('volumeattachments', name);
-    return attachment && needsWork(attachment, CSI_DRIVER) ? attachment : undefined;
+    return attachment && needsWork(attachment, driverOf(attachment, caches)) ? attachment : undefined;
   }
   const volume = caches.get<PersistentVolume>('persistentvolumes', name);
-  const needed = volume && (key.startsWith(VOLUME) ? shouldDelete(volume, CSI_DRIVER) : canRemoveFinalizer(volume, CSI_DRIVER, caches));
+  if (!volume) return undefined;
+  const driver = driverOf(volume, caches);
+  const needed = key.startsWith(VOLUME) ? shouldDelete(volume, driver) : canRemoveFinalizer(volume, driver, caches);
   return needed ? volume : undefined;
 }
 
@@ -301,13 +303,14 @@ function processQueue(state: CsiControllerState, ctx: Context): void {
 
 function syncFunction(state: CsiControllerState, key: string, subject: ApiObject, ctx: Context): (flow: Flow) => void {
   const caches = cachesOf(state);
-  if (key.startsWith(CLAIM)) return (flow) => provision(flow, subject as PersistentVolumeClaim, CSI_DRIVER, state.identity, caches);
-  if (key.startsWith(RESIZE)) return (flow) => resize(flow, subject as PersistentVolumeClaim, CSI_DRIVER, ctx.unixUs, caches);
+  const driver = driverOf(subject, caches);
+  if (key.startsWith(CLAIM)) return (flow) => provision(flow, subject as PersistentVolumeClaim, driver, state.identity, caches);
+  if (key.startsWith(RESIZE)) return (flow) => resize(flow, subject as PersistentVolumeClaim, driver, ctx.unixUs, caches);
   if (key.startsWith(VOLUME)) return (flow) => deleteVolume(flow, subject as PersistentVolume, caches);
-  if (key.startsWith(RELEASE)) return (flow) => releaseVolume(flow, subject as PersistentVolume, CSI_DRIVER);
+  if (key.startsWith(RELEASE)) return (flow) => releaseVolume(flow, subject as PersistentVolume, driver);
   const attachment = subject as VolumeAttachment;
   const change = attachment.metadata.deletionTimestamp === undefined ? attach : detach;
-  return (flow) => change(flow, attachment, CSI_DRIVER, ctx.unixUs, caches);
+  return (flow) => change(flow, attachment, driver, ctx.unixUs, caches);
 }
 
 function run(state: CsiControllerState, key: string, op: SyncOperation, ctx: Context): void {
@@ -373,7 +376,7 @@ function finish(state: CsiControllerState, key: string, subject: ApiObject, erro
 
 function onFlowResponse(state: CsiControllerState, key: string, answer: Answer, ctx: Context): void {
   const op = state.ops.get(key);
-  assert(op !== undefined, `an answer for ${key}, which nobody works on`);
+  assert(op !== undefined, `an answer for ${key}, which is not being synced`);
   run(state, key, { ...op, flow: withResponse(op.flow, answer) }, ctx);
 }
 

@@ -1,13 +1,16 @@
 // Creates and deletes volumes for claims (models the external-provisioner sidecar).
+import { addonStorageOf, isSharedFileSystem } from '../../../base/storage-drivers.ts';
 import { formatQuantity, parseQuantity, quantityFromValue, quantityValue } from '../../api/quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, VolumeAttachment } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PERSISTENT_VOLUMES } from '../../api/resources.ts';
 import { SELECTED_NODE, storageClassOf } from '../../api/volumes.ts';
 import { createRequest, deleteRequest } from '../../client/requests.ts';
+import { CSI_DRIVER } from '../../wire/csi-node.ts';
 import { changeFinalizers } from './finalizers.ts';
 import { FlowError } from './flow.ts';
 import type { Flow } from './flow.ts';
+import { addonDrivers } from './lazy-modules.ts';
 
 const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
@@ -21,6 +24,19 @@ export interface Caches {
 
 /** Provisioners of small local clusters, which tutorials name in their StorageClasses. The built-in driver handles them too. */
 const PROVISIONER_ALIASES = new Set(['k8s.io/minikube-hostpath', 'rancher.io/local-path']);
+
+function driverNamedBy(object: ApiObject, caches: Caches): string | undefined {
+  if (object.kind === 'VolumeAttachment') return (object as VolumeAttachment).spec.attacher;
+  if (object.kind === 'PersistentVolume') return (object as PersistentVolume).spec?.csi?.driver;
+  const volume = caches.get<PersistentVolume>('persistentvolumes', (object as PersistentVolumeClaim).spec?.volumeName ?? '');
+  return volume?.spec?.csi?.driver ?? object.metadata.annotations?.[STORAGE_PROVISIONER];
+}
+
+/** Returns the driver that handles an object: the add-on driver that it names, or else the built-in one. */
+export function driverOf(object: ApiObject, caches: Caches): string {
+  const named = driverNamedBy(object, caches);
+  return named !== undefined && addonStorageOf(named) ? named : CSI_DRIVER;
+}
 
 /** Whether the claim is ready to be provisioned by this driver. */
 export function shouldProvision(claim: PersistentVolumeClaim, driver: string, caches: Caches): boolean {
@@ -54,6 +70,14 @@ export function provision(flow: Flow, claim: PersistentVolumeClaim, driver: stri
     reason: 'Provisioning',
     message: `External provisioner is provisioning volume for claim "${namespace}/${name}"`,
   });
+  const fail = (reason: string): never => {
+    const problem = `failed to provision volume with StorageClass "${storageClass.metadata.name}": ${reason}`;
+    flow.event({ about: claim, type: 'Warning', reason: 'ProvisioningFailed', message: problem });
+    throw new FlowError(problem);
+  };
+  const storage = addonStorageOf(driver);
+  const { error, nodeAffinity, traits } = storage ? addonDrivers.get().planVolume(flow, storage, claim, storageClass) : {};
+  if (error !== undefined) return fail(error);
   const volumeName = `pvc-${uid}`;
   const created = flow.storage({
     type: 'csi-create-volume',
@@ -61,17 +85,13 @@ export function provision(flow: Flow, claim: PersistentVolumeClaim, driver: stri
     requiredBytes: quantityValue(parseQuantity(claim.spec?.resources?.requests?.['storage'] ?? '1Gi')),
     parameters: storageClass.parameters ?? {},
     preferredNode: annotations?.[SELECTED_NODE] ?? '',
+    ...(traits && { traits }),
   });
-  if (created.error || created.type !== 'csi-create-volume-response') {
-    const problem = `failed to provision volume with StorageClass "${storageClass.metadata.name}": rpc error: code = ${created.error?.code} desc = ${created.error?.message}`;
-    flow.event({ about: claim, type: 'Warning', reason: 'ProvisioningFailed', message: problem });
-    throw new FlowError(problem);
-  }
+  if (created.error || created.type !== 'csi-create-volume-response')
+    return fail(`rpc error: code = ${created.error?.code} desc = ${created.error?.message}`);
   const capacity = formatQuantity(quantityFromValue(created.capacityBytes, 'BinarySI'));
-  flow.write(
-    createRequest(PERSISTENT_VOLUMES, volumeOf(claim, storageClass, driver, identity, volumeName, created.volumeId, capacity), ''),
-    409,
-  );
+  const volume = volumeOf(claim, storageClass, driver, identity, volumeName, created.volumeId, capacity);
+  flow.write(createRequest(PERSISTENT_VOLUMES, nodeAffinity ? { ...volume, spec: { ...volume.spec, nodeAffinity } } : volume, ''), 409);
   flow.event({ about: claim, type: 'Normal', reason: 'ProvisioningSucceeded', message: `Successfully provisioned volume ${volumeName}` });
 }
 
@@ -105,7 +125,7 @@ function volumeOf(
       csi: {
         driver,
         volumeHandle,
-        ...(volumeMode === 'Block' ? {} : { fsType: 'ext4' }),
+        ...(volumeMode === 'Block' || isSharedFileSystem(addonStorageOf(driver)) ? {} : { fsType: 'ext4' }),
         volumeAttributes: { 'storage.kubernetes.io/csiProvisionerIdentity': identity },
       },
       persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',

@@ -2,6 +2,7 @@
 import { assert, unreachable } from '../../../base/assert.ts';
 import { CowMap } from '../../../base/cow-map.ts';
 import { randomUuid } from '../../../base/hex.ts';
+import { instanceOf } from '../../../base/actor-id.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { ReadStorage, StorageContent, StorageWritten, WriteStorage } from '../../wire/volumes.ts';
@@ -14,6 +15,7 @@ import type {
   CsiControllerRequest,
   CsiControllerResponse,
   RpcStatus,
+  VolumeTraits,
 } from '../../wire/csi-controller.ts';
 
 type BackendMessage = CsiControllerRequest | ReadStorage | WriteStorage | StartMessage;
@@ -33,7 +35,9 @@ const POOL_BYTES = 64 * 1024 * GIB;
 interface StoredVolume {
   readonly id: string;
   readonly bytes: number;
+  /** The nodes that have the volume attached or, if it needs no attachment, mounted. */
   readonly nodes: readonly string[];
+  readonly traits?: VolumeTraits;
   /** Whether several nodes may attach the volume at once. */
   readonly isShared: boolean;
   /** The volume's contents, stored as the latest event for each path. */
@@ -70,11 +74,9 @@ function receive(state: BackendState, message: BackendMessage, ctx: Context): vo
     case 'csi-controller-expand-volume':
       expand(state, message, ctx);
       return;
-    case 'storage-read': {
-      const { isShared, files } = state.volumes.get(message.volumeId) ?? { isShared: false, files: NO_FILES };
-      respond(ctx, { ...message, type: 'storage-read-response', isShared, files }, 0);
+    case 'storage-read':
+      read(state, message, ctx);
       return;
-    }
     case 'storage-write':
       write(state, message, ctx);
       return;
@@ -91,7 +93,7 @@ function roundUpToGib(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / GIB)) * GIB;
 }
 
-function create(state: BackendState, { requestId, name, requiredBytes }: CreateVolumeRequest, ctx: Context): void {
+function create(state: BackendState, { requestId, name, requiredBytes, traits }: CreateVolumeRequest, ctx: Context): void {
   const existing = state.volumes.get(state.names.get(name) ?? '');
   const bytes = existing?.bytes ?? roundUpToGib(requiredBytes);
   if (!existing && state.usedBytes + bytes > POOL_BYTES) {
@@ -102,7 +104,7 @@ function create(state: BackendState, { requestId, name, requiredBytes }: CreateV
   const volumeId = existing?.id ?? `vol-${randomUuid(ctx.stable?.streamFor(name, 'volume id') ?? ctx.random)}`;
   if (!existing) {
     state.names.set(name, volumeId);
-    state.volumes.set(volumeId, { id: volumeId, bytes, nodes: [], isShared: false, files: NO_FILES });
+    state.volumes.set(volumeId, { id: volumeId, bytes, nodes: [], isShared: false, files: NO_FILES, ...(traits && { traits }) });
     state.usedBytes += bytes;
   }
   respond(
@@ -143,6 +145,16 @@ function publish(state: BackendState, { requestId, volumeId, nodeId, shared }: C
   );
 }
 
+/** Returns a volume's contents to a node that is mounting it. */
+function read(state: BackendState, request: ReadStorage, ctx: Context): void {
+  const volume = state.volumes.get(request.volumeId);
+  if (volume?.traits?.skipsAttach)
+    state.volumes.set(volume.id, { ...volume, nodes: [...new Set([...volume.nodes, instanceOf(ctx.from)])] });
+  // A node flushes writes to a shared volume at once, which is also what the `sync` mount option asks for.
+  const isShared = volume !== undefined && (volume.isShared || volume.traits?.writesThrough === true);
+  respond(ctx, { ...request, type: 'storage-read-response', isShared, files: volume?.files ?? NO_FILES }, 0);
+}
+
 /** Drops writes from a machine that the volume is no longer attached to. Other attached machines see accepted writes. */
 function write(state: BackendState, { requestId, volumeId, files }: WriteStorage, ctx: Context): void {
   const volume = state.volumes.get(volumeId);
@@ -158,7 +170,12 @@ function write(state: BackendState, { requestId, volumeId, files }: WriteStorage
     };
     for (const machine of machines) if (machine !== ctx.from) ctx.send(machine, content);
   }
-  if (requestId !== 0) respond(ctx, { type: 'storage-write-response', requestId, volumeId }, 0);
+  if (requestId === 0) return;
+  // A write with a request id is the last one before an unmount.
+  const written = state.volumes.get(volumeId);
+  if (written?.traits?.skipsAttach)
+    state.volumes.set(volumeId, { ...written, nodes: written.nodes.filter((node) => csiNodeId(node) !== ctx.from) });
+  respond(ctx, { type: 'storage-write-response', requestId, volumeId }, 0);
 }
 
 /** Expands a volume. Never shrinks it. */

@@ -20,7 +20,7 @@ import {
 } from './volumes.ts';
 
 /** How long to wait for an unresponsive node to unmount before force-detaching (maxWaitForUnmountDuration). */
-const UNMOUNT_WAIT_US = 360_000_000;
+export const UNMOUNT_WAIT_US = 360_000_000;
 /** The retry delay while another operation on the same volume is pending. */
 const PENDING_US = 500_000;
 
@@ -102,10 +102,10 @@ function refresh(
 ): Attachment | undefined {
   if (!known && (!object || !volume)) return undefined;
   const name = known?.uniqueName ?? (volume ? uniqueName(volume) : '');
-  const told = node?.status?.volumesAttached?.some((entry) => entry.name === name) ?? false;
+  const isReported = node?.status?.volumesAttached?.some((entry) => entry.name === name) ?? false;
   const mounted = node ? (node.status?.volumesInUse?.includes(name) ?? false) : (known?.mounted ?? true);
   const base: Attachment = known ?? {
-    phase: told ? 'attached' : 'attaching',
+    phase: isReported ? 'attached' : 'attaching',
     uniqueName: name,
     attachmentName: object?.metadata.name ?? '',
     mounted,

@@ -4,6 +4,7 @@
 // This one runs on changes.
 import { extend } from '../../../base/extend.ts';
 import { mapPacked } from '../../../base/map-packed.ts';
+import { addonStorageOf, removedPluginOf } from '../../../base/storage-drivers.ts';
 import type {
   CSIDriver,
   ConfigMap,
@@ -14,11 +15,13 @@ import type {
   VolumeProjection,
 } from '../../api/generated/types.ts';
 import { CONFIG_MAPS, CSI_DRIVERS, PERSISTENT_VOLUMES, PERSISTENT_VOLUME_CLAIMS, SECRETS } from '../../api/resources.ts';
+import { volumeFitsNode } from '../../api/volumes.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { podEvent } from './events.ts';
 import { findPath, hostPathProblem } from './host-path.ts';
 import { fetchObject, forgetObject } from './objects.ts';
 import type { FindPathResponse } from '../../wire/cri.ts';
+import { LEGACY_CLIENTS_OPTION } from '../../wire/network.ts';
 import type { Call, KubeletState, PodTimer, PodWorker, VolumeView } from './state.ts';
 
 /** Delay until the reconciler's next pass, plus the time to mount. */
@@ -76,8 +79,10 @@ type Preparation =
   | { readonly kind: 'csi'; readonly view: Partial<VolumeView> };
 const READY: Preparation = { kind: 'ready' };
 const WAITING: Preparation = { kind: 'waiting' };
-/** Volume types that remain in the API but that the kubelet no longer supports. */
-const REMOVED_PLUGINS = ['cephfs', 'flocker', 'glusterfs', 'photonPersistentDisk', 'quobyte', 'rbd', 'scaleIO', 'storageos'] as const;
+
+function noPlugin(volumeName: string): Preparation {
+  return { kind: 'unprocessed', message: `failed to get Plugin from volumeSpec for volume "${volumeName}" err=no volume plugin matched` };
+}
 
 /**
  * Mounts the volumes that are ready. Returns an error if a claim could not be processed at all, which fails the sync. Other failures are
@@ -157,11 +162,7 @@ function prepare(state: KubeletState, worker: PodWorker, volume: Volume, ctx: Co
     findPath(state, worker, volume.name, hostPath, ctx);
     return WAITING;
   }
-  if (REMOVED_PLUGINS.some((plugin) => volume[plugin]))
-    return {
-      kind: 'unprocessed',
-      message: `failed to get Plugin from volumeSpec for volume "${volume.name}" err=no volume plugin matched`,
-    };
+  if (removedPluginOf(volume)) return noPlugin(volume.name);
   if (configMap)
     return prepareObjectVolume(state, worker, 'ConfigMap', configMap.name ?? '', configMap.optional === true, configMap.items, ctx);
   if (secret) return prepareObjectVolume(state, worker, 'Secret', secret.secretName ?? '', secret.optional === true, secret.items, ctx);
@@ -258,12 +259,16 @@ function preparePersistentVolume(
   ctx: Context,
 ): Preparation {
   const { csi, local } = volume.spec ?? {};
-  if (local) return { kind: 'local', pvName: volume.metadata.name ?? '', path: local.path };
+  const pvName = volume.metadata.name ?? '';
+  if (local) return { kind: 'local', pvName, path: local.path };
+  // Sessions in the first format mounted such volumes, and must replay as they ran.
+  if (removedPluginOf(volume.spec) && state.args.options[LEGACY_CLIENTS_OPTION] !== 'true') return noPlugin(pvName);
   if (!csi) return READY;
   const driver = fetchObject(state, ctx, CSI_DRIVERS, '', csi.driver, worker.uid);
   if (driver === 'waiting') return WAITING;
-  const pvName = volume.metadata.name ?? '';
-  if (!state.drivers.some(({ name }) => name === csi.driver)) {
+  const isAddon = addonStorageOf(csi.driver) !== undefined;
+  if (isAddon && state.node && !volumeFitsNode(volume, state.node)) return { kind: 'failed', message: 'no matching NodeSelectorTerms' };
+  if (!isAddon && !state.drivers.some(({ name }) => name === csi.driver)) {
     return {
       kind: 'failed',
       message: `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${csi.driver} not found in the list of registered CSI drivers`,

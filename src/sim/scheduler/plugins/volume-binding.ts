@@ -9,7 +9,7 @@ import type {
 } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { value } from '../../api/quantity.ts';
-import { SELECTED_NODE, claimsOfPod, claimOwnerError, storageClassOf } from '../../api/volumes.ts';
+import { SELECTED_NODE, claimsOfPod, claimOwnerError, storageClassOf, topologyAllowed, volumeFitsNode } from '../../api/volumes.ts';
 import type { BindWrite, FilterConflict } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin, PreFilterResult } from '../framework/plugin.ts';
@@ -24,8 +24,6 @@ import {
   hasEnoughCapacity,
   isFullyBound,
   NO_PROVISIONER,
-  topologyAllowed,
-  volumeFitsNode,
   waitsForFirstConsumer,
 } from '../volumes.ts';
 

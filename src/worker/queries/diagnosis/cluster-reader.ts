@@ -31,6 +31,12 @@ export class ClusterReader {
     return (etcdIn(this.kernel)?.store.range(`${prefix}/`, `${prefix}0`, 0, 0).kvs ?? []).map(({ value }) => value);
   }
 
+  /** Lists a cluster-scoped resource, or a namespaced one in all namespaces. */
+  listAll(resource: string): readonly ApiObject[] {
+    const prefix = `/registry/${resource}`;
+    return (etcdIn(this.kernel)?.store.range(`${prefix}/`, `${prefix}0`, 0, 0).kvs ?? []).map(({ value }) => value);
+  }
+
   /** Lists an object's events, newest first. */
   events({ metadata: { namespace = 'default', uid = '' } }: ApiObject): readonly Event[] {
     let byUid = this.eventsByNamespace.get(namespace);

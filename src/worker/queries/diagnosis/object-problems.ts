@@ -7,6 +7,7 @@ import type { Ingress, Node, PersistentVolumeClaim, Pod, Service } from '../../.
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { hasLabels } from '../../../sim/api/selectors.ts';
 import type { Labels } from '../../../sim/api/selectors.ts';
+import { storageQueries } from '../storage/lazy-modules.ts';
 import { lastSeenUs } from './cluster-reader.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { nodeProblems, podProblems, quote } from './pod-problems.ts';
@@ -160,6 +161,8 @@ function ingressProblems(cluster: ClusterReader, { metadata, spec }: Ingress): r
 }
 
 function claimProblems(cluster: ClusterReader, claim: PersistentVolumeClaim): readonly Problem[] {
+  const removed = storageQueries.get().claimProblem(cluster, claim);
+  if (removed) return [removed];
   if (claim.status?.phase !== 'Pending') return [];
   const [event] = cluster.events(claim);
   if (!event) return [];

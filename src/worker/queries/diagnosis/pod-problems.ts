@@ -6,6 +6,7 @@ import type { Problem, ProblemCode } from '../../../protocol/diagnosis.ts';
 import { findCondition } from '../../../sim/api/conditions.ts';
 import type { ContainerStateTerminated, ContainerStatus, Event, Node, Pod } from '../../../sim/api/generated/types.ts';
 import { imageUse, userImage } from '../../stand-ins.ts';
+import { volumeProblem } from '../storage/lazy-modules.ts';
 import { lastSeenUs } from './cluster-reader.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { containerStatuses, readLog } from './logs.ts';
@@ -37,6 +38,8 @@ export function podProblems(cluster: ClusterReader, pod: Pod, withLogs: boolean)
   if (status?.phase === 'Succeeded') return [];
   if (status?.phase === 'Failed' && status.reason)
     return [{ code: 'podFailed', params: { reason: status.reason }, ...quote(status.message) }];
+  const storage = volumeProblem(cluster, pod);
+  if (storage) return [storage];
   if (!spec?.nodeName) return schedulingProblems(pod);
   const node = cluster.get(`/registry/minions/${spec.nodeName}`) as Node | undefined;
   if (node && status?.phase !== 'Failed' && nodeProblems(node).length > 0) return nodeProblems(node);

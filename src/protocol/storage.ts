@@ -1,0 +1,100 @@
+// The Storage view's query: claims, volumes and their files, and the nodes and pods that use them.
+import type { AddonStorage } from '../base/storage-drivers.ts';
+import type { Problem, VolumeProblemCode } from './diagnosis.ts';
+
+export interface StorageQuery {
+  readonly type: 'storage';
+  readonly showSystem: boolean;
+  /** The number of nodes that the view has room for. */
+  readonly maxNodes: number;
+}
+
+/** `network` is the built-in driver, and `other` is any system that is not simulated. */
+export type StorageSystem = AddonStorage | 'network' | 'hostPath' | 'other';
+
+export interface StorageFile {
+  readonly path: string;
+  readonly bytes: number;
+  readonly lastLines: readonly string[];
+  /** The latest write is still in the node's page cache, so a power failure would lose it. */
+  readonly isDirty: boolean;
+}
+
+export interface StorageClaim {
+  readonly key: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly status: string;
+  readonly size: string;
+  readonly accessModes: readonly string[];
+  readonly className: string;
+}
+
+export interface StorageVolume {
+  readonly key: string;
+  readonly name: string;
+  readonly status: string;
+  readonly reclaimPolicy: string;
+  readonly system: StorageSystem;
+  /** The node or zone that the volume is tied to; '' if there is none. */
+  readonly place: string;
+  /** The nodes of the answer from which the volume can be used. */
+  readonly reach: readonly string[];
+  readonly files: readonly StorageFile[];
+  readonly fileCount: number;
+}
+
+export interface StoragePod {
+  /** `namespace/name`. */
+  readonly key: string;
+  readonly node: string;
+  /** The first container that mounts the volume, and where. */
+  readonly container: string;
+  readonly mountPath: string;
+  readonly subPath: string;
+  readonly readOnly: boolean;
+  readonly isMounted: boolean;
+}
+
+/** The state of one volume on one node. `held` means attached to a node that is off. */
+export type LinkState = 'waiting' | 'blocked' | 'attaching' | 'attached' | 'mounted' | 'held' | 'detaching' | 'lost';
+
+export interface StorageLink {
+  readonly node: string;
+  readonly state: LinkState;
+  /** Whether a VolumeAttachment says that the volume is attached. */
+  readonly isAttached: boolean;
+  /** The attach/detach controller's wait before it detaches by force, in virtual time. */
+  readonly forceDetach?: { readonly fromUs: number; readonly untilUs: number };
+}
+
+export interface VolumeProblem extends Problem {
+  readonly code: VolumeProblemCode;
+}
+
+/** A problem of a claim, or of the pod that `pod` names. */
+export interface StorageProblem extends Problem {
+  readonly pod?: string;
+}
+
+/** A claim with its volume. Either may be missing. */
+export interface StorageRow {
+  readonly key: string;
+  readonly claim: StorageClaim | undefined;
+  readonly volume: StorageVolume | undefined;
+  readonly pods: readonly StoragePod[];
+  /** The number of scheduled pods that are left out of `pods`. */
+  readonly morePods: number;
+  readonly links: readonly StorageLink[];
+  readonly problem: StorageProblem | undefined;
+}
+
+export interface StorageAnswer {
+  readonly type: 'storage';
+  /** Sorted by zone. Nodes that use volumes are chosen first. */
+  readonly nodes: readonly string[];
+  readonly rows: readonly StorageRow[];
+  readonly moreRows: number;
+  /** Pods with a volume that names a removed plugin directly, without a claim. */
+  readonly inlineProblems: readonly StorageProblem[];
+}

@@ -1,0 +1,85 @@
+import { useTranslation } from 'react-i18next';
+import type { StorageFile, StoragePod, StorageVolume } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
+import { formatBytes } from '../../../view/node/units.ts';
+import { readArgs } from '../../../view/storage/commands.ts';
+import type { Span } from '../../../view/storage/layout.ts';
+import { Icon } from '../../shared/Icon.tsx';
+import { runKubectl } from '../apps/actions.ts';
+import { useIsInFocus } from '../apps/highlight.ts';
+import { columns } from './grid.ts';
+import styles from './Storage.module.css';
+
+function File({ file, reader }: { readonly file: StorageFile; readonly reader: StoragePod | undefined }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const { path, bytes, lastLines, isDirty } = file;
+  const title = (
+    <>
+      <Icon name="file" size={14} />
+      <span>{path}</span>
+    </>
+  );
+  return (
+    <li data-testid={`storage-file-${path}`}>
+      {reader ? (
+        <button
+          type="button"
+          className={styles['fileName']}
+          aria-label={t('disk.read', { path })}
+          onClick={() => runKubectl(readArgs(reader, path))}
+        >
+          {title}
+        </button>
+      ) : (
+        <span className={styles['fileName']}>{title}</span>
+      )}
+      <pre>{lastLines.length > 0 ? lastLines.join('\n') : formatBytes(bytes)}</pre>
+      {isDirty && <em>{t('disk.dirty')}</em>}
+    </li>
+  );
+}
+
+interface DiskProps {
+  readonly volume: StorageVolume;
+  readonly span: Span;
+  readonly pods: readonly StoragePod[];
+}
+
+/** The storage behind a volume, with its newest files. */
+export function Disk({ volume: { key, system, place, files, fileCount }, span, pods }: DiskProps): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const isOnNode = system === 'local' || system === 'hostPath';
+  const isOff = useWorld(({ model }) => isOnNode && place !== '' && model.nodes.get(place)?.up === false);
+  const reader = pods.find(({ isMounted, mountPath, subPath }) => isMounted && mountPath !== '' && subPath === '');
+  return (
+    <div
+      className={styles['disk']}
+      style={columns(span)}
+      data-testid="storage-disk"
+      data-system={system}
+      data-place={place}
+      data-off={isOff || undefined}
+      data-focus={useIsInFocus(key) || undefined}
+    >
+      <div className={styles['system']}>
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M4 6c0-4 16-4 16 0v12c0 4-16 4-16 0Z" />
+          <path d="M4 6c0 4 16 4 16 0M4 12c0 4 16 4 16 0" fill="none" />
+        </svg>
+        <p>
+          <b>{t(`system.${system}.name`)}</b>
+          {isOff ? t('disk.off', { place }) : t(`system.${system}.rule`, { place })}
+        </p>
+      </div>
+      {system !== 'other' && (
+        <ul className={styles['files']}>
+          {files.map((file) => (
+            <File key={file.path} file={file} reader={reader} />
+          ))}
+          {fileCount === 0 && <li className={styles['more']}>{t('disk.empty')}</li>}
+          {fileCount > files.length && <li className={styles['more']}>{t('disk.moreFiles', { count: fileCount - files.length })}</li>}
+        </ul>
+      )}
+    </div>
+  );
+}

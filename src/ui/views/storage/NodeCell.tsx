@@ -1,0 +1,109 @@
+import { useTranslation } from 'react-i18next';
+import type { StorageLink, StoragePod, StorageVolume } from '../../../protocol/index.ts';
+import { identityOf } from '../../../state/identity.ts';
+import { useWorld } from '../../../state/store.ts';
+import { deleteArgs, writeArgs } from '../../../view/storage/commands.ts';
+import { IconButton } from '../../shared/Button.tsx';
+import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
+import { Countdown, CountdownRing } from '../../story/Countdown.tsx';
+import { inspect, runKubectl } from '../apps/actions.ts';
+import { WaitBadge } from '../apps/CardFrame.tsx';
+import { useIsInFocus, useIsSelected } from '../apps/highlight.ts';
+import { columns } from './grid.ts';
+import styles from './Storage.module.css';
+
+export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Element | undefined {
+  const { t } = useTranslation('storage');
+  const key = `pods/${pod.key}`;
+  const summary = useWorld(({ model }) => model.pods.get(pod.key));
+  const isNodeOff = useWorld(({ model }) => model.nodes.get(pod.node)?.up === false);
+  const [isSelected, isInFocus] = [useIsSelected(key), useIsInFocus(key)];
+  if (!summary) return undefined;
+  const { name, phase, status, workload } = summary;
+  const isTerminating = phase === 'Terminating';
+  const canWrite = pod.isMounted && !pod.readOnly && pod.mountPath !== '' && (phase === 'Running' || phase === 'NotReady');
+  return (
+    <div
+      className={styles['pod']}
+      data-testid="storage-pod"
+      data-phase={phase}
+      data-identity={identityOf(workload)}
+      data-selected={isSelected || undefined}
+      data-focus={isInFocus || undefined}
+    >
+      <PhaseGlyph phase={phase} decorative />
+      <button type="button" className={styles['name']} title={name} onClick={() => inspect(key)}>
+        <bdi>{name}</bdi>
+      </button>
+      <p>
+        {pod.node === '' ? t('pod.noNode', { status }) : status} <WaitBadge keys={[key]} />
+      </p>
+      <div className={styles['actions']} data-no-export>
+        {canWrite && (
+          <IconButton
+            small
+            icon="edit"
+            label={t('pod.write', { name })}
+            data-testid="storage-write"
+            onClick={() => runKubectl(writeArgs(pod))}
+          />
+        )}
+        {(!isTerminating || isNodeOff) && (
+          <IconButton
+            small
+            icon="trash"
+            label={t(isTerminating ? 'pod.force' : 'pod.delete', { name })}
+            data-testid="storage-delete-pod"
+            onClick={() => runKubectl(deleteArgs('pod', pod.key, isTerminating))}
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Counts down to the controller's deadline. While the story shows this wait, the ring runs with the step. */
+function DetachCountdown({ wait }: { readonly wait: NonNullable<StorageLink['forceDetach']> }): React.JSX.Element {
+  const { t } = useTranslation('story');
+  const step = useWorld(({ story }) => (story?.step.wait?.reason === 'unmount' ? story : undefined));
+  const seconds = useWorld(({ model }) => Math.max(0, Math.round((wait.untilUs - model.nowUs) / 1e6)));
+  if (step) return <Countdown shown={step} />;
+  return (
+    <CountdownRing left={(seconds * 1e6) / (wait.untilUs - wait.fromUs)} seconds={seconds} title={t('wait.unmount')} reason="unmount" />
+  );
+}
+
+interface NodeCellProps {
+  readonly node: string;
+  readonly column: number;
+  readonly volume: StorageVolume | undefined;
+  readonly link: StorageLink | undefined;
+  readonly pods: readonly StoragePod[];
+}
+
+/** The pods that use a claim on one node, and the line from them down to the disk. */
+export function NodeCell({ node, column, volume, link, pods }: NodeCellProps): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const isOff = useWorld(({ model }) => model.nodes.get(node)?.up === false);
+  const path = pods.find(({ isMounted }) => isMounted)?.mountPath ?? '';
+  const state = link?.state === 'mounted' && link.isAttached ? 'attachedAndMounted' : link?.state;
+  return (
+    <div
+      className={styles['cell']}
+      style={columns({ from: column, count: 1 })}
+      data-testid={`storage-cell-${node}`}
+      data-off={isOff || undefined}
+    >
+      {link && <span className={styles['nodeName']}>{node}</span>}
+      {pods.map((pod) => (
+        <PodChip key={pod.key} pod={pod} />
+      ))}
+      {link && state && volume && (
+        <p className={styles['link']} data-testid="storage-link" data-state={link.state}>
+          {t(`link.${state}`, { path })}
+          {link.forceDetach && <DetachCountdown wait={link.forceDetach} />}
+        </p>
+      )}
+    </div>
+  );
+}

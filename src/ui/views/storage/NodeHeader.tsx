@@ -1,0 +1,74 @@
+import { useTranslation } from 'react-i18next';
+import type { NodeSummary } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
+import { OUT_OF_SERVICE, outOfServiceArgs } from '../../../view/storage/commands.ts';
+import { zoneSpans } from '../../../view/storage/layout.ts';
+import { Button } from '../../shared/Button.tsx';
+import { inspect, runKubectl } from '../apps/actions.ts';
+import { WaitBadge } from '../apps/CardFrame.tsx';
+import { NodeControls } from '../flow/NodeControls.tsx';
+import { columns } from './grid.ts';
+import styles from './Storage.module.css';
+
+const isOutOfService = (node: NodeSummary): boolean => node.taints.some((taint) => taint.startsWith(OUT_OF_SERVICE));
+
+function NodeCard({ node, column }: { readonly node: NodeSummary; readonly column: number }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const { name, up, ready, unschedulable } = node;
+  const isTainted = isOutOfService(node);
+  const status = [!up && t('node.off'), ready !== 'True' && 'NotReady', unschedulable && t('node.cordoned')].filter(Boolean).join(' · ');
+  return (
+    <div
+      className={styles['node']}
+      style={columns({ from: column, count: 1 })}
+      data-testid={`storage-node-${name}`}
+      data-down={!up || ready !== 'True' || undefined}
+    >
+      <button type="button" className={styles['name']} onClick={() => inspect(`nodes//${name}`)}>
+        {name}
+      </button>
+      <div className={styles['switches']} data-no-export>
+        <NodeControls node={node} />
+      </div>
+      <span className={styles['status']}>
+        {status}
+        <WaitBadge keys={[`nodes//${name}`]} />
+      </span>
+      {(isTainted || (!up && ready !== 'True')) && (
+        <Button
+          small
+          look="outlined"
+          hint={t(isTainted ? 'node.untaintHint' : 'node.taintHint')}
+          data-testid={isTainted ? 'storage-untaint' : 'storage-taint'}
+          data-no-export
+          onClick={() => runKubectl(outOfServiceArgs(name, isTainted))}
+        >
+          {t(isTainted ? 'node.untaint' : 'node.taint')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The column heads: the nodes, grouped by zone. */
+export function NodeHeader({ nodes }: { readonly nodes: readonly string[] }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const known = useWorld(({ model }) => model.nodes);
+  const hidden = known.size - nodes.length;
+  return (
+    <div className={styles['head']} data-head>
+      <p className={styles['idea']}>
+        {t('idea')} {hidden > 0 && t('moreNodes', { count: hidden })}
+      </p>
+      {zoneSpans(nodes.map((name) => known.get(name)?.zone ?? '')).map((span) => (
+        <div key={span.from} className={styles['zone']} style={columns(span)}>
+          {span.zone}
+        </div>
+      ))}
+      {nodes.map((name, column) => {
+        const node = known.get(name);
+        return node && <NodeCard key={name} node={node} column={column} />;
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+import { useTranslation } from 'react-i18next';
+import type { Addon } from '../../../catalog/addons/addon.ts';
+import { STORAGE_ADDONS } from '../../../catalog/addons/storage.ts';
+import type { StorageProblem } from '../../../protocol/index.ts';
+import { useWorld, world } from '../../../state/store.ts';
+import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
+import { installAddon, useAddonState } from '../../addons/actions.ts';
+import { takeFailure } from '../../session/failures.ts';
+import { Button } from '../../shared/Button.tsx';
+import { Icon } from '../../shared/Icon.tsx';
+import { notify } from '../../shared/notices.ts';
+import styles from './Storage.module.css';
+
+function AddNodeInZone({ zone }: { readonly zone: string }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  const add = async (): Promise<void> => {
+    const node = { ...nodeToAdd(useWorld.getState().model, undefined), zone };
+    if (!(await world.input({ type: 'nodeAdd', node }))) notify(takeFailure(), { kind: 'problem' });
+  };
+  return (
+    <Button small look="outlined" icon="add" data-testid="storage-add-node" data-no-export onClick={() => void add()}>
+      {t('addNode', { zone })}
+    </Button>
+  );
+}
+
+function InstallClass({ addon }: { readonly addon: Addon }): React.JSX.Element {
+  const { t } = useTranslation('storage');
+  if (useAddonState(addon) !== 'absent') return <p>{t('useClass', { name: addon.id })}</p>;
+  return (
+    <Button small look="outlined" icon="addon" data-testid="storage-install" data-no-export onClick={() => installAddon(addon)}>
+      {t('install', { name: addon.id })}
+    </Button>
+  );
+}
+
+/** Says why a pod or a claim is waiting for storage, and how to go on. */
+export function ProblemNote({ problem: { code, params, message, pod } }: { readonly problem: StorageProblem }): React.JSX.Element {
+  const { t } = useTranslation('inspector');
+  const addon = STORAGE_ADDONS.find(({ id }) => id === params['addon']);
+  return (
+    <div className={styles['problem']} data-testid="storage-problem" data-code={code}>
+      <Icon name="alert" />
+      <p>
+        {code.startsWith('plugin') && pod !== undefined && <code>{pod}: </code>}
+        <b>{t(`problem.${code}.what`, { replace: params })}</b> {t(`problem.${code}.fix`, { replace: params })}
+        {message !== undefined && !code.startsWith('volume') && <code className={styles['message']}>{message}</code>}
+      </p>
+      {code === 'volumeZone' && <AddNodeInZone zone={String(params['zone'])} />}
+      {addon && <InstallClass addon={addon} />}
+    </div>
+  );
+}

@@ -1,0 +1,222 @@
+// Answers the Storage view's query from etcd, the kubelets and the storage backend.
+import { addonStorageOf } from '../../../base/storage-drivers.ts';
+import { isSystemNamespace } from '../../../base/workload.ts';
+import type {
+  LinkState,
+  StorageAnswer,
+  StorageClaim,
+  StorageLink,
+  StoragePod,
+  StorageProblem,
+  StorageQuery,
+  StorageRow,
+  StorageSystem,
+  StorageVolume,
+} from '../../../protocol/storage.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachment } from '../../../sim/api/generated/types.ts';
+import { keyFor, keyOf } from '../../../sim/api/meta.ts';
+import { claimOfVolume, claimsOfPod, storageClassOf, volumeFitsNode } from '../../../sim/api/volumes.ts';
+import { isPowered } from '../../../sim/cluster.ts';
+import type { ClusterState } from '../../../sim/cluster.ts';
+import { isShared } from '../../../sim/controllers/attachdetach/volumes.ts';
+import { isTerminal } from '../../../sim/controllers/pods.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import type { KubeletState } from '../../../sim/node/kubelet/state.ts';
+import { CLUSTER, kubeletId } from '../../../sim/wire/actors.ts';
+import { CSI_DRIVER } from '../../../sim/wire/csi-node.ts';
+import { ClusterReader } from '../diagnosis/cluster-reader.ts';
+import { filesOf } from './files.ts';
+import {
+  ZONE_LABEL,
+  attachmentsOf,
+  claimProblem,
+  forceDetachOf,
+  heldProblem,
+  inlineProblem,
+  placeOf,
+  problemWithClaim,
+  volumeOfClaim,
+  volumePluginProblem,
+} from './problems.ts';
+
+export { claimProblem, podProblem } from './problems.ts';
+
+const ROWS_MAX = 40;
+const PODS_PER_NODE_MAX = 3;
+const FILES_MAX = 3;
+const INLINE_PROBLEMS_MAX = 3;
+
+/** The API objects behind one row. */
+interface Usage {
+  readonly claim: PersistentVolumeClaim | undefined;
+  readonly volume: PersistentVolume | undefined;
+  readonly pods: readonly Pod[];
+  readonly attachments: readonly VolumeAttachment[];
+}
+
+const nameOf = ({ metadata }: Node): string => metadata.name ?? '';
+const nodesUsedBy = ({ pods, attachments }: Usage): readonly string[] => [
+  ...new Set([...attachments, ...pods].flatMap(({ spec }) => spec?.nodeName || [])),
+];
+
+export function storageAnswer(kernel: Kernel, { showSystem, maxNodes }: StorageQuery): StorageAnswer {
+  const cluster = new ClusterReader(kernel);
+  const isShown = ({ metadata }: Pod | PersistentVolumeClaim): boolean => showSystem || !isSystemNamespace(metadata.namespace ?? '');
+  const pods = (cluster.listAll('pods') as readonly Pod[]).filter((pod) => isShown(pod) && !isTerminal(pod));
+  const claims = cluster.listAll('persistentvolumeclaims') as readonly PersistentVolumeClaim[];
+  const bound = new Set(claims.map(({ spec }) => spec?.volumeName));
+  const pairs = [
+    ...claims.filter(isShown).map((claim) => ({ claim, volume: volumeOfClaim(cluster, claim) })),
+    ...(cluster.listAll('persistentvolumes') as readonly PersistentVolume[])
+      .filter(({ metadata, spec }) => !bound.has(metadata.name) && !claims.some((claim) => claim.metadata.uid === spec?.claimRef?.uid))
+      .map((volume) => ({ claim: undefined, volume })),
+  ];
+  const users = podsByClaim(pods);
+  const usages = pairs
+    .slice(0, ROWS_MAX)
+    .map(({ claim, volume }): Usage => ({
+      claim,
+      volume,
+      pods: (claim && users.get(keyOf(claim))) ?? [],
+      attachments: volume ? attachmentsOf(cluster, volume) : [],
+    }));
+  const nodes = chooseNodes(cluster.listAll('minions') as readonly Node[], usages, maxNodes);
+  const inlineProblems = pods.flatMap((pod) => withPod(inlineProblem(pod), pod) ?? []).slice(0, INLINE_PROBLEMS_MAX);
+  const rows = usages.map((usage) => rowOf(cluster, usage, nodes));
+  return { type: 'storage', nodes: nodes.map(nameOf), rows, moreRows: pairs.length - usages.length, inlineProblems };
+}
+
+function podsByClaim(pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> {
+  const users = new Map<string, Pod[]>();
+  for (const pod of pods)
+    for (const key of new Set(claimsOfPod(pod).map(({ name }) => keyFor(pod.metadata.namespace, name)))) {
+      const list = users.get(key);
+      if (list) list.push(pod);
+      else users.set(key, [pod]);
+    }
+  return users;
+}
+
+/** Prefers the nodes that use a single-node volume, then those that use any volume, then those to which a volume is restricted. */
+function chooseNodes(nodes: readonly Node[], usages: readonly Usage[], maxNodes: number): readonly Node[] {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const exclusive = new Set(usages.filter(({ volume }) => volume && !isShared(volume)).flatMap(nodesUsedBy));
+  const used = new Set(usages.flatMap(nodesUsedBy));
+  const restricted = usages.flatMap(({ volume }) => (volume?.spec?.nodeAffinity ? [volume] : []));
+  const rankOf = (node: Node): number =>
+    [exclusive.has(nameOf(node)), used.has(nameOf(node)), restricted.some((volume) => volumeFitsNode(volume, node)), true].indexOf(true);
+  const zoneOf = ({ metadata }: Node): string => metadata.labels?.[ZONE_LABEL] ?? '';
+  return nodes
+    .map((node) => ({ node, rank: rankOf(node) }))
+    .sort((a, b) => a.rank - b.rank || compare(nameOf(a.node), nameOf(b.node)))
+    .slice(0, maxNodes)
+    .map(({ node }) => node)
+    .sort((a, b) => compare(zoneOf(a), zoneOf(b)) || compare(nameOf(a), nameOf(b)));
+}
+
+function withPod(problem: StorageProblem | undefined, pod: Pod): StorageProblem | undefined {
+  return problem && { ...problem, pod: keyOf(pod) };
+}
+
+function rowOf(cluster: ClusterReader, usage: Usage, nodes: readonly Node[]): StorageRow {
+  const { claim, volume, pods } = usage;
+  const names = nodes.map(nameOf);
+  const shown = ['', ...names].flatMap((node) => pods.filter(({ spec }) => (spec?.nodeName ?? '') === node).slice(0, PODS_PER_NODE_MAX));
+  const users = shown.map((pod) => podOf(cluster, pod, claim?.metadata.name ?? ''));
+  const exclusive = volume && !isShared(volume) ? usage.attachments : [];
+  const summaries = { claim: claim && claimOf(claim), volume: volume && volumeOf(cluster, volume, usage, nodes) };
+  return {
+    key: summaries.claim?.key ?? summaries.volume?.key ?? '',
+    ...summaries,
+    pods: users,
+    morePods: pods.length - shown.length,
+    links: nodesUsedBy(usage).flatMap((node) => (names.includes(node) ? [linkOf(cluster, usage, node, users)] : [])),
+    problem: claim ? (problemOf(cluster, claim, shown) ?? heldProblem(cluster, pods, exclusive)) : volume && volumePluginProblem(volume),
+  };
+}
+
+function problemOf(cluster: ClusterReader, claim: PersistentVolumeClaim, pods: readonly Pod[]): StorageProblem | undefined {
+  const problem = claimProblem(cluster, claim) ?? pods.map((pod) => withPod(problemWithClaim(cluster, pod, claim), pod)).find(Boolean);
+  if (problem) return problem;
+  const isFailure = (reason = ''): boolean => /^(?:ProvisioningFailed|FailedBinding|FailedAttachVolume|FailedMount)$/.test(reason);
+  const isBound = claim.status?.phase === 'Bound';
+  const waiting = pods.filter(({ status }) => status?.phase === 'Pending');
+  // Only a pod's newest event counts, because a later one means that the failure is over.
+  const events = isBound ? waiting.flatMap((pod) => cluster.events(pod)[0] ?? []) : cluster.events(claim);
+  const event = events.find(({ reason }) => isFailure(reason));
+  if (!event?.message || event.message.startsWith('Multi-Attach')) return undefined;
+  return { code: isBound ? 'mount' : 'claimNoVolume', params: {}, message: event.message };
+}
+
+function claimOf(claim: PersistentVolumeClaim): StorageClaim {
+  const { metadata, spec, status } = claim;
+  return {
+    key: `persistentvolumeclaims/${keyOf(claim)}`,
+    namespace: metadata.namespace ?? '',
+    name: metadata.name ?? '',
+    status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
+    size: String(spec?.resources?.requests?.['storage'] ?? ''),
+    accessModes: spec?.accessModes ?? [],
+    className: storageClassOf(claim),
+  };
+}
+
+function systemOf({ spec }: PersistentVolume): StorageSystem {
+  if (spec?.local) return 'local';
+  if (spec?.hostPath) return spec.nodeAffinity ? 'local' : 'hostPath';
+  return spec?.csi?.driver === CSI_DRIVER ? 'network' : (addonStorageOf(spec?.csi?.driver) ?? 'other');
+}
+
+function volumeOf(cluster: ClusterReader, volume: PersistentVolume, usage: Usage, nodes: readonly Node[]): StorageVolume {
+  const { metadata, spec, status } = volume;
+  const reach = nodes.filter((node) => volumeFitsNode(volume, node)).map(nameOf);
+  const system = systemOf(volume);
+  const sources = system === 'local' ? reach : nodesUsedBy(usage);
+  const files = filesOf(cluster, volume, sources);
+  return {
+    key: `persistentvolumes//${metadata.name}`,
+    name: metadata.name ?? '',
+    status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
+    reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? '',
+    system,
+    place: system === 'hostPath' ? (sources[0] ?? '') : (placeOf(volume)?.name ?? ''),
+    reach,
+    files: files.slice(0, FILES_MAX),
+    fileCount: files.length,
+  };
+}
+
+function podOf({ kernel }: ClusterReader, pod: Pod, claimName: string): StoragePod {
+  const { nodeName = '', volumes = [], containers = [] } = pod.spec ?? {};
+  const volume = volumes.find((each) => claimOfVolume(pod, each)?.name === claimName);
+  const container = containers.find(({ volumeMounts }) => volumeMounts?.some(({ name }) => name === volume?.name));
+  const mount = container?.volumeMounts?.find(({ name }) => name === volume?.name);
+  const kubelet = kernel.stateOf(kubeletId(nodeName)) as KubeletState | undefined;
+  const phase = kubelet?.pods.get(pod.metadata.uid ?? '')?.volumes.find(({ name }) => name === volume?.name)?.phase;
+  return {
+    key: keyOf(pod),
+    node: nodeName,
+    container: container?.name ?? '',
+    mountPath: mount?.mountPath ?? '',
+    subPath: mount?.subPath ?? mount?.subPathExpr ?? '',
+    readOnly: Boolean(mount?.readOnly || volume?.persistentVolumeClaim?.readOnly),
+    // Mounts outlive a stopped kubelet.
+    isMounted: kubelet ? phase === 'mounted' : pod.status?.phase === 'Running' && isOn(kernel, nodeName),
+  };
+}
+
+const isOn = (kernel: Kernel, node: string): boolean => isPowered(kernel.stateOf(CLUSTER) as ClusterState, node);
+
+function linkOf(cluster: ClusterReader, { volume, attachments }: Usage, node: string, pods: readonly StoragePod[]): StorageLink {
+  const attachment = attachments.find(({ spec }) => spec.nodeName === node);
+  const isAttached = attachment?.status?.attached === true;
+  const stateOf = (): LinkState => {
+    if (attachment?.metadata.deletionTimestamp) return 'detaching';
+    if (!isOn(cluster.kernel, node)) return isAttached ? 'held' : 'lost';
+    if (pods.some((pod) => pod.node === node && pod.isMounted)) return 'mounted';
+    if (attachment) return isAttached ? 'attached' : 'attaching';
+    return volume && attachments.length > 0 && !isShared(volume) ? 'blocked' : 'waiting';
+  };
+  const forceDetach = volume && forceDetachOf(cluster, volume, node);
+  return { node, state: stateOf(), isAttached, ...(forceDetach && { forceDetach }) };
+}
