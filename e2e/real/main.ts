@@ -119,6 +119,9 @@ const STEPS: Readonly<Record<string, (context: Context) => Promise<void>>> = {
     await page.getByTestId('explain-real-pod').click();
     await expectRealReasons(context);
     await expect(page.getByTestId('fact-pods').locator('dd')).toHaveText('5/6');
+    // The remedies are found by what-if runs.
+    await expect(page.getByTestId('pending')).toContainText('Uncordon old-1');
+    await page.getByTestId('notice').getByRole('button').click();
   },
 
   'opens the output of kubectl get in the same way, as a saved cluster': async (context) => {

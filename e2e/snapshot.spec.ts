@@ -1,0 +1,15 @@
+import { test } from './journey.ts';
+import { expect, expectStored } from './support.ts';
+import { openWorld } from './world.ts';
+
+test('kubectl output opens as a saved cluster that explains its Pending pods', async ({ page }) => {
+  await openWorld(page);
+  await page.getByTestId('clusters').click();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByTestId('open-session').click()]);
+  await chooser.setFiles('src/worker/real-cluster/fixtures/cluster.yaml');
+  await expect(page.getByTestId('notice')).toContainText('Copied into the simulator. Nodes: 6, pods: 11.', { timeout: 120_000 });
+  await expect(page.getByTestId('pending')).toContainText('0/6 nodes are available');
+  await expectStored(page, 'downNodes');
+  await page.reload();
+  await expect(page.getByTestId('fact-nodes').locator('dd')).toHaveText('5/6', { timeout: 120_000 });
+});
