@@ -7,6 +7,7 @@ export default {
   tabs: 'About this object',
   tab: { what: 'What', why: 'Why', history: 'History', logs: 'Logs', yaml: 'YAML', events: 'Events', rules: 'Rules' },
   loading: 'Querying the control plane',
+  notInCluster: 'This object is not in the cluster.',
   gone: 'There is no such object at this moment. Step back to a time when it existed.',
   stopped: 'This component is not running at this moment.',
   fact: {

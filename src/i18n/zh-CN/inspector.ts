@@ -7,6 +7,7 @@ export default {
   tabs: '关于这个对象',
   tab: { what: '是什么', why: '为什么', history: '历史', logs: '日志', yaml: 'YAML', events: '事件', rules: '规则' },
   loading: '正在询问控制平面',
+  notInCluster: '集群中没有这个对象。',
   gone: '此刻没有这个对象。后退到它存在的时刻即可看到。',
   stopped: '此刻这个组件没有运行。',
   fact: {

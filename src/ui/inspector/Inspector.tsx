@@ -59,7 +59,7 @@ export function Inspector(): React.JSX.Element {
             {t('scheduling')}
           </Button>
         )}
-        <ExplorerButton selection={selection} />
+        {!isWatching && <ExplorerButton selection={selection} />}
       </header>
       <Body selection={selection} />
     </div>

@@ -10,6 +10,7 @@ import { ObjectLink, Section } from './links.tsx';
 import { Problems } from './Problems.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
+import { isWatching } from '../../state/watch.ts';
 
 interface Condition {
   readonly type: string;
@@ -41,7 +42,7 @@ export function ObjectOverview({ objectKey, hasLogs }: { readonly objectKey: str
   const answer = useAnswer({ type: 'object', key: objectKey });
   const diagnosis = useAnswer({ type: 'diagnosis', key: objectKey });
   if (!answer || !diagnosis) return <p className={styles['quiet']}>{t('loading')}</p>;
-  if (!answer.object) return <p className={styles['quiet']}>{t('gone')}</p>;
+  if (!answer.object) return <p className={styles['quiet']}>{t(isWatching ? 'notInCluster' : 'gone')}</p>;
   const status = statusOf(answer.object);
   return (
     <>

@@ -3,12 +3,13 @@ import { objectText } from '../../view/yaml-text.ts';
 import { CopyButton } from '../shared/CopyButton.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
+import { isWatching } from '../../state/watch.ts';
 
 /** Shows the object as the API server would return it now. */
 export function YamlTab({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const answer = useAnswer({ type: 'object', key: objectKey });
-  if (!answer?.object) return <p className={styles['quiet']}>{answer ? t('gone') : t('loading')}</p>;
+  if (!answer?.object) return <p className={styles['quiet']}>{answer ? t(isWatching ? 'notInCluster' : 'gone') : t('loading')}</p>;
   const text = objectText(answer.object);
   return (
     <div className={styles['yaml']}>

@@ -4,6 +4,7 @@ import { useWorld } from '../../../state/store.ts';
 import { MEASURES, formatAmount } from '../../../view/dashboard/usage.ts';
 import { useAnswer } from '../../inspector/useAnswer.ts';
 import styles from './NodeTile.module.css';
+import { isWatching } from '../../../state/watch.ts';
 
 const NO_PODS: readonly PodSummary[] = [];
 /** The minimum tile width for each part. */
@@ -44,14 +45,14 @@ export function NodeBars({ summary, width }: { readonly summary: NodeSummary; re
             <span>{name}</span>
             <span className={styles['barTracks']}>
               <Track share={requested / total} isRequested />
-              <Track share={used / total} />
+              {!isWatching && <Track share={used / total} />}
             </span>
           </span>
         ))}
       {width >= SHOWN_FROM.names && (
         <span className={styles['barNames']}>
           <span>{t('node.requested')}</span>
-          <span>{t('node.used')}</span>
+          {!isWatching && <span>{t('node.used')}</span>}
         </span>
       )}
       {width >= SHOWN_FROM.pods && (
