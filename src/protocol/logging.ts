@@ -57,6 +57,8 @@ export interface LogSearchAnswer {
   readonly result: { readonly total: number; readonly hits: readonly LogHit[]; readonly error: string } | undefined;
   /** The namespaces of the stored lines. */
   readonly namespaces: readonly string[];
+  /** The pods that logged most recently, as `namespace/name`. */
+  readonly pods: readonly string[];
 }
 
 export type LoggingAnswer = LogPipelineAnswer | LogSearchAnswer;

@@ -18,19 +18,15 @@ setup:
 
 tasks:
   - ask:
-      en: "Whatever a container prints goes into a file on its node. List those files: `ssh node-1 ls /var/log/containers`"
-      zh-CN: "容器打印的所有内容都会写进所在节点上的文件。列出这些文件：`ssh node-1 ls /var/log/containers`"
+      en: 'Whatever a container prints goes into a file on its node. List those files: `ssh node-1 ls /var/log/containers`'
+      zh-CN: '容器打印的所有内容都会写进所在节点上的文件。列出这些文件：`ssh node-1 ls /var/log/containers`'
     goal:
-      ran:
-        {
-          command: "/var/log/(containers|pods)",
-          output: { contains: default_ },
-        }
+      ran: { command: '/var/log/(containers|pods)', output: { contains: default_ } }
     solution:
       run: ssh node-1 ls /var/log/containers
     learned:
-      en: "`kubectl logs` reads these files. They are deleted with the pod, and lost with the node."
-      zh-CN: "`kubectl logs` 读的就是这些文件。Pod 删除时它们随之删除，节点坏了它们也就丢了。"
+      en: '`kubectl logs` reads these files. They are deleted with the pod, and lost with the node.'
+      zh-CN: '`kubectl logs` 读的就是这些文件。Pod 删除时它们随之删除，节点坏了它们也就丢了。'
 
   - ask:
       en: Apply `logging.yaml`. It runs Fluentd on every node, and one Elasticsearch. Wait until lines appear in the search.
@@ -58,9 +54,9 @@ tasks:
 
   - ask:
       en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?
-      zh-CN: "`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的 ticket 编号是多少？"
+      zh-CN: '`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的 ticket 编号是多少？'
     goal:
-      answer: { is: "4711" }
+      answer: { is: '4711' }
     hint:
       en: Type `declined` into the first field under **Search all logs**.
       zh-CN: 在 **搜索全部日志** 下面的第一个输入框里输入 `declined`。
@@ -72,8 +68,7 @@ tasks:
       en: Click **Stop it** on Elasticsearch, then **Let 30 s pass**. Watch Fluentd's buffers.
       zh-CN: 点击 Elasticsearch 上的 **停止**，再点 **快进 30 秒**，观察 Fluentd 的缓冲区。
     goal:
-      - objects:
-          { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
+      - objects: { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
       - ran: { command: sleep }
     solution:
       - run: kubectl scale statefulset elasticsearch -n logging --replicas=0
@@ -107,18 +102,8 @@ tasks:
       en: Click **Start it**, and watch the buffers drain.
       zh-CN: 点击 **启动**，看缓冲区如何清空。
     goal:
-      - objects:
-          {
-            kind: statefulset,
-            name: elasticsearch,
-            namespace: logging,
-            where: { status.readyReplicas: 1 },
-          }
-      - output:
-          {
-            of: kubectl logs -n logging -l app=fluentd,
-            contains: retry succeeded,
-          }
+      - objects: { kind: statefulset, name: elasticsearch, namespace: logging, where: { status.readyReplicas: 1 } }
+      - output: { of: kubectl logs -n logging -l app=fluentd, contains: retry succeeded }
     solution:
       run: kubectl scale statefulset elasticsearch -n logging --replicas=1
     learned:

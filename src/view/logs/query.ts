@@ -5,11 +5,13 @@ export interface LogFilter {
   /** Comma-separated `key=value`, `key!=value` or `key`. */
   readonly labels: string;
   readonly namespace: string;
+  /** `namespace/name`. */
+  readonly pod: string;
   /** Such as `5m`; '' for all time. */
   readonly period: string;
 }
 
-export const NO_FILTER: LogFilter = { text: '', labels: '', namespace: '', period: '' };
+export const NO_FILTER: LogFilter = { text: '', labels: '', namespace: '', pod: '', period: '' };
 
 const LABEL = /^(\w[\w./-]*)(?:\s*(==?|!=)\s*([\w.-]*))?$/;
 const PLAIN_WORD = /^(?!(?:AND|OR|NOT)$)[\p{L}\p{N}_*]+$/u;
@@ -31,12 +33,14 @@ function labelClause(requirement: string): string | undefined {
 }
 
 /** Returns undefined if the labels are not in a supported form. */
-export function queryStringOf({ text, labels, namespace, period }: LogFilter): string | undefined {
+export function queryStringOf({ text, labels, namespace, pod, period }: LogFilter): string | undefined {
+  const [podNamespace = '', podName] = pod.split('/');
   const requirements = labels.split(/[,，]/).map((each) => each.trim());
   const clauses = [
     ...textClauses(text),
     ...requirements.filter((each) => each !== '').map(labelClause),
-    ...(namespace === '' ? [] : [`kubernetes.namespace_name:${valueTerm(namespace)}`]),
+    ...[...new Set([namespace, podNamespace])].filter((each) => each !== '').map((each) => `kubernetes.namespace_name:${valueTerm(each)}`),
+    ...(podName === undefined ? [] : [`kubernetes.pod_name:${valueTerm(podName)}`]),
     ...(period === '' ? [] : [`@timestamp:>=now-${period}`]),
   ];
   return clauses.includes(undefined) ? undefined : clauses.join(' AND ') || '*';

@@ -113,7 +113,9 @@ describe('the logging add-on', () => {
   it('appears in stories when its condition changes, and otherwise lets the cluster rest', () => {
     const player = new StoryPlayer(configOf(1));
     const story = (input: Parameters<StoryPlayer['playToOutcome']>[0]) => player.playToOutcome(input).map((frame) => captionText(frame));
-    expect(story(apply(LOGGING.manifest.text)).join('\n')).toContain('sends the lines to Elasticsearch');
+    const installation = story(apply(LOGGING.manifest.text));
+    expect(installation.join('\n')).toContain('sends the lines to Elasticsearch');
+    expect(installation.at(-1)).toMatch(/^Done/);
     const startUs = player.model.nowUs;
     expect(story(apply(LOGGING.example?.text ?? '')).join('\n')).not.toContain('Fluentd');
     expect(player.model.nowUs - startUs).toBeLessThan(60e6);

@@ -61,6 +61,7 @@ describe('a log search', () => {
     [{ text: 'error: \\' }, [8, 3]],
     [{ text: '"2 order"' }, []],
     [{ labels: 'app.kubernetes.io/name=web' }, [8, 2]],
+    [{ pod: 'front-end/web' }, [8, 2]],
     [{ labels: 'app!=web, app' }, [9, 3, 1]],
     [{ text: 'error', namespace: 'front-end', period: '5m' }, [8]],
   ])('from the form %j treats text as text', (filter, expected) =>

@@ -72,10 +72,8 @@ function Collector({ collector }: { readonly collector: LogCollector | undefined
   return (
     <div className={styles['collector']} data-testid="logs-collector" data-phase={phase} title={pod}>
       <Level label={t('buffer')} value={bufferedLines} max={bufferLimit} />
-      <p>
-        {error === '' ? progress : <strong>{error}</strong>}
-        {droppedLines > 0 && <strong> · {t('dropped', { count: droppedLines })}</strong>}
-      </p>
+      <p>{error === '' ? progress : <strong>{error}</strong>}</p>
+      {droppedLines > 0 && <strong>{t('dropped', { count: droppedLines })}</strong>}
     </div>
   );
 }
@@ -110,6 +108,7 @@ function Store({ store, replicas }: Pick<LogPipelineAnswer, 'store' | 'replicas'
   const scale = ['scale', 'statefulset', 'elasticsearch', '-n', 'logging', `--replicas=${replicas === 0 ? 1 : 0}`];
   return (
     <div className={styles['store']} data-testid="logs-store" data-state={state}>
+      <b className={styles['storeName']}>{t('stage.elasticsearch.title')}</b>
       <strong>{t(`store.${state}`)}</strong>
       {store ? <Level label={t('stored')} value={store.storedLines} max={store.limit} /> : <p>{t('volumeKept')}</p>}
       {store && store.deletedLines > 0 && <p data-testid="logs-expired">{t('expired', { count: store.deletedLines })}</p>}

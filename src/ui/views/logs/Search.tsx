@@ -17,12 +17,20 @@ const PERIODS = ['1m', '5m', '15m', '1h'] as const;
 interface FieldsProps {
   readonly filter: LogFilter;
   readonly namespaces: readonly string[];
+  readonly pods: readonly string[];
   /** The id of the message that explains why the labels are invalid. */
   readonly labelsError: string | undefined;
   readonly onChange: (filter: LogFilter) => void;
 }
 
-function Fields({ filter, namespaces, labelsError, onChange }: FieldsProps): React.JSX.Element {
+function PodOption({ pod }: { readonly pod: string }): React.JSX.Element {
+  const { t } = useTranslation('logging');
+  const exists = useWorld(({ model }) => model.pods.has(pod));
+  const name = pod.replace(/^default\//, '');
+  return <option value={pod}>{pod === '' ? t('search.allPods') : exists ? name : t('search.deletedPod', { name })}</option>;
+}
+
+function Fields({ filter, namespaces, pods, labelsError, onChange }: FieldsProps): React.JSX.Element {
   const { t } = useTranslation('logging');
   const field = (name: keyof LogFilter) => ({
     'aria-label': t(`search.${name}`),
@@ -46,6 +54,11 @@ function Fields({ filter, namespaces, labelsError, onChange }: FieldsProps): Rea
           <option key={name} value={name}>
             {name || t('search.allNamespaces')}
           </option>
+        ))}
+      </select>
+      <select {...field('pod')}>
+        {[...new Set(['', ...pods, filter.pod])].map((pod) => (
+          <PodOption key={pod} pod={pod} />
         ))}
       </select>
       <select {...field('period')}>
@@ -126,6 +139,7 @@ export function Search({ pod, isAbsent, tick }: SearchProps): React.JSX.Element 
       <Fields
         filter={filter}
         namespaces={answer?.namespaces ?? []}
+        pods={answer?.pods ?? []}
         labelsError={query === undefined ? errorId : undefined}
         onChange={setFilter}
       />

@@ -25,6 +25,7 @@ import type { LogFile } from '../../../sim/wire/logs.ts';
 
 const NODES_SHOWN = 4;
 const FILES_SHOWN = 3;
+const PODS_LISTED = 100;
 const LINE_SHOWN = 200;
 const STATEFUL_SET = '/registry/statefulsets/logging/elasticsearch';
 const byName = new Intl.Collator('en', { numeric: true }).compare;
@@ -103,14 +104,16 @@ function pipelineAnswer(kernel: Kernel, showSystem: boolean): LogPipelineAnswer 
 
 function searchAnswer(kernel: Kernel, query: string, limit: number): LogSearchAnswer {
   const index = findStore(kernel)?.index;
-  if (!index) return { type: 'logSearch', result: undefined, namespaces: [] };
+  if (!index) return { type: 'logSearch', result: undefined, namespaces: [], pods: [] };
   const found = search(index, { query, unixUs: unixUsOf(kernel) });
-  const namespaces = new Set(index.segments.flatMap(({ batches }) => batches.map(({ source }) => source.namespace)));
+  const sources = index.segments.flatMap(({ batches }) => batches.map(({ source }) => source)).reverse();
+  const pods = new Set(sources.map(({ namespace, pod }) => `${namespace}/${pod}`));
   return {
     type: 'logSearch',
     result:
       typeof found === 'string' ? { total: 0, hits: [], error: found } : { total: found.length, hits: found.slice(0, limit), error: '' },
-    namespaces: [...namespaces].sort(),
+    namespaces: [...new Set(sources.map(({ namespace }) => namespace))].sort(),
+    pods: [...pods].slice(0, PODS_LISTED).sort(byName),
   };
 }
 
