@@ -66,7 +66,7 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     title: { en: 'Policy and identity', 'zh-CN': '策略与身份' },
     ids: ['namespaces-and-quotas', 'who-may-what', 'dashboard-and-metrics', 'service-accounts'],
   },
-  { title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' }, ids: ['cluster-logging', 'custom-controller'] },
+  { title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' }, ids: ['cluster-logging', 'custom-controller', 'federation'] },
   {
     title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
     ids: ['detective', 'no-pods-at-all', 'a-reason-per-node', 'starts-and-dies', 'out-of-reach', 'a-lost-name', 'a-silent-part'],

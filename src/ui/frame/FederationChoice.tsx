@@ -1,4 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import { hasBareMachines } from '../../base/bare-machines.ts';
+import { world } from '../../state/store.ts';
 import styles from './ResetDialog.module.css';
 
 const SHAPES = [
@@ -12,8 +14,10 @@ interface FederationChoiceProps {
   readonly onChoose: (members: number) => void;
 }
 
-export function FederationChoice({ members, onChoose }: FederationChoiceProps): React.JSX.Element {
+export function FederationChoice({ members, onChoose }: FederationChoiceProps): React.JSX.Element | null {
   const { t } = useTranslation('shell');
+  // Bare machines have no control plane that could join a federation.
+  if (hasBareMachines(world.config.options)) return null;
   return (
     <fieldset className={styles['choices']}>
       <legend>{t('reset.clusters')}</legend>

@@ -53,6 +53,8 @@ const FAULTS: Readonly<Record<string, CaptionCode>> = {
   'image-restore': 'imageRestore',
   'visitors-set': 'visitorsSet',
   'visitors-stop': 'visitorsStop',
+  'cluster-cut': 'clusterCut',
+  'cluster-restore': 'clusterRestore',
   boot: 'boot',
 };
 
