@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { deriveRow, formatTable, formatValue, checkLimit, percentile, rowsOf } from './lib.ts';
-import type { Benchmark, Derived } from './lib.ts';
+import { formatTable, formatValue, checkLimit, percentile } from './lib.ts';
+import type { Benchmark } from './lib.ts';
 
 const fast: Benchmark = { name: 'fast', unit: 's', limit: 2, better: 'lower', run: () => 1 };
 const many: Benchmark = { name: 'many', unit: '/s', limit: 1000, better: 'higher', run: () => 1 };
@@ -17,18 +17,6 @@ describe('benchmark results', () => {
   });
   it('passes when there is no limit', () => {
     expect(checkLimit(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
-  });
-  it('adds a memory row when memory is limited', () => {
-    const rows = rowsOf({ ...fast, memoryLimitMiB: 100 }, { value: 1, peakMiB: 101 });
-    expect(rows.map(({ name, value, ok }) => [name, value, ok])).toEqual([
-      ['fast', 1, true],
-      ['fast, peak memory', 101, false],
-    ]);
-  });
-  it('derives a figure only from measured inputs', () => {
-    const ratio: Derived = { name: 'ratio', unit: '×', better: 'higher', from: ['fast', 'free'], compute: (a = NaN, b = NaN) => a / b };
-    expect(deriveRow(ratio, [checkLimit(fast, 4), checkLimit(free, 2)])?.value).toBe(2);
-    expect(deriveRow(ratio, [checkLimit(fast, 4)])).toBeUndefined();
   });
 });
 

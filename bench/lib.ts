@@ -14,24 +14,12 @@ export interface Benchmark {
   readonly skipReason?: () => string | undefined;
   /** How long the run may take. Ten minutes by default. */
   readonly timeoutMs?: number;
-  /** The limit on peak resident memory in MiB. Setting it adds a row to the results. */
-  readonly memoryLimitMiB?: number;
 }
 
 /** The result of a run with several metrics. Each additional metric gets its own row. */
 export interface Reading {
   readonly value: number;
   readonly further: readonly (Threshold & { readonly value: number })[];
-}
-
-/** A metric computed from others. It is omitted if any of them was not measured. */
-export interface Derived {
-  readonly name: string;
-  readonly unit: string;
-  readonly limit?: number;
-  readonly better: 'lower' | 'higher';
-  readonly from: readonly string[];
-  compute(...values: readonly number[]): number;
 }
 
 export interface Result {
@@ -42,14 +30,7 @@ export interface Result {
   readonly ok: boolean;
 }
 
-/** The JSON output of a child process. */
-export interface Measurement {
-  readonly value: number;
-  readonly peakMiB: number;
-  readonly further?: Reading['further'];
-}
-
-type Threshold = Pick<Benchmark, 'name' | 'unit' | 'limit' | 'better'>;
+export type Threshold = Pick<Benchmark, 'name' | 'unit' | 'limit' | 'better'>;
 
 export function checkLimit({ name, unit, limit, better }: Threshold, value: number): Result {
   const ok = limit === undefined || (better === 'lower' ? value <= limit : value >= limit);
@@ -65,42 +46,26 @@ export async function cpuSeconds(work: () => void | Promise<void>): Promise<numb
 }
 
 /** Runs a benchmark in this process. */
-export async function measureInProcess(benchmark: Benchmark): Promise<Measurement> {
+export async function measureInProcess(benchmark: Benchmark): Promise<Reading> {
   const result = await benchmark.run();
-  return { ...(typeof result === 'number' ? { value: result } : result), peakMiB: process.resourceUsage().maxRSS / 1024 };
+  return typeof result === 'number' ? { value: result, further: [] } : result;
 }
 
 const RUN_LIMIT_MS = 600_000;
 const OUTPUT_LIMIT_BYTES = 1 << 20;
 
 /** Runs a benchmark in a fresh process, so that heaps and compiled code do not mix. `script` is the bundled main.ts. */
-export function measureInChild(script: string, { name, timeoutMs = RUN_LIMIT_MS }: Benchmark): Promise<Measurement> {
+export function measureInChild(script: string, { name, timeoutMs = RUN_LIMIT_MS }: Benchmark): Promise<Reading> {
   const options = { timeout: timeoutMs, maxBuffer: OUTPUT_LIMIT_BYTES };
   return new Promise((resolve, reject) => {
     execFile(process.execPath, ['--enable-source-maps', script, '--child', name], options, (error, stdout, stderr) => {
       if (error) reject(new Error(`${name}: ${stderr || error.message}`));
       else {
         process.stderr.write(stderr);
-        resolve(JSON.parse(stdout) as Measurement);
+        resolve(JSON.parse(stdout) as Reading);
       }
     });
   });
-}
-
-/** The rows of one benchmark: its value, and its memory if that is limited. */
-export function rowsOf(benchmark: Benchmark, { value, peakMiB, further = [] }: Measurement): readonly Result[] {
-  const rows = [checkLimit(benchmark, value), ...further.map((each) => checkLimit(each, each.value))];
-  if (benchmark.memoryLimitMiB === undefined) return rows;
-  return [
-    ...rows,
-    checkLimit({ name: `${benchmark.name}, peak memory`, unit: 'MiB', limit: benchmark.memoryLimitMiB, better: 'lower' }, peakMiB),
-  ];
-}
-
-/** Computes the row of a derived metric. Returns undefined if an input was not measured. */
-export function deriveRow(derived: Derived, results: readonly Result[]): Result | undefined {
-  const values = derived.from.map((name) => results.find((result) => result.name === name)?.value);
-  return values.every((value) => value !== undefined) ? checkLimit(derived, derived.compute(...values)) : undefined;
 }
 
 /** Formats with three significant digits, or with all digits before the decimal point if there are more. */

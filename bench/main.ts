@@ -11,8 +11,8 @@ import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as federation } from './federation.ts';
 import { benchmarks as kernel } from './kernel.ts';
 import { benchmarks as kubeProxy } from './kube-proxy.ts';
-import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from './lib.ts';
-import type { Benchmark, Derived, Result } from './lib.ts';
+import { checkLimit, formatTable, measureInProcess, measureInChild } from './lib.ts';
+import type { Benchmark, Threshold } from './lib.ts';
 import { benchmarks as linux } from './linux.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as realCluster } from './real-cluster.ts';
@@ -38,7 +38,6 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...apiFuzz,
   ...apiLoad,
 ];
-const DERIVED: readonly Derived[] = [];
 
 const OUT_DIR = '.cache/bench/code';
 
@@ -61,16 +60,30 @@ async function bundle(): Promise<string> {
   return `${OUT_DIR}/main.mjs`;
 }
 
-async function measureAll(wanted: readonly Benchmark[], note: (text: string) => void): Promise<readonly Result[]> {
+type Row = Threshold & { readonly value: number };
+
+/** A benchmark that fails gets a row without a value, so that the others are still reported. */
+async function measure(script: string, benchmark: Benchmark): Promise<readonly Row[]> {
+  try {
+    const { value, further } = await measureInChild(script, benchmark);
+    return [{ ...benchmark, value }, ...further];
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    process.exitCode = 1;
+    return [{ ...benchmark, value: NaN }];
+  }
+}
+
+async function measureAll(wanted: readonly Benchmark[], note: (text: string) => void): Promise<readonly Row[]> {
   const script = await bundle();
-  const results: Result[] = [];
+  const rows: Row[] = [];
   for (const benchmark of wanted) {
     note(benchmark.name);
     const reason = benchmark.skipReason?.();
-    if (reason !== undefined) console.error(`Skipped "${benchmark.name}": ${reason}`);
-    else results.push(...rowsOf(benchmark, await measureInChild(script, benchmark)));
+    if (reason === undefined) rows.push(...(await measure(script, benchmark)));
+    else console.error(`Skipped "${benchmark.name}": ${reason}`);
   }
-  return [...results, ...DERIVED.map((derived) => deriveRow(derived, results)).filter((row) => row !== undefined)];
+  return rows;
 }
 
 async function main(): Promise<void> {
@@ -88,8 +101,9 @@ async function main(): Promise<void> {
   const pattern = new RegExp(args.only, 'i');
   const wanted = BENCHMARKS.filter(({ name }) => pattern.test(name));
   if (wanted.length === 0) throw new Error(`no benchmark matches ${pattern}; there are: ${BENCHMARKS.map(({ name }) => name).join('; ')}`);
-  const results = await measureAll(wanted, (text) => process.stderr.isTTY && process.stderr.write(`${text} …\n`));
-  const better = new Map([...BENCHMARKS, ...DERIVED].map((each) => [each.name, each.better]));
+  const rows = await measureAll(wanted, (text) => process.stderr.isTTY && process.stderr.write(`${text} …\n`));
+  const results = rows.map((row) => checkLimit(row, row.value));
+  const better = new Map(rows.map((each) => [each.name, each.better]));
   console.log(args.json ? JSON.stringify(results) : formatTable(results, better));
 }
 
