@@ -41,7 +41,11 @@ export async function lazyModule<T>(trigger: RegExp, importModule: () => Promise
 
 /** Loads the modules whose trigger matches `text`, and those that were missed. */
 export async function loadModulesFor(text: string): Promise<void> {
-  await Promise.all([...unloaded].filter(({ trigger, isMissed }) => isMissed || trigger.test(text)).map(({ load }) => load()));
+  const wanted = [...unloaded].filter(({ trigger, isMissed }) => isMissed || trigger.test(text));
+  if (wanted.length === 0) return;
+  await Promise.all(wanted.map(({ load }) => load()));
+  // The new modules may have declared others.
+  await loadModulesFor(text);
 }
 
 /** Downloads the modules for `ON_FIRST_USE` ahead of time. A failure is reported when a command needs them. */

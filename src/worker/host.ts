@@ -13,8 +13,7 @@ import { createWorld } from '../sim/world.ts';
 import { kubectlActor, outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
-import { answer } from './queries/index.ts';
-import { observeAnswer } from './queries/observe.ts';
+import { queries } from './lazy-modules.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
 import { FailedCommands } from './failed-commands.ts';
 import type { Federation } from './federation/index.ts';
@@ -156,8 +155,8 @@ export class WorldHost {
         if (command.query.type === 'storyStep') return this.story.describe();
         if (command.query.type === 'look') return this.story.runReadOnly(command.query);
         if (command.query.type === 'observe')
-          return observeAnswer(this.session, this.picture, command.query, this.inputs, (index) => this.outputOf(index));
-        return answer(this.session, this.picture, command.query);
+          return queries.get().observeAnswer(this.session, this.picture, command.query, this.inputs, (index) => this.outputOf(index));
+        return queries.get().answer(this.session, this.picture, command.query);
     }
   }
 

@@ -13,7 +13,7 @@ const KIB_PER_OBJECT = 12;
 /** A running pod counts as itself plus five events. */
 const OBJECTS_PER_POD = 6;
 /** The estimate reads every workload, so it runs only once per this many messages, and less often as etcd grows. */
-const CHECK_EVERY = 32;
+const CHECK_EVERY = 128;
 const WORKLOAD_FOLDERS = ['replicasets', 'statefulsets', 'controllers', 'jobs'];
 
 interface Workload extends ApiObject {
@@ -62,7 +62,7 @@ export class MemoryBudget {
     if (Math.abs(kernel.delivered - this.checkedPosition) < this.interval) return;
     const store = etcdIn(kernel)?.store;
     if (!store) return;
-    this.interval = Math.max(CHECK_EVERY, store.keyCount / CHECK_EVERY);
+    this.interval = Math.max(CHECK_EVERY, store.keyCount / 32);
     const pods = requestedPods(store);
     const estimates = { used: mibOf(store.keyCount), requested: mibOf(pods * OBJECTS_PER_POD) };
     const reason = (['used', 'requested'] as const).find((each) => estimates[each] > this.limitsMib[each]);
