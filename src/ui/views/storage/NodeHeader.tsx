@@ -28,7 +28,7 @@ function NodeCard({ node, column }: { readonly node: NodeSummary; readonly colum
         {name}
       </button>
       <div className={styles['switches']} data-no-export>
-        <NodeControls node={node} />
+        <NodeControls node={node} isNode />
       </div>
       <span className={styles['status']}>
         {status}
