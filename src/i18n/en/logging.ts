@@ -65,7 +65,7 @@ export default {
     newest: 'The newest {{shown}} of {{count, number}} lines',
     deleted: 'pod deleted',
     curl: 'Run with curl',
-    badLabels: 'Write each label as key=value, key!=value or key, with commas between them.',
+    badLabels: 'Write each label as key=value, with commas between them.',
     none: 'No line matches. The search finds whole words; write ord* for words that begin with ord.',
     absent: 'There is nothing to search yet. Without Elasticsearch, kubectl logs reads only the files of existing pods.',
     down: 'Elasticsearch is not running, so nothing can be searched now.',
