@@ -66,11 +66,6 @@ export function answer(
       return objectAnswer(session.kernel, etcd, picture, query.key);
     case 'objectHistory':
       return historyAnswer(session.kernel, etcd, picture, query.key);
-    case 'dashboardTable':
-    case 'dashboardMetrics':
-    case 'dashboardParse':
-    case 'dashboardSend':
-      return dashboardQueries.get().dashboardAnswer(session.kernel, query);
     case 'nodeUsage':
       return nodeUsageAnswer(session.kernel, query.node);
     case 'diagnosis':
@@ -79,9 +74,6 @@ export function answer(
       return drillCausesAnswer(session, query);
     case 'logs':
       return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
-    case 'logPipeline':
-    case 'logSearch':
-      return loggingQueries.get().loggingAnswer(session.kernel, query);
     case 'explain':
       return explain(session, query.messageId, query.detail ?? false);
     case 'component':
@@ -100,12 +92,8 @@ export function answer(
       return trafficAnswer(session.kernel);
     case 'futures':
       return futuresAnswer(session.kernel, query);
-    case 'storage':
-      return storageQueries.get().storageAnswer(session.kernel, query);
     case 'rollout':
       return rolloutAnswer(session.kernel, picture, query.key);
-    case 'federation':
-      return federationModule.get().federationAnswer(session.kernel);
     case 'find':
       return find(picture, query.text, query.limit);
     case 'tryOut':
@@ -118,6 +106,46 @@ export function answer(
       return nodeObjectAnswer(session, query.messageId, query.node);
     case 'whatIf':
       return whatIfAnswer(session, query.messageId, query.edits);
+    case 'game':
+      return gameAnswer(query);
+    case 'configuration':
+      return configurationAnswer(query.yaml);
+    default:
+      return lazyAnswer(session, picture, query);
+  }
+}
+
+type LazyQueryType =
+  | 'dashboardTable'
+  | 'dashboardMetrics'
+  | 'dashboardParse'
+  | 'dashboardSend'
+  | 'logPipeline'
+  | 'logSearch'
+  | 'storage'
+  | 'federation'
+  | 'snapshot'
+  | 'kindExport'
+  | 'etcdKeys'
+  | 'apiExchange'
+  | 'controllerLoop'
+  | 'raft';
+
+/** Answers the queries whose code is loaded on first use. */
+function lazyAnswer(session: Session, picture: Picture, query: Extract<Query, { readonly type: LazyQueryType }>): Answer {
+  switch (query.type) {
+    case 'dashboardTable':
+    case 'dashboardMetrics':
+    case 'dashboardParse':
+    case 'dashboardSend':
+      return dashboardQueries.get().dashboardAnswer(session.kernel, query);
+    case 'logPipeline':
+    case 'logSearch':
+      return loggingQueries.get().loggingAnswer(session.kernel, query);
+    case 'storage':
+      return storageQueries.get().storageAnswer(session.kernel, query);
+    case 'federation':
+      return federationModule.get().federationAnswer(session.kernel);
     case 'snapshot':
       return snapshotReader.get().snapshotAnswer(query.text);
     case 'kindExport':
@@ -127,10 +155,6 @@ export function answer(
     case 'controllerLoop':
     case 'raft':
       return explorers.get().explorerAnswer(session, query);
-    case 'game':
-      return gameAnswer(query);
-    case 'configuration':
-      return configurationAnswer(query.yaml);
   }
 }
 
