@@ -121,7 +121,7 @@ tasks:
       zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API server。只要那里的防火墙还在拒绝，kubeadm 就会以“no route to host”告终。
 
   - ask:
-      en: 'Stop the firewall, `ssh cp-1 systemctl disable --now firewalld`, and join both workers: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)` and `ssh node-2 $(ssh cp-1 kubeadm token create --print-join-command)`'
+      en: 'Run `ssh cp-1 systemctl disable --now firewalld`, then join both workers: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)` and `ssh node-2 $(ssh cp-1 kubeadm token create --print-join-command)`'
       zh-CN: 关闭防火墙：`ssh cp-1 systemctl disable --now firewalld`，再让两台工作节点加入：`ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)` 和 `ssh node-2 $(ssh cp-1 kubeadm token create --print-join-command)`
     hint:
       en: 'Opening the one port works too: `ssh cp-1 firewall-cmd --add-port=6443/tcp`. After a join that failed halfway, run kubeadm reset on that worker.'
