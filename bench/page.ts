@@ -60,6 +60,13 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./decision.ts')).steppingFrameMs(),
   },
   {
+    name: 'logs: longest frame while searching 100,000 lines, against the same page idle',
+    unit: '×',
+    limit: 3,
+    better: 'lower',
+    run: async () => (await import('./log-search.ts')).searchFrameRatio(),
+  },
+  {
     name: 'homework: marking 30 attempts, against their replays',
     unit: '×',
     limit: 1.5,

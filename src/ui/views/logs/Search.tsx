@@ -11,7 +11,7 @@ import { Button } from '../../shared/Button.tsx';
 import { commandLine, runKubectl } from '../apps/actions.ts';
 import styles from './Logs.module.css';
 
-const HITS_SHOWN = 100;
+const HITS_SHOWN = 50;
 const PERIODS = ['1m', '5m', '15m', '1h'] as const;
 
 interface FieldsProps {
