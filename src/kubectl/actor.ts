@@ -101,6 +101,9 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         return message.requestId < 0
           ? onStream(state, message.requestId, { type: 'response', response: message }, ctx)
           : onClient(state, message, ctx);
+      case 'api-closed':
+        if (message.server !== undefined) endApiStreams(state, ctx);
+        return onClient(state, message, ctx);
       default:
         return onClient(state, message, ctx);
     }
@@ -293,6 +296,12 @@ function deliverStreamItem(state: KubectlState, run: Run | undefined, brought: S
 
 function onStreamEnd(state: KubectlState, { requestId }: WatchEnd, ctx: Context): void {
   onStream(state, requestId, { type: 'ended' }, ctx);
+}
+
+/** Ends the watches and other streams of a connection that the load balancer has closed. */
+function endApiStreams(state: KubectlState, ctx: Context): void {
+  const open = [...state.runs.values()].flatMap((run) => run.openStreams().flatMap((stream) => run.endOf(stream) ?? []));
+  for (const { requestId, machine, ports } of open) if (machine === '' && !ports) onStream(state, requestId, { type: 'ended' }, ctx);
 }
 
 function onClient(state: KubectlState, message: ClientMessage, ctx: Context): void {

@@ -2,9 +2,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import { Errors } from '../sim/api/validation/field.ts';
-import type { Server } from '../sim/apiserver/server.ts';
+import { apiServerIn } from '../sim/control-plane.ts';
 import { failure } from '../sim/api/status.ts';
-import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Body } from '../sim/kernel/actor.ts';
 import { credentialsOf } from './credentials.ts';
 import { readInput } from './sim-inputs.ts';
@@ -40,7 +40,7 @@ const NOT_FOUND = errorResponse(
 function isAllowed({ kernel }: WorldServer, request: IncomingMessage): boolean {
   if (!(request.socket instanceof TLSSocket)) return true;
   const credentials = credentialsOf(request);
-  const user = credentials.token === undefined ? credentials : (kernel.stateOf(API_SERVER) as Server).config.tokens[credentials.token];
+  const user = credentials.token === undefined ? credentials : apiServerIn(kernel)?.config.tokens[credentials.token];
   return user?.groups?.includes('system:masters') ?? false;
 }
 

@@ -10,7 +10,7 @@ import type { Server } from '../sim/apiserver/server.ts';
 import { snapshotEntries } from '../sim/apiserver/snapshot.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import { allKinds } from '../sim/api/kinds/index.ts';
-import { API_SERVER, CLUSTER, METRICS_SERVER } from '../sim/wire/actors.ts';
+import { CLUSTER, METRICS_SERVER } from '../sim/wire/actors.ts';
 import type { Component } from '../sim/cluster.ts';
 import type { MachineSpec } from '../sim/wire/machine.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
@@ -27,6 +27,7 @@ import type { ServerConfig } from '../sim/apiserver/config.ts';
 import { isStream } from '../sim/rest/query-options.ts';
 import type { ClientData } from '../sim/wire/streams.ts';
 import type { GatewayOutput, GatewayRequest, GatewaySent, GatewayState, GatewayStop } from './gateway.ts';
+import { apiServerIn } from '../sim/control-plane.ts';
 
 const TABLE_NODES_MAX = 12;
 
@@ -219,7 +220,7 @@ export class WorldServer {
   }
 
   private get server(): Server | undefined {
-    return this.kernel.stateOf(API_SERVER) as Server | undefined;
+    return apiServerIn(this.kernel);
   }
 
   private get isCrdChangePending(): boolean {

@@ -9,6 +9,8 @@ import {
   METRICS_SERVER,
   cniId,
   csiNodeId,
+  instancesOf,
+  isHighlyAvailable,
   kubeletId,
   membersOf,
   runtimeId,
@@ -34,6 +36,10 @@ import type { RegisterImage, UserImage } from './wire/docker.ts';
 import { hasBareMachines } from '../base/bare-machines.ts';
 import { SETUP } from './wire/setup.ts';
 import type { RebootMachine, SetupArgs } from './wire/setup.ts';
+import { MACHINE } from '../base/control-plane.ts';
+import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts';
+import { controlPlaneMachines } from './lazy-modules.ts';
+import type { SchedulerConfigure } from './wire/scheduler.ts';
 
 export type Component =
   | 'apiserver'
@@ -72,7 +78,7 @@ export type ClusterInput =
   /** `image` is a full name, such as `docker.io/library/nginx:latest`. */
   | { readonly type: 'image-remove' | 'image-restore'; readonly image: string }
   | { readonly type: 'link-restore'; readonly a: ActorId; readonly b: ActorId }
-  /** Stops or starts a component listed by `partsOfPlane`, or a node's kube-proxy. */
+  /** Stops or starts a component or control-plane machine listed by `partsOfPlane`, or a node's kube-proxy. */
   | { readonly type: 'component-stop' | 'component-start'; readonly component: ActorId };
 
 interface BootStep {
@@ -93,6 +99,8 @@ export interface ClusterState {
   missingImages: readonly string[];
   /** The image names that users have built or pushed. */
   userImages: readonly UserImage[];
+  /** The names of the control-plane machines that are powered off. */
+  poweredOff: readonly string[];
   client: ApiClient<'node-removed' | Install>;
 }
 
@@ -109,15 +117,35 @@ const PLANE: readonly (readonly ActorId[])[] = [
   ['kube-apiserver'],
   ['kubectl', 'kube-controller-manager', 'kube-scheduler', 'csi-controller', METRICS_SERVER, CLOUD_CONTROLLER_MANAGER],
 ];
+/** The components that every control-plane machine runs. */
+const REPLICATED = [ETCD, API_SERVER, 'kube-controller-manager', 'kube-scheduler'];
 const STEP_US = 1_000_000;
 
 /** The infrastructure actor: starts components and machines, and injects faults. */
 export const clusterActor: Actor<
   ClusterState,
-  ClusterInput | BootStep | Install | NetDial | LoginMessage | RegisterImage | RebootMachine | ClientMessage | { readonly type: 'start' }
+  | ClusterInput
+  | BootStep
+  | JoinMachines
+  | SchedulerConfigure
+  | Install
+  | NetDial
+  | LoginMessage
+  | RegisterImage
+  | RebootMachine
+  | ClientMessage
+  | { readonly type: 'start' }
 > = {
   kind: CLUSTER,
-  init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, missingImages: [], userImages: [], client: new ApiClient(IDENTITY) }),
+  init: () => ({
+    boot: undefined,
+    machines: new Map(),
+    lastIndex: 0,
+    missingImages: [],
+    userImages: [],
+    poweredOff: [],
+    client: new ApiClient(IDENTITY),
+  }),
   receive(state, message, ctx) {
     switch (message.type) {
       case 'start':
@@ -129,6 +157,10 @@ export const clusterActor: Actor<
         return reboot(state, message.node, ctx);
       case 'boot-step':
         return bootStep(state, message.step, ctx);
+      case 'join-machines':
+        return controlPlaneMachines.get().join(hostOf(state, ctx), ctx);
+      case 'scheduler-configure':
+        return instancesOf('kube-scheduler').forEach((scheduler) => send(ctx, scheduler, message));
       case 'node-add':
         return addMachine(state, message.node, state.boot?.options ?? {}, ctx);
       case 'node-stop':
@@ -179,10 +211,19 @@ export const clusterActor: Actor<
   clone: (state) => ({ ...state, machines: new Map(state.machines), client: state.client.clone() }),
 };
 
-/** Lists the control plane components that can be stopped. */
+/** Lists the control plane's components and machines that can be stopped. */
 export function partsOfPlane({ components = [], options = {} }: Partial<Boot> = {}): readonly ActorId[] {
-  const parts = [API_SERVER, 'kube-controller-manager', 'kube-scheduler'];
-  return [...parts.filter((id) => isWanted(id, components)), ...membersOf(options)];
+  const parts = REPLICATED.filter((id) => id !== ETCD && isWanted(id, components));
+  return isHighlyAvailable(options) ? [MACHINE, ...parts, ETCD].flatMap(instancesOf) : [...parts, ...membersOf(options)];
+}
+
+function hostOf(state: ClusterState, ctx: Context): ControlPlaneHost {
+  const { components = [], options = {} } = state.boot ?? {};
+  return {
+    state,
+    components: REPLICATED.filter((kind) => isWanted(kind, components)).flatMap(instancesOf),
+    spawn: (id) => ctx.spawn(id, { flags: flagsFor(kindOf(id), options), options }),
+  };
 }
 
 /** Starts etcd, the API server, its clients and then the machines, one second apart, as systemd units would order them. */
@@ -194,9 +235,9 @@ function bootStep(state: ClusterState, step: number, ctx: Context): void {
     if (components.includes('nodes')) for (const node of nodes) addMachine(state, node, options, ctx);
     return;
   }
-  for (const part of stage)
-    if (isWanted(part, components))
-      for (const id of part === ETCD ? membersOf(options) : [part]) ctx.spawn(id, { flags: flagsFor(part, options), options });
+  for (const part of stage.filter((each) => isWanted(each, components)))
+    if (isHighlyAvailable(options) && REPLICATED.includes(part)) controlPlaneMachines.get().boot(hostOf(state, ctx), part, ctx);
+    else for (const id of part === ETCD ? membersOf(options) : [part]) ctx.spawn(id, { flags: flagsFor(part, options), options });
   const next: BootStep = { type: 'boot-step', step: step + 1 };
   ctx.after(STEP_US, next);
 }
@@ -261,6 +302,7 @@ function switchComponent(
   const { options = {} } = state.boot ?? {};
   const stops = type === 'component-stop';
   if (kindOf(component) === KUBE_PROXY) return send(ctx, component, { type: 'proxy-suspend', isSuspended: stops });
+  if (isHighlyAvailable(options)) return controlPlaneMachines.get().switchPart(hostOf(state, ctx), component, stops, ctx);
   if (kindOf(component) === ETCD) {
     send(ctx, component, { type: stops ? 'etcd-crash' : 'start' });
     return wakeMembers(membersOf(options), ctx);

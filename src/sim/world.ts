@@ -22,10 +22,12 @@ import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { clusterSetup, dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
+import { apiBalancer, clusterSetup, dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
 import { visitors } from './addons/visitors/index.ts';
 import { withBareMachines } from './node/bare-runtime.ts';
 import { SETUP } from './wire/setup.ts';
+import { API_LOAD_BALANCER } from '../base/control-plane.ts';
+import { API_SERVER } from './wire/actors.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
 const ACTORS = [
@@ -51,6 +53,7 @@ const ACTORS = [
   lazyActor('fluentd', () => logging.get().fluentd),
   lazyActor('elasticsearch', () => logging.get().elasticsearch),
   lazyActor('website-operator', () => operator.get().websiteOperator),
+  lazyActor(API_LOAD_BALANCER, () => apiBalancer.get().apiLoadBalancer),
   metricsServer,
   lazyActor('dashboard', () => dashboard.get().dashboardActor),
   visitors,
@@ -79,6 +82,7 @@ export function createWorld(options: WorldOptions): Kernel {
     seed,
     epochUs,
     stableRandom,
+    proxies: { [API_SERVER]: API_LOAD_BALANCER },
     actors: [...ACTORS.filter((actor) => !replaced.has(actor.kind)), ...extraActors],
     ...(latency && { latency }),
     ...(freeze !== undefined && { freeze }),

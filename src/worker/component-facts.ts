@@ -14,6 +14,7 @@ import { etcdIn } from '../sim/etcd/members.ts';
 import { partsOfPlane } from '../sim/cluster.ts';
 import {
   API_SERVER,
+  API_SERVERS,
   CLOUD_CONTROLLER_MANAGER,
   CLUSTER,
   ETCD,
@@ -38,6 +39,8 @@ import { listComponents } from './component-list.ts';
 import { memberFacts, memberRows } from './members.ts';
 import type { ComponentAnswer, ComponentFacts, NodeSummary } from '../protocol/index.ts';
 import { setupOf } from './lazy-setup.ts';
+import { MACHINE } from '../base/control-plane.ts';
+import { activeInstance, hasThreeMachines } from '../sim/control-plane.ts';
 
 const RECENT_KEYS = 8;
 const KEYS_SHOWN = 200;
@@ -51,8 +54,8 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
 }
 
 function commonFacts(kernel: Kernel): ComponentFacts {
-  const manager = kernel.stateOf('kube-controller-manager') as ControllerManagerState | undefined;
-  const scheduler = kernel.stateOf('kube-scheduler') as SchedulerState | undefined;
+  const manager = kernel.stateOf(activeInstance(kernel, 'kube-controller-manager')) as ControllerManagerState | undefined;
+  const scheduler = kernel.stateOf(activeInstance(kernel, 'kube-scheduler')) as SchedulerState | undefined;
   return {
     ...listComponents(kernel.actorIds()),
     parts: stoppableComponents(kernel).map((id) => ({ id, stopped: isStopped(kernel, id) })),
@@ -84,10 +87,11 @@ export function stoppableComponents(kernel: Kernel): readonly ActorId[] {
 
 /** Whether the process has been stopped. False before the cluster has started. */
 function isStopped(kernel: Kernel, id: ActorId): boolean {
+  if (kindOf(id) === MACHINE) return (kernel.stateOf(CLUSTER) as ClusterState).poweredOff.includes(instanceOf(id));
   if (!kernel.actorIds().includes(id)) return false;
   const state = kernel.stateOf(id);
   if (kindOf(id) === KUBE_PROXY) return (state as KubeProxyState).isSuspended;
-  if (id === API_SERVER) return (state as Server).phase === 'stopped';
+  if (kindOf(id) === API_SERVER) return (state as Server).phase === 'stopped';
   return kindOf(id) === ETCD ? !(state as EtcdState).up : state === undefined;
 }
 
@@ -130,11 +134,12 @@ const table = (title: string, rows: readonly (readonly (string | number)[])[]): 
 });
 
 /** Returns a component's caches, queues and component-specific state. Titles are i18n codes. */
-export function componentAnswer(kernel: Kernel, actor: string): ComponentAnswer {
+export function componentAnswer(kernel: Kernel, asked: string): ComponentAnswer {
+  const actor = asked === API_SERVER && hasThreeMachines(kernel) ? (API_SERVERS[0] ?? asked) : activeInstance(kernel, asked);
   const state = actor === ETCD ? etcdIn(kernel) : kernel.stateOf(actor);
   return {
     type: 'component',
-    actor,
+    actor: asked,
     running: state !== undefined,
     informers: state === undefined ? [] : informersOf(state),
     queues: queuesOf(kernel, actor),
@@ -161,11 +166,11 @@ function informersOf(state: unknown): ComponentAnswer['informers'] {
 
 function queuesOf(kernel: Kernel, actor: string): ComponentAnswer['queues'] {
   if (!kernel.isRunning(actor)) return [];
-  if (actor === 'kube-controller-manager' || actor === CLOUD_CONTROLLER_MANAGER) {
+  if (kindOf(actor) === 'kube-controller-manager' || actor === CLOUD_CONTROLLER_MANAGER) {
     const { runs } = kernel.stateOf(actor) as ControllerManagerState;
     return [...runs.values()].map(({ queue }) => ({ name: queue.name, waiting: queue.keys(), working: queue.inProgress() }));
   }
-  if (actor !== 'kube-scheduler') return [];
+  if (kindOf(actor) !== 'kube-scheduler') return [];
   const { active, backoff, unschedulable, gated } = queueFacts(kernel.stateOf(actor) as SchedulerState);
   return [
     ['active', active],

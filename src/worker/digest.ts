@@ -2,10 +2,9 @@
 import { Prng } from '../base/prng.ts';
 import type { Pod, Service } from '../sim/api/generated/types.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
-import type { Server } from '../sim/apiserver/server.ts';
+import { apiServerIn } from '../sim/control-plane.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
-import { API_SERVER } from '../sim/wire/actors.ts';
 import type { WorkloadDigest } from '../protocol/index.ts';
 
 const hash = (...facts: readonly unknown[]): number => Prng.keyed(0, facts.join()).uint32();
@@ -32,7 +31,7 @@ function digestOfObject(object: ApiObject): WorkloadDigest {
 /** The newest revision that clients can read. etcd is a few milliseconds ahead of it while it writes to disk. */
 export function visibleRevision(kernel: Kernel): number {
   const { revision = 0, compactRevision = 0 } = etcdIn(kernel)?.store ?? {};
-  const served = (kernel.stateOf(API_SERVER) as Server | undefined)?.revision ?? revision;
+  const served = apiServerIn(kernel)?.revision ?? revision;
   return served > compactRevision ? Math.min(served, revision) : revision;
 }
 

@@ -19,6 +19,7 @@ import { configurationOf } from './queries/scheduling.ts';
 import { isServed } from './queries/dry-run.ts';
 import type { DashboardAction } from '../sim/addons/dashboard/index.ts';
 import { MAX_RATE, type SetVisitors } from '../sim/addons/visitors/index.ts';
+import { hasThreeMachines } from '../sim/control-plane.ts';
 
 export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 
@@ -68,7 +69,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
     case 'clusterRestore':
       return translateCut(input, session);
     case 'schedulerConfigure':
-      return translateConfiguration(input.yaml);
+      return translateConfiguration(input.yaml, session);
     case 'visitors':
       return translateVisitors(input, session);
     case 'request': {
@@ -102,13 +103,13 @@ function translateCut({ type, member }: Extract<UserInput, { readonly member: st
   return { to: FEDERATION, body };
 }
 
-function translateConfiguration(yaml: string): TranslatedInput {
+function translateConfiguration(yaml: string, { kernel }: Session): TranslatedInput {
   const problems: EditProblem[] = [];
   const configuration = configurationOf(yaml, problems);
   const detail = problems.map(({ field, message }) => [field, message].filter(Boolean).join(': ')).join('; ');
   if (!configuration) return { problem: 'invalidConfiguration', detail };
   const body: Configure = { type: 'scheduler-configure', configuration };
-  return { to: SCHEDULER, body };
+  return { to: hasThreeMachines(kernel) ? CLUSTER : SCHEDULER, body };
 }
 
 function translateVisitors(input: Extract<UserInput, { readonly type: 'visitors' }>, session: Session): TranslatedInput {

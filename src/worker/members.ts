@@ -7,12 +7,13 @@ import { ELECTION_US } from '../sim/etcd/raft/state.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import type { MemberFacts } from '../protocol/index.ts';
+import { API_SERVER, API_SERVERS } from '../sim/wire/actors.ts';
 
 /** Returns the Raft state of each etcd member. Empty if etcd has a single member. */
 export function memberFacts(kernel: Kernel): readonly MemberFacts[] {
   const members = membersIn(kernel).map((id) => ({ id, ...(kernel.stateOf(id) as EtcdState) }));
   const committed = Math.max(...members.map(({ member }) => member?.raft.committed ?? 0));
-  const server = kernel.stateOf('kube-apiserver') as Server | undefined;
+  const servers = [API_SERVER, ...API_SERVERS].map((id) => kernel.stateOf(id) as Server | undefined);
   return members.flatMap(({ id, up, member }) =>
     member
       ? [
@@ -22,7 +23,7 @@ export function memberFacts(kernel: Kernel): readonly MemberFacts[] {
             term: member.raft.term,
             ...(up && electionOf(member, kernel.nowUs)),
             behind: committed - member.raft.applied,
-            serves: server?.etcd.at === id,
+            serves: servers.some((server) => server?.etcd.at === id),
           } as const,
         ]
       : [],

@@ -1,7 +1,6 @@
 import type { Pod } from '../sim/api/generated/types.ts';
 import type { MessageId } from '../sim/kernel/actor.ts';
 import type { AttemptExplanation, SchedulerState } from '../sim/scheduler/actor.ts';
-import { NAME } from '../sim/scheduler/state.ts';
 import { nextPod } from '../sim/scheduler/what-if.ts';
 import type { CycleSnapshot } from '../sim/scheduler/what-if.ts';
 import type { LoggedInput, Session } from '../sim/session.ts';
@@ -49,7 +48,7 @@ function findMoment(session: Session, messageId: MessageId): AttemptMoment | und
   const [position, nowUs] = [session.position, kernel.nowUs];
   session.seek(at - 1);
   const unixUs = kernel.config.epochUs + entry.deliverUs;
-  const slot = kernel.checkpoint().slots[kernel.actorIds().indexOf(NAME)];
+  const slot = kernel.checkpoint().slots[entry.to];
   const state = slot?.state as SchedulerState | undefined;
   session.seek(position);
   if (nowUs > kernel.nowUs) session.runUntil(nowUs);

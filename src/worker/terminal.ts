@@ -8,10 +8,9 @@ import type { HttpResponse } from '../sim/rest/present.ts';
 import { translate } from '../sim/rest/request.ts';
 import type { HttpRequest, Presentation, TranslatedRequest } from '../sim/rest/request.ts';
 import type { YamlReader } from '../sim/api/yaml.ts';
-import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiClosed, ApiRequest, ApiResponse, WatchEnd, WatchEvent } from '../sim/wire/api.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
-import type { Server } from '../sim/apiserver/server.ts';
+import { apiServerIn } from '../sim/control-plane.ts';
 import { failure } from '../sim/api/status.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
@@ -103,7 +102,7 @@ export class Terminal {
     while (this.open.has(messageId) && session.nextTimeUs <= untilUs) {
       session.step();
       this.listen(session);
-      if (apiServerOf(session.kernel)?.watches.has(watcherKey(TERMINAL, messageId))) {
+      if (apiServerIn(session.kernel)?.watches.has(watcherKey(TERMINAL, messageId))) {
         this.pending.push({ connection, type: 'line', text: '', contentType: 'application/json' });
         return;
       }
@@ -170,11 +169,9 @@ export class Terminal {
   }
 }
 
-const apiServerOf = (kernel: Kernel): Server | undefined => kernel.stateOf(API_SERVER) as Server | undefined;
-
 export function kindOf(kernel: Kernel, { info: { isResource, group, version, resource } }: Presentation): Kind | undefined {
   if (!isResource) return undefined;
-  return byResource(group, version, resource) ?? apiServerOf(kernel)?.scheme.find(group, version, resource)?.kind;
+  return byResource(group, version, resource) ?? apiServerIn(kernel)?.scheme.find(group, version, resource)?.kind;
 }
 
 export function errorResponse(translated: Extract<TranslatedRequest, { readonly ok: false }>): HttpResponse {
@@ -186,7 +183,7 @@ const RESPONSE_TIMEOUT_US = 34_000_000;
 /** Runs a request on a copy of the cluster, advancing the copy until it responds. */
 export function requestOnCopy(kernel: Kernel, translated: Extract<TranslatedRequest, { readonly ok: true }>): HttpResponse {
   // The API server does not exist at the very start of a simulation.
-  if (kernel.stateOf(API_SERVER) === undefined) return UNAVAILABLE('the API server does not answer');
+  if (apiServerIn(kernel) === undefined) return UNAVAILABLE('the API server does not answer');
   const copy = kernel.copy();
   const message: TerminalRequest = { type: 'terminal-request', request: translated.request };
   const messageId = copy.input(TERMINAL, message);

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../api/generated/types.ts';
 import type { Kind } from '../api/kind.ts';
-import type { EtcdResponse, FromEtcd } from '../wire/etcd.ts';
+import type { EtcdResponse, EtcdWatchEvent, FromEtcd } from '../wire/etcd.ts';
 import type { NetDialResponse } from '../wire/network.ts';
 import type { KubeletStream } from '../wire/streams.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
@@ -18,6 +18,7 @@ import {
   onFilled,
   onWatchEvent,
   resync,
+  watchCompactions,
 } from './caches.ts';
 import { DEFAULT_CONFIG, withFlags } from './config.ts';
 import type { ServerConfig } from './config.ts';
@@ -38,7 +39,7 @@ import { onHealthTimeout } from './health.ts';
 import type { HealthTimeout } from './health.ts';
 import { API_SERVER } from '../wire/actors.ts';
 import type { AggregatedResponse, ApiClientGone, ApiExit, ApiPong, ApiRequest, ToApiServer } from '../wire/api.ts';
-import { endProcess, refuseConnection } from './process.ts';
+import { endProcess, receiveWhileStopped } from './process.ts';
 import { expire, handle, onDequeued, onRetry, resume, resumeParent } from './pipeline.ts';
 import { Scheme } from './scheme.ts';
 import { REQUEST_TIMEOUT_US, cloneServer, newCaches } from './server.ts';
@@ -50,6 +51,9 @@ import type { KubeletTimeout } from './storage/pod-streams.ts';
 import { onProxied } from './storage/proxy.ts';
 import { abandonWatch, closeWatch } from './storage/watch.ts';
 import type { WatchTimeout } from './storage/watch.ts';
+import { API_LOAD_BALANCER } from '../../base/control-plane.ts';
+import { replica } from './lazy-modules.ts';
+import type { ReplicaTick } from './replica.ts';
 
 type Timer =
   | typeof BOOKMARK_TICK
@@ -63,6 +67,7 @@ type Timer =
   | KubeletTimeout
   | EtcdKeepaliveTimer
   | HealthTimeout
+  | ReplicaTick
   | SystemObjectMissing;
 export type ApiServerMessage =
   | ToApiServer
@@ -82,9 +87,9 @@ export function apiServerActor(kinds: readonly Kind[], config: Partial<ServerCon
   const scheme = new Scheme(kinds);
   return {
     kind: API_SERVER,
-    init: (_id, args) => newServer(scheme, withFlags({ ...DEFAULT_CONFIG, ...config }, args), args),
+    init: (id, args) => newServer(id, scheme, withFlags({ ...DEFAULT_CONFIG, ...config }, args), args),
     receive(server, message, ctx) {
-      if (server.phase === 'stopped') return refuseConnection(message, ctx);
+      if (server.phase === 'stopped') return receiveWhileStopped(server, message, ctx);
       dispatch(server, message, ctx);
       if (server.addresses.length > 0) recordAddresses(server, ctx);
       for (let result = server.results.shift(); result; result = server.results.shift()) onLoopbackResult(server, result, ctx);
@@ -93,13 +98,15 @@ export function apiServerActor(kinds: readonly Kind[], config: Partial<ServerCon
   };
 }
 
-function newServer(scheme: Scheme, config: ServerConfig, args: unknown): Server {
+function newServer(id: ActorId, scheme: Scheme, config: ServerConfig, args: unknown): Server {
   return {
-    config,
+    config: id === API_SERVER ? config : replica.get().replicaConfig(id, config),
+    args,
+    isPoweredOff: false,
     scheme,
     definitions: new Map(),
     caches: newCaches(scheme),
-    etcd: newEtcdClient(args),
+    etcd: newEtcdClient(id, args),
     flowControl: new FlowControl(config.seats),
     pending: new Map(),
     nextId: 1,
@@ -125,15 +132,8 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
   switch (message.type) {
     case 'api-request':
       return onRequest(server, message, ctx.from, ctx);
-    case 'etcd-watch-event': {
-      const cache = onWatchEvent(server, message, ctx);
-      if (!cache) return;
-      followFlowControl(server, cache, message, ctx);
-      followAddresses(server, cache, message, ctx);
-      watchSystemObjects(server, message, ctx);
-      followAvailability(server, cache, message, ctx);
-      return followDefinitions(server, cache, message, ctx);
-    }
+    case 'etcd-watch-event':
+      return onEtcdEvent(server, message, ctx);
     case 'etcd-response':
       return onEtcdResponse(server, message, ctx);
     case 'etcd-connection':
@@ -145,7 +145,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'aggregated-response':
       return onAggregatedResponse(server, message, ctx);
     case 'start':
-      return start(server, ctx);
+      return ctx.from === ctx.self ? start(server, ctx) : undefined;
     case 'watch-stop':
       if (server.streams.size > 0) closeStreams(server, ctx.from, message.requestId, ctx);
       return abandonWatch(server, ctx.from, message.requestId, ctx);
@@ -158,16 +158,18 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'kubelet-timeout':
       return onKubeletTimeout(server, message, ctx);
     case 'api-ping':
-      ctx.send(ctx.from, PONG);
+      if (server.phase === 'ready' || ctx.from !== API_LOAD_BALANCER) ctx.send(ctx.from, PONG);
       return;
     case 'api-connect':
       return forgetClient(server, ctx.from, ctx);
     case 'api-exit':
-      return endProcess(server, ctx);
+      return endProcess(server, message, ctx);
     case 'api-client-gone':
       return forgetClient(server, message.client, ctx);
     case 'bookmark-tick':
       return onBookmarkTick(server, ctx);
+    case 'replica-tick':
+      return replica.get().onReplicaTick(server, ctx);
     case 'compact-tick':
       return onCompactTick(server, ctx);
     case 'watch-timeout':
@@ -191,7 +193,19 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
   }
 }
 
+function onEtcdEvent(server: Server, event: EtcdWatchEvent, ctx: Context): void {
+  const cache = onWatchEvent(server, event, ctx);
+  if (!cache) return;
+  if (server.config.peerHosts) replica.get().followPeers(server, cache, event, ctx);
+  followFlowControl(server, cache, event, ctx);
+  followAddresses(server, cache, event, ctx);
+  watchSystemObjects(server, event, ctx);
+  followAvailability(server, cache, event, ctx);
+  followDefinitions(server, cache, event, ctx);
+}
+
 function start(server: Server, ctx: Context): void {
+  if (server.config.peerHosts) replica.get().startReplica(server, ctx);
   configureFlowControl(server, ctx);
   fillAllCaches(server, ctx);
   ctx.after(BOOKMARK_US, BOOKMARK_TICK);
@@ -212,6 +226,7 @@ function onRequest(server: Server, request: ApiRequest, client: ActorId, ctx: Co
 
 function forgetClient(server: Server, client: ActorId, ctx: Context): void {
   server.clients.delete(client);
+  if (server.config.peerHosts) server.early = server.early.filter((each) => each.client !== client);
   server.flowControl.cancel((call) => call.client === client, ctx);
   if (server.streams.size > 0) closeStreams(server, client, undefined, ctx);
   for (const { watcher } of server.watches.values())
@@ -256,6 +271,7 @@ function onEtcdActivity(server: Server, ctx: Context): void {
 }
 
 function onReady(server: Server, ctx: Context): void {
+  watchCompactions(server, server.revision, ctx);
   continueBootstrap(server, ctx);
   repairAddresses(server, ctx);
   const early = server.early;

@@ -36,7 +36,6 @@ const FLOW_SCHEMAS = DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('F
 function kubernetesService(config: ServerConfig): readonly ApiObject[] {
   const { host, port: targetPort } = hostAndPort(config);
   const address = kubernetesServiceIp(config);
-  const port = { name: 'https', port: targetPort, protocol: 'TCP' };
   const service = objectOf(
     'v1',
     'Service',
@@ -51,20 +50,23 @@ function kubernetesService(config: ServerConfig): readonly ApiObject[] {
       },
     },
   );
-  if (LOOPBACK.test(host)) return [service];
+  return LOOPBACK.test(host) ? [service] : [service, ...kubernetesEndpoints(config, config.peerHosts ?? [host])];
+}
+
+export function kubernetesEndpoints(config: ServerConfig, hosts: readonly string[]): readonly ApiObject[] {
+  const port = { name: 'https', port: hostAndPort(config).port, protocol: 'TCP' };
   return [
-    service,
     objectOf(
       'v1',
       'Endpoints',
       { name: 'kubernetes', namespace: 'default', labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
-      { subsets: [{ addresses: [{ ip: host }], ports: [port] }] },
+      { subsets: [{ addresses: hosts.map((ip) => ({ ip })), ports: [port] }] },
     ),
     objectOf(
       'discovery.k8s.io/v1',
       'EndpointSlice',
       { name: 'kubernetes', namespace: 'default', labels: { 'kubernetes.io/service-name': 'kubernetes' } },
-      { addressType: 'IPv4', endpoints: [{ addresses: [host], conditions: { ready: true } }], ports: [port] },
+      { addressType: 'IPv4', endpoints: hosts.map((host) => ({ addresses: [host], conditions: { ready: true } })), ports: [port] },
     ),
   ];
 }

@@ -8,6 +8,7 @@ import type { Server } from './server.ts';
 import { adopt } from './services/allocator.ts';
 import { bookmarkOf, closeWatch } from './storage/watch.ts';
 import type { WatchCache, Watcher } from './watch-cache.ts';
+import { COMPACT_KEY } from './compactor.ts';
 
 /** Lists every resource from etcd, as the cachers' reflectors do at startup. */
 export function fillAllCaches(server: Server, ctx: Context): void {
@@ -106,6 +107,12 @@ export function openWatches(server: Server, revision: number, ctx: Context): voi
     cache.missingFrom ??= revision + 1;
     if (cache.ready) watchFrom(server, prefix, cache.missingFrom, ctx);
   }
+  watchCompactions(server, revision, ctx);
+}
+
+/** Watches the key that the other servers' compactors write, whose revisions would otherwise look like gaps. */
+export function watchCompactions(server: Server, revision: number, ctx: Context): void {
+  if (server.config.peerHosts) watchFrom(server, COMPACT_KEY, revision + 1, ctx);
 }
 
 export const BOOKMARK_US = 60_000_000;

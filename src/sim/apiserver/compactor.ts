@@ -7,14 +7,14 @@ import type { CompactPending } from './pending.ts';
 import { sendTxn, registerPending } from './server.ts';
 import type { Server } from './server.ts';
 
-const KEY = 'compact_rev_key';
+export const COMPACT_KEY = 'compact_rev_key';
 export const COMPACT_US = 300_000_000;
 export const COMPACT_TICK = { type: 'compact-tick' } as const;
 
 /** Writes the compactor's own key, so that several API servers would not compact at the same time. */
 export function onCompactTick(server: Server, ctx: Context): void {
   const value = { apiVersion: '', kind: '', metadata: { name: String(server.compactTo) } };
-  sendTxn(server, { step: 'compact', phase: 'mark' }, { compares: [], success: [{ op: 'put', key: KEY, value }] }, 0, ctx);
+  sendTxn(server, { step: 'compact', phase: 'mark' }, { compares: [], success: [{ op: 'put', key: COMPACT_KEY, value }] }, 0, ctx);
   ctx.after(COMPACT_US, COMPACT_TICK);
 }
 

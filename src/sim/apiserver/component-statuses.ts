@@ -52,17 +52,18 @@ export function componentStatuses(server: Server, call: Call, ctx: Context): voi
 }
 
 function statusesOf({ etcd }: Server, ctx: Context): readonly ComponentStatus[] {
-  const others = COMPONENTS.map((component) => statusOf(component, ctx));
+  const machine = instanceOf(ctx.self);
+  const others = COMPONENTS.map((each) => statusOf(machine ? { ...each, actor: `${each.actor}/${machine}` } : each, ctx));
   return etcd.members.length === 1 ? [...others, statusOf(ETCD_ALONE, ctx)] : [...others, ...memberStatuses(etcd)];
 }
 
 /** The check reads a key from each member, which fails on all of them without a quorum (EtcdServer.Validate). */
 function memberStatuses({ members, down }: Server['etcd']): readonly ComponentStatus[] {
   const hasQuorum = members.length - down.size > members.length / 2;
-  return members.map((member) => ({
+  return members.map((member, index) => ({
     kind: 'ComponentStatus',
     apiVersion: 'v1',
-    metadata: { name: instanceOf(member) },
+    metadata: { name: `etcd-${index}` },
     conditions: [
       hasQuorum && !down.has(member)
         ? { type: 'Healthy', status: 'True', message: 'ok' }

@@ -14,6 +14,8 @@ export type OpenApiSource = (path: string, catalog: Catalog, definitions: readon
 export interface ServerConfig {
   /** The `host:port` of the `kubernetes` Service's endpoint, where pods reach the server. */
   readonly address: string;
+  /** The hosts of all servers, in the order of their machines, if there are several. */
+  readonly peerHosts?: readonly string[];
   /** The host name for clients outside the cluster, if it differs. Reported in /api. */
   readonly externalHost?: string;
   readonly openApi: OpenApiSource | undefined;

@@ -5,6 +5,7 @@ import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
 import { membersOf } from '../wire/actors.ts';
 import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
+import { instanceOf } from '../../base/actor-id.ts';
 
 type EtcdRequest = EtcdTxn | EtcdRange | EtcdCompact | EtcdLeaseGrant;
 interface InFlightRequest {
@@ -36,10 +37,11 @@ export interface EtcdKeepaliveTimer {
 export const KEEPALIVE_TIMEOUT_US = 10_000_000;
 export const CONNECTION_LOST = 'rpc error: code = Unavailable desc = error reading from server: EOF';
 
-/** Throws OptionError. */
-export function newEtcdClient(args: unknown): EtcdClient {
+/** Starts with the member on the server's own machine, if there is one. Throws OptionError. */
+export function newEtcdClient(server: ActorId, args: unknown): EtcdClient {
   const members = membersOf((args as { readonly options?: Readonly<Record<string, string>> } | undefined)?.options ?? {});
-  return { members, at: members[0] ?? '', down: new Set(), asked: new Map(), heardUs: 0, timerArmed: false, wasSilent: false };
+  const at = members.find((member) => instanceOf(member) === instanceOf(server)) ?? members[0] ?? '';
+  return { members, at, down: new Set(), asked: new Map(), heardUs: 0, timerArmed: false, wasSilent: false };
 }
 
 export function cloneEtcdClient(client: EtcdClient): EtcdClient {

@@ -40,6 +40,8 @@ export interface EventLease {
 /** State of the actor `kube-apiserver`. */
 export interface Server {
   readonly config: ServerConfig;
+  /** The arguments that the process was started with. */
+  readonly args: unknown;
   scheme: Scheme;
   /** CRDs by UID. */
   definitions: ReadonlyMap<string, KnownDefinition>;
@@ -61,6 +63,8 @@ export interface Server {
   /** The impersonation mode that last succeeded for each user. */
   impersonationModes: Map<string, string>;
   phase: 'starting' | 'ready' | 'stopped';
+  /** Set while the machine has no power, so that connections are not even refused. */
+  isPoweredOff: boolean;
   /** Requests that arrived before the caches were filled. */
   early: { readonly request: ApiRequest; readonly client: ActorId }[];
   /** The latest revision reported by etcd. A gap means that messages were lost. */

@@ -1,15 +1,16 @@
 import { extend } from '../../base/extend.ts';
-import { API_SERVER } from '../wire/actors.ts';
+import { API_SERVER, API_SERVERS } from '../wire/actors.ts';
 import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../wire/api.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
-import { statusOf } from './errors.ts';
+import type { ActorId, Context, MessageId, TimerId } from '../kernel/actor.ts';
+import { connectionClosed, noResponse, statusOf } from './errors.ts';
 import { Informer } from './informer.ts';
 import type { Change, InformerSpec } from './informer.ts';
 import { newTokenBucket, reserveUs } from './rate-limiter.ts';
 import type { TokenBucket } from './rate-limiter.ts';
 import { listRequest, watchRequest } from './requests.ts';
 import type { RequestSpec } from './requests.ts';
+import { API_LOAD_BALANCER } from '../../base/control-plane.ts';
 
 /** A client identity. One component may use several: each controller has its own service account. */
 export interface Identity {
@@ -63,18 +64,13 @@ const REQUEST_DUE: RequestDue = { type: 'request-due' };
 const NONE: readonly never[] = [];
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
 
-/** Builds a synthetic response for a network error. The code is 0 because there is no HTTP status. */
-function noResponse(requestId: number, reason: string, message: string): ApiResponse {
-  const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', reason, message, code: 0 };
-  return { type: 'api-response', requestId, code: 0, body, warnings: NONE };
-}
-
 /**
  * Models the core of client-go: requests with rate limits and timeouts, informers that LIST, WATCH and recover from errors, and the health
  * check that detects a dead connection (HTTP/2 ping after 30 s of silence).
  */
 export class ApiClient<T> {
   readonly identity: Identity;
+  readonly endpoint: ActorId;
   readonly informers = new Map<string, Informer>();
   private nextRequestId = 1;
   private pending = new Map<number, Pending<T>>();
@@ -84,8 +80,11 @@ export class ApiClient<T> {
   private lastHeardUs = 0;
   private pingedUs = -1;
   private ticking = false;
+  /** Set once the endpoint has turned out to be one of several servers, any of which may lag behind another. */
+  private hasReplicas = false;
 
-  constructor(identity: Identity) {
+  constructor(identity: Identity, endpoint: ActorId = API_SERVER) {
+    this.endpoint = endpoint;
     this.identity = identity;
   }
 
@@ -103,7 +102,7 @@ export class ApiClient<T> {
     this.informers.delete(name);
     if (!this.watches.delete(informer.requestId)) return;
     const stop: WatchStop = { type: 'watch-stop', requestId: informer.requestId };
-    ctx.send(API_SERVER, stop);
+    ctx.send(this.endpoint, stop);
   }
 
   informer(name: string): Informer {
@@ -132,6 +131,7 @@ export class ApiClient<T> {
         this.lastHeardUs = ctx.nowUs;
         return this.onWatchEvent(ctx, message);
       case 'api-response':
+        this.hasReplicas ||= ctx.from === API_LOAD_BALANCER || API_SERVERS.includes(ctx.from);
         this.lastHeardUs = ctx.nowUs;
         return this.onResponse(ctx, message);
       case 'watch-end':
@@ -156,7 +156,7 @@ export class ApiClient<T> {
   }
 
   clone(): ApiClient<T> {
-    const copy = new ApiClient<T>(this.identity);
+    const copy = new ApiClient<T>(this.identity, this.endpoint);
     for (const [name, informer] of this.informers) copy.informers.set(name, informer.clone());
     copy.nextRequestId = this.nextRequestId;
     copy.pending = new Map(this.pending);
@@ -165,6 +165,7 @@ export class ApiClient<T> {
     copy.watches = new Map(this.watches);
     copy.lastHeardUs = this.lastHeardUs;
     copy.pingedUs = this.pingedUs;
+    copy.hasReplicas = this.hasReplicas;
     copy.ticking = this.ticking;
     return copy;
   }
@@ -207,7 +208,7 @@ export class ApiClient<T> {
     };
     if (verb === 'watch') this.watches.set(requestId, asked.informer);
     else this.pending.set(requestId, { asked, request, sentUs: ctx.nowUs });
-    ctx.send(API_SERVER, request);
+    ctx.send(this.endpoint, request);
     if (!this.ticking) this.tick(ctx);
     return requestId;
   }
@@ -225,12 +226,15 @@ export class ApiClient<T> {
 
   private list(ctx: Context, informer: Informer): void {
     informer.phase = 'listing';
-    const options: RequestOptions = extend(informer.spec.options ?? {}, { resourceVersion: '0' });
+    informer.canResume = false;
+    // A read from a lagging server's cache could take the informer back in time.
+    const options: RequestOptions = extend(informer.spec.options ?? {}, this.hasReplicas ? {} : { resourceVersion: '0' });
     informer.requestId = this.sendForInformer(ctx, informer, listRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
   }
 
   private startWatch(ctx: Context, informer: Informer): void {
     informer.phase = 'watching';
+    informer.canResume = this.hasReplicas;
     const options: RequestOptions = extend(informer.spec.options ?? {}, {
       resourceVersion: informer.resourceVersion,
       allowWatchBookmarks: true,
@@ -285,6 +289,7 @@ export class ApiClient<T> {
       this.list(ctx, informer);
       return NONE;
     }
+    if (informer.canResume) informer.failures = 0;
     informer.resourceVersion = event.object.metadata.resourceVersion ?? informer.resourceVersion;
     if (event.event === 'BOOKMARK') return NONE;
     const change = event.event === 'DELETED' ? informer.remove(event.object) : informer.put(event.object);
@@ -316,7 +321,9 @@ export class ApiClient<T> {
 
   private onRetry(ctx: Context, name: string): void {
     const informer = this.informers.get(name);
-    if (informer?.phase === 'waiting') this.list(ctx, informer);
+    if (informer?.phase !== 'waiting') return;
+    if (informer.canResume) this.startWatch(ctx, informer);
+    else this.list(ctx, informer);
   }
 
   private tick(ctx: Context): void {
@@ -331,7 +338,7 @@ export class ApiClient<T> {
     if (this.pingedUs >= 0) this.reconnect(ctx);
     else if (this.watches.size > 0 && ctx.nowUs - this.lastHeardUs >= IDLE_TIMEOUT_US) {
       this.pingedUs = ctx.nowUs;
-      ctx.send(API_SERVER, { type: 'api-ping' });
+      ctx.send(this.endpoint, { type: 'api-ping' });
     }
     if (!this.ticking && (this.watches.size > 0 || this.pending.size > 0)) this.tick(ctx);
     return events;
@@ -343,18 +350,18 @@ export class ApiClient<T> {
     return overdue.flatMap(([requestId]) => this.onResponse(ctx, noResponse(requestId, 'Timeout', TIMED_OUT)));
   }
 
-  /** Handles the server closing the connection: fails all pending requests, and informers retry until it is back. */
+  /** Handles the server closing the connection: fails all pending requests. Informers resume on another server, or retry. */
   private onClosed(ctx: Context): readonly ClientEvent<T>[] {
     this.pingedUs = -1;
     const unanswered = [...this.pending];
     this.pending.clear();
     this.watches.clear();
-    for (const informer of this.informers.values())
-      if (informer.phase === 'listing' || informer.phase === 'watching') this.retry(ctx, informer);
+    if (this.hasReplicas && this.informers.size > 0) this.reconnect(ctx);
+    else
+      for (const informer of this.informers.values())
+        if (informer.phase === 'listing' || informer.phase === 'watching') this.retry(ctx, informer);
     return unanswered.flatMap(([requestId, { asked, request }]) =>
-      asked.informer === ''
-        ? [{ kind: 'response', tag: asked.tag as T, request, response: noResponse(requestId, 'EOF', 'unexpected EOF') }]
-        : [],
+      asked.informer === '' ? [{ kind: 'response', tag: asked.tag as T, request, response: connectionClosed(requestId) }] : [],
     );
   }
 
@@ -364,7 +371,7 @@ export class ApiClient<T> {
     this.lastHeardUs = ctx.nowUs;
     this.watches.clear();
     for (const [requestId, pending] of this.pending) if (pending.asked.informer !== '') this.pending.delete(requestId);
-    ctx.send(API_SERVER, { type: 'api-connect' });
+    ctx.send(this.endpoint, { type: 'api-connect' });
     for (const informer of this.informers.values()) {
       if (informer.phase === 'watching') this.startWatch(ctx, informer);
       else if (informer.phase === 'listing') this.list(ctx, informer);

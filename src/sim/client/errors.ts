@@ -30,3 +30,11 @@ function genericErrorFor(code: number, text: string): readonly [string, string] 
         : ['NotFound', 'the server could not find the requested resource'];
   }
 }
+
+/** Builds a synthetic response for a network error. The code is 0 because there is no HTTP status. */
+export function noResponse(requestId: number, reason: string, message: string): ApiResponse {
+  const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', reason, message, code: 0 };
+  return { type: 'api-response', requestId, code: 0, body, warnings: [] };
+}
+
+export const connectionClosed = (requestId: number): ApiResponse => noResponse(requestId, 'EOF', 'unexpected EOF');

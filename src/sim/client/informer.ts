@@ -42,6 +42,8 @@ export class Informer {
   /** True after the first LIST. The component must not act before then. */
   synced = false;
   failures = 0;
+  /** Whether a failed watch is retried from `resourceVersion`, without a new LIST. */
+  canResume = false;
   objects = new CowMap<ApiObject>();
   private indexes: readonly Index[];
 
@@ -99,6 +101,7 @@ export class Informer {
     copy.requestId = this.requestId;
     copy.resourceVersion = this.resourceVersion;
     copy.synced = this.synced;
+    copy.canResume = this.canResume;
     copy.failures = this.failures;
     copy.objects = this.objects.clone();
     copy.indexes = this.indexes.map(({ name, indexer, keys }) => ({ name, indexer, keys: keys.clone() }));

@@ -15,6 +15,8 @@ export interface LeaderElectionConfig {
   readonly leaseDurationUs: number;
   readonly renewDeadlineUs: number;
   readonly retryPeriodUs: number;
+  /** Whether other candidates exist, so that a leader must stop on time even in the middle of an attempt. */
+  readonly isContested?: boolean;
 }
 
 interface Clock {

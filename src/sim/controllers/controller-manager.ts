@@ -4,7 +4,7 @@ import { assert, unreachable } from '../../base/assert.ts';
 import { randomUuid } from '../../base/hex.ts';
 import { byResource } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { API_SERVER } from '../wire/actors.ts';
+import { localApiServer } from '../wire/actors.ts';
 import type { Credentials } from '../wire/api.ts';
 import { ApiClient } from '../client/client.ts';
 import type { ClientEvent, ClientMessage, Identity } from '../client/client.ts';
@@ -12,7 +12,7 @@ import { EventRecorder } from '../client/events.ts';
 import { Informer } from '../client/informer.ts';
 import type { Change, InformerSpec } from '../client/informer.ts';
 import type { LeaderElector } from '../client/leader-election.ts';
-import { LeaderLoop } from '../client/leader-loop.ts';
+import { LEASE_LOST, LeaderLoop } from '../client/leader-loop.ts';
 import type { LeadershipChange, LeaseTimer } from '../client/leader-loop.ts';
 import type { RequestSpec } from '../client/requests.ts';
 import type { QueueTimer } from '../client/work-queue.ts';
@@ -27,6 +27,7 @@ import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';
 import { parseOptions } from './options.ts';
 import type { Options } from './options.ts';
+import { instanceOf } from '../../base/actor-id.ts';
 
 export const CONTROLLER_MANAGER = 'kube-controller-manager';
 
@@ -189,13 +190,13 @@ function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Opti
   return names.includes(name) || names.includes('*');
 }
 
-function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
+function init(id: ActorId, program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
   const options = parseOptions(args.flags ?? {});
   for (const flag of Object.keys(args.flags ?? {}))
     if (!program.acceptsFlag(flag))
       throw new OptionError(`flag --${flag} is not supported: ${program.kind} runs no controller that uses it`);
   const enabled = program.controllers.filter((controller) => isEnabled(controller, options));
-  const client = new ApiClient<Tag>(identityOf(program, options, 'shared-informers'));
+  const client = new ApiClient<Tag>(identityOf(program, options, 'shared-informers'), localApiServer(id));
   return new ControllerManagerState(
     program,
     args,
@@ -270,7 +271,7 @@ class Handler {
     const { state } = this;
     const { ctx } = this.around;
     // Makes the server drop any watches from before this process restarted.
-    ctx.send(API_SERVER, { type: 'api-connect' });
+    ctx.send(state.client.endpoint, { type: 'api-connect' });
     if (!state.options.numbers['leader-elect']) {
       this.startLeading();
       return;
@@ -279,7 +280,8 @@ class Handler {
     state.leader = new LeaderLoop({
       namespace: texts['leader-elect-resource-namespace'] ?? '',
       name: texts['leader-elect-resource-name'] ?? '',
-      identity: `${HOSTNAME}_${randomUuid(ctx.random)}`,
+      identity: `${instanceOf(ctx.self) || HOSTNAME}_${randomUuid(ctx.random)}`,
+      isContested: instanceOf(ctx.self) !== '',
       leaseDurationUs: numbers['leader-elect-lease-duration'] ?? 0,
       renewDeadlineUs: numbers['leader-elect-renew-deadline'] ?? 0,
       retryPeriodUs: numbers['leader-elect-retry-period'] ?? 0,
@@ -304,8 +306,10 @@ class Handler {
       around: { ctx },
     } = this;
     if (change === 'elected' && state.leader) this.onElected(state.leader.elector);
+    if (change !== 'lost') return;
     // The real process exits when it loses the lease and is restarted as a new candidate with empty caches.
-    if (change === 'lost') ctx.spawn(ctx.self, state.args);
+    ctx.explain(LEASE_LOST);
+    ctx.spawn(ctx.self, state.args);
   }
 
   private onElected(elector: LeaderElector): void {
@@ -454,7 +458,7 @@ function emptyInformer(spec: InformerSpec): Informer {
 export function managerActor(program: ManagerProgram): Actor<ControllerManagerState, Message> {
   return {
     kind: program.kind,
-    init: (_id: ActorId, args: unknown) => init(program, (args ?? {}) as ControllerManagerArgs),
+    init: (id: ActorId, args: unknown) => init(id, program, (args ?? {}) as ControllerManagerArgs),
     receive: (state, message, ctx) => new Handler(state, ctx).handle(message),
     clone: (state) => state.clone(),
   };

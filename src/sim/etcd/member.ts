@@ -1,6 +1,6 @@
 // One member of an etcd cluster (models etcdserver). Writes go through the Raft log and every member applies them once committed. Reads
 // wait until this member has applied the leader's commit index. Requests that wait too long time out.
-import { API_SERVER } from '../wire/actors.ts';
+import { API_SERVER, API_SERVERS } from '../wire/actors.ts';
 import type { ActorId, Context, Explanation } from '../kernel/actor.ts';
 import { OptionError } from '../../base/option-error.ts';
 import type { Member, Read } from './member-state.ts';
@@ -29,6 +29,8 @@ export interface ElectionExplanation extends Explanation {
   readonly attempt: number;
 }
 
+/** The possible clients. A world has either the first or the others. */
+const SERVERS = [API_SERVER, ...API_SERVERS];
 const TICK: EtcdTick = { type: 'etcd-tick' };
 const SYNCED: EtcdSynced = { type: 'etcd-synced' };
 /** Five seconds and two election timeouts (ServerConfig.ReqTimeout). */
@@ -69,7 +71,7 @@ export function startMember(state: EtcdState, member: Member, ctx: Context): voi
   state.up = true;
   state.leaseTimerUs = Infinity;
   restart(member.raft, ctx);
-  notifyClients(true, [API_SERVER, ...member.raft.peers], ctx);
+  notifyClients(true, [...SERVERS, ...member.raft.peers], ctx);
   processReady(state, member, ctx);
 }
 
@@ -80,7 +82,7 @@ export function stopMember(state: EtcdState, member: Member, ctx: Context): void
   ctx.cancel(member.sync);
   if (member.timer) ctx.cancel(member.timer.id);
   Object.assign(member, { asked: new Map(), gone: new Set(), reading: undefined, nextReads: [], early: [], lead: '', timer: undefined });
-  notifyClients(false, [API_SERVER, ...member.raft.peers], ctx);
+  notifyClients(false, [...SERVERS, ...member.raft.peers], ctx);
 }
 
 /** Notifies clients that this member is up or down, so that they need not detect it by probing. */
@@ -220,17 +222,17 @@ function endLeases(state: EtcdState, member: Member, ctx: Context): void {
 function write(member: Member, request: Proposal, ctx: Context): void {
   const id = ++member.lastId;
   member.asked.set(id, { requestId: request.requestId, client: ctx.from, cause: ctx.messageId, sinceUs: ctx.nowUs });
-  propose(member.raft, [{ member: member.raft.id, id, request }]);
+  propose(member.raft, [{ member: member.raft.id, id, request, cause: ctx.messageId }]);
 }
 
 function apply(state: EtcdState, member: Member, ctx: Context): void {
   const { raft } = member;
   for (let entry = nextCommitted(raft); entry; entry = nextCommitted(raft)) {
     if (!entry.data) continue;
-    const { member: origin, id, request } = entry.data;
+    const { member: origin, id, request, cause } = entry.data;
     const asked = origin === raft.id ? member.asked.get(id) : undefined;
     member.asked.delete(asked ? id : 0);
-    if (asked) ctx.cause = asked.cause;
+    ctx.cause = cause ?? ctx.messageId;
     execute(state, request, asked?.client ?? '', ctx);
     ctx.cause = ctx.messageId;
   }
@@ -320,6 +322,6 @@ function openDeferredWatches(state: EtcdState, member: Member, ctx: Context): vo
 function installSnapshot(state: EtcdState, store: EtcdStore, ctx: Context): void {
   state.store = store;
   state.watches.clear();
-  notifyClients(false, [API_SERVER], ctx);
-  notifyClients(true, [API_SERVER], ctx);
+  notifyClients(false, SERVERS, ctx);
+  notifyClients(true, SERVERS, ctx);
 }

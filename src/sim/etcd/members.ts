@@ -1,6 +1,6 @@
-// Finds the etcd members: a single `etcd`, or `etcd/etcd-0` to `etcd/etcd-2`.
+// Finds the etcd members: a single `etcd`, `etcd/etcd-0` to `etcd/etcd-2`, or one on each control-plane machine.
 import type { ActorId } from '../kernel/actor.ts';
-import { ETCD, SINGLE_ETCD_MEMBER, THREE_ETCD_MEMBERS } from '../wire/actors.ts';
+import { ETCD, SINGLE_ETCD_MEMBER, STACKED_ETCD_MEMBERS, THREE_ETCD_MEMBERS } from '../wire/actors.ts';
 import type { EtcdState } from './state.ts';
 
 /** The part of Kernel that gives access to actor state. */
@@ -8,9 +8,11 @@ interface World {
   stateOf(id: ActorId): unknown;
 }
 
+const CLUSTERED = [...THREE_ETCD_MEMBERS, ...STACKED_ETCD_MEMBERS];
+
 /** Returns the member ids; empty before the cluster boots. */
 export function membersIn(world: World): readonly ActorId[] {
-  return world.stateOf(ETCD) === undefined ? THREE_ETCD_MEMBERS.filter((id) => world.stateOf(id) !== undefined) : SINGLE_ETCD_MEMBER;
+  return world.stateOf(ETCD) === undefined ? CLUSTERED.filter((id) => world.stateOf(id) !== undefined) : SINGLE_ETCD_MEMBER;
 }
 
 /**

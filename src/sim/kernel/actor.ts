@@ -77,6 +77,8 @@ export interface Actor<S = unknown, M extends Body = Body, Sent extends Body = R
   init(id: ActorId, args: unknown): S;
   receive(state: S, message: M, ctx: Context<Sent>): void;
   clone(state: S): S;
+  /** Makes the actor a TCP proxy: returns the receiver of a message that `from` sends to its address (`KernelConfig.proxies`). */
+  route?(state: S, from: ActorId): ActorId;
 }
 
 export interface StartMessage {

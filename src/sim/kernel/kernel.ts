@@ -16,6 +16,8 @@ export interface KernelConfig {
   /** Microseconds since 1970 at virtual time 0. */
   readonly epochUs: number;
   readonly actors: readonly Actor[];
+  /** The proxy that serves each address when no actor has that id. */
+  readonly proxies?: Readonly<Record<ActorId, ActorId>>;
   readonly latency?: LatencyTable;
   readonly traceLimit?: number;
   /** Deep-freezes every message (development and tests), so that mutating shared data throws. */
@@ -274,12 +276,12 @@ export class Kernel {
 
   send(from: number, to: ActorId, body: Body, processingUs: number, cause: MessageId, messageId: MessageId, isOrdered = true): MessageId {
     const slot = this.slots[from] as Slot;
-    const index = this.indexById.get(to);
+    const index = this.indexById.get(to) ?? this.route(slot.id, to);
     if (index === undefined) throw new Error(`${slot.id} sends to ${to}, which does not exist`);
     const sentUs = this.nowUs + processingUs;
     let travelUs = drawUs(this.latencyTo(slot, index), messageId, slot.jitter);
     if (this.faults.size > 0) {
-      const fault = this.faultBetween(slot.id, to);
+      const fault = this.faultBetween(slot.id, this.actorId(index));
       if (fault?.cut) return this.hold(from, index, sentUs, cause, messageId, body, fault.cut === 'held');
       if (fault) travelUs = faultedUs(travelUs, fault);
     }
@@ -315,6 +317,14 @@ export class Kernel {
     if (fault) this.faults.set(key, fault);
     else this.faults.delete(key);
     this.held = this.held.filter((message) => !this.release(message));
+  }
+
+  /** Asks the proxy that serves an address for the receiver of a message. */
+  private route(from: ActorId, address: ActorId): number | undefined {
+    const proxy = this.slots[this.indexById.get(this.config.proxies?.[address] ?? '') ?? -1];
+    if (!proxy?.running || !proxy.actor.route) return undefined;
+    proxy.saved = undefined;
+    return this.indexById.get(proxy.actor.route(proxy.state, from));
   }
 
   private create(id: ActorId, args: unknown): number {
@@ -418,8 +428,11 @@ export class Kernel {
     return latency;
   }
 
+  /** Finds a link's fault. A fault may name a kind at either end, and then applies to all of its instances. */
   private faultBetween(a: ActorId, b: ActorId): LinkFault | undefined {
-    return this.faults.get(linkKey(a, b)) ?? this.faults.get(linkKey(kindOf(a), kindOf(b)));
+    const { faults } = this;
+    const [kindA, kindB] = [kindOf(a), kindOf(b)];
+    return faults.get(linkKey(a, b)) ?? faults.get(linkKey(kindA, b)) ?? faults.get(linkKey(a, kindB)) ?? faults.get(linkKey(kindA, kindB));
   }
 
   private definitionOf(id: ActorId): Actor {

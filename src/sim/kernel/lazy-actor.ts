@@ -6,6 +6,7 @@ export function lazyActor(kind: string, definition: () => Actor): Actor {
     kind,
     init: (id, args) => definition().init(id, args),
     receive: (state, message, ctx) => definition().receive(state, message, ctx),
+    route: (state, from) => definition().route?.(state, from) ?? kind,
     clone: (state) => definition().clone(state),
   };
 }

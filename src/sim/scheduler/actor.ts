@@ -2,11 +2,11 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { API_SERVER } from '../wire/actors.ts';
+import { localApiServer } from '../wire/actors.ts';
 import type { ClientEvent, ClientMessage } from '../client/client.ts';
 import { SERIES_FINISH_US } from '../client/event-series.ts';
 import type { EventAttempt } from '../client/event-series.ts';
-import { LeaderLoop } from '../client/leader-loop.ts';
+import { LEASE_LOST, LeaderLoop } from '../client/leader-loop.ts';
 import type { LeaseTimer } from '../client/leader-loop.ts';
 import type { RequestSpec } from '../client/requests.ts';
 import type { Actor, Context, Explanation, MessageId, StartMessage } from '../kernel/actor.ts';
@@ -27,6 +27,8 @@ import { recordEvent, sendEvent } from './record.ts';
 import { schedulePod } from './schedule-pod.ts';
 import { NAME, SchedulerState, identityOf } from './state.ts';
 import type { Tag } from './state.ts';
+import { instanceOf } from '../../base/actor-id.ts';
+import type { SchedulerConfigure } from '../wire/scheduler.ts';
 
 export { SchedulerState } from './state.ts';
 
@@ -41,10 +43,7 @@ interface EventRetry {
   readonly attempt: EventAttempt;
 }
 /** A new configuration takes effect with the next cycle. */
-export interface Configure {
-  readonly type: 'scheduler-configure';
-  readonly configuration: SchedulerConfiguration;
-}
+export type Configure = SchedulerConfigure<SchedulerConfiguration>;
 type Message = StartMessage | ClientMessage | Cycle | Flush | EventRetry | LeaseTimer | Configure | VolumesCheck;
 
 /** Explains a scheduling decision. The per-node table is included only for small clusters or on request. */
@@ -78,12 +77,13 @@ const LEASE = { leaseDurationUs: 15_000_000, renewDeadlineUs: 10_000_000, retryP
 
 export const schedulerActor: Actor<SchedulerState, Message> = {
   kind: NAME,
-  init(_id, args) {
+  init(id, args) {
     const flags = (args as { readonly flags?: Readonly<Record<string, string>> } | undefined)?.flags ?? {};
     const settings = {
       qps: Number(flags['kube-api-qps'] ?? 50),
       burst: Number(flags['kube-api-burst'] ?? 100),
       leaderElect: flags['leader-elect'] !== 'false',
+      endpoint: localApiServer(id),
     };
     return new SchedulerState(settings, defaultConfiguration());
   },
@@ -133,16 +133,24 @@ function handle(state: SchedulerState, message: Message, ctx: Context): void {
 /** Applies a new configuration and requeues every waiting pod, as restarting the real scheduler would. */
 function reconfigure(state: SchedulerState, configuration: SchedulerConfiguration, ctx: Context): void {
   state.reconfigure(configuration);
+  if (state.client.informers.size === 0) return;
   wake(state, { resource: '*', action: ACTION_ALL, label: 'SchedulerReconfigured' }, undefined, undefined, ctx);
 }
 
 function start(state: SchedulerState, ctx: Context): void {
-  ctx.send(API_SERVER, { type: 'api-connect' });
-  for (const spec of SCHEDULER_INFORMERS) state.client.watch(ctx, spec);
+  const machine = instanceOf(ctx.self);
+  ctx.send(state.client.endpoint, { type: 'api-connect' });
+  // A scheduler with standbys fills its caches only once it leads (delayCacheUntilActive).
+  if (machine === '') startInformers(state, ctx);
   if (!state.flags.leaderElect) return startLeading(state, ctx);
   const suffix = ctx.random.uint32().toString(16).padStart(8, '0');
-  state.leader = new LeaderLoop({ namespace: 'kube-system', name: NAME, identity: `control-plane_${suffix}`, ...LEASE });
+  const identity = `${machine || 'control-plane'}_${suffix}`;
+  state.leader = new LeaderLoop({ namespace: 'kube-system', name: NAME, identity, isContested: machine !== '', ...LEASE });
   state.leader.begin(ctx, leaseSender(state, ctx));
+}
+
+function startInformers(state: SchedulerState, ctx: Context): void {
+  for (const spec of SCHEDULER_INFORMERS) state.client.watch(ctx, spec);
 }
 
 function leaseSender(state: SchedulerState, ctx: Context): (spec: RequestSpec, attempt: number) => void {
@@ -151,12 +159,14 @@ function leaseSender(state: SchedulerState, ctx: Context): (spec: RequestSpec, a
 
 function onLeadership(state: SchedulerState, change: 'elected' | 'lost' | undefined, ctx: Context): void {
   if (change === 'elected') startLeading(state, ctx);
+  if (change !== 'lost') return;
   // The real process exits when it loses the lease, and is then restarted.
-  if (change === 'lost')
-    ctx.spawn(ctx.self, { flags: { 'kube-api-qps': String(state.flags.qps), 'kube-api-burst': String(state.flags.burst) } });
+  ctx.explain(LEASE_LOST);
+  ctx.spawn(ctx.self, { flags: { 'kube-api-qps': String(state.flags.qps), 'kube-api-burst': String(state.flags.burst) } });
 }
 
 function startLeading(state: SchedulerState, ctx: Context): void {
+  if (state.client.informers.size === 0) startInformers(state, ctx);
   state.working = true;
   const unschedulable: Flush = { type: 'flush-unschedulable' };
   ctx.after(FLUSH_UNSCHEDULABLE_US, unschedulable);

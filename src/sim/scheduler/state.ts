@@ -4,7 +4,7 @@ import type { Identity } from '../client/client.ts';
 import { SeriesRecorder } from '../client/event-series.ts';
 import type { EventAttempt } from '../client/event-series.ts';
 import type { LeaderLoop } from '../client/leader-loop.ts';
-import type { Context, TimerId } from '../kernel/actor.ts';
+import type { ActorId, Context, TimerId } from '../kernel/actor.ts';
 import { SchedulerCache } from './cache.ts';
 import { frameworksOf } from './config/configuration.ts';
 import type { SchedulerConfiguration } from './config/configuration.ts';
@@ -47,6 +47,7 @@ export interface SchedulerFlags {
   readonly qps: number;
   readonly burst: number;
   readonly leaderElect: boolean;
+  readonly endpoint?: ActorId;
 }
 
 const CREDENTIALS = { user: 'system:kube-scheduler', groups: ['system:authenticated'] };
@@ -84,7 +85,7 @@ export class SchedulerState {
     this.flags = flags;
     this.configuration = configuration;
     this.frameworks = frameworksOf(configuration);
-    this.client = new ApiClient<Tag>(identityOf(flags));
+    this.client = new ApiClient<Tag>(identityOf(flags), flags.endpoint);
     this.listers = new InformerListers(this.client.informers);
   }
 

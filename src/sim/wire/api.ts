@@ -127,9 +127,11 @@ export interface ApiConnect {
   readonly type: 'api-connect';
 }
 
-/** The server process has exited, which closes every connection. */
+/** The connection is closed, because the server process has exited or the load balancer has marked the server down. */
 export interface ApiClosed {
   readonly type: 'api-closed';
+  /** The server that is gone, if it is one of several. */
+  readonly server?: ActorId;
 }
 
 export type ToApiServer = ApiRequest | StreamSent | WatchStop | ApiPing | ApiConnect;
@@ -152,6 +154,8 @@ export interface AggregatedResponse extends Body {
 /** Kills the API server process (SIGKILL). Only the cluster actor may send it. */
 export interface ApiExit {
   readonly type: 'api-exit';
+  /** The machine has lost power, so no client is told. */
+  readonly isPowerLoss?: boolean;
 }
 /** A client process has exited and its connection is closed. */
 export interface ApiClientGone {

@@ -129,6 +129,8 @@ export interface Command {
   readonly member: ActorId;
   readonly id: number;
   readonly request: Proposal;
+  /** The id of the message that carried the write, so that the trace leads back to it on every member. */
+  readonly cause?: number;
 }
 export type MemberMessage = RaftMessage<Command, StoreSnapshot>;
 

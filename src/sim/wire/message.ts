@@ -25,6 +25,7 @@ import type {
 } from './streams.ts';
 import type { ReadStorage, StorageContent, StorageWritten, VolumeMessage, VolumeWritten, WriteStorage } from './volumes.ts';
 import type { SetupMessage } from './setup.ts';
+import type { SchedulerConfigure } from './scheduler.ts';
 
 type ApiMessage = ToApiServer | FromApiServer | AggregatedRequest | AggregatedResponse | ApiExit | ApiClientGone;
 type EtcdMessage = ToEtcd | FromEtcd | MemberMessage | EtcdCrash | EtcdWake;
@@ -41,6 +42,7 @@ type ProgramMessage = FromProgram | ToProgram | ConfigureNginx;
 export type Message =
   | StartMessage
   | ApiMessage
+  | SchedulerConfigure
   | EtcdMessage
   | CriMessage
   | PluginMessage

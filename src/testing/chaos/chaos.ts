@@ -10,6 +10,10 @@ import type { Boot, ClusterInput } from '../../sim/cluster.ts';
 import { TestCluster } from '../clusters.ts';
 import { violations } from './invariants.ts';
 import { WORKLOADS } from './workloads.ts';
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { CONTROL_PLANES_OPTION, MACHINE_NAMES, machineId } from '../../base/control-plane.ts';
+import { activeInstance } from '../../sim/control-plane.ts';
+import { SafetyMonitor } from './safety.ts';
 
 const NODES = ['node-1', 'node-2', 'node-3'];
 const STEPS = 24;
@@ -24,7 +28,19 @@ const OPTIONS: readonly Boot['options'][] = [
   { 'apiserver.max-requests-inflight': '20', 'apiserver.max-mutating-requests-inflight': '0' },
 ];
 
+/** A replicated control plane is much busier when idle, so its runs are shorter and end as soon as the cluster has converged. */
+const REPLICATED = { steps: 14, pausesS: [0.003, 0.01, 0.03, 0.1, 0.5, 2, 5, 15, 30, 90], checkEveryS: 45 };
+
 type Fault = readonly [cause: ClusterInput, repair: ClusterInput];
+
+const stopped = (component: string): Fault => [
+  { type: 'component-stop', component },
+  { type: 'component-start', component },
+];
+const faultyLink = (ends: { readonly a: string; readonly b: string }, cut: boolean, extraUs: number): Fault => [
+  { type: 'link', ...ends, cut, factor: 1, extraUs },
+  { type: 'link-restore', ...ends },
+];
 
 export class Chaos {
   readonly cluster: TestCluster;
@@ -34,27 +50,56 @@ export class Chaos {
   private readonly options: Boot['options'];
   /** The pending repairs, keyed by their JSON so that nothing is repaired twice. */
   private readonly repairs = new Map<string, ClusterInput>();
+  private readonly monitor: SafetyMonitor | undefined;
 
-  constructor(seed: number) {
+  constructor(seed: number, controlPlanes: 1 | 3 = 1) {
     this.random = Prng.stream(seed, 'chaos');
-    this.options = this.pick(OPTIONS);
+    this.options = controlPlanes === 1 ? this.pick(OPTIONS) : { [CONTROL_PLANES_OPTION]: '3' };
     this.cluster = new TestCluster(seed, NODES.length, undefined, [], this.options);
+    this.monitor = controlPlanes === 1 ? undefined : new SafetyMonitor(this.cluster.session);
     this.logStep(JSON.stringify(this.options));
   }
 
   /** Returns the invariants that do not hold in the end. */
   run(): readonly string[] {
     this.kubectl('apply -f workloads.yaml');
-    for (let step = 0; step < STEPS; step++) {
+    for (let step = 0; step < (this.monitor ? REPLICATED.steps : STEPS); step++) {
       this.pause();
       if (this.random.below(3) < this.repairs.size) this.repair(this.pick([...this.repairs.values()]));
-      else this.inject(this.fault());
+      else this.inject(this.monitor && this.random.below(4) > 0 ? this.controlPlaneFault() : this.fault());
       this.pause();
       this.kubectl(this.command());
     }
     for (const repair of this.repairs.values()) this.repair(repair);
+    if (this.monitor) return this.settle(this.monitor);
     this.cluster.run(SETTLE_S);
     return violations(this.cluster);
+  }
+
+  private settle(monitor: SafetyMonitor): readonly string[] {
+    for (let waitedS = 0; ; waitedS += REPLICATED.checkEveryS) {
+      monitor.runUntil(this.cluster.session.kernel.nowUs + REPLICATED.checkEveryS * 1_000_000);
+      const broken = [...violations(this.cluster), ...monitor.violations()];
+      if (broken.length === 0 || waitedS >= SETTLE_S) return broken;
+    }
+  }
+
+  private controlPlaneFault(): Fault {
+    const machine = this.pick(MACHINE_NAMES);
+    const other = this.pick(MACHINE_NAMES.filter((name) => name !== machine));
+    const leader = activeInstance(this.cluster.session.kernel, this.pick(['kube-controller-manager', 'kube-scheduler']));
+    const ends = this.pick([
+      { a: API_SERVER, b: leader },
+      { a: `${API_SERVER}/${machine}`, b: `etcd/${machine}` },
+      { a: `etcd/${machine}`, b: `etcd/${other}` },
+    ]);
+    return this.pick([
+      stopped(machineId(machine)),
+      stopped(machineId(instanceOf(leader) || other)),
+      stopped(`${this.pick([API_SERVER, 'etcd', kindOf(leader)])}/${machine}`),
+      faultyLink(ends, true, 0),
+      faultyLink(ends, this.random.below(2) === 0, this.pick([50_000, 2_000_000])),
+    ]);
   }
 
   private command(): string {
@@ -77,10 +122,6 @@ export class Chaos {
       ...['etcd', 'kube-controller-manager', 'kube-scheduler', 'csi-controller', `kubelet/${node}`].map((b) => ({ a: API_SERVER, b })),
       { a: `kubelet/${node}`, b: `container-runtime/${node}` },
     ]);
-    const link = (cut: boolean, extraUs: number): Fault => [
-      { type: 'link', ...ends, cut, factor: 1, extraUs },
-      { type: 'link-restore', ...ends },
-    ];
     return this.pick<Fault>([
       [
         { type: 'node-stop', node },
@@ -90,12 +131,9 @@ export class Chaos {
         { type: 'kubelet-stop', node },
         { type: 'kubelet-start', node },
       ],
-      [
-        { type: 'component-stop', component },
-        { type: 'component-start', component },
-      ],
-      link(true, 0),
-      link(false, this.pick([50_000, 2_000_000])),
+      stopped(component),
+      faultyLink(ends, true, 0),
+      faultyLink(ends, false, this.pick([50_000, 2_000_000])),
     ]);
   }
 
@@ -127,7 +165,8 @@ export class Chaos {
 
   private pause(): void {
     const { session } = this.cluster;
-    session.runUntil(session.kernel.nowUs + this.random.below(this.pick(PAUSES_S) * 1_000_000));
+    const pauseUs = this.random.below(this.pick(this.monitor ? REPLICATED.pausesS : PAUSES_S) * 1_000_000);
+    (this.monitor ?? session).runUntil(session.kernel.nowUs + pauseUs);
   }
 
   private logStep(text: string): void {

@@ -11,13 +11,14 @@ import type {
   VolumeAttachment,
 } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { API_SERVER } from '../../sim/wire/actors.ts';
+import { API_SERVER, API_SERVERS } from '../../sim/wire/actors.ts';
 import type { Server } from '../../sim/apiserver/server.ts';
 import type { ApiClient } from '../../sim/client/client.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import type { CniState } from '../../sim/node/cni.ts';
 import { inspectNode } from '../../sim/node/inspect.ts';
 import type { TestCluster } from '../clusters.ts';
+import { activeInstance, hasThreeMachines } from '../../sim/control-plane.ts';
 
 type Check = (holds: boolean, otherwise: string) => void;
 
@@ -27,7 +28,7 @@ export function violations(cluster: TestCluster): readonly string[] {
   const check: Check = (holds, otherwise) => {
     if (!holds) found.push(otherwise);
   };
-  for (const invariant of [checkGarbage, checkWorkloads, checkEndpoints, checkNodes, checkVolumes, checkCaches, checkSeats])
+  for (const invariant of [checkGarbage, checkWorkloads, checkEndpoints, checkNodes, checkVolumes, checkCaches, checkSeats, checkReplicas])
     invariant(cluster, check);
   return found;
 }
@@ -147,7 +148,18 @@ function checkCaches(cluster: TestCluster, check: Check): void {
 }
 
 function checkSeats({ session }: TestCluster, check: Check): void {
-  const { flowControl, pending } = session.kernel.stateOf(API_SERVER) as Server;
-  for (const [name, { executing }] of flowControl.levels)
-    check(executing >= 0 && executing <= pending.size, `priority level ${name} has lost count of ${executing} seats`);
+  for (const id of hasThreeMachines(session.kernel) ? API_SERVERS : [API_SERVER]) {
+    const { flowControl, pending } = session.kernel.stateOf(id) as Server;
+    for (const [name, { executing }] of flowControl.levels)
+      check(executing >= 0 && executing <= pending.size, `priority level ${name} has lost count of ${executing} seats`);
+  }
+}
+
+/** Checks that a replicated control plane is whole again: every server is an endpoint, and both Leases have a leader. */
+function checkReplicas(cluster: TestCluster, check: Check): void {
+  const { kernel } = cluster.session;
+  if (!hasThreeMachines(kernel)) return;
+  const servers = cluster.stored<EndpointSlice>('endpointslices/default')[0]?.endpoints?.length;
+  check(servers === API_SERVERS.length, `the kubernetes Service has ${servers} endpoints`);
+  for (const kind of ['kube-controller-manager', 'kube-scheduler']) check(activeInstance(kernel, kind) !== kind, `no ${kind} leads`);
 }

@@ -6,6 +6,7 @@ export const MACHINE_PRESENTERS = {
   start: internal('start'),
   'power-off': internal('power-off'),
   'power-on': internal('power-on'),
+  'scheduler-configure': internal('scheduler-configure'),
   'kill-container': internal('kill-container'),
   'set-missing-images': internal('set-missing-images'),
   'register-image': internal('register-image'),

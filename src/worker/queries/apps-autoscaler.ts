@@ -5,11 +5,12 @@ import { keyOf } from '../../sim/api/meta.ts';
 import type { ControllerManagerState } from '../../sim/controllers/controller-manager.ts';
 import { type AutoscalerState, horizontalPodAutoscalerController } from '../../sim/controllers/podautoscaler/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { activeInstance } from '../../sim/control-plane.ts';
 
 const MIB_MILLI = 1000 * 2 ** 20;
 
 export function autoscalerDecision(kernel: Kernel, hpa: HorizontalPodAutoscaler): AutoscalerFacts {
-  const manager = kernel.stateOf('kube-controller-manager') as ControllerManagerState | undefined;
+  const manager = kernel.stateOf(activeInstance(kernel, 'kube-controller-manager')) as ControllerManagerState | undefined;
   const state = manager?.runs.get(horizontalPodAutoscalerController.name)?.state as AutoscalerState | undefined;
   const { decision, recommendations = [] } = state?.memories.get(keyOf(hpa)) ?? {};
   const isActive = hpa.status?.conditions?.some(({ type, status }) => type === 'ScalingActive' && status === 'True');

@@ -4,7 +4,7 @@ import { KUBECTL } from '../../kubectl/messages.ts';
 import type { CommandLine, FileText, RunCommand, RunOutput } from '../../kubectl/messages.ts';
 import { isInteractive } from '../../kubectl/ssh.ts';
 import { type RunOptions, runToEnd } from '../../kubectl/run-to-completion.ts';
-import { API_SERVER } from '../../sim/wire/actors.ts';
+import { apiServerIn } from '../../sim/control-plane.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
@@ -12,7 +12,7 @@ import type { ReadOnlyAnswer, DryRunAnswer } from '../../protocol/index.ts';
 import { dockerNeeds } from '../../shell/programs/docker-line.ts';
 
 /** Whether the API server exists. It does not at the very start of a simulation. */
-export const isServed = (kernel: Kernel): boolean => kernel.actorIds().includes(API_SERVER);
+export const isServed = (kernel: Kernel): boolean => apiServerIn(kernel) !== undefined;
 const NOT_SERVED: RunOutput = {
   stdout: '',
   stderr: 'The connection to the server wheelhouse:6443 was refused - did you specify the right host or port?\n',
@@ -52,7 +52,7 @@ export function runReadOnlyCommand(kernel: Kernel, line: CommandLine): Omit<Read
   const messageId = copy.input(KUBECTL, command);
   for (let untilUs = copy.nowUs + RESPONSE_TIMEOUT_US; copy.nextTimeUs() <= untilUs;) {
     const entry = copy.trace.get(copy.step());
-    if (entry && copy.actorId(entry.to) === API_SERVER && copy.actorId(entry.from) === KUBECTL && entry.body.type === 'api-request') {
+    if (entry && copy.actorId(entry.from) === KUBECTL && entry.body.type === 'api-request') {
       const request = entry.body as ApiRequest;
       if (!isRead(request) && !request.options.dryRun)
         return { output: undefined, follows: isStream(request), changes: !isStream(request) || opensStream(request.subresource) };

@@ -33,6 +33,7 @@ import type {
   WhatIfAnswer,
   WhatIfEdits,
 } from '../../protocol/index.ts';
+import { activeInstance } from '../../sim/control-plane.ts';
 
 // ---------------------------------------------------------------- attempt list
 
@@ -83,7 +84,7 @@ function summaryOf({ kernel }: Session, messageId: MessageId, explanation: Attem
 }
 
 function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined {
-  const state = kernel.stateOf(NAME) as SchedulerState | undefined;
+  const state = kernel.stateOf(activeInstance(kernel, NAME)) as SchedulerState | undefined;
   const found = state?.queue.find(pod);
   if (!state || !found) return undefined;
   const { epochUs } = kernel.config;

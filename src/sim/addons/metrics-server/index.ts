@@ -198,7 +198,7 @@ function onRequest(state: MetricsServerState, { id, request }: AggregatedRequest
       ? UNAVAILABLE
       : answerRequest(request, (resource) => state.client.informer(resource).objects, state, ctx.unixUs);
   const response: AggregatedResponse = { type: 'aggregated-response', id, code, body };
-  ctx.send(API_SERVER, response, ANSWER_US);
+  ctx.send(ctx.from, response, ANSWER_US);
 }
 
 export const metricsServer: Actor<MetricsServerState, Message> = {

@@ -118,7 +118,7 @@ export function ipsOf({ spec }: Service): readonly string[] {
 }
 
 /** Returns a Service's node ports. Ports with different protocols may share a number. */
-function portsOf({ spec }: Service): readonly number[] {
+export function portsOf({ spec }: Service): readonly number[] {
   if (!needsNodePorts(spec)) return [];
   const ports = (spec?.ports ?? []).map(({ nodePort }) => nodePort ?? 0);
   return [...new Set([...ports, spec?.healthCheckNodePort ?? 0])].filter((port) => port !== 0);

@@ -3,7 +3,7 @@
 import type { JsonObject, Node, Pod } from '../../api/generated/types.ts';
 import type { ActorId, Context } from '../../kernel/actor.ts';
 import { KUBELET_PORT } from '../../wire/ports.ts';
-import { kubeletId } from '../../wire/actors.ts';
+import { firstStreamId, kubeletId } from '../../wire/actors.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import { record, resourceOf, resumeCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
@@ -55,7 +55,7 @@ export function forwardToKubelet(
   question: (id: number) => KubeletServerRequest,
   ctx: Context,
 ): void {
-  const id = server.nextId++;
+  const id = firstStreamId(ctx.self) + server.nextId++;
   if (!ctx.exists(kubeletId(node))) throw new StatusError(unreachable(server, { call, node, path }, 'connect: connection refused'));
   server.streams.set(id, { call, node, path, started: false, text: '' });
   ctx.send(kubeletId(node), question(id), FORWARD_US);

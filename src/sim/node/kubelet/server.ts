@@ -1,7 +1,7 @@
 // The kubelet's server on port 10250. Serves the logs, exec, attach and port-forward requests that the API server proxies (models
 // pkg/kubelet/server and validateContainerLogStatus).
 import type { ContainerStatus } from '../../api/generated/types.ts';
-import { API_SERVER, runtimeId } from '../../wire/actors.ts';
+import { runtimeId, serverOfStream } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ListContainerStatsRequest } from '../../wire/cri.ts';
 import type {
@@ -50,7 +50,7 @@ export function onStreamPart(state: KubeletState, part: StreamPart, ctx: Context
 function sendToClient(state: KubeletState, message: KubeletStream, ctx: Context): void {
   const httpClient = state.visitors.get(message.requestId);
   if (httpClient) respondToHttpClient(state, httpClient, message, ctx);
-  else ctx.send(API_SERVER, message);
+  else ctx.send(serverOfStream(message.requestId), message);
 }
 
 export function toRuntime(state: KubeletState, request: StreamRequest | ListContainerStatsRequest, ctx: Context): void {
