@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import { benchmarks as apiFuzz } from './api-fuzz.ts';
 import { benchmarks as apiLoad } from './api-load.ts';
 import { benchmarks as dashboard } from './dashboard.ts';
+import { benchmarks as controlPlanes } from './control-planes.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as federation } from './federation.ts';
 import { benchmarks as kernel } from './kernel.ts';
@@ -29,6 +30,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...traffic,
   ...kubeProxy,
   ...federation,
+  ...controlPlanes,
   ...page,
   ...realCluster,
   ...dashboard,

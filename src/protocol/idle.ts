@@ -1,5 +1,6 @@
 import { isQuiet } from './inputs.ts';
 import type { SessionInput } from './session.ts';
+import { isOnMachine } from '../base/control-plane.ts';
 
 /** During playback, the cluster counts as idle after this long without foreground messages. */
 const QUIET_US = 12_000_000;
@@ -21,6 +22,9 @@ function effectDelayUs(input: SessionInput['input']): number {
     case 'nodeStop':
     case 'kubeletStop':
       return 360_000_000;
+    // A standby takes over when the Lease expires (15 s), and a lost API server leaves its Service soon after.
+    case 'componentStop':
+      return isOnMachine(input.component) ? 30_000_000 : 0;
     case 'link':
       return input.cut ? 360_000_000 : 0;
     // The kubelet's back-off between pulls and restarts grows to 300 s.

@@ -24,3 +24,4 @@ export type * from './session.ts';
 export * from './story.ts';
 export type * from './traffic.ts';
 export * from './update.ts';
+export type * from './control-plane.ts';

@@ -1,3 +1,4 @@
+import type { ControlPlaneFacts } from './control-plane.ts';
 // Summaries of the cluster's state at the playhead.
 import type { SetupFacts } from './setup.ts';
 
@@ -112,6 +113,8 @@ export interface ComponentFacts {
   readonly nodeComponents: readonly string[];
   /** The components that can be stopped: the control plane's, and each node's kube-proxy. */
   readonly parts: readonly { readonly id: string; readonly stopped: boolean }[];
+  /** Set if the control plane has three machines. */
+  readonly controlPlane?: ControlPlaneFacts | undefined;
   readonly etcd: {
     readonly revision: number;
     readonly keys: number;

@@ -29,6 +29,7 @@ export type WaitReason =
   | 'schedule'
   | 'metrics'
   | 'stabilization'
+  | 'lease'
   | 'timeout';
 
 /** A period in which a component deliberately does nothing. Times are virtual. */

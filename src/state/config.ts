@@ -1,6 +1,7 @@
 // The configuration of a new cluster, including URL parameters. The page loads this module first, so it imports no other code.
 import { MEMBERS_OPTION, MEMBER_COUNTS, memberCountOf } from '../base/federation.ts';
 import { POD_NETWORKS, POD_NETWORK_OPTION, POD_RANGE_OPTION, podNetworkOf } from '../base/pod-network.ts';
+import { CONTROL_PLANES_OPTION } from '../base/control-plane.ts';
 import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
@@ -36,14 +37,26 @@ export function withEtcdMembers(config: WorldConfig, members: EtcdMembers): Worl
   return { ...config, options: members === 1 ? options : { ...options, [ETCD_MEMBERS]: String(members) } };
 }
 
+/** The number of control-plane machines. Each of three has its own etcd member, whatever `etcd.members` says. */
+export type ControlPlanes = 1 | 3;
+
+export function controlPlanesOf({ options }: WorldConfig): ControlPlanes {
+  return options[CONTROL_PLANES_OPTION] === '3' ? 3 : 1;
+}
+
+export function withControlPlanes(config: WorldConfig, machines: ControlPlanes): WorldConfig {
+  const { [CONTROL_PLANES_OPTION]: _, ...options } = config.options;
+  return { ...config, options: machines === 1 ? options : { ...options, [CONTROL_PLANES_OPTION]: String(machines) } };
+}
+
 export function withPodNetwork(config: WorldConfig, network: PodNetwork): WorldConfig {
   const { [POD_NETWORK_OPTION]: _, ...options } = config.options;
   return { ...config, options: network === 'bridge' ? options : { ...options, [POD_NETWORK_OPTION]: network } };
 }
 
-/** Makes a federation in which each member has these nodes and options. With 0 members, it is a single cluster. */
+/** Makes a federation in which each member has these nodes and options, and one control plane. With 0 members, it is a single cluster. */
 export function withMemberClusters(config: WorldConfig, members: number): WorldConfig {
-  const { [MEMBERS_OPTION]: _, ...options } = config.options;
+  const { [MEMBERS_OPTION]: _, ...options } = (members === 0 ? config : withControlPlanes(config, 1)).options;
   return { ...config, options: members === 0 ? options : { ...options, [MEMBERS_OPTION]: String(members) } };
 }
 
@@ -83,7 +96,7 @@ export function bareConfigOf(machines: number): WorldConfig {
   };
 }
 
-/** Reads a configuration from URL parameters such as `?nodes=30`, `?etcd.members=3` and `?network.plugin=calico`. */
+/** Reads a configuration from URL parameters such as `?nodes=30`, `?etcd.members=3`, `?controlPlanes=3` and `?network.plugin=calico`. */
 export function configFromAddress(): WorldConfig | undefined {
   const search = new URLSearchParams(globalThis.location.search);
   const config = clusterFromAddress(search);
@@ -97,17 +110,21 @@ function clusterFromAddress(search: URLSearchParams): WorldConfig | undefined {
   const nodes = asked === '' ? Number.NaN : Number(asked);
   const sized = Number.isFinite(nodes) && nodes >= 0 ? configOf(nodes) : undefined;
   const network = POD_NETWORKS.find((each) => each === search.get(POD_NETWORK_OPTION)?.toLowerCase());
-  const config = network ? withPodNetwork(sized ?? DEFAULT_CONFIG, network) : sized;
+  const networked = network ? withPodNetwork(sized ?? DEFAULT_CONFIG, network) : sized;
+  const machines = search.get(CONTROL_PLANES_OPTION);
+  const config =
+    machines === '1' || machines === '3' ? withControlPlanes(networked ?? DEFAULT_CONFIG, machines === '3' ? 3 : 1) : networked;
   const members = search.get(ETCD_MEMBERS);
   return members === '1' || members === '3' ? withEtcdMembers(config ?? DEFAULT_CONFIG, members === '3' ? 3 : 1) : config;
 }
 
-/** Whether a saved cluster has the wanted number of nodes, etcd members and pod network. */
+/** Whether a saved cluster has the wanted number of nodes, control-plane machines, etcd members and pod network. */
 export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
   return (
     kept.nodes.length === wanted.nodes.length &&
     hasBareMachines(kept.options) === hasBareMachines(wanted.options) &&
     memberCountOf(kept.options) === memberCountOf(wanted.options) &&
+    controlPlanesOf(kept) === controlPlanesOf(wanted) &&
     etcdMembersOf(kept) === etcdMembersOf(wanted) &&
     podNetworkOf(kept.options) === podNetworkOf(wanted.options)
   );

@@ -39,8 +39,10 @@ import { listComponents } from './component-list.ts';
 import { memberFacts, memberRows } from './members.ts';
 import type { ComponentAnswer, ComponentFacts, NodeSummary } from '../protocol/index.ts';
 import { setupOf } from './lazy-setup.ts';
-import { MACHINE } from '../base/control-plane.ts';
+import { API_LOAD_BALANCER, MACHINE } from '../base/control-plane.ts';
 import { activeInstance, hasThreeMachines } from '../sim/control-plane.ts';
+import type { ApiLoadBalancerState } from '../sim/addons/api-load-balancer.ts';
+import { connectionRows, controlPlaneFacts } from './control-plane-facts.ts';
 
 const RECENT_KEYS = 8;
 const KEYS_SHOWN = 200;
@@ -56,9 +58,11 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
 function commonFacts(kernel: Kernel): ComponentFacts {
   const manager = kernel.stateOf(activeInstance(kernel, 'kube-controller-manager')) as ControllerManagerState | undefined;
   const scheduler = kernel.stateOf(activeInstance(kernel, 'kube-scheduler')) as SchedulerState | undefined;
+  const controlPlane = controlPlaneFacts(kernel);
   return {
     ...listComponents(kernel.actorIds()),
     parts: stoppableComponents(kernel).map((id) => ({ id, stopped: isStopped(kernel, id) })),
+    ...(controlPlane && { controlPlane }),
     etcd: { ...etcdFacts(etcdIn(kernel)), members: memberFacts(kernel) },
     scheduler: scheduler ? queueFacts(scheduler) : NO_QUEUE,
     controllers: [...(manager?.runs.values() ?? [])].map(({ controller, queue }) => ({
@@ -192,6 +196,8 @@ function factsOf(kernel: Kernel, actor: string, state: unknown): readonly Fact[]
       return csiTables(state as CsiState, inspectionOf(kernel, instanceOf(actor)));
     case 'cni':
       return cniTables(state as CniState);
+    case API_LOAD_BALANCER:
+      return [table('connections', connectionRows(state as ApiLoadBalancerState))];
     case METRICS_SERVER:
       return [usageTable(state as MetricsServerState)];
     case LOAD_BALANCER:

@@ -7,6 +7,7 @@ import type { ComponentFacts, ComponentRole } from '../protocol/index.ts';
 const ROLES = new Map<string, ComponentRole>([
   ['kubectl', 'client'],
   ['kube-apiserver', 'api'],
+  ['api-load-balancer', 'api'],
   ['etcd', 'store'],
   ['kube-controller-manager', 'control'],
   ['kube-scheduler', 'control'],

@@ -20,6 +20,8 @@ import { isServed } from './queries/dry-run.ts';
 import type { DashboardAction } from '../sim/addons/dashboard/index.ts';
 import { MAX_RATE, type SetVisitors } from '../sim/addons/visitors/index.ts';
 import { hasThreeMachines } from '../sim/control-plane.ts';
+import { instanceOf, kindOf } from '../base/actor-id.ts';
+import { MACHINE } from '../base/control-plane.ts';
 
 export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 
@@ -53,6 +55,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
         : { problem: 'nodeExists' };
     case 'componentStop':
     case 'componentStart':
+      if (kindOf(input.component) !== MACHINE && isWithoutPower(session, input.component)) return { problem: 'machineOff' };
       return stoppableComponents(session.kernel).includes(input.component)
         ? inputTo(CLUSTER, { type: input.type === 'componentStop' ? 'component-stop' : 'component-start', component: input.component })
         : { problem: 'noSuchComponent' };
@@ -102,6 +105,9 @@ function translateCut({ type, member }: Extract<UserInput, { readonly member: st
   const body = { type: type === 'clusterCut' ? 'cluster-cut' : 'cluster-restore', member };
   return { to: FEDERATION, body };
 }
+
+const isWithoutPower = ({ kernel }: Session, component: string): boolean =>
+  (kernel.stateOf(CLUSTER) as ClusterState).poweredOff.includes(instanceOf(component));
 
 function translateConfiguration(yaml: string, { kernel }: Session): TranslatedInput {
   const problems: EditProblem[] = [];

@@ -31,6 +31,7 @@ export default {
     crashed: 'The control plane stopped: {{detail}}',
     notOpen: 'The control plane is still starting. Try again in a moment.',
     noSuchNode: 'There is no such node at this moment.',
+    machineOff: 'That component’s machine has no power. Power the machine on first.',
     noSuchComponent: 'The control plane has no such component.',
     nodeExists: 'A node with this name already exists.',
     podNotRunning: 'This pod is not on any node at this moment.',

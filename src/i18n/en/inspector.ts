@@ -300,6 +300,7 @@ export default {
     staged: 'Volumes on this node, and pods that use them',
     published: 'Mounted into pods',
     used: 'Node usage: CPU, memory',
+    connections: 'Healthy API servers and their clients',
     balancers: 'IP addresses, each with its Service and target nodes',
   },
   noExplanation: 'Nothing had to be decided here: the message follows directly from its cause.',

@@ -25,3 +25,4 @@ export { default as sharing } from './sharing.ts';
 export { default as storage } from './storage.ts';
 export { default as terminal } from './terminal.ts';
 export { default as traffic } from './traffic.ts';
+export { default as machines } from './machines.ts';

@@ -33,7 +33,9 @@ export default {
   slowOpening: 'The session is still being rebuilt from its inputs. Large clusters take a while.',
   stop: 'Stop it',
   stopHint: 'Cancels the computation and restores the session to its previous state',
+  onMachine: '{{who}} on {{machine}}',
   who: {
+    'api-load-balancer': 'the load balancer',
     kubectl: 'kubectl',
     terminal: 'kubectl in the terminal',
     'kube-apiserver': 'the API server',
@@ -91,6 +93,7 @@ export default {
     bindScored: 'The scheduler binds {{name}} to {{node}}, which scores {{total}}; next is {{second}} with {{secondTotal}}.',
     bindTied: 'The scheduler binds {{name}} to {{node}}, picked at random from {{tied}} nodes tied at {{total}}.',
     notListening: '{{to}} cannot reach the API server: nothing is listening on its port.',
+    connectionClosed: '{{server}} is gone: {{to}} loses its connection to it.',
     serverEnds: 'The API server process exits.',
     serverGone: 'The API server process has exited: {{to}} loses its connection.',
     clientEnds: 'The process running {{client}} has exited, closing its connection to the API server.',

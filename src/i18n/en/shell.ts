@@ -46,6 +46,8 @@ export default {
     explain: 'A new cluster opens. This one is kept in My clusters, and your files in the editor stay as they are.',
     confirm: 'Start over',
     done: 'The cluster has been reset. The previous one is in My clusters.',
+    machines: 'Control-plane machines',
+    machinesHint: { one: 'The simplest picture.', three: 'Highly available: works on if one machine fails.' },
     etcd: 'etcd members',
     clusters: 'Clusters',
     shapes: { single: 'One cluster', federation: 'A federation' },

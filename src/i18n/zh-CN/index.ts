@@ -40,3 +40,4 @@ export { default as storage } from './storage.ts';
 export { default as story } from './story.ts';
 export { default as work } from './work.ts';
 export { default as traffic } from './traffic.ts';
+export { default as machines } from './machines.ts';

@@ -248,6 +248,7 @@ export default {
     staged: '本节点上的卷，以及使用它的 Pod 数',
     published: '已挂载到 Pod',
     used: '节点用量：CPU、内存',
+    connections: '健康的 API server 及其客户端',
     balancers: '地址，以及各自背后的 Service 和转往的节点',
   },
   noExplanation: '这里不需要做决定：这条消息直接由起因而来。',

@@ -27,7 +27,9 @@ export default {
   slowOpening: '正在根据输入重新计算会话。大集群需要一些时间。',
   stop: '停止计算',
   stopHint: '中止这次计算，并把会话恢复到之前的样子',
+  onMachine: '{{machine}} 上的 {{who}}',
   who: {
+    'api-load-balancer': '负载均衡器',
     kubectl: 'kubectl',
     terminal: '终端里的 kubectl',
     'kube-apiserver': 'API server',
@@ -85,6 +87,7 @@ export default {
     bindScored: 'scheduler 把 {{name}} 绑定到 {{node}}：总分 {{total}}，其次是 {{second}}，{{secondTotal}} 分。',
     bindTied: 'scheduler 把 {{name}} 绑定到 {{node}}：{{tied}} 个节点同为 {{total}} 分，随机选中了它。',
     notListening: '{{to}} 连不上 API server：没有进程在监听它的端口。',
+    connectionClosed: '{{server}} 已不可用：{{to}} 与它的连接断开了。',
     serverEnds: 'API server 的进程结束。',
     serverGone: 'API server 的进程已结束：{{to}} 失去了连接。',
     clientEnds: '{{client}} 的进程已结束，它与 API server 的连接也随之关闭。',

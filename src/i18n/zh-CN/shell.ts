@@ -49,6 +49,8 @@ export default {
     clusters: '集群',
     shapes: { single: '单个集群', federation: '联邦' },
     shapesHint: { single: '一个控制平面和它的节点。', federation: '一个 Karmada 主控面，加上位于不同可用区的三个成员集群。' },
+    machines: '控制平面机器',
+    machinesHint: { one: '画面最简单。', three: '高可用：坏掉一台仍能工作。' },
     podNetwork: 'Pod 网络',
     networks: { bridge: '默认', flannel: 'Flannel', calico: 'Calico', weave: 'Weave' },
     networksHint: {

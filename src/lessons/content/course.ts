@@ -60,6 +60,7 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
       'maintenance',
       'who-is-missed',
       'two-of-three',
+      'high-availability',
     ],
   },
   {

@@ -1,6 +1,6 @@
 // Converts a valid document to a Lesson: fills in defaults and the missing language.
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
-import { configOf, withEtcdMembers } from '../../state/config.ts';
+import { configOf, withControlPlanes, withEtcdMembers } from '../../state/config.ts';
 import { httpRequestOf } from '../../view/explorers/http.ts';
 import type { Act, Hint, Lesson, LessonView, Option, Task, Text } from '../lesson.ts';
 import { INCLUDES } from './includes.ts';
@@ -25,8 +25,8 @@ function machineOf({ cpu, memory, ...rest }: WrittenMachine, index: number): Mac
   return { ...standard, ...rest, cpu: String(cpu ?? standard.cpu), memory: String(memory ?? standard.memory) };
 }
 
-function clusterOf({ nodes = 3, etcdMembers = 1, seed, options = {}, addons }: Written<'cluster'> = {}): WorldConfig {
-  const standard = withEtcdMembers(configOf(typeof nodes === 'number' ? nodes : 0, seed), etcdMembers);
+function clusterOf({ nodes = 3, controlPlanes = 1, etcdMembers = 1, seed, options = {}, addons }: Written<'cluster'> = {}): WorldConfig {
+  const standard = withEtcdMembers(withControlPlanes(configOf(typeof nodes === 'number' ? nodes : 0, seed), controlPlanes), etcdMembers);
   return {
     ...standard,
     nodes: typeof nodes === 'number' ? standard.nodes : nodes.map(machineOf),

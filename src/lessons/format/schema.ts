@@ -23,6 +23,7 @@ const label = z.union([z.number(), text]);
 
 const cluster = z.strictObject({
   nodes: z.union([z.int().min(0).max(NODES_MAX), z.array(machine).max(NODES_MAX)]).optional(),
+  controlPlanes: z.literal([1, 3]).optional(),
   etcdMembers: z.literal([1, 3]).optional(),
   seed: z.int().min(0).optional(),
   options: z.record(word, scalar).optional().describe('Component flags, such as controller-manager.node-monitor-grace-period.'),

@@ -281,7 +281,7 @@ export class Kernel {
     const sentUs = this.nowUs + processingUs;
     let travelUs = drawUs(this.latencyTo(slot, index), messageId, slot.jitter);
     if (this.faults.size > 0) {
-      const fault = this.faultBetween(slot.id, this.actorId(index));
+      const fault = this.faultBetween(slot.id, this.addressAt(index));
       if (fault?.cut) return this.hold(from, index, sentUs, cause, messageId, body, fault.cut === 'held');
       if (fault) travelUs = faultedUs(travelUs, fault);
     }

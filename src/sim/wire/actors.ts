@@ -2,6 +2,8 @@
 import type { ActorId } from '../kernel/actor.ts';
 import { instanceOf } from '../../base/actor-id.ts';
 import { CONTROL_PLANES_OPTION, MACHINE_NAMES } from '../../base/control-plane.ts';
+import { BARE_MACHINES_OPTION } from '../../base/bare-machines.ts';
+import { MEMBERS_OPTION } from '../../base/federation.ts';
 import { OptionError } from '../../base/option-error.ts';
 
 export const CLUSTER = 'cluster';
@@ -43,9 +45,11 @@ export const THREE_ETCD_MEMBERS: readonly ActorId[] = [0, 1, 2].map((number) => 
 
 type Options = Readonly<Record<string, string | undefined>>;
 
-/** Whether a world with these options has three control-plane machines. Throws OptionError. */
-export function isHighlyAvailable({ [CONTROL_PLANES_OPTION]: count = '1' }: Options): boolean {
-  if (count === '1' || count === '3') return count === '3';
+/** Whether a world with these options has three control-plane machines. Federations and bare machines do not. Throws OptionError. */
+export function isHighlyAvailable(options: Options): boolean {
+  const { [CONTROL_PLANES_OPTION]: count = '1' } = options;
+  if (count === '1') return false;
+  if (count === '3') return options[BARE_MACHINES_OPTION] !== 'true' && options[MEMBERS_OPTION] === undefined;
   throw new OptionError(`${CONTROL_PLANES_OPTION} ${JSON.stringify(count)} is not supported: expected 1 or 3`);
 }
 

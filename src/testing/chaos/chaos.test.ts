@@ -7,3 +7,7 @@ const SEEDS = [3, 8, 21, 23, 44, 72, 77, 101, 131, 139, 150, 183, 245];
 it.each(SEEDS)('a cluster converges after the faults of seed %i', (seed) => {
   expect(new Chaos(seed).run()).toEqual([]);
 });
+
+it.each([1, 2])('three control planes stay safe and converge after the faults of seed %i', (seed) => {
+  expect(new Chaos(seed, 3).run()).toEqual([]);
+});

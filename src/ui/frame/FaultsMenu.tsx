@@ -1,12 +1,15 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { kindOf } from '../../base/actor-id.ts';
 import { Button } from '../shared/Button.tsx';
 import { useLive } from '../shared/live.ts';
-import { Menu, MenuHeading, MenuItem, MenuLine, SubMenu } from '../shared/Menu.tsx';
+import { Menu, MenuHeading, MenuItem, MenuLine, MenuSwitch, SubMenu } from '../shared/Menu.tsx';
 import type { Fault, FaultTargets, FramePort } from './contract.ts';
 import { useInject } from './useInject.ts';
-import { anotherNode, etcdDelay, linkFault } from './faults.ts';
+import { anotherNode, etcdDelay, linkFault, partName } from './faults.ts';
+import { MACHINE, machineOf } from '../../base/control-plane.ts';
+import { stopChaos, useChaos } from '../../state/chaos-switch.ts';
+import { notify, reasonOf } from '../shared/notices.ts';
 
 /** Limits the targets in the menu, because longer lists are easier to browse on the stage. */
 const MAX_TARGETS = 12;
@@ -136,12 +139,22 @@ function ComponentItems({
   readonly onPick: (fault: Fault) => void;
 }): React.JSX.Element {
   const { t } = useTranslation('faults');
+  const machines = parts.filter(({ id }) => kindOf(id) === MACHINE);
+  const components = parts.filter(
+    ({ id }) => kindOf(id) !== MACHINE && !machines.some((each) => each.stopped && each.id === machineOf(id)),
+  );
   const itemsFor = (type: 'componentStop' | 'componentStart'): readonly TargetItem[] =>
-    parts
+    components
       .filter(({ stopped }) => stopped === (type === 'componentStart'))
-      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? instanceOf(id) || id : id, fault: { type, component: id } }));
+      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? partName(id) : id, fault: { type, component: id } }));
+  const switches = machines.map(({ id, stopped }): TargetItem => ({
+    key: id,
+    words: t(stopped ? 'machineOn' : 'machineOff', { name: partName(id) }),
+    fault: { type: stopped ? 'componentStart' : 'componentStop', component: id },
+  }));
   return (
     <>
+      {switches.length > 0 && <Targets label={t('machinePower')} empty="" testId="fault-machine-power" items={switches} onPick={onPick} />}
       <Targets
         label={t('stopComponent')}
         empty={t('noComponents')}
@@ -157,6 +170,21 @@ function ComponentItems({
         onPick={onPick}
       />
     </>
+  );
+}
+
+function ChaosSwitch(): React.JSX.Element {
+  const { t } = useTranslation('faults');
+  const isOn = useChaos((state) => state.isOn);
+  const start = (): void =>
+    void import('../../state/chaos.ts').then(
+      ({ startChaos }) => startChaos(),
+      (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
+    );
+  return (
+    <MenuSwitch checked={isOn} testId="chaos" onChange={isOn ? stopChaos : start}>
+      {t('chaos')}
+    </MenuSwitch>
   );
 }
 
@@ -211,6 +239,7 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
       <MenuItem icon="add" testId="fault-add-node" onSelect={() => pick(anotherNode())}>
         {t('addNode')}
       </MenuItem>
+      <ChaosSwitch />
     </>
   );
 }
@@ -218,12 +247,13 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
 /** The menu of available faults: stop a node, kill a container, cut a link, slow down etcd. */
 export function FaultsMenu({ port }: { readonly port: FramePort | undefined }): React.JSX.Element {
   const { t } = useTranslation('faults');
+  const isChaos = useChaos((state) => state.isOn);
   return (
     <Menu
       align="end"
       trigger={
-        <Button icon="fault" data-testid="faults">
-          {t('label')}
+        <Button icon="fault" data-testid="faults" {...(isChaos && { look: 'primary' })}>
+          {t(isChaos ? 'chaosOn' : 'label')}
         </Button>
       }
     >

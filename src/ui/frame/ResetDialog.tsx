@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasBareMachines } from '../../base/bare-machines.ts';
 import { memberCountOf } from '../../base/federation.ts';
 import { POD_NETWORKS, podNetworkOf } from '../../base/pod-network.ts';
 import { useLesson } from '../../lessons/state.ts';
-import { type EtcdMembers, etcdMembersOf } from '../../state/config.ts';
+import { type EtcdMembers, controlPlanesOf, etcdMembersOf } from '../../state/config.ts';
 import { world } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
@@ -17,16 +18,19 @@ const CHOICES = [
   [3, 'three'],
 ] as const;
 
-/** Confirms a reset and asks for the number of etcd members and the pod network, which a lesson sets itself. */
+/** Confirms a reset and asks for the control plane's topology and the pod network, which a lesson sets itself. */
 export function ResetDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const isLesson = useLesson((state) => state.lesson !== undefined);
   const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));
+  const [machines, setMachines] = useState(controlPlanesOf(world.config));
   const [network, setNetwork] = useState(podNetworkOf(world.config.options));
   const [memberClusters, setMemberClusters] = useState(memberCountOf(world.config.options));
+  const canReplicate = memberClusters === 0 && !hasBareMachines(world.config.options);
+  const isReplicated = canReplicate && machines === 3;
   const reset = (): void => {
     onClose();
-    port.reset(chosen, network, memberClusters).then(
+    port.reset(isReplicated ? 1 : chosen, network, memberClusters, machines).then(
       () => notify(t('reset.done')),
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
@@ -48,24 +52,8 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
       }
     >
       {!isLesson && <FederationChoice members={memberClusters} onChoose={setMemberClusters} />}
-      {!isLesson && (
-        <fieldset className={styles['choices']}>
-          <legend>{t('reset.etcd')}</legend>
-          {CHOICES.map(([count, word]) => (
-            <label key={count} className={styles['choice']}>
-              <input
-                type="radio"
-                name="etcd-members"
-                data-testid={`etcd-members-${count}`}
-                checked={chosen === count}
-                onChange={() => choose(count)}
-              />
-              <strong>{t(`reset.members.${word}`)}</strong>
-              <small>{t(`reset.membersHint.${word}`)}</small>
-            </label>
-          ))}
-        </fieldset>
-      )}
+      {!isLesson && canReplicate && <OneOrThree of="machines" name="control-planes" value={machines} onChoose={setMachines} />}
+      {!isLesson && !isReplicated && <OneOrThree of="members" name="etcd-members" value={chosen} onChoose={choose} />}
       {!isLesson && (
         <fieldset className={styles['choices']}>
           <legend>{t('reset.podNetwork')}</legend>
@@ -85,5 +73,28 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
         </fieldset>
       )}
     </Dialog>
+  );
+}
+
+interface OneOrThreeProps {
+  readonly of: 'machines' | 'members';
+  readonly name: string;
+  readonly value: 1 | 3;
+  readonly onChoose: (count: 1 | 3) => void;
+}
+
+function OneOrThree({ of, name, value, onChoose }: OneOrThreeProps): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  return (
+    <fieldset className={styles['choices']}>
+      <legend>{t(of === 'machines' ? 'reset.machines' : 'reset.etcd')}</legend>
+      {CHOICES.map(([count, word]) => (
+        <label key={count} className={styles['choice']}>
+          <input type="radio" name={name} data-testid={`${name}-${count}`} checked={value === count} onChange={() => onChoose(count)} />
+          <strong>{t(`reset.members.${word}`)}</strong>
+          <small>{t(`reset.${of}Hint.${word}`)}</small>
+        </label>
+      ))}
+    </fieldset>
   );
 }

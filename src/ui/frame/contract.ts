@@ -1,6 +1,6 @@
 // The interface between the page's frame and a session. The worker client implements it, so the frame does not depend on the worker.
 import type { PodNetwork } from '../../base/pod-network.ts';
-import type { EtcdMembers } from '../../state/config.ts';
+import type { ControlPlanes, EtcdMembers } from '../../state/config.ts';
 import type { Live } from '../shared/live.ts';
 import type { UserInput } from '../../protocol/index.ts';
 
@@ -53,8 +53,8 @@ export interface FramePort {
   inject(fault: Fault): Promise<void>;
   /** Returns a URL that opens this session at the current moment. */
   share(): Promise<string>;
-  /** Resets the session, optionally with another number of etcd members. */
-  reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork, memberClusters?: number): Promise<void>;
+  /** Resets the session, optionally with another topology. */
+  reset(etcdMembers?: EtcdMembers, podNetwork?: PodNetwork, memberClusters?: number, controlPlanes?: ControlPlanes): Promise<void>;
   /** Starts a new worker and replays the inputs saved in this browser. */
   restore(): Promise<void>;
 }

@@ -2,6 +2,8 @@
 import { useWorld } from '../../state/store.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
 import type { Fault } from './contract.ts';
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { MACHINE, isOnMachine } from '../../base/control-plane.ts';
 
 export const US_PER_MS = 1_000;
 
@@ -15,3 +17,6 @@ export function etcdDelay(delayMs: number): Fault {
 
 /** Returns the input that adds a node like the existing ones. */
 export const anotherNode = (): Fault => ({ type: 'nodeAdd', node: nodeToAdd(useWorld.getState().model, undefined) });
+
+/** Shortens a component's id to its instance, unless several components share that instance's machine. */
+export const partName = (id: string): string => (isOnMachine(id) && kindOf(id) !== MACHINE ? id : instanceOf(id) || id);

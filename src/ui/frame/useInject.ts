@@ -1,9 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { instanceOf } from '../../base/actor-id.ts';
 import { usePorts } from '../ports.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type { Fault } from './contract.ts';
-import { US_PER_MS } from './faults.ts';
+import { US_PER_MS, partName } from './faults.ts';
 
 function useDoneText(): (fault: Fault, restoresSpeed: boolean) => string {
   const { t } = useTranslation('faults');
@@ -13,7 +12,7 @@ function useDoneText(): (fault: Fault, restoresSpeed: boolean) => string {
     if (fault.type === 'link')
       return fault.cut ? t('done.link', { from: fault.a, to: fault.b }) : t('done.slowEtcd', { ms: fault.extraUs / US_PER_MS });
     if (fault.type === 'linkRestore') return restoresSpeed ? t('done.normalEtcd') : t('done.linkRestore', { from: fault.a, to: fault.b });
-    const name = 'node' in fault ? fault.node : 'image' in fault ? fault.image : instanceOf(fault.component) || fault.component;
+    const name = 'node' in fault ? fault.node : 'image' in fault ? fault.image : partName(fault.component);
     return t(`done.${fault.type}`, { name });
   };
 }

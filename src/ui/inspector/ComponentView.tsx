@@ -20,6 +20,7 @@ const isRowName = (name: string): name is RowName => name in en.row;
 const ABOUT = {
   kubectl: 'client.hint',
   'kube-apiserver': 'apiserver.hint',
+  'api-load-balancer': 'apiBalancer.hint',
   etcd: 'etcd.hint',
   'kube-controller-manager': 'controllers.hint',
   'kube-scheduler': 'scheduler.hint',

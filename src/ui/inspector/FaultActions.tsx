@@ -8,7 +8,7 @@ import { linkFault } from '../frame/faults.ts';
 
 const SERVER = 'kube-apiserver';
 /** The components whose link to the API server can be cut from the inspector. */
-const CUTTABLE = /^(etcd|etcd\/.+|kube-scheduler|kube-controller-manager|kubelet\/.+)$/;
+const CUTTABLE = /^(etcd|kube-scheduler|kube-controller-manager|kubelet)(\/.+)?$/;
 
 /** The fault and repair actions for a node. */
 export function NodeFaults({ node }: { readonly node: string }): React.JSX.Element | null {

@@ -12,6 +12,7 @@ import { Tour } from '../story/Tour.tsx';
 import { useFrame } from '../story/useFrame.ts';
 import { useSentence } from './sentence.ts';
 import styles from './Narrator.module.css';
+import { kindOf } from '../../base/actor-id.ts';
 
 interface CaptionState {
   readonly text: string;
@@ -140,9 +141,10 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, hasLesson: boolea
   if (last?.exitCode && last.stderr && last.inputIndex === model.inputs.length - 1) return { text: 'failed' };
   const { members } = model.facts.etcd;
   if (members.length > 0 && !members.some(({ role }) => role === 'leader')) return { text: 'noLeader' };
-  // One stopped etcd member out of several does not affect the cluster.
+  // One stopped instance out of several does not affect the cluster.
   const part = model.facts.parts.find(
-    ({ id, stopped }) => stopped && !id.startsWith('kube-proxy/') && !members.some((member) => member.id === id),
+    ({ id, stopped }) =>
+      stopped && !id.startsWith('kube-proxy/') && model.facts.parts.every((other) => other.stopped || kindOf(other.id) !== kindOf(id)),
   );
   if (part && !hasLesson) return { text: 'partStopped', part: part.id };
   const pods = [...model.pods.values()].filter(({ workload }) => !isBuiltInWorkload(workload));

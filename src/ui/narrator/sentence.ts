@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Narration } from '../../protocol/index.ts';
 import en from '../../i18n/en/narrator.ts';
+import { isOnMachine } from '../../base/control-plane.ts';
 
 type Code = keyof typeof en.says;
 type ActorKind = keyof typeof en.who;
@@ -19,6 +20,7 @@ export function useSentence(): (narration: Narration) => string {
         const [kind, node] = [kindOf(String(actor ?? '')), instanceOf(String(actor ?? ''))];
         // Distinguish the page's own kubectl from one in an external terminal.
         if (kind === 'kubectl' && node === 'terminal') return t('who.terminal');
+        if (isOnMachine(String(actor)) && isActorKind(kind)) return t('onMachine', { who: t(`who.${kind}`, { node }), machine: node });
         if (kind === 'etcd' && node !== '') return node;
         return isActorKind(kind) ? t(`who.${kind}`, { node }) : String(actor ?? '');
       };

@@ -5,7 +5,16 @@ import { memberCountOf } from '../../base/federation.ts';
 import { useCluster } from '../../state/clusters/current.ts';
 import { type OpenOutcome, library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
-import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers, withMemberClusters, withPodNetwork } from '../../state/config.ts';
+import {
+  configFromAddress,
+  controlPlanesOf,
+  etcdMembersOf,
+  isSameShape,
+  withControlPlanes,
+  withEtcdMembers,
+  withMemberClusters,
+  withPodNetwork,
+} from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
@@ -24,6 +33,7 @@ import { clusterFacts, faultTargets, lastInput, statusOf } from './facts.ts';
 import { failureText, takeFailure } from './failures.ts';
 import { linkTo, openLink, reportBadLink, takeLinkFromAddress } from './links.ts';
 import { reportReplayProblems } from './replay-problems.ts';
+import { CONTROL_PLANES_OPTION } from '../../base/control-plane.ts';
 
 async function containersOf(namespace: string, pod: string): Promise<readonly string[]> {
   const answer = await world.query({ type: 'object', key: `pods/${namespace}/${pod}` });
@@ -46,11 +56,13 @@ async function startOver(
   etcdMembers: EtcdMembers = etcdMembersOf(world.config),
   podNetwork = podNetworkOf(world.config.options),
   memberClusters = memberCountOf(world.config.options),
+  controlPlanes = controlPlanesOf(world.config),
 ): Promise<void> {
   const { lesson } = useLesson.getState();
+  const clusters = withMemberClusters(withControlPlanes(world.config, controlPlanes), memberClusters);
   await (lesson
     ? (await lessons()).restartLesson(lesson)
-    : world.reset(withPodNetwork(withEtcdMembers(withMemberClusters(world.config, memberClusters), etcdMembers), podNetwork)));
+    : world.reset(withPodNetwork(withEtcdMembers(clusters, etcdMembers), podNetwork)));
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */
@@ -108,6 +120,7 @@ function dropShapeFromAddress(): void {
   address.searchParams.delete('nodes');
   address.searchParams.delete('clusters');
   address.searchParams.delete('etcd.members');
+  address.searchParams.delete(CONTROL_PLANES_OPTION);
   address.searchParams.delete(POD_NETWORK_OPTION);
   globalThis.history.replaceState(globalThis.history.state, '', address);
 }

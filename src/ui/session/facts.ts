@@ -1,10 +1,12 @@
 // Derives the values that the page's frame shows from the model. Each is recomputed only when its inputs change.
 import { isBuiltInWorkload } from '../../base/workload.ts';
-import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { kindOf } from '../../base/actor-id.ts';
 import type { Model } from '../../view/model.ts';
 import type { WorldState } from '../../state/store.ts';
 import { type PodPhase, type SessionInput, isQuiet } from '../../protocol/index.ts';
 import type { ClusterFacts, FaultTargets, SessionStatus, UndoableInput } from '../frame/contract.ts';
+import { MACHINE_NAMES, isOnMachine } from '../../base/control-plane.ts';
+import { partName } from '../frame/faults.ts';
 
 /** Caches the last result by the identity of the arguments. */
 export function memoized<A extends readonly unknown[], T>(compute: (...parts: A) => T): (...parts: A) => T {
@@ -70,7 +72,7 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
       return input.image;
     case 'componentStop':
     case 'componentStart':
-      return instanceOf(input.component) || input.component;
+      return partName(input.component);
     case 'link':
     case 'linkRestore':
       return `${input.a} – ${input.b}`;
@@ -109,7 +111,8 @@ const COMPONENTS = ['kube-controller-manager', 'kube-scheduler'] as const;
 /** Lists the links that can be cut: between the API server and each of its peers, and between etcd members. */
 const linksOf = memoized((nodes: Model['nodes'], faults: Model['facts']['faults'], members: string): FaultTargets['links'] => {
   const several = members === '' ? [] : members.split(',');
-  const others = [...(several.length > 0 ? several : [ETCD]), ...COMPONENTS, ...[...nodes.keys()].map((node) => `kubelet/${node}`)];
+  const elected = several.some(isOnMachine) ? COMPONENTS.flatMap((kind) => MACHINE_NAMES.map((name) => `${kind}/${name}`)) : COMPONENTS;
+  const others = [...(several.length > 0 ? several : [ETCD]), ...elected, ...[...nodes.keys()].map((node) => `kubelet/${node}`)];
   const pairs = [
     ...several.flatMap((from, i) => several.slice(i + 1).map((to) => [from, to] as const)),
     ...others.map((other) => [SERVER, other] as const),

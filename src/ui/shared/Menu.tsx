@@ -71,6 +71,28 @@ export function MenuItem({ icon, aside, disabled, testId, onSelect, children }: 
   );
 }
 
+interface MenuSwitchProps {
+  readonly checked: boolean;
+  readonly testId: string;
+  readonly onChange: () => void;
+  readonly children: ReactNode;
+}
+
+/** An item that is on or off. It has a tick while it is on. */
+export function MenuSwitch({ checked, testId, onChange, children }: MenuSwitchProps): React.JSX.Element {
+  const Radix = parts();
+  return (
+    <Radix.CheckboxItem className={styles['item']} checked={checked} data-testid={testId} onCheckedChange={onChange}>
+      <span className={styles['words']}>{children}</span>
+      <span className={styles['aside']}>
+        <Radix.ItemIndicator>
+          <Icon name="check" />
+        </Radix.ItemIndicator>
+      </span>
+    </Radix.CheckboxItem>
+  );
+}
+
 /** A group of mutually exclusive items. The selected one has a tick. */
 export function MenuChoices<T extends string>({
   value,

@@ -113,6 +113,7 @@ function overlapArea(a: Box, b: Box): number {
 export function textAreas(scene: Scene, podCount: (node: string) => number): readonly Box[] {
   const cards = scene.cards
     .flatMap(({ role, box }) => (role === 'store' && scene.members.length > 0 ? besideMemberLane(box) : [box]))
+    .concat(scene.plane ? [scene.plane.balancer, scene.plane.leases, ...scene.plane.machines.map(({ box }) => box)] : [])
     .map((box) => ({ ...box, x: box.x + PADDING, width: box.width - 2 * PADDING }));
   const titles = [scene.controlPlane, scene.workers].map((zone) => ({ ...zone, width: ZONE_TITLE_WIDTH, height: scene.titleHeight }));
   if (scene.shown === 'dots') return [...cards, ...titles];

@@ -52,6 +52,8 @@ const SMALLEST_ZOOM = 0.75;
 
 /** The minimum size of the stacked layout, and the width below which it is used. */
 const STACKED = { width: 350, height: 366, below: 590 } as const;
+/** The height of a stacked layout above its workers, if the control plane has three machines. */
+const MACHINES_HEIGHT = 216;
 const TABLET = { width: 640, height: 450 } as const;
 
 /** Fills a portrait space. A phone stacks the zones, and a tablet enlarges the narrow variant. */
@@ -84,10 +86,12 @@ export function frameFor(width: number, height: number, presenter: boolean): Fra
   return { variant: best.variant, ...size, viewport: { x: margin(width, size.width), y: margin(height, size.height), zoom } };
 }
 
-export function layoutFor(frame: Frame): Layout {
+/** A control plane with three machines gets more of the space. */
+export function layoutFor(frame: Frame, hasMachines = false): Layout {
   if (frame.isNodesOnly) return nodesOnlyLayout(frame);
-  if (frame.isStacked) return stackedLayout(frame);
-  return frame.variant === 'low' ? lowLayout(frame) : tallLayout(frame);
+  if (frame.isStacked)
+    return stackedLayout(frame, hasMachines ? frame.height - MACHINES_HEIGHT : Math.max(190, Math.round(frame.height * 0.5)));
+  return frame.variant === 'low' ? lowLayout(frame, hasMachines ? 0.66 : 0.59) : tallLayout(frame, hasMachines ? 0.6 : undefined);
 }
 
 function nodesOnlyLayout(frame: Frame): Layout {
@@ -109,13 +113,13 @@ function inside({ x, y, width, height }: Box, padding: number, title: number): B
 
 const CHIP = { width: 84, wide: 108, height: 22 } as const;
 
-function tallLayout({ variant, width, height }: Frame): Layout {
+function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
   const isNarrow = variant === 'narrow';
   const edge = isNarrow ? 8 : 12;
   const clientWidth = width < 940 ? 84 : 96;
   const [left, top] = isNarrow ? [edge, edge + 42] : [edge + clientWidth + 22, edge];
   const area = { x: left, y: top, width: width - edge - left, height: height - edge - top };
-  const zones = zonesIn(area, clamp(Math.round(width * 0.056), 32, 72), 0.55);
+  const zones = zonesIn(area, clamp(Math.round(width * 0.056), 32, 72), share);
   const isTight = area.height < 540;
   const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isTight ? 34 : 44];
   const inner = inside(zones.controlPlane, padding, titleHeight);
@@ -146,7 +150,7 @@ function tallLayout({ variant, width, height }: Frame): Layout {
   };
 }
 
-function lowLayout({ width, height }: Frame): Layout {
+function lowLayout({ width, height }: Frame, share: number): Layout {
   const isRoomy = height >= 280 && width >= 720;
   const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
   const clientWidth = width < 900 ? 60 : 84;
@@ -154,7 +158,7 @@ function lowLayout({ width, height }: Frame): Layout {
   const zones = zonesIn(
     { x: left, y: edge, width: width - edge - left, height: height - 2 * edge },
     clamp(Math.round((width - 400) / 14), 18, 44),
-    0.59,
+    share,
   );
   const inner = inside(zones.controlPlane, padding, titleHeight);
   const api = { ...inner, height: isRoomy ? 54 : 48 };
@@ -181,9 +185,8 @@ function lowLayout({ width, height }: Frame): Layout {
 }
 
 /** The API server is at the bottom of the control plane, next to the workers. Its routes to them run down the left edge. */
-function stackedLayout({ width, height }: Frame): Layout {
+function stackedLayout({ width, height }: Frame, workersHeight: number): Layout {
   const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 20, 62];
-  const workersHeight = Math.max(190, Math.round(height * 0.5));
   const left = edge + clientWidth + 8;
   const controlPlane = { x: left, y: edge, width: width - edge - left, height: height - workersHeight - lane - 2 * edge };
   const workers = { x: 22, y: height - edge - workersHeight, width: width - edge - 22, height: workersHeight };

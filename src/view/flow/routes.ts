@@ -1,11 +1,16 @@
 // The routes that messages take through the scene.
-import { arc, between, centreOf, clamp, reversed, sideways, through, vertical } from './curve.ts';
+import { arc, between, centreOf, clamp, endOf, reversed, sideways, startOf, through, vertical } from './curve.ts';
 import type { Box, Curve, Point } from './curve.ts';
 import { anchorOf } from './scene.ts';
 import type { Anchor, Scene } from './scene.ts';
+import { instanceOf } from '../../base/actor-id.ts';
+import { API_LOAD_BALANCER, isOnMachine } from '../../base/control-plane.ts';
+import { curveOnMachines, dropTo, partOf } from './machines.ts';
+import type { MachinesLayout } from './machines.ts';
 
 /** Returns the route between two actors, or undefined if one of them is not in the scene. */
 export function curveBetween(scene: Scene, from: string, to: string): Curve | undefined {
+  if (scene.plane && (isOnMachine(from) || isOnMachine(to))) return withMachine(scene, scene.plane, from, to);
   const [a, b] = [anchorOf(scene, from), anchorOf(scene, to)];
   if (!a || !b) return undefined;
   if (a.tile && a.tile === b.tile) return arc(a.box, a.box.x === b.box.x ? a.box : b.box, 1 / scene.nearness);
@@ -15,6 +20,25 @@ export function curveBetween(scene: Scene, from: string, to: string): Curve | un
   return isOutside(a) && isOutside(b) ? between(a.box, b.box) : alongGutter(scene, a, b);
 }
 
+/** Routes a message that has an end on a control-plane machine. A client elsewhere is reached through the load balancer. */
+function withMachine(scene: Scene, plane: MachinesLayout, from: string, to: string): Curve | undefined {
+  if (!isOnMachine(to)) {
+    const back = withMachine(scene, plane, to, from);
+    return back && reversed(back);
+  }
+  const target = partOf(plane, to);
+  // A link fault may name only the kind of the component that is on the same machine.
+  const source = partOf(plane, from) ?? partOf(plane, `${from}/${instanceOf(to)}`);
+  if (!target) return undefined;
+  if (source) return curveOnMachines(source, target);
+  if (from === API_LOAD_BALANCER) return dropTo(scene.slots.api, target.box);
+  const outer = curveBetween(scene, from, API_LOAD_BALANCER);
+  if (!outer) return undefined;
+  const entry = endOf(outer);
+  const inner = dropTo(scene.slots.api, target.box, entry.x);
+  return { pieces: [...outer.pieces, ...through(entry, startOf(inner)).pieces, ...inner.pieces] };
+}
+
 const isOutside = ({ role }: Anchor): boolean => role === 'client' || role === 'external';
 const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: centreOf(box).y });
 const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
@@ -22,7 +46,9 @@ const gutterOf = ({ controlPlane, workers, isStacked }: Scene): number =>
   ((isStacked ? 0 : controlPlane.x + controlPlane.width) + workers.x) / 2;
 /** Returns the y at which routes cross between stacked zones. */
 const laneOf = ({ controlPlane, workers }: Scene): number => (controlPlane.y + controlPlane.height + workers.y) / 2;
-const exitOf = (api: Box): Box => ({ ...api, width: 2 * ELBOW });
+/** Returns the part of the API server from which routes run down to stacked workers. They pass to the left of three machines. */
+const exitOf = ({ plane }: Pick<Scene, 'plane'>, api: Box): Box =>
+  plane ? { ...api, x: api.x - 4, width: 2 } : { ...api, width: 2 * ELBOW };
 
 function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
   switch (to.role) {
@@ -82,7 +108,7 @@ function alongGutter(scene: Scene, a: Anchor, b: Anchor): Curve {
 function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
   const { controlPlane, variant } = scene;
   if (scene.isStacked && !anchor.tile) {
-    const start = bottomOf(anchor.role === 'api' ? exitOf(anchor.box) : anchor.box);
+    const start = bottomOf(anchor.role === 'api' ? exitOf(scene, anchor.box) : anchor.box);
     const y = laneOf(scene);
     return [start, { x: start.x, y }, { x: gutterOf(scene), y }];
   }
@@ -96,8 +122,8 @@ function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
 }
 
 /** Returns a single line from the API server to the edge of the workers' zone, which replaces the routes to many nodes. */
-export function trunkOf({ slots, workers, isStacked }: Scene): Curve {
-  if (isStacked) return vertical(exitOf(slots.api), workers);
+export function trunkOf({ slots, workers, isStacked, plane }: Scene): Curve {
+  if (isStacked) return vertical(exitOf({ plane }, slots.api), workers);
   const start = rightOf(slots.api);
   return through(start, { x: workers.x, y: start.y });
 }

@@ -8,6 +8,9 @@ import { layoutFor } from './layout.ts';
 import type { Frame, Layout, Variant } from './layout.ts';
 import { inScene, tileLayoutFor } from './tile.ts';
 import type { TileLayout } from './tile.ts';
+import { API_LOAD_BALANCER, isOnMachine } from '../../base/control-plane.ts';
+import { partOf, withMachines } from './machines.ts';
+import type { MachinesLayout } from './machines.ts';
 
 export interface PlacedComponent extends ComponentSummary {
   readonly box: Box;
@@ -20,6 +23,8 @@ export interface Cluster extends Pick<ComponentFacts, 'components' | 'nodeCompon
 export interface Scene extends Layout {
   readonly variant: Variant;
   readonly isStacked: boolean;
+  /** Set if the control plane has three machines. Their components are then not among `cards`, and `slots.api` is the load balancer. */
+  readonly plane?: MachinesLayout;
   readonly extent: Box;
   /** The components that are always drawn. All members of etcd share one card, `etcd`. */
   readonly cards: readonly PlacedComponent[];
@@ -48,10 +53,12 @@ export const MEMBERS = { top: 30, edge: 8, gap: 4, height: 34, lane: 24 } as con
 const isTransient = (role: ComponentRole): boolean => role === 'occasional' || role === 'external';
 
 export function sceneFor({ components, nodeComponents, nodes }: Cluster, frame: Frame, nearness = 1): Scene {
-  const layout = layoutFor(frame);
+  const hasMachines = components.some(({ id }) => id === API_LOAD_BALANCER);
+  const layout: Layout & Pick<Scene, 'plane'> = hasMachines ? withMachines(layoutFor(frame, true), frame) : layoutFor(frame);
   const { shape, tiles, zones } = gridFor(nodes, layout.nodeArea);
   const tile = tileLayoutFor(shape.width * nearness, shape.height * nearness, nodeComponents);
-  const withRole = (role: ComponentRole): readonly ComponentSummary[] => components.filter((each) => each.role === role);
+  const withRole = (role: ComponentRole): readonly ComponentSummary[] =>
+    components.filter((each) => each.role === role && !(hasMachines && (isOnMachine(each.id) || each.id === API_LOAD_BALANCER)));
   const stores = withRole('store');
   const { store } = layout.slots;
   const memberRow = { x: store.x + MEMBERS.edge, y: store.y + MEMBERS.top, width: store.width - 2 * MEMBERS.edge, height: MEMBERS.height };
@@ -64,6 +71,7 @@ export function sceneFor({ components, nodeComponents, nodes }: Cluster, frame: 
     cards: [
       ...(['client', 'control', 'api', 'addon'] as const).flatMap((role) => shareRow(withRole(role), layout.slots[role], gap)),
       ...stores.slice(0, 1).map(({ id, role }) => ({ id: kindOf(id), role, box: store })),
+      ...(layout.plane?.store ? [{ id: 'etcd', role: 'store' as const, box: store }] : []),
     ],
     transient: components.filter(({ role }) => isTransient(role)).map((each) => ({ ...each, box: layout.slots[each.role] })),
     members: shareRow(
@@ -104,6 +112,11 @@ export interface Anchor {
 
 /** Finds an actor in the scene. A program in a pod, such as `coredns/node-1/…`, is drawn at its node's runtime. */
 export function anchorOf(scene: Scene, actor: string): Anchor | undefined {
+  if (scene.plane) {
+    if (actor === API_LOAD_BALANCER || actor === 'kube-apiserver') return { box: scene.slots.api, role: 'api' };
+    const part = partOf(scene.plane, actor);
+    if (part) return { box: part.box, role: kindOf(actor) === 'kube-apiserver' ? 'api' : 'control' };
+  }
   const placed = [...scene.members, ...scene.cards, ...scene.transient];
   const component = placed.find(({ id }) => id === actor) ?? placed.find(({ id }) => id === kindOf(actor));
   if (component) return component;

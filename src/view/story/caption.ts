@@ -3,6 +3,7 @@ import type { i18n as I18n } from 'i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type en from '../../i18n/en/story.ts';
 import type { Caption, CaptionCode } from '../../protocol/index.ts';
+import { MACHINE, isOnMachine } from '../../base/control-plane.ts';
 
 /** A run of text. One that names a workload is drawn in its identity colour. */
 export interface CaptionPart {
@@ -60,6 +61,7 @@ function keyOf(code: string, count: string | number | undefined, i18n: I18n): st
 
 function actorName(actor: string, t: (key: string, values?: object) => string): string {
   const [kind, node] = [kindOf(actor), instanceOf(actor)];
+  if (isOnMachine(actor)) return kind === MACHINE ? node : t('narrator:onMachine', { who: t(`narrator:who.${kind}`), machine: node });
   return kind === 'etcd' && node !== '' ? node : t(`narrator:who.${kind}`, { node, defaultValue: actor });
 }
 

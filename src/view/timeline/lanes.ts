@@ -1,4 +1,5 @@
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { isOnMachine } from '../../base/control-plane.ts';
 
 export interface Lane {
   readonly id: string;
@@ -16,6 +17,7 @@ const FIXED: readonly (readonly [string, string])[] = [
 const SHARED: Readonly<Record<string, string>> = {
   cluster: 'kubectl',
   dashboard: 'kubectl',
+  'api-load-balancer': 'kube-apiserver',
   'load-balancer': 'kubectl',
   'csi-controller': 'kube-controller-manager',
   'metrics-server': 'kube-controller-manager',
@@ -46,7 +48,7 @@ export function lanesFor(nodes: readonly string[], nodesLabel: string): LaneMap 
   const find = (actor: string): number => {
     const kind = kindOf(actor);
     // These kinds can have several instances, and none of them runs on a node.
-    if (kind === 'kubectl' || kind === 'etcd') return byId.get(kind) ?? -1;
+    if (kind === 'kubectl' || kind === 'etcd' || isOnMachine(actor)) return byId.get(kind) ?? -1;
     const node = instanceOf(actor);
     if (node !== '') return byId.get(own ? `node/${node}` : 'nodes') ?? -1;
     return byId.get(SHARED[kind] ?? kind) ?? -1;

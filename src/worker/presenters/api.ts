@@ -77,7 +77,14 @@ export const API_PRESENTERS = {
   'api-connect': internal('api-connect'),
   'api-ping': internal('api-ping'),
   'api-pong': internal('api-pong'),
-  'api-closed': { kind: 'read', label: 'closed', foreground: true, response: true, refused: true, caption: ['serverGone'] },
+  'api-closed': {
+    kind: 'read',
+    label: 'closed',
+    foreground: true,
+    response: true,
+    refused: true,
+    caption: ({ server }) => [server ? 'connectionClosed' : 'serverGone', { server: server ?? '' }],
+  },
   'api-exit': { kind: 'node', label: 'exit', foreground: false, caption: ['serverEnds'] },
   'api-client-gone': { kind: 'node', label: 'exit', foreground: false, caption: ({ client }) => ['clientEnds', { client }] },
 } satisfies Presenters;

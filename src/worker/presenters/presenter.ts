@@ -35,5 +35,7 @@ export const senderKind = (kernel: Kernel, entry: TraceEntry): string => kindOf(
 export const receiverKind = (kernel: Kernel, entry: TraceEntry): string => kindOf(kernel.actorId(entry.to));
 
 /** The node or etcd member at either end of a message; '' if there is none. */
-export const instanceAt = (kernel: Kernel, { from, to }: TraceEntry): string =>
-  instanceOf(kernel.actorId(to)) || instanceOf(kernel.actorId(from));
+export function instanceAt(kernel: Kernel, { from, to }: TraceEntry): string {
+  const ends = [kernel.actorId(to), kernel.actorId(from)].filter((id) => kindOf(id) !== 'kube-apiserver');
+  return ends.map(instanceOf).find(Boolean) ?? '';
+}

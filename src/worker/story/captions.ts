@@ -3,6 +3,7 @@ import { API_EXPLORER } from '../../protocol/explorers.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Caption, CaptionCode, CaptionParams } from '../../protocol/index.ts';
+import { failoverChoice } from './failover.ts';
 import type { Group } from './groups.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { unblocksController } from './phases.ts';
@@ -26,7 +27,7 @@ export function captionOf(group: Group, episode: readonly Milestone[]): Caption 
   const [event] = members;
   if (event?.type === 'setup' && group.kind === 'setup')
     return { code: event.params['code'] as CaptionCode, params: event.params, workloads: [] };
-  const [code, params] = choose(group, episode);
+  const [code, params] = failoverChoice(group) ?? choose(group, episode);
   const pods = members.filter(({ key }) => key.startsWith('pods/'));
   return {
     code,

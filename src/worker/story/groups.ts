@@ -73,6 +73,7 @@ const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
   cron: 'schedule',
   autoscale: 'metrics',
   refused: 'timeout',
+  takeover: 'lease',
 };
 /** Shorter waits do not get a step. */
 const MIN_WAIT_US = 3_000_000;
@@ -98,7 +99,7 @@ function waitGroups(milestones: readonly Milestone[]): readonly Group[] {
       {
         kind: 'wait' as const,
         members: members.filter(({ sinceUs }) => sinceUs < wait.untilUs),
-        toPosition: first.burst.firstPosition - 1,
+        toPosition: Number(first.params['fromPosition'] ?? first.burst.firstPosition) - 1,
         wait,
       },
     ];

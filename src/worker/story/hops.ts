@@ -9,6 +9,7 @@ import { nearestCause } from './causes.ts';
 import type { Group, GroupKind } from './groups.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { isPodChange, unblocksController } from './phases.ts';
+import { isOnMachine } from '../../base/control-plane.ts';
 
 /** A wave draws one message per milestone of the types in `of`: its nearest cause of the given message type. */
 type Wave = readonly [of: readonly MilestoneType[] | 'all', message: string];
@@ -30,6 +31,10 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   logsDropping: [],
   logsDrained: [],
   wait: [],
+  raftLeader: [['all', 'raft-append']],
+  reconnect: [['all', 'api-connect']],
+  resign: [],
+  apiEndpoints: [WRITE],
   submit: [REQUEST],
   store: [WRITE],
   refused: REFUSAL,
@@ -85,7 +90,7 @@ function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean
 /** Labels an arrow with the object's kind. Node-local calls get no label, because their endpoints identify them. */
 function labelOf(kernel: Kernel, { type, params }: Milestone, entry: TraceEntry): string {
   const isOnNode = [entry.from, entry.to].every(
-    (actor) => instanceOf(kernel.actorId(actor)) !== '' && kindOf(kernel.actorId(actor)) !== 'etcd',
+    (actor) => instanceOf(kernel.actorId(actor)) !== '' && kindOf(kernel.actorId(actor)) !== 'etcd' && !isOnMachine(kernel.actorId(actor)),
   );
   if (isOnNode) return '';
   if (type === 'schedule') return 'Binding';

@@ -8,6 +8,12 @@ export type MilestoneType =
   | 'submit'
   | 'store'
   | 'refused'
+  // A control plane with three machines.
+  | 'raftLeader'
+  | 'reconnect'
+  | 'resign'
+  | 'takeover'
+  | 'apiEndpoints'
   // Controllers.
   | 'operator'
   | 'createObject'

@@ -120,6 +120,8 @@ function endpointFindings(before: EndpointSlice | undefined, after: EndpointSlic
   const name = labels?.['kubernetes.io/service-name'] ?? '';
   const ready = readyEndpoints(after);
   if (before && readyEndpoints(before) === ready) return NO_FINDINGS;
+  if (before && `${namespace}/${name}` === 'default/kubernetes')
+    return [finding('apiEndpoints', `services/${namespace}/${name}`, { ready })];
   return [finding('endpoints', `services/${namespace}/${name}`, { name, ready })];
 }
 

@@ -18,6 +18,8 @@ import { brief, podKey } from './milestone.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { PULL_FAILURES, containerStatusesOf, rejectionOf } from './pod-milestones.ts';
 import { setupOf } from '../lazy-setup.ts';
+import { isOnMachine } from '../../base/control-plane.ts';
+import { isKindStopped, redundancyOutcome } from './failover.ts';
 
 export interface Outcome {
   readonly caption: Caption;
@@ -67,7 +69,7 @@ export function outcomeOf(kernel: Kernel, milestones: readonly Milestone[], outp
   if (failure) return failure;
   if (milestones.length === 0) return done(output && output.exitCode === undefined ? 'stillRunning' : 'unchanged');
   const quorum = lostQuorum(facts);
-  if (quorum) return stuck('noQuorum', quorum);
+  if (quorum) return stuck(facts.controlPlane ? 'machinesNoQuorum' : 'noQuorum', quorum);
   const touched = new Set(milestones.map(({ workload }) => workload));
   const all = storedPods(kernel);
   const isFault = milestones[0]?.type === 'fault' && !milestones[0].key.startsWith('pods/');
@@ -89,9 +91,10 @@ function commandFailure(facts: ComponentFacts, milestones: readonly Milestone[],
   if (!hasFailed) return undefined;
   const code = Number(refusal?.params['code'] ?? 500);
   const quorum = lostQuorum(facts);
-  if (quorum && code >= 500 && milestones.length > 0) return stuck('failedNoQuorum', quorum, 'store', 'quorum');
-  const part = facts.parts.find(({ id, stopped }) => stopped && (id === 'etcd' || id === 'kube-apiserver'));
-  if (part) return stuck('failedStopped', { part: part.id }, part.id === 'etcd' ? 'store' : 'submit', 'stopped');
+  if (quorum && code >= 500 && milestones.length > 0)
+    return stuck(facts.controlPlane ? 'failedMachines' : 'failedNoQuorum', quorum, 'store', 'quorum');
+  const part = ['kube-apiserver', 'etcd'].find((kind) => isKindStopped(facts, kind));
+  if (part) return stuck('failedStopped', { part }, part === 'etcd' ? 'store' : 'submit', 'stopped');
   const [, kind, version] = /no matches for kind "(\w+)" in version "([^"]+)"/.exec(output?.stderr ?? '') ?? [];
   if (kind && version) return stuck('failedKind', { kind, version }, 'submit', 'error');
   const message = brief(
@@ -106,7 +109,7 @@ function commandFailure(facts: ComponentFacts, milestones: readonly Milestone[],
 }
 
 function stoppedComponent(facts: ComponentFacts, milestones: readonly Milestone[], pods: readonly Pod[]): Outcome | undefined {
-  const isStopped = (id: string): boolean => facts.parts.some((part) => part.id === id && part.stopped);
+  const isStopped = (kind: string): boolean => isKindStopped(facts, kind);
   const waiting = pods.filter((pod) => !pod.spec?.nodeName).length;
   if (waiting > 0 && isStopped('kube-scheduler')) return stuck('noScheduler', { count: waiting }, 'notice', 'stopped');
   const [first] = milestones;
@@ -119,6 +122,10 @@ function stoppedComponent(facts: ComponentFacts, milestones: readonly Milestone[
   if (first.params['type'] !== 'component-stop') return undefined;
   const part = String(first.params['component']);
   if (part.startsWith('kube-proxy/')) return stuck('proxyStopped', { node: part.slice('kube-proxy/'.length) });
+  if (isOnMachine(part)) {
+    const [code, params] = redundancyOutcome(facts, part);
+    return code === 'partStopped' ? stuck(code, params) : done(code, params);
+  }
   return facts.etcd.members.some(({ id }) => id === part) ? done('quorumHolds', { part }) : stuck('partStopped', { part });
 }
 

@@ -11,6 +11,8 @@ import { inputFindings } from './message-milestones.ts';
 import type { Burst, Finding, Milestone } from './milestone.ts';
 import { visitorsFindings } from './traffic.ts';
 import { setupFindings, withoutSetupRoutine } from './setup-milestones.ts';
+import { hasThreeMachines } from '../../sim/control-plane.ts';
+import { FirstReports, failoverFindings } from './failover.ts';
 
 export interface ScanLimits {
   readonly fromPosition: number;
@@ -67,12 +69,15 @@ class Scanner {
   private readonly expected = new Set<string>();
   private expectedUs = 0;
   private readonly last = new Map<string, Milestone>();
+  /** Set if the control plane has three machines. */
+  private readonly reports: FirstReports | undefined;
   private readonly kernel: Kernel;
   private readonly limits: ScanLimits;
 
   constructor(kernel: Kernel, limits: ScanLimits) {
     this.kernel = kernel;
     this.limits = limits;
+    this.reports = hasThreeMachines(kernel) ? new FirstReports(limits.fromUs) : undefined;
     this.lastMessageUs = limits.fromUs;
   }
 
@@ -88,6 +93,8 @@ class Scanner {
     const { kernel } = this;
     if (kernel.actorId(entry.to) === KUBECTL) this.lastKubectlPosition = position;
     if (entry.body.type === 'setup-event') return this.add(setupFindings(entry), entry, position);
+    if (this.reports?.isRepeat(kernel, entry)) return;
+    if (this.reports) this.add(failoverFindings(kernel, entry), entry, position);
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
     // Read etcd watch events even in the background, because some failures are reported only by Warning events.

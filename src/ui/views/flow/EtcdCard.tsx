@@ -26,11 +26,11 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       actor={actor}
       title="etcd"
       hint={t('etcd.hint')}
-      purpose={isDetailed ? <LastWrite /> : t('purpose.etcd')}
+      purpose={isDetailed ? <LastWrite /> : t(scene.plane ? 'etcd.replicated' : 'purpose.etcd')}
       aside={
         <>
           {(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
-          {hasMembers && <ExplorerLink panel="raft" />}
+          {(hasMembers || scene.plane) && <ExplorerLink panel="raft" />}
         </>
       }
     >

@@ -6,19 +6,30 @@ import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../frame/useInject.ts';
 import styles from './Stage.module.css';
 import { isRunning } from './setup/machines.ts';
+import { kindOf } from '../../../base/actor-id.ts';
+import { API_LOAD_BALANCER } from '../../../base/control-plane.ts';
 
 /** The idle connections: every component talks to the API server, and only the API server talks to etcd. */
 export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const faults = useWorld((state) => state.model.facts.faults);
   const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
   const setup = useWorld((state) => state.model.facts.setup);
+  const servers = useWorld((state) => state.model.facts.controlPlane?.servers);
   const clients = [
-    ...scene.cards.filter(({ role }) => role !== 'api').map(({ id, role }) => (role === 'store' ? (member ?? id) : id)),
+    ...scene.cards
+      .filter(({ role }) => role !== 'api' && !(scene.plane && role === 'store'))
+      .map(({ id, role }) => (role === 'store' ? (member ?? id) : id)),
     ...(scene.level === 'parts' ? scene.tiles.map(({ node }) => `kubelet/${node}`) : []),
   ];
-  const pairs = scene.cards.filter(({ role }) => role === 'api').flatMap(({ id }) => clients.map((client) => [client, id] as const));
+  const pairs = [
+    ...(scene.plane || scene.cards.some(({ role }) => role === 'api') ? clients.map((client) => [client, 'kube-apiserver'] as const) : []),
+    ...(scene.plane?.machines ?? []).flatMap(({ name, parts }) =>
+      parts.map(({ id }, row) => (row === 0 ? ([API_LOAD_BALANCER, id] as const) : ([id, `kube-apiserver/${name}`] as const))),
+    ),
+  ];
   const faultOf = (a: string, b: string): string | undefined => {
-    const fault = faults.find((each) => (each.a === a && each.b === b) || (each.a === b && each.b === a));
+    if (a === API_LOAD_BALANCER) return servers?.some(({ id, isHealthy }) => id === b && !isHealthy) ? 'cut' : undefined;
+    const fault = faults.find((each) => [each.a, each.b].includes(a) && [each.a, each.b].some((end) => end === b || end === kindOf(b)));
     return fault && (fault.cut ? 'cut' : 'slow');
   };
   return (

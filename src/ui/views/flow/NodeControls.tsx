@@ -6,7 +6,7 @@ import { notify, reasonOf } from '../../shared/notices.ts';
 import { Tooltip } from '../../shared/Tooltip.tsx';
 import styles from './NodeTile.module.css';
 
-const ICONS = {
+export const ICONS = {
   cordon: 'M8 2.5a5.5 5.5 0 1 1 0 11 5.5 5.5 0 0 1 0-11ZM4.2 4.2l7.6 7.6',
   power: 'M8 2v5.5M4.8 4a5.3 5.3 0 1 0 6.4 0',
 } as const;

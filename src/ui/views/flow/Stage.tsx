@@ -23,6 +23,8 @@ import { isWatching } from '../../../state/watch.ts';
 // Only large clusters are drawn as dots.
 const Dots = lazyComponent(async () => (await import('./Dots.tsx')).Dots);
 
+const Machines = lazyComponent(async () => (await import('./machines/Machines.tsx')).Machines);
+
 const NODE_TYPES: NodeTypes = { component: ComponentCard, tile: NodeTile, dots: Dots };
 const NO_EDGES: Edge[] = [];
 /** The maximum zoom relative to the whole scene, at which one of a thousand nodes fills the view. */
@@ -93,6 +95,7 @@ function Flow(): React.JSX.Element {
       >
         <ViewportPortal>
           <Zones scene={scene} />
+          {scene.plane && <Machines plane={scene.plane} />}
           <Links scene={scene} />
           <BeatMessages scene={scene} wholeZoom={zoom} />
           <StoryArrows scene={scene} />

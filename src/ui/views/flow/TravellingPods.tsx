@@ -4,7 +4,7 @@ import { identityOf } from '../../../state/identity.ts';
 import { centreOf, svgPath } from '../../../view/flow/curve.ts';
 import { podBox, podGridFor } from '../../../view/flow/density.ts';
 import { podRoute } from '../../../view/flow/routes.ts';
-import { trayOf } from '../../../view/flow/scene.ts';
+import { anchorOf, trayOf } from '../../../view/flow/scene.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { inScene } from '../../../view/flow/tile.ts';
 import { kindOf } from '../../../base/actor-id.ts';
@@ -12,6 +12,7 @@ import { endTravel, useFocus } from './focus.ts';
 import type { Traveller } from './focus.ts';
 import styles from './PodList.module.css';
 import { PodFace, usePodsOn } from './PodList.tsx';
+import { useWorld } from '../../../state/store.ts';
 
 /** Moves each newly bound pod from the scheduler to its place on its node, where it is hidden until then. */
 export function TravellingPods({ scene }: { readonly scene: Scene }): React.JSX.Element {
@@ -39,7 +40,8 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
     const timer = setTimeout(() => endTravel(traveller), delayMs + durationMs);
     return () => clearTimeout(timer);
   }, [traveller, delayMs, durationMs]);
-  const scheduler = scene.cards.find(({ id }) => kindOf(id) === 'kube-scheduler')?.box;
+  const leader = useWorld(({ model }) => model.facts.controlPlane?.leaders.find((id) => kindOf(id) === 'kube-scheduler'));
+  const scheduler = anchorOf(scene, leader ?? 'kube-scheduler')?.box;
   const tile = scene.tileOf.get(pod.node)?.box;
   const place = neighbours.findIndex(({ key }) => key === pod.key);
   if (!scheduler || !tile || place < 0) return null;

@@ -9,7 +9,7 @@ import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Resource } from '../../../sim/apiserver/scheme.ts';
 import type { Server } from '../../../sim/apiserver/server.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
-import { API_SERVER } from '../../../sim/wire/actors.ts';
+import { apiServerIn } from '../../../sim/control-plane.ts';
 import { listOnCopy } from './client.ts';
 
 type QueryOf<T extends DashboardQuery['type']> = Extract<DashboardQuery, { readonly type: T }>;
@@ -18,7 +18,7 @@ type QueryOf<T extends DashboardQuery['type']> = Extract<DashboardQuery, { reado
 const WIDE_COLUMNS = new Set(['IP', 'Node', 'Images', 'Count']);
 const DURATION_COLUMNS = new Set(['Age', 'Last Seen', 'Duration', 'Last Schedule']);
 
-const schemeOf = (kernel: Kernel): Server['scheme'] | undefined => (kernel.stateOf(API_SERVER) as Server | undefined)?.scheme;
+const schemeOf = (kernel: Kernel): Server['scheme'] | undefined => apiServerIn(kernel)?.scheme;
 
 function kindOf({ name, kind, custom }: Resource): DashboardKind {
   return {

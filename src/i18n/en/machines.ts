@@ -1,0 +1,35 @@
+export default {
+  balancer: {
+    title: 'Load balancer',
+    healthy: '{{count}} of 3 healthy',
+    hint: 'The one address that kubectl and the nodes use. It checks the API servers every 2 seconds and connects each client to a healthy one.',
+  },
+  clients_one: '{{count}} client',
+  clients_other: '{{count}} clients',
+  role: {
+    unready: 'not ready',
+    leader: 'leader',
+    standby: 'standby',
+    follower: 'follower',
+    candidate: 'no leader',
+    stopped: 'stopped',
+    off: 'no power',
+  },
+  roleHint: {
+    serving: 'All API servers work at once. Each has its own watch cache.',
+    unready: 'It is running, but fails the load balancer’s health check. It needs etcd to fill its cache.',
+    leader: 'Holds the Lease, renews it every 2 seconds, and does all the work.',
+    standby: 'Does nothing but read the Lease. It takes over if the Lease expires.',
+    raftLeader: 'Orders all writes. A write is stored once 2 of the 3 members have it.',
+    follower: 'Keeps a full copy of the data, and forwards writes to the leader.',
+    candidate: 'Has not heard from a leader and is requesting votes.',
+    stopped: 'The process is not running.',
+  },
+  lease: {
+    heldBy: 'held by',
+    none: 'no holder',
+    expired: 'expired',
+    left: 'Time until the Lease expires unless it is renewed',
+    hint: 'A Lease is an object that names the leader. If the leader stops renewing it, it expires and a standby takes over.',
+  },
+};

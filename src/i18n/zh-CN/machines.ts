@@ -1,0 +1,35 @@
+export default {
+  balancer: {
+    title: '负载均衡器',
+    healthy: '{{count}}/3 健康',
+    hint: 'kubectl 和各节点只访问这一个地址。它每 2 秒检查一次各个 API server，并把每个客户端连到健康的那一个。',
+  },
+  clients_one: '{{count}} 个客户端',
+  clients_other: '{{count}} 个客户端',
+  role: {
+    unready: '未就绪',
+    leader: 'leader',
+    standby: '待命',
+    follower: 'follower',
+    candidate: '没有 leader',
+    stopped: '已停止',
+    off: '已断电',
+  },
+  roleHint: {
+    serving: '所有 API server 同时工作，各有自己的 watch 缓存。',
+    unready: '进程在运行，但没有通过负载均衡器的健康检查。它要从 etcd 读到数据才能填好缓存。',
+    leader: '持有 Lease，每 2 秒续约一次，所有工作都由它完成。',
+    standby: '只读取 Lease，别的什么也不做。Lease 过期后由它接替。',
+    raftLeader: '决定所有写入的顺序。3 个成员中有 2 个收到，写入才算成功。',
+    follower: '保存一份完整的数据，并把写入转发给 leader。',
+    candidate: '没有收到 leader 的消息，正在拉票。',
+    stopped: '进程没有运行。',
+  },
+  lease: {
+    heldBy: '持有者',
+    none: '无人持有',
+    expired: '已过期',
+    left: '如果不续约，Lease 还有多久过期',
+    hint: 'Lease 是记录谁是 leader 的对象。leader 不再续约，它就会过期，由待命的实例接替。',
+  },
+};

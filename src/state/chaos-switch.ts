@@ -1,0 +1,6 @@
+import { create } from 'zustand';
+
+/** Whether the page injects faults by itself. state/chaos.ts is loaded when the switch is first turned on. */
+export const useChaos = create<{ readonly isOn: boolean }>(() => ({ isOn: false }));
+
+export const stopChaos = (): void => useChaos.setState({ isOn: false });

@@ -1,0 +1,54 @@
+import { useTranslation } from 'react-i18next';
+import type { LeaseFacts } from '../../../../protocol/index.ts';
+import { useWorld } from '../../../../state/store.ts';
+import { Countdown, CountdownRing } from '../../../story/Countdown.tsx';
+import { useWait } from '../focus.ts';
+import { inspectObject } from '../inspect.ts';
+import styles from './Machines.module.css';
+import { TITLES } from './Part.tsx';
+
+/** The Leases of the controller manager and the scheduler, each with its holder and the time until it expires. */
+export function Leases(): React.JSX.Element {
+  const leases = useWorld(({ model }) => model.facts.controlPlane?.leases);
+  return (
+    <>
+      {leases?.map((lease) => (
+        <LeaseCard key={lease.kind} lease={lease} />
+      ))}
+    </>
+  );
+}
+
+function LeaseCard({ lease }: { readonly lease: LeaseFacts }): React.JSX.Element {
+  const { t } = useTranslation('machines');
+  const { kind, holder, isHeld } = lease;
+  return (
+    <button
+      type="button"
+      className={styles['lease']}
+      title={t('lease.hint')}
+      data-holder={holder}
+      data-held={isHeld || undefined}
+      data-testid={`lease-${kind}`}
+      onClick={() => inspectObject(`leases.coordination.k8s.io/kube-system/${kind}`)}
+    >
+      <span className={styles['leaseName']}>
+        <span>{TITLES[kind]}</span> <span>Lease</span>
+      </span>
+      <span className={styles['holder']}>
+        <span>{holder && t('lease.heldBy')}</span> <b>{holder || t('lease.none')}</b>
+      </span>
+      {holder && <TimeLeft lease={lease} />}
+    </button>
+  );
+}
+
+function TimeLeft({ lease: { isHeld, expiresUs, durationUs } }: { readonly lease: LeaseFacts }): React.JSX.Element {
+  const { t } = useTranslation('machines');
+  const leftUs = useWorld(({ model }) => Math.min(durationUs, Math.max(0, expiresUs - model.nowUs)));
+  const shown = useWait();
+  // A story step shows the state at the end of its wait, so the ring replays the wait instead.
+  if (shown?.step.wait?.reason === 'lease' && !isHeld) return <Countdown shown={shown} />;
+  if (leftUs === 0) return <span className={styles['expired']}>{t('lease.expired')}</span>;
+  return <CountdownRing left={leftUs / durationUs} seconds={Math.ceil(leftUs / 1e6)} title={t('lease.left')} reason="lease" />;
+}

@@ -1,0 +1,61 @@
+import { useTranslation } from 'react-i18next';
+import { kindOf } from '../../../../base/actor-id.ts';
+import type { ComponentFacts } from '../../../../protocol/index.ts';
+import { useWorld } from '../../../../state/store.ts';
+import { ElectionTimer } from '../ElectionTimer.tsx';
+import { useIsInspected, useHighlight } from '../focus.ts';
+import { inspectComponent } from '../inspect.ts';
+import styles from './Machines.module.css';
+
+export const TITLES: Readonly<Record<string, string>> = {
+  'kube-apiserver': 'API server',
+  'kube-controller-manager': 'Controllers',
+  'kube-scheduler': 'Scheduler',
+  etcd: 'etcd',
+};
+
+type Role = 'serving' | 'unready' | 'leader' | 'standby' | 'follower' | 'candidate' | 'stopped';
+
+const isStopped = ({ parts }: ComponentFacts, id: string): boolean => parts.some((part) => part.id === id && part.stopped);
+
+export const useIsStopped = (id: string): boolean => useWorld(({ model }) => isStopped(model.facts, id));
+
+function roleOf(facts: ComponentFacts, id: string): Role {
+  if (isStopped(facts, id)) return 'stopped';
+  const server = facts.controlPlane?.servers.find((each) => each.id === id);
+  if (server) return server.isHealthy ? 'serving' : 'unready';
+  return facts.etcd.members.find((each) => each.id === id)?.role ?? (facts.controlPlane?.leaders.includes(id) ? 'leader' : 'standby');
+}
+
+interface PartProps {
+  readonly id: string;
+  readonly isOff: boolean;
+  readonly style: React.CSSProperties;
+}
+
+/** One component on a control-plane machine, with its role. A leader has a star. */
+export function Part({ id, isOff, style }: PartProps): React.JSX.Element {
+  const { t } = useTranslation('machines');
+  const role = useWorld(({ model }) => (isOff ? 'stopped' : roleOf(model.facts, id)));
+  const count = useWorld(({ model }) => model.facts.controlPlane?.servers.find((each) => each.id === id)?.clients ?? 0);
+  const member = useWorld(({ model }) => model.facts.etcd.members.find((each) => each.id === id));
+  const kind = kindOf(id);
+  const state = role === 'serving' ? t('clients', { count }) : t(`role.${isOff ? 'off' : role}`);
+  return (
+    <button
+      type="button"
+      className={styles['part']}
+      style={style}
+      title={`${id}: ${state}\n${t(`roleHint.${kind === 'etcd' && role === 'leader' ? 'raftLeader' : role}`)}`}
+      aria-label={`${TITLES[kind]} ${state}`}
+      aria-current={useIsInspected(id) || undefined}
+      data-role={role}
+      data-standing={useHighlight(id)}
+      data-testid={`component-${id}`}
+      onClick={() => inspectComponent(id)}
+    >
+      <b>{TITLES[kind]}</b> <span>{state}</span>
+      {member && <ElectionTimer member={member} />}
+    </button>
+  );
+}

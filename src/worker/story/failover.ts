@@ -1,0 +1,93 @@
+// Milestones, captions and outcomes of a control plane that has three machines.
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { MACHINE, isOnMachine } from '../../base/control-plane.ts';
+import { KUBECTL } from '../../kubectl/messages.ts';
+import type { CaptionCode, CaptionParams, ComponentFacts } from '../../protocol/index.ts';
+import type { Lease } from '../../sim/api/generated/types.ts';
+import { LEASE_LOST } from '../../sim/client/leader-loop.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { API_SERVER, API_SERVERS } from '../../sim/wire/actors.ts';
+import { hasType } from '../../sim/wire/message.ts';
+import { nearestCause } from './causes.ts';
+import type { Group } from './groups.ts';
+import { NO_FINDINGS, finding } from './milestone.ts';
+import type { Finding } from './milestone.ts';
+
+const TIMEOUT = 504;
+
+const leaseKey = (actor: string): string => `leases.coordination.k8s.io/kube-system/${kindOf(actor)}`;
+
+/** Reads the milestones of a failover. Most of its messages are routine traffic, which the presenters do not show. */
+export function failoverFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const { body } = entry;
+  const to = kernel.actorId(entry.to);
+  // A timeout is caused by the server's timer, so the presenters cannot trace it to its request.
+  if (to === KUBECTL && hasType(body, 'api-response') && body.code === TIMEOUT)
+    return [finding('refused', '', { code: TIMEOUT, stage: 'Store', message: 'Timeout', unanswered: 1 })];
+  if (!isOnMachine(to)) return NO_FINDINGS;
+  if (entry.explanations.some(({ about }) => about === LEASE_LOST.about)) return [finding('resign', leaseKey(to), { component: to })];
+  if (hasType(body, 'api-connect')) {
+    const closed = kernel.trace.bodyOf(entry.cause);
+    const isMoved = hasType(closed, 'api-closed') && closed.server !== undefined && closed.server !== to;
+    return isMoved ? [finding('reconnect', '', { machine: instanceOf(closed.server) })] : NO_FINDINGS;
+  }
+  if (hasType(body, 'raft-append')) {
+    const last = body.entries.at(-1);
+    const isFirstOfTerm = last !== undefined && !last.data && last.term === body.term;
+    return isFirstOfTerm ? [finding('raftLeader', '', { machine: instanceOf(kernel.actorId(entry.from)) })] : NO_FINDINGS;
+  }
+  return hasType(body, 'api-response') ? takeoverFindings(kernel, entry, body.body as Lease) : NO_FINDINGS;
+}
+
+function takeoverFindings(kernel: Kernel, entry: TraceEntry, { kind, spec }: Lease): readonly Finding[] {
+  if (kind !== 'Lease' || spec?.acquireTime !== spec?.renewTime) return NO_FINDINGS;
+  const request = nearestCause(kernel, entry, 'api-request');
+  if (!request || !hasType(request.body, 'api-request') || request.body.verb !== 'update') return NO_FINDINGS;
+  const component = kernel.actorId(entry.to);
+  return [finding('takeover', leaseKey(component), { component, kind, fromPosition: kernel.trace.positionOf(request.id) })];
+}
+
+/** Lets each write through once, although etcd reports it to every API server. */
+export class FirstReports {
+  private revision = 0;
+  private readonly fromUs: number;
+
+  constructor(fromUs: number) {
+    this.fromUs = fromUs;
+  }
+
+  isRepeat(kernel: Kernel, { body, to, cause, sentUs }: TraceEntry): boolean {
+    if (!hasType(body, 'etcd-watch-event') || !API_SERVERS.includes(kernel.actorId(to))) return false;
+    // A server that catches up after a fault receives writes that earlier episodes have shown.
+    if (sentUs < this.fromUs || kernel.trace.bodyOf(cause)?.type !== 'etcd-txn' || body.revision <= this.revision) return true;
+    this.revision = body.revision;
+    return false;
+  }
+}
+
+/** Chooses the caption of a step that only three machines have. */
+export function failoverChoice({ kind, members }: Group): readonly [CaptionCode, CaptionParams?] | undefined {
+  const last = members.at(-1)?.params ?? {};
+  if (kind === 'raftLeader' || kind === 'reconnect') return [kind];
+  if (kind === 'apiEndpoints') return [kind, { count: last['ready'] ?? 0 }];
+  if (kind === 'refused' && members[0]?.params['unanswered'] === 1) return ['etcdSilent'];
+  if (kind === 'fault' && kindOf(String(last['component'])) === MACHINE)
+    return [last['type'] === 'component-stop' ? 'machineStop' : 'machineStart'];
+  if (kind !== 'resign' && kind !== 'takeover') return undefined;
+  const [a, b] = new Map(members.map(({ key, params }) => [key, params['component'] ?? ''])).values();
+  return a !== undefined && b !== undefined ? [`${kind}Both`, { a, b }] : [kind];
+}
+
+/** Whether no instance of a component is running. */
+export function isKindStopped({ parts }: ComponentFacts, kind: string): boolean {
+  const instances = parts.filter(({ id }) => kindOf(id) === kind);
+  return instances.length > 0 && instances.every(({ stopped }) => stopped);
+}
+
+/** States the result of stopping a machine or one of its components while etcd still has a quorum. */
+export function redundancyOutcome(facts: ComponentFacts, part: string): readonly [CaptionCode, CaptionParams] {
+  const missing = [API_SERVER, 'kube-controller-manager', 'kube-scheduler'].find((kind) => isKindStopped(facts, kind));
+  if (missing) return ['partStopped', { part: missing }];
+  return [kindOf(part) === MACHINE ? 'machineLost' : 'instanceLost', { part }];
+}
