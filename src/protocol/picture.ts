@@ -106,7 +106,12 @@ export interface ComponentFacts {
   /** Present if the cluster started as bare machines. */
   readonly setup?: SetupFacts;
   /** Absent in a single cluster. */
-  readonly federation?: { readonly members: readonly string[]; readonly entered: string | undefined };
+  readonly federation?: {
+    readonly members: readonly string[];
+    readonly entered: string | undefined;
+    /** In the overview: the sums over all members. */
+    readonly totals: Readonly<Record<'nodes' | 'nodesReady' | 'pods' | 'podsRunning', number>> | undefined;
+  };
   /** The components outside the nodes, in drawing order. */
   readonly components: readonly ComponentSummary[];
   /** The kinds of actor that every node runs, such as `kubelet`. */

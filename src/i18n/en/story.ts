@@ -321,6 +321,8 @@ export default {
     kill: 'Kill {{name}}',
     link: 'Change a link',
     visitors: 'Visitors: {{name}}',
+    clusterCut: 'Cut off {{name}}',
+    clusterRestore: 'Reconnect {{name}}',
     setting: 'Change a setting',
   },
   tour: {

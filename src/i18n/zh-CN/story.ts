@@ -287,6 +287,8 @@ export default {
     kill: '杀死 {{name}}',
     link: '改变连接',
     visitors: '访客：{{name}}',
+    clusterCut: '断开 {{name}}',
+    clusterRestore: '恢复连接 {{name}}',
     setting: '修改设置',
   },
   tour: {

@@ -31,6 +31,7 @@ function useCaptionState(): CaptionState {
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
   if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
+  if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
   if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
   const rest = idleOutcomeOf(state, hasLesson);
   // A rejected request keeps its message, so that "Why?" can show the reason.

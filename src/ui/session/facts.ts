@@ -39,7 +39,7 @@ const joined = memoized((pods: ReturnType<typeof podCounts>, nodes: ReturnType<t
 }));
 
 export function clusterFacts({ model }: WorldState): ClusterFacts {
-  return joined(podCounts(model.pods), nodeCounts(model.nodes));
+  return model.facts.federation?.totals ?? joined(podCounts(model.pods), nodeCounts(model.nodes));
 }
 
 export const statusOf = memoized((status: WorldState['status'], detail: string, restored: boolean): SessionStatus => {

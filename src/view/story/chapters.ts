@@ -87,6 +87,9 @@ function titleOf(input: UserInput): ChapterTitle {
     }
     case 'request':
       return `${input.http.method} ${input.http.url.split('?')[0]?.split('/').slice(-2).join('/')}`;
+    case 'clusterCut':
+    case 'clusterRestore':
+      return { key: input.type, name: input.member };
     case 'nodeStop':
     case 'nodeStart':
     case 'nodeRemove':

@@ -9,6 +9,7 @@ import type { KernelConfig } from '../../sim/kernel/kernel.ts';
 import type { MemoryBudget } from '../memory-budget.ts';
 import type { Episode } from '../story/episode.ts';
 import type { Scan } from '../story/scan.ts';
+import { memberTotals } from './overview.ts';
 import { federationEpisode } from './story.ts';
 
 export { federationAnswer } from './overview.ts';
@@ -29,7 +30,8 @@ export class Federation {
   }
 
   get facts(): NonNullable<ComponentFacts['federation']> {
-    return { members: this.members, entered: this.kernel.entered };
+    const { members, kernel } = this;
+    return { members, entered: kernel.entered, totals: kernel.entered === undefined ? memberTotals(kernel, members) : undefined };
   }
 
   /** Any other name leads to the overview. */

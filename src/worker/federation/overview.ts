@@ -2,7 +2,7 @@
 import { HOST_CLUSTER, zoneOfMember } from '../../base/federation.ts';
 import { by } from '../../base/order.ts';
 import { isSystemNamespace } from '../../base/workload.ts';
-import type { FederationAnswer, MemberCard, PolicyCard, PropagationPath, WorkCard } from '../../protocol/index.ts';
+import type { ComponentFacts, FederationAnswer, MemberCard, PolicyCard, PropagationPath, WorkCard } from '../../protocol/index.ts';
 import { policyFor } from '../../sim/addons/karmada/bindings.ts';
 import { isEvicting, isReady } from '../../sim/addons/karmada/clusters.ts';
 import { isDivided, matchesAffinity, weightsOf } from '../../sim/addons/karmada/placement.ts';
@@ -11,8 +11,8 @@ import type { Cluster, ClusterTaintPolicy, PropagationPolicy, ResourceBinding, T
 import { workName } from '../../sim/addons/karmada/works.ts';
 import { backendKey, isDown } from '../../sim/addons/visitors/global.ts';
 import type { GlobalVisitorsState } from '../../sim/addons/visitors/global.ts';
-import { findCondition } from '../../sim/api/conditions.ts';
-import type { Pod } from '../../sim/api/generated/types.ts';
+import { findCondition, isConditionTrue } from '../../sim/api/conditions.ts';
+import type { Node, Pod } from '../../sim/api/generated/types.ts';
 import { qualifiedName } from '../../sim/api/meta.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
@@ -43,6 +43,17 @@ function stored(kernel: FederatedKernel, cluster: string, prefix: string): reado
 
 export function userPods(kernel: FederatedKernel, member: string): readonly Pod[] {
   return (stored(kernel, member, '/registry/pods') as Pod[]).filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
+}
+
+export function memberTotals(kernel: FederatedKernel, members: readonly string[]): NonNullable<ComponentFacts['federation']>['totals'] {
+  const nodes = members.flatMap((member) => stored(kernel, member, '/registry/minions') as Node[]);
+  const pods = members.flatMap((member) => userPods(kernel, member));
+  return {
+    nodes: nodes.length,
+    nodesReady: nodes.filter(({ status }) => isConditionTrue(status?.conditions, 'Ready')).length,
+    pods: pods.length,
+    podsRunning: pods.filter(({ status }) => status?.phase === 'Running' || status?.phase === 'Succeeded').length,
+  };
 }
 
 class HostObjects {
