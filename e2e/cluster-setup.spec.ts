@@ -3,10 +3,9 @@ import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openWorld, setSpeed } from './world.ts';
 
-/** Clicks a command in the lesson's text, and waits for the caption that ends its story. */
-async function run(page: Page, command: RegExp, outcome: string): Promise<void> {
+/** Clicks a command in the lesson's text. */
+async function run(page: Page, command: RegExp): Promise<void> {
   await page.getByTestId('lesson').getByRole('button', { name: command }).click();
-  await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', `setup_${outcome}`);
 }
 
 test('the set-up lesson turns three bare machines into a cluster', async ({ page }) => {
@@ -18,43 +17,48 @@ test('the set-up lesson turns three bare machines into a cluster', async ({ page
   await expectAccessible(page, '[data-testid=stage]');
   await setSpeed(page, 'beats 256');
 
-  await run(page, /kubectl get nodes/, 'noCluster');
+  await run(page, /kubectl get nodes/);
   await expect(terminal).toContainText('6443 was refused');
   await page.getByTestId('lesson-option-1').click();
   await next.click();
 
-  await run(page, /kubeadm init/, 'stuckInitSwap');
+  await run(page, /kubeadm init/);
   await expect(page.getByTestId('node-cp-1')).toContainText('Swap stops the kubelet');
+  await expect(terminal).toContainText('not healthy after 4m0s');
   await next.click();
 
-  await run(page, /kubeadm reset/, 'nextSwap');
-  await run(page, /swapoff/, 'nextSelinux');
-  await run(page, /fstab/, 'nextSelinux');
+  await run(page, /kubeadm reset/);
+  await expect(terminal).toContainText('The reset process');
+  await run(page, /swapoff/);
   await expect(page.getByTestId('swap-cp-1')).toHaveText('swap off');
+  await run(page, /fstab/);
   await next.click();
 
-  await run(page, /kubeadm init/, 'noNetwork');
+  await run(page, /kubeadm init/);
   await expect(page.getByTestId('component-kube-apiserver')).toBeVisible();
   await expect(page.getByTestId('node-cp-1')).toHaveAttribute('data-state', 'notReady');
   await next.click();
 
-  await run(page, /setenforce/, 'changed');
-  await run(page, /flannel\.yaml/, 'nodesReady');
+  await run(page, /setenforce/);
+  await expect(page.getByTestId('selinux-cp-1')).toHaveText('SELinux off');
+  await run(page, /flannel\.yaml/);
+  await expect(page.getByTestId('node-cp-1')).toHaveAttribute('data-state', 'ready');
   await next.click();
 
   for (const node of ['node-1', 'node-2']) {
-    await run(page, new RegExp(node), 'preparedUntilBoot');
+    await run(page, new RegExp(node));
     await expect(page.getByTestId(`firewall-${node}`)).toHaveText('firewall off');
   }
   await next.click();
 
-  await run(page, /node-1/, 'stuckPort');
+  await run(page, /node-1/);
   await expect(terminal).toContainText('no route to host');
   await next.click();
 
-  await run(page, /firewalld/, 'changed');
+  await run(page, /firewalld/);
+  await expect(page.getByTestId('firewall-cp-1')).toHaveText('firewall off');
   for (const node of ['node-1', 'node-2']) {
-    await run(page, new RegExp(node), 'nodesReady');
+    await run(page, new RegExp(node));
     await expect(page.getByTestId(`node-${node}`)).toHaveAttribute('data-state', 'ready');
   }
   await expect(page.getByTestId('lesson-learned')).toContainText('Three nodes are Ready');
