@@ -21,6 +21,7 @@ export interface ReplicaTick {
 }
 
 const TICK: ReplicaTick = { type: 'replica-tick' };
+const LOCAL_CLIENTS = ['kube-controller-manager', 'kube-scheduler'];
 const RENEW_US = 10_000_000;
 const LEASE_SECONDS = 15;
 const LEASES = 'leases.coordination.k8s.io';
@@ -40,7 +41,10 @@ export function replicaConfig(id: ActorId, config: ServerConfig): ServerConfig {
 export function startReplica(server: Server, ctx: Context): void {
   // Starting from the clock keeps etcd's late responses to the previous process from matching new requests.
   server.nextId = ctx.nowUs + 1;
+  // Requests that were on their way to the previous process are lost, so its connections are reset.
   ctx.send(API_LOAD_BALANCER, { type: 'api-connect' });
+  for (const client of LOCAL_CLIENTS.map((kind) => `${kind}/${instanceOf(ctx.self)}`))
+    if (ctx.exists(client)) ctx.send(client, { type: 'api-closed', server: ctx.self });
   ctx.after(RENEW_US, TICK);
 }
 

@@ -8,6 +8,6 @@ it.each(SEEDS)('a cluster converges after the faults of seed %i', (seed) => {
   expect(new Chaos(seed).run()).toEqual([]);
 });
 
-it.each([1, 2])('three control planes stay safe and converge after the faults of seed %i', (seed) => {
+it.each([1, 143])('three control planes stay safe and converge after the faults of seed %i', (seed) => {
   expect(new Chaos(seed, 3).run()).toEqual([]);
 });
