@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
-import { pointAt, svgPath } from '../../../view/flow/curve.ts';
+import { centreOf, pointAt, svgPath } from '../../../view/flow/curve.ts';
+import { partOf } from '../../../view/flow/machines.ts';
 import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../frame/useInject.ts';
@@ -40,6 +41,7 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
           if (!isRunning(setup, a) || !isRunning(setup, b)) return null;
           return curve && <path key={`${a} ${b}`} d={svgPath(curve)} data-fault={faultOf(a, b)} />;
         })}
+        {scene.plane && <path d={`M${scene.slots.api.x} ${centreOf(scene.slots.api).y}h${scene.slots.api.width}`} />}
         {scene.level !== 'parts' && <path d={svgPath(trunkOf(scene))} />}
       </svg>
       <FaultTags scene={scene} />
@@ -58,7 +60,9 @@ function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
         const other = fault.a === 'kube-apiserver' ? fault.b : fault.a;
         const curve = curveBetween(scene, fault.a, fault.b);
         if (!curve) return null;
-        const { x, y } = pointAt(curve, 0.5);
+        // The components of a machine share one line, so the tag goes on the component instead.
+        const part = scene.plane && fault.a === 'kube-apiserver' ? partOf(scene.plane, other)?.box : undefined;
+        const { x, y } = part ? { x: part.x + part.width - 8, y: part.y + 4 } : pointAt(curve, 0.5);
         return (
           <button
             key={`${fault.a} ${fault.b}`}
