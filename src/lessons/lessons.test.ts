@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../i18n/index.ts';
 import { hostDriver } from '../server/host-driver.ts';
@@ -20,6 +20,12 @@ test('every lesson file is in the course once, under its own id', () => {
   const files = readdirSync(new URL('content', import.meta.url)).filter((name) => name.endsWith('.yaml'));
   expect(LESSON_IDS.map((id) => `${id}.yaml`).toSorted()).toEqual(files.toSorted());
   expect(LESSONS.map(({ id }) => id)).toEqual(LESSON_IDS);
+});
+
+test('the manual lists every lesson with the view that it opens', () => {
+  const manual = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8');
+  const listed = [...manual.matchAll(/\| `([\w-]+)` \| (\w+) \|/g)].map(([, id, view]) => `${id} ${view?.toLowerCase()}`);
+  expect(listed.toSorted()).toEqual(LESSONS.map(({ id, view }) => `${id} ${view.name}`).toSorted());
 });
 
 const textsOf = (value: unknown): readonly Text[] => {
