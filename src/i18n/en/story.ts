@@ -197,7 +197,7 @@ export default {
     wait_metrics: 'The autoscaler acts on measured load, which takes {{time}} here.',
     wait_stabilization: 'The autoscaler waits {{time}} before shrinking, in case the load returns.',
     wait_timeout: 'The request waits {{time}} for an answer.',
-    unchanged: 'Nothing changed: the cluster is at rest.',
+    unchanged: 'Nothing changed in the cluster’s objects.',
     stillRunning: 'The cluster is at rest, and the command is still running.',
     settled: 'Done: the cluster has settled, and no pod had to change.',
     doneRunning_one: 'Done: {{count}} pod is running for {{app}}, and it is ready.',

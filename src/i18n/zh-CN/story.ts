@@ -172,7 +172,7 @@ export default {
     wait_metrics: '自动扩缩器依据测得的负载行动，这里用了 {{time}}。',
     wait_stabilization: '自动扩缩器等待 {{time}}才缩容，以防负载回升。',
     wait_timeout: '请求等待答复 {{time}}。',
-    unchanged: '没有任何变化，集群处于静止状态。',
+    unchanged: '集群里的对象没有任何变化。',
     stillRunning: '集群已静止，命令仍在运行。',
     settled: '完成：集群已稳定，没有 Pod 需要变动。',
     doneRunning_other: '完成：{{count}} 个 Pod 正在运行（{{app}}），全部就绪。',
