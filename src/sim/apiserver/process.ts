@@ -52,7 +52,7 @@ export function connectionRefused(requestId: number): ApiResponse {
 
 /** Handles a message while no process is running. The host refuses connections, unless it has no power. */
 export function receiveWhileStopped(server: Server, message: Body, ctx: Context): void {
-  if (message.type === 'start') ctx.spawn(ctx.self, server.args);
+  if (message.type === 'start' && ctx.from !== ctx.self) ctx.spawn(ctx.self, server.args);
   else if (hasType(message, 'api-exit')) server.isPoweredOff ||= message.isPowerLoss ?? false;
   else if (hasType(message, 'api-request') && !server.isPoweredOff) ctx.send(ctx.from, connectionRefused(message.requestId));
 }
