@@ -8,3 +8,9 @@ interface TextDecoder {
   decode(bytes?: Uint8Array): string;
 }
 declare const TextDecoder: { new (encoding?: string, options?: { readonly fatal?: boolean; readonly ignoreBOM?: boolean }): TextDecoder };
+interface URLSearchParams {
+  get(name: string): string | null;
+  has(name: string): boolean;
+  keys(): IterableIterator<string>;
+}
+declare const URLSearchParams: { new (query: string): URLSearchParams };

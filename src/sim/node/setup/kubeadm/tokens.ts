@@ -1,4 +1,5 @@
 // Bootstrap tokens, which are stored as Secrets in kube-system, and `kubeadm token`.
+import { latin1Text } from '../../../../base/base64.ts';
 import { SECOND_US, formatTime, parseTime } from '../../../../base/time.ts';
 import { digestOf } from '../../../../catalog/images/reference.ts';
 import type { Secret } from '../../../api/generated/types.ts';
@@ -15,7 +16,7 @@ const IN_KUBE_SYSTEM = { gvr: SECRETS, namespace: 'kube-system' };
 
 export const tokenId = (token: string): string => token.slice(0, 6);
 const secretName = (token: string): string => `bootstrap-token-${tokenId(token)}`;
-const fieldOf = ({ data }: Secret, key: string): string => atob(data?.[key] ?? '');
+const fieldOf = ({ data }: Secret, key: string): string => latin1Text(data?.[key] ?? '');
 const tokenOf = (secret: Secret): string => `${fieldOf(secret, 'token-id')}.${fieldOf(secret, 'token-secret')}`;
 
 /** Returns 64 hexadecimal digits that depend on the machine and the time. */
