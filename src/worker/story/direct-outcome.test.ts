@@ -20,3 +20,10 @@ test('the outcome of a command on a node or of a request says what it did', () =
   expect(outcomeOf('kubectl exec deploy/web -- touch /tmp/note')).toContain('inside a container');
   expect(outcomeOf('kubectl get pods')).toContain('Nothing changed');
 });
+
+test('describes the last outcome when fast playback has run past it', () => {
+  const player = new StoryPlayer();
+  player.submitInput('create deployment web --image=nginx:1.27');
+  player.send({ type: 'seek', to: { timeUs: player.model.nowUs + 120_000_000 } });
+  expect(player.move('stay').caption.code).toBe('doneRunning');
+});

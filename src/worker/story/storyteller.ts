@@ -48,6 +48,14 @@ const LONG_WAIT_US = 45_000_000;
 
 const plannedAt = ({ episode, index }: StepLocation): PlannedStep => episode.steps[index] as PlannedStep;
 
+/** Fast playback stops in the silence after an episode. There, the step to describe is that episode's outcome. */
+function lastEventful(place: StepLocation | undefined): StepLocation | undefined {
+  if (!place || place.episode.scan.firstMessages.length > 0 || place.episode.scan.milestones.length > 0) return place;
+  const { segment } = place;
+  const episode = segment.episodes[segment.episodes.indexOf(place.episode) - 1];
+  return episode?.scan.ending === 'rest' ? lastEventful({ segment, episode, index: episode.steps.length - 1 }) : place;
+}
+
 export class Storyteller {
   private readonly source: StorySource;
   private readonly segments = new Map<number, Segment>();
@@ -118,6 +126,7 @@ export class Storyteller {
       case 'result':
         return this.result();
       case 'stay':
+        return current ?? lastEventful(this.containing(position));
       case 'snap':
         return current ?? this.containing(position);
       case 'back': {
