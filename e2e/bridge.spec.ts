@@ -23,6 +23,9 @@ spec:
       containers: [{name: main, image: "busybox:1.36", command: [sh, -c, "echo begun; sleep 3600"]}]
 `;
 
+const BUNDLING_MS = 240_000;
+test.describe.configure({ timeout: 3 * BUNDLING_MS });
+
 let kubectl: Kubectl;
 let server: ChildProcess;
 
@@ -45,7 +48,7 @@ test.afterAll(() => {
 /** The development server bundles dependencies on the first request. */
 async function openDevelopment(page: Page): Promise<void> {
   await page.goto('./?level=messages');
-  await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 });
+  await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: BUNDLING_MS });
   // Wait until the page has connected to the bridge.
   await expect.poll(async () => (await kubectl.run(['version'])).stdout).toContain('Server Version: v1.36.2');
 }
@@ -102,9 +105,9 @@ test(
     'with two pages or none, kubectl is told why there is no response': async (page) => {
       const second = await page.context().newPage();
       await second.goto('./');
-      await expect
-        .poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr, { timeout: 60_000 })
-        .toContain('several pages are open');
+      // The development server bundles again for a new page.
+      await expect(second.getByTestId('fact-nodes')).toBeVisible({ timeout: BUNDLING_MS });
+      await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr).toContain('several pages are open');
       await second.close();
       await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).exitCode).toBe(0);
       await page.close();
