@@ -111,6 +111,13 @@ async function block(page: Page, ms: number): Promise<void> {
   }, ms);
 }
 
+/** Restores the session and waits for its replay. The old picture stays on screen meanwhile. */
+async function restoreSession(page: Page): Promise<void> {
+  await page.getByTestId('session-restore').click();
+  await expect(page.getByTestId('session-failed')).toHaveCount(0);
+  await expect(page.getByTestId('step')).not.toHaveAttribute('aria-disabled', 'true');
+}
+
 test.describe('a simulator worker that fails', () => {
   test.use({ expectedErrors: ['the world ended'] });
 
@@ -131,8 +138,7 @@ test.describe('a simulator worker that fails', () => {
           });
         });
         await expect(page.getByTestId('session-failed')).toContainText('the world ended');
-        await page.getByTestId('session-restore').click();
-        await expect(page.getByTestId('session-failed')).toHaveCount(0);
+        await restoreSession(page);
         await expect(pods(page, 'Running')).toHaveCount(3);
         await expect(page.getByTestId('clock')).toHaveText(time ?? '');
       },
@@ -143,8 +149,7 @@ test.describe('a simulator worker that fails', () => {
           self.close();
         });
         await expect(page.getByTestId('session-failed')).toContainText('without giving a reason');
-        await page.getByTestId('session-restore').click();
-        await expect(page.getByTestId('session-failed')).toHaveCount(0);
+        await restoreSession(page);
         await expect(pods(page, 'Running')).toHaveCount(3);
       },
       'a long computation is announced and awaited; an endless one can be stopped': async (page) => {
