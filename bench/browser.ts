@@ -73,7 +73,7 @@ export function firstViewSeconds(): Promise<number> {
   });
 }
 
-const EDITOR = /Monaco/;
+const EDITOR = /Monaco|editor\.api/;
 
 /** Measures the gzipped KiB of the scripts that the page and its worker request before the cluster is shown, apart from the editor. */
 export function firstScriptKiB(): Promise<number> {
@@ -85,9 +85,12 @@ export function firstScriptKiB(): Promise<number> {
     await page.goto(url);
     await waitUntilUsable(page);
     const usableMs = await page.evaluate(() => performance.timeOrigin + (performance.getEntriesByName('usable')[0]?.startTime ?? NaN));
-    const early = requests.filter((request) => request.url().endsWith('.js') && request.timing().startTime < usableMs);
-    const scripts = new Set(early.map((request) => new URL(request.url()).pathname).filter((path) => !EDITOR.test(path)));
-    if (![...scripts].some((path) => path.includes('/worker-'))) throw new Error('the page asked for no worker');
+    const editorIndex = requests.findIndex((request) => EDITOR.test(request.url()));
+    const early = requests
+      .slice(0, editorIndex < 0 ? undefined : editorIndex)
+      .filter((request) => request.url().endsWith('.js') && request.timing().startTime < usableMs);
+    const scripts = new Set(early.map((request) => new URL(request.url()).pathname));
+    if (![...scripts].some((path) => path.includes('/simulator-'))) throw new Error('the page asked for no worker');
     return [...scripts].reduce((sum, path) => sum + gzipSync(readFileSync(OUT_DIR + path)).length, 0) / 1024;
   });
 }
