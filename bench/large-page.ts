@@ -85,7 +85,7 @@ export function returningVisit(): Promise<Reading> {
     await pods.waitFor();
     await page.waitForTimeout(STORE_MS);
     await page.goto('about:blank');
-    const picture = await secondsUntil(() => page.goto(url).then(() => page.getByTestId('node-node-100').waitFor()));
+    const picture = await secondsUntil(() => page.goto(url).then(() => pods.waitFor()));
     const replay = picture + (await secondsUntil(() => replayed.waitFor()));
     return { value: picture / firstVisit, further: [{ name: 'return: the replay behind it', value: replay, unit: 's', better: 'lower' }] };
   });

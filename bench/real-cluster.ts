@@ -33,7 +33,7 @@ async function measureViews(plane: ControlPlane, url: string, pods: string[]): P
   const browser = await launchBrowser();
   const results: number[] = [];
   try {
-    for (const [view, drawn] of Object.entries({ apps: 'pod-grid', flow: 'node-node-0' })) {
+    for (const [view, drawn] of Object.entries({ apps: 'pod-grid', flow: 'stage' })) {
       const page = await browser.newPage({ viewport: VIEWPORT });
       page.setDefaultTimeout(TIMEOUT_MS);
       await page.goto(`${url}?view=${view}`);
