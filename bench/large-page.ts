@@ -8,7 +8,7 @@ import { VIEWPORT, factLocator, frameTimes, waitUntilUsable, withBrowser } from 
 import { peakMiB } from './chromium-worker.ts';
 import { percentile } from './lib.ts';
 import type { Reading } from './lib.ts';
-import { createDeployment, largeConfig } from './rollouts.ts';
+import { createDeployment, emptySession, largeConfig } from './rollouts.ts';
 
 const FRAMES_MS = 10_000;
 const HOUR_US = 3_600_000_000;
@@ -30,7 +30,7 @@ async function rollOutInPage(browser: Browser, url: string, nodes: number, pods:
   const ready = factLocator(page, 'pods', String(pods));
   await page.goto(url);
   await factLocator(page, 'nodes', String(nodes)).waitFor();
-  await page.getByTestId('toggle-terminal').click();
+  await page.getByTestId('terminal-toggle').click();
   await run(page, createDeployment(pods));
   for (;;) {
     await ready.or(resume).first().waitFor();
@@ -41,7 +41,7 @@ async function rollOutInPage(browser: Browser, url: string, nodes: number, pods:
 
 export function tenThousandPodsMiB(): Promise<number> {
   return withBrowser(async (browser, url) => {
-    await rollOutInPage(browser, linkTo(url, new WorldHost(largeConfig(1_000)).save()), 1_000, 10_000);
+    await rollOutInPage(browser, linkTo(url, await emptySession(browser, url, largeConfig(1_000))), 1_000, 10_000);
     return peakMiB(browser);
   });
 }

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import { build } from 'esbuild';
-import type { Command, Reply, WorldConfig } from '../src/protocol/index.ts';
+import type { Command, Reply, SavedSession, WorldConfig } from '../src/protocol/index.ts';
 import { RAISED_RATE_LIMITS, configOf } from '../src/state/config.ts';
 import { OUT_DIR, withBrowser } from './browser.ts';
 import { openWorker, workerCpuSeconds } from './chromium-worker.ts';
@@ -31,6 +31,19 @@ function send(page: Page, command: Command): Promise<void> {
     const reply = (await askWorker(JSON.parse(text))) as Reply;
     if (reply.type === 'failure') throw new Error(reply.detail);
   }, JSON.stringify(command));
+}
+
+async function save(page: Page): Promise<SavedSession> {
+  return ((await page.evaluate(() => askWorker({ type: 'save' }))) as Extract<Reply, { readonly type: 'saved' }>).session;
+}
+
+/** Boots a cluster in a page of its own, and returns its saved session. */
+export async function emptySession(browser: Browser, url: string, config: WorldConfig): Promise<SavedSession> {
+  const page = await openSimulator(browser, url);
+  await send(page, { type: 'open', config, session: undefined });
+  const session = await save(page);
+  await page.close();
+  return session;
 }
 
 /** Runs in the page. Plays the story to its outcome, which must say that every pod is running. */
@@ -99,8 +112,8 @@ async function stepBackShare(browser: Browser, page: Page, config: WorldConfig):
   const steps: number[] = [];
   const stepBack: Command = { type: 'stepBack', granularity: 'message', background: false };
   for (let step = 0; step < STEPS_BACK; step++) steps.push(await workerCpuSeconds(browser, () => send(page, stepBack)));
-  const saved = (await page.evaluate(() => askWorker({ type: 'save' }))) as Extract<Reply, { readonly type: 'saved' }>;
-  return Math.max(...steps) / (await workerCpuSeconds(browser, () => send(page, { type: 'open', config, session: saved.session })));
+  const session = await save(page);
+  return Math.max(...steps) / (await workerCpuSeconds(browser, () => send(page, { type: 'open', config, session })));
 }
 
 /** Compares the cost per pod of 10,000 pods on 1,000 nodes with that of 1,000 on 100, each in a new worker. */
