@@ -26,7 +26,7 @@ export function planFor(kernel: Kernel): CheckpointPlan {
   const size = (etcdIn(kernel)?.store.keyCount ?? 0) + 2 * kernel.actorCount;
   return {
     dense: Math.max(MIN_SPACING, Math.round(size / 16)),
-    sparse: Math.max(MIN_SPACING, 2 * size),
+    sparse: Math.max(4 * MIN_SPACING, 2 * size),
     maxCount: Math.max(MIN_COUNT, Math.min(MAX_COUNT, Math.round(SIZE_BUDGET / size))),
   };
 }

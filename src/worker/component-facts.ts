@@ -92,7 +92,7 @@ export function stoppableComponents(kernel: Kernel): readonly ActorId[] {
 /** Whether the process has been stopped. False before the cluster has started. */
 function isStopped(kernel: Kernel, id: ActorId): boolean {
   if (kindOf(id) === MACHINE) return (kernel.stateOf(CLUSTER) as ClusterState).poweredOff.includes(instanceOf(id));
-  if (!kernel.actorIds().includes(id)) return false;
+  if (!kernel.hasActor(id)) return false;
   const state = kernel.stateOf(id);
   if (kindOf(id) === KUBE_PROXY) return (state as KubeProxyState).isSuspended;
   if (kindOf(id) === API_SERVER) return (state as Server).phase === 'stopped';

@@ -136,6 +136,10 @@ export class FederatedKernel extends Kernel {
     return super.actorIds().map((address) => scope.idOf(address));
   }
 
+  override hasActor(id: ActorId): boolean {
+    return super.hasActor(this.scope.addressOf(id));
+  }
+
   override isRunning(id: ActorId): boolean {
     return super.isRunning(this.addressOf(id));
   }

@@ -101,6 +101,23 @@ describe('kernel', () => {
     }
   });
 
+  it('copies only the actors that run after a checkpoint, and leaves the checkpoint unchanged', () => {
+    const session = newSession(1);
+    session.runUntil(500);
+    const { kernel } = session;
+    const checkpoint = kernel.checkpoint();
+    const digest = hashWorld(checkpoint);
+    const [idle, busy] = [kernel.stateOf('table'), kernel.stateOf('player/0')];
+    const copy = kernel.copy();
+    for (const each of [kernel, copy]) each.runUntil(20_000);
+    expect(kernel.stateOf('table')).toBe(idle);
+    expect(kernel.stateOf('player/0')).not.toEqual(busy);
+    expect(hashWorld(checkpoint)).toBe(digest);
+    expect(hashWorld(copy.checkpoint())).toBe(hashWorld(kernel.checkpoint()));
+    kernel.restore(checkpoint);
+    expect(hashWorld(kernel.checkpoint())).toBe(digest);
+  });
+
   it('traces every message back to exactly one input', () => {
     const session = newSession(3);
     play(session);

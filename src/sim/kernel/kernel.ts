@@ -39,12 +39,14 @@ interface Slot {
   random: Prng;
   jitter: Prng;
   /** With `stableRandom`, these replace `random`. */
-  readonly randomByType: Map<string, Prng>;
+  randomByType: Map<string, Prng>;
   readonly arrivals: Arrivals;
   /** Cached latency from this actor, by receiver kind. */
   readonly latencies: Map<string, KindLatency>;
   /** The snapshot from the last checkpoint; cleared when the actor receives a message. */
   saved: SlotSnapshot | undefined;
+  /** Whether a checkpoint holds the state and the random streams too. They are copied before the actor runs again. */
+  isShared: boolean;
 }
 
 interface SlotSnapshot {
@@ -54,11 +56,11 @@ interface SlotSnapshot {
   readonly epoch: number;
   readonly random: Prng;
   readonly jitter: Prng;
-  readonly randomByType: ReadonlyMap<string, Prng> | undefined;
+  readonly randomByType: Map<string, Prng>;
   readonly arrivals: ReadonlyMap<number, number>;
 }
 
-/** A snapshot of the whole simulation. Containers are copied; API objects and messages are shared. */
+/** A snapshot of the whole simulation. It shares each actor's state with the kernel until that actor runs again. */
 export interface Checkpoint {
   readonly nowUs: number;
   readonly lastId: MessageId;
@@ -158,6 +160,11 @@ export class Kernel {
     return this.slots.map((slot) => slot.id);
   }
 
+  /** Whether an actor has ever been started. */
+  hasActor(id: ActorId): boolean {
+    return this.indexById.has(id);
+  }
+
   isRunning(id: ActorId): boolean {
     return this.isRunningAt(id);
   }
@@ -255,23 +262,10 @@ export class Kernel {
     this.faults = new Map(checkpoint.faults);
     this.held = checkpoint.held;
     this.stable = checkpoint.stable?.clone();
-    this.slots = checkpoint.slots.map((saved) => {
-      const actor = this.definitionOf(saved.id);
-      return {
-        id: saved.id,
-        actor,
-        state: saved.running ? actor.clone(saved.state) : undefined,
-        running: saved.running,
-        epoch: saved.epoch,
-        random: saved.random.clone(),
-        jitter: saved.jitter.clone(),
-        randomByType: cloneStreams(saved.randomByType),
-        arrivals: arrivalsOf(saved),
-        latencies: new Map(),
-        saved: saved.arrivals.size === 0 ? saved : undefined,
-      };
-    });
-    this.indexById = new Map(this.slots.map((slot, index) => [slot.id, index]));
+    const before = this.slots;
+    this.slots = checkpoint.slots.map((saved, index) => (before[index]?.saved === saved ? before[index] : this.restoreSlot(saved)));
+    if (before.length !== this.slots.length || this.slots.some(({ id }, index) => id !== before[index]?.id))
+      this.indexById = new Map(this.slots.map((slot, index) => [slot.id, index]));
   }
 
   send(from: number, to: ActorId, body: Body, processingUs: number, cause: MessageId, messageId: MessageId, isOrdered = true): MessageId {
@@ -323,7 +317,7 @@ export class Kernel {
   private route(from: ActorId, address: ActorId): number | undefined {
     const proxy = this.slots[this.indexById.get(this.config.proxies?.[address] ?? '') ?? -1];
     if (!proxy?.running || !proxy.actor.route) return undefined;
-    proxy.saved = undefined;
+    unshare(proxy);
     return this.indexById.get(proxy.actor.route(proxy.state, from));
   }
 
@@ -332,8 +326,9 @@ export class Kernel {
     const index = this.indexById.get(id);
     const slot = index === undefined ? undefined : this.slots[index];
     if (slot && index !== undefined) {
+      slot.running = false;
+      unshare(slot);
       slot.epoch++;
-      slot.saved = undefined;
       slot.state = actor.init(id, args);
       slot.running = true;
       return index;
@@ -347,6 +342,7 @@ export class Kernel {
       arrivals: new Arrivals(),
       latencies: new Map(),
       saved: undefined,
+      isShared: false,
       random: Prng.stream(this.config.seed, id),
       jitter: Prng.stream(this.config.seed, `${id} latency`),
       randomByType: new Map(),
@@ -358,21 +354,30 @@ export class Kernel {
   /** Reuses the previous snapshot if the actor has received nothing since. Of 4,000 actors, most are idle most of the time. */
   private saveSlot(slot: Slot): SlotSnapshot {
     if (slot.saved) return slot.saved;
-    const { id, running, epoch, random, jitter } = slot;
+    const { id, state, running, epoch, random, jitter, randomByType } = slot;
     const arrivals = slot.arrivals.after(this.nowUs);
-    const saved = {
-      id,
-      state: running ? slot.actor.clone(slot.state) : undefined,
-      running,
-      epoch,
-      random: random.clone(),
-      jitter: jitter.clone(),
-      randomByType: slot.randomByType.size > 0 ? cloneStreams(slot.randomByType) : undefined,
-      arrivals,
-    };
+    const saved = { id, state, running, epoch, random, jitter, randomByType, arrivals };
+    slot.isShared = true;
     // A snapshot with messages in flight is not reusable: they may have arrived by the next checkpoint.
     if (arrivals.size === 0) slot.saved = saved;
     return saved;
+  }
+
+  private restoreSlot(saved: SlotSnapshot): Slot {
+    return {
+      id: saved.id,
+      actor: this.definitionOf(saved.id),
+      state: saved.state,
+      running: saved.running,
+      epoch: saved.epoch,
+      arrivals: arrivalsOf(saved),
+      latencies: new Map(),
+      saved: saved.arrivals.size === 0 ? saved : undefined,
+      isShared: true,
+      random: saved.random,
+      jitter: saved.jitter,
+      randomByType: saved.randomByType,
+    };
   }
 
   /** Delivers the event just popped from the queue. */
@@ -383,7 +388,7 @@ export class Kernel {
     const isLost = !slot.running || slot.epoch !== queue.epoch;
     trace.recordDelivery(++this.delivered, queue.id, isLost ? FATE_LOST : FATE_DELIVERED);
     if (isLost) return;
-    slot.saved = undefined;
+    if (slot.isShared) unshare(slot);
     this.context.begin(slot.id, queue.to, queue.from, queue.id, (queue.body as Body).type);
     slot.actor.receive(slot.state, queue.body as Body, this.context);
   }
@@ -410,6 +415,7 @@ export class Kernel {
   private release({ id, from, to, epoch, sentUs, cause, during, body }: HeldMessage): boolean {
     const slot = this.slots[from] as Slot;
     if (this.faultBetween(slot.id, this.addressAt(to))?.cut) return false;
+    slot.saved = undefined;
     const arrivalUs = slot.arrivals.reserve(to, this.nowUs + this.latencyTo(slot, to).baseUs);
     this.trace.record(id, cause, during, from, to, sentUs, arrivalUs, body);
     this.queue.push(arrivalUs, id, cause, from, to, epoch, body, false);
@@ -462,10 +468,17 @@ function arrivalsOf(saved: SlotSnapshot): Arrivals {
   return arrivals;
 }
 
-function cloneStreams(streams: ReadonlyMap<string, Prng> | undefined): Map<string, Prng> {
-  const copy = new Map<string, Prng>();
-  for (const [type, stream] of streams ?? []) copy.set(type, stream.clone());
-  return copy;
+/** Gives an actor its own copy of what it shares with checkpoints. Call it before changing the actor. */
+function unshare(slot: Slot): void {
+  if (!slot.isShared) return;
+  slot.isShared = false;
+  slot.saved = undefined;
+  if (slot.running) slot.state = slot.actor.clone(slot.state);
+  slot.random = slot.random.clone();
+  slot.jitter = slot.jitter.clone();
+  const streams = new Map<string, Prng>();
+  for (const [type, stream] of slot.randomByType) streams.set(type, stream.clone());
+  slot.randomByType = streams;
 }
 
 function linkKey(a: ActorId, b: ActorId): string {
