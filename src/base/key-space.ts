@@ -42,13 +42,11 @@ export class KeySpace<V> {
 
   /** Keys in [from, to), in order. */
   keysIn(from: string, to: string): readonly string[] {
-    const parts: (readonly string[])[] = [];
-    this.sortedDirectories ??= [...this.directories.keys()].sort();
-    for (const path of this.sortedDirectories) {
-      if (path >= to || prefixEndsBefore(path, from)) continue;
-      parts.push(this.keysOf(path, from, to));
-    }
-    const keys = parts.length === 1 ? (parts[0] as readonly string[]) : parts.flat();
+    const paths = this.directoriesIn(from, to);
+    this.sort(paths);
+    const parts = paths.map((path) => this.keysOf(path, from, to));
+    if (parts.length <= 1) return parts[0] ?? [];
+    const keys = parts.flat();
     // Nested directories can leave the keys out of order. That is rare, so only sort when it happens.
     for (let i = 1; i < keys.length; i++) if ((keys[i] as string) < (keys[i - 1] as string)) return keys.toSorted();
     return keys;
@@ -71,30 +69,52 @@ export class KeySpace<V> {
   }
 
   private keysOf(path: string, from: string, to: string): readonly string[] {
-    if (!this.directories.get(path)?.sorted) this.sort();
     const keys = this.directories.get(path)?.sorted ?? [];
     const first = lowerBound(keys, from);
     const last = lowerBound(keys, to);
     return first === 0 && last === keys.length ? keys : keys.slice(first, last);
   }
 
-  /** Sorts all unsorted directories, because one pass over the keys serves them all. */
-  private sort(): void {
-    const unsorted = new Map<string, string[]>();
-    for (const [path, { sorted }] of this.directories) if (!sorted) unsorted.set(path, []);
-    this.entries.forEach((_, key) => unsorted.get(directoryOf(key))?.push(key));
+  /** Returns the directories that may have keys in [from, to): those that contain `from`, and those that begin after it. */
+  private directoriesIn(from: string, to: string): readonly string[] {
+    const all = (this.sortedDirectories ??= [...this.directories.keys()].sort());
+    const enclosing: string[] = [];
+    for (let path = from; path !== '';) {
+      path = directoryOf(path.slice(0, -1));
+      if (this.directories.has(path)) enclosing.unshift(path);
+    }
+    return enclosing.concat(all.slice(lowerBound(all, from), lowerBound(all, to)));
+  }
+
+  /** Sorts the unsorted ones among some directories, in one pass over the keys. `paths` is in order. */
+  private sort(paths: readonly string[]): void {
+    const stale = paths.filter((path) => !this.directories.get(path)?.sorted);
+    if (stale.length === 0) return;
+    const unsorted = new Map<string, string[]>(stale.map((path) => [path, []]));
+    const prefix = commonPrefix(stale[0] as string, stale.at(-1) as string);
+    this.entries.forEach((_, key) => {
+      if (key.startsWith(prefix)) unsorted.get(directoryOf(key))?.push(key);
+    });
     for (const [path, keys] of unsorted) (this.directories.get(path) as Directory).sorted = keys.sort();
   }
 }
 
+/** The directories of the latest keys. Returning the same string again saves hashing a new one in the next map lookup. */
+const recentDirectories = ['', '', '', ''];
+let oldestDirectory = 0;
+
 /** Returns the key up to its last slash, such as `/registry/pods/default/`. */
-function directoryOf(key: string): string {
-  return key.slice(0, key.lastIndexOf('/') + 1);
+export function directoryOf(key: string): string {
+  for (const recent of recentDirectories) if (key.startsWith(recent) && !key.includes('/', recent.length)) return recent;
+  const directory = key.slice(0, key.lastIndexOf('/') + 1);
+  recentDirectories[oldestDirectory++ % recentDirectories.length] = directory;
+  return directory;
 }
 
-/** Whether all keys of a directory come before `from`. */
-function prefixEndsBefore(directory: string, from: string): boolean {
-  return directory !== '' && prefixEnd(directory) <= from;
+function commonPrefix(a: string, b: string): string {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length++;
+  return a.slice(0, length);
 }
 
 function lowerBound(sorted: readonly string[], key: string): number {

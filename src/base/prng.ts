@@ -26,13 +26,19 @@ export class Prng {
 
   /** Like `stream`, but hashes the key to 96 bits, so that even a million keys get distinct streams. */
   static keyed(seed: number, key: string): Prng {
-    const prng = new Prng(seed | 0, 0x811c9dc5, 0x9e3779b9, 1);
-    for (let i = 0; i < key.length; i++) {
-      prng.a ^= key.charCodeAt(i);
-      prng.uint32();
+    // Repeats the step of `uint32` on local variables, which is several times faster than on fields that hold boxed numbers.
+    let a = seed | 0;
+    let b = 0x811c9dc5 | 0;
+    let c = 0x9e3779b9 | 0;
+    const rounds = key.length + WARM_UP;
+    for (let i = 0; i < rounds; i++) {
+      if (i < key.length) a ^= key.charCodeAt(i);
+      const sum = (a + b + i + 1) | 0;
+      a = b ^ (b >>> 9);
+      b = (c + (c << 3)) | 0;
+      c = (((c << 21) | (c >>> 11)) + sum) | 0;
     }
-    for (let i = 0; i < WARM_UP; i++) prng.uint32();
-    return prng;
+    return new Prng(a, b, c, rounds + 1);
   }
 
   /** An integer in [0, 2^32). */

@@ -1,4 +1,5 @@
 // Calendar arithmetic that avoids Date, so that the simulator cannot read the real clock by accident.
+import { memoize } from './memoize.ts';
 
 const DAY_S = 86_400;
 
@@ -94,16 +95,12 @@ const RFC3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(
 
 /** Parses an RFC 3339 time to microseconds since 1970. Returns undefined if it is invalid. */
 export function parseTime(text: string): number | undefined {
-  if (text !== lastParsed) {
-    lastParsed = text;
-    lastParsedUs = unixUsOf(text);
-  }
-  return lastParsedUs;
+  const unixUs = parsedTimes(text);
+  return Number.isNaN(unixUs) ? undefined : unixUs;
 }
 
-/** Caches the last parse, because consecutively read objects usually have the same timestamp. */
-let lastParsed = '';
-let lastParsedUs: number | undefined;
+/** Memoised, because many objects have the same timestamp. */
+const parsedTimes = memoize((text: string): number => unixUsOf(text) ?? Number.NaN);
 
 function unixUsOf(text: string): number | undefined {
   const match = RFC3339.exec(text);

@@ -9,10 +9,10 @@ export type MessageKind = 'write' | 'read' | 'watch' | 'node';
  */
 export interface Marks {
   readonly count: number;
-  readonly id: Float64Array;
-  readonly cause: Float64Array;
+  readonly id: Int32Array;
+  readonly cause: Int32Array;
   /** The number of deliveries up to and including this one. Seeking there shows the state just after it. */
-  readonly position: Float64Array;
+  readonly position: Int32Array;
   readonly sentUs: Float64Array;
   readonly deliverUs: Float64Array;
   readonly from: Uint16Array;
@@ -21,7 +21,7 @@ export interface Marks {
   readonly kind: Uint8Array;
   /** A bit mask of FLAG values. */
   readonly flags: Uint8Array;
-  readonly label: Uint16Array;
+  readonly label: Uint32Array;
   readonly labels: readonly string[];
 }
 export const MESSAGE_KINDS: readonly MessageKind[] = ['write', 'read', 'watch', 'node'];

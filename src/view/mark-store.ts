@@ -29,9 +29,9 @@ export class MarkStore {
   count = 0;
   actors: readonly string[] = [];
   private capacity = 4096;
-  ids = new Float64Array(this.capacity);
-  causes = new Float64Array(this.capacity);
-  positions = new Float64Array(this.capacity);
+  ids = new Int32Array(this.capacity);
+  causes = new Int32Array(this.capacity);
+  positions = new Int32Array(this.capacity);
   sentUs = new Float64Array(this.capacity);
   deliverUs = new Float64Array(this.capacity);
   from = new Uint16Array(this.capacity);
@@ -40,7 +40,6 @@ export class MarkStore {
   flags = new Uint8Array(this.capacity);
   private labelOf = new Uint32Array(this.capacity);
   private labels: string[] = [];
-  private labelIndex = new Map<string, number>();
 
   append(marks: Marks, actors: readonly string[]): void {
     // Keep the extra actors after a rewind, because later marks still refer to them.
@@ -56,8 +55,8 @@ export class MarkStore {
     this.to.set(marks.to, this.count);
     this.kinds.set(marks.kind, this.count);
     this.flags.set(marks.flags, this.count);
-    const labels = marks.labels.map((label) => this.intern(label));
-    for (let i = 0; i < marks.count; i++) this.labelOf[this.count + i] = labels[marks.label[i] as number] as number;
+    for (let i = 0; i < marks.count; i++) this.labelOf[this.count + i] = this.labels.length + (marks.label[i] as number);
+    for (const label of marks.labels) this.labels.push(label);
     this.count += marks.count;
     this.version++;
   }
@@ -66,6 +65,7 @@ export class MarkStore {
   clear(): void {
     this.truncate(0);
     this.actors = [];
+    this.labels = [];
   }
 
   /** Drops the marks delivered after a position. */
@@ -112,23 +112,15 @@ export class MarkStore {
     return this.byId(id)?.index ?? otherwise;
   }
 
-  private intern(label: string): number {
-    const known = this.labelIndex.get(label);
-    if (known !== undefined) return known;
-    this.labels.push(label);
-    this.labelIndex.set(label, this.labels.length - 1);
-    return this.labels.length - 1;
-  }
-
   private grow(): void {
     this.capacity *= 2;
-    const widen = <A extends Float64Array | Uint16Array | Uint8Array | Uint32Array>(to: A, from: A): A => {
+    const widen = <A extends Float64Array | Int32Array | Uint16Array | Uint8Array | Uint32Array>(to: A, from: A): A => {
       to.set(from);
       return to;
     };
-    this.ids = widen(new Float64Array(this.capacity), this.ids);
-    this.causes = widen(new Float64Array(this.capacity), this.causes);
-    this.positions = widen(new Float64Array(this.capacity), this.positions);
+    this.ids = widen(new Int32Array(this.capacity), this.ids);
+    this.causes = widen(new Int32Array(this.capacity), this.causes);
+    this.positions = widen(new Int32Array(this.capacity), this.positions);
     this.sentUs = widen(new Float64Array(this.capacity), this.sentUs);
     this.deliverUs = widen(new Float64Array(this.capacity), this.deliverUs);
     this.from = widen(new Uint16Array(this.capacity), this.from);
@@ -140,7 +132,7 @@ export class MarkStore {
 }
 
 /** The first index in [0, count) whose value is at least `wanted`. */
-function lowerBound(values: Float64Array, count: number, wanted: number): number {
+function lowerBound(values: Int32Array, count: number, wanted: number): number {
   let low = 0;
   let high = count;
   while (low < high) {

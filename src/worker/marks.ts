@@ -5,55 +5,47 @@ import type { Session } from '../sim/session.ts';
 import { FATE_LOST } from '../sim/kernel/trace.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
 import { inputLabel } from './presenters/input-label.ts';
-import { describe, isForeground } from './presenters/index.ts';
+import { describe } from './presenters/index.ts';
+import type { MessageInfo } from './presenters/index.ts';
 import { FLAG, MESSAGE_KINDS } from '../protocol/index.ts';
 import type { Marks } from '../protocol/index.ts';
-import { isMilestone, isShownInput } from './stepper.ts';
-
-interface Row {
-  readonly entry: TraceEntry;
-  /** The sender's index in the actor list. */
-  readonly from: number;
-  readonly position: number;
-  readonly kind: number;
-  readonly flags: number;
-  readonly label: number;
-}
+import { isMilestone, isShown } from './stepper.ts';
 
 /** Returns the shown messages delivered at positions (after, upTo], as columns. */
 export function collectMarks(session: Session, after: number, upTo: number): Marks {
-  const { trace } = session.kernel;
-  const labels = new Map<string, number>();
-  const rows: Row[] = [];
+  const { kernel } = session;
+  const { trace } = kernel;
+  const positions: number[] = [];
   for (let position = after + 1; position <= upTo; position++) {
     const entry = trace.get(trace.idAt(position));
-    const row = entry && rowOf(session, entry, position, labels);
-    if (row) rows.push(row);
+    if (entry && isShown(session, entry, false)) positions.push(position);
   }
-  return columns(rows, [...labels.keys()]);
+  const marks = emptyColumns(positions.length);
+  const labels = new Map<string, number>();
+  positions.forEach((position, row) => {
+    const entry = trace.get(trace.idAt(position)) as TraceEntry;
+    const info = entry.from === entry.to ? undefined : describe(kernel, entry);
+    marks.id[row] = entry.id;
+    marks.cause[row] = entry.cause;
+    marks.position[row] = position;
+    marks.sentUs[row] = entry.sentUs;
+    marks.deliverUs[row] = entry.deliverUs;
+    marks.from[row] = info ? senderOf(kernel, entry) : entry.from;
+    marks.to[row] = entry.to;
+    marks.kind[row] = info ? MESSAGE_KINDS.indexOf(info.kind) : 0;
+    marks.flags[row] = info ? flagsOf(entry, info) : FLAG.input;
+    marks.label[row] = labelIndex(labels, info ? info.label : inputLabel(entry.body));
+  });
+  return { ...marks, labels: [...labels.keys()] };
 }
 
-function rowOf(session: Session, entry: TraceEntry, position: number, labels: Map<string, number>): Row | undefined {
-  if (entry.from === entry.to) {
-    return isShownInput(entry)
-      ? { entry, from: entry.from, position, kind: 0, flags: FLAG.input, label: labelIndex(labels, inputLabel(entry.body)) }
-      : undefined;
-  }
-  if (!isForeground(session.kernel, entry)) return undefined;
-  const info = describe(session.kernel, entry);
-  const flags =
-    (info.response ? FLAG.response : 0) |
-    (info.refused ? FLAG.refused : 0) |
+function flagsOf(entry: TraceEntry, { response, refused }: MessageInfo): number {
+  return (
+    (response ? FLAG.response : 0) |
+    (refused ? FLAG.refused : 0) |
     (entry.fate === FATE_LOST ? FLAG.lost : 0) |
-    (isMilestone(session, entry) ? FLAG.milestone : 0);
-  return {
-    entry,
-    from: senderOf(session.kernel, entry),
-    position,
-    kind: MESSAGE_KINDS.indexOf(info.kind),
-    flags,
-    label: labelIndex(labels, info.label),
-  };
+    (isMilestone(entry) ? FLAG.milestone : 0)
+  );
 }
 
 /** Draws traffic that the cluster actor relays from outside as coming from the client. */
@@ -69,26 +61,19 @@ function labelIndex(labels: Map<string, number>, label: string): number {
   return labels.size - 1;
 }
 
-function columns(rows: readonly Row[], labels: readonly string[]): Marks {
-  // A loop is several times faster than `Float64Array.from` with a callback.
-  function fill<A extends Float64Array | Uint16Array | Uint8Array>(Column: new (length: number) => A, valueOf: (row: Row) => number): A {
-    const column = new Column(rows.length);
-    for (let index = 0; index < rows.length; index++) column[index] = valueOf(rows[index] as Row);
-    return column;
-  }
+function emptyColumns(count: number): Omit<Marks, 'labels'> {
   return {
-    count: rows.length,
-    labels,
-    id: fill(Float64Array, (row) => row.entry.id),
-    cause: fill(Float64Array, (row) => row.entry.cause),
-    position: fill(Float64Array, (row) => row.position),
-    sentUs: fill(Float64Array, (row) => row.entry.sentUs),
-    deliverUs: fill(Float64Array, (row) => row.entry.deliverUs),
-    from: fill(Uint16Array, (row) => row.from),
-    to: fill(Uint16Array, (row) => row.entry.to),
-    kind: fill(Uint8Array, (row) => row.kind),
-    flags: fill(Uint8Array, (row) => row.flags),
-    label: fill(Uint16Array, (row) => row.label),
+    count,
+    id: new Int32Array(count),
+    cause: new Int32Array(count),
+    position: new Int32Array(count),
+    sentUs: new Float64Array(count),
+    deliverUs: new Float64Array(count),
+    from: new Uint16Array(count),
+    to: new Uint16Array(count),
+    kind: new Uint8Array(count),
+    flags: new Uint8Array(count),
+    label: new Uint32Array(count),
   };
 }
 

@@ -13,7 +13,7 @@ const KIB_PER_OBJECT = 12;
 /** A running pod counts as itself plus five events. */
 const OBJECTS_PER_POD = 6;
 /** The estimate reads every workload, so it runs only once per this many messages, and less often as etcd grows. */
-const CHECK_EVERY = 128;
+const CHECK_EVERY = 512;
 const WORKLOAD_FOLDERS = ['replicasets', 'statefulsets', 'controllers', 'jobs'];
 
 interface Workload extends ApiObject {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { COREDNS_MANIFEST } from '../base/manifests/coredns.ts';
 import narrator from '../i18n/en/narrator.ts';
 import { TestCluster } from '../testing/clusters.ts';
-import { describe as tell, narrate } from './presenters/index.ts';
+import { isForeground, narrate } from './presenters/index.ts';
 
 /** Returns the captions of the network messages while a command runs in the pod `box`. */
 function captionsFor(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
@@ -12,7 +12,7 @@ function captionsFor(cluster: TestCluster, ...command: readonly string[]): reado
   cluster.kubectl(['exec', 'box', '--', ...command]);
   cluster.run(15);
   return Array.from({ length: kernel.lastId - first }, (_, i) => kernel.trace.get(first + i)).flatMap((entry) => {
-    if (!entry || entry.from === entry.to || !/^(?:net|dns)-/.test(entry.body.type) || tell(kernel, entry).background) return [];
+    if (!entry || entry.from === entry.to || !/^(?:net|dns)-/.test(entry.body.type) || !isForeground(kernel, entry)) return [];
     const { code, params } = narrate(kernel, entry);
     const sentence: string = (narrator.says as Readonly<Record<string, string>>)[code] ?? code;
     return [sentence.replace(/\{\{(\w+)\}\}/g, (_, name: string) => String(params[name]))];

@@ -1,18 +1,20 @@
+import { prefixEnd } from '../base/key-space.ts';
 import { findCondition } from '../sim/api/conditions.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { Node, Pod } from '../sim/api/generated/types.ts';
 import { milliValue, value } from '../sim/api/quantity.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
-import type { KeyValue } from '../sim/wire/etcd.ts';
+import type { EtcdEvent, KeyValue } from '../sim/wire/etcd.ts';
 import { summariseObject, summaryKey } from './object-summary.ts';
 import { kindAt, customResourcePrefix } from './picture-kinds.ts';
 import { summarisePod } from './pod-summary.ts';
 import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from '../protocol/index.ts';
 
-/** Leases and events change constantly and are not drawn. */
-const HIDDEN_RESOURCES = ['/registry/leases/', '/registry/events/', '/registry/masterleases/', 'compact_rev_key'];
 const REGISTRY_START = '/registry/';
-const REGISTRY_END = '/registry0';
+const EVENTS = '/registry/events/';
+/** Leases and events change constantly and are not drawn. */
+const HIDDEN_RESOURCES = [EVENTS, '/registry/leases/', '/registry/masterleases/'];
+const isDrawn = ({ key }: KeyValue): boolean => !HIDDEN_RESOURCES.some((prefix) => key.startsWith(prefix));
 
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
@@ -46,32 +48,32 @@ export class Picture {
     const { store } = etcd;
     const full = this.reported === 0;
     const out = new Collector(nowMs, machineOf, this.etcdKeys, store, fidelityOf);
-    const changed = full ? store.range(REGISTRY_START, REGISTRY_END, 0, 0).kvs : this.changedSince(etcd);
-    for (const kv of changed) out.put(kv);
-    if (!full) {
-      for (const { type, kv, previous } of store.eventsSince(REGISTRY_START, this.reported + 1) ?? [])
-        if (type === 'DELETE' && previous && !store.get(kv.key)) out.remove(previous);
-      for (const name of this.changedMachines(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
-    }
+    const events = full ? undefined : store.eventsSince(REGISTRY_START, this.reported + 1)?.filter(({ kv }) => isDrawn(kv));
+    for (const kv of events ? changedBy(events, etcd) : drawnObjects(etcd)) out.put(kv);
+    for (const { type, kv, previous } of events ?? []) if (type === 'DELETE' && previous && !store.get(kv.key)) out.remove(previous);
+    if (!full) for (const name of this.changedMachines(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
     for (const node of out.nodes.keys()) this.machines.set(node, machineOf(node));
     for (const node of out.removedNodes) this.machines.delete(node);
     this.reported = store.revision;
     return out.result(full, store.revision);
   }
 
-  private changedSince(etcd: EtcdState): readonly KeyValue[] {
-    const events =
-      etcd.store.eventsSince(REGISTRY_START, this.reported + 1) ??
-      etcd.store.range(REGISTRY_START, REGISTRY_END, 0, 0).kvs.map((kv) => ({ kv }));
-    const keys = new Set(events.map(({ kv }) => kv.key));
-    // A change to a CRD may change the table cells of its custom resources.
-    for (const { kv } of events) for (const key of keysBelow(etcd, customResourcePrefix(kv))) keys.add(key);
-    return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
-  }
-
   private changedMachines(machineOf: MachineOf): readonly string[] {
     return [...this.machines].filter(([node, before]) => !isSameMachine(machineOf(node), before)).map(([node]) => node);
   }
+}
+
+function changedBy(events: readonly EtcdEvent[], etcd: EtcdState): readonly KeyValue[] {
+  const keys = new Set(events.map(({ kv }) => kv.key));
+  // A change to a CRD may change the table cells of its custom resources.
+  for (const { kv } of events) for (const key of keysBelow(etcd, customResourcePrefix(kv))) keys.add(key);
+  return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
+}
+
+/** Reads around the events, which are most of a large cluster's keys. */
+function drawnObjects({ store }: EtcdState): readonly KeyValue[] {
+  const before = store.range(REGISTRY_START, EVENTS, 0, 0).kvs;
+  return before.concat(store.range(prefixEnd(EVENTS), prefixEnd(REGISTRY_START), 0, 0).kvs).filter(isDrawn);
 }
 
 function keysBelow({ store }: EtcdState, prefix: string | undefined): readonly string[] {
@@ -100,12 +102,11 @@ class Collector {
   }
 
   put(kv: KeyValue): void {
-    if (HIDDEN_RESOURCES.some((prefix) => kv.key.startsWith(prefix))) return;
     const kind = kindAt(kv, this.store);
     if (!kind) return;
     this.etcdKeys.set(summaryKey(kind, kv.value), kv.key);
     if (kind.plural === 'pods') {
-      const pod = summarisePod(kv.value as Pod, this.nowMs, this.fidelityOf(kv.value as Pod));
+      const pod = summarisePod(kv.value as Pod, this.fidelityOf(kv.value as Pod));
       this.pods.set(pod.key, pod);
     } else if (kind.plural === 'nodes') this.putNode(kv.value);
     else this.objects.set(kv.key, summariseObject(kind, kv.value, this.nowMs));
@@ -118,7 +119,7 @@ class Collector {
 
   remove(kv: KeyValue): void {
     const kind = kindAt(kv, this.store);
-    if (!kind || HIDDEN_RESOURCES.some((prefix) => kv.key.startsWith(prefix))) return;
+    if (!kind) return;
     const { namespace = '', name = '' } = kv.value.metadata;
     if (kind.plural === 'pods') this.removedPods.push(`${namespace}/${name}`);
     else if (kind.plural === 'nodes') this.removedNodes.push(name);

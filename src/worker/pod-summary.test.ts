@@ -11,7 +11,7 @@ const phaseWith = (state: ContainerState, ready = false): string => {
     spec: { nodeName: 'node-1', containers: [{ name: 'c' }] },
     status: { phase: 'Running', containerStatuses: [status] },
   };
-  return summarisePod(pod, 0).phase;
+  return summarisePod(pod).phase;
 };
 
 test('a container that exited with an error shows as Failed, not NotReady', () => {
@@ -29,6 +29,6 @@ test('a running pod can have a pending resize', () => {
     spec: { containers: [{ name: 'c' }] },
     status: { phase: 'Running', conditions: [{ type, status: 'True' }] },
   });
-  expect(summarisePod(pod('PodResizePending'), 0).awaitsResize).toBe(true);
-  expect(summarisePod(pod('Ready'), 0).awaitsResize).toBe(false);
+  expect(summarisePod(pod('PodResizePending')).awaitsResize).toBe(true);
+  expect(summarisePod(pod('Ready')).awaitsResize).toBe(false);
 });

@@ -2,51 +2,35 @@ import { workloadOf } from '../base/workload.ts';
 import { versionOf } from '../catalog/images/reference.ts';
 import { isConditionTrue } from '../sim/api/conditions.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { byResource } from '../sim/api/kinds/index.ts';
+import { podSummary } from '../sim/api/kinds/pod-row.ts';
 import { controllerOf } from '../sim/api/meta.ts';
 import { podInfoOf } from '../sim/scheduler/pod-info.ts';
 import type { PodPhase, PodSummary } from '../protocol/index.ts';
 
-const STATUS_COLUMN = 'Status';
-const READY_COLUMN = 'Ready';
-
-/** Returns one cell of `kubectl get pods`, using the API server's table printer. */
-function cell(pod: Pod, column: string, nowMs: number): string {
-  const kind = byResource('', 'v1', 'pods');
-  const index = kind?.columns.findIndex((each) => each.name === column) ?? -1;
-  return kind && index >= 0 ? String(kind.row(pod, nowMs)[index] ?? '') : '';
-}
-
 /** Classifies a visible change to a pod: it was created, it was bound to a node, or its STATUS or READY column changed. */
-export function classifyPodChange(before: Pod | undefined, after: Pod, nowMs: number): 'new' | 'node' | 'status' | undefined {
+export function classifyPodChange(before: Pod | undefined, after: Pod): 'new' | 'node' | 'status' | undefined {
   if (!before) return 'new';
   if (before.spec?.nodeName !== after.spec?.nodeName) return 'node';
-  return [STATUS_COLUMN, READY_COLUMN].some((column) => cell(before, column, nowMs) !== cell(after, column, nowMs)) ? 'status' : undefined;
+  const [was, is] = [podSummary(before), podSummary(after)];
+  return was.reason !== is.reason || was.ready !== is.ready || was.total !== is.total ? 'status' : undefined;
 }
 
 /** Returns the `kubectl get pods -o wide` values of a pod, for use in a caption. */
-export function podCaptionParams(
-  pod: Pod,
-  nowMs: number,
-): { readonly name: string; readonly node: string; readonly status: string; readonly ready: string } {
-  return {
-    name: pod.metadata.name ?? '',
-    node: pod.spec?.nodeName ?? '',
-    status: cell(pod, STATUS_COLUMN, nowMs),
-    ready: cell(pod, READY_COLUMN, nowMs),
-  };
+export function podCaptionParams(pod: Pod): {
+  readonly name: string;
+  readonly node: string;
+  readonly status: string;
+  readonly ready: string;
+} {
+  const { reason, ready, total } = podSummary(pod);
+  return { name: pod.metadata.name ?? '', node: pod.spec?.nodeName ?? '', status: reason, ready: `${ready}/${total}` };
 }
 
-export function summarisePod(
-  pod: Pod,
-  nowMs: number,
-  fidelity: Pick<PodSummary, 'standIn' | 'partlySimulated'> = { standIn: false },
-): PodSummary {
+export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'partlySimulated'> = { standIn: false }): PodSummary {
   const { metadata, spec, status } = pod;
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];
   const owner = controllerOf(pod);
-  const printed = cell(pod, STATUS_COLUMN, nowMs);
   return {
     key: `${metadata.namespace ?? ''}/${metadata.name ?? ''}`,
     namespace: metadata.namespace ?? '',
@@ -54,7 +38,7 @@ export function summarisePod(
     uid: metadata.uid ?? '',
     node: spec?.nodeName ?? '',
     phase: phaseOf(pod),
-    status: printed,
+    status: podSummary(pod).reason,
     ready: statuses.filter((each) => each.ready).length,
     containers: spec?.containers.length ?? 0,
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),

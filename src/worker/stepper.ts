@@ -7,7 +7,7 @@ import type { Session } from '../sim/session.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
 import type { EtcdWatchEvent } from '../sim/wire/etcd.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { describe } from './presenters/index.ts';
+import { describe, isForeground } from './presenters/index.ts';
 import { sameBeat } from './same-beat.ts';
 import { classifyPodChange } from './pod-summary.ts';
 import type { Granularity } from '../protocol/index.ts';
@@ -35,7 +35,7 @@ export function isShownInput({ cause, body }: TraceEntry): boolean {
 /** Whether a message is shown to the user. Timers never are. */
 export function isShown(session: Session, entry: TraceEntry, background: boolean): boolean {
   if (entry.from === entry.to) return isShownInput(entry);
-  return background || !describe(session.kernel, entry).background;
+  return background || isForeground(session.kernel, entry);
 }
 
 /** Advances to the end of the next beat, request or pod phase, or until the cluster is idle. */
@@ -195,20 +195,18 @@ function endsStep(session: Session, entry: TraceEntry, granularity: Granularity)
     case 'request':
       return entry.body.type === 'api-response';
     case 'phase':
-      return isMilestone(session, entry);
+      return isMilestone(entry);
     case 'quiet':
       return false;
   }
 }
 
 /** Whether a message changes a pod's visible state (scheduled, creating, running, ready …) or completes an image pull. */
-export function isMilestone(session: Session, entry: TraceEntry): boolean {
+export function isMilestone(entry: TraceEntry): boolean {
   if (entry.body.type === 'cri-pull-image-response') return true;
   if (entry.body.type !== 'etcd-watch-event') return false;
-  const { nowUs, config } = session.kernel;
-  const nowMs = (config.epochUs + nowUs) / 1000;
   return (entry.body as EtcdWatchEvent).events.some(({ type, kv, previous }) => {
     if (kv.key.startsWith('/registry/pods/') === false) return false;
-    return type === 'DELETE' || classifyPodChange(previous?.value as Pod | undefined, kv.value as Pod, nowMs) !== undefined;
+    return type === 'DELETE' || classifyPodChange(previous?.value as Pod | undefined, kv.value as Pod) !== undefined;
   });
 }

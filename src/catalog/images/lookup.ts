@@ -1,4 +1,5 @@
 // Resolves an image name to a catalogue image, a stand-in or a mistake, when stand-ins are enabled.
+import { memoize } from '../../base/memoize.ts';
 import { CATALOGUE } from './catalogue.ts';
 import type { CatalogueImage } from './catalogue.ts';
 import { currentRepository, findRepository } from './aliases.ts';
@@ -18,20 +19,11 @@ export interface ImageMistake {
 
 const OFFICIAL = 'docker.io/library/';
 const KNOWN = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICIAL_IMAGES];
-const CACHE_MAX = 10_000;
-const cache = new Map<string, CatalogueImage | ImageMistake>();
-
 /** Looks up an image. Memoised, because the search for near misses reads the whole catalogue. */
-export function lookUpImage(name: string): CatalogueImage | ImageMistake {
-  let result = cache.get(name);
-  if (!result) {
-    if (cache.size > CACHE_MAX) cache.clear();
-    const reference = parseImage(name);
-    result = typeof reference === 'string' ? formatMistake(name) : lookUp(reference);
-    cache.set(name, result);
-  }
-  return result;
-}
+export const lookUpImage = memoize((name: string): CatalogueImage | ImageMistake => {
+  const reference = parseImage(name);
+  return typeof reference === 'string' ? formatMistake(name) : lookUp(reference);
+});
 
 function formatMistake(name: string): ImageMistake {
   // NFKC turns the full-width colon of a Chinese keyboard into an ASCII one.

@@ -1,4 +1,5 @@
 // Parses image names like distribution/reference: docker.io/library is implied, and the tag defaults to latest.
+import { memoize } from '../../base/memoize.ts';
 import { fnv1a } from '../../base/prng.ts';
 
 export interface ImageReference {
@@ -16,18 +17,8 @@ const REPOSITORY = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.
 const TAG = /^\w[\w.-]{0,127}$/;
 const DIGEST = /^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-f]{32,}$/;
 
-const parsed = new Map<string, ImageReference | string>();
-
-/** Parses a reference, or returns an error text such as reference.ErrReferenceInvalidFormat's. Memoised. */
-export function parseImage(image: string): ImageReference | string {
-  let result = parsed.get(image);
-  if (result === undefined) {
-    if (parsed.size > 10_000) parsed.clear();
-    result = parse(image);
-    parsed.set(image, result);
-  }
-  return result;
-}
+/** Parses a reference, or returns an error text such as reference.ErrReferenceInvalidFormat's. */
+export const parseImage: (image: string) => ImageReference | string = memoize(parse);
 
 function parse(image: string): ImageReference | string {
   const [named, digest] = splitAt(image, image.indexOf('@'));
@@ -76,16 +67,9 @@ export function versionOf(image: string): string {
   return typeof reference === 'string' ? '' : reference.tag || (reference.digest.split(':')[1] ?? '').slice(0, 7);
 }
 
-const digests = new Map<string, string>();
-
-/** Derives a deterministic digest of 64 hexadecimal digits from a text. Memoised. */
-export function digestOf(text: string): string {
-  let digest = digests.get(text);
-  if (digest === undefined) {
-    if (digests.size > 10_000) digests.clear();
-    digest = 'sha256:';
-    for (let i = 0; i < 8; i++) digest += fnv1a(`${i} ${text}`).toString(16).padStart(8, '0');
-    digests.set(text, digest);
-  }
+/** Derives a deterministic digest of 64 hexadecimal digits from a text. */
+export const digestOf = memoize((text: string): string => {
+  let digest = 'sha256:';
+  for (let i = 0; i < 8; i++) digest += fnv1a(`${i} ${text}`).toString(16).padStart(8, '0');
   return digest;
-}
+});

@@ -1,5 +1,6 @@
 // Types common to all Kubernetes objects. Objects are immutable plain JSON, shared by reference between etcd, caches, informers and the
 // trace. A write creates a new object that reuses the unchanged parts.
+import { memoize } from '../../base/memoize.ts';
 import { extend } from '../../base/extend.ts';
 import type { ObjectMeta, OwnerReference } from './generated/types.ts';
 
@@ -48,8 +49,11 @@ export function keyOf(object: ApiObject): string {
   return keyFor(object.metadata.namespace, object.metadata.name ?? '');
 }
 
+/** Returns the same string for every version of an object, so that the many maps that it indexes share it and its hash. */
+const keysOfNamespace = memoize((namespace: string) => memoize((name: string): string => `${namespace}/${name}`), 64);
+
 export function keyFor(namespace: string | undefined, name: string): string {
-  return namespace ? `${namespace}/${name}` : name;
+  return namespace ? keysOfNamespace(namespace)(name) : name;
 }
 
 export function withMeta<T extends ApiObject>(object: T, metadata: Partial<ObjectMeta>): T {

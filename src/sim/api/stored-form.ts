@@ -1,8 +1,10 @@
 // Fast path to the stored form for objects sent by simulated components, which usually lack at most the empty fields that Go always writes.
 // Anything else falls back to decode.ts.
+import { memoize } from '../../base/memoize.ts';
 import { isObject } from '../../base/is-object.ts';
 import type { Json, JsonObject } from './generated/types.ts';
 import { readMicroTime, readTime } from '../../go/time.ts';
+import type { TimeOutcome } from '../../go/time.ts';
 import { storedQuantity } from './quantity-text.ts';
 import type { Field, Schema } from './schema.ts';
 
@@ -142,8 +144,14 @@ function storedMap(map: Json, items: Schema, zeroOf: ZeroOf): Json | undefined {
   return isEmpty ? undefined : map;
 }
 
+/** Memoised, because the objects written in one second all repeat the same time. */
+const isStoredTime = memoize((text: string): boolean => isCanonical(text, readTime(text)));
+
+function isCanonical(text: string, read: TimeOutcome): boolean {
+  return read.ok && read.text === text && !text.startsWith('0001-');
+}
+
 function storedTime(value: Json, type: 'time' | 'microTime'): Json | undefined {
-  if (typeof value !== 'string' || value.startsWith('0001-')) return undefined;
-  const read = type === 'time' ? readTime(value) : readMicroTime(value);
-  return read.ok && read.text === value ? value : undefined;
+  if (typeof value !== 'string') return undefined;
+  return (type === 'time' ? isStoredTime(value) : isCanonical(value, readMicroTime(value))) ? value : undefined;
 }

@@ -112,6 +112,7 @@ function newServer(id: ActorId, scheme: Scheme, config: ServerConfig, args: unkn
     nextId: 1,
     etcdWatches: new Map(),
     watches: new Map(),
+    watchingClients: new Set(),
     streams: new Map(),
     clients: new Map(),
     impersonationModes: new Map(),
@@ -229,6 +230,7 @@ function forgetClient(server: Server, client: ActorId, ctx: Context): void {
   if (server.config.peerHosts) server.early = server.early.filter((each) => each.client !== client);
   server.flowControl.cancel((call) => call.client === client, ctx);
   if (server.streams.size > 0) closeStreams(server, client, undefined, ctx);
+  if (!server.watchingClients.delete(client)) return;
   for (const { watcher } of server.watches.values())
     if (watcher.client === client) closeWatch(server, client, watcher.requestId, false, ctx);
 }

@@ -56,6 +56,8 @@ export interface Server {
   etcdWatches: Map<number, EtcdWatchState>;
   /** Open watches of clients. */
   watches: Map<string, { readonly prefix: string; readonly watcher: Watcher }>;
+  /** The clients that may have an open watch, so that a new client's connection does not search all watches. */
+  readonly watchingClients: Set<ActorId>;
   /** Requests forwarded to kubelets on behalf of clients, by request id. */
   streams: Map<number, PodStream>;
   /** The highest request id of each client. A lower id means that the client restarted. */
@@ -253,6 +255,7 @@ export function cloneServer(server: Server): Server {
     pending: new Map(server.pending),
     etcdWatches: new Map(server.etcdWatches),
     watches: new Map(server.watches),
+    watchingClients: new Set(server.watchingClients),
     streams: new Map(server.streams),
     clients: new Map(server.clients),
     impersonationModes: new Map(server.impersonationModes),

@@ -1,5 +1,6 @@
 // Static tokens and service account tokens. The latter are JSON Web Tokens with the real claims. Nothing outside the simulation verifies
 // them, so the signature is derived from their own digest.
+import { memoize } from '../../base/memoize.ts';
 import { sha256 } from '../../base/sha256.ts';
 import { parseTime } from '../../base/time.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -18,6 +19,8 @@ const AUTHENTICATED = 'system:authenticated';
 const NO_EXTRA: User['extra'] = {};
 /** An RSA signature has 256 bytes. */
 const DIGESTS = 8;
+const DIGEST_BYTES = 32;
+const CACHED_TOKENS = 5_000;
 
 const LEGACY_UID = 'kubernetes.io/serviceaccount/service-account.uid';
 
@@ -86,20 +89,24 @@ export function tokenFor({ namespace, name, uid, audiences, issuedUs, expiresUs,
   return `${signed}.${signatureOf(signed)}`;
 }
 
-function signatureOf(signed: string): string {
-  return toUrlSafe(encodeBytes(Uint8Array.from(Array.from({ length: DIGESTS }, (_, i) => [...sha256(`${i}.${signed}`)]).flat())));
-}
+/** Memoised, because a client sends the same token with every request. */
+const signatureOf = memoize((signed: string): string => {
+  const bytes = new Uint8Array(DIGESTS * DIGEST_BYTES);
+  for (let i = 0; i < DIGESTS; i++) bytes.set(sha256(`${i}.${signed}`), i * DIGEST_BYTES);
+  return toUrlSafe(encodeBytes(bytes));
+}, CACHED_TOKENS);
 
-function claimsOf(token: string): Claims | undefined {
+/** Returns the claims of a JSON Web Token, and none for any other text. */
+const claimsOf = memoize((token: string): Claims => {
   const [, payload, signature] = token.split('.');
-  if (payload === undefined || signature === undefined || !/^[\w-]+$/.test(payload)) return undefined;
+  if (payload === undefined || signature === undefined || !/^[\w-]+$/.test(payload)) return {};
   try {
     const claims = JSON.parse(decodeUtf8(fromUrlSafe(payload))) as unknown;
-    return typeof claims === 'object' && claims !== null ? claims : undefined;
+    return typeof claims === 'object' && claims !== null ? claims : {};
   } catch {
-    return undefined;
+    return {};
   }
-}
+}, CACHED_TOKENS);
 
 /** The token's user and the requested audiences that it is valid for, or an error ('' if this server did not issue the token). */
 export type TokenResult =
@@ -115,8 +122,8 @@ export function authenticateToken(server: Server, token: string, unixUs: number,
   const known = server.config.tokens[token];
   if (known) return { ok: true, user: userOf(known), audiences: audiences.includes(AUDIENCE) ? [AUDIENCE] : [] };
   const claims = claimsOf(token);
-  const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(claims?.sub ?? '') ?? [];
-  if (!claims || namespace === undefined || name === undefined) return NOT_OURS;
+  const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(claims.sub ?? '') ?? [];
+  if (namespace === undefined || name === undefined) return NOT_OURS;
   const isBound = claims.iss === ISSUER;
   if (isBound && !token.endsWith(`.${signatureOf(token.slice(0, token.lastIndexOf('.')))}`))
     return { ok: false, error: 'go-jose/go-jose: error in cryptographic primitive' };

@@ -1,3 +1,4 @@
+import { directoryOf } from '../../base/key-space.ts';
 import type { ActorId } from '../kernel/actor.ts';
 import type { EtcdEvent } from '../wire/etcd.ts';
 
@@ -80,7 +81,7 @@ export class WatchTable {
    * share all their matches except whole-key watches.
    */
   private forEachOf(key: string, visit: (watch: Watch) => void): void {
-    const directory = key.slice(0, key.lastIndexOf('/') + 1);
+    const directory = directoryOf(key);
     let watches = this.#byDirectory.get(directory);
     if (!watches) this.#byDirectory.set(directory, (watches = this.watchesOf(directory)));
     for (const watch of watches) visit(watch);

@@ -1,7 +1,7 @@
 // Builds the selector for default topology spreading from the pod's Services and its ReplicationController, ReplicaSet or StatefulSet
 // (models plugins/helper.DefaultSelector).
 import type { Pod } from '../api/generated/types.ts';
-import { controllerOf } from '../api/meta.ts';
+import { controllerOf, keyFor } from '../api/meta.ts';
 import type { Selector } from '../api/selectors.ts';
 import { intersectSelectors, matchesSelector, selectorOf, selectorOfLabels } from '../api/selectors.ts';
 import type { Listers } from './listers.ts';
@@ -21,7 +21,7 @@ export function defaultSelector(pod: Pod, listers: Listers): Selector {
   const selector = selectorOfLabels(labels);
   const owner = controllerOf(pod);
   if (owner === undefined) return selector;
-  const key = `${pod.metadata.namespace ?? ''}/${owner.name}`;
+  const key = keyFor(pod.metadata.namespace, owner.name);
   switch (`${owner.apiVersion} ${owner.kind}`) {
     case 'v1 ReplicationController': {
       const controller = listers.get('replicationcontrollers', key);

@@ -174,7 +174,7 @@ export class NodeInfo {
 
   /** Removes and returns the pod with this key, or undefined if it is not on the node. */
   removePod(key: string): PodInfo | undefined {
-    const info = this.pods.find((each) => each.key === key);
+    const info = this.pods.findLast((each) => each.key === key);
     if (info !== undefined) this.remove(info);
     return info;
   }

@@ -110,9 +110,11 @@ export function schedulePod(input: ScheduleInput): Attempt {
 
 // ---- search ----
 
+const NO_SLOTS = new Int32Array();
+
 function findFeasibleNodes(cycle: Cycle, input: ScheduleInput): Search {
   const filterRows: FilterRow[] = [];
-  const nowhere = { feasible: new Int32Array(), filterRows, nextStartNodeIndex: input.startNodeIndex };
+  const nowhere = { feasible: NO_SLOTS, filterRows, nextStartNodeIndex: input.startNodeIndex };
   const refusal = cycle.runPreFilter();
   if (refusal !== undefined) {
     cycle.absent = refusal;
@@ -151,6 +153,8 @@ function addNominatedRejection(cycle: Cycle, node: NodeInfo, refusal: Status, ca
 
 function candidateSlots(cycle: Cycle, names: ReadonlySet<string>): Int32Array {
   const { cache } = cycle.handle;
+  // A DaemonSet's pod has one candidate, which needs no ordering.
+  if (names.size === 1) return Int32Array.from([...names].flatMap((name) => cache.node(name)?.slot ?? []));
   return cache.order().filter((slot) => names.has(cache.at(slot).name));
 }
 
@@ -173,7 +177,13 @@ function searchNodes(cycle: Cycle, input: ScheduleInput, filterRows: FilterRow[]
     else failure = status(refusal.plugin, 'Error', `running "${refusal.plugin}" filter plugin: ${messageOf(refusal)}`);
   }
   const nextStartNodeIndex = (input.startNodeIndex + looked) % cache.nodeCount;
-  return { feasible: feasible.subarray(0, found), filterRows, refusal: undefined, failure, nextStartNodeIndex };
+  return {
+    feasible: found === feasible.length ? feasible : feasible.slice(0, found),
+    filterRows,
+    refusal: undefined,
+    failure,
+    nextStartNodeIndex,
+  };
 }
 
 function filterRow(cycle: Cycle, node: NodeInfo, refusal: Status | undefined): FilterRow {

@@ -1,4 +1,5 @@
 // Actor ids. An id is a component kind, followed by an instance where there are several: `kubelet/node-1`.
+import { memoize } from '../../base/memoize.ts';
 import type { ActorId } from '../kernel/actor.ts';
 import { instanceOf } from '../../base/actor-id.ts';
 import { CONTROL_PLANES_OPTION, MACHINE_NAMES } from '../../base/control-plane.ts';
@@ -34,10 +35,11 @@ export const INGRESS_NGINX = 'ingress-nginx';
 export const NGINX_GATEWAY = 'nginx-gateway';
 
 /** Ids of the actors of one node. */
-export const kubeletId = (node: string): string => `kubelet/${node}`;
-export const runtimeId = (node: string): string => `container-runtime/${node}`;
-export const cniId = (node: string): string => `cni/${node}`;
-export const kubeProxyId = (node: string): string => `${KUBE_PROXY}/${node}`;
+// Memoised, because every message looks up its receiver, and a new string would have to be hashed first.
+export const kubeletId = memoize((node: string): string => `kubelet/${node}`);
+export const runtimeId = memoize((node: string): string => `container-runtime/${node}`);
+export const cniId = memoize((node: string): string => `cni/${node}`);
+export const kubeProxyId = memoize((node: string): string => `${KUBE_PROXY}/${node}`);
 export const csiNodeId = (node: string): string => `csi-node/${node}`;
 
 export const SINGLE_ETCD_MEMBER: readonly ActorId[] = [ETCD];

@@ -17,16 +17,16 @@ startTranslations();
 
 const NO_MARKS: Update['marks'] = {
   count: 0,
-  id: new Float64Array(),
-  cause: new Float64Array(),
-  position: new Float64Array(),
+  id: new Int32Array(),
+  cause: new Int32Array(),
+  position: new Int32Array(),
   sentUs: new Float64Array(),
   deliverUs: new Float64Array(),
   from: new Uint16Array(),
   to: new Uint16Array(),
   kind: new Uint8Array(),
   flags: new Uint8Array(),
-  label: new Uint16Array(),
+  label: new Uint32Array(),
   labels: [],
 };
 

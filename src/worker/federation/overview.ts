@@ -137,7 +137,6 @@ export function federationAnswer(federated: Kernel): FederationAnswer {
   const [[target = '', group] = []] = balancer?.groups ?? [];
   const paths = templatesOf(host).map((template) => pathOf(template, host, members));
   const service = paths.find(({ template, binding }) => template.kind === 'Service' && binding)?.template;
-  const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
   const memberCard = (name: string): MemberCard => {
     const cluster = host.get<Cluster>('Cluster', '', name);
     const pods = userPods(kernel, name).toSorted(by(({ metadata }) => metadata.creationTimestamp ?? ''));
@@ -148,7 +147,7 @@ export function federationAnswer(federated: Kernel): FederationAnswer {
       isReady: isReady(cluster),
       isCut: cut.includes(name),
       isEvicting: isEvicting(cluster),
-      pods: pods.slice(0, MAX_PODS).map((pod) => summarisePod(pod, nowMs, { standIn: false })),
+      pods: pods.slice(0, MAX_PODS).map((pod) => summarisePod(pod)),
       morePods: Math.max(0, pods.length - MAX_PODS),
       traffic: backend && { answered: Math.round(backend.answered), isDown: isDown(backend) },
     };

@@ -8,7 +8,7 @@ import { findCausingRequest } from '../causing-request.ts';
 import { requestCaption, responseCaption } from './api-captions.ts';
 import { isForegroundChange, isForegroundRequest, isRead } from './background.ts';
 import { internal } from './calls.ts';
-import { receiverKind } from './presenter.ts';
+import { labelOf, receiverKind } from './presenter.ts';
 import type { Presenters } from './presenter.ts';
 import { requestFindings, responseFindings, watchEventFindings } from '../story/message-milestones.ts';
 
@@ -47,7 +47,7 @@ export const API_PRESENTERS = {
   },
   'watch-event': {
     kind: 'watch',
-    label: ({ event, resource }) => `${event} ${resource}`,
+    label: ({ event, resource }) => labelOf(event, resource),
     foreground: (event, entry, kernel) =>
       event.event !== 'BOOKMARK' && actsOn(receiverKind(kernel, entry), event) && isForegroundChange(event.resource, entry, kernel),
     caption: ({ event, resource, object }) => [`watch_${event}`, { resource, kind: object.kind, name: object.metadata.name ?? '' }],
@@ -95,7 +95,7 @@ export function requestLabel({
   subresource,
   name,
 }: Pick<ApiRequest, 'verb' | 'resource' | 'subresource' | 'name'>): string {
-  return `${HTTP_VERBS[verb] ?? verb} ${subresource ? `${resource}/${subresource}` : resource || name}`;
+  return labelOf(HTTP_VERBS[verb] ?? verb, subresource ? `${resource}/${subresource}` : resource || name);
 }
 
 function followsForegroundRequest(_: unknown, entry: TraceEntry, kernel: Kernel): boolean {

@@ -52,4 +52,8 @@ export const mainOperation = ({ success }: EtcdTxn): Operation | undefined => su
 const KEY_RESOURCE = /^[^/]*\/[^/]*\/(?:[^/.]*\.[^/]*\/)?([^/]*)/;
 
 /** `/registry/pods/default/web` → `pods`; `/registry/example.org/widgets/default/a` → `widgets`. */
-export const resourceOf = (key: string): string => KEY_RESOURCE.exec(key)?.[1] ?? key;
+export function resourceOf(key: string): string {
+  // Nearly all keys are of pods or events, and a constant is quicker to look up than a new string.
+  if (key.startsWith('/registry/events/')) return 'events';
+  return key.startsWith('/registry/pods/') ? 'pods' : (KEY_RESOURCE.exec(key)?.[1] ?? key);
+}

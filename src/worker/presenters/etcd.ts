@@ -8,7 +8,7 @@ import { classifyPodChange, podCaptionParams } from '../pod-summary.ts';
 import { findCausingRequest } from '../causing-request.ts';
 import { isForegroundChange, isForegroundTxn, mainOperation, resourceOf } from './background.ts';
 import { internal } from './calls.ts';
-import { instanceAt } from './presenter.ts';
+import { instanceAt, labelOf } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
 import { etcdEventFindings } from '../story/object-milestones.ts';
 
@@ -17,7 +17,7 @@ export const ETCD_PRESENTERS = {
     kind: 'write',
     label: (txn) => {
       const operation = mainOperation(txn);
-      return `${operation?.op ?? 'txn'} ${resourceOf(operation?.key ?? '')}`;
+      return labelOf(operation?.op ?? 'txn', resourceOf(operation?.key ?? ''));
     },
     foreground: isForegroundTxn,
     caption: (txn) => {
@@ -45,7 +45,7 @@ export const ETCD_PRESENTERS = {
   },
   'etcd-watch-event': {
     kind: 'watch',
-    label: ({ events: [first] }) => `${first?.type ?? 'event'} ${resourceOf(first?.kv.key ?? '')}`,
+    label: ({ events: [first] }) => labelOf(first?.type ?? 'event', resourceOf(first?.kv.key ?? '')),
     foreground: ({ events: [first] }, entry, kernel) => first !== undefined && isForegroundChange(resourceOf(first.kv.key), entry, kernel),
     caption: watchEventCaption,
     story: etcdEventFindings,
@@ -73,12 +73,11 @@ function responseCaption({ revision, error }: EtcdResponse, entry: TraceEntry, k
 }
 
 /** Captions an etcd watch event with the change for a pod, or with the key for any other object. */
-function watchEventCaption({ events: [first], revision }: EtcdWatchEvent, entry: TraceEntry, kernel: Kernel): Caption {
+function watchEventCaption({ events: [first], revision }: EtcdWatchEvent): Caption {
   if (first?.type === 'PUT' && first.kv.value.kind === 'Pod') {
     const pod = first.kv.value as Pod;
-    const nowMs = (kernel.config.epochUs + entry.deliverUs) / 1000;
-    const change = classifyPodChange(first.previous?.value as Pod | undefined, pod, nowMs);
-    if (change) return [`etcdTellsPod_${change}`, { ...podCaptionParams(pod, nowMs), revision }];
+    const change = classifyPodChange(first.previous?.value as Pod | undefined, pod);
+    if (change) return [`etcdTellsPod_${change}`, { ...podCaptionParams(pod), revision }];
   }
   return [first?.type === 'DELETE' ? 'etcdTellsDelete' : 'etcdTellsPut', { key: first?.kv.key ?? '', revision }];
 }

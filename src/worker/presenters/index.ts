@@ -47,24 +47,17 @@ function read<T extends string | boolean | readonly unknown[]>(column: Column<Bo
 export interface MessageInfo {
   readonly kind: MessageKind;
   readonly label: string;
-  readonly background: boolean;
   readonly response: boolean;
   readonly refused: boolean;
 }
 
 /** Describes how a message between two actors is drawn. */
 export function describe(kernel: Kernel, entry: TraceEntry): MessageInfo {
-  const { kind, label, foreground, response = false, refused = false } = presenterOf(entry);
-  return {
-    kind: read(kind, entry, kernel),
-    label: read(label, entry, kernel),
-    background: !read(foreground, entry, kernel),
-    response,
-    refused: read(refused, entry, kernel),
-  };
+  const { kind, label, response = false, refused = false } = presenterOf(entry);
+  return { kind: read(kind, entry, kernel), label: read(label, entry, kernel), response, refused: read(refused, entry, kernel) };
 }
 
-/** Whether a message is shown by default. Cheaper than `describe` for filtering a trace. */
+/** Whether a message is shown by default. */
 export function isForeground(kernel: Kernel, entry: TraceEntry): boolean {
   return read(presenterOf(entry).foreground, entry, kernel);
 }

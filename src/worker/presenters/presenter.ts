@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { MessageKind, Narration } from '../../protocol/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
@@ -30,6 +31,11 @@ export type PresenterTable = { readonly [T in MessageType]: Presenter<MessageOf<
 
 /** The part of the table that one file covers. */
 export type Presenters = Partial<PresenterTable>;
+
+const labelsOfVerb = memoize((verb: string) => memoize((resource: string): string => `${verb} ${resource}`));
+
+/** Returns a label such as `PUT pods`. Memoised, because a large rollout repeats a few labels millions of times. */
+export const labelOf = (verb: string, resource: string): string => labelsOfVerb(verb)(resource);
 
 export const senderKind = (kernel: Kernel, entry: TraceEntry): string => kindOf(kernel.actorId(entry.from));
 export const receiverKind = (kernel: Kernel, entry: TraceEntry): string => kindOf(kernel.actorId(entry.to));

@@ -44,6 +44,8 @@ const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {
   volume: 'storage',
 };
 const MAX_FOCUS = 200;
+/** A large rollout's last step includes up to this many heartbeats after its last message, because the state there needs no replay. */
+const SHORT_TAIL = 1_000;
 
 type Draft = Omit<PlannedStep, 'step'> & Omit<StoryStep, 'fromPosition'>;
 
@@ -78,11 +80,11 @@ function bulkDrafts(
   const firstPod = milestones.findIndex(({ type, key }) => type !== 'store' && key.startsWith('pods/'));
   const opening = isFirst ? milestones.slice(0, firstPod < 0 ? undefined : firstPod) : [];
   const rest = milestones.slice(opening.length);
-  const end = ending === 'rest' ? lastMessagePosition : toPosition;
+  const end = ending === 'rest' && toPosition - lastMessagePosition > SHORT_TAIL ? lastMessagePosition : toPosition;
   const drafts = groupMilestones(opening, fromPosition)
     .filter((group) => group.toPosition < end)
     .map((group) => draftOf(kernel, { ...group, toPosition: Math.min(group.toPosition, (rest[0]?.position ?? Infinity) - 1) }, opening));
-  if (end <= fromPosition) return drafts;
+  if (end <= fromPosition || (ending === 'rest' && lastMessagePosition <= fromPosition)) return drafts;
   const waves = wavesOf(kernel, { kind: 'place', members: rest, toPosition });
   return [...drafts, { ...PLAIN, toPosition: end, caption: 'progress', waves, stages: stagesOf(rest) }];
 }

@@ -1,4 +1,6 @@
 // Milestones are the few messages of a trace that a beginner needs to know about. Story steps are groups of them.
+import { memoize } from '../../base/memoize.ts';
+import { keyFor } from '../../sim/api/meta.ts';
 import type { CaptionParams } from '../../protocol/index.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 
@@ -92,7 +94,8 @@ export function finding(type: MilestoneType, key: string, params: CaptionParams 
   return { type, key, workload, params };
 }
 
-export const podKey = (namespace = '', name = ''): string => `pods/${namespace}/${name}`;
+const keyOfPod = memoize((key: string): string => `pods/${key}`);
+export const podKey = (namespace = '', name = ''): string => (namespace ? keyOfPod(keyFor(namespace, name)) : `pods//${name}`);
 export const nodeKey = (name: string): string => `nodes//${name}`;
 
 const MESSAGE_LENGTH = 130;

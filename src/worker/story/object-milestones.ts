@@ -32,12 +32,17 @@ interface Writer {
 export function etcdEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
   const { events } = entry.body as EtcdWatchEvent;
   if (events[0] === undefined || events[0].kv.key.startsWith('/registry/leases/')) return NO_FINDINGS;
-  if (events[0].kv.key.startsWith('/registry/events/')) return events.flatMap(warningFindings);
+  if (events[0].kv.key.startsWith('/registry/events/')) return findingsIn(events, warningFindings);
   if (events[0].kv.key.startsWith('/registry/volumeattachments/'))
     return events.flatMap((event) => attachmentFindings(kernel, entry, event));
   const request = nearestCause(kernel, entry, 'api-request');
   const writer = { component: request ? kindOf(kernel.actorId(request.from)) : '', request: request?.body as ApiRequest | undefined };
-  return events.flatMap((event) => changeFindings(event, writer));
+  return findingsIn(events, (event) => changeFindings(event, writer));
+}
+
+/** Avoids the cost of `flatMap` for the usual single event. */
+function findingsIn(events: readonly EtcdEvent[], read: (event: EtcdEvent) => readonly Finding[]): readonly Finding[] {
+  return events.length === 1 ? read(events[0] as EtcdEvent) : events.flatMap(read);
 }
 
 /** Returns the page's key of a stored object. Custom resources have their group and plural in the etcd key. */

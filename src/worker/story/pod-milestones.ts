@@ -38,7 +38,8 @@ export function rejectionOf(pod: Pod | undefined): string | undefined {
 }
 
 export function containerStatusesOf(pod: Pod | undefined): readonly ContainerStatus[] {
-  return [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])];
+  const { initContainerStatuses, containerStatuses = [] } = pod?.status ?? {};
+  return initContainerStatuses ? [...initContainerStatuses, ...containerStatuses] : containerStatuses;
 }
 
 /** Describes a pod for a caption. */
@@ -57,17 +58,12 @@ export function podFinding(pod: Pod, type: MilestoneType, params: CaptionParams 
 export function podUpdateFindings(before: Pod, after: Pod): readonly Finding[] {
   if (after.metadata.deletionTimestamp) return [];
   const earlier = containerStatusesOf(before);
-  const changes = [
-    ...placementChanges(before, after),
-    ...containerStatusesOf(after).flatMap((status) =>
-      containerChanges(
-        after,
-        earlier.find(({ name }) => name === status.name),
-        status,
-      ),
-    ),
-    ...phaseChanges(before, after),
-  ];
+  const changes = placementChanges(before, after).slice();
+  for (const status of containerStatusesOf(after)) {
+    const was = earlier.find(({ name }) => name === status.name);
+    if (was !== status) changes.push(...containerChanges(after, was, status));
+  }
+  changes.push(...phaseChanges(before, after));
   return changes.map(([type, params]) => podFinding(after, type, params));
 }
 

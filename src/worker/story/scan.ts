@@ -170,8 +170,9 @@ export function scan(session: Session, limits: ScanLimits): Scan {
   let waitingUntilUs = 0;
   while (position < limits.untilPosition) {
     if (scanner.messages >= limits.maxMessages || position - limits.fromPosition >= MAX_DELIVERIES) return end('limit');
+    const { restUs } = scanner;
     if (position === session.position) {
-      if (session.nextTimeUs > Math.max(scanner.restUs, waitingUntilUs)) {
+      if (session.nextTimeUs > Math.max(restUs, waitingUntilUs)) {
         if (session.nextTimeUs > limits.fromUs + WAITING_US || !isWaiting(session)) return end('rest');
         waitingUntilUs = session.nextTimeUs + WAITING_CHECK_US;
       }
@@ -179,7 +180,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
       if (session.position === position) return end('rest');
     }
     const entry = trace.get(trace.idAt(position + 1));
-    if (entry && entry.deliverUs > Math.max(scanner.restUs, waitingUntilUs)) return end('rest');
+    if (entry && entry.deliverUs > Math.max(restUs, waitingUntilUs)) return end('rest');
     position++;
     // Old messages may have been dropped from the trace.
     if (!entry) continue;

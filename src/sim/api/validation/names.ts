@@ -1,4 +1,5 @@
 // Format rules and error messages for names, keys and values (models apimachinery/pkg/util/validation and api/validate/content).
+import { memoize } from '../../../base/memoize.ts';
 import { byteLength } from './field.ts';
 
 /** Returns the error messages for a text, or an empty list if it is valid. */
@@ -118,7 +119,7 @@ const keyPattern = /^(?:[A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
 const keyMessage = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
 
 /** A label key: `name` or `prefix/name`. Also the form of annotation keys, finalizers and resource names. */
-export const qualifiedName: TextRule = (text) => {
+export const qualifiedName: TextRule = memoize((text: string) => {
   if (text.length <= 63 && keyPattern.test(text)) return noProblems;
   const parts = text.split('/');
   if (parts.length > 2) {
@@ -137,7 +138,7 @@ export const qualifiedName: TextRule = (text) => {
   else if (byteLength(name) > 63) messages.push(`name part ${maxBytesMessage(63)}`);
   if (!keyPattern.test(name)) messages.push(`name part ${regexMessage(keyMessage, keyFormat, 'MyName', 'my.name', '123-abc')}`);
   return messages;
-};
+});
 
 /** Like dns1123Subdomain, but the length error speaks of bytes rather than characters. */
 function prefixRule(prefix: string): readonly string[] {

@@ -80,7 +80,7 @@ function priorityOf(pod: Pod, attributes: Attributes): Priority {
 /** If there are several defaults, which should not happen, the lowest value wins. */
 function defaultClass(attributes: Attributes): PriorityClass | undefined {
   const defaults = (listCached(attributes, CLASSES, '') as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault);
-  return defaults.toSorted((a, b) => (a.value ?? 0) - (b.value ?? 0))[0];
+  return defaults.sort((a, b) => (a.value ?? 0) - (b.value ?? 0))[0];
 }
 
 function checkDefault(wanted: PriorityClass, attributes: Attributes): void {

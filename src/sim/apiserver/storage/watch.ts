@@ -95,6 +95,7 @@ function open(server: Server, call: Call, scope: Scope, from: number, ctx: Conte
   if (initial) sendInitial(resource, watcher, cache.list(scope), cache.revision, options.sendInitialEvents === true, ctx);
   else cache.replay(watcher, revision, delivery(resource, ctx));
   cache.addWatcher(watcher);
+  server.watchingClients.add(call.client);
   server.watches.set(watcherKey(call.client, requestId), { prefix: resource.prefix, watcher });
 }
 

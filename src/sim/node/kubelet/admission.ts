@@ -32,6 +32,7 @@ function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Reject
   const pods = value(allocatable['pods'] ?? 0);
   if (others.length + 1 > pods) return insufficientResource('pods', 1, others.length, pods);
   const wanted = specRequests(pod);
+  if (wanted.milliCPU === 0 && wanted.memory === 0 && wanted.ephemeralStorage === 0 && !wanted.scalar) return undefined;
   const used = new Resources();
   for (const other of others) used.add(requestsOf(other));
   for (const name of ['cpu', 'memory', 'ephemeral-storage', ...(wanted.scalar?.keys() ?? [])]) {

@@ -23,9 +23,10 @@ const RETRY_US = 180_000_000;
 /** Returns why a pod, at its current or desired size, does not fit alongside the active admitted pods. */
 export function admissionRejection(state: KubeletState, pod: Pod): Rejection | undefined {
   const others: Pod[] = [];
+  const own = state.pods.get(pod.metadata.uid ?? '');
   for (const worker of state.pods.values()) {
     const isActive = worker.phase !== 'terminated' && worker.phase !== 'unmounting' && worker.phase !== 'rejected' && !worker.gone;
-    if (isActive && worker.uid !== pod.metadata.uid) others.push(worker.pod);
+    if (isActive && worker !== own) others.push(worker.pod);
   }
   return pressureRejection(state, pod) ?? sysctlRejection(pod) ?? (state.node && rejectionOf(pod, state.node, others));
 }

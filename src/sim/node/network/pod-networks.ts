@@ -1,4 +1,5 @@
 // The pod addresses, devices and routes that each style of pod network creates in pods and on nodes.
+import { memoize } from '../../../base/memoize.ts';
 import type { PodNetwork } from '../../../base/pod-network.ts';
 import { formatAddress, parseAddress, rangeOf } from '../../net/addresses.ts';
 import type { Range } from '../../net/addresses.ts';
@@ -52,21 +53,24 @@ export function podBlockOf(network: PodNetwork, podCidr: string): string {
 const withoutPrefix = (cidr: string): string => cidr.split('/')[0] ?? '';
 const baseOf = (cidr: string): number => parseAddress(withoutPrefix(cidr));
 
+const hexByte = memoize((decimal: string): string => Number(decimal).toString(16).padStart(2, '0'));
+
 /** Derives a locally administered MAC address from an IP address, as the bridge plugin does. */
 function macOf(address: string): string {
-  return ['10', '88', ...address.split('.')].map((part) => Number(part).toString(16).padStart(2, '0')).join(':');
+  return ['0a', '58', ...address.split('.').map(hexByte)].join(':');
+}
+
+function hostVethOf(network: PodNetwork, suffix: string, mac: string): string {
+  if (network === 'calico') return `cali${suffix}${mac.replaceAll(':', '').slice(-3)}`;
+  return network === 'weave' ? `vethwepl${suffix.slice(1)}` : `veth${suffix}`;
 }
 
 /** Returns the result of CNI ADD for a pod's address. `suffix` is eight random hexadecimal digits. */
 export function attachPod(network: PodNetwork, range: Range, address: string, suffix: string): Omit<CniResult, 'containerVeth'> {
   const mac = macOf(address);
   const gateway = network === 'calico' ? CALICO_GATEWAY : formatAddress(range.gateway);
-  const { prefix, hostVeth } = {
-    bridge: { prefix: range.prefix, hostVeth: `veth${suffix}` },
-    flannel: { prefix: range.prefix, hostVeth: `veth${suffix}` },
-    calico: { prefix: 32, hostVeth: `cali${suffix}${mac.replaceAll(':', '').slice(-3)}` },
-    weave: { prefix: WEAVE_PREFIX, hostVeth: `vethwepl${suffix.slice(1)}` },
-  }[network];
+  const prefix = network === 'calico' ? 32 : network === 'weave' ? WEAVE_PREFIX : range.prefix;
+  const hostVeth = hostVethOf(network, suffix, mac);
   const { bridge } = POD_NETWORK_STYLES[network];
   return { address: `${address}/${prefix}`, gateway, bridge, hostVeth, mac, routes: [{ dst: '0.0.0.0/0', gw: gateway }] };
 }

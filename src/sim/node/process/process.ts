@@ -1,10 +1,9 @@
 // Plans a container's main process in virtual time when it starts, from the image's catalogue entry, the command, the annotation and the
 // limits. Nothing runs here. The runtime queries the plan.
+import { WritableLayer } from '../writable-layer.ts';
 import { parseBehavior } from './behavior.ts';
 import type { Behavior } from './behavior.ts';
-import { etcFiles } from '../etc-files.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { filesOfContainer, knownImage } from '../images/files.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { runCommand, signalShell } from '../shell/shell.ts';
 import type { TermTrapResult } from '../shell/shell.ts';
@@ -248,24 +247,14 @@ export function containerEnvironment(
   id: string,
   tty = false,
 ): Pick<ShellHost, 'hostname' | 'mounts' | 'env' | 'folder' | 'user' | 'capabilities'> {
-  const { hostname, mounts, env, readOnlyRoot, user, capabilities } = config;
+  const { hostname, mounts, env, user, capabilities } = config;
   return {
     user,
-    ...(capabilities !== undefined && { capabilities }),
     hostname,
-    mounts: [
-      {
-        containerPath: '/',
-        volume: id,
-        subPath: '',
-        readOnly: readOnlyRoot,
-        files: [...etcFiles(config), ...filesOfContainer(config), ...(config.imageFiles ?? NO_FILES)],
-        ...knownImage(config.image),
-      },
-      ...mounts,
-    ],
+    mounts: [new WritableLayer(config, id), ...mounts],
     env: tty ? [...env, TERMINAL] : env,
     folder: config.workingDir,
+    ...(capabilities !== undefined && { capabilities }),
   };
 }
 

@@ -77,7 +77,7 @@ function playFuture(original: Kernel, target: string, commands: readonly Command
       answered: Math.round(answered - before.answered),
       failed: Math.round(failed - before.failed),
       pods: all.slice(0, MAX_PODS).map((pod) => {
-        const { name, phase, status, version, workload } = summarisePod(pod, (kernel.config.epochUs + kernel.nowUs) / 1000);
+        const { name, phase, status, version, workload } = summarisePod(pod);
         const key = keyOf('pods', pod);
         const isOriginal = originals.has(pod.metadata.uid);
         return { key, name, phase, status, version, workload, isOriginal, traffic: traffic.find((each) => each.key === key) };

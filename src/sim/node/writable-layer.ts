@@ -1,0 +1,28 @@
+import type { ContainerConfig } from '../wire/cri.ts';
+import { NO_FILES } from '../wire/files.ts';
+import type { FileEvent, Mount } from '../wire/files.ts';
+import { etcFiles } from './etc-files.ts';
+import { filesOfContainer, knownImage } from './images/files.ts';
+
+/** The root mount of a container. Its files are built on first use, because most containers never read one. */
+export class WritableLayer implements Mount {
+  readonly containerPath = '/';
+  readonly subPath = '';
+  readonly volume: string;
+  readonly readOnly: boolean;
+  readonly image: Mount['image'];
+  readonly #config: ContainerConfig;
+  #files: readonly FileEvent[] | undefined;
+
+  constructor(config: ContainerConfig, containerId: string) {
+    this.volume = containerId;
+    this.readOnly = config.readOnlyRoot;
+    this.image = knownImage(config.image)?.image;
+    this.#config = config;
+  }
+
+  get files(): readonly FileEvent[] {
+    const config = this.#config;
+    return (this.#files ??= [...etcFiles(config), ...filesOfContainer(config), ...(config.imageFiles ?? NO_FILES)]);
+  }
+}
