@@ -19,7 +19,7 @@ export interface CheckpointPlan {
 const MIN_SPACING = 2_000;
 /** The sum of the sizes of all checkpoints. Each holds its own copy of whatever changed after it, about 0.5 KiB per unit of size. */
 const SIZE_BUDGET = 400_000;
-const [MIN_COUNT, MAX_COUNT] = [4, 240];
+const [MIN_COUNT, MAX_COUNT] = [3, 240];
 
 /** A checkpoint's cost in time and memory grows with the cluster, so a larger one takes fewer. */
 export function planFor(kernel: Kernel): CheckpointPlan {

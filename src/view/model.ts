@@ -135,12 +135,8 @@ function groupByNode(
     gone.add(pod.key);
   }
   for (const key of update.removedPods) touched.add(before?.pods.get(key)?.node ?? '');
-  for (const node of touched)
-    groups.set(
-      node,
-      (groups.get(node) ?? []).filter((pod) => !gone.has(pod.key)),
-    );
-  for (const pod of update.pods) if (pods.get(pod.key) === pod) groups.set(pod.node, [...(groups.get(pod.node) ?? []), pod]);
-  for (const node of touched) groups.set(node, (groups.get(node) ?? []).toSorted(by(({ key }) => key)));
+  const rebuilt = new Map([...touched].map((node) => [node, (groups.get(node) ?? []).filter((pod) => !gone.has(pod.key))]));
+  for (const pod of update.pods) if (pods.get(pod.key) === pod) rebuilt.get(pod.node)?.push(pod);
+  for (const [node, group] of rebuilt) groups.set(node, group.sort(by(({ key }) => key)));
   return groups;
 }

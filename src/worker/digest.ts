@@ -1,4 +1,5 @@
 // Hashes the user's workloads, so that a replay can recognize a moment even if the messages that led to it have changed.
+import { WeakCache } from '../base/weak-cache.ts';
 import { Prng } from '../base/prng.ts';
 import type { Pod, Service } from '../sim/api/generated/types.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -20,7 +21,7 @@ function digestOfService({ metadata, spec }: Service): WorkloadDigest {
   return { placement, status: placement };
 }
 
-const digests = new WeakMap<ApiObject, WorkloadDigest>();
+const digests = new WeakCache<ApiObject, WorkloadDigest>();
 
 function digestOfObject(object: ApiObject): WorkloadDigest {
   const digest = digests.get(object) ?? (object.kind === 'Pod' ? digestOfPod(object as Pod) : digestOfService(object as Service));

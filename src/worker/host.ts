@@ -113,7 +113,7 @@ export class WorldHost {
       if (!(error instanceof MemoryBudgetError)) throw error;
       this.story.interrupt();
       if (command.type === 'query' || command.type === 'input') return { type: 'failure', what: 'memoryBudget', detail: error.message };
-      return { ...this.fullUpdate(), quiet: false, memoryPause: error.pause };
+      return { ...this.update(describePlayhead(this.session)), quiet: false, memoryPause: error.pause };
     } finally {
       this.session.guard = undefined;
     }

@@ -1,5 +1,6 @@
 // Fast path to the stored form for objects sent by simulated components, which usually lack at most the empty fields that Go always writes.
 // Anything else falls back to decode.ts.
+import { WeakCache } from '../../base/weak-cache.ts';
 import { memoize } from '../../base/memoize.ts';
 import { isObject } from '../../base/is-object.ts';
 import type { Json, JsonObject } from './generated/types.ts';
@@ -46,7 +47,7 @@ function copyOf(value: Members): Record<string, Json> {
 
 /** Structs this large are cached. They are mostly pod specs, which all pods of a template share. */
 const LARGE_FIELDS = 30;
-const large = new WeakMap<object, Schema>();
+const large = new WeakCache<object, Schema>();
 
 function storedStruct(value: JsonObject, schema: Schema, known: Json | undefined, zeroOf: ZeroOf): JsonObject | undefined {
   const isLarge = schema.fields.size > LARGE_FIELDS;

@@ -193,7 +193,7 @@ export class SchedulerCache {
     const known = this.pods.get(keyOf(pod));
     const info = podInfoOf(pod, known?.info);
     if (known !== undefined) {
-      if (known.info === info && known.nodeName === nodeName && known.assumed === assumed) return;
+      if (known.info.pod === pod && known.nodeName === nodeName && known.assumed === assumed) return;
       if (known.nodeName === nodeName && hasSameAccounting(known.info, info) && this.writable(nodeName).replacePod(known.info, info)) {
         this.pods.set(info.key, { info, nodeName, assumed });
         return;

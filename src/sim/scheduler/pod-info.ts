@@ -1,4 +1,5 @@
 // The scheduling-relevant fields of a pod, parsed once (framework.PodInfo).
+import { WeakCache } from '../../base/weak-cache.ts';
 import { extend } from '../../base/extend.ts';
 import { parseTime } from '../../base/time.ts';
 import type { Container, Pod, PodAffinityTerm, PodSpec, Volume, WeightedPodAffinityTerm } from '../api/generated/types.ts';
@@ -215,7 +216,7 @@ function build(pod: Pod, before: PodInfo | undefined): PodInfo {
   };
 }
 
-const infos = new WeakMap<Pod, PodInfo>();
+const infos = new WeakCache<Pod, PodInfo>();
 
 /**
  * Returns the PodInfo of a pod, memoised by the immutable object.

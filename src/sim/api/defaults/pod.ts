@@ -1,4 +1,5 @@
 // Defaults of pods and pod templates (models pkg/apis/core/v1/defaults.go).
+import { WeakCache } from '../../../base/weak-cache.ts';
 import type {
   Container,
   ContainerPort,
@@ -21,11 +22,11 @@ import { withoutDisabledFields } from './disabled.ts';
 import { mapItems, change, fill } from './fill.ts';
 import { defaultPodResources, requestsFromLimits, roundResources } from './resources.ts';
 
-const defaultedSpecs = new WeakSet<object>();
+const defaultedSpecs = new WeakCache<PodSpec, true>();
 
 /** Applies the defaults common to pods and pod templates. */
 export function defaultPodSpec(before: PodSpec): PodSpec {
-  if (defaultedSpecs.has(before)) return before;
+  if (defaultedSpecs.get(before)) return before;
   let spec = fill(withoutDisabledFields(before), {
     dnsPolicy: 'ClusterFirst',
     restartPolicy: 'Always',
@@ -42,7 +43,7 @@ export function defaultPodSpec(before: PodSpec): PodSpec {
   );
   spec = change(spec, 'resources', (resources) => roundResources(resources));
   spec = change(spec, 'overhead', (overhead) => roundResources({ limits: overhead }).limits);
-  defaultedSpecs.add(spec);
+  defaultedSpecs.set(spec, true);
   return spec;
 }
 
@@ -63,13 +64,14 @@ export function defaultPod(pod: Pod): Pod {
   let spec = defaultedPods.get(pod.spec);
   if (spec === undefined) {
     spec = defaultSpecOfPod(pod.spec);
-    defaultedPods.set(pod.spec, spec).set(spec, spec);
+    defaultedPods.set(pod.spec, spec);
+    defaultedPods.set(spec, spec);
   }
   return spec === pod.spec ? pod : { ...pod, spec };
 }
 
 /** Caches defaulted specs, which pods of one template share. */
-const defaultedPods = new WeakMap<PodSpec, PodSpec>();
+const defaultedPods = new WeakCache<PodSpec, PodSpec>();
 
 function defaultSpecOfPod(before: PodSpec): PodSpec {
   let spec = before;

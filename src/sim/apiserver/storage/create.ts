@@ -1,3 +1,4 @@
+import { EncodedBody } from '../../rest/body.ts';
 import { extend } from '../../../base/extend.ts';
 import { randomUuid } from '../../../base/hex.ts';
 import { formatTime } from '../../../base/time.ts';
@@ -76,12 +77,17 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
     const object = resource.kind.asRead?.(prepared) ?? prepared;
     chargeQuota(server, { step: 'create', call, key, object, attempt: attempts }, attributes, ctx, writeCreate);
     // Dry runs and rejected requests must not change the name or UID of the next object.
-    if (ctx.stable && !dryRun && !(admitted.metadata.name && cacheOf(server, resource).getByKey(key)))
+    if (ctx.stable && !dryRun && !isRecordedEvent(call) && !(admitted.metadata.name && cacheOf(server, resource).getByKey(key)))
       ctx.stable.advance(identityOf(admitted));
   } catch (error) {
     if (allocated !== named && !dryRun) releaseFor(server, allocated, undefined);
     throw error;
   }
+}
+
+/** A component never gives two events one name, so they need no counter for their UID. They are most of a large cluster's objects. */
+function isRecordedEvent({ request }: Call): boolean {
+  return request.resource === 'events' && !(request.body instanceof EncodedBody) && request.options.fieldValidation === undefined;
 }
 
 /** Sends the transaction after quota admission. */

@@ -1,5 +1,6 @@
 // Builds a container's API status (models convertToAPIContainerStatuses) from its current and previous runtime state and its waiting
 // reason, falling back to the last API status.
+import { WeakCache } from '../../../base/weak-cache.ts';
 import { mapPacked } from '../../../base/map-packed.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Container, ContainerState, ContainerStatus, ContainerUser, Pod, VolumeMountStatus } from '../../api/generated/types.ts';
@@ -41,7 +42,7 @@ export function stateOf(container: RuntimeContainer): ContainerState {
   }
 }
 
-const mountStatusCache = new WeakMap<object, readonly VolumeMountStatus[]>();
+const mountStatusCache = new WeakCache<object, readonly VolumeMountStatus[]>();
 
 /** Cached, so that containers with the same volumeMounts array share one result. */
 function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined {

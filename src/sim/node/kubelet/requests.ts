@@ -1,8 +1,9 @@
+import { WeakCache } from '../../../base/weak-cache.ts';
 import type { Pod } from '../../api/generated/types.ts';
 import { podRequests } from '../../api/resource-requests.ts';
 import type { Resources } from '../../api/resource-requests.ts';
 
-const cache = new WeakMap<Pod, Resources>();
+const cache = new WeakCache<Pod, Resources>();
 
 /** A pod's effective requests. Cached, because admission sums them over all pods of the node. */
 export function requestsOf(pod: Pod): Resources {
