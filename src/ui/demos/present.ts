@@ -163,12 +163,6 @@ export function rewindToChapter(index: number): Promise<void> {
   return enqueue(() => jumpTo({ index, phase: 'playing' }));
 }
 
-/** Plays one chapter from its start. Resolves when it has ended, or with false if playback was interrupted. */
-export async function playChapter(index: number): Promise<boolean> {
-  await rewindToChapter(index);
-  return playToEnd(index);
-}
-
 /** Goes to a chapter's question or, without one, to its first step. */
 export function openChapter(index: number): Promise<void> {
   return enqueue(async () => {

@@ -21,6 +21,7 @@ import { isEmbedded } from '../../state/embed.ts';
 import { hasLessonLink, lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
 import type { SavedSession, SessionInput } from '../../protocol/index.ts';
+import { startDemo } from '../demos/present.ts';
 import { clearAnswer } from '../editor/answers.ts';
 import { connectPorts, usePorts } from '../ports.ts';
 import { addStepParameters } from '../frame/useViewAddress.ts';
@@ -143,7 +144,7 @@ function followClusters(shown: Promise<void>): void {
 /** A demo opens at its start, and any other session at the moment when it was shared. */
 async function openSharedSession(session: SavedSession): Promise<OpenOutcome> {
   const outcome = await openLink(session);
-  if (outcome === 'opened' && session.demo?.marks.length) await (await import('../demos/present.ts')).startDemo();
+  if (outcome === 'opened' && session.demo?.marks.length) await startDemo();
   return outcome;
 }
 

@@ -2,11 +2,13 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../state/store.ts';
 import { useLayout } from '../frame/layout.ts';
-import { Lanes } from './Lanes.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { MessageList } from './MessageList.tsx';
 import styles from './Timeline.module.css';
 import { Transport } from './Transport.tsx';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
+
+const Lanes = lazyComponent(async () => (await import('./Lanes.tsx')).Lanes);
 
 /** The playback controls and one lane per component. Only the controls show when folded or at the Story level. */
 export function Timeline(): React.JSX.Element {
