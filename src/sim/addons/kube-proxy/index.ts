@@ -9,7 +9,7 @@ import type { Actor, Context, MessageId, StartMessage } from '../../kernel/actor
 import { API_SERVER, KUBE_PROXY, cniId, runtimeId } from '../../wire/actors.ts';
 import type { FileRead, FromProgram, ProgramArgs } from '../../wire/programs.ts';
 import type { NodeRules, ProxyMode, ProxySuspend, ProxySync } from '../../wire/proxy.ts';
-import { parseProxyConfig } from './config.ts';
+import { DEFAULT_PROXY_CONFIG, proxyConfigOf } from './default-config.ts';
 import type { ProxyConfig } from './config.ts';
 
 /** The time to run iptables-restore or its equivalent: a fixed cost plus a cost per Service. */
@@ -53,12 +53,12 @@ function receive(state: KubeProxyState, message: Message, ctx: Context): void {
       return setTimer('kube-proxy-load', state.args.startUs, ctx);
     case 'kube-proxy-load': {
       const path = /(?:^|\s)--config[= ](\S+)/.exec(state.args.args.join(' '))?.[1];
-      if (path === undefined) return start(state, parseProxyConfig(''), ctx);
+      if (path === undefined) return start(state, DEFAULT_PROXY_CONFIG, ctx);
       return notifyRuntime({ type: 'read-file', containerId: state.args.containerId, path }, ctx);
     }
     case 'file-read': {
       const { path, text } = message;
-      return start(state, text === undefined ? `failed complete: open ${path}: no such file or directory` : parseProxyConfig(text), ctx);
+      return start(state, text === undefined ? `failed complete: open ${path}: no such file or directory` : proxyConfigOf(text), ctx);
     }
     case 'proxy-suspend':
       state.isSuspended = message.isSuspended;
