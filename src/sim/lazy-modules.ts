@@ -1,6 +1,9 @@
 // The parts of the simulator that the page's worker downloads on first use.
-import { lazyModule } from '../base/lazy-module.ts';
+import { ON_FIRST_USE, lazyModule } from '../base/lazy-module.ts';
 
+export const ingress = await lazyModule(ON_FIRST_USE, () => import('./addons/ingress-nginx/index.ts'));
+export const gateway = await lazyModule(ON_FIRST_USE, () => import('./addons/nginx-gateway/index.ts'));
+export const traffic = await lazyModule(ON_FIRST_USE, () => import('./addons/visitors/index.ts'));
 export const deviceDriver = await lazyModule(/dra-example-driver/, () => import('./addons/dra-example-driver/index.ts'));
 export const operator = await lazyModule(/website-operator/, () => import('./addons/website-operator/index.ts'));
 export const dashboard = await lazyModule(/"(?:client|type)":"dashboard/, () => import('./addons/dashboard/index.ts'));

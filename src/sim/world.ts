@@ -12,22 +12,18 @@ import { storageActors } from './addons/csi-controller/index.ts';
 import { cloudControllerManager } from './controllers/cloud/index.ts';
 import { coreDns } from './addons/coredns/index.ts';
 import { kubeProxy } from './addons/kube-proxy/index.ts';
-import { ingressController } from './addons/ingress-nginx/index.ts';
-import { ingressProxy } from './addons/ingress-nginx/nginx.ts';
-import { gatewayController } from './addons/nginx-gateway/index.ts';
-import { gatewayProxy } from './addons/nginx-gateway/nginx.ts';
+import { PROXY_PROGRAMS } from './addons/proxy-programs.ts';
 import { metricsServer } from './addons/metrics-server/index.ts';
 import { allKinds } from './api/kinds/index.ts';
 import type { Actor } from './kernel/actor.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
-import { apiBalancer, clusterSetup, dashboard, deviceDriver, logging, operator } from './lazy-modules.ts';
-import { visitors } from './addons/visitors/index.ts';
+import { apiBalancer, clusterSetup, dashboard, deviceDriver, gateway, ingress, logging, operator, traffic } from './lazy-modules.ts';
 import { withBareMachines } from './node/bare-runtime.ts';
 import { SETUP } from './wire/setup.ts';
 import { API_LOAD_BALANCER } from '../base/control-plane.ts';
-import { API_SERVER } from './wire/actors.ts';
+import { API_SERVER, INGRESS_NGINX, NGINX_GATEWAY, VISITORS } from './wire/actors.ts';
 
 /** Every component that a world can have. To add one, list it here and add a boot step in cluster.ts. */
 const ACTORS = [
@@ -37,7 +33,7 @@ const ACTORS = [
   controllerManager,
   schedulerActor,
   kubelet,
-  withBareMachines(containerRuntime([ingressProxy, gatewayProxy]), () => clusterSetup.get().receiveOnBareMachine),
+  withBareMachines(containerRuntime(PROXY_PROGRAMS), () => clusterSetup.get().receiveOnBareMachine),
   lazyActor(SETUP, () => clusterSetup.get().setupActor),
   lazyActor('kubeadm', () => clusterSetup.get().kubeadmClient),
   cni,
@@ -45,8 +41,8 @@ const ACTORS = [
   ...storageActors,
   cloudControllerManager,
   loadBalancer,
-  ingressController,
-  gatewayController,
+  lazyActor(INGRESS_NGINX, () => ingress.get().ingressController),
+  lazyActor(NGINX_GATEWAY, () => gateway.get().gatewayController),
   coreDns,
   kubeProxy,
   lazyActor('dra-example-driver', () => deviceDriver.get().exampleDriver),
@@ -56,7 +52,7 @@ const ACTORS = [
   lazyActor(API_LOAD_BALANCER, () => apiBalancer.get().apiLoadBalancer),
   metricsServer,
   lazyActor('dashboard', () => dashboard.get().dashboardActor),
-  visitors,
+  lazyActor(VISITORS, () => traffic.get().visitors),
 ] as readonly Actor[];
 
 /** The default start of virtual time: Monday, 2026-01-05T09:00:00Z. */

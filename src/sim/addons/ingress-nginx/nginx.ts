@@ -1,7 +1,7 @@
 // The ingress controller's nginx: location matching, request forwarding and its own responses.
 import { hostOf, dateParts, headerOf } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
-import type { ProxyRequest, Decision, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
+import type { ProxyRequest, Decision, UpstreamResult } from '../../net/proxy-program.ts';
 import { capturesOf } from '../../../go/regexp.ts';
 import type { Location, NginxConfiguration, NginxServer } from '../../wire/nginx.ts';
 
@@ -58,7 +58,7 @@ function upstreamRequest(asked: RawHttpRequest, path: string, client: string, id
 }
 
 /** Decides whether to forward a request or respond directly. */
-function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): Decision {
+export function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, client, id } = asking;
   const server = serverFor(configuration, hostOf(asked));
   const location = locationFor(server, asked);
@@ -74,7 +74,7 @@ function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): 
 }
 
 /** Formats an access log line in the controller's `upstreaminfo` format. */
-function logLine(
+export function logLine(
   unixUs: number,
   client: string,
   asked: RawHttpRequest,
@@ -91,5 +91,3 @@ function logLine(
   const behind = address === '' ? '- - - -' : `${address} ${bytes} ${seconds} ${status}`;
   return `${client} - - [${day}/${month}/${year}:${time} +0000] "${asked.method} ${asked.path} ${asked.version}" ${status} ${bytes} "-" "${headerOf(asked, 'user-agent') || '-'}" ${sent} ${seconds} [${upstream || 'upstream-default-backend'}] [] ${behind} ${id}`;
 }
-
-export const ingressProxy: ProxyProgram<NginxConfiguration> = { kind: 'ingress', decide: routeRequest, logLine };

@@ -3,12 +3,12 @@ import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
 import { hostOf, headerOf, isKeepAlive } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { withRequestHeaders } from '../../net/proxy-program.ts';
-import type { ProxyRequest, Decision, LocalStatus, ProxyProgram } from '../../net/proxy-program.ts';
+import type { ProxyRequest, Decision, LocalStatus } from '../../net/proxy-program.ts';
 import { accessLine } from '../../net/access-log.ts';
 import type { GatewayConfiguration, PathChange, Redirect, Rule, ValueMatch, VirtualServer, WeightedUpstream } from '../../wire/nginx.ts';
 import { ANY_HOST, covers } from './routes.ts';
 
-function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest): Decision {
+export function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, random } = asking;
   if (!secure && configuration.ports.some((each) => each.port === port && each.secure)) return localResponse(400);
   const server = serverFor(configuration, port, hostOf(asked));
@@ -124,10 +124,8 @@ function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyReque
 }
 
 /** Formats an access log line in nginx's `combined` format. */
-function logLine(unixUs: number, client: string, asked: RawHttpRequest, text: string): string {
+export function logLine(unixUs: number, client: string, asked: RawHttpRequest, text: string): string {
   const [, status = '0'] = capturesOf(String.raw`^HTTP/\S+ (\d+)`, text) ?? [];
   const access = { unixUs, client, request: `${asked.method} ${asked.path} ${asked.version}`, status: Number(status), agent: '' };
   return `${accessLine('apache', access, text.length - text.indexOf('\r\n\r\n') - 4)} "-" "${headerOf(asked, 'user-agent') || '-'}"`;
 }
-
-export const gatewayProxy: ProxyProgram<GatewayConfiguration> = { kind: 'gateway', decide: routeRequest, logLine };
