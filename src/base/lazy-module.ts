@@ -12,8 +12,8 @@ interface Entry {
   isMissed: boolean;
 }
 
-/** The trigger of modules that almost any input or query may need, but a new cluster does not. */
-export const ON_FIRST_USE = /"type":"(?:input|query|request)"|"inputs":\[\{/;
+/** The trigger of modules that almost any input, query or story may need. The first view needs none, and asks only for `nodeUsage`. */
+export const ON_FIRST_USE = /"type":"(?:input|request|story)"|"query":\{(?!"type":"nodeUsage")|"inputs":\[\{/;
 
 const unloaded = new Set<Entry>();
 
@@ -48,9 +48,10 @@ export async function loadModulesFor(text: string): Promise<void> {
   await loadModulesFor(text);
 }
 
-/** Downloads the modules for `ON_FIRST_USE` ahead of time. A failure is reported when a command needs them. */
+/** Downloads the modules whose trigger includes `ON_FIRST_USE`, and those they declare. A failure is reported when one is needed. */
 export function prefetchModules(): void {
-  for (const { trigger, load } of unloaded) if (trigger === ON_FIRST_USE) load().catch(() => undefined);
+  const wanted = [...unloaded].filter(({ trigger }) => trigger.source.includes(ON_FIRST_USE.source));
+  if (wanted.length > 0) Promise.all(wanted.map(({ load }) => load())).then(prefetchModules, () => undefined);
 }
 
 /** Whether code has asked for a module that is still not loaded. A flag is needed because that code may have caught the error. */

@@ -2,37 +2,14 @@
 // Uses JSON.parse where possible and falls back to the exact parser below.
 import type { Json, JsonObject } from '../base/json.ts';
 import { GO_ESCAPES } from './format.ts';
-
-/** A number whose text matters: a fraction, an exponent, or more digits than a double holds. */
-export class NumberText {
-  readonly text: string;
-  constructor(text: string) {
-    this.text = text;
-  }
-}
-
-/** JSON as the exact parser returns it, with some numbers kept as text. */
-export type ParsedJson =
-  | null
-  | boolean
-  | number
-  | string
-  | NumberText
-  | readonly ParsedJson[]
-  | { readonly [key: string]: ParsedJson | undefined };
-
-export interface ParsedDocument {
-  readonly value: ParsedJson;
-  /** For each object with a duplicate key, all of its members in source order. */
-  readonly duplicates: ReadonlyMap<object, readonly (readonly [string, ParsedJson])[]>;
-}
+import { setMember } from './set-member.ts';
+import { NumberText, noDuplicates } from './json-document.ts';
+import type { ParsedJson, ParsedDocument } from './json-document.ts';
 
 /** `offset`: the amount of input read, including the invalid character. */
 export type ParseOutcome =
   | { readonly ok: true; readonly document: ParsedDocument }
   | { readonly ok: false; readonly message: string; readonly offset?: number };
-
-export const noDuplicates: ReadonlyMap<object, readonly (readonly [string, ParsedJson])[]> = new Map();
 const maxDepth = 1_000;
 
 /** Wraps an already parsed value as a document. */
@@ -93,12 +70,6 @@ export function duplicateFields({ value, duplicates }: ParsedDocument): readonly
   };
   walk(value, '');
   return found;
-}
-
-/** Assigns a member even when its name is `__proto__`. */
-export function setMember<T>(object: Record<string, T>, key: string, value: T): void {
-  if (key === '__proto__') Object.defineProperty(object, key, { value, enumerable: true, configurable: true, writable: true });
-  else object[key] = value;
 }
 
 function mapUnchanged(values: readonly ParsedJson[], change: (value: ParsedJson) => Json): readonly Json[] {

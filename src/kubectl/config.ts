@@ -1,49 +1,13 @@
 // The kubeconfig: the cluster, user and namespace to use (models client-go's tools/clientcmd).
-import type { Credentials } from '../sim/wire/api.ts';
 import { klogLine } from '../base/klog.ts';
 import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError } from './errors.ts';
 import type { Flags } from './flags.ts';
-
-/** The requesting user. With `token`, the API server determines the identity. */
-export type User = Credentials;
-
-export interface ClusterEntry {
-  readonly server: string;
-  readonly [field: string]: unknown;
-}
-export interface UserEntry {
-  readonly token?: string;
-  readonly [field: string]: unknown;
-}
-export interface ContextEntry {
-  readonly cluster: string;
-  readonly user: string;
-  readonly namespace?: string;
-}
-
-/** Entries are keyed by name, in insertion order. */
-export interface KubeConfig {
-  readonly clusters: Readonly<Record<string, ClusterEntry>>;
-  readonly users: Readonly<Record<string, UserEntry>>;
-  readonly contexts: Readonly<Record<string, ContextEntry>>;
-  readonly currentContext: string;
-  /** Other kubeconfig files written with --kubeconfig, by path. */
-  readonly files?: Readonly<Record<string, KubeConfig>>;
-}
+import { ADMINISTRATOR } from './default-config.ts';
+import type { User, KubeConfig, ClusterEntry, UserEntry, ContextEntry } from './default-config.ts';
 
 /** The kubeconfig path that kubectl reports. */
 export const CONFIG_FILE = '/home/student/.kube/config';
-
-/** The default user: a member of system:masters, as kubeadm sets one up. */
-export const ADMINISTRATOR: User = { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
-
-export const DEFAULT_CONFIG: KubeConfig = {
-  clusters: { kubernetes: { server: 'https://wheelhouse:6443' } },
-  users: { 'kubernetes-admin': {} },
-  contexts: { 'kubernetes-admin@kubernetes': { cluster: 'kubernetes', user: 'kubernetes-admin' } },
-  currentContext: 'kubernetes-admin@kubernetes',
-};
 
 /** Returns the user for a kubeconfig entry. A token is authenticated by the API server; an entry without a token is the administrator. */
 export function userOf({ token }: UserEntry): User {

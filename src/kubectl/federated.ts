@@ -4,8 +4,8 @@ import type { Actor, Body, Context } from '../sim/kernel/actor.ts';
 import { contextFor, sourceCluster } from '../sim/kernel/cluster-scope.ts';
 import { kubectlActor } from './actor.ts';
 import type { KubectlState } from './actor.ts';
-import { DEFAULT_CONFIG } from './config.ts';
-import type { KubeConfig } from './config.ts';
+import { DEFAULT_CONFIG } from './default-config.ts';
+import type { KubeConfig } from './default-config.ts';
 import { kubeconfigAt } from './kubeconfig.ts';
 import type { RunCommand } from './messages.ts';
 

@@ -1,7 +1,7 @@
 // Selects the kubeconfig for a command: the user's default, or the files named by --kubeconfig. With several files (`KUBECONFIG=a:b`),
 // reads merge all of them and writes go to the first.
 import { CONFIG_FILE, configOf } from './config.ts';
-import type { KubeConfig } from './config.ts';
+import type { KubeConfig } from './default-config.ts';
 import { parseManifest } from './manifest.ts';
 import type { FileText } from './messages.ts';
 import { fileNamed } from './paths.ts';

@@ -1,6 +1,6 @@
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { ClientData } from '../sim/wire/streams.ts';
-import type { KubeConfig } from './config.ts';
+import type { KubeConfig } from './default-config.ts';
 import type { FieldProblem } from './errors.ts';
 
 export const KUBECTL = 'kubectl';

@@ -5,7 +5,7 @@ import type { RequestSpec } from '../sim/client/requests.ts';
 import type { RawHttpRequest } from '../sim/wire/http.ts';
 import type { Dial, DialResult } from '../sim/wire/network.ts';
 import type { Login, ClientData, StreamChunk } from '../sim/wire/streams.ts';
-import type { User } from './config.ts';
+import type { User } from './default-config.ts';
 
 /** An operation that a command waits for. The command numbers its own streams (watches, logs, shells). */
 export type Effect =

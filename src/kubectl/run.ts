@@ -2,7 +2,7 @@ import { runLocalProgram } from './local-programs.ts';
 import { GLOBAL_FLAGS, findCommand, flagsOf } from './command.ts';
 import type { FoundCommand } from './command.ts';
 import { COMMANDS } from './commands/index.ts';
-import type { KubeConfig } from './config.ts';
+import type { KubeConfig } from './default-config.ts';
 import { KubectlError, finalText } from './errors.ts';
 import { parseFlags } from './flags.ts';
 import { helpOf, rootHelp, rootUsage } from './help.ts';

@@ -169,7 +169,7 @@ export interface ReadOnlyAnswer {
   readonly ahead?: true;
 }
 
-export type ObservedQuery = Exclude<Query, { readonly type: 'observe' | 'look' | 'storyStep' }>;
+export type ObservedQuery = Exclude<Query, { readonly type: 'observe' | 'look' | 'storyStep' | 'nodeUsage' }>;
 
 /** Collects the data for checking a lesson's goal: several query results and the user's inputs, all from the same moment. */
 export interface ObserveQuery {

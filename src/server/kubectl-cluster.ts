@@ -1,6 +1,6 @@
 // Runs the page's kubectl against its own cluster. Commands run in sequence and share the cluster's state.
 import { parseTime } from '../base/time.ts';
-import type { KubeConfig } from '../kubectl/config.ts';
+import type { KubeConfig } from '../kubectl/default-config.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { Configure, FileText, RunOutput } from '../kubectl/messages.ts';
 import { runToEnd } from '../kubectl/run-to-completion.ts';

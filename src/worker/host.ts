@@ -19,12 +19,13 @@ import { FailedCommands } from './failed-commands.ts';
 import type { Federation } from './federation/index.ts';
 import { federationModule } from './federation/lazy-modules.ts';
 import { referencesOf, resolveReferences } from './input-references.ts';
-import { NO_INPUT, translate } from './inputs.ts';
+import { noInput, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
 import { collectMarks } from './marks.ts';
 import { MemoryBudget, MemoryBudgetError } from './memory-budget.ts';
 import { narrate } from './presenters/index.ts';
 import { Picture } from './picture.ts';
+import { nodeUsageAnswer } from './queries/node-usage.ts';
 import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, describePlayhead, lastShown, stepBack, stepForward } from './stepper.ts';
@@ -152,6 +153,7 @@ export class WorldHost {
       case 'save':
         return { type: 'saved', session: this.save() };
       case 'query':
+        if (command.query.type === 'nodeUsage') return nodeUsageAnswer(this.session.kernel, command.query.node);
         if (command.query.type === 'storyStep') return this.story.describe();
         if (command.query.type === 'look') return this.story.runReadOnly(command.query);
         if (command.query.type === 'observe')
@@ -249,7 +251,7 @@ export class WorldHost {
       replay.goToInput(given);
       const isRefused = this.submitAtPlayhead(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
       // Keep a rejected input in the session, so that the user's text is not lost and the indexes of later inputs stay valid.
-      if (isRefused) this.record(NO_INPUT, { input: given.input, skipped: true });
+      if (isRefused) this.record(noInput(), { input: given.input, skipped: true });
       if (isRefused) skipped++;
       replay.diverged ||= isRefused !== (given.skipped === true);
     }

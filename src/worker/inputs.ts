@@ -90,8 +90,8 @@ export function translate(input: UserInput, session: Session, given: readonly Me
 }
 
 const END_OF_NO_REQUEST: TerminalStop = { type: 'terminal-stop', requestId: 0 };
-/** A hidden no-op that replaces an input that a replay has to skip. */
-export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
+/** Returns a hidden no-op that replaces an input that a replay has to skip. */
+export const noInput = (): { readonly to: string; readonly body: TerminalStop } => ({ to: TERMINAL, body: END_OF_NO_REQUEST });
 
 /** Returns an error if the machine does not exist. */
 function checkNodeExists(session: Session, node: string): TranslatedInput | undefined {

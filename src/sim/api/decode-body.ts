@@ -1,11 +1,12 @@
 // Decodes a request body into the kind that the path names, with the real server's 400 messages (models the codec of
 // apiserver/pkg/endpoints/handlers: Interpret, decode, convert).
 import type { ApiObject } from './meta.ts';
-import { apiVersionOf } from './meta.ts';
+import { apiVersionOf, splitGroupVersion } from './meta.ts';
 import type { FieldValidation } from './decode.ts';
 import { decodeDocument, strictDecodingError } from './decode.ts';
-import type { ParsedDocument, ParsedJson } from '../../go/json.ts';
-import { NumberText, parseGoJson } from '../../go/json.ts';
+import type { ParsedDocument, ParsedJson } from '../../go/json-document.ts';
+import { parseGoJson } from '../../go/json.ts';
+import { NumberText } from '../../go/json-document.ts';
 import { isRegistered, schemeOf } from './scheme.ts';
 import { schemaOf } from './schema.ts';
 
@@ -120,14 +121,6 @@ function jsonKind(value: ParsedJson): string {
   if (typeof value === 'boolean') return 'bool';
   if (typeof value === 'string') return 'string';
   return Array.isArray(value) ? 'array' : 'object';
-}
-
-/** Models schema.ParseGroupVersion; undefined for more than one slash. */
-export function splitGroupVersion(apiVersion: string): { readonly group: string; readonly version: string } | undefined {
-  if (apiVersion === '' || apiVersion === '/') return { group: '', version: '' };
-  const parts = apiVersion.split('/');
-  if (parts.length === 1) return { group: '', version: apiVersion };
-  return parts.length === 2 ? { group: parts[0] ?? '', version: parts[1] ?? '' } : undefined;
 }
 
 /** Name of the Go package with a group's internal types, which conversion errors print. */

@@ -5,8 +5,10 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Json, JsonObject } from './generated/types.ts';
 import { decodeBytes } from '../../base/base64.ts';
-import type { ParsedDocument, ParsedJson } from '../../go/json.ts';
-import { documentOf, noDuplicates, NumberText, plainJson, setMember } from '../../go/json.ts';
+import type { ParsedDocument, ParsedJson } from '../../go/json-document.ts';
+import { documentOf, plainJson } from '../../go/json.ts';
+import { noDuplicates, NumberText } from '../../go/json-document.ts';
+import { setMember } from '../../go/set-member.ts';
 import { readMicroTime, readTime } from '../../go/time.ts';
 import { fieldInStruct } from './embedded-structs.ts';
 import { QuantityError } from './quantity.ts';

@@ -67,3 +67,11 @@ export function controllerOf(object: ApiObject): OwnerReference | undefined {
   for (const owner of owners) if (owner.controller) return owner;
   return undefined;
 }
+
+/** Models schema.ParseGroupVersion; undefined for more than one slash. */
+export function splitGroupVersion(apiVersion: string): { readonly group: string; readonly version: string } | undefined {
+  if (apiVersion === '' || apiVersion === '/') return { group: '', version: '' };
+  const parts = apiVersion.split('/');
+  if (parts.length === 1) return { group: '', version: apiVersion };
+  return parts.length === 2 ? { group: parts[0] ?? '', version: parts[1] ?? '' } : undefined;
+}

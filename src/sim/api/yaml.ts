@@ -2,7 +2,7 @@
 import { Composer, LineCounter, Parser } from 'yaml';
 import type { CST, Document, ErrorCode } from 'yaml';
 import { documentOf } from '../../go/json.ts';
-import type { ParsedDocument } from '../../go/json.ts';
+import type { ParsedDocument } from '../../go/json-document.ts';
 import type { Json } from './generated/types.ts';
 import { findProblem, formatProblem } from './yaml-problem.ts';
 import type { LibraryError, YamlProblem } from './yaml-problem.ts';

@@ -121,3 +121,7 @@ export function subjectOf(call: Call): GroupResource {
 export function namespaceOf({ group, resource, namespace, name }: ApiRequest): string {
   return resource === 'namespaces' && group === '' ? name : namespace;
 }
+
+export function isPodStream(subresource: string): boolean {
+  return subresource === 'log' || subresource === 'exec' || subresource === 'attach' || subresource === 'portforward';
+}

@@ -2,14 +2,13 @@
 // before authentication). Requests without a timeout skip this module.
 import { parseGoDuration } from '../../go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
-import { resetForRetry, newCall, record } from './call.ts';
+import { resetForRetry, newCall, record, isPodStream } from './call.ts';
 import type { Call } from './call.ts';
 import type { ApiRequest } from '../wire/api.ts';
 import type { Pending } from './pending.ts';
 import { finish, rejectCall } from './server.ts';
 import type { Server } from './server.ts';
 import { badRequest, timeout } from '../api/status.ts';
-import { isPodStream } from './storage/pod-streams.ts';
 
 /** Timer message for a request's queue wait limit or its overall deadline. */
 export interface RequestDeadline {

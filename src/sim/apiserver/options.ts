@@ -1,9 +1,9 @@
 // Parses request options: DeleteOptions from the body, and selectors and resource versions from the query.
 import { isObject } from '../../base/is-object.ts';
-import { decodeBody, splitGroupVersion } from '../api/decode-body.ts';
+import { decodeBody } from '../api/decode-body.ts';
+import { splitGroupVersion, apiVersionOf } from '../api/meta.ts';
 import { parseGoJson } from '../../go/json.ts';
-import type { ParsedJson } from '../../go/json.ts';
-import { apiVersionOf } from '../api/meta.ts';
+import type { ParsedJson } from '../../go/json-document.ts';
 import type { FieldError } from '../api/meta.ts';
 import { parseSelector } from '../api/selector-parser.ts';
 import { parseFieldSelector, SelectorError } from '../api/selectors.ts';

@@ -1,7 +1,7 @@
 // The TokenRequest API for service accounts (models registry/core/serviceaccount/storage/token.go).
 import { randomUuid } from '../../base/hex.ts';
 import { formatTime } from '../../base/time.ts';
-import { splitGroupVersion } from '../api/decode-body.ts';
+import { splitGroupVersion } from '../api/meta.ts';
 import type { JsonObject, Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { Errors } from '../api/validation/field.ts';

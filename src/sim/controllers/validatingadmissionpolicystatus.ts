@@ -2,7 +2,7 @@
 import { byKey } from '../../base/order.ts';
 import { cel } from '../api/lazy-modules.ts';
 import type { CheckedType } from '../api/cel/type-checking.ts';
-import { splitGroupVersion } from '../api/decode-body.ts';
+import { splitGroupVersion } from '../api/meta.ts';
 import type {
   CustomResourceDefinition,
   JSONSchemaProps,

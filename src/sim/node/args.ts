@@ -56,3 +56,7 @@ export function proxyNodeOf({ machine, index, options }: NodeArgs): ProxyNode {
   const podCidr = podRangeOf(options);
   return { family: 'IPv4', node: machine.name, zone: machine.zone, address: internalIpOf(index), podCidr, serviceCidr };
 }
+
+/** The cluster option `machine.cgroup-v1` lists the machines that boot with cgroup version 1, separated by commas. */
+export const isLabMachine = ({ machine, options }: NodeArgs): boolean =>
+  options['machine.cgroup-v1']?.split(',').includes(machine.name) === true;

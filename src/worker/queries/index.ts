@@ -28,7 +28,6 @@ import { gameAnswer } from './game.ts';
 import { loggingQueries } from './logging/lazy-modules.ts';
 import { networkAnswer } from './network/index.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
-import { nodeUsageAnswer } from './node-usage.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -58,7 +57,7 @@ const EFFECTS_WINDOW = 20_000;
 export function answer(
   session: Session,
   picture: Picture,
-  query: Exclude<Query, { readonly type: 'look' | 'storyStep' | 'observe' }>,
+  query: Exclude<Query, { readonly type: 'look' | 'storyStep' | 'observe' | 'nodeUsage' }>,
 ): Answer {
   const etcd = etcdIn(session.kernel);
   switch (query.type) {
@@ -66,8 +65,6 @@ export function answer(
       return objectAnswer(session.kernel, etcd, picture, query.key);
     case 'objectHistory':
       return historyAnswer(session.kernel, etcd, picture, query.key);
-    case 'nodeUsage':
-      return nodeUsageAnswer(session.kernel, query.node);
     case 'diagnosis':
       return diagnosisAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '');
     case 'drillCauses':

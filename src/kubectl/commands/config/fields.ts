@@ -3,7 +3,8 @@
 import { decodeBytes } from '../../../base/base64.ts';
 import { goQuote, goValue } from '../../../go/format.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
-import type { ClusterEntry, ContextEntry, KubeConfig, UserEntry } from '../../config.ts';
+import type { ClusterEntry, ContextEntry, UserEntry } from '../../default-config.ts';
+import type { KubeConfig } from '../../default-config.ts';
 import { KubectlError } from '../../errors.ts';
 
 type Type = 'string' | 'bytes' | 'bool' | 'other';

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
 import type { Command } from '../../command.ts';
 import { CONFIG_FILE } from '../../config.ts';
-import type { UserEntry } from '../../config.ts';
+import type { UserEntry } from '../../default-config.ts';
 import { KubectlError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';

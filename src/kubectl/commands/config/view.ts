@@ -1,7 +1,7 @@
 // The kubectl config subcommands that display the kubeconfig (models kubectl's pkg/cmd/config).
 import type { Command } from '../../command.ts';
 import { CONFIG_FILE } from '../../config.ts';
-import type { KubeConfig } from '../../config.ts';
+import type { KubeConfig } from '../../default-config.ts';
 import { KubectlError, usageError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import { OUTPUT_FLAGS } from '../../print.ts';

@@ -3,7 +3,7 @@
 import { isObject } from '../../../base/is-object.ts';
 import { decodeValue } from '../decode.ts';
 import type { Json, JsonObject, ObjectMeta } from '../generated/types.ts';
-import { setMember } from '../../../go/json.ts';
+import { setMember } from '../../../go/set-member.ts';
 import { canonicalJson } from '../hash.ts';
 import { schemaOf } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';

@@ -1,6 +1,6 @@
 // The scale subresource of custom resources (models apiextensions-apiserver's ScaleREST and the checks of its validator).
 import { isObject } from '../../../base/is-object.ts';
-import { setMember } from '../../../go/json.ts';
+import { setMember } from '../../../go/set-member.ts';
 import type { CustomResourceSubresourceScale, Json, JsonObject } from '../generated/types.ts';
 import { goValue } from '../../../go/format.ts';
 import type { Kind } from '../kind.ts';

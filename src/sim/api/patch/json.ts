@@ -1,7 +1,7 @@
 // JSON Patch (RFC 6902) with the quirks and error messages of the API server's library: `replace` and `copy` accept a missing object key,
 // and negative indices count from the end.
 import type { Json, JsonObject } from '../generated/types.ts';
-import { setMember } from '../../../go/json.ts';
+import { setMember } from '../../../go/set-member.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 

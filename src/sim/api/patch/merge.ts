@@ -1,7 +1,7 @@
 // JSON Merge Patch (RFC 7386): applies patches, and computes the patch that kubectl apply sends for custom resources.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
-import { setMember } from '../../../go/json.ts';
+import { setMember } from '../../../go/set-member.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 

@@ -4,7 +4,7 @@
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { goValue } from '../../../go/format.ts';
-import { setMember } from '../../../go/json.ts';
+import { setMember } from '../../../go/set-member.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 import { containsUnwanted, withoutNulls } from './merge.ts';

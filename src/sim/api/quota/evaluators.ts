@@ -137,21 +137,6 @@ function largest(requested: Quantity, allocated: string | number | undefined): Q
   return most.nano % NANO === 0n ? most : { ...most, nano: (most.nano / NANO + 1n) * NANO };
 }
 
-/** Whether an operation on this resource can change quota usage. */
-export function affectsUsage(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELETE', subresource: string): boolean {
-  if (operation === 'CREATE') return subresource === '';
-  if (operation === 'DELETE') return false;
-  switch (resource) {
-    case 'pods':
-      return subresource === 'resize';
-    case 'services':
-    case 'persistentvolumeclaims':
-      return subresource === '';
-    default:
-      return false;
-  }
-}
-
 /** Reports requests and limits that the quota requires and the pod omits: `must specify limits.cpu for: app`; '' if none. */
 export function missingRequirements(resource: string, object: ApiObject, names: readonly string[]): string {
   if (resource !== 'pods') return '';

@@ -3,7 +3,7 @@ import type { CelCompilation } from '../cel/expression.ts';
 import { cel } from '../lazy-modules.ts';
 import type { CompiledCommon } from '../cel/admission.ts';
 import { reservedWords } from '../cel/reserved-words.ts';
-import { splitGroupVersion } from '../decode-body.ts';
+import { splitGroupVersion } from '../meta.ts';
 import type {
   AuditAnnotation,
   MatchCondition,

@@ -1,13 +1,13 @@
 import { isObject } from '../../../base/is-object.ts';
 import { canonicalObject, decodeValue, strictDecodingError } from '../../api/decode.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
-import { internalPackage, splitGroupVersion } from '../../api/decode-body.ts';
+import { internalPackage } from '../../api/decode-body.ts';
+import { splitGroupVersion, apiVersionOf } from '../../api/meta.ts';
 import { goJson, goValue } from '../../../go/format.ts';
 import { duplicateFields, parseGoJson, plainJson } from '../../../go/json.ts';
 import { metaForm } from '../../api/internal-form.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { apiVersionOf } from '../../api/meta.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch } from '../../api/patch/patch.ts';
 import { isRegistered, schemeOf } from '../../api/scheme.ts';
 import { openApiSchemas, schemaOf } from '../../api/schema.ts';

@@ -1,5 +1,5 @@
 import type { Context } from '../../kernel/actor.ts';
-import { record, resumeCall } from '../call.ts';
+import { record, resumeCall, isPodStream } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { RejectedRequest, RequestDequeued } from '../flow-control/flow-control.ts';
 import type { Rejection } from '../flow-control/priority-level.ts';
@@ -7,7 +7,6 @@ import type { Classification } from '../flow-control/classification.ts';
 import type { StageOutcome } from '../explanations.ts';
 import { explainWaiting, finish } from '../server.ts';
 import type { Server } from '../server.ts';
-import { isPodStream } from '../storage/pod-streams.ts';
 
 const LONG_RUNNING: StageOutcome = { stage: 'priorityAndFairness', outcome: 'skipped', code: 'longRunning', params: {} };
 const TOO_MANY = { plainText: 'Too many requests, please try again later.\n' };

@@ -1,4 +1,4 @@
-import { splitGroupVersion } from '../../api/decode-body.ts';
+import { splitGroupVersion } from '../../api/meta.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject, FieldError } from '../../api/meta.ts';
 import { record, resourceOf } from '../call.ts';

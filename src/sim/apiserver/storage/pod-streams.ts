@@ -24,10 +24,6 @@ const ANSWER_US = 100;
 /** Timeout for connecting to an unresponsive node. */
 const DIAL_TIMEOUT_US = 30_000_000;
 
-export function isPodStream(subresource: string): boolean {
-  return subresource === 'log' || subresource === 'exec' || subresource === 'attach' || subresource === 'portforward';
-}
-
 /** GET pods/log; GET or POST pods/exec, pods/attach, pods/portforward. Throws StatusError. */
 export function podStream(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, subresource, options } = call.request;

@@ -5,7 +5,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { forbid, listCached } from '../admission/plugin.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { affectsUsage, inScopes, missingRequirements, namesFor, usageOf } from '../../api/quota/evaluators.ts';
+import { inScopes, missingRequirements, namesFor, usageOf } from '../../api/quota/evaluators.ts';
 import {
   add,
   amountsOf,
@@ -120,4 +120,19 @@ export function onQuotaWritten(server: Server, pending: QuotaPending, response: 
     if (again.length === 0) write(server, written, ctx);
     else writeUsage(server, { ...pending, call, write: written, left: again, tries: pending.tries + 1 }, ctx);
   });
+}
+
+/** Whether an operation on this resource can change quota usage. */
+function affectsUsage(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELETE', subresource: string): boolean {
+  if (operation === 'CREATE') return subresource === '';
+  if (operation === 'DELETE') return false;
+  switch (resource) {
+    case 'pods':
+      return subresource === 'resize';
+    case 'services':
+    case 'persistentvolumeclaims':
+      return subresource === '';
+    default:
+      return false;
+  }
 }

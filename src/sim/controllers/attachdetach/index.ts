@@ -5,8 +5,10 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachme
 import { keyFor } from '../../api/meta.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Controller, Enqueue, Scope } from '../controller.ts';
-import { attachedTo, onWritten, syncPair } from './sync.ts';
-import type { Progress, State } from './sync.ts';
+import { onWritten, syncPair } from './sync.ts';
+import { attachedTo } from './state.ts';
+import type { Progress } from './sync.ts';
+import type { State } from './state.ts';
 import { isHealthy, isOutOfService, nodesOfClaim, pairOf, volumesOfPod } from './volumes.ts';
 
 /** The reconciler's loop period. */

@@ -1,5 +1,4 @@
 // Syncs one node and volume pair: attaches if a pod on the node needs the volume, and detaches once none does and it is unmounted.
-import type { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import type { AttachedVolume, Node, PersistentVolume, Pod, VolumeAttachment } from '../../api/generated/types.ts';
 import { NODES, VOLUME_ATTACHMENTS } from '../../api/resources.ts';
 import { createRequest, deleteRequest, patchRequest } from '../../client/requests.ts';
@@ -18,30 +17,13 @@ import {
   splitPair,
   uniqueName,
 } from './volumes.ts';
+import type { State, Attachment } from './state.ts';
+import { pairsIn, attachedTo } from './state.ts';
 
 /** How long to wait for an unresponsive node to unmount before force-detaching (maxWaitForUnmountDuration). */
 export const UNMOUNT_WAIT_US = 360_000_000;
 /** The retry delay while another operation on the same volume is pending. */
 const PENDING_US = 500_000;
-
-/** The controller's record of one volume on one node. Immutable. */
-interface Attachment {
-  readonly phase: 'attaching' | 'attached' | 'detaching';
-  readonly uniqueName: string;
-  readonly attachmentName: string;
-  /** Whether the node last reported the volume as in use. */
-  readonly mounted: boolean;
-  /** When the detach was first requested; 0 if it has not been. */
-  readonly detachSinceUs: number;
-  /** The attacher error already reported to the pods. */
-  readonly reported: string;
-}
-
-export interface State {
-  readonly attachments: CowMap<Attachment>;
-  /** Indexes pairs by node name, and by `volume:` plus the volume name. */
-  readonly nodes: CowMultiMap<true>;
-}
 
 export type Progress =
   | { readonly step: 'create' }
@@ -52,15 +34,6 @@ export type Progress =
 const VOLUME = 'volume:';
 /** Index bucket of the pairs whose pods already got a Multi-Attach event. */
 const MULTI_ATTACH = 'multi-attach:';
-
-function pairsIn(state: State, bucket: string): readonly string[] {
-  return [...(state.nodes.bucket(bucket)?.keys() ?? [])].toSorted();
-}
-
-/** Returns the node's pairs that are attached or in transition. */
-export function attachedTo(state: State, node: string): readonly string[] {
-  return state.nodes.bucket(node) ? pairsIn(state, node) : [];
-}
 
 function put(state: State, pair: string, attachment: Attachment): void {
   const [node, volume] = splitPair(pair);

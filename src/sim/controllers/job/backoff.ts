@@ -54,3 +54,6 @@ function lastFinishUs({ spec, status }: Pod): number | undefined {
   if (ends.length === 0 || ends.includes(undefined)) return undefined;
   return Math.max(...ends.filter((end) => end !== undefined));
 }
+
+/** Syncs triggered by pod changes are batched over this period. */
+export const BATCH_PERIOD_US = 1_000_000;

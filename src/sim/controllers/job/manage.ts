@@ -1,7 +1,7 @@
 // Creates or deletes pods to reach a Job's desired number of active pods (models manageJob).
 import type { Pod } from '../../api/generated/types.ts';
 import type { SyncError } from '../steps.ts';
-import { finishedUs, remainingUs } from './backoff.ts';
+import { finishedUs, remainingUs, BATCH_PERIOD_US } from './backoff.ts';
 import { firstFreeIndexes, indexOf, mergeIntervals, withIndexes } from './indexes.ts';
 import { isTerminating } from '../pods.ts';
 import { podFor, podsForRemoval, readyOf } from './pods.ts';
@@ -10,8 +10,6 @@ import { allFailuresOf, isSuspended, requeueAfter } from './context.ts';
 import type { JobContext } from './context.ts';
 
 const MAX_PODS_PER_SYNC = 500;
-/** Syncs triggered by pod changes are batched over this period. */
-export const BATCH_PERIOD_US = 1_000_000;
 
 /** Creates or deletes pods and sets the active count. Returns the first error. */
 export function manageJob(context: JobContext): SyncError | undefined {

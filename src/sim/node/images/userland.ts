@@ -3,7 +3,7 @@ import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';
 import type { HostedProcess, Userland } from '../shell/host.ts';
-import { SERVER_PROGRAMS } from '../shell/programs.ts';
+import { SERVER_PROGRAMS } from '../process/server-names.ts';
 import { isTool } from '../shell/tools.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(' '));

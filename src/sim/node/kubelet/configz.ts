@@ -1,6 +1,6 @@
 // The kubelet configuration served at /configz: the config file (see machine/files.ts) over the kubelet.config.k8s.io/v1beta1 defaults.
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
-import { CRI_SOCKET, STATIC_PODS } from '../machine/files.ts';
+import { CRI_SOCKET, STATIC_PODS } from '../machine/paths.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import type { KubeletState } from './state.ts';
 

@@ -1,6 +1,7 @@
 // Parses a static pod manifest into the pod that this node runs (models pkg/kubelet/config common.go).
 import { formatMicroTime } from '../../../base/time.ts';
-import { internalPackage, interpret, splitGroupVersion } from '../../api/decode-body.ts';
+import { internalPackage, interpret } from '../../api/decode-body.ts';
+import { splitGroupVersion } from '../../api/meta.ts';
 import { decodeDocument } from '../../api/decode.ts';
 import type { Pod, Toleration } from '../../api/generated/types.ts';
 import { plainJson } from '../../../go/json.ts';

@@ -8,7 +8,7 @@ import { API_SERVER } from '../../wire/actors.ts';
 import type { ApiResponse, ToApiServer } from '../../wire/api.ts';
 import { createRequest, getRequest, patchRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { CRI_DOWN } from '../machine/files.ts';
+import { CRI_DOWN } from '../machine/paths.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { RUNTIME_SILENT_US, isRuntimeSilent, newCall, toCsi, toRuntime } from './calls.ts';
 import { nodeEvent } from './events.ts';

@@ -8,7 +8,7 @@ import type { ApiResponse } from '../../wire/api.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
-import { STATIC_PODS } from '../machine/files.ts';
+import { STATIC_PODS } from '../machine/paths.ts';
 import { log } from './log.ts';
 import { readManifest } from './manifests.ts';
 import { deleteMirror, onMirrorResponse } from './mirror-client.ts';

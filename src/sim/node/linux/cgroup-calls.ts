@@ -2,7 +2,8 @@
 import type { Context } from '../../kernel/actor.ts';
 import { changeLimits } from '../runtime/resources.ts';
 import type { RuntimeState } from '../runtime/state.ts';
-import { CGROUP_MOUNT, filesOfCgroup, resolveCgroupPath } from './cgroup-files.ts';
+import { filesOfCgroup, resolveCgroupPath } from './cgroup-files.ts';
+import { CGROUP_MOUNT } from './paths.ts';
 import type { CgroupPath } from './cgroup-files.ts';
 import type { CgroupSettings, LinuxCgroup, LinuxProcess, LinuxSnapshot } from './model.ts';
 import { limitMilliOf, parentCgroup, pidIn } from './names.ts';

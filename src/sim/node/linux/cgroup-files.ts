@@ -3,8 +3,8 @@ import { CONTROLLERS } from '../../wire/kernel.ts';
 import type { Controller } from '../../wire/kernel.ts';
 import type { CgroupSettings, LinuxCgroup } from './model.ts';
 import { SHARES_PER_WEIGHT } from './names.ts';
+import { CGROUP_MOUNT } from './paths.ts';
 
-export const CGROUP_MOUNT = '/sys/fs/cgroup';
 /** The value that cgroup v1 reports when there is no memory limit. */
 const V1_UNLIMITED = '9223372036854771712';
 const MIN_QUOTA_US = 1000;

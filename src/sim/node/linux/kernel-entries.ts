@@ -1,7 +1,8 @@
 // The entries of /proc/PID and /sys/fs/cgroup, as one process sees them.
 import { CONTROLLERS } from '../../wire/kernel.ts';
 import { HOST } from '../shell/files.ts';
-import { CGROUP_MOUNT, filesOfCgroup, resolveCgroupPath } from './cgroup-files.ts';
+import { filesOfCgroup, resolveCgroupPath } from './cgroup-files.ts';
+import { CGROUP_MOUNT } from './paths.ts';
 import type { KernelView, LinuxCgroup, LinuxProcess } from './model.ts';
 import { SHARED_NAMESPACES, isWithinCgroup, parentCgroup, pidIn } from './names.ts';
 
@@ -14,7 +15,6 @@ export type KernelEntry =
 
 const MISSING: KernelEntry = { is: 'missing' };
 const STATES = { R: 'running', S: 'sleeping', T: 'stopped', Z: 'zombie' };
-export const KERNEL_PATH = /^\/(?:proc(?:$|\/(?:\d+|self)(?:\/|$))|sys\/fs\/cgroup(?:\/|$))/;
 
 const folder = (names: readonly string[]): KernelEntry => ({ is: 'folder', names: names.toSorted() });
 const file = (text: string, isWritable = false): KernelEntry => ({ is: 'file', text: text === '' ? '' : `${text}\n`, isWritable });

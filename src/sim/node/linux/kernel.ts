@@ -14,7 +14,8 @@ import { scheduleKernel, withOomKill } from './sessions.ts';
 import { exitTask } from './signals.ts';
 import { snapshotOf } from './snapshot.ts';
 import { bootedLinux, taskMemory } from './state.ts';
-import { KERNEL_COMMAND_LINE, isLabMachine } from '../machine/files.ts';
+import { KERNEL_COMMAND_LINE } from '../machine/paths.ts';
+import { isLabMachine } from '../args.ts';
 
 const SECOND_US = 1_000_000;
 const MIN_OOM_CHECK_US = 1000;

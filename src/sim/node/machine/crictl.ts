@@ -5,7 +5,7 @@ import { alignCells } from '../../../go/tab-writer.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { parseDurationUs } from '../process/behavior.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
-import { CRI_DOWN, CRI_SOCKET } from './files.ts';
+import { CRI_DOWN, CRI_SOCKET } from './paths.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
 import type { DialResult, NodeCommand } from '../../wire/network.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';

@@ -1,19 +1,13 @@
 // The node files that users look for: system files, and those installed by kubeadm and the Kubernetes packages.
 import { podNetworkOf } from '../../../base/pod-network.ts';
-import { clusterDnsOf, internalIpOf, podCidrOf } from '../args.ts';
+import { clusterDnsOf, internalIpOf, podCidrOf, isLabMachine } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import { fileFromStart } from '../shell/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { hasBareMachines } from '../../../base/bare-machines.ts';
-
-/** staticPodPath, as kubeadm configures it. */
-export const STATIC_PODS = 'etc/kubernetes/manifests';
-export const KERNEL_COMMAND_LINE = 'etc/kernel/cmdline';
-export const CRI_SOCKET = '/run/containerd/containerd.sock';
-/** The error for every call to containerd while it is stopped. */
-export const CRI_DOWN = `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${CRI_SOCKET}: connect: no such file or directory"`;
+import { STATIC_PODS, CRI_SOCKET } from './paths.ts';
 
 const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 13 (trixie)"
 NAME="Debian GNU/Linux"
@@ -95,10 +89,6 @@ kind: KubeletConfiguration
 rotateCertificates: true
 staticPodPath: /${STATIC_PODS}
 `;
-
-/** The cluster option `machine.cgroup-v1` lists the machines that boot with cgroup version 1, separated by commas. */
-export const isLabMachine = ({ machine, options }: NodeArgs): boolean =>
-  options['machine.cgroup-v1']?.split(',').includes(machine.name) === true;
 
 const filesCache = new WeakMap<NodeArgs, readonly FileEvent[]>();
 

@@ -9,7 +9,7 @@ import { runCommand, signalShell } from '../shell/shell.ts';
 import type { TermTrapResult } from '../shell/shell.ts';
 import { mountProblem } from '../images/mount-conflicts.ts';
 import { loopbackOf, portsOf } from './server-ports.ts';
-import { SERVER_PROGRAMS } from '../shell/programs.ts';
+import { SERVER_PROGRAMS } from './server-names.ts';
 import { HostedProcess } from '../shell/host.ts';
 import type { PrintedPart, ShellHost, ShellRun } from '../shell/host.ts';
 import { execProblem } from '../images/userland.ts';

@@ -1,7 +1,7 @@
 // Reports the contents of the static pod directory to the kubelet, in place of directory reads and inotify.
 import type { Context } from '../../kernel/actor.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
-import { STATIC_PODS } from '../machine/files.ts';
+import { STATIC_PODS } from '../machine/paths.ts';
 import { HOST } from '../shell/files.ts';
 import { NO_FILES, collapseEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';

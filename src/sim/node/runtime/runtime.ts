@@ -7,7 +7,7 @@ import type { ConfigureNginx } from '../../wire/nginx.ts';
 import { NO_MACHINE } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DraRequest } from '../../wire/dra.ts';
-import { CRI_DOWN } from '../machine/files.ts';
+import { CRI_DOWN } from '../machine/paths.ts';
 import { bootedLinux } from '../linux/state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { MachineMessage } from '../../wire/machine.ts';

@@ -3,7 +3,8 @@
 // flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
 import { divergenceTime } from '../file-history.ts';
-import { KERNEL_COMMAND_LINE, machineFiles } from '../machine/files.ts';
+import { machineFiles } from '../machine/files.ts';
+import { KERNEL_COMMAND_LINE } from '../machine/paths.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
 import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';

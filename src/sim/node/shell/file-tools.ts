@@ -4,7 +4,7 @@ import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
 import type { Tool, ToolProcess } from './process.ts';
-import { CGROUP_MOUNT } from '../linux/cgroup-files.ts';
+import { CGROUP_MOUNT } from '../linux/paths.ts';
 
 /** Each tool's error text for a path that cannot be changed. */
 const ERROR_TEXTS: Readonly<Record<string, (path: string) => string>> = {

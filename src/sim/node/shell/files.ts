@@ -1,10 +1,10 @@
 // The filesystem seen by a container's processes: its writable layer and its mounted volumes. Only files that were created, changed or
 // deleted are tracked. The image's own files are assumed to exist, with unknown content.
-
 import { formatTime } from '../../../base/time.ts';
 import type { Access, FileEvent, Mount, ProcessUser } from '../../wire/files.ts';
 import { NO_FILES, compareFileEvents, sizeOf } from '../../wire/files.ts';
 import { OPEN_FOLDER, ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, ROOT_USER, allows, newAccess } from './access.ts';
+
 export const NO_VOLUMES: readonly string[] = [];
 
 /** Returns a file that a mount contains from the start. */
@@ -442,3 +442,6 @@ export class Files {
     ].sort();
   }
 }
+
+/** The folder in which package managers put programs. */
+export const INSTALLED_IN = '/usr/bin';

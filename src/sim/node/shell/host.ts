@@ -11,8 +11,7 @@ import type { MemoryStep } from '../process/memory.ts';
 import type { BusySpan } from './load.ts';
 import type { DialRecord, RunningServer, ShellCheckpoint, PendingDial } from './history.ts';
 import { ROOT_USER } from './access.ts';
-import { INSTALLED_IN } from './packages.ts';
-import { NO_MACHINE } from './system.ts';
+import { INSTALLED_IN } from './files.ts';
 import type { LocalCall, MachinePrograms, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
@@ -210,3 +209,14 @@ export interface Userland {
   /** Programs that this machine has in addition to those of every node. */
   readonly programs?: MachinePrograms | undefined;
 }
+
+/** The default when the host provides no machine view. */
+export const NO_MACHINE: MachineView = {
+  cores: 1,
+  memoryBytes: 2 ** 30,
+  usedBytes: 2 ** 28,
+  diskBytes: 2 ** 36,
+  diskUsedBytes: 2 ** 33,
+  bootUnixUs: 0,
+  processes: () => [],
+};

@@ -3,8 +3,8 @@
 import { bytesOfText } from '../../../base/byte-text.ts';
 import type { Access } from '../../wire/files.ts';
 import type { SystemCall } from '../../wire/kernel.ts';
-import { CGROUP_MOUNT } from '../linux/cgroup-files.ts';
-import { KERNEL_PATH, kernelEntry } from '../linux/kernel-entries.ts';
+import { CGROUP_MOUNT, KERNEL_PATH } from '../linux/paths.ts';
+import { kernelEntry } from '../linux/kernel-entries.ts';
 import type { KernelEntry } from '../linux/kernel-entries.ts';
 import { LOG_PATH, LOG_ROOT, logEntry } from '../linux/log-entries.ts';
 import type { KernelView } from '../linux/model.ts';

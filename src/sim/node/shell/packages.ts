@@ -1,5 +1,6 @@
 // apt, apk and yum install programs that an image lacks. Only the programs' names are recorded, in /usr/bin.
 import type { ToolProcess } from './process.ts';
+import { INSTALLED_IN } from './files.ts';
 
 /** Programs by package, for packages not named after their only program. */
 const PACKAGES: Readonly<Record<string, string>> = {
@@ -24,8 +25,6 @@ const READING = 'Reading package lists...\nBuilding dependency tree...\nReading 
 const UPDATE_US = 2_000_000;
 const INSTALL_US = 3_000_000;
 const APT_FAILED = 100;
-
-export const INSTALLED_IN = '/usr/bin';
 
 /** Returns the exit code, or undefined if this is not a package manager or the subcommand is unsupported. */
 export function managePackages(name: string, args: readonly string[], process: ToolProcess): number | undefined {

@@ -12,33 +12,7 @@ import type { ProgramProcess } from './process.ts';
 import { runNginx } from '../process/nginx/command.ts';
 import { isOfficialNginx, startNginx, startServer } from '../process/server-start.ts';
 import { listen } from '../process/start-errors.ts';
-
-/** Well-known server programs. They run in the foreground and listen on their image's ports. */
-export const SERVER_PROGRAMS = new Set([
-  'nginx',
-  'nginx-debug',
-  'httpd-foreground',
-  'apache2-foreground',
-  'redis-server',
-  'memcached',
-  'postgres',
-  'mysqld',
-  'mariadbd',
-  'mongod',
-  'rabbitmq-server',
-  'docker-entrypoint.sh',
-  'caddy',
-  'traefik',
-  'agnhost',
-  'whoami',
-  'pause',
-  'coredns',
-  'kube-proxy',
-  'dra-example-kubeletplugin',
-  'prometheus',
-  'grafana',
-  'podinfo',
-]);
+import { SERVER_PROGRAMS } from '../process/server-names.ts';
 
 const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
 /** Suggested alternatives to programs that are not simulated. */

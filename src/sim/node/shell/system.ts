@@ -3,20 +3,9 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
 import { absolute } from './files.ts';
 import { globOf } from '../../../shell/globs.ts';
-import type { MachineView, Tool, ToolProcess } from './process.ts';
+import type { Tool, ToolProcess } from './process.ts';
 import type { LinuxProcess } from '../linux/model.ts';
 import { ZOMBIE_SUFFIX, visibleProcesses } from '../linux/names.ts';
-
-/** The default when the host provides no machine view. */
-export const NO_MACHINE: MachineView = {
-  cores: 1,
-  memoryBytes: 2 ** 30,
-  usedBytes: 2 ** 28,
-  diskBytes: 2 ** 36,
-  diskUsedBytes: 2 ** 33,
-  bootUnixUs: 0,
-  processes: () => [],
-};
 
 const KIB = 1024;
 const NOT_FOUND = 127;

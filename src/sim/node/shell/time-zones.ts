@@ -1,7 +1,7 @@
 // A process's time zone, from the TZ variable or /etc/localtime.
 import { zoneOffsetS } from '../../api/time-zone.ts';
 import { isTimeZone } from '../../api/cron.ts';
-import { INSTALLED_IN } from './packages.ts';
+import { INSTALLED_IN } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
 export interface LocalZone {

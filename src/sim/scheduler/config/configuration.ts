@@ -4,6 +4,7 @@ import type { FieldError } from '../../api/meta.ts';
 import type { Framework } from '../framework/framework.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PluginSet } from '../profile.ts';
+import { DEFAULT_PLUGIN_ARGS } from '../plugin-args.ts';
 import { buildFramework, DEFAULT_SCHEDULER_NAME } from '../profile.ts';
 import { readPluginArgs } from './plugin-config.ts';
 import { readPluginSet } from './plugin-sets.ts';
@@ -46,7 +47,7 @@ function readProfile(field: Field, only: boolean): SchedulerProfile {
     schedulerName,
     percentageOfNodesToScore: percentage(field.child('percentageOfNodesToScore')),
     plugins: readPluginSet(field.child('plugins')),
-    args: readPluginArgs(field.child('pluginConfig')),
+    args: field.child('pluginConfig').isSet ? readPluginArgs(field.child('pluginConfig')) : DEFAULT_PLUGIN_ARGS,
   };
 }
 

@@ -17,17 +17,7 @@ import { hasCounters } from './counters.ts';
 import type { Counters } from './counters.ts';
 import { commonSelector } from './inventory.ts';
 import type { PlacedDevice, Pool } from './inventory.ts';
-
-/** Allocation failed. Code `Error` means that a claim or class is at fault, so no other node can succeed. */
-export class AllocationError extends Error {
-  override readonly name = 'AllocationError';
-  readonly code: 'Error' | 'UnschedulableAndUnresolvable';
-
-  constructor(message: string, code: AllocationError['code'] = 'Error') {
-    super(message);
-    this.code = code;
-  }
-}
+import { AllocationError } from './allocation-error.ts';
 
 /** Stands in for the real allocator's ten-second timeout. */
 const MAX_STEPS = 100_000;

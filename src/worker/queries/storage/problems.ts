@@ -13,7 +13,7 @@ import type {
 import { claimsOfPod, storageClassOf, volumeFitsNode } from '../../../sim/api/volumes.ts';
 import { attachDetachController } from '../../../sim/controllers/attachdetach/index.ts';
 import { UNMOUNT_WAIT_US } from '../../../sim/controllers/attachdetach/sync.ts';
-import type { State } from '../../../sim/controllers/attachdetach/sync.ts';
+import type { State } from '../../../sim/controllers/attachdetach/state.ts';
 import { isHealthy, isOutOfService, isShared, pairOf } from '../../../sim/controllers/attachdetach/volumes.ts';
 import type { ControllerManagerState } from '../../../sim/controllers/controller-manager.ts';
 import { isTerminal } from '../../../sim/controllers/pods.ts';

@@ -1,5 +1,7 @@
 // The checks of the Pod Security Standards, by version (models pod-security-admission/policy).
 import type { Container, ObjectMeta, PodSpec, Volume } from '../../../api/generated/types.ts';
+import { levelText } from './policy.ts';
+import type { LevelVersion } from './policy.ts';
 
 /** A failed check: the forbidden setting and where the pod uses it. */
 export interface Violation {
@@ -373,7 +375,7 @@ function restricted(id: string, ...versions: readonly VersionedCheck[]): Check {
 }
 
 /** In reporting order: by level, then by id. */
-export const CHECKS: readonly Check[] = [
+const CHECKS: readonly Check[] = [
   baseline('appArmorProfile', { from: 0, run: appArmorProfile }),
   baseline('capabilities_baseline', { from: 0, run: capabilitiesBaseline }),
   baseline('hostNamespaces', { from: 0, run: hostNamespaces }),
@@ -412,3 +414,21 @@ export const CHECKS: readonly Check[] = [
     { from: 25, run: onLinux(seccompRestricted), overrides: ['seccompProfile_baseline'] },
   ),
 ];
+
+/** The newest version that changes any check. Later versions behave the same. */
+const NEWEST = Math.max(...CHECKS.flatMap(({ versions }) => versions.map(({ from }) => from)));
+const chosen = new Map<string, readonly CheckPod[]>();
+
+export function checksFor(at: LevelVersion): readonly CheckPod[] {
+  const key = levelText(at);
+  let checks = chosen.get(key);
+  if (checks) return checks;
+  const minor = at.version === 'latest' ? NEWEST : Math.min(at.version, NEWEST);
+  const current = CHECKS.filter(({ level }) => level === 'baseline' || at.level === 'restricted').map(({ id, versions }) => ({
+    id,
+    version: versions.findLast(({ from }) => from <= minor),
+  }));
+  const overridden = new Set(current.flatMap(({ version }) => version?.overrides ?? []));
+  chosen.set(key, (checks = current.flatMap(({ id, version }) => (version && !overridden.has(id) ? [version.run] : []))));
+  return checks;
+}

@@ -15,10 +15,10 @@ import { resourceOf, warn } from '../../call.ts';
 import { StatusError, invalid } from '../../../api/status.ts';
 import { forbid, getCached, listCached } from '../plugin.ts';
 import type { AdmissionPlugin, Attributes } from '../plugin.ts';
-import { CHECKS } from './checks.ts';
-import type { CheckPod, Violation } from './checks.ts';
+import type { Violation } from './checks.ts';
 import { compareLevels, levelText, policyOf } from './policy.ts';
 import type { LevelVersion } from './policy.ts';
+import { checksFor } from './checks.ts';
 
 const MAX_PODS_TO_CHECK = 3000;
 
@@ -52,26 +52,6 @@ export const podSecurity: AdmissionPlugin = {
     }
   },
 };
-
-// ---- evaluation ----
-
-/** The newest version that changes any check. Later versions behave the same. */
-const NEWEST = Math.max(...CHECKS.flatMap(({ versions }) => versions.map(({ from }) => from)));
-const chosen = new Map<string, readonly CheckPod[]>();
-
-function checksFor(at: LevelVersion): readonly CheckPod[] {
-  const key = levelText(at);
-  let checks = chosen.get(key);
-  if (checks) return checks;
-  const minor = at.version === 'latest' ? NEWEST : Math.min(at.version, NEWEST);
-  const current = CHECKS.filter(({ level }) => level === 'baseline' || at.level === 'restricted').map(({ id, versions }) => ({
-    id,
-    version: versions.findLast(({ from }) => from <= minor),
-  }));
-  const overridden = new Set(current.flatMap(({ version }) => version?.overrides ?? []));
-  chosen.set(key, (checks = current.flatMap(({ id, version }) => (version && !overridden.has(id) ? [version.run] : []))));
-  return checks;
-}
 
 function violationsOf(at: LevelVersion, metadata: ObjectMeta, spec: PodSpec): readonly Violation[] {
   if (at.level === 'privileged') return [];

@@ -1,7 +1,7 @@
 // The author of a policy or binding must be allowed to read its parameters (models registry/admissionregistration: authz.go of policies and
 // bindings).
 import type { Json, ParamKind, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../../../api/generated/types.ts';
-import { splitGroupVersion } from '../../../api/decode-body.ts';
+import { splitGroupVersion } from '../../../api/meta.ts';
 import { goValue } from '../../../../go/format.ts';
 import { jsonEqual } from '../../../api/json-equal.ts';
 import type { ApiObject } from '../../../api/meta.ts';

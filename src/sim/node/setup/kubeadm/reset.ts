@@ -1,5 +1,5 @@
 // kubeadm reset: reverts what init or join did to a machine.
-import { STATIC_PODS } from '../../machine/files.ts';
+import { STATIC_PODS } from '../../machine/paths.ts';
 import { KUBELET_KUBECONFIG } from '../settings.ts';
 import { KUBECONFIGS } from './init.ts';
 import { KubeadmError, Suspended } from './run.ts';
