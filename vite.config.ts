@@ -5,6 +5,7 @@ import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { bridge } from './src/server/bridge-plugin.ts';
 import { policyHeader } from './src/server/framing.ts';
+import { DEFERRED_GROUP, deferFiles } from './tools/deferred-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
@@ -84,8 +85,18 @@ export default defineConfig({
     // monaco-worker-manager still imports the paths from before Monaco's exports map.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
-  // Everything that a worker needs at its start is one chunk, because workers cannot preload their imports.
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'] }] } } } },
+  worker: {
+    format: 'es',
+    plugins: () => [deferFiles()],
+    rolldownOptions: {
+      output: {
+        // Vite drops annotations such as `@__PURE__` only from the page's scripts.
+        comments: { annotation: false },
+        // What a worker needs at its start is one chunk, and so are the deferred files, because workers cannot preload their imports.
+        codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'], priority: 1 }, DEFERRED_GROUP] },
+      },
+    },
+  },
   // Bundle in development too, because requesting a thousand modules separately delays the first page by half a minute.
   experimental: { bundledDev: true },
   server: { port: 5173 },
