@@ -53,15 +53,19 @@ function redirect(code: string, { start, end, keyword, file, functions }: Deferr
 }
 
 export function deferFiles(): Plugin {
+  let isProduction = false;
   let imports: readonly DeferredImport[] = [];
   let targets = new Map<string, Target>();
   return {
     name: 'defer-files',
     enforce: 'pre',
+    configResolved: (config) => {
+      ({ isProduction } = config);
+    },
     buildStart({ input }) {
-      // The editor's workers are built with the same plugins.
+      // The editor's workers are built with the same plugins. The development server gains nothing from a smaller download.
       const isSimulator = Object.values(input).some((file) => normalizePath(file) === ENTRY);
-      imports = isSimulator ? findDeferredImports(ENTRY, new Set(DEFERRED_FILES.map(sourcePath))) : [];
+      imports = isProduction && isSimulator ? findDeferredImports(ENTRY, new Set(DEFERRED_FILES.map(sourcePath))) : [];
       const all = imports.flatMap(({ file, functions }) => functions.map(({ name }) => ({ file, name })));
       targets = new Map(all.map((target) => [keyOf(target), target]));
     },
