@@ -7,7 +7,9 @@ import type { Checkpoint } from './kernel.ts';
  * and inputs have equal digests at every position; a difference means that something is not deterministic.
  */
 export function hashWorld(checkpoint: Checkpoint): string {
-  return (new Hasher().hash(checkpoint) >>> 0).toString(16).padStart(8, '0');
+  // Hash copies of the states, because a copy may order its fields differently and leave out caches.
+  const slots = checkpoint.slots.map(({ actor, ...slot }) => ({ ...slot, state: slot.running ? actor.clone(slot.state) : undefined }));
+  return (new Hasher().hash({ ...checkpoint, slots }) >>> 0).toString(16).padStart(8, '0');
 }
 
 /** Structural hashing, memoized by object identity so that shared API objects are hashed once. */

@@ -51,6 +51,7 @@ interface Slot {
 
 interface SlotSnapshot {
   readonly id: ActorId;
+  readonly actor: Actor;
   readonly state: unknown;
   readonly running: boolean;
   readonly epoch: number;
@@ -354,9 +355,9 @@ export class Kernel {
   /** Reuses the previous snapshot if the actor has received nothing since. Of 4,000 actors, most are idle most of the time. */
   private saveSlot(slot: Slot): SlotSnapshot {
     if (slot.saved) return slot.saved;
-    const { id, state, running, epoch, random, jitter, randomByType } = slot;
+    const { id, actor, state, running, epoch, random, jitter, randomByType } = slot;
     const arrivals = slot.arrivals.after(this.nowUs);
-    const saved = { id, state, running, epoch, random, jitter, randomByType, arrivals };
+    const saved = { id, actor, state, running, epoch, random, jitter, randomByType, arrivals };
     slot.isShared = true;
     // A snapshot with messages in flight is not reusable: they may have arrived by the next checkpoint.
     if (arrivals.size === 0) slot.saved = saved;
