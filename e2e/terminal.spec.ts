@@ -36,6 +36,8 @@ test(
       await expect(page.getByTestId('play')).toContainText('Play');
       await settled(page);
       await moved(page, () => page.getByTestId('step').click());
+      // The step may still be simulating ten idle minutes. The worker answers in order, so this read ends after it.
+      await run(page, 'kubectl get nodes');
       const clock = await page.getByTestId('clock').textContent();
       expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
       expect(await run(page, 'get pods | grep -c web')).toBe('3\n');
