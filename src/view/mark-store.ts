@@ -20,13 +20,18 @@ export interface Mark {
   readonly input: boolean;
 }
 
+/** Beyond this many marks, which take 36 MiB, the older half is dropped. */
+const MAX_MARKS = 2 ** 20;
+
 /**
- * Stores all reported messages as columns in delivery order. Updates append to it and forks truncate it. `version` changes on every
+ * Stores the reported messages as columns in delivery order. Updates append to it and forks truncate it. `version` changes on every
  * mutation, so that React can subscribe to it.
  */
 export class MarkStore {
   version = 0;
   count = 0;
+  /** The number of old marks that were dropped. When it changes, so do the indexes of the others. */
+  dropped = 0;
   actors: readonly string[] = [];
   private capacity = 4096;
   ids = new Int32Array(this.capacity);
@@ -38,13 +43,13 @@ export class MarkStore {
   to = new Uint16Array(this.capacity);
   kinds = new Uint8Array(this.capacity);
   flags = new Uint8Array(this.capacity);
-  private labelOf = new Uint32Array(this.capacity);
   private labels: string[] = [];
 
   append(marks: Marks, actors: readonly string[]): void {
     // Keep the extra actors after a rewind, because later marks still refer to them.
     this.actors = [...actors, ...this.actors.slice(actors.length)];
     if (marks.count === 0) return;
+    if (this.count + marks.count > MAX_MARKS) this.dropOldest(Math.ceil(this.count / 2));
     while (this.count + marks.count > this.capacity) this.grow();
     this.ids.set(marks.id, this.count);
     this.causes.set(marks.cause, this.count);
@@ -55,8 +60,7 @@ export class MarkStore {
     this.to.set(marks.to, this.count);
     this.kinds.set(marks.kind, this.count);
     this.flags.set(marks.flags, this.count);
-    for (let i = 0; i < marks.count; i++) this.labelOf[this.count + i] = this.labels.length + (marks.label[i] as number);
-    for (const label of marks.labels) this.labels.push(label);
+    for (const label of marks.label) this.labels.push(marks.labels[label] as string);
     this.count += marks.count;
     this.version++;
   }
@@ -65,12 +69,12 @@ export class MarkStore {
   clear(): void {
     this.truncate(0);
     this.actors = [];
-    this.labels = [];
   }
 
   /** Drops the marks delivered after a position. */
   truncate(position: number): void {
     this.count = this.after(position);
+    this.labels.length = this.count;
     this.version++;
   }
 
@@ -92,7 +96,7 @@ export class MarkStore {
       from: this.actors[this.from[index] as number] ?? '',
       to: this.actors[this.to[index] as number] ?? '',
       kind: MESSAGE_KINDS[this.kinds[index] as number] ?? 'read',
-      label: this.labels[this.labelOf[index] as number] ?? '',
+      label: this.labels[index] ?? '',
       response: (flags & FLAG.response) !== 0,
       refused: (flags & FLAG.refused) !== 0,
       lost: (flags & FLAG.lost) !== 0,
@@ -112,9 +116,17 @@ export class MarkStore {
     return this.byId(id)?.index ?? otherwise;
   }
 
+  private dropOldest(count: number): void {
+    const columns = [this.ids, this.causes, this.positions, this.sentUs, this.deliverUs, this.from, this.to, this.kinds, this.flags];
+    for (const column of columns) column.copyWithin(0, count, this.count);
+    this.labels = this.labels.slice(count);
+    this.count -= count;
+    this.dropped += count;
+  }
+
   private grow(): void {
     this.capacity *= 2;
-    const widen = <A extends Float64Array | Int32Array | Uint16Array | Uint8Array | Uint32Array>(to: A, from: A): A => {
+    const widen = <A extends Float64Array | Int32Array | Uint16Array | Uint8Array>(to: A, from: A): A => {
       to.set(from);
       return to;
     };
@@ -127,7 +139,6 @@ export class MarkStore {
     this.to = widen(new Uint16Array(this.capacity), this.to);
     this.kinds = widen(new Uint8Array(this.capacity), this.kinds);
     this.flags = widen(new Uint8Array(this.capacity), this.flags);
-    this.labelOf = widen(new Uint32Array(this.capacity), this.labelOf);
   }
 }
 

@@ -17,6 +17,7 @@ export class TimeAxis {
   private xs = new Float64Array(1024);
   private known = 0;
   private version = -1;
+  private dropped = 0;
 
   constructor(marks: MarkStore) {
     this.marks = marks;
@@ -26,6 +27,7 @@ export class TimeAxis {
   update(): void {
     const { marks } = this;
     if (marks.version === this.version && this.known === marks.count) return;
+    if (marks.dropped !== this.dropped) [this.known, this.dropped] = [0, marks.dropped];
     if (marks.count < this.known) this.known = marks.count;
     while (this.xs.length < marks.count) {
       const wider = new Float64Array(this.xs.length * 2);
