@@ -28,7 +28,8 @@ export type Query =
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'objectHistory'; readonly key: string }
   /** With `detail`, the message is redelivered to record how each admission plugin changed the object. */
-  | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
+  /** `brief` leaves out the table of a scheduling attempt, which needs a replay. `detail` adds each admission plugin's changes. */
+  | { readonly type: 'explain'; readonly messageId: number; readonly brief?: boolean; readonly detail?: boolean }
   | LoggingQuery
   | NetworkQuery
   | DiagnosisQuery

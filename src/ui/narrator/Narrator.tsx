@@ -169,7 +169,7 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, hasLesson: boolea
 
 /** Moves the playhead to the nearest cause that is a message between components. */
 async function goToCause(messageId: number): Promise<void> {
-  const { causes } = await world.query({ type: 'explain', messageId });
+  const { causes } = await world.query({ type: 'explain', messageId, brief: true });
   const cause = causes.find((each) => each.kind !== 'timer');
   if (!cause) return;
   if (cause.kind !== 'input') await world.seek({ messageId: cause.messageId });

@@ -10,7 +10,7 @@ export function useChain(selected: number): readonly number[] {
   useEffect(() => {
     if (selected === 0 || !ready) return undefined;
     let current = true;
-    world.query({ type: 'explain', messageId: selected }).then(
+    world.query({ type: 'explain', messageId: selected, brief: true }).then(
       ({ causes }) => {
         if (current) setChain({ of: selected, ids: [...causes.map((cause) => cause.messageId).reverse(), selected] });
       },

@@ -72,7 +72,7 @@ export function answer(
     case 'logs':
       return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'explain':
-      return explain(session, query.messageId, query.detail ?? false);
+      return explain(session, query);
     case 'component':
       return componentAnswer(session.kernel, query.actor);
     case 'node':
@@ -265,7 +265,10 @@ function messagesByRevision(kernel: Kernel, wanted: ReadonlySet<number>): Readon
 }
 
 /** Explains why a message was sent, with its sender's explanation and the chain of causes back to the input. */
-function explain(session: Session, messageId: MessageId, detail: boolean): ExplainAnswer {
+function explain(
+  session: Session,
+  { messageId, brief = false, detail = false }: Extract<Query, { readonly type: 'explain' }>,
+): ExplainAnswer {
   const { trace } = session.kernel;
   const entry = trace.get(messageId);
   if (!entry)
@@ -285,7 +288,7 @@ function explain(session: Session, messageId: MessageId, detail: boolean): Expla
   const own = route.length > 0 ? route : entry.body.type === 'api-request' ? withFinalStages(session, entry, detail) : entry.explanations;
   const behind =
     decision &&
-    (decision.body.type === 'api-request' ? withFinalStages(session, decision, detail) : detailedExplanation(session, decision));
+    (decision.body.type === 'api-request' ? withFinalStages(session, decision, detail) : detailedExplanation(session, decision, brief));
   const explanations = [...(behind ?? []), ...own];
   return {
     type: 'explain',
@@ -335,8 +338,8 @@ function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefin
  * Large explanations, such as attempt tables, are not stored. This rewinds to just before the message, redelivers it with details enabled,
  * and restores the playhead.
  */
-function detailedExplanation(session: Session, entry: TraceEntry): readonly Explanation[] {
-  return entry.explanations.some((each) => each.about === 'attempt') ? replayMessage(session, entry) : entry.explanations;
+function detailedExplanation(session: Session, entry: TraceEntry, brief: boolean): readonly Explanation[] {
+  return !brief && entry.explanations.some((each) => each.about === 'attempt') ? replayMessage(session, entry) : entry.explanations;
 }
 
 /** Adds the stage outcomes as of etcd's response. With `detail`, includes each admission plugin's changes. */

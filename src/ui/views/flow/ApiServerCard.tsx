@@ -23,7 +23,7 @@ const NO_STAGES: readonly StageOutcome[] = [];
 
 async function requestBehind(messageId: number | undefined): Promise<Request | undefined> {
   if (messageId === undefined) return undefined;
-  const { request, explanations } = await world.query({ type: 'explain', messageId });
+  const { request, explanations } = await world.query({ type: 'explain', messageId, brief: true });
   const stages = explanations.findLast((each): each is RequestExplanation => each.about === 'request')?.stages ?? NO_STAGES;
   return request && { messageId: request.messageId, stages };
 }
