@@ -153,6 +153,8 @@ export interface ComponentFacts {
 export interface PictureChange {
   /** True after opening, seeking and forking: replace the picture instead of changing it. */
   readonly full: boolean;
+  /** Set with `full` after a seek in a large cluster: the lists hold only what differs from the last picture. */
+  readonly isDifference?: true;
   readonly revision: number;
   readonly pods: readonly PodSummary[];
   readonly nodes: readonly NodeSummary[];

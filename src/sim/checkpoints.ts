@@ -12,23 +12,22 @@ export interface CheckpointPlan {
   /** The events between checkpoints near the playhead, and on the way to a distant position. */
   readonly dense: number;
   readonly sparse: number;
-  readonly maxCount: number;
+  /** The number of objects and actors, which a checkpoint's cost grows with. */
+  readonly size: number;
 }
 
 /** Replaying this many events causes no noticeable delay. */
 const MIN_SPACING = 2_000;
-/** The sum of the sizes of all checkpoints. Each holds its own copy of whatever changed after it, about 0.5 KiB per unit of size. */
-const SIZE_BUDGET = 400_000;
+/** The limit on the sum of `costOf` over all checkpoints. One unit is about 0.5 KiB. */
+const COST_BUDGET = 300_000;
 const [MIN_COUNT, MAX_COUNT] = [3, 240];
 
-/** A checkpoint's cost in time and memory grows with the cluster, so a larger one takes fewer. */
+/** A checkpoint holds its own copy of whatever changed in the `gap` events until the next one, which is at most the whole cluster. */
+const costOf = (gap: number, size: number): number => size / 32 + Math.min(size, gap);
+
 export function planFor(kernel: Kernel): CheckpointPlan {
   const size = (etcdIn(kernel)?.store.keyCount ?? 0) + 2 * kernel.actorCount;
-  return {
-    dense: Math.max(MIN_SPACING, Math.round(size / 16)),
-    sparse: Math.max(4 * MIN_SPACING, 2 * size),
-    maxCount: Math.max(MIN_COUNT, Math.min(MAX_COUNT, Math.round(SIZE_BUDGET / size))),
-  };
+  return { dense: Math.max(MIN_SPACING, Math.round(size / 32)), sparse: Math.max(4 * MIN_SPACING, 2 * size), size };
 }
 
 export class Checkpoints {
@@ -42,13 +41,13 @@ export class Checkpoints {
     return saved;
   }
 
-  /** Adds a checkpoint at the playhead unless one is there, and drops others to keep within `maxCount`. */
-  add(saved: SavedState, maxCount: number): void {
+  /** Adds a checkpoint at the playhead unless one is there, and drops others to keep within the budget for a cluster of this `size`. */
+  add(saved: SavedState, size: number): void {
     const { delivered } = saved.checkpoint;
     const before = this.states.findLastIndex(({ checkpoint }) => checkpoint.delivered <= delivered);
     if (this.positionAt(before) === delivered) return;
     this.states.splice(before + 1, 0, saved);
-    while (this.states.length > maxCount) this.states.splice(this.leastUseful(delivered), 1);
+    while (this.isOverBudget(size)) this.states.splice(this.leastUseful(delivered, size), 1);
   }
 
   dropAfter(position: number): void {
@@ -59,13 +58,27 @@ export class Checkpoints {
     return this.states[index]?.checkpoint.delivered;
   }
 
-  /** Finds the checkpoint whose removal leaves the smallest gap, relative to its distance from the playhead. The latest one stays. */
-  private leastUseful(playhead: number): number {
+  /** The number of events from a checkpoint to the next. */
+  private gapAfter(index: number): number {
+    return (this.positionAt(index + 1) ?? 0) - (this.positionAt(index) ?? 0);
+  }
+
+  private isOverBudget(size: number): boolean {
+    const { length } = this.states;
+    let cost = 0;
+    // The first checkpoint is empty, and the last shares its state with the kernel.
+    for (let index = 1; index < length - 1; index++) cost += costOf(this.gapAfter(index), size);
+    return length > MAX_COUNT || (length > MIN_COUNT && cost > COST_BUDGET);
+  }
+
+  /** Finds the checkpoint whose removal leaves the smallest gap for its distance from the playhead and for the memory that it frees. */
+  private leastUseful(playhead: number, size: number): number {
     let [found, smallest] = [1, Infinity];
     for (let index = 1; index < this.states.length - 1; index++) {
-      const gap = (this.positionAt(index + 1) ?? 0) - (this.positionAt(index - 1) ?? 0);
-      const cost = gap / Math.abs((this.positionAt(index) ?? 0) - playhead);
-      if (cost < smallest) [found, smallest] = [index, cost];
+      const [before, after] = [this.gapAfter(index - 1), this.gapAfter(index)];
+      const freed = costOf(before, size) + costOf(after, size) - costOf(before + after, size);
+      const use = (before + after) / Math.abs((this.positionAt(index) ?? 0) - playhead) / freed;
+      if (use < smallest) [found, smallest] = [index, use];
     }
     return found;
   }

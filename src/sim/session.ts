@@ -17,6 +17,8 @@ export interface LoggedInput {
 const PROGRESS_EVERY = 2_000;
 /** The part of the remaining way to a known position after which the next checkpoint is saved. */
 const APPROACH = 0.75;
+/** The way to a known position ends with this many densely spaced checkpoints. */
+const DENSE_COUNT = 16;
 
 /**
  * A world with its history: inputs, checkpoints and a playhead. Seeking back restores the nearest earlier checkpoint and replays. The trace
@@ -48,7 +50,7 @@ export class Session {
   constructor(kernel: Kernel) {
     this.kernel = kernel;
     this.plan = planFor(kernel);
-    this.checkpoints.add(this.snapshot(), this.plan.maxCount);
+    this.checkpoints.add(this.snapshot(), this.plan.size);
   }
 
   get position(): number {
@@ -202,7 +204,8 @@ export class Session {
     this.deliverInputs();
     const before = this.position;
     // Checkpoints get closer together as the destination approaches, so that stepping back from there is quick.
-    const spacing = Math.max(this.plan.dense, Math.min(this.plan.sparse, Math.ceil((position - this.savedPosition) * APPROACH)));
+    const { dense, sparse } = this.plan;
+    const spacing = Math.max(dense, Math.min(sparse, Math.ceil((position - DENSE_COUNT * dense - this.savedPosition) * APPROACH)));
     const pause = Math.min(Math.max(this.savedPosition + spacing, before + 1), before + PROGRESS_EVERY);
     this.kernel.run(untilUs, Math.min(position, this.inputs[this.given]?.position ?? Infinity, pause));
     if (this.position > before) this.saveIfDue(spacing);
@@ -255,7 +258,7 @@ export class Session {
     if (this.position - this.savedPosition < spacing) return;
     this.plan = planFor(this.kernel);
     this.savedPosition = this.position;
-    this.checkpoints.add(this.snapshot(), this.plan.maxCount);
+    this.checkpoints.add(this.snapshot(), this.plan.size);
   }
 
   /** Story steps end at frontiers, so each is also kept as a checkpoint, unless an input or idle time has followed the last delivery. */
@@ -263,6 +266,6 @@ export class Session {
     const { trace, nowUs } = this.kernel;
     this.frontier = this.snapshot();
     const isAfterInput = this.inputs[this.given - 1]?.position === this.position;
-    if (!isAfterInput && trace.get(trace.idAt(this.position))?.deliverUs === nowUs) this.checkpoints.add(this.frontier, this.plan.maxCount);
+    if (!isAfterInput && trace.get(trace.idAt(this.position))?.deliverUs === nowUs) this.checkpoints.add(this.frontier, this.plan.size);
   }
 }

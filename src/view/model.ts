@@ -67,9 +67,10 @@ type ModelUpdate = Omit<Update, 'type' | 'version' | 'truncateAfter' | 'actors' 
 
 /** The model after an update. Parts that did not change keep their identity. */
 export function applyUpdate(model: Model, update: ModelUpdate): Model {
-  const pods = merged(update.full ? undefined : model.pods, update.pods, (pod) => pod.key, update.removedPods);
-  const nodes = merged(update.full ? undefined : model.nodes, update.nodes, (node) => node.name, update.removedNodes);
-  const objects = merged(update.full ? undefined : model.objects, update.objects, (object) => object.key, update.removedObjects);
+  const base = update.full && !update.isDifference ? undefined : model;
+  const pods = merged(base?.pods, update.pods, (pod) => pod.key, update.removedPods);
+  const nodes = merged(base?.nodes, update.nodes, (node) => node.name, update.removedNodes);
+  const objects = merged(base?.objects, update.objects, (object) => object.key, update.removedObjects);
   return {
     position: update.position,
     endPosition: update.endPosition,
@@ -80,7 +81,7 @@ export function applyUpdate(model: Model, update: ModelUpdate): Model {
     pods,
     nodes,
     objects,
-    podsByNode: pods === model.pods ? model.podsByNode : groupByNode(pods, update.full ? undefined : model, update),
+    podsByNode: pods === model.pods ? model.podsByNode : groupByNode(pods, base, update),
     facts: update.facts,
     narration: update.narration,
     inputs: update.inputs ?? model.inputs,

@@ -168,7 +168,7 @@ export class WorldHost {
     const story = this.story.move(move, playing);
     if (this.session.position < before) {
       this.isAhead = false;
-      this.picture.reset();
+      this.picture.jump();
     }
     return { ...this.update({ ...NOTHING_MOVED, quiet: story?.result !== undefined }), story };
   }
@@ -178,7 +178,8 @@ export class WorldHost {
     this.collectFailures();
     move();
     this.isAhead = false;
-    return this.fullUpdate();
+    this.picture.jump();
+    return this.update(describePlayhead(this.session));
   }
 
   /** Shows another cluster of a federation. The page gets that cluster's messages in place of those that it has. */

@@ -21,14 +21,26 @@ type MachineOf = (node: string) => Machine;
 type FidelityOf = (pod: Pod) => Pick<PodSummary, 'standIn' | 'partlySimulated'>;
 const isSameMachine = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
+/** With fewer objects, a seek sends the whole picture, which also refreshes the cells that depend on the time. */
+const LARGE_PICTURE = 2_000;
+
 /** Tracks what the page has been sent, so that each update carries only the difference. */
 export class Picture {
   private reported = 0;
+  /** The store of the last report. After a rewind, its log tells which objects have to be changed back. */
+  private reportedStore: EtcdState['store'] | undefined;
+  private hasJumped = false;
   private etcdKeys = new Map<string, string>();
   /** The last reported machine state of each node. */
   private machines = new Map<string, Machine>();
 
-  /** Makes the next report a full one, because different objects may exist after a seek. */
+  /** Marks the next report as a jump along the same history. */
+  jump(): void {
+    if (this.etcdKeys.size < LARGE_PICTURE) this.reset();
+    else this.hasJumped = true;
+  }
+
+  /** Makes the next report a whole picture. */
   reset(): void {
     this.reported = 0;
     this.etcdKeys.clear();
@@ -46,16 +58,27 @@ export class Picture {
 
   change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, fidelityOf: FidelityOf): PictureChange {
     const { store } = etcd;
-    const full = this.reported === 0;
+    const events = this.reported === 0 ? undefined : this.eventsSinceReport(store);
+    const isJump = this.hasJumped;
+    // Start again if compaction has removed the changes.
+    if (!events) this.reset();
     const out = new Collector(nowMs, machineOf, this.etcdKeys, store, fidelityOf);
-    const events = full ? undefined : store.eventsSince(REGISTRY_START, this.reported + 1)?.filter(({ kv }) => isDrawn(kv));
     for (const kv of events ? changedBy(events, etcd) : drawnObjects(etcd)) out.put(kv);
-    for (const { type, kv, previous } of events ?? []) if (type === 'DELETE' && previous && !store.get(kv.key)) out.remove(previous);
-    if (!full) for (const name of this.changedMachines(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
+    for (const kv of events ? removedBy(events, etcd) : []) out.remove(kv);
+    for (const name of this.changedMachines(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
     for (const node of out.nodes.keys()) this.machines.set(node, machineOf(node));
     for (const node of out.removedNodes) this.machines.delete(node);
     this.reported = store.revision;
-    return out.result(full, store.revision);
+    this.reportedStore = store;
+    this.hasJumped = false;
+    return { ...out.result(isJump || !events, store.revision), ...(isJump && events && { isDifference: true }) };
+  }
+
+  /** Returns the changes between the last report and the store, which may be earlier or later. */
+  private eventsSinceReport(store: EtcdState['store']): readonly EtcdEvent[] | undefined {
+    const later = this.hasJumped && store.revision < this.reported ? this.reportedStore : store;
+    const since = this.hasJumped ? Math.min(store.revision, this.reported) : this.reported;
+    return later?.eventsSince(REGISTRY_START, since + 1)?.filter(({ kv }) => isDrawn(kv));
   }
 
   private changedMachines(machineOf: MachineOf): readonly string[] {
@@ -68,6 +91,10 @@ function changedBy(events: readonly EtcdEvent[], etcd: EtcdState): readonly KeyV
   // A change to a CRD may change the table cells of its custom resources.
   for (const { kv } of events) for (const key of keysBelow(etcd, customResourcePrefix(kv))) keys.add(key);
   return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
+}
+
+function removedBy(events: readonly EtcdEvent[], { store }: EtcdState): Iterable<KeyValue> {
+  return new Map(events.filter(({ kv }) => !store.get(kv.key)).map(({ kv }) => [kv.key, kv])).values();
 }
 
 /** Reads around the events, which are most of a large cluster's keys. */
