@@ -9,6 +9,8 @@ import { openWorker, workerCpuSeconds } from './chromium-worker.ts';
 import { median } from './lib.ts';
 import type { Reading } from './lib.ts';
 
+/** The first rollouts of both simulators are the medians of this many new workers. */
+const FIRST_RUNS = 3;
 const WARM_UP_RUNS = 10;
 const WARM_RUNS = 3;
 const STEPS_BACK = 10;
@@ -82,15 +84,24 @@ async function peerSeconds(browser: Browser, url: string): Promise<number> {
 
 const seconds = (name: string, value: number): Reading['further'][number] => ({ name, value, unit: 's CPU', better: 'lower' });
 
+async function rolloutsInNewWorker(browser: Browser, url: string, count: number): Promise<readonly number[]> {
+  const page = await openSimulator(browser, url);
+  const runs: number[] = [];
+  for (let run = 0; run < count; run++) runs.push(await rollOut(browser, page, configOf(3), 300));
+  await page.close();
+  return runs;
+}
+
 /** Compares 300 replicas on 3 nodes with the peer's first rollout, in one browser. */
 export function againstPeer(): Promise<Reading> {
   return withBrowser(async (browser, url) => {
-    const peer = await peerSeconds(browser, url);
-    const page = await openSimulator(browser, url);
-    const runs: number[] = [];
-    for (let run = 0; run < WARM_UP_RUNS + WARM_RUNS; run++) runs.push(await rollOut(browser, page, configOf(3), 300));
-    const [first = NaN] = runs;
-    const warm = median(runs.slice(WARM_UP_RUNS));
+    const [peers, firsts]: [number[], number[]] = [[], []];
+    for (let run = 0; run < FIRST_RUNS; run++) {
+      peers.push(await peerSeconds(browser, url));
+      firsts.push(...(await rolloutsInNewWorker(browser, url, 1)));
+    }
+    const [peer, first] = [median(peers), median(firsts)];
+    const warm = median((await rolloutsInNewWorker(browser, url, WARM_UP_RUNS + WARM_RUNS)).slice(WARM_UP_RUNS));
     const further: Reading['further'] = [
       {
         name: 'rollout: the same after ten warm-ups, against the peer’s first',

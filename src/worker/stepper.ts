@@ -26,6 +26,8 @@ const BEAT_MAX = 400;
 /** Stop after this much virtual time if the cluster never becomes idle, as in a crash loop. */
 const NEVER_IDLE_LIMIT_US = 180_000_000;
 const EVENTS_MAX = 4_000_000;
+/** This many missing entries in a row are where the trace begins. Fewer are long timers, which were recorded when they were set. */
+const MISSING_MAX = 10_000;
 
 /** Whether an entry is an external input to show. The disconnection of a terminal client is not shown. */
 export function isShownInput({ cause, body }: TraceEntry): boolean {
@@ -162,11 +164,14 @@ function startOfActivity(session: Session, position: number, background: boolean
 /** Returns the position of the last shown message at or before `from`, or of the last one dropped from the trace, or else 0. */
 export function lastShown(session: Session, from: number, background: boolean): number {
   const { trace } = session.kernel;
-  for (let position = from; position > 0; position--) {
+  let missing = 0;
+  let position = from;
+  for (; position > 0 && missing < MISSING_MAX; position--) {
     const entry = trace.get(trace.idAt(position));
-    if (!entry || isShown(session, entry, background)) return position;
+    if (entry && isShown(session, entry, background)) return position;
+    missing = entry ? 0 : missing + 1;
   }
-  return 0;
+  return position + missing;
 }
 
 /** Delivers the other messages of a fan-out; returns how many. */
