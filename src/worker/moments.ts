@@ -49,7 +49,7 @@ function findMoment(session: Session, messageId: MessageId): AttemptMoment | und
   session.seek(at - 1);
   const unixUs = kernel.config.epochUs + entry.deliverUs;
   const slot = kernel.checkpoint().slots[entry.to];
-  const state = slot?.state as SchedulerState | undefined;
+  const state = (slot?.box.state as SchedulerState | undefined)?.clone();
   session.seek(position);
   if (nowUs > kernel.nowUs) session.runUntil(nowUs);
   const pod: Pod | undefined = state && nextPod(state, unixUs);

@@ -72,6 +72,14 @@ test('steps back through messages that were dropped from the trace', () => {
   expect(trace.get(trace.idAt(lastShown(session, session.position, false)))).toBeDefined();
 });
 
+test('looks past a timer whose entry was dropped before the messages around it', () => {
+  const { session } = new TestCluster(1, 3, 40_000);
+  const { trace } = session.kernel;
+  while (trace.get(session.step()));
+  const timer = session.position;
+  expect(trace.get(trace.idAt(lastShown(session, timer, true)))).toBeDefined();
+});
+
 test('a step by phase captions the change in the pod', () => {
   apply('one');
   const told = Array.from({ length: 6 }, () => step('phase').narration).filter((each) => each?.code.startsWith('etcdTellsPod'));

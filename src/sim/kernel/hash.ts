@@ -8,7 +8,7 @@ import type { Checkpoint } from './kernel.ts';
  */
 export function hashWorld(checkpoint: Checkpoint): string {
   // Hash copies of the states, because a copy may order its fields differently and leave out caches.
-  const slots = checkpoint.slots.map(({ actor, ...slot }) => ({ ...slot, state: slot.running ? actor.clone(slot.state) : undefined }));
+  const slots = checkpoint.slots.map(({ actor, box, ...slot }) => ({ ...slot, state: slot.running ? actor.clone(box.state) : undefined }));
   return (new Hasher().hash({ ...checkpoint, slots }) >>> 0).toString(16).padStart(8, '0');
 }
 

@@ -108,10 +108,14 @@ describe('kernel', () => {
     const checkpoint = kernel.checkpoint();
     const digest = hashWorld(checkpoint);
     const [idle, busy] = [kernel.stateOf('table'), kernel.stateOf('player/0')];
+    const before = structuredClone(busy);
     const copy = kernel.copy();
-    for (const each of [kernel, copy]) each.runUntil(20_000);
+    copy.runUntil(20_000);
+    expect(busy).toEqual(before);
+    kernel.runUntil(20_000);
     expect(kernel.stateOf('table')).toBe(idle);
-    expect(kernel.stateOf('player/0')).not.toEqual(busy);
+    expect(kernel.stateOf('player/0')).toBe(busy);
+    expect(busy).not.toEqual(before);
     expect(hashWorld(checkpoint)).toBe(digest);
     expect(hashWorld(copy.checkpoint())).toBe(hashWorld(kernel.checkpoint()));
     kernel.restore(checkpoint);

@@ -29,10 +29,15 @@ export interface KernelConfig {
   readonly stableRandom?: boolean;
 }
 
+/** An actor's state, which several checkpoints and kernels may share. */
+interface StateBox {
+  state: unknown;
+}
+
 interface Slot {
   readonly id: ActorId;
   readonly actor: Actor;
-  state: unknown;
+  box: StateBox;
   running: boolean;
   /** Incremented on each halt or restart. Messages sent to an earlier epoch are dropped. */
   epoch: number;
@@ -45,14 +50,14 @@ interface Slot {
   readonly latencies: Map<string, KindLatency>;
   /** The snapshot from the last checkpoint; cleared when the actor receives a message. */
   saved: SlotSnapshot | undefined;
-  /** Whether a checkpoint holds the state and the random streams too. They are copied before the actor runs again. */
+  /** Whether a checkpoint holds the box and the random streams too. They are copied before the actor runs again. */
   isShared: boolean;
 }
 
 interface SlotSnapshot {
   readonly id: ActorId;
   readonly actor: Actor;
-  readonly state: unknown;
+  readonly box: StateBox;
   readonly running: boolean;
   readonly epoch: number;
   readonly random: Prng;
@@ -106,6 +111,8 @@ export class Kernel {
   /** Asks actors for explanations that are too large to build on every run. Never affects state. */
   detail = false;
   stable: StableRandom | undefined;
+  /** True for the result of `copy`, which must not change a state that the original has handed out. */
+  protected isCopy = false;
   private lastMessageId = 0;
   private queue = new EventQueue();
   private slots: Slot[] = [];
@@ -178,7 +185,7 @@ export class Kernel {
   /** Returns the state of a running actor. Callers must not mutate it. */
   stateOf(id: ActorId): unknown {
     const slot = this.slots[this.indexById.get(id) ?? -1];
-    return slot?.running ? slot.state : undefined;
+    return slot?.running ? slot.box.state : undefined;
   }
 
   /** Returns a digest of all random draws so far. It does not depend on actor order or on actors that have drawn nothing. */
@@ -250,6 +257,7 @@ export class Kernel {
   /** Returns an independent copy of the simulation, with an empty trace. */
   copy(): Kernel {
     const copy = new Kernel(this.config);
+    copy.isCopy = true;
     copy.restore(this.checkpoint());
     return copy;
   }
@@ -302,7 +310,7 @@ export class Kernel {
     const slot = this.slots[this.indexById.get(id) ?? -1];
     if (!slot?.running) return;
     slot.running = false;
-    slot.state = undefined;
+    slot.box = { state: undefined };
     slot.epoch++;
     slot.saved = undefined;
   }
@@ -318,8 +326,8 @@ export class Kernel {
   private route(from: ActorId, address: ActorId): number | undefined {
     const proxy = this.slots[this.indexById.get(this.config.proxies?.[address] ?? '') ?? -1];
     if (!proxy?.running || !proxy.actor.route) return undefined;
-    unshare(proxy);
-    return this.indexById.get(proxy.actor.route(proxy.state, from));
+    this.unshare(proxy);
+    return this.indexById.get(proxy.actor.route(proxy.box.state, from));
   }
 
   private create(id: ActorId, args: unknown): number {
@@ -328,16 +336,16 @@ export class Kernel {
     const slot = index === undefined ? undefined : this.slots[index];
     if (slot && index !== undefined) {
       slot.running = false;
-      unshare(slot);
+      this.unshare(slot);
       slot.epoch++;
-      slot.state = actor.init(id, args);
+      slot.box = { state: actor.init(id, args) };
       slot.running = true;
       return index;
     }
     this.slots.push({
       id,
       actor,
-      state: actor.init(id, args),
+      box: { state: actor.init(id, args) },
       running: true,
       epoch: 0,
       arrivals: new Arrivals(),
@@ -355,9 +363,9 @@ export class Kernel {
   /** Reuses the previous snapshot if the actor has received nothing since. Of 4,000 actors, most are idle most of the time. */
   private saveSlot(slot: Slot): SlotSnapshot {
     if (slot.saved) return slot.saved;
-    const { id, actor, state, running, epoch, random, jitter, randomByType } = slot;
+    const { id, actor, box, running, epoch, random, jitter, randomByType } = slot;
     const arrivals = slot.arrivals.after(this.nowUs);
-    const saved = { id, actor, state, running, epoch, random, jitter, randomByType, arrivals };
+    const saved = { id, actor, box, running, epoch, random, jitter, randomByType, arrivals };
     slot.isShared = true;
     // A snapshot with messages in flight is not reusable: they may have arrived by the next checkpoint.
     if (arrivals.size === 0) slot.saved = saved;
@@ -368,7 +376,7 @@ export class Kernel {
     return {
       id: saved.id,
       actor: this.definitionOf(saved.id),
-      state: saved.state,
+      box: saved.box,
       running: saved.running,
       epoch: saved.epoch,
       arrivals: arrivalsOf(saved),
@@ -381,6 +389,25 @@ export class Kernel {
     };
   }
 
+  /** Separates an actor from the checkpoints that share it. Call it before changing the actor. */
+  private unshare(slot: Slot): void {
+    if (!slot.isShared) return;
+    slot.isShared = false;
+    slot.saved = undefined;
+    if (slot.running) {
+      const { box } = slot;
+      const copy = slot.actor.clone(box.state);
+      // The session's kernel keeps the original, because a copy lacks caches and kubectl's suspended commands, and has to rebuild them.
+      slot.box = { state: this.isCopy ? copy : box.state };
+      if (!this.isCopy) box.state = copy;
+    }
+    slot.random = slot.random.clone();
+    slot.jitter = slot.jitter.clone();
+    const streams = new Map<string, Prng>();
+    for (const [type, stream] of slot.randomByType) streams.set(type, stream.clone());
+    slot.randomByType = streams;
+  }
+
   /** Delivers the event just popped from the queue. */
   private deliver(): void {
     const { queue, trace } = this;
@@ -389,9 +416,9 @@ export class Kernel {
     const isLost = !slot.running || slot.epoch !== queue.epoch;
     trace.recordDelivery(++this.delivered, queue.id, isLost ? FATE_LOST : FATE_DELIVERED);
     if (isLost) return;
-    if (slot.isShared) unshare(slot);
+    this.unshare(slot);
     this.context.begin(slot.id, queue.to, queue.from, queue.id, (queue.body as Body).type);
-    slot.actor.receive(slot.state, queue.body as Body, this.context);
+    slot.actor.receive(slot.box.state, queue.body as Body, this.context);
   }
 
   private enqueue(from: number, to: number, sentUs: number, deliverUs: number, cause: MessageId, during: MessageId, body: Body): MessageId {
@@ -467,19 +494,6 @@ function arrivalsOf(saved: SlotSnapshot): Arrivals {
   const arrivals = new Arrivals();
   for (const [to, atUs] of saved.arrivals) arrivals.reserve(to, atUs);
   return arrivals;
-}
-
-/** Gives an actor its own copy of what it shares with checkpoints. Call it before changing the actor. */
-function unshare(slot: Slot): void {
-  if (!slot.isShared) return;
-  slot.isShared = false;
-  slot.saved = undefined;
-  if (slot.running) slot.state = slot.actor.clone(slot.state);
-  slot.random = slot.random.clone();
-  slot.jitter = slot.jitter.clone();
-  const streams = new Map<string, Prng>();
-  for (const [type, stream] of slot.randomByType) streams.set(type, stream.clone());
-  slot.randomByType = streams;
 }
 
 function linkKey(a: ActorId, b: ActorId): string {
