@@ -1,6 +1,9 @@
 // Drives a Web Worker in Chromium, and reads its thread's CPU time and its process's memory from Linux's /proc.
 import { readFileSync, readdirSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import type { Browser, Page } from '@playwright/test';
+
+const POLL_MS = 500;
 
 /** Returns the ids of the browser's renderer processes. */
 async function rendererIds(browser: Browser): Promise<readonly number[]> {
@@ -35,10 +38,19 @@ export async function workerCpuSeconds(browser: Browser, work: () => Promise<unk
   return (await workerSeconds(browser)) - before;
 }
 
-/** Returns the peak resident memory of the largest renderer process, which holds both the page and its worker. */
-export async function peakMiB(browser: Browser): Promise<number> {
-  const peaks = (await rendererIds(browser)).map((id) => Number(/VmHWM:\s*(\d+)/.exec(readProc(`${id}/status`))?.[1] ?? 0) / 1024);
-  return Math.max(...peaks);
+/**
+ * Measures the peak resident memory, during `work`, of the largest renderer process, which holds both the page and its worker. It polls
+ * because the kernel's high-water mark can be reset during a run.
+ */
+export async function peakMiB(browser: Browser, work: () => Promise<unknown>): Promise<number> {
+  let peak = 0;
+  const sample = async (): Promise<void> => {
+    for (const id of await rendererIds(browser)) peak = Math.max(peak, Number(/VmHWM:\s*(\d+)/.exec(readProc(`${id}/status`))?.[1] ?? 0));
+  };
+  const finished = work().then(() => true);
+  while (!(await Promise.race([finished, setTimeout(POLL_MS, false)]))) await sample();
+  await sample();
+  return peak / 1024;
 }
 
 declare global {

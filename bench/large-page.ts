@@ -41,21 +41,21 @@ async function rollOutInPage(browser: Browser, url: string, nodes: number, pods:
 
 export function tenThousandPodsMiB(): Promise<number> {
   return withBrowser(async (browser, url) => {
-    await rollOutInPage(browser, linkTo(url, await emptySession(browser, url, largeConfig(1_000))), 1_000, 10_000);
-    return peakMiB(browser);
+    const link = linkTo(url, await emptySession(browser, url, largeConfig(1_000)));
+    return peakMiB(browser, () => rollOutInPage(browser, link, 1_000, 10_000));
   });
 }
 
 /** Runs the largest cluster that Kubernetes supports. Frames are timed while twenty more pods start. */
 export function largestCluster(): Promise<Reading> {
   return withBrowser(async (browser, url) => {
-    const page = await rollOutInPage(browser, `${url}?nodes=5000`, 5_000, 150_000);
-    await run(page, ['scale', 'deployment', 'web', '--replicas=150020']);
-    const frame = percentile(await frameTimes(page, FRAMES_MS), 95);
-    return {
-      value: await peakMiB(browser),
-      further: [{ name: 'largest: p95 frame with 150,000 pods', value: frame, unit: 'ms', limit: 33, better: 'lower' }],
-    };
+    let frame = NaN;
+    const value = await peakMiB(browser, async () => {
+      const page = await rollOutInPage(browser, `${url}?nodes=5000`, 5_000, 150_000);
+      await run(page, ['scale', 'deployment', 'web', '--replicas=150020']);
+      frame = percentile(await frameTimes(page, FRAMES_MS), 95);
+    });
+    return { value, further: [{ name: 'largest: p95 frame with 150,000 pods', value: frame, unit: 'ms', limit: 33, better: 'lower' }] };
   });
 }
 

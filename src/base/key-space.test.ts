@@ -19,9 +19,8 @@ it('returns the same ranges as a sorted list, in the original and in its clones'
           space.delete(each.key);
           keys.delete(each.key);
         } else if (each.type === 'clone') copies.push({ space: space.clone(), keys: new Set(keys) });
-        else
-          for (const copy of copies)
-            expect(copy.space.keysIn(each.key, each.end)).toEqual([...copy.keys].filter((one) => one >= each.key && one < each.end).sort());
+        for (const copy of each.type === 'range' ? copies : [])
+          expect(copy.space.keysIn(each.key, each.end)).toEqual([...copy.keys].filter((one) => one >= each.key && one < each.end).sort());
       }
     }),
     { seed: 1 },

@@ -6,7 +6,7 @@ import type { EtcdState } from '../../sim/etcd/state.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import type { EtcdWatchEvent } from '../../sim/wire/etcd.ts';
 import { stampRevision } from '../../sim/wire/etcd.ts';
-import type { Explanation, MessageId } from '../../sim/kernel/actor.ts';
+import type { Explanation } from '../../sim/kernel/actor.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Session } from '../../sim/session.ts';
