@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { launch, type Page } from 'puppeteer-core';
 import { preview } from 'vite';
 
 /** Generous, because it should catch hangs and not slow runs. */
 const TIMEOUT_MS = 120_000;
+const POLL_MS = 100;
 const SCREENSHOT = 'test-results/firefox.png';
 
 function findFirefox(): string {
@@ -20,20 +22,40 @@ function findFirefox(): string {
 const byId = (testId: string): string => `[data-testid="${testId}"]`;
 const RUNNING = `${byId('stage')} [data-testid^="pod-"][data-phase="Running"]`;
 
-const click = (page: Page, testId: string): Promise<void> => page.locator(`${byId(testId)}:not([aria-disabled="true"])`).click();
-
-async function expectCount(page: Page, selector: string, count: number): Promise<void> {
-  await page.waitForFunction((all, wanted) => document.querySelectorAll(all).length === wanted, { polling: 100 }, selector, count);
+/** Polls from outside, because Puppeteer's own waits call `Function()` in the page, which the page's policy forbids. */
+async function waitUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  const deadlineMs = Date.now() + TIMEOUT_MS;
+  while (!(await holds())) {
+    if (Date.now() > deadlineMs) throw new Error(`Timed out waiting for ${what}`);
+    await setTimeout(POLL_MS);
+  }
 }
 
-async function expectText(page: Page, testId: string, text: string): Promise<void> {
-  await page.waitForFunction(
-    (one, wanted) => document.querySelector(one)?.textContent.includes(wanted),
-    { polling: 100 },
-    byId(testId),
-    text,
+const countOf = (page: Page, selector: string): Promise<number> => page.evaluate((all) => document.querySelectorAll(all).length, selector);
+
+const expectPresent = (page: Page, selector: string): Promise<void> => waitUntil(selector, async () => (await countOf(page, selector)) > 0);
+
+const expectCount = (page: Page, selector: string, count: number): Promise<void> =>
+  waitUntil(`${count} of ${selector}`, async () => (await countOf(page, selector)) === count);
+
+const expectText = (page: Page, testId: string, text: string): Promise<void> =>
+  waitUntil(`"${text}" in ${testId}`, () =>
+    page.evaluate((one, wanted) => document.querySelector(one)?.textContent.includes(wanted) ?? false, byId(testId), text),
   );
+
+/** Clicks an element once it is there and has stopped moving. */
+async function clickOn(page: Page, selector: string): Promise<void> {
+  let before = '';
+  await waitUntil(`${selector} to stand still`, async () => {
+    const box = await page.evaluate((one) => JSON.stringify(document.querySelector(one)?.getBoundingClientRect() ?? null), selector);
+    const isStill = box !== 'null' && box === before;
+    before = box;
+    return isStill;
+  });
+  await page.click(selector);
 }
+
+const click = (page: Page, testId: string): Promise<void> => clickOn(page, `${byId(testId)}:not([aria-disabled="true"])`);
 
 const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'the cluster starts and the editor loads': async (page) => {
@@ -44,7 +66,7 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.select(byId('speed'), 'beats 256');
     await click(page, 'apply');
     await expectCount(page, RUNNING, 3);
-    await page.waitForSelector(`${byId('narrator')}[data-result="done"]`);
+    await expectPresent(page, `${byId('narrator')}[data-result="done"]`);
   },
   'a typed command scales it': async (page) => {
     await click(page, 'terminal-toggle');
@@ -53,19 +75,19 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.keyboard.press('Enter');
     await expectText(page, 'terminal-log', 'deployment.apps/web scaled');
     await expectCount(page, RUNNING, 4);
-    await page.waitForSelector(`${byId('narrator')}[data-result="done"]`);
+    await expectPresent(page, `${byId('narrator')}[data-result="done"]`);
   },
   'the Apps view and the inspector show it': async (page) => {
     await click(page, 'view-tab-apps');
     await expectCount(page, '[data-testid^="object-Pod-"]', 4);
-    await page.locator(`${byId('object-Deployment-web')} > button`).click();
+    await clickOn(page, `${byId('object-Deployment-web')} > button`);
     await expectText(page, 'inspector', 'Deployment');
     await page.keyboard.press('Escape');
     await click(page, 'view-tab-flow');
   },
   'its link opens the same cluster, which a reload keeps': async (page) => {
     await click(page, 'share');
-    await page.waitForSelector(byId('share-address'));
+    await expectPresent(page, byId('share-address'));
     const link = await page.$eval('input[data-testid=share-address]', (field) => field.value);
     await page.goto('about:blank');
     await page.goto(link);
