@@ -92,6 +92,8 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.goto('about:blank');
     await page.goto(link);
     await expectCount(page, RUNNING, 4);
+    // Firefox reports a download that a reload interrupts as an error.
+    await expectText(page, 'monaco-editor', 'Deployment');
     await page.reload();
     await expectCount(page, RUNNING, 4);
   },
