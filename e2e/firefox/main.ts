@@ -57,6 +57,16 @@ async function clickOn(page: Page, selector: string): Promise<void> {
 
 const click = (page: Page, testId: string): Promise<void> => clickOn(page, `${byId(testId)}:not([aria-disabled="true"])`);
 
+/** Firefox reports the downloads that a navigation interrupts as errors of the page that is being left. */
+const INTERRUPTED_DOWNLOAD = /error loading dynamically imported module|Failed to load/;
+let isLeaving = false;
+
+async function leave(navigate: () => Promise<unknown>): Promise<void> {
+  isLeaving = true;
+  await navigate();
+  isLeaving = false;
+}
+
 const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'the cluster starts and the editor loads': async (page) => {
     await expectCount(page, '[data-testid^="node-node-"][data-state="ready"]', 3);
@@ -89,19 +99,19 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await click(page, 'share');
     await expectPresent(page, byId('share-address'));
     const link = await page.$eval('input[data-testid=share-address]', (field) => field.value);
-    await page.goto('about:blank');
+    await leave(() => page.goto('about:blank'));
     await page.goto(link);
     await expectCount(page, RUNNING, 4);
-    // Firefox reports a download that a reload interrupts as an error.
-    await expectText(page, 'monaco-editor', 'Deployment');
-    await page.reload();
+    await leave(() => page.reload());
     await expectCount(page, RUNNING, 4);
   },
 };
 
 async function runJourney(page: Page, url: string): Promise<void> {
   const errors: string[] = [];
-  page.on('pageerror', (error) => errors.push(String(error)));
+  page.on('pageerror', (error) => {
+    if (!isLeaving || !INTERRUPTED_DOWNLOAD.test(String(error))) errors.push(String(error));
+  });
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${url}?lang=en`);
   for (const [title, step] of Object.entries(STEPS)) {
