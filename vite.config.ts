@@ -92,7 +92,7 @@ export default defineConfig({
       output: {
         // Vite drops annotations such as `@__PURE__` only from the page's scripts.
         comments: { annotation: false },
-        // What a worker needs at its start is one chunk, and so are the deferred files, because workers cannot preload their imports.
+        // The start-up code and the deferred files are one chunk each, because workers cannot preload their imports.
         codeSplitting: { groups: [{ name: 'simulator', tags: ['$initial'], priority: 1 }, DEFERRED_GROUP] },
       },
     },
