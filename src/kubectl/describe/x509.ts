@@ -1,6 +1,6 @@
 // Reads the subject and alternative names of a PEM certificate request (PKCS #10), and nothing else.
 import { bytesOf, latin1Text } from '../../base/base64.ts';
-import { formatIp } from '../../sim/api/validation/ip.ts';
+import { formatIp } from '../../sim/api/validation/ip-address.ts';
 import { KubectlError } from '../errors.ts';
 import { utf8Text } from '../../base/byte-text.ts';
 

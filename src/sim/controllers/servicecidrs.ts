@@ -2,7 +2,7 @@
 import { formatTime, parseTime } from '../../base/time.ts';
 import type { IPAddress, ServiceCIDR } from '../api/generated/types.ts';
 import { SERVICE_CIDRS } from '../api/resources.ts';
-import { cidrContains, parseCidr, parseIp } from '../api/validation/ip.ts';
+import { cidrContains, parseCidr, parseIp } from '../api/validation/ip-address.ts';
 import { patchRequest, updateRequest } from '../client/requests.ts';
 import { errorText, isNotFound, isSuccess } from './api-errors.ts';
 import type { Controller, Round, Scope, Write } from './controller.ts';

@@ -1,6 +1,6 @@
 // The Service IP range, from a single IPv4 --service-cluster-ip-range (models ipallocator's bounds).
-import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../api/validation/ip.ts';
-import type { IpRange } from '../api/validation/ip.ts';
+import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../api/validation/ip-address.ts';
+import type { IpRange } from '../api/validation/ip-address.ts';
 import { OptionError } from '../../base/option-error.ts';
 
 export interface ServiceRange {

@@ -4,8 +4,8 @@ import type { Environment } from '@marcbachmann/cel-js';
 import { byKey } from '../../../base/order.ts';
 import { isUri } from '../custom/formats.ts';
 import { goQuote } from '../../../go/format.ts';
-import type { IpAddress, IpRange } from '../validation/ip.ts';
-import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../validation/ip.ts';
+import type { IpAddress, IpRange } from '../validation/ip-address.ts';
+import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../validation/ip-address.ts';
 import { sameValue } from './structs.ts';
 
 type List = readonly unknown[];

@@ -2,7 +2,7 @@
 import { parseGoDuration } from '../../../go/duration.ts';
 import { readTime } from '../../../go/time.ts';
 import { byteLength } from '../validation/field.ts';
-import { parseCidr, parseIp } from '../validation/ip.ts';
+import { parseCidr, parseIp } from '../validation/ip-address.ts';
 import type { Props } from './props.ts';
 import { schemaHas } from './props.ts';
 

@@ -11,7 +11,7 @@ import type {
 } from '../generated/types.ts';
 import type { Errors } from './field.ts';
 import { Path } from './field.ts';
-import { parseIp } from './ip.ts';
+import { parseIp } from './ip-address.ts';
 import { collect } from './metadata.ts';
 import { dns1123Label, dns1123Subdomain, pathSegmentName, portName, portNumber, subdomainName, wildcardSubdomain } from './names.ts';
 

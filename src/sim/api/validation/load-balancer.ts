@@ -2,7 +2,8 @@
 import type { LoadBalancerIngress } from '../generated/types.ts';
 import type { Errors } from './field.ts';
 import { Path } from './field.ts';
-import { parseIp, validateLegacyIp } from './ip.ts';
+import { parseIp } from './ip-address.ts';
+import { validateLegacyIp } from './ip.ts';
 import { dns1123Subdomain } from './names.ts';
 
 export const ingressPath = new Path('status').child('loadBalancer').child('ingress');

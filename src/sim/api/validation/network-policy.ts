@@ -2,8 +2,9 @@
 import type { IPBlock, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../generated/types.ts';
 import type { Errors } from './field.ts';
 import { Path } from './field.ts';
-import type { IpRange } from './ip.ts';
-import { parseCidr, validateLegacyCidr } from './ip.ts';
+import type { IpRange } from './ip-address.ts';
+import { parseCidr } from './ip-address.ts';
+import { validateLegacyCidr } from './ip.ts';
 import { collect, validateLabelSelector } from './metadata.ts';
 import { portName, portNumber } from './names.ts';
 

@@ -3,7 +3,8 @@ import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import type { Errors } from './field.ts';
 import { Path } from './field.ts';
-import { isIpv4, parseIp, validateEndpointIp, validateLegacyCidr, validateLegacyIp } from './ip.ts';
+import { isIpv4, parseIp } from './ip-address.ts';
+import { validateEndpointIp, validateLegacyCidr, validateLegacyIp } from './ip.ts';
 import { fieldImmutable, validateLabels } from './metadata.ts';
 import { dns1123Label, dns1123Subdomain, portName, portNumber, qualifiedName } from './names.ts';
 

@@ -10,7 +10,7 @@ import type {
   ServiceReference,
 } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { isIpv4, parseIp } from '../../api/validation/ip.ts';
+import { isIpv4, parseIp } from '../../api/validation/ip-address.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage, resolveImage } from '../../../catalog/images/registry.ts';
 import { StatusError, internalError } from '../../api/status.ts';

@@ -4,7 +4,7 @@ import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { IPAddress, Service, ServiceCIDR } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { isIpv4, parseCidr } from '../../api/validation/ip.ts';
+import { isIpv4, parseCidr } from '../../api/validation/ip-address.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { sendLoopback } from '../loopback.ts';

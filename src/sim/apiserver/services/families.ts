@@ -2,7 +2,7 @@
 import type { Service, ServiceSpec } from '../../api/generated/types.ts';
 import { StatusError, invalid } from '../../api/status.ts';
 import { Errors } from '../../api/validation/field.ts';
-import { isIpv4, parseIp } from '../../api/validation/ip.ts';
+import { isIpv4, parseIp } from '../../api/validation/ip-address.ts';
 import { validateClusterIps } from '../../api/validation/service.ts';
 import { withSpec } from './spec.ts';
 

@@ -2,7 +2,7 @@
 // topology.go).
 import { sha256 } from '../../../base/sha256.ts';
 import type { EndpointSlice, Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
-import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip.ts';
+import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip-address.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
 import type { TrafficOrigin, Target, UsableEndpoints } from '../../net/endpoints.ts';
 
