@@ -1,17 +1,6 @@
 // Pods (models pkg/registry/core/pod).
 import { extend } from '../../../base/extend.ts';
-import type {
-  Container,
-  LabelSelector,
-  ObjectMeta,
-  Pod,
-  PodAffinity,
-  PodAffinityTerm,
-  PodCondition,
-  PodSpec,
-  PodStatus,
-} from '../generated/types.ts';
-import { change, mapItems } from '../defaults/fill.ts';
+import type { ObjectMeta, Pod, PodCondition, PodSpec, PodStatus } from '../generated/types.ts';
 import { defaultPod } from '../defaults/pod.ts';
 import { qosClass } from '../qos.ts';
 import { schemaName } from '../schema.ts';
@@ -21,8 +10,9 @@ import { validatePodResize } from '../validation/pod-resize.ts';
 import { validatePodStatusUpdate } from '../validation/pod-status.ts';
 import { validatePod } from '../validation/pod.ts';
 import { podWarnings } from '../validation/pod-warnings.ts';
-import { bumpGeneration, defineKind, restoreFields, resetMetaForStatus } from './define.ts';
+import { bumpGeneration, defineKind, restoreFields } from './define.ts';
 import { appArmorWarnings, withAppArmorFields } from './pod-app-armor.ts';
+import { mergeLabelKeys, onlyEphemeralContainers, onlyResources } from './pod-prepare.ts';
 import { podRow } from './pod-row.ts';
 
 const gatedCondition: PodCondition = {
@@ -37,43 +27,6 @@ const gatedCondition: PodCondition = {
 function startingStatus(spec: PodSpec, now: string): PodStatus {
   const status: PodStatus = { phase: 'Pending', qosClass: qosClass(spec) };
   return spec.schedulingGates === undefined ? status : { ...status, conditions: [{ ...gatedCondition, lastTransitionTime: now }] };
-}
-
-/** Converts matchLabelKeys and mismatchLabelKeys to selector requirements, using the pod's own label values. */
-function withLabelKeys(
-  selector: LabelSelector | undefined,
-  labels: Readonly<Record<string, string>>,
-  keys: readonly string[],
-  operator: 'In' | 'NotIn',
-): LabelSelector | undefined {
-  const added = keys.filter((key) => labels[key] !== undefined).map((key) => ({ key, operator, values: [labels[key] ?? ''] }));
-  return selector === undefined || added.length === 0
-    ? selector
-    : { ...selector, matchExpressions: [...(selector.matchExpressions ?? []), ...added] };
-}
-
-function mergeLabelKeys(pod: Pod): Pod {
-  const labels = pod.metadata.labels ?? {};
-  const term = (before: PodAffinityTerm): PodAffinityTerm => {
-    const matched = withLabelKeys(before.labelSelector, labels, before.matchLabelKeys ?? [], 'In');
-    const selector = withLabelKeys(matched, labels, before.mismatchLabelKeys ?? [], 'NotIn');
-    return selector === before.labelSelector ? before : { ...before, labelSelector: selector };
-  };
-  const terms = (affinity: PodAffinity): PodAffinity => {
-    const preferred = change(affinity, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
-      mapItems(list, (weighted) => change(weighted, 'podAffinityTerm', term)),
-    );
-    return change(preferred, 'requiredDuringSchedulingIgnoredDuringExecution', (list) => mapItems(list, term));
-  };
-  return change(pod, 'spec', (spec) => {
-    const withAffinity = change(spec, 'affinity', (affinity) => change(change(affinity, 'podAffinity', terms), 'podAntiAffinity', terms));
-    return change(withAffinity, 'topologySpreadConstraints', (list) =>
-      mapItems(list, (constraint) => {
-        const selector = withLabelKeys(constraint.labelSelector, labels, constraint.matchLabelKeys ?? [], 'In');
-        return selector === constraint.labelSelector ? constraint : { ...constraint, labelSelector: selector };
-      }),
-    );
-  });
 }
 
 /** Preserves observedGeneration in the status and its conditions unless the update sets it. */
@@ -117,43 +70,6 @@ function prepareStatus(next: Pod, old: Pod): Pod {
   const metadata = metadataForStatus(next.metadata, old.metadata);
   if (metadata === next.metadata && status === next.status && status.qosClass === qosClass) return kept;
   return extend(kept, { metadata, status: status.qosClass === qosClass ? status : extend(status, { qosClass }) });
-}
-
-function onlyEphemeralContainers(next: Pod, old: Pod): Pod {
-  const ephemeralContainers = next.spec?.ephemeralContainers;
-  const { ephemeralContainers: _, ...spec } = old.spec ?? ({} as PodSpec);
-  return {
-    ...resetMetaForStatus(restoreFields(next, old, 'status'), old),
-    spec: ephemeralContainers === undefined ? spec : { ...spec, ephemeralContainers },
-  };
-}
-
-/**
- * Takes only the resources and resize policies of existing containers from a resize request. Validation rejects invalid requests
- * afterwards.
- */
-function onlyResources(next: Pod, old: Pod): Pod {
-  const before = old.spec ?? ({} as PodSpec);
-  const after = next.spec ?? ({} as PodSpec);
-  if (after.containers.length !== before.containers.length || after.initContainers?.length !== before.initContainers?.length) return next;
-  const resources = after.resources === undefined ? {} : { resources: after.resources };
-  const { resources: _, ...rest } = before;
-  const spec: PodSpec = { ...rest, ...resources, containers: withResizedResources(after.containers, before.containers) };
-  const withInit =
-    after.initContainers === undefined
-      ? spec
-      : { ...spec, initContainers: withResizedResources(after.initContainers, before.initContainers ?? []) };
-  return { ...resetMetaForStatus(restoreFields(next, old, 'status'), old), spec: withInit };
-}
-
-function withResizedResources(next: readonly Container[], old: readonly Container[]): readonly Container[] {
-  if (next.some((container, i) => container.name !== old[i]?.name)) return next;
-  return old.map((container, i) => {
-    const { resizePolicy: _, ...rest } = container;
-    const policy = next[i]?.resizePolicy;
-    const result: Container = { ...rest, resources: next[i]?.resources ?? {} };
-    return policy === undefined ? result : { ...result, resizePolicy: policy };
-  });
 }
 
 const terminalPhases: Readonly<Record<string, { readonly reason: string; readonly message: string } | undefined>> = {
