@@ -7,8 +7,8 @@ const reportNotLoaded = (): void => document.getElementById('not-loaded')?.remov
 /** Loads the worker, the session and the page in parallel. */
 function startSimulator(root: HTMLElement): void {
   startWorker();
-  const session = import('./ui/session/connect.ts');
-  const page = import('./ui/start.tsx');
+  const session = import('./ui/app/connect.ts');
+  const page = import('./ui/app/start.tsx');
   page.catch(reportNotLoaded);
   const shown = page.then(({ startPage }) => startPage(root));
   session
@@ -20,5 +20,5 @@ function startSimulator(root: HTMLElement): void {
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
-if (isWatching) import('./ui/real/start.tsx').then(({ startWatchPage }) => startWatchPage(root)).catch(reportNotLoaded);
+if (isWatching) import('./ui/app/watch/start.tsx').then(({ startWatchPage }) => startWatchPage(root)).catch(reportNotLoaded);
 else startSimulator(root);

@@ -3,11 +3,11 @@ import type { HtmlTagDescriptor, Plugin, Rollup } from 'vite';
 
 /** The modules of the first view, apart from the entry. They and their imports form one chunk. */
 export const FIRST_VIEW = [
-  'src/ui/start.tsx',
-  'src/ui/session/connect.ts',
+  'src/ui/app/start.tsx',
+  'src/ui/app/connect.ts',
   'src/ui/views/flow/Stage.tsx',
-  'src/ui/timeline/Timeline.tsx',
-  'src/ui/narrator/Narrator.tsx',
+  'src/ui/panels/transport/Timeline.tsx',
+  'src/ui/panels/transport/Narrator.tsx',
 ];
 
 type Bundle = Rollup.OutputBundle;

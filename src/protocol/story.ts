@@ -2,7 +2,7 @@
 import type { CaptionCode } from './caption-codes.ts';
 import type { MessageKind } from './marks.ts';
 
-/** The views of the page. A step names the one in which it is best seen. */
+/** The views of the page, in the order of their tabs. A step names the one in which it is best seen. */
 export const VIEW_NAMES = ['flow', 'apps', 'scheduling', 'network', 'node', 'storage', 'dashboard'] as const;
 export type ViewId = (typeof VIEW_NAMES)[number];
 

@@ -3,7 +3,15 @@ import { create } from 'zustand';
 import type { ViewId } from '../protocol/index.ts';
 import { closeScheduling, useScheduling } from './scheduling.ts';
 
+/** The `id` of the element that holds the open view. */
+export const VIEW_PANEL_ID = 'view-panel';
+
+/** The sections of the Dashboard view, in the order of their tabs. */
+export const SECTION_IDS = ['resources', 'monitoring', 'logs'] as const;
+export type SectionId = (typeof SECTION_IDS)[number];
+
 interface ViewState {
+  readonly section: SectionId;
   /** The view that is shown while the Scheduling view is closed. */
   readonly main: Exclude<ViewId, 'scheduling'>;
   readonly showSystem: boolean;
@@ -13,7 +21,7 @@ interface ViewState {
   readonly spotlight?: string | undefined;
 }
 
-export const useViews = create<ViewState>(() => ({ main: 'flow', showSystem: false, showVirtualMachines: false }));
+export const useViews = create<ViewState>(() => ({ main: 'flow', section: 'resources', showSystem: false, showVirtualMachines: false }));
 
 export function useCurrentView(): ViewId {
   const main = useViews((state) => state.main);
@@ -28,4 +36,8 @@ export function showView(view: ViewId): void {
 
 export function showSystemNamespaces(showSystem: boolean): void {
   useViews.setState({ showSystem });
+}
+
+export function showSection(section: SectionId): void {
+  useViews.setState({ section });
 }

@@ -5,8 +5,8 @@ import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { CommandLine, RunCommand, RunOutput, TypeInto } from '../kubectl/messages.ts';
 import { parseLine } from '../shell/parser.ts';
-import { ShellState, runScript } from '../ui/terminal/host.ts';
-import type { TerminalEnvironment } from '../ui/terminal/programs.ts';
+import { ShellState, runScript } from '../ui/actions/terminal/host.ts';
+import type { TerminalEnvironment } from '../ui/actions/terminal/programs.ts';
 import { TestCluster } from './clusters.ts';
 
 /** A user at the terminal of a two-node cluster. */

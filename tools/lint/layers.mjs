@@ -34,6 +34,11 @@ const SIM_SHARED = ['kernel', 'api', 'wire', 'net', 'rest', 'client'];
 /** Components may import the shared folders, but not each other. The files directly in src/sim assemble them. */
 const SIM_COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'node', 'addons'];
 
+/** The shared folders of src/ui. Each may import those before it. */
+const UI_SHARED = ['kit', 'actions', 'diagram'];
+/** Each folder inside these is one part of the page. Parts may import the shared folders, but not each other. `app` assembles them. */
+const UI_PARTS = ['views', 'panels', 'features'];
+
 /** The layer of a path below the project's root: its folder in src/, "main" for files directly in src/, else undefined. */
 function layerOf(path) {
   const match = /^src\/(?:([^/]+)\/)?[^/]/.exec(path);
@@ -55,6 +60,24 @@ function simViolation(from, to) {
   return `sim/${source} must not import from ${target ? `sim/${target}` : to}, not even types. ${hint}`;
 }
 
+function uiFolderOf(path) {
+  const [folder, part] = path.split('/').slice(2, -1);
+  return UI_PARTS.includes(folder) && part ? `${folder}/${part}` : folder;
+}
+
+/** Inside src/ui, type imports and dynamic imports count like any other. */
+function uiViolation(from, to) {
+  const [source, target] = [uiFolderOf(from), uiFolderOf(to)];
+  if (source === 'app') return undefined;
+  const isPart = source?.includes('/') ?? false;
+  if (!isPart && !UI_SHARED.includes(source)) return `${from} is in no layer of src/ui: see tools/lint/layers.mjs.`;
+  const allowed = isPart ? UI_SHARED : UI_SHARED.slice(0, UI_SHARED.indexOf(source));
+  if (source === target || allowed.includes(target)) return undefined;
+  return `ui/${source} must not import from ui/${target}. Move what they share to ${UI_SHARED.join(', ')}, or join them in ui/app.`;
+}
+
+const INNER_RULES = { sim: simViolation, ui: uiViolation };
+
 /**
  * Says what is wrong with an import, or undefined if it is allowed.
  * @param {string} from path of the importing file, relative to the root, with forward slashes
@@ -66,7 +89,7 @@ export function violation(from, to, typeOnly) {
   const toLayer = layerOf(to);
   if (!fromLayer || !toLayer || isTestCode(from)) return undefined;
   if (isTestCode(to)) return `Only tests and test support may import ${to}.`;
-  if (fromLayer === toLayer) return fromLayer === 'sim' ? simViolation(from, to) : undefined;
+  if (fromLayer === toLayer) return INNER_RULES[fromLayer]?.(from, to);
   const allowed = LAYERS[fromLayer];
   if (!allowed) return `src/${fromLayer} is not a known layer: name it in tools/lint/layers.mjs.`;
   if (allowed.values.includes(toLayer)) return undefined;

@@ -48,7 +48,7 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   'src/sim/etcd/types.ts': { source: "import type { X } from '../node/value.ts';\nexport type Y = X;\n", rules: ['house(layers)'] },
   'src/sim/etcd/inline.ts': { source: "export type Y = import('../node/value.ts').X;\n", rules: ['typescript(consistent-type-imports)'] },
   'src/sim/any.ts': { source: 'export const x: any = 1;\n', rules: ['typescript(no-explicit-any)'] },
-  'src/ui/cast.ts': { source: "export const x = ('a' as any) + 1;\n", rules: ['typescript(no-explicit-any)'] },
+  'src/ui/kit/cast.ts': { source: "export const x = ('a' as any) + 1;\n", rules: ['typescript(no-explicit-any)'] },
   'src/sim/date.ts': { source: 'export const x = Date.now();\n', rules: ['eslint(no-restricted-globals)'] },
   'src/sim/new-date.ts': { source: 'export const x = new Date();\n', rules: ['eslint(no-restricted-globals)'] },
   'src/sim/random.ts': { source: 'export const x = Math.random();\n', rules: ['eslint(no-restricted-properties)'] },
@@ -60,9 +60,9 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   'src/sim/async.ts': { source: 'export async function x() { return 1; }\n', rules: ['house(synchronous)'] },
   'src/sim/await.ts': { source: 'export const x = await 1;\n', rules: ['house(synchronous)'] },
   'src/sim/generator.ts': { source: 'export function* x() { yield 1; }\n', rules: ['house(synchronous)'] },
-  'src/ui/allowed.ts': { source: 'export async function x() { return Date.now(); }\n', rules: [] },
-  'src/ui/silenced.ts': { source: '// @ts-expect-error\nexport const x: number = 1;\n', rules: ['house(no-suppressions)'] },
-  'src/ui/long-function.ts': {
+  'src/ui/kit/allowed.ts': { source: 'export async function x() { return Date.now(); }\n', rules: [] },
+  'src/ui/kit/silenced.ts': { source: '// @ts-expect-error\nexport const x: number = 1;\n', rules: ['house(no-suppressions)'] },
+  'src/ui/kit/long-function.ts': {
     source: `export function x(): number {\n${'  Math.abs(1);\n'.repeat(70)}  return 1;\n}\n`,
     rules: ['eslint(max-lines-per-function)'],
   },
@@ -70,7 +70,7 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
     source: "export function x(k: 'a' | 'b'): number {\n  switch (k) {\n    case 'a': return 1;\n  }\n  return 0;\n}\n",
     rules: ['typescript(switch-exhaustiveness-check)'],
   },
-  'src/ui/floating.ts': {
+  'src/ui/kit/floating.ts': {
     source: 'export function x(): void {\n  Promise.reject(new Error());\n}\n',
     rules: ['typescript(no-floating-promises)'],
   },
@@ -113,10 +113,23 @@ describe('the linter', () => {
 describe('the layer rule', () => {
   it('lets test code import anything, and nothing else import test code', () => {
     expect(violation('src/view/graph.test.ts', 'src/sim/world.ts', false)).toBeUndefined();
-    expect(violation('src/testing/world.ts', 'src/ui/app.tsx', false)).toBeUndefined();
+    expect(violation('src/testing/world.ts', 'src/ui/kit/app.tsx', false)).toBeUndefined();
     expect(violation('src/sim/world.ts', 'src/testing/world.ts', false)).toMatch(/Only tests/);
     expect(violation('src/sim/apiserver/testing.ts', 'src/sim/etcd/actor.ts', false)).toBeUndefined();
     expect(violation('src/sim/apiserver/actor.ts', 'src/sim/apiserver/testing.ts', false)).toMatch(/Only tests/);
+  });
+  it.each([
+    ['views/apps/Graph.tsx', 'views/apps/traffic/Dots.tsx', true],
+    ['panels/editor/EditorPanel.tsx', 'actions/layout.ts', true],
+    ['diagram/Countdown.tsx', 'kit/Icon.tsx', true],
+    ['app/App.tsx', 'features/demos/DemoLayer.tsx', true],
+    ['views/storage/Disk.tsx', 'views/apps/Graph.tsx', false],
+    ['features/demos/keys.ts', 'panels/editor/files.ts', false],
+    ['actions/layout.ts', 'diagram/Countdown.tsx', false],
+    ['views/flow/Stage.tsx', 'app/App.tsx', false],
+    ['widgets/Clock.tsx', 'kit/Icon.tsx', false],
+  ])('judges an import in ui/%s of ui/%s as allowed: %s', (from, to, isAllowed) => {
+    expect(violation(`src/ui/${from}`, `src/ui/${to}`, true) === undefined).toBe(isAllowed);
   });
   it.each([
     ['node/cni.ts', 'wire/cni.ts'],

@@ -6,9 +6,9 @@ import { vi } from 'vitest';
 import { ClusterLibrary } from '../../state/clusters/library.ts';
 import type { SaveProblem } from '../../state/database.ts';
 import type { KeyValueStore } from '../../state/storage.ts';
-import type { FileConflict } from '../../ui/editor/file-changes.ts';
-import { FileSync } from '../../ui/editor/file-sync.ts';
-import type { FilesState } from '../../ui/editor/files.ts';
+import type { FileConflict } from '../../ui/actions/files/file-changes.ts';
+import { FileSync } from '../../ui/actions/files/file-sync.ts';
+import type { FilesState } from '../../ui/actions/files/files.ts';
 
 /** `full`: writes throw. `aborted`: writes appear to succeed, but the transaction fails. `denied`: reads fail too. */
 export type Failure = 'full' | 'aborted' | 'denied';

@@ -4,7 +4,7 @@ import { LANGUAGES } from '../../i18n/index.ts';
 import { RAIL_STAGES } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG, withEtcdMembers } from '../../state/config.ts';
 import { StoryPlayer, apply, captionText, command, scheduledMs } from '../../testing/story.ts';
-import { SAMPLES } from '../../ui/editor/samples/index.ts';
+import { SAMPLES } from '../../ui/panels/editor/samples/index.ts';
 import { EMPTY_MODEL, applyUpdate } from '../../view/model.ts';
 import { WorldHost } from '../host.ts';
 import type { Model } from '../../view/model.ts';

@@ -4,10 +4,10 @@ import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/apps/geometry.ts';
 import type { Scene } from '../../../view/apps/scene.ts';
-import { inspect } from './actions.ts';
+import { inspect } from '../../actions/objects.ts';
 import styles from './Apps.module.css';
-import { identityAttribute } from './CardFrame.tsx';
-import { useSelectedKey } from './highlight.ts';
+import { identityAttribute } from '../../diagram/CardFrame.tsx';
+import { useSelectedKey } from '../../diagram/highlight.ts';
 import { SceneDots } from './traffic/Dots.tsx';
 
 const place = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });

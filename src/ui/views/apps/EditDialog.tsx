@@ -3,10 +3,10 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import { imageCommand, labelCommand, parseLabels } from '../../../view/apps/commands.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
-import { Button } from '../../shared/Button.tsx';
-import { Dialog } from '../../shared/Dialog.tsx';
-import { commandLine, runKubectl, setEdit, useEdit } from './actions.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import { commandLine, runKubectl, setEdit, useEdit } from '../../actions/objects.ts';
 import styles from './Apps.module.css';
 
 const FORM_ID = 'apps-edit';

@@ -6,9 +6,9 @@ import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 're
 import { useWorld } from '../../../state/store.ts';
 import { type Card, bottomOf, rightOf } from '../../../view/apps/geometry.ts';
 import type { Scene } from '../../../view/apps/scene.ts';
-import { deselect } from './actions.ts';
+import { deselect } from '../../actions/objects.ts';
 import { Backdrop } from './Backdrop.tsx';
-import { useSelectedKey } from './highlight.ts';
+import { useSelectedKey } from '../../diagram/highlight.ts';
 import { ObjectCard } from './ObjectCard.tsx';
 import { Partition } from './Partition.tsx';
 import { PodCard, PodGrid, Vacancy } from './PodCards.tsx';

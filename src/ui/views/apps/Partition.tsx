@@ -3,8 +3,8 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { partitionCommand } from '../../../view/apps/commands.ts';
 import type { Card } from '../../../view/apps/geometry.ts';
-import { runKubectl } from './actions.ts';
-import styles from './Cards.module.css';
+import { runKubectl } from '../../actions/objects.ts';
+import styles from '../../diagram/Cards.module.css';
 import { isWatching } from '../../../state/watch.ts';
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };

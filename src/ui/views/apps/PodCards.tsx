@@ -4,16 +4,16 @@ import { useTranslation } from 'react-i18next';
 import type { AppObject, PodSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Card } from '../../../view/apps/geometry.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { inspect } from './actions.ts';
-import { CardFrame, WaitBadge, identityAttribute } from './CardFrame.tsx';
-import styles from './Cards.module.css';
-import { useIsInFocus, useIsSelected } from './highlight.ts';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { inspect } from '../../actions/objects.ts';
+import { CardFrame, WaitBadge, identityAttribute } from '../../diagram/CardFrame.tsx';
+import styles from '../../diagram/Cards.module.css';
+import { useIsInFocus, useIsSelected } from '../../diagram/highlight.ts';
 import type { CardProps } from './ObjectCard.tsx';
-import { openInNodeView } from '../open-node.ts';
+import { openInNodeView } from '../../actions/open-node.ts';
 import { usePodTraffic } from './traffic/context.ts';
 import { CpuBar, CpuText, Share } from './traffic/PodLoad.tsx';
-import { fidelityLabel } from '../fidelity.ts';
+import { fidelityLabel } from '../../diagram/fidelity.ts';
 
 export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
 

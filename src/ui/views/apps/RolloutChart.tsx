@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { chartOf } from '../../../view/apps/chart.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
-import { useSize } from '../../shared/useSize.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { useSize } from '../../kit/useSize.ts';
 import styles from './Apps.module.css';
 
 /** The width reserved for the labels of the bounds. */

@@ -7,8 +7,8 @@ import type { DashboardResponse, DashboardTableAnswer } from '../../../protocol/
 import type { HttpRequest } from '../../../protocol/index.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { objectText } from '../../../view/yaml-text.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
-import { Button } from '../../shared/Button.tsx';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { Button } from '../../kit/Button.tsx';
 import { openDialog } from './actions.ts';
 import common from './Dashboard.module.css';
 import { RequestError, RequestLine } from './Request.tsx';

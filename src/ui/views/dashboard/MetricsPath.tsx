@@ -4,9 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { METRICS_SERVER_ADDON } from '../../../catalog/addons/monitoring.ts';
 import type { MetricsPath as Path } from '../../../protocol/dashboard.ts';
 import { useWorld } from '../../../state/store.ts';
-import { installAddon } from '../../addons/actions.ts';
-import { Button } from '../../shared/Button.tsx';
-import { runKubectl } from '../apps/actions.ts';
+import { installAddon } from '../../actions/addons.ts';
+import { Button } from '../../kit/Button.tsx';
+import { runKubectl } from '../../actions/objects.ts';
 import styles from './Monitoring.module.css';
 
 interface StationProps {

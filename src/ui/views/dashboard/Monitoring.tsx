@@ -5,9 +5,9 @@ import type { DashboardMetricsAnswer, UsageRow } from '../../../protocol/dashboa
 import { select, useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import { MEASURES, type Measure, formatAmount, levelsOf, scaleOf } from '../../../view/dashboard/usage.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
-import { Button } from '../../shared/Button.tsx';
-import { usePortrait } from '../portrait.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { Button } from '../../kit/Button.tsx';
+import { usePortrait } from '../../kit/portrait.ts';
 import { skipMinute } from './actions.ts';
 import { Connection } from './Connection.tsx';
 import common from './Dashboard.module.css';

@@ -2,8 +2,8 @@
 import { useTranslation } from 'react-i18next';
 import type { HttpRequest } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { Button } from '../../shared/Button.tsx';
-import { Icon } from '../../shared/Icon.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/Icon.tsx';
 import { showInFlow } from './actions.ts';
 import styles from './Dashboard.module.css';
 

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UsageRow, UsageSample } from '../../../protocol/dashboard.ts';
 import { type Measure, formatAmount, levelsOf, scaleOf, spreadLabels } from '../../../view/dashboard/usage.ts';
-import { useSize } from '../../shared/useSize.ts';
+import { useSize } from '../../kit/useSize.ts';
 import styles from './Monitoring.module.css';
 
 interface UsageChartProps {

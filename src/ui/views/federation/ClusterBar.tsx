@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { HOST_CLUSTER } from '../../../base/federation.ts';
 import { useWorld } from '../../../state/store.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { enterCluster } from './actions.ts';
 import styles from './ClusterBar.module.css';
 

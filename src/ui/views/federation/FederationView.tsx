@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FederationAnswer, MemberCard, PropagationPath } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
 import styles from './Federation.module.css';
 import { Host } from './Host.tsx';
 import { Member } from './Member.tsx';

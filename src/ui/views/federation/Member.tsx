@@ -2,10 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { MemberCard } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld, world } from '../../../state/store.ts';
-import { Button } from '../../shared/Button.tsx';
-import { Icon } from '../../shared/Icon.tsx';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { Countdown } from '../../story/Countdown.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/Icon.tsx';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { Countdown } from '../../diagram/Countdown.tsx';
 import { enterCluster } from './actions.ts';
 import styles from './Federation.module.css';
 

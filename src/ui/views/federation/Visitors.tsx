@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { FederationAnswer } from '../../../protocol/index.ts';
 import { world } from '../../../state/store.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import styles from './Federation.module.css';
 
 const RATE = 30;

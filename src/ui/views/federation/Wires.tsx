@@ -1,4 +1,4 @@
-import { Icon } from '../../shared/Icon.tsx';
+import { Icon } from '../../kit/Icon.tsx';
 import styles from './Federation.module.css';
 
 export interface Wire {

@@ -6,8 +6,8 @@ import en from '../../../i18n/en/federation.ts';
 import { saveCluster } from '../../../state/clusters/open.ts';
 import { closeScheduling } from '../../../state/scheduling.ts';
 import { run, worker } from '../../../state/world.ts';
-import { openManifest } from '../../addons/actions.ts';
-import { deselect, runKubectl } from '../apps/actions.ts';
+import { openManifest } from '../../actions/addons.ts';
+import { deselect, runKubectl } from '../../actions/objects.ts';
 
 // The English texts load with the views; the Chinese ones are part of that language's download.
 i18next.addResourceBundle('en', 'federation', en);

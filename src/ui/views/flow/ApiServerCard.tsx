@@ -6,14 +6,14 @@ import type { RequestExplanation, StageOutcome } from '../../../sim/apiserver/ex
 import { useWorld, world } from '../../../state/store.ts';
 import { PHASES, outcomeOf, stagesIn } from '../../../view/flow/stages.ts';
 import type { RequestPhase } from '../../../view/flow/stages.ts';
-import { overlays } from '../../shared/overlays.ts';
-import tooltip from '../../shared/Tooltip.module.css';
+import { overlays } from '../../kit/overlays.ts';
+import tooltip from '../../kit/Tooltip.module.css';
 import { READABLE_MS } from './BeatMessages.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
-import { inspectMessage } from './inspect.ts';
+import { inspectMessage } from '../../actions/inspect.ts';
 
 interface Request {
   readonly messageId: number;

@@ -11,7 +11,7 @@ import { curveBetween } from '../../../view/flow/routes.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
 import { useFocus } from './focus.ts';
-import { inspectMessage } from './inspect.ts';
+import { inspectMessage } from '../../actions/inspect.ts';
 import styles from './Stage.module.css';
 
 const NAMED_MAX = 6;

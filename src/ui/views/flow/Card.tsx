@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { useWorld } from '../../../state/store.ts';
-import { ExplorerLink } from '../../explorers/ExplorerLink.tsx';
-import { explorerOf } from '../../explorers/open.ts';
-import { cx } from '../../shared/classNames.ts';
+import { ExplorerLink } from '../../diagram/ExplorerLink.tsx';
+import { explorerOf } from '../../actions/open-explorer.ts';
+import { cx } from '../../kit/classNames.ts';
 import styles from './Card.module.css';
 import { useIsInspected, useHighlight } from './focus.ts';
-import { inspectComponent } from './inspect.ts';
+import { inspectComponent } from '../../actions/inspect.ts';
 
 interface CardProps {
   readonly actor: string;

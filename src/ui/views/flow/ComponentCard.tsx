@@ -13,7 +13,7 @@ import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { EtcdCard } from './EtcdCard.tsx';
 import { useFocus, useIsDetailed, useIsInspected, useHighlight } from './focus.ts';
-import { inspectComponent } from './inspect.ts';
+import { inspectComponent } from '../../actions/inspect.ts';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { MissingCard } from './setup/lazy.ts';

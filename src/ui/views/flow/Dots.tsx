@@ -11,12 +11,12 @@ import type { Tile } from '../../../view/flow/grid.ts';
 import { isOlderPod, nodeState, visiblePods } from '../../../view/flow/pods.ts';
 import type { NodeState } from '../../../view/flow/pods.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
-import { usePreferences } from '../../shared/preferences.ts';
+import { usePreferences } from '../../kit/preferences.ts';
 import type { DotsData } from './flow-nodes.ts';
 import { useFocus } from './focus.ts';
-import { inspectNode } from './inspect.ts';
+import { inspectNode } from '../../actions/inspect.ts';
 import styles from './Dots.module.css';
-import { openInNodeView } from '../open-node.ts';
+import { openInNodeView } from '../../actions/open-node.ts';
 
 /** Draws a large cluster on one canvas, with a square for each node. */
 export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Element {

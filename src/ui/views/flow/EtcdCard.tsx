@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { keyOfEtcdKey } from '../../../state/objects.ts';
 import { useWorld } from '../../../state/store.ts';
 import { MEMBERS } from '../../../view/flow/scene.ts';
-import { ExplorerLink } from '../../explorers/ExplorerLink.tsx';
+import { ExplorerLink } from '../../diagram/ExplorerLink.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useIsDetailed } from './focus.ts';
-import { inspectComponent, inspectObject } from './inspect.ts';
+import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { Members } from './Members.tsx';
 import { ObjectTree } from './ObjectTree.tsx';
 

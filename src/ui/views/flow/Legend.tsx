@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { PHASES } from '../../shared/phases.ts';
-import { isTyping, listShortcuts } from '../../shared/shortcuts.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
+import { PHASES } from '../../kit/phases.ts';
+import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import styles from './Legend.module.css';
 
 const MARKS = ['input', 'arrival', 'watch', 'milestone', 'node', 'refused', 'chain'] as const;

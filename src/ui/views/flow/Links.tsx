@@ -4,7 +4,7 @@ import { centreOf, pointAt, svgPath } from '../../../view/flow/curve.ts';
 import { partOf } from '../../../view/flow/machines.ts';
 import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
-import { useInject } from '../../frame/useInject.ts';
+import { useInject } from '../../actions/useInject.ts';
 import styles from './Stage.module.css';
 import { isRunning } from './setup/machines.ts';
 import { kindOf } from '../../../base/actor-id.ts';

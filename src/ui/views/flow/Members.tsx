@@ -4,7 +4,7 @@ import type { MemberFacts } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { ElectionTimer } from './ElectionTimer.tsx';
 import { useIsInspected, useHighlight } from './focus.ts';
-import { inspectComponent } from './inspect.ts';
+import { inspectComponent } from '../../actions/inspect.ts';
 import styles from './Members.module.css';
 
 /** The lag at which a follower is shown as behind. A lag of one or two entries is normal during a write. */

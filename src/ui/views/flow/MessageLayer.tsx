@@ -7,7 +7,7 @@ import type { Scene } from '../../../view/flow/scene.ts';
 import { curveBetween } from '../../../view/flow/routes.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Flight } from '../../../state/store.ts';
-import { usePreferences } from '../../shared/preferences.ts';
+import { usePreferences } from '../../kit/preferences.ts';
 import { READABLE_MS } from './BeatMessages.tsx';
 import { drawTravel, paletteOf } from './drawMessage.ts';
 import type { Palette } from './drawMessage.ts';

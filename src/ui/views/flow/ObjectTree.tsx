@@ -7,11 +7,11 @@ import { useViews } from '../../../state/views.ts';
 import { shortName } from '../../../view/flow/pods.ts';
 import { objectTree } from '../../../view/flow/tree.ts';
 import type { TreeRow } from '../../../view/flow/tree.ts';
-import { cx } from '../../shared/classNames.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { Countdown } from '../../story/Countdown.tsx';
+import { cx } from '../../kit/classNames.ts';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { Countdown } from '../../diagram/Countdown.tsx';
 import { useFocus, useIsInspected, useWait } from './focus.ts';
-import { inspectComponent, inspectObject } from './inspect.ts';
+import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import styles from './ObjectTree.module.css';
 
 /** The minimum, preferred and maximum height of a row, including its gap. */

@@ -2,11 +2,11 @@ import { useTranslation } from 'react-i18next';
 import type { ContainerInspection, PodInspection } from '../../../sim/node/inspect.ts';
 import type { PodSummary } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { inspectPod } from './inspect.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { inspectPod } from '../../actions/inspect.ts';
 import styles from './PodDetail.module.css';
-import { openInNodeView } from '../open-node.ts';
+import { openInNodeView } from '../../actions/open-node.ts';
 
 const LINES_MAX = 4;
 

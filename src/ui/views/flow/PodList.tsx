@@ -7,13 +7,13 @@ import { useViews } from '../../../state/views.ts';
 import type { Box } from '../../../view/flow/curve.ts';
 import type { Density, PodGrid } from '../../../view/flow/density.ts';
 import { isOlderPod, shortName, visiblePods } from '../../../view/flow/pods.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { Countdown } from '../../story/Countdown.tsx';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { Countdown } from '../../diagram/Countdown.tsx';
 import { useFocus, useIsInspected } from './focus.ts';
-import { inspectPod } from './inspect.ts';
+import { inspectPod } from '../../actions/inspect.ts';
 import styles from './PodList.module.css';
-import { openInNodeView } from '../open-node.ts';
-import { fidelityLabel } from '../fidelity.ts';
+import { openInNodeView } from '../../actions/open-node.ts';
+import { fidelityLabel } from '../../diagram/fidelity.ts';
 
 /** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
 export function usePodsOn(node: string): readonly PodSummary[] {

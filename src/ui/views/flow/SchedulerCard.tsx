@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
 import { podGridFor } from '../../../view/flow/density.ts';
 import { trayOf } from '../../../view/flow/scene.ts';
-import { showDecision } from '../../inspector/showDecision.ts';
+import { showDecision } from '../../actions/show-decision.ts';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';

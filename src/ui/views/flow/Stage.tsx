@@ -3,7 +3,7 @@ import type { Edge, NodeTypes } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lazyComponent } from '../../shared/lazy.tsx';
+import { lazyComponent } from '../../kit/lazy.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
 import { flowNodes } from './flow-nodes.ts';

@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
-import { Icon } from '../../shared/Icon.tsx';
+import { Icon } from '../../kit/Icon.tsx';
 import styles from './Stage.module.css';
 
 /** Zooms in, out, and back to the whole scene. */

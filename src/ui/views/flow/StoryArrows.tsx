@@ -8,7 +8,7 @@ import { arrowsOf, labelsOf, waveDuration } from '../../../view/flow/story.ts';
 import type { Arrow } from '../../../view/flow/story.ts';
 import { ARROW_HEAD, podCount } from './BeatMessages.tsx';
 import { useFocus } from './focus.ts';
-import { inspectMessage } from './inspect.ts';
+import { inspectMessage } from '../../actions/inspect.ts';
 import styles from './Stage.module.css';
 
 /** The arrows of the story step, drawn wave by wave. They stay until the step changes. */

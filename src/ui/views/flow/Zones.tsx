@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/flow/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
-import { useInject } from '../../frame/useInject.ts';
-import { Countdown } from '../../story/Countdown.tsx';
+import { useInject } from '../../actions/useInject.ts';
+import { Countdown } from '../../diagram/Countdown.tsx';
 import { Chip } from './ComponentCard.tsx';
 import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
-import { anotherNode } from '../../frame/faults.ts';
+import { anotherNode } from '../../actions/faults.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { ZoneTitle } from './setup/lazy.ts';
 

@@ -11,7 +11,7 @@ import { useViews } from '../../../state/views.ts';
 import { podTravel, waveDuration, wavesArrived } from '../../../view/flow/story.ts';
 import type { Mark, MarkStore } from '../../../view/mark-store.ts';
 import type { Model } from '../../../view/model.ts';
-import { useLayout } from '../../frame/layout.ts';
+import { useLayout } from '../../actions/layout.ts';
 
 /** A pod on its way from the scheduler to its node. */
 export interface Traveller {

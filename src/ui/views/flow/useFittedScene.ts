@@ -6,10 +6,10 @@ import { frameFor, portraitFrameFor } from '../../../view/flow/layout.ts';
 import type { Frame } from '../../../view/flow/layout.ts';
 import { zoomStepAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
 import type { Cluster, Scene } from '../../../view/flow/scene.ts';
-import { PANEL_IDS, useLayout } from '../../frame/layout.ts';
-import { usePreferences } from '../../shared/preferences.ts';
-import { useSize } from '../../shared/useSize.ts';
-import { usePortrait } from '../portrait.ts';
+import { PANEL_IDS, useLayout } from '../../actions/layout.ts';
+import { usePreferences } from '../../kit/preferences.ts';
+import { useSize } from '../../kit/useSize.ts';
+import { usePortrait } from '../../kit/portrait.ts';
 import { isWatching } from '../../../state/watch.ts';
 
 /** Returns the components and nodes. The result keeps its identity until one is added, removed or changes zone. */

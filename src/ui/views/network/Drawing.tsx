@@ -5,12 +5,12 @@ import { useWorld } from '../../../state/store.ts';
 import type { Box, NetworkScene, NodeColumn, PodCard } from '../../../view/network/scene.ts';
 import { shortName } from '../../../view/network/scene.ts';
 import { boxKeyOf, trailOf } from '../../../view/network/trail.ts';
-import { inspect } from '../apps/actions.ts';
+import { inspect } from '../../actions/objects.ts';
 import { switchKubeProxy } from './actions.ts';
 import styles from './Drawing.module.css';
 import { HopNumber } from './Hops.tsx';
 import { useHopText } from './texts.ts';
-import { openInNodeView } from '../open-node.ts';
+import { openInNodeView } from '../../actions/open-node.ts';
 
 interface Progress {
   readonly hops: readonly PacketHop[];

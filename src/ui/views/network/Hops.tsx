@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PacketHeader, PacketHop, RequestSummary } from '../../../protocol/index.ts';
-import { formatVirtualTime } from '../../frame/virtualTime.ts';
+import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import styles from './Network.module.css';
 import { useHopText } from './texts.ts';
 

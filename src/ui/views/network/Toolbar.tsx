@@ -10,7 +10,7 @@ import {
   targetsFor,
 } from '../../../view/network/commands.ts';
 import type { ProxyChoice } from '../../../view/network/commands.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { runLine } from './actions.ts';
 import styles from './Network.module.css';
 

@@ -1,16 +1,16 @@
 // The actions behind the controls of the Network view.
 import { useWorld, world } from '../../../state/store.ts';
 import { requestCommand } from '../../../view/network/commands.ts';
-import { showTerminalBeside } from '../../frame/layout.ts';
-import { editorPort } from '../../session/commands.ts';
-import { notify, reasonOf } from '../../shared/notices.ts';
+import { showTerminalBeside } from '../../actions/layout.ts';
+import { editorPort } from '../../actions/session/commands.ts';
+import { notify, reasonOf } from '../../kit/notices.ts';
 
 const report = (error: unknown): void => notify(reasonOf(error), { kind: 'problem' });
 
 /** Types a line into the terminal and runs it. */
 export function runLine(line: string): void {
   showTerminalBeside();
-  import('../../terminal/session.ts').then(({ start }) => start(line), report);
+  import('../../actions/terminal/session.ts').then(({ start }) => start(line), report);
 }
 
 export function switchKubeProxy(node: string, shouldRun: boolean): void {

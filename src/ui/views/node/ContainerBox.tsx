@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import type { NodeContainer, NodeProbe, TimeSpan } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { ContainerScene, WorkloadScene } from '../../../view/node/scene.ts';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import type { Phase } from '../../shared/phases.ts';
-import { CountdownRing } from '../../story/Countdown.tsx';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import type { Phase } from '../../kit/phases.ts';
+import { CountdownRing } from '../../diagram/Countdown.tsx';
 import styles from './Boxes.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
 

@@ -3,7 +3,7 @@ import type { CachedImage, LinuxSnapshot, NodeWorkload } from '../../../protocol
 import { formatBytes, formatSeconds } from '../../../view/node/units.ts';
 import { GUEST, compareCosts } from '../../../view/node/virtual-machines.ts';
 import type { Comparison, Cost } from '../../../view/node/virtual-machines.ts';
-import { EmptyState } from '../../shared/EmptyState.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
 import { useIdentity } from './useIdentity.ts';
 import styles from './VirtualMachines.module.css';
 

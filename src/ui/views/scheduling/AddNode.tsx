@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
-import { notify } from '../../shared/notices.ts';
-import { takeFailure } from '../../session/failures.ts';
+import { Button } from '../../kit/Button.tsx';
+import { notify } from '../../kit/notices.ts';
+import { takeFailure } from '../../actions/session/failures.ts';
 
 /** Adds a node large enough for the pod, in the zone with the fewest nodes. */
 export function AddNode({ found }: { readonly found: FoundAttempt | undefined }): React.JSX.Element {

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { TEMPLATES, configurationAt } from '../../../view/scheduling/configuration.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { FoundAttempt, WhatIfEdits } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { Edit } from './Edit.tsx';
 import { edit } from './edits.ts';
 import styles from './Scheduling.module.css';

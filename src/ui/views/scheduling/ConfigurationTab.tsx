@@ -5,9 +5,9 @@ import { runningConfiguration } from '../../../view/scheduling/configuration.ts'
 import { showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { EditProblem } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
-import { notify } from '../../shared/notices.ts';
-import { takeFailure } from '../../session/failures.ts';
+import { Button } from '../../kit/Button.tsx';
+import { notify } from '../../kit/notices.ts';
+import { takeFailure } from '../../actions/session/failures.ts';
 import { Templates } from './ConfigurationEdit.tsx';
 import { beginEdits, edit } from './edits.ts';
 import { Problems } from './Problems.tsx';

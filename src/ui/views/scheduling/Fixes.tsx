@@ -3,7 +3,7 @@ import type { Fix } from '../../../view/scheduling/fixes.ts';
 import type { Remedy } from '../../../view/scheduling/remedies.ts';
 import { showSchedulingTab } from '../../../state/scheduling.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { tryRemedy } from './edits.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';

@@ -4,9 +4,9 @@ import { closeScheduling, openScheduling, showBeside, showSchedulingTab, useSche
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary } from '../../../protocol/index.ts';
 import { preemptionStory } from '../../../view/scheduling/scene.ts';
-import { Button, IconButton } from '../../shared/Button.tsx';
-import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../frame/layout.ts';
-import { formatVirtualTime } from '../../frame/virtualTime.ts';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../actions/layout.ts';
+import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
 import { isTold, useWalk } from './walk.ts';
 import styles from './Scheduling.module.css';

@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { openScheduling } from '../../../state/scheduling.ts';
 import { world } from '../../../state/store.ts';
 import type { AttemptSummary } from '../../../protocol/index.ts';
-import { useSentence } from '../../narrator/sentence.ts';
-import { Button } from '../../shared/Button.tsx';
-import { formatVirtualTime } from '../../frame/virtualTime.ts';
+import { useSentence } from '../../actions/sentence.ts';
+import { Button } from '../../kit/Button.tsx';
+import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 

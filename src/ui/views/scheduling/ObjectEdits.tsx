@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { requestFields, tagsOf, withField, withTag, withoutTag } from '../../../view/scheduling/fields.ts';
 import type { Tag } from '../../../view/scheduling/fields.ts';
 import type { FoundAttempt, WhatIfEdits } from '../../../protocol/index.ts';
-import { Button, IconButton } from '../../shared/Button.tsx';
+import { Button, IconButton } from '../../kit/Button.tsx';
 import { Edit } from './Edit.tsx';
 import { chooseNode, edit, editNode, nodeText, podText, useEdits } from './edits.ts';
 import styles from './Scheduling.module.css';

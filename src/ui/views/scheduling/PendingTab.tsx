@@ -6,7 +6,7 @@ import { remediesOf } from '../../../view/scheduling/remedies.ts';
 import type { Remedy } from '../../../view/scheduling/remedies.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary, FoundAttempt } from '../../../protocol/index.ts';
-import { formatVirtualTime } from '../../frame/virtualTime.ts';
+import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { AddNode } from './AddNode.tsx';
 import { useAttempts } from './data.ts';
 import { trialOf } from './edits.ts';

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { NOBODY } from '../../../view/scheduling/predict.ts';
 import type { Question } from '../../../view/scheduling/predict.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { Candidates } from './PreemptionPanel.tsx';
 import { Situation } from './Situation.tsx';
 import { answerQuestion, leaveQuestion, resetTally, setPredicting, useWalk } from './walk.ts';

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { edges, found as findRows } from '../../../view/scheduling/rows.ts';
 import type { NodeRow, RowGroup } from '../../../view/scheduling/rows.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import styles from './Scheduling.module.css';
 
 export type Listing = 'nodes' | 'reason' | 'zone';

@@ -7,9 +7,9 @@ import { openScheduling, showSchedulingTab, useScheduling } from '../../../state
 import type { SchedulingTab } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary, FoundAttempt, QueuePlace } from '../../../protocol/index.ts';
-import { Button } from '../../shared/Button.tsx';
-import { EmptyState } from '../../shared/EmptyState.tsx';
-import { usePreferences } from '../../shared/preferences.ts';
+import { Button } from '../../kit/Button.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
 import { AddNode } from './AddNode.tsx';
 import { ConfigurationTab } from './ConfigurationTab.tsx';
 import { useAttempt, useAttempts } from './data.ts';

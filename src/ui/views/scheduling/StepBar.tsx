@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { IconButton } from '../../shared/Button.tsx';
-import type { IconName } from '../../shared/Icon.tsx';
+import { IconButton } from '../../kit/Button.tsx';
+import type { IconName } from '../../kit/Icon.tsx';
 import { useSaying } from './saying.ts';
 import { goTo, setPlaying, stepBy, useWalk } from './walk.ts';
 import styles from './Scheduling.module.css';

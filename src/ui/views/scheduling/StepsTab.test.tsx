@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { startTranslations } from '../../../i18n/index.ts';
 import { WorldHost } from '../../../worker/host.ts';
-import { TooltipProvider } from '../../shared/Tooltip.tsx';
+import { TooltipProvider } from '../../kit/Tooltip.tsx';
 import { StepsTab } from './StepsTab.tsx';
 import { goTo, takeUp, useWalk } from './walk.ts';
 

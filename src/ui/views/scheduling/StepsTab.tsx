@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { isTyping, listShortcuts } from '../../shared/shortcuts.ts';
+import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { CellDetail } from './CellDetail.tsx';
 import { FilterMatrix } from './FilterMatrix.tsx';
 import { PreemptionPanel } from './PreemptionPanel.tsx';

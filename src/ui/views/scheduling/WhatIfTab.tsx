@@ -5,7 +5,7 @@ import type { Side } from '../../../view/scheduling/compare.ts';
 import { world } from '../../../state/store.ts';
 import type { FoundAttempt, WhatIfAnswer, WhatIfEdits } from '../../../protocol/index.ts';
 import type { Attempt } from '../../../sim/scheduler/framework/attempt.ts';
-import { Button } from '../../shared/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { ConfigurationEdit } from './ConfigurationEdit.tsx';
 import { Edit } from './Edit.tsx';
 import { NO_EDITS, beginEdits, resetEdits, setTakesPart, setWeight, useEdits } from './edits.ts';

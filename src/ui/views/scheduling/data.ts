@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useWorld, world } from '../../../state/store.ts';
 import type { AttemptsAnswer, FoundAttempt, NodeObjectAnswer } from '../../../protocol/index.ts';
-import { useAnswer } from '../../inspector/useAnswer.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
 
 const ATTEMPTS_MAX = 200;
 

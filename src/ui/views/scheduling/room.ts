@@ -1,6 +1,6 @@
 import { useScheduling } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
-import { makeRoomBeside, makeRoomForDecision, PANEL_IDS, useLayout } from '../../frame/layout.ts';
+import { makeRoomBeside, makeRoomForDecision, PANEL_IDS, useLayout } from '../../actions/layout.ts';
 
 /** The stage height that Details needs, for small and large clusters. */
 const [HEIGHT_REM, TALL_REM] = [36, 48] as const;

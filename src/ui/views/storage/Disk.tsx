@@ -4,9 +4,9 @@ import { useWorld } from '../../../state/store.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { readArgs } from '../../../view/storage/commands.ts';
 import type { Span } from '../../../view/storage/layout.ts';
-import { Icon } from '../../shared/Icon.tsx';
-import { runKubectl } from '../apps/actions.ts';
-import { useIsInFocus } from '../apps/highlight.ts';
+import { Icon } from '../../kit/Icon.tsx';
+import { runKubectl } from '../../actions/objects.ts';
+import { useIsInFocus } from '../../diagram/highlight.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 

@@ -3,12 +3,12 @@ import type { StorageLink, StoragePod, StorageVolume } from '../../../protocol/i
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
 import { deleteArgs, writeArgs } from '../../../view/storage/commands.ts';
-import { IconButton } from '../../shared/Button.tsx';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { Countdown, CountdownRing } from '../../story/Countdown.tsx';
-import { inspect, runKubectl } from '../apps/actions.ts';
-import { WaitBadge } from '../apps/CardFrame.tsx';
-import { useIsInFocus, useIsSelected } from '../apps/highlight.ts';
+import { IconButton } from '../../kit/Button.tsx';
+import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
+import { Countdown, CountdownRing } from '../../diagram/Countdown.tsx';
+import { inspect, runKubectl } from '../../actions/objects.ts';
+import { WaitBadge } from '../../diagram/CardFrame.tsx';
+import { useIsInFocus, useIsSelected } from '../../diagram/highlight.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 

@@ -3,10 +3,10 @@ import type { NodeSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { OUT_OF_SERVICE, outOfServiceArgs } from '../../../view/storage/commands.ts';
 import { zoneSpans } from '../../../view/storage/layout.ts';
-import { Button } from '../../shared/Button.tsx';
-import { inspect, runKubectl } from '../apps/actions.ts';
-import { WaitBadge } from '../apps/CardFrame.tsx';
-import { NodeControls } from '../flow/NodeControls.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { inspect, runKubectl } from '../../actions/objects.ts';
+import { WaitBadge } from '../../diagram/CardFrame.tsx';
+import { NodeControls } from '../../diagram/NodeControls.tsx';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 

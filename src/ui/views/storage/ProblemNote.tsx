@@ -4,11 +4,11 @@ import { STORAGE_ADDONS } from '../../../catalog/addons/storage.ts';
 import type { StorageProblem } from '../../../protocol/index.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
-import { installAddon, useAddonState } from '../../addons/actions.ts';
-import { takeFailure } from '../../session/failures.ts';
-import { Button } from '../../shared/Button.tsx';
-import { Icon } from '../../shared/Icon.tsx';
-import { notify } from '../../shared/notices.ts';
+import { installAddon, useAddonState } from '../../actions/addons.ts';
+import { takeFailure } from '../../actions/session/failures.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/Icon.tsx';
+import { notify } from '../../kit/notices.ts';
 import styles from './Storage.module.css';
 
 function AddNodeInZone({ zone }: { readonly zone: string }): React.JSX.Element {

@@ -2,7 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import type { AutoscalerFacts } from '../../../../protocol/index.ts';
 import { type ShownStep, useWorld } from '../../../../state/store.ts';
-import { Countdown } from '../../../story/Countdown.tsx';
+import { Countdown } from '../../../diagram/Countdown.tsx';
 import { formatClock } from './format.ts';
 import styles from './Traffic.module.css';
 

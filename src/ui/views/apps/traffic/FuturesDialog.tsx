@@ -4,12 +4,12 @@ import { useTranslation } from 'react-i18next';
 import type { AppsAnswer } from '../../../../protocol/index.ts';
 import { useWorld, world } from '../../../../state/store.ts';
 import { type Experiment, experimentsFor } from '../../../../view/traffic/experiments.ts';
-import { Button } from '../../../shared/Button.tsx';
-import { Dialog } from '../../../shared/Dialog.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { Dialog } from '../../../kit/Dialog.tsx';
 import styles from './Futures.module.css';
 import { FuturesPlayer } from './FuturesPlayer.tsx';
 import { type FuturesRequest, badLineOf, useFutures } from './useFutures.ts';
-import { usePortrait } from '../../portrait.ts';
+import { usePortrait } from '../../../kit/portrait.ts';
 import { formatClock } from './format.ts';
 
 const LENGTHS_SECONDS = [30, 120, 600];

@@ -2,7 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Future } from '../../../../protocol/index.ts';
 import { columnsOf, scaleOf } from '../../../../view/traffic/chart.ts';
-import { Button } from '../../../shared/Button.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { formatClock } from './format.ts';
 import { FuturePicture } from './FuturePicture.tsx';
 import styles from './Futures.module.css';

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { VisitorsTraffic } from '../../../../protocol/index.ts';
 import { type Column, type Scale, columnsOf, plotOf, scaleOf } from '../../../../view/traffic/chart.ts';
-import { useSize } from '../../../shared/useSize.ts';
+import { useSize } from '../../../kit/useSize.ts';
 import { formatClock, formatCount, formatLatency } from './format.ts';
 import styles from './Traffic.module.css';
 

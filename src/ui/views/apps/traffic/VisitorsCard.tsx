@@ -3,7 +3,7 @@ import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject, VisitorsTraffic } from '../../../../protocol/index.ts';
 import { world } from '../../../../state/store.ts';
-import { Icon } from '../../../shared/Icon.tsx';
+import { Icon } from '../../../kit/Icon.tsx';
 import { TrafficContext } from './context.ts';
 import { formatCount, formatLatency } from './format.ts';
 import styles from './Traffic.module.css';

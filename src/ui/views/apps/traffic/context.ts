@@ -2,7 +2,7 @@
 import { createContext, use, useMemo } from 'react';
 import type { AppsAnswer, PodTraffic, TrafficAnswer } from '../../../../protocol/index.ts';
 import { unlinkedLegs, withCalls } from '../../../../view/traffic/dots.ts';
-import { useAnswer } from '../../../inspector/useAnswer.ts';
+import { useAnswer } from '../../../actions/useAnswer.ts';
 
 export const TrafficContext = createContext<TrafficAnswer | undefined>(undefined);
 

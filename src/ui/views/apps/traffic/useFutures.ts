@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 import { commandLineOf, splitCommand } from '../../../../lessons/format/command.ts';
 import type { CommandLine, Future } from '../../../../protocol/index.ts';
 import { world } from '../../../../state/store.ts';
-import { flushEdits, useFiles } from '../../../editor/files.ts';
-import { notify, reasonOf } from '../../../shared/notices.ts';
+import { flushEdits, useFiles } from '../../../actions/files/files.ts';
+import { notify, reasonOf } from '../../../kit/notices.ts';
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.trim() !== '');
 

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { LeaseFacts } from '../../../../protocol/index.ts';
 import { useWorld } from '../../../../state/store.ts';
-import { Countdown, CountdownRing } from '../../../story/Countdown.tsx';
+import { Countdown, CountdownRing } from '../../../diagram/Countdown.tsx';
 import { useWait } from '../focus.ts';
-import { inspectObject } from '../inspect.ts';
+import { inspectObject } from '../../../actions/inspect.ts';
 import styles from './Machines.module.css';
 import { TITLES } from './Part.tsx';
 

@@ -4,7 +4,7 @@ import type { ComponentFacts } from '../../../../protocol/index.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { ElectionTimer } from '../ElectionTimer.tsx';
 import { useIsInspected, useHighlight } from '../focus.ts';
-import { inspectComponent } from '../inspect.ts';
+import { inspectComponent } from '../../../actions/inspect.ts';
 import styles from './Machines.module.css';
 
 export const TITLES: Readonly<Record<string, string>> = {

@@ -2,8 +2,8 @@
 import { useTranslation } from 'react-i18next';
 import type { MachineSummary } from '../../../../protocol/setup.ts';
 import { useWorld } from '../../../../state/store.ts';
-import { Tooltip } from '../../../shared/Tooltip.tsx';
-import { runInTerminal } from '../NodeControls.tsx';
+import { Tooltip } from '../../../kit/Tooltip.tsx';
+import { runInTerminal } from '../../../diagram/NodeControls.tsx';
 import type { StatusProps } from './machines.ts';
 import styles from './Setup.module.css';
 import './texts.ts';

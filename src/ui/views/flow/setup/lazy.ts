@@ -1,5 +1,5 @@
 // The parts of the Flow view that only a cluster of bare machines downloads.
-import { lazyComponent } from '../../../shared/lazy.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 
 export const MachineStatus = lazyComponent(async () => (await import('./Setup.tsx')).MachineStatus);
 export const MissingCard = lazyComponent(async () => (await import('./Setup.tsx')).MissingCard);

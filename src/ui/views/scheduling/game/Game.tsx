@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { GAME_NAMESPACE, type GameAnswer, type GameQuery, type GameRound } from '../../../../protocol/index.ts';
 import { releaseIdentities } from '../../../../state/identity.ts';
 import { useWorld, world } from '../../../../state/store.ts';
-import { Button } from '../../../shared/Button.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { Result } from './Result.tsx';
 import { Turn } from './Turn.tsx';
 import styles from './Game.module.css';

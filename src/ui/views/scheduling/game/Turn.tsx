@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { GameAnswer, GameTurn } from '../../../../protocol/index.ts';
 import { identityOf } from '../../../../state/identity.ts';
-import { Button } from '../../../shared/Button.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { amountText } from '../picture/labels.ts';
 import { PodCard } from '../picture/PodCard.tsx';
 import { useWords } from '../words.ts';

@@ -6,11 +6,11 @@ import { useWorld, world } from '../../../../state/store.ts';
 import { manifestWithRequests, requestCommand, withWeights } from '../../../../view/scheduling/apply.ts';
 import { runningConfiguration } from '../../../../view/scheduling/configuration.ts';
 import { changesOf, commandOf } from '../../../../view/scheduling/scene-edits.ts';
-import { activeFile, flushEdits, showFile, useFiles } from '../../../editor/files.ts';
-import { showTerminalBeside } from '../../../frame/layout.ts';
-import { takeFailure } from '../../../session/failures.ts';
-import { Button } from '../../../shared/Button.tsx';
-import { notify, reasonOf } from '../../../shared/notices.ts';
+import { activeFile, flushEdits, showFile, useFiles } from '../../../actions/files/files.ts';
+import { showTerminalBeside } from '../../../actions/layout.ts';
+import { takeFailure } from '../../../actions/session/failures.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { notify, reasonOf } from '../../../kit/notices.ts';
 import type { Values, WhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
@@ -52,7 +52,7 @@ async function apply(found: FoundAttempt, values: Values): Promise<void> {
   }
   if (commands.length === 0) return;
   showTerminalBeside();
-  (await import('../../../terminal/session.ts')).start(commands.join('; '));
+  (await import('../../../actions/terminal/session.ts')).start(commands.join('; '));
 }
 
 export function ApplyChanges({ found, whatIf }: { readonly found: FoundAttempt; readonly whatIf: WhatIf }): React.JSX.Element {

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { openInNodeView } from '../../open-node.ts';
+import { openInNodeView } from '../../../actions/open-node.ts';
 import { Columns, type Ghost } from './Columns.tsx';
 import { amountText, taintText, useLabel } from './labels.ts';
 import styles from './Picture.module.css';

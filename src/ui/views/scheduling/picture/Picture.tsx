@@ -4,7 +4,7 @@ import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { playDecision, useDecisionPlayer } from '../../../../state/decision-player.ts';
 import { highlightFields } from '../../../../state/highlighted-fields.ts';
 import { preemptionStory, sceneOf, type SceneNode, type SceneStep, sceneSteps } from '../../../../view/scheduling/scene.ts';
-import { Button } from '../../../shared/Button.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { useAttempt, useAttempts } from '../data.ts';
 import { ApplyChanges } from './ApplyChanges.tsx';
 import { useCaption } from './caption.ts';
@@ -18,7 +18,7 @@ import { usePlayback } from './usePlayback.ts';
 import { useWhatIf } from './useWhatIf.ts';
 import { Wires } from './Wires.tsx';
 import styles from './Picture.module.css';
-import { openInNodeView } from '../../open-node.ts';
+import { openInNodeView } from '../../../actions/open-node.ts';
 
 interface RailProps {
   readonly steps: readonly SceneStep[];

@@ -5,8 +5,8 @@ import { playDecision } from '../../../../state/decision-player.ts';
 import { identityOf } from '../../../../state/identity.ts';
 import { openScheduling } from '../../../../state/scheduling.ts';
 import { useWorld } from '../../../../state/store.ts';
-import { useAnswer } from '../../../inspector/useAnswer.ts';
-import { Button } from '../../../shared/Button.tsx';
+import { useAnswer } from '../../../actions/useAnswer.ts';
+import { Button } from '../../../kit/Button.tsx';
 import styles from './Picture.module.css';
 
 const MAX_ATTEMPTS = 200;

@@ -1,7 +1,7 @@
 // One group of a very large cluster's nodes as squares on a canvas. A thousand elements would take several frames to restyle.
 import { useLayoutEffect, useRef } from 'react';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { usePreferences } from '../../../shared/preferences.ts';
+import { usePreferences } from '../../../kit/preferences.ts';
 
 const TILE_PX = 8;
 const PITCH_PX = 10;

@@ -3,11 +3,11 @@ import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AttemptNode } from '../../../../protocol/index.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { useSize } from '../../../shared/useSize.ts';
+import { useSize } from '../../../kit/useSize.ts';
 import { useLabel } from './labels.ts';
 import { TileCanvas } from './TileCanvas.tsx';
 import styles from './Picture.module.css';
-import { openInNodeView } from '../../open-node.ts';
+import { openInNodeView } from '../../../actions/open-node.ts';
 
 const MAX_NAMED = 30;
 const MAX_MEDIUM = 200;

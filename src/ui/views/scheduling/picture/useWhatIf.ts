@@ -5,7 +5,7 @@ import { world } from '../../../../state/store.ts';
 import { hasSingleRequest, manifestWithRequests } from '../../../../view/scheduling/apply.ts';
 import { SIZES } from '../../../../view/scheduling/fixes.ts';
 import { changesOf, editedText } from '../../../../view/scheduling/scene-edits.ts';
-import { reasonOf } from '../../../shared/notices.ts';
+import { reasonOf } from '../../../kit/notices.ts';
 import { NO_EDITS, nodeText } from '../edits.ts';
 import type { Resource } from './labels.ts';
 

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { SCENARIO_IDS } from '../../../../lessons/scenarios/index.ts';
 import { useLesson } from '../../../../lessons/state.ts';
-import { Button } from '../../../shared/Button.tsx';
-import { EmptyState } from '../../../shared/EmptyState.tsx';
-import { Menu, MenuItem } from '../../../shared/Menu.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { EmptyState } from '../../../kit/EmptyState.tsx';
+import { Menu, MenuItem } from '../../../kit/Menu.tsx';
 import { openScenario } from './open.ts';
 import styles from './ScenarioPicker.module.css';
 

@@ -8,10 +8,10 @@ import { createCluster, saveCluster } from '../../../../state/clusters/open.ts';
 import { configOf } from '../../../../state/config.ts';
 import { closeScheduling, openScheduling } from '../../../../state/scheduling.ts';
 import { world } from '../../../../state/store.ts';
-import { flushEdits, showFile } from '../../../editor/files.ts';
-import { filesLoaded } from '../../../editor/persistence.ts';
-import { closeInspector } from '../../../frame/layout.ts';
-import { notify } from '../../../shared/notices.ts';
+import { flushEdits, showFile } from '../../../actions/files/files.ts';
+import { filesLoaded } from '../../../actions/files/persistence.ts';
+import { closeInspector } from '../../../actions/layout.ts';
+import { notify } from '../../../kit/notices.ts';
 
 i18next.addResourceBundle('en', 'scenarios', en);
 

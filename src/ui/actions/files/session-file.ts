@@ -1,0 +1,58 @@
+// A session file: clusters with their history, and the editor's files. docs/saved-work.md describes the format.
+import { isObject } from '../../../base/is-object.ts';
+import type { LessonProgress } from '../../../state/clusters/cluster.ts';
+import { checkProgress } from '../../../state/clusters/progress.ts';
+import { checkSession } from '../../../state/saved-session.ts';
+import type { FileText, SavedSession } from '../../../protocol/index.ts';
+
+const FORMAT = 'wheelhouse-session';
+const VERSION = 1;
+export const SESSION_FILE_EXTENSION = '.wheelhouse.json';
+
+export interface ExportedCluster {
+  readonly name?: string;
+  readonly lesson?: LessonProgress;
+  readonly session: SavedSession;
+}
+
+export interface SessionFile {
+  readonly clusters: readonly ExportedCluster[];
+  readonly files: readonly FileText[];
+}
+
+export function formatSessionFile({ clusters, files }: SessionFile): string {
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, clusters, files: files.map(({ name, text }) => ({ name, text })) })}\n`;
+}
+
+/** Recognises a session file, even if it was renamed or truncated. */
+export function isSessionFile(name: string, text: string): boolean {
+  return name.endsWith(SESSION_FILE_EXTENSION) || (/^\s*\{/.test(text) && new RegExp(String.raw`"format"\s*:\s*"${FORMAT}"`).test(text));
+}
+
+const isFileText = (value: unknown): value is FileText =>
+  isObject(value) && typeof value['name'] === 'string' && typeof value['text'] === 'string';
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the contents, or why they cannot be read: the file is damaged, or it comes from a newer release. */
+export function parseSessionFile(text: string): SessionFile | 'damaged' | 'newer' {
+  const value = parseJson(text);
+  if (!isObject(value) || value['format'] !== FORMAT) return 'damaged';
+  const { version, clusters: listed, files } = value;
+  if (typeof version === 'number' && version > VERSION) return 'newer';
+  if (version !== VERSION || !Array.isArray(listed) || !Array.isArray(files) || !files.every(isFileText)) return 'damaged';
+  const clusters: ExportedCluster[] = [];
+  for (const entry of listed as readonly unknown[]) {
+    if (!isObject(entry)) return 'damaged';
+    const [session, lesson, name] = [checkSession(entry['session']), checkProgress(entry['lesson']), entry['name']];
+    if (typeof session === 'string') return session === 'version' ? 'newer' : 'damaged';
+    clusters.push({ session, ...(lesson && { lesson }), ...(typeof name === 'string' && name !== '' && { name }) });
+  }
+  return { clusters, files };
+}

@@ -1,0 +1,206 @@
+// Tracks which panels are open. Panels use it too: the stage opens the inspector, and the timeline collapses itself.
+import { create } from 'zustand';
+import { useScheduling } from '../../state/scheduling.ts';
+import { readStored, writeStored } from '../../state/storage.ts';
+import { SMALL_BELOW } from '../kit/useMediaQuery.ts';
+
+/** The width of the folded editor, including its handle. */
+const FOLDED_REM = 3.25;
+
+export type PanelTab = 'view' | 'editor' | 'terminal';
+
+interface LayoutStore {
+  /** The panel that a phone or a tablet shows. */
+  readonly tab: PanelTab;
+  /** Whether the lesson's task is collapsed to make room on a phone. */
+  readonly lessonFolded: boolean;
+  readonly editorFolded: boolean;
+  readonly terminalOpen: boolean;
+  /** The last requested width of the editor column, as a percentage of the page. Dragging also sets it. */
+  readonly editorWidth: { readonly percent: number } | undefined;
+  readonly timelineFolded: boolean;
+  readonly inspectorOpen: boolean;
+  /** The inspector first overlays the page. This becomes true a moment later, when the covered panels make room. */
+  readonly inspectorSettled: boolean;
+  /** The inspector is rendered only once it has been opened, so that it does not delay the first view. */
+  readonly inspectorNeeded: boolean;
+  readonly helpOpen: boolean;
+  readonly searchOpen: boolean;
+}
+
+/** The minimum window height for the timeline's lanes. In a shorter window they would push the last node off the stage. */
+const LANES_FROM_PX = 700;
+
+/** Whether the timeline is collapsed: the user's last choice, or else a default based on the window height. */
+function isTimelineKeptFolded(): boolean {
+  const chosen = readStored('folded.timeline');
+  return chosen === undefined ? globalThis.innerHeight < LANES_FROM_PX : chosen === 'yes';
+}
+
+export const useLayout = create<LayoutStore>()(() => ({
+  tab: 'view',
+  lessonFolded: false,
+  editorFolded: readStored('folded.editor') === 'yes',
+  terminalOpen: readStored('open.terminal') === 'yes',
+  editorWidth: undefined,
+  timelineFolded: isTimelineKeptFolded(),
+  inspectorOpen: false,
+  inspectorSettled: false,
+  inspectorNeeded: false,
+  helpOpen: false,
+  searchOpen: false,
+}));
+
+type FoldRequester = 'audience' | 'decision' | 'inspector' | 'requests';
+/** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
+const foldRequesters = new Set<FoldRequester>();
+
+export function foldEditor(folded: boolean): void {
+  foldRequesters.clear();
+  writeStored('folded.editor', folded ? 'yes' : undefined);
+  useLayout.setState({ editorFolded: folded });
+}
+
+/** The terminal is in the editor's column, so opening it also unfolds the editor. */
+function setTerminalOpen(open: boolean): void {
+  writeStored('open.terminal', open ? 'yes' : undefined);
+  useLayout.setState({ terminalOpen: open });
+  if (open) foldEditor(false);
+}
+
+export function showTab(tab: PanelTab): void {
+  useLayout.setState({ tab });
+}
+
+/** Opens or closes the terminal. On a phone it takes the place of the view. */
+export function showTerminal(open: boolean): void {
+  setTerminalOpen(open);
+  showTab(open ? 'terminal' : 'view');
+}
+
+/** Opens the terminal from a control in a view. On a phone, the view stays on screen. */
+export function showTerminalBeside(): void {
+  setTerminalOpen(true);
+}
+
+const EDITOR_PERCENT = 30;
+/** Wide enough for kubectl's tables. */
+const WIDE_PERCENT = 55;
+/** Widens the editor column, or restores its default width. */
+export function widenEditor(wide: boolean): void {
+  useLayout.setState({ editorWidth: { percent: wide ? WIDE_PERCENT : EDITOR_PERCENT } });
+}
+
+/** A folded timeline shows only the playback controls. */
+export function foldTimeline(folded: boolean): void {
+  writeStored('folded.timeline', folded ? 'yes' : 'no');
+  useLayout.setState({ timelineFolded: folded });
+}
+
+function requestEditorFold(by: FoldRequester, wanted: boolean): void {
+  if (wanted && (foldRequesters.size > 0 || !useLayout.getState().editorFolded)) foldRequesters.add(by);
+  else if (wanted || !foldRequesters.delete(by)) return;
+  useLayout.setState({ editorFolded: foldRequesters.size > 0 });
+}
+
+/** The widths needed by the stage's smallest layout, and by all table columns of a scheduling decision. */
+const [STAGE_REM, DECISION_REM] = [33.5, 50] as const;
+/** The layout must not move during this time, so that the second click of a double click hits the same target. */
+const SECOND_CLICK_MS = 300;
+let settling: ReturnType<typeof setTimeout> | undefined;
+
+export function openInspector(): void {
+  if (useLayout.getState().inspectorOpen) return;
+  // If the inspector was opened from the editor column, the user is still working there.
+  const isAskedFromEditor = [PANEL_IDS.editor, PANEL_IDS.terminal].some((id) =>
+    document.getElementById(id)?.contains(document.activeElement),
+  );
+  useLayout.setState({ inspectorOpen: true, inspectorNeeded: true });
+  settling = setTimeout(() => {
+    const { open, beside } = useScheduling.getState();
+    const neededPx = open && beside ? besidePx() : (open ? DECISION_REM : STAGE_REM) * remPx();
+    requestEditorFold('inspector', !isAskedFromEditor && widthOf('stage') - widthOf('inspector') < neededPx);
+    useLayout.setState({ inspectorSettled: true });
+  }, SECOND_CLICK_MS);
+}
+
+export function closeInspector(): void {
+  clearTimeout(settling);
+  useLayout.setState({ inspectorOpen: false, inspectorSettled: false });
+  requestEditorFold('inspector', false);
+  requestEditorFold('requests', false);
+}
+
+export function showHelp(open: boolean): void {
+  useLayout.setState({ helpOpen: open });
+}
+
+export function showSearch(open: boolean): void {
+  useLayout.setState({ searchOpen: open });
+}
+
+/** The window size in px that presenter mode needs. In a smaller one, first the editor and then the timeline fold. */
+const PRESENTER_MIN_PX = { width: SMALL_BELOW, height: 1_200 } as const;
+let timelineFoldedForPresenter = false;
+/** On a small screen, folds panels to make room for the stage in presenter mode, and restores them afterwards. */
+export function makeRoomForPresenter(presenter: boolean): void {
+  requestEditorFold('audience', presenter && globalThis.innerWidth < PRESENTER_MIN_PX.width);
+  const fold = presenter && globalThis.innerHeight < PRESENTER_MIN_PX.height && !useLayout.getState().timelineFolded;
+  if (fold || timelineFoldedForPresenter) useLayout.setState({ timelineFolded: fold });
+  timelineFoldedForPresenter = fold;
+}
+
+/** The minimum window height that fits a lesson, the stage and the timeline. */
+const LESSON_REM = 52;
+/** On a small screen, folds the timeline during a lesson to make room for the stage. */
+export function makeRoomForLesson(lesson: boolean): void {
+  useLayout.setState({ timelineFolded: isTimelineKeptFolded() || (lesson && globalThis.innerHeight < LESSON_REM * remPx()) });
+}
+
+const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+const widthOf = (panel: keyof typeof PANEL_IDS): number => document.getElementById(PANEL_IDS[panel])?.clientWidth ?? 0;
+
+/** The stage and a scheduling decision beside it need 39 rem each. */
+const BESIDE_REM = 78;
+export function besidePx(): number {
+  return BESIDE_REM * remPx();
+}
+
+/** Whether the window is wide enough for the stage and a decision side by side once the editor is folded. */
+export function hasRoomBeside(): boolean {
+  return globalThis.innerWidth - FOLDED_REM * remPx() >= besidePx();
+}
+
+/** Folds the editor if the stage and a decision do not fit beside it. Unfolds it once they are no longer side by side. */
+export function makeRoomBeside(beside: boolean): void {
+  // If the editor is already folded for another feature, keep it folded: that feature may release it first.
+  requestEditorFold('decision', beside && (foldRequesters.size > 0 || widthOf('stage') < besidePx()));
+}
+
+/** Folds the editor if a decision's tables would be cut off. Closing the decision unfolds it. */
+export function makeRoomForDecision(): void {
+  if (widthOf('stage') < DECISION_REM * remPx()) requestEditorFold('decision', true);
+}
+
+/** Folds the editor until the inspector closes, if the API explorer leaves too little room to follow a request on the stage. */
+export function makeRoomForRequests(): void {
+  if (widthOf('stage') - widthOf('inspector') < DECISION_REM * remPx()) requestEditorFold('requests', true);
+}
+
+export const PANEL_IDS = {
+  lesson: 'panel-lesson',
+  editor: 'panel-editor',
+  terminal: 'panel-terminal',
+  stage: 'panel-stage',
+  narrator: 'panel-narrator',
+  timeline: 'panel-timeline',
+  inspector: 'panel-inspector',
+} as const;
+
+/** F6 also cycles to the top bar, because the text editor captures the Tab key. */
+export const TOP_BAR_ID = 'top-bar';
+
+/** Focuses the stage, which is where Esc always leads. */
+export function focusStage(): void {
+  document.getElementById(PANEL_IDS.stage)?.focus();
+}

@@ -1,0 +1,46 @@
+// The actions behind clicks in the Apps view.
+import { create } from 'zustand';
+import type { AppObject } from '../../protocol/index.ts';
+import { clearSelection, select } from '../../state/selection.ts';
+import { closeInspector, openInspector, showTerminalBeside } from './layout.ts';
+import { notify, reasonOf } from '../kit/notices.ts';
+import { quote } from '../../shell/tokens.ts';
+
+export function commandLine(args: readonly string[]): string {
+  return ['kubectl', ...args].map(quote).join(' ');
+}
+
+export function runKubectl(args: readonly string[]): void {
+  runCommandLine(commandLine(args));
+}
+
+/** Types a command into the terminal and runs it. */
+export function runCommandLine(line: string): void {
+  showTerminalBeside();
+  import('./terminal/session.ts').then(
+    ({ start }) => start(line),
+    (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
+  );
+}
+
+export function inspect(key: string): void {
+  select({ type: 'object', key });
+  openInspector();
+}
+
+export function deselect(): void {
+  clearSelection();
+  closeInspector();
+}
+
+interface Edit {
+  readonly field: 'image' | 'labels';
+  readonly object: AppObject;
+}
+
+/** The open dialog. Its state is outside the cards, which may unmount while the cluster runs. */
+export const useEdit = create<{ readonly edit: Edit | undefined }>(() => ({ edit: undefined }));
+
+export function setEdit(edit: Edit | undefined): void {
+  useEdit.setState({ edit });
+}

@@ -1,0 +1,77 @@
+// Runs the editor's actions as kubectl commands, and returns their results once they end in virtual time.
+import { useWorld, world } from '../../../state/store.ts';
+import type { CommandOutput, Progress, RunOutput, UserInput } from '../../../protocol/index.ts';
+import type { ApplyAnswer, ApplyRequest, DiffAnswer, EditorPort } from './editor-port.ts';
+import { definitions } from './definitions.ts';
+import { takeFailure } from './failures.ts';
+import { waitForExit } from './outputs.ts';
+
+/** Builds the file argument. Commas in the name are replaced, because `-f` splits at them. */
+const fileOf = ({ fileName, text }: Pick<ApplyRequest, 'fileName' | 'text'>): { readonly name: string; readonly text: string } => ({
+  name: fileName.replaceAll(',', '_'),
+  text,
+});
+
+async function runKubectl(
+  args: readonly string[],
+  file: { readonly name: string; readonly text: string },
+  onOutput?: (progress: Progress) => void,
+): Promise<CommandOutput> {
+  const input: UserInput = { type: 'kubectl', args: [...args, '-f', file.name], files: [file] };
+  if (!(await world.input(input))) throw new Error(takeFailure());
+  return waitForExit(useWorld.getState().model.inputs.length - 1, input, ({ progress }) => {
+    if (progress) onOutput?.(progress);
+  });
+}
+
+/** Runs on a copy of the cluster, so that read-only commands are not recorded in the session. */
+function runOnCopy(args: readonly string[], file: { readonly name: string; readonly text: string }): Promise<RunOutput> {
+  return world.query({ type: 'tryOut', args: [...args, '-f', file.name], files: [file] });
+}
+
+const linesOf = (text: string, problem: boolean): ApplyAnswer['lines'] =>
+  text
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .map((line) => ({ text: line, problem }));
+
+function answerOf({ stdout, stderr, problems, exitCode }: RunOutput): ApplyAnswer {
+  // Warnings also go to stderr, but are not errors.
+  const errorLines = linesOf(stderr, true).map((line) => ({ ...line, problem: exitCode !== 0 && !line.text.startsWith('Warning:') }));
+  return { lines: [...linesOf(stdout, false), ...errorLines], problems };
+}
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** Removes the bookkeeping fields of kubectl and the API server, as `kubectl diff` does. */
+function withoutBookkeeping(object: object): object {
+  const { metadata, ...rest } = object as {
+    readonly metadata?: { readonly managedFields?: unknown; readonly annotations?: Readonly<Record<string, string>> };
+  };
+  if (!metadata) return object;
+  const { managedFields: _fields, annotations, ...kept } = metadata;
+  const others = Object.entries(annotations ?? {}).filter(([name]) => name !== LAST_APPLIED);
+  const { apiVersion, kind, ...content } = rest as { readonly apiVersion?: string; readonly kind?: string };
+  return { apiVersion, kind, metadata: { ...kept, ...(others.length > 0 && { annotations: Object.fromEntries(others) }) }, ...content };
+}
+
+async function diff(request: Omit<ApplyRequest, 'dryRun'>): Promise<DiffAnswer> {
+  const output = await runOnCopy(['diff'], fileOf(request));
+  const { yamlText } = await import('../../../view/yaml-text.ts');
+  const yaml = (object: object | undefined): string => (object === undefined ? '' : yamlText(withoutBookkeeping(object)));
+  const documents = output.diffs.map(({ object, live, merged }) => ({ object, live: yaml(live), proposed: yaml(merged) }));
+  // Drop the output of `kubectl diff`, because the page shows the difference side by side.
+  return { documents, answer: { lines: [], problems: output.problems } };
+}
+
+export const editorPort: EditorPort = {
+  apply: async (request, onOutput) =>
+    answerOf(
+      request.dryRun
+        ? await runOnCopy(['apply', '--dry-run=server'], fileOf(request))
+        : await runKubectl(['apply'], fileOf(request), onOutput),
+    ),
+  hurry: () => world.hurry(),
+  diff,
+  definitions,
+};

@@ -1,0 +1,227 @@
+// Starts, continues and leaves lessons. A lesson adds its files to the editor and removes those that the user did not edit.
+import '../kit/texts/lessons.ts';
+import i18next from 'i18next';
+import { builtInLesson } from '../../lessons/content/built-in.ts';
+import { LESSON_IDS } from '../../lessons/content/course.ts';
+import { rightAnswer } from '../../lessons/goals/check.ts';
+import { type Lesson, appliedFile, filesAfter, filesBefore, inputOf } from '../../lessons/lesson.ts';
+import { lessonFor } from '../../lessons/lookup.ts';
+import { begin, giveAnswer, next, showClusterLesson, unfinishedCluster } from '../../lessons/player.ts';
+import { record } from '../../lessons/progress.ts';
+import { useLesson } from '../../lessons/state.ts';
+import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
+import { useCluster } from '../../state/clusters/current.ts';
+import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '../../state/clusters/open.ts';
+import { closeScheduling } from '../../state/scheduling.ts';
+import { readStored, writeStored } from '../../state/storage.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { FileText } from '../../protocol/index.ts';
+import {
+  activateFile,
+  addFile,
+  discardFile,
+  type EditorFile,
+  fileNamed,
+  flushEdits,
+  freeName,
+  renameFile,
+  setText,
+  useFiles,
+  useHiddenFiles,
+} from './files/files.ts';
+import { filesLoaded } from './files/persistence.ts';
+import { failureText } from './session/failures.ts';
+import { notify, notifyUntilRead } from '../kit/notices.ts';
+import { closeInspector, foldEditor } from './layout.ts';
+
+/** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
+const DISPLACED = 'lessons.displaced';
+const readDisplaced = (): URLSearchParams => new URLSearchParams(readStored(DISPLACED));
+const writeDisplaced = (names: URLSearchParams): void => void writeStored(DISPLACED, names.toString() || undefined);
+
+/** A lesson's files have fixed ids, so that it finds them again when it is continued. */
+const fileIdOf = (lesson: Lesson, name: string): string => `lesson-${lesson.id}-${name.replaceAll('/', '-')}`;
+const fileWithId = (id: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.id === id);
+
+/** Whether `text` is the lesson's own version of this file at any task. */
+function isLessonText(lesson: Lesson, name: string, text: string): boolean {
+  return [...lesson.tasks, undefined].some((_task, at) => filesBefore(lesson, at).some((file) => file.name === name && file.text === text));
+}
+
+/** Renames the file of this name, unless it is the one with `id`. */
+function freeUpName(name: string, id: string): void {
+  const other = fileNamed(name);
+  if (!other || other.id === id) return;
+  const displaced = readDisplaced();
+  if (!displaced.has(other.id)) displaced.set(other.id, name);
+  writeDisplaced(displaced);
+  renameFile(other.id, freeName(useFiles.getState().files, name));
+}
+
+/**
+ * Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version. Otherwise their version moves to a separate file.
+ */
+function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boolean): void {
+  const id = fileIdOf(lesson, name);
+  const earlier = fileWithId(id);
+  if (earlier && (keepEdits || isLessonText(lesson, name, earlier.text))) {
+    freeUpName(name, id);
+    renameFile(id, name);
+    if (!keepEdits) setText(id, text);
+    return activateFile(id);
+  }
+  if (earlier) {
+    discardFile(id);
+    addFile(earlier.name, earlier.text);
+  }
+  const same = fileNamed(name);
+  if (same?.text === text && lesson.builtIn) return activateFile(same.id);
+  freeUpName(name, id);
+  addFile(name, text, id);
+}
+
+function openLessonFiles(lesson: Lesson, task: number, keepEdits: boolean): void {
+  flushEdits();
+  const files = filesBefore(lesson, task);
+  for (const file of files) openLessonFile(lesson, file, keepEdits);
+  const first = files[0] && fileNamed(files[0].name);
+  if (!first) return;
+  activateFile(first.id);
+  foldEditor(false);
+}
+
+/** Removes the lesson's unedited files, and gives the user's files their names back. */
+function removeLessonFiles(lesson: Lesson): void {
+  flushEdits();
+  for (const { name } of lesson.files) {
+    const file = fileWithId(fileIdOf(lesson, name));
+    if (file?.name === name && isLessonText(lesson, name, file.text)) discardFile(file.id);
+  }
+  const displaced = readDisplaced();
+  for (const [id, name] of readDisplaced()) {
+    const other = fileNamed(name);
+    if (other && other.id !== fileIdOf(lesson, name)) continue;
+    // The lesson's file was edited, so it stays, under another name.
+    if (other) renameFile(other.id, freeName(useFiles.getState().files, name));
+    renameFile(id, name);
+    displaced.delete(id);
+  }
+  writeDisplaced(displaced);
+}
+
+/** Shows the lesson of the cluster that has just been opened, or ends the previous one. */
+export function followCluster(): void {
+  const { lesson } = useLesson.getState();
+  if (lesson && lesson.id !== useCluster.getState().info?.lesson?.id) removeLessonFiles(lesson);
+  showClusterLesson();
+  void filesLoaded.then(() => hideOtherFiles(useLesson.getState().lesson));
+}
+
+function hideOtherFiles(lesson: Lesson | undefined): void {
+  const { files } = useFiles.getState();
+  const others = lesson?.introductory ? files.filter((file) => !lesson.files.some(({ name }) => name === file.name)) : [];
+  useHiddenFiles.setState({ ids: new Set(others.map(({ id }) => id)) });
+}
+
+async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
+  await filesLoaded;
+  const { lesson: previous } = useLesson.getState();
+  if (previous && previous.id !== lesson.id) removeLessonFiles(previous);
+  closeInspector();
+  closeScheduling();
+  openLessonFiles(lesson, task, keepEdits);
+}
+
+/** Starts a lesson at its first task, in a new cluster. */
+export async function restartLesson(lesson: Lesson): Promise<void> {
+  await prepareEditor(lesson, 0, false);
+  if (await begin(lesson)) return;
+  const { failure } = useWorld.getState();
+  const reason = failure ? failureText(failure) : '';
+  world.dismissFailure();
+  await openOwnCluster();
+  notifyUntilRead({ kind: 'problem', text: i18next.t('setupFailed', { ns: 'lessons', reason }) });
+}
+
+/** Opens the files of a saved cluster's lesson, if it has one. */
+export async function restoreLessonFiles({ lesson: progress }: ClusterInfo): Promise<void> {
+  const lesson = lessonFor(progress);
+  if (lesson && progress) await prepareEditor(lesson, progress.task, true);
+}
+
+/** Continues a lesson where the user left it, or starts it. */
+export async function startLesson(lesson: Lesson): Promise<void> {
+  const saved = unfinishedCluster(lesson, await library.list());
+  if (!saved) return restartLesson(lesson);
+  await restoreLessonFiles(saved);
+  const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
+  if (outcome === 'missing' || outcome === 'failed') return restartLesson(lesson);
+  const hasProgress = (saved.lesson?.task ?? 0) > 0 || saved.summary.inputs > lesson.before.length;
+  if (outcome === 'opened' && hasProgress)
+    notify(i18next.t('lesson.continued', { ns: 'work' }), {
+      action: { label: i18next.t('lesson.restart', { ns: 'work' }), run: () => void restartLesson(lesson) },
+    });
+}
+
+export async function startFirstLesson(): Promise<void> {
+  const lesson = builtInLesson(LESSON_IDS[0] ?? '');
+  if (lesson) await startLesson(lesson);
+}
+
+/** Goes to the next task and activates its file. */
+export function goOn(): void {
+  next();
+  const { lesson, at } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  const act = task?.kind === 'deed' ? task.solution.find((each) => 'apply' in each) : undefined;
+  const open = act && fileNamed(act.apply);
+  if (open) activateFile(open.id);
+}
+
+export async function leaveLesson(): Promise<void> {
+  if ((await openOwnCluster()) !== 'opened') return;
+  const hasOwn = useCluster.getState().info?.revision !== '';
+  notify(hasOwn ? i18next.t('left', { ns: 'lessons' }) : i18next.t('lesson.leftToEmpty', { ns: 'work' }));
+}
+
+function showInEditor(lesson: Lesson, file: FileText): void {
+  flushEdits();
+  const open = fileNamed(file.name);
+  // In a lesson that came from a link, a file of this name may be the user's own.
+  const isLessons = open?.id === fileIdOf(lesson, file.name) || (open && lesson.builtIn && isLessonText(lesson, file.name, open.text));
+  if (open && isLessons) setText(open.id, file.text);
+  else openLessonFile(lesson, file, false);
+}
+
+/** Solves the current task in the editor and in the cluster. */
+export async function showSolution(): Promise<void> {
+  const { lesson, at } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  if (!lesson || task?.kind !== 'deed') return;
+  record({ solutionShown: true });
+  const { generation } = useCluster.getState();
+  let files = filesBefore(lesson, at);
+  for (const [index, act] of task.solution.entries()) {
+    if (index > 0) await world.step('quiet');
+    // The remaining actions must not reach a cluster that was opened meanwhile.
+    if (useCluster.getState().generation !== generation) return;
+    const file = appliedFile(act, files);
+    if (file) showInEditor(lesson, file);
+    await world.input(inputOf(act, files), index === task.solution.length - 1);
+    files = filesAfter(files, act);
+  }
+  const answer = await rightAnswer(task.goal, world);
+  if (answer !== undefined) await giveAnswer(answer);
+}
+
+/** Opens the lesson that the address named when the page loaded. */
+export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
+  const open = useCluster.getState().info?.lesson;
+  const saved = open?.id === asked.id ? open : (await library.list()).find(({ lesson }) => lesson?.id === asked.id)?.lesson;
+  const lesson = lessonFor(saved ?? asked);
+  if (!lesson) notify(i18next.t('unknown', { ns: 'lessons', id: asked.id }), { kind: 'problem' });
+  else if (open?.id !== lesson.id) return startLesson(lesson);
+  // The URL is ahead of the saved progress if the page reloaded before it was stored.
+  else if (asked.task > open.task) saveLessonProgress({ ...open, task: asked.task }, 'content');
+  showClusterLesson();
+}

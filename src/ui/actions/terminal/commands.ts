@@ -1,0 +1,200 @@
+// Connects the terminal to the session. Typed kubectl commands become inputs, and the session's commands appear in the log, including those
+// from a button, a reload or a shared link.
+import i18next from 'i18next';
+import { useLesson } from '../../../lessons/state.ts';
+import { type WorldState, useWorld, world } from '../../../state/store.ts';
+import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../../protocol/index.ts';
+import { takeFailure } from '../session/failures.ts';
+import { waitForExit } from '../session/outputs.ts';
+import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';
+import { quote } from '../../../shell/tokens.ts';
+import type { ProgramOutput } from './output.ts';
+import { dockerNeeds } from '../../../shell/programs/docker-line.ts';
+
+type Kubectl = Extract<UserInput, { readonly type: 'kubectl' }>;
+
+/** Commands that this terminal has submitted but not yet seen among the session's inputs. They are matched by their text. */
+const pendingCommands: { readonly written: string; readonly entry: number; found(index: number): void }[] = [];
+/** The session's inputs as they were last seen, and the entries that show them. */
+let seenInputs: readonly SessionInput[] = [];
+const entryOf = new Map<number, number>();
+/** By input index: the entries whose commands have printed their result. */
+const printedBy = new Map<number, number>();
+
+const formatCommand = ({ program, args }: CommandLine): string => [program ?? 'kubectl', ...args].map(quote).join(' ');
+const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
+  a !== undefined && a.position === b.position && a.atUs === b.atUs && a.input.type === b.input.type;
+
+/** The number of lesson setup commands. They are hidden, because they may give away the solution. */
+const setupCommandCount = (): number => useLesson.getState().lesson?.before.length ?? 0;
+
+function follow({ model: { inputs, outputs } }: WorldState): void {
+  if (inputs === seenInputs) return;
+  const same = inputs.findIndex((input, index) => !isSame(seenInputs[index], input));
+  const kept = same < 0 ? inputs.length : same;
+  for (const [index, entry] of entryOf) {
+    if (index < kept) continue;
+    changeEntry(entry, { undone: true });
+    entryOf.delete(index);
+  }
+  for (const index of printedBy.keys()) if (index >= kept) printedBy.delete(index);
+  seenInputs = inputs;
+  showReopened(inputs, outputs);
+  const first = Math.max(kept, setupCommandCount());
+  for (const [index, { input }] of inputs.entries()) if (index >= first && input.type === 'kubectl') show(index, input, outputs);
+}
+
+/** An input in the past discards the results after it. Their commands run again, so the printed results are struck out. */
+function showReopened(inputs: readonly SessionInput[], outputs: readonly CommandOutput[]): void {
+  for (const { inputIndex, exitCode } of outputs) {
+    const [entry, input] = [printedBy.get(inputIndex), inputs[inputIndex]?.input];
+    if (exitCode !== undefined || entry === undefined || input?.type !== 'kubectl') continue;
+    printedBy.delete(inputIndex);
+    changeEntry(entry, { undone: true });
+    show(inputIndex, input, outputs);
+  }
+}
+
+/** Adds a new session command to the log, unless it came from this terminal and is already there. */
+function show(index: number, input: Kubectl, outputs: readonly CommandOutput[]): void {
+  const at = pendingCommands.findIndex(({ written }) => written === formatCommand(input));
+  const [own] = at < 0 ? [] : pendingCommands.splice(at, 1);
+  if (own) {
+    if (!input.looks) entryOf.set(index, own.entry);
+    return own.found(index);
+  }
+  const entry = addEntry(
+    formatCommand(input),
+    'running',
+    outputs.filter(({ inputIndex }) => inputIndex === index),
+  );
+  if (!input.looks) entryOf.set(index, entry);
+  const reads = inputModeOf(input);
+  runningCommands.set(entry, { index, reads });
+  waitForExit(index, input, (output) => changeEntry(entry, { said: [{ ...output, reads }] }))
+    .then(() => printedBy.set(index, entry))
+    .catch(() => undefined)
+    .finally(() => {
+      runningCommands.delete(entry);
+      changeEntry(entry, { state: 'ended' });
+    });
+}
+
+/** Submits an input and starts playback, unless the user has paused. */
+async function submitAndPlay(input: UserInput): Promise<boolean> {
+  const ok = await world.input(input, false);
+  // While the input was being saved, the user may have paused, or running playback may have played it.
+  const { held, model } = useWorld.getState();
+  if (ok && !held && !model.quiet) world.play();
+  return ok;
+}
+
+/** Submits a command and returns its input index. `thenPlay` starts playback even if the user has paused, as Apply does. */
+function submitCommand(input: Kubectl, entry: number, thenPlay: boolean): Promise<number> {
+  return new Promise((found, fail) => {
+    const own = { written: formatCommand(input), entry, found };
+    pendingCommands.push(own);
+    void (thenPlay ? world.input(input) : submitAndPlay(input)).then((ok) => {
+      if (ok) return;
+      pendingCommands.splice(pendingCommands.indexOf(own), 1);
+      fail(new Error(takeFailure()));
+    });
+  });
+}
+
+/** Matches ssh arguments that open an interactive session: a host without a command, or `-t`. */
+const SSH_SESSION = /^(?:-[ilop] \S+ |-(?![ilop] )\S+ )*[^- ]\S*$|^-t /;
+
+/** Whether a command reads what is typed while it runs. */
+function inputModeOf({ program, args: [verb = '', ...args], files }: CommandLine): ProgramOutput['reads'] {
+  if (files.some(({ name }) => name === '-')) return undefined;
+  if (program === 'docker') return dockerNeeds([verb, ...args]).input;
+  if (program === 'ssh') return SSH_SESSION.test([verb, ...args].join(' ')) ? 'terminal' : undefined;
+  if (!/^(?:exec|attach|run|debug)$/.test(verb)) return undefined;
+  const end = args.indexOf('--');
+  const flags = args.slice(0, end < 0 ? undefined : end);
+  const has = (long: string, short: string): boolean =>
+    flags.some((flag) => flag === long || (/^-[a-z]+$/.test(flag) && flag.includes(short)));
+  return !has('--stdin', 'i') ? undefined : has('--tty', 't') ? 'terminal' : 'stream';
+}
+
+/** Running commands by log entry. `index` is the session's input index. */
+const runningCommands = new Map<number, { readonly index: number; readonly reads: ProgramOutput['reads'] }>();
+
+const isInThePast = ({ model: { position, endPosition } }: WorldState): boolean => position < endPosition;
+
+/** Returns how an entry's command reads input. Without an entry, uses the newest command that reads input. */
+export const entryInputMode = (entry?: number): ProgramOutput['reads'] =>
+  (entry === undefined ? [...runningCommands.values()].findLast(({ reads }) => reads) : runningCommands.get(entry))?.reads;
+
+/** Sends text to the newest command that reads input; `end` closes its stdin. Returns false if there is none at the playhead. */
+export function typeInto(text: string, end = false): boolean {
+  const [entry, reader] = [...runningCommands].findLast(([, { reads }]) => reads) ?? [];
+  if (entry === undefined || !reader || isInThePast(useWorld.getState())) return false;
+  putLast(entry);
+  void submitAndPlay({ type: 'kubectlType', inputIndex: reader.index, sent: { connection: 0, port: 0, text, end } });
+  return true;
+}
+
+/** Sends Control-C to an entry's command. Defaults to the newest running command. */
+export function stopCommand(entry = [...runningCommands.keys()].at(-1) ?? 0): void {
+  const command = runningCommands.get(entry);
+  if (command && !isInThePast(useWorld.getState())) void submitAndPlay({ type: 'kubectlStop', inputIndex: command.index });
+}
+
+/** Resolves when Control-C is pressed. */
+const interrupted = (signal: AbortSignal): Promise<undefined> =>
+  new Promise((resolve) => {
+    if (signal.aborted) resolve(undefined);
+    else signal.addEventListener('abort', () => resolve(undefined), { once: true });
+  });
+
+/**
+ * Runs kubectl. A read-only command gets its result immediately from a copy of the cluster, and is also submitted so that its requests are
+ * animated. Submission is skipped if the user has rewound, because it would discard later history, or if the story has not yet reached the
+ * moment of the result.
+ */
+export async function kubectl(
+  entry: number,
+  line: CommandLine,
+  onOutput: (said: ProgramOutput) => void,
+  signal: AbortSignal,
+): Promise<ProgramOutput> {
+  const { output, follows, changes, ahead } = await world.query({ ...line, type: 'look', isPrinted: true });
+  const before = useWorld.getState();
+  const input: Kubectl = { ...line, type: 'kubectl', ...(!changes && { looks: true }) };
+  if (output) {
+    // `date` sends nothing that could be animated, and playing it would move the clock that it reads.
+    const isAnimated = line.program ? line.program !== 'date' : !ahead;
+    if (!isInThePast(before) && (isAnimated || useLesson.getState().countsCommands))
+      void submitCommand(input, entry, false).catch(() => undefined);
+    return output;
+  }
+  if (follows && isInThePast(before)) throw new Error(i18next.t('past', { ns: 'terminal' }));
+  const reads = inputModeOf(line);
+  let said: ProgramOutput = { stdout: '', stderr: '', exitCode: undefined, follows, reads };
+  onOutput(said);
+  const index = await submitCommand(input, entry, true);
+  runningCommands.set(entry, { index, reads });
+  try {
+    const end = await Promise.race([
+      interrupted(signal),
+      waitForExit(index, input, (more) => {
+        said = { ...more, follows, reads };
+        if (!signal.aborted) onOutput(said);
+      }),
+    ]);
+    if (end) printedBy.set(index, entry);
+    else stopCommand(entry);
+    return end ?? said;
+  } finally {
+    runningCommands.delete(entry);
+  }
+}
+
+useWorld.subscribe(follow);
+// After a reload, the session is restored before the lesson, so its setup commands may already be in the log.
+useLesson.subscribe(() => {
+  for (const [index, entry] of entryOf) if (index < setupCommandCount()) removeEntry(entry);
+});
+follow(useWorld.getState());

@@ -1,0 +1,70 @@
+// Word expansion in the page's terminal, where a command substitution has to wait for the worker.
+import { seq } from '../../../shell/programs/filters.ts';
+import type { ShellScope } from '../../../shell/words.ts';
+import { LimitError, WORDS_MAX, checkLength } from './limits.ts';
+
+export class ExpansionError extends Error {}
+
+export interface AsyncScope {
+  variable(name: string): string | undefined;
+  assign(name: string, value: string): void;
+  outputOf(script: string): Promise<string>;
+}
+
+/**
+ * Runs the shell's synchronous expansion until it needs a command's output, awaits the output, and starts over. Assignments such as
+ * `$((i++))` take effect only in the final pass. Throws ExpansionError and LimitError.
+ */
+export async function expandAsync<T>(expand: (scope: ShellScope) => T, scope: AsyncScope): Promise<T> {
+  const outputs: string[] = [];
+  for (;;) {
+    const assigned = new Map<string, string>();
+    const scripts: string[] = [];
+    let error: string | undefined;
+    let length = 0;
+    const counting = <V extends string | undefined>(value: V): V => {
+      length += value?.length ?? 0;
+      checkLength(length);
+      return value;
+    };
+    const result = expand({
+      dialect: 'bash',
+      variable: (name) => counting(assigned.get(name) ?? scope.variable(name)),
+      assign: (name, value) => assigned.set(name, value),
+      outputOf: (script) => counting(outputs[scripts.push(script) - 1] ?? ''),
+      has: () => false,
+      fail: (message) => {
+        error ??= message;
+      },
+    });
+    const pending = scripts[outputs.length];
+    if (pending === undefined) {
+      if (error !== undefined) throw new ExpansionError(error);
+      for (const [name, value] of assigned) scope.assign(name, value);
+      return result;
+    }
+    outputs.push(await scope.outputOf(pending));
+  }
+}
+
+/** Whether a word is unquoted and has braces outside substitutions. */
+export function hasBraces(word: string): boolean {
+  const bare = word.replaceAll(/\$\{[^}]*\}|\$\(.*\)|`.*`/gs, '');
+  return bare.includes('{') && !/['"\\]/.test(bare);
+}
+
+/** Expands `{1..5}` and `{a,b}` to one word for each item. */
+export function expandBraces(word: string): readonly string[] {
+  const [, before = '', inner, after = ''] = /^([^{}]*)\{([^{}\s]*)\}(.*)$/s.exec(word) ?? [];
+  const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(inner ?? '') ?? [];
+  const items =
+    from === undefined
+      ? inner?.split(',')
+      : seq([Number(from), Number(to)])
+          .trimEnd()
+          .split('\n');
+  if (!items || items.length < 2) return [word];
+  const endings = expandBraces(after);
+  if (items.length * endings.length > WORDS_MAX) throw new LimitError('words');
+  return items.flatMap((item) => endings.map((ending) => before + item + ending));
+}

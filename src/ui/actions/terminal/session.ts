@@ -1,0 +1,214 @@
+// Runs typed lines in order, handles Ctrl+C, and forwards input to commands that read it.
+import i18next from 'i18next';
+import { parseLine } from '../../../shell/parser.ts';
+import type { ShellNode } from '../../../shell/syntax.ts';
+import { world } from '../../../state/store.ts';
+import { WorldFailure } from '../../../state/worker-client.ts';
+import { activateFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../files/files.ts';
+import { failureText } from '../session/failures.ts';
+import { reasonOf } from '../../kit/notices.ts';
+import { kubectl, entryInputMode, stopCommand, typeInto } from './commands.ts';
+import { edit } from './edit.ts';
+import { addToHistory } from './history.ts';
+import { ShellState, runScript } from './host.ts';
+import { type Entry, addEntry, changeEntry, clearLog, isFullScreen, isInputCaptured, isReading, useLog } from './log.ts';
+import type { MinikubeText } from './minikube.ts';
+import { LimitError } from './limits.ts';
+import type { TerminalEnvironment } from './programs.ts';
+import type { ProgramOutput } from './output.ts';
+
+const t = (
+  key:
+    | 'help'
+    | 'offline'
+    | 'listens'
+    | `minikube.${MinikubeText}`
+    | 'unknown'
+    | (typeof UNAVAILABLE_PROGRAMS)[number][1]
+    | 'syntax'
+    | 'onlyReads'
+    | `limit.${LimitError['limit']}`,
+  values: Readonly<Record<string, string>> = {},
+): string => i18next.t(key, { ns: 'terminal', ...values });
+
+/** Programs that this terminal lacks, each with a text that suggests an alternative. */
+const UNAVAILABLE_PROGRAMS = [
+  [/^(?:wget|nc|telnet|ping)$/, 'fromPod'],
+  [/^(?:nslookup|dig|host)$/, 'names'],
+  [/^(?:podman|nerdctl|buildah)$/, 'images'],
+  [/^(?:openssl|cfssl|cfssljson|ssh-keygen)$/, 'keys'],
+  [/^cd$/, 'folders'],
+  [/^read$/, 'nothingToRead'],
+] as const;
+
+const files: TerminalEnvironment['files'] = {
+  all() {
+    flushEdits();
+    return useFiles.getState().files;
+  },
+  write: writeFile,
+  open(name) {
+    const file = fileNamed(name);
+    if (file) activateFile(file.id);
+    else addFile(name, '');
+  },
+  remove(name) {
+    const file = fileNamed(name);
+    if (file) closeFile(file.id);
+  },
+  absent: (address, name) => t('offline', { address, name }),
+};
+
+const state = new ShellState();
+
+/** Adds a hint when curl exits with 6 or 28: cluster DNS names and internal addresses are unreachable from outside. */
+const withHint = (name: string, programOutput: ProgramOutput): ProgramOutput =>
+  name === 'curl' && (programOutput.exitCode === 6 || programOutput.exitCode === 28)
+    ? { ...programOutput, stderr: `${programOutput.stderr}${t('fromPod', { name })}\n` }
+    : programOutput;
+
+/** Commands that open ports which only this terminal can reach. */
+const LISTENERS = new Set(['port-forward', 'proxy']);
+
+/** Returns a read-only view of the named files, for a command from a third-party lesson. */
+function readOnlyFiles(names: readonly string[]): TerminalEnvironment['files'] {
+  const refuse = (name: string): never => {
+    throw new Error(i18next.t('readOnly', { ns: 'lessons', name }));
+  };
+  return { ...files, all: () => files.all().filter(({ name }) => names.includes(name)), write: refuse, remove: refuse, open: refuse };
+}
+
+function environmentOf(entry: number, onlyFiles?: readonly string[]): TerminalEnvironment {
+  return {
+    files: onlyFiles ? readOnlyFiles(onlyFiles) : files,
+    clear: () => clearLog(entry),
+    help: () => t('help'),
+    unknown: (name) => t(UNAVAILABLE_PROGRAMS.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
+    minikube: (text) => t(`minikube.${text}`),
+    async kubectl(line, hear, signal) {
+      const { program, args } = line;
+      if (program) return withHint(program, await kubectl(entry, line, hear, signal));
+      // The next line may connect to the port, so it waits until the port is open.
+      const told = (programOutput: ProgramOutput): void =>
+        hear(
+          programOutput.exitCode === undefined && programOutput.stdout !== ''
+            ? { ...programOutput, stderr: `${programOutput.stderr}${t('listens')}\n` }
+            : { ...programOutput, follows: false },
+        );
+      const run = (asked: readonly string[]): Promise<ProgramOutput> =>
+        kubectl(entry, { ...line, args: asked }, LISTENERS.has(args[0] ?? '') ? told : hear, signal);
+      return args[0] === 'edit' ? edit(args.slice(1), run) : run(args);
+    },
+    async runReadOnly(line) {
+      const { output } = await world.query({ ...line, type: 'look' });
+      return output ?? { stdout: '', stderr: `${t('onlyReads')}\n`, exitCode: 1 };
+    },
+  };
+}
+
+/** The running lines that Ctrl+C can abort, newest last. */
+const running = new Map<number, AbortController>();
+
+function messageOf(error: unknown): string {
+  if (error instanceof LimitError) return t(`limit.${error.limit}`);
+  return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
+}
+
+/** Resolves when the next line may run: when this one ends, or as soon as it is only following output. */
+function run(entry: number, script: ShellNode, onlyFiles?: readonly string[]): Promise<void> {
+  const control = new AbortController();
+  running.set(entry, control);
+  changeEntry(entry, { state: 'running' });
+  return new Promise((free) => {
+    let last: readonly ProgramOutput[] = [];
+    const show = (programOutput: readonly ProgramOutput[]): void => {
+      last = programOutput;
+      changeEntry(entry, { said: programOutput });
+      if (programOutput.some(({ follows, exitCode }) => follows === true && exitCode === undefined)) free();
+    };
+    runScript(
+      script,
+      { around: environmentOf(entry, onlyFiles), state: onlyFiles ? new ShellState() : state, signal: control.signal },
+      show,
+    )
+      .catch((error: unknown) => changeEntry(entry, { said: [...last, { stdout: '', stderr: `${messageOf(error)}\n`, exitCode: 1 }] }))
+      .finally(() => {
+        running.delete(entry);
+        changeEntry(entry, { state: 'ended' });
+        free();
+      });
+  });
+}
+
+let lineQueue = Promise.resolve();
+
+const QUIT = 'q';
+/** The entry whose program has been sent `q` but is still on screen. A second `q` would reach the shell. */
+let quitting: number | undefined;
+useLog.subscribe(({ entries }) => {
+  if (!entries.some((entry) => entry.id === quitting && isFullScreen(entry))) quitting = undefined;
+});
+
+const fullScreenEntry = (): Entry | undefined =>
+  useLog.getState().entries.findLast((entry) => entry.id !== quitting && isFullScreen(entry));
+
+/** Passes a key typed on an empty line to a full-screen program, such as top or watch. Returns false if none takes it. */
+export function pressKey(key: string): boolean {
+  const entry = fullScreenEntry();
+  if (key !== QUIT || !entry) return false;
+  if (entry.said.some(isReading)) {
+    const isSent = typeInto(key);
+    if (isSent) quitting = entry.id;
+    return isSent;
+  }
+  // A shell on a node or in a container gets the key instead of the terminal's own watch.
+  if (isInputCaptured(useLog.getState())) return false;
+  stop(entry.id);
+  return true;
+}
+
+/** Sends a line to a command that reads input, or else runs it. Returns false, and does nothing, if the line is incomplete. */
+export function submit(text: string): boolean {
+  if (pressKey(text)) return true;
+  // A full-screen program would swallow the line, so it is ended first.
+  if (text !== '' && fullScreenEntry()?.said.some(isReading)) pressKey(QUIT);
+  return typeInto(`${text}\n`) || start(text);
+}
+
+/**
+ * Queues a line to run, even during an interactive session. Returns the same as `submit`. With `onlyFiles`, the line runs in a shell of
+ * its own, can read only those files, and can write none.
+ */
+export function start(text: string, onlyFiles?: readonly string[]): boolean {
+  const parsed = parseLine(text);
+  if (parsed.kind === 'unfinished') return false;
+  addToHistory(text);
+  if (parsed.kind === 'invalid') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
+  else {
+    const entry = addEntry(text, 'waiting');
+    lineQueue = lineQueue.then(() => run(entry, parsed.script, onlyFiles));
+  }
+  return true;
+}
+
+const INTERRUPT = '\u0003';
+const END = '\u0004';
+
+/** Stops an entry's typed line, or its command if that was submitted from elsewhere. */
+export function stop(entry: number | undefined): void {
+  const control = running.get(entry ?? 0);
+  if (control) control.abort();
+  else stopCommand(entry);
+}
+
+/** Ctrl+C goes to a container's TTY if one is attached, or else to the newest running command. */
+export function interrupt(): void {
+  const newest = [...running.keys()].at(-1);
+  if (entryInputMode(newest) !== 'terminal' || !typeInto(INTERRUPT)) stop(newest);
+}
+
+/** Ctrl+D ends the input. */
+export function endInput(): void {
+  const isTerminal = entryInputMode() === 'terminal';
+  typeInto(isTerminal ? END : '', !isTerminal);
+}

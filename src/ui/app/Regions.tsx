@@ -1,0 +1,115 @@
+// The regions that every layout of the page is made of.
+import { type ComponentType, type ReactNode, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isEmbedded } from '../../state/embed.ts';
+import { useIsHidden } from '../../lessons/state.ts';
+import { useScheduling } from '../../state/scheduling.ts';
+import { useWorld } from '../../state/store.ts';
+import { VIEW_PANEL_ID, useCurrentView, useViews } from '../../state/views.ts';
+import { cx } from '../kit/classNames.ts';
+import { lazyComponent } from '../kit/lazy.tsx';
+import { PanelBoundary } from '../kit/PanelBoundary.tsx';
+import { useTabbed } from '../kit/screen.ts';
+import { useSize } from '../kit/useSize.ts';
+import { Rail } from '../panels/transport/Rail.tsx';
+import { isPortraitSize, PortraitContext } from '../kit/portrait.ts';
+import { VIEWS } from './view-registry.ts';
+import { ViewTabs } from './ViewTabs.tsx';
+import styles from './AppLayout.module.css';
+import { besidePx, PANEL_IDS, useLayout } from '../actions/layout.ts';
+
+const FederationView = lazyComponent(async () => (await import('../views/federation/FederationView.tsx')).FederationView);
+const ClusterBar = lazyComponent(async () => (await import('../views/federation/ClusterBar.tsx')).ClusterBar);
+
+interface RegionProps {
+  readonly panel: keyof typeof PANEL_IDS;
+  readonly className?: string;
+  readonly inert?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A named page region that F6 can focus, with its own error boundary. */
+export function Region({ panel, className, inert, children }: RegionProps): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  const name = t(`panels.${panel}`);
+  return (
+    <section
+      id={PANEL_IDS[panel]}
+      className={cx(styles['region'], className)}
+      aria-label={name}
+      tabIndex={-1}
+      inert={inert}
+      data-testid={PANEL_IDS[panel]}
+    >
+      <PanelBoundary name={name}>{children}</PanelBoundary>
+    </section>
+  );
+}
+
+/** The stage, with a scheduling decision beside it or in its place. If three panels do not fit, the inspector replaces the decision. */
+function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
+  const current = useCurrentView();
+  const Stage = VIEWS[useViews((state) => state.main)];
+  const open = useScheduling((state) => state.open);
+  const beside = useScheduling((state) => state.beside);
+  const inspecting = useLayout((state) => state.inspectorSettled);
+  const area = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(area);
+  const isTabbed = useTabbed();
+  const isPortrait = (isTabbed || isEmbedded) && isPortraitSize(width, height);
+  const both = open && beside && width >= besidePx();
+  const decision = open && (both || !beside || !inspecting);
+  return (
+    <div
+      ref={area}
+      id={VIEW_PANEL_ID}
+      {...(hasTabs && { role: 'tabpanel', 'aria-labelledby': `view-tab-${current}` })}
+      className={cx(styles['view'], both && styles['two'])}
+      data-portrait={isPortrait || undefined}
+    >
+      <PortraitContext value={isPortrait}>
+        {(!decision || both) && (
+          <div className={styles['aside']}>
+            <Stage />
+          </div>
+        )}
+        {decision && <VIEWS.scheduling />}
+      </PortraitContext>
+    </div>
+  );
+}
+
+export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: boolean }): React.JSX.Element {
+  const hasTabs = !useIsHidden('views') && wantsTabs;
+  const view = useCurrentView();
+  const isFederation = useWorld((state) => state.model.facts.federation !== undefined);
+  const hasEntered = useWorld((state) => state.model.facts.federation?.entered !== undefined);
+  if (isFederation && !hasEntered)
+    return (
+      <Region panel="stage" className={styles['stage']}>
+        <div id={VIEW_PANEL_ID} className={styles['view']}>
+          <FederationView />
+        </div>
+      </Region>
+    );
+  return (
+    <Region panel="stage" className={styles['stage']}>
+      {hasEntered && <ClusterBar />}
+      {hasTabs && <ViewTabs />}
+      {view === 'flow' && <Rail />}
+      <StageArea hasTabs={hasTabs} />
+    </Region>
+  );
+}
+
+export function NarratorRegion({ narrator: Narrator }: { readonly narrator: ComponentType }): ReactNode {
+  // Hide the narrator while a decision replaces the stage, because it describes hidden messages. Keep it if the worker is dead or slow.
+  const decision = useScheduling(({ open, beside }) => open && !beside);
+  const silent = useWorld(({ status, slow }) => decision && status !== 'dead' && !slow);
+  if (silent) return null;
+  return (
+    <Region panel="narrator" className={styles['narrator']}>
+      <Narrator />
+    </Region>
+  );
+}

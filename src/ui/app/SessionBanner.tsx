@@ -1,0 +1,76 @@
+import { useTranslation } from 'react-i18next';
+import { useCluster } from '../../state/clusters/current.ts';
+import { openSavedCluster, stopReplay } from '../../state/clusters/open.ts';
+import { useWorld } from '../../state/store.ts';
+import { download } from '../actions/files/actions.ts';
+import { Button, IconButton } from '../kit/Button.tsx';
+import { Icon } from '../kit/Icon.tsx';
+import { useLive } from '../kit/live.ts';
+import { notify, reasonOf } from '../kit/notices.ts';
+import type { FramePort } from '../actions/session/frame-port.ts';
+import styles from './SessionBanner.module.css';
+
+/** Shows the progress of a long replay with a stop button, and then any problem with the session. */
+function ReplayBanner(): React.JSX.Element | null {
+  const { t } = useTranslation(['work', 'shell']);
+  const replay = useCluster((state) => state.replay);
+  const stopped = useCluster((state) => state.stopped);
+  const seekProgress = useWorld((state) => state.seekProgress);
+  if (replay?.isLong)
+    return (
+      <output className={styles['banner']} data-testid="replay">
+        {t('replay.progress')}
+        <progress className={styles['progress']} aria-label={t('replay.progress')} value={replay.fraction} />
+        <Button look="outlined" data-testid="replay-stop" onClick={() => void stopReplay()}>
+          {t('replay.stop')}
+        </Button>
+      </output>
+    );
+  if (seekProgress !== undefined)
+    return (
+      <output className={styles['banner']} data-testid="seek-progress">
+        {t('replay.seeking')}
+        <progress className={styles['progress']} aria-label={t('replay.seeking')} value={seekProgress} />
+      </output>
+    );
+  if (!stopped) return null;
+  return (
+    <output className={styles['banner']} data-testid="replay-stopped">
+      <span className={styles['text']}>{t('replay.stopped')}</span>
+      <Button icon="download" onClick={() => download(({ downloadSession }) => downloadSession(stopped.id))}>
+        {t('files.downloadSession')}
+      </Button>
+      <Button look="outlined" data-testid="replay-again" onClick={() => void openSavedCluster(stopped.id)}>
+        {t('replay.again')}
+      </Button>
+      <IconButton icon="close" label={t('shell:dismiss')} onClick={() => useCluster.setState({ stopped: undefined })} />
+    </output>
+  );
+}
+
+/** Reports a long replay, or that the simulator died. Renders nothing while all is well. */
+export function SessionBanner({ port }: { readonly port: FramePort }): React.JSX.Element | null {
+  const { t } = useTranslation('errors');
+  const status = useLive(port.status);
+  const restore = (): void => {
+    port.restore().catch((error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
+  };
+  switch (status.kind) {
+    case 'starting':
+    case 'running':
+    case 'restoring':
+      return <ReplayBanner />;
+    case 'failed':
+      return (
+        <div className={styles['banner']} role="alert" data-testid="session-failed">
+          <Icon name="alert" />
+          <p className={styles['text']}>
+            <strong>{t('sessionTitle')}</strong> {status.message === '' ? t('sessionEnded') : t('sessionText', { message: status.message })}
+          </p>
+          <Button look="outlined" data-testid="session-restore" onClick={restore}>
+            {t('sessionRestore')}
+          </Button>
+        </div>
+      );
+  }
+}

@@ -1,0 +1,84 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { EmbedSection } from '../features/export/EmbedSection.tsx';
+import { ExportSection } from '../features/export/ExportSection.tsx';
+import { download } from '../actions/files/actions.ts';
+import { Button } from '../kit/Button.tsx';
+import { CopyButton } from '../kit/CopyButton.tsx';
+import { Dialog } from '../kit/Dialog.tsx';
+import { reasonOf } from '../kit/notices.ts';
+import type { FramePort } from '../actions/session/frame-port.ts';
+import styles from '../kit/ShareSection.module.css';
+import { KindExportSection } from '../features/export/KindExportSection.tsx';
+
+/** Some chat and mail programs truncate URLs longer than this. */
+const LONG_ADDRESS = 8_000;
+
+type Link = { readonly address: string } | { readonly problem: string } | undefined;
+
+/** Creates the link on mount, so that it captures the moment on screen. */
+function useLink(port: FramePort): Link {
+  const [link, setLink] = useState<Link>();
+  useEffect(() => {
+    let current = true;
+    port.share().then(
+      (address) => {
+        if (current) setLink({ address });
+      },
+      (error: unknown) => {
+        if (current) setLink({ problem: reasonOf(error) });
+      },
+    );
+    return () => {
+      current = false;
+    };
+  }, [port]);
+  return link;
+}
+
+function LinkLine({ link }: { readonly link: Link }): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  if (link === undefined) return <p className={styles['note']}>{t('share.preparing')}</p>;
+  if ('problem' in link)
+    return (
+      <p className={styles['problem']} role="alert">
+        {t('share.failed', { reason: link.problem })}
+      </p>
+    );
+  return (
+    <>
+      <div className={styles['line']}>
+        <input
+          className={styles['address']}
+          aria-label={t('share.address')}
+          data-testid="share-address"
+          readOnly
+          value={link.address}
+          onFocus={(event) => event.target.select()}
+        />
+        <CopyButton main text={link.address} />
+      </div>
+      {link.address.length > LONG_ADDRESS && <p className={styles['note']}>{t('share.tooLong', { count: link.address.length })}</p>}
+    </>
+  );
+}
+
+/** Shares the current session as a link, file, embed or image, or a chapter as a video. */
+export function ShareDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
+  const { t } = useTranslation(['shell', 'work']);
+  const link = useLink(port);
+  return (
+    <Dialog open onClose={onClose} title={t('share.title')} explain={t('share.explain')} testId="share-dialog">
+      <LinkLine link={link} />
+      <div className={styles['file']}>
+        <p className={styles['note']}>{t('work:files.sessionHint')}</p>
+        <Button look="outlined" icon="download" data-testid="share-download" onClick={() => download((files) => files.downloadSession())}>
+          {t('work:files.downloadSession')}
+        </Button>
+      </div>
+      <KindExportSection />
+      {link && 'address' in link && <EmbedSection link={link.address} />}
+      <ExportSection />
+    </Dialog>
+  );
+}

@@ -1,0 +1,100 @@
+// Puts picked or dropped files into the editor, and opens session files as new clusters.
+import i18next from 'i18next';
+import { isAttempt } from '../../lessons/homework/attempt.ts';
+import { importCluster, library } from '../../state/clusters/open.ts';
+import { useLessonMenu } from '../actions/course-menu.ts';
+import { activateFile, flushEdits, showFile, useFiles } from '../actions/files/files.ts';
+import { filesLoaded } from '../actions/files/persistence.ts';
+import { foldEditor } from '../actions/layout.ts';
+import { notify, notifyUntilRead } from '../kit/notices.ts';
+import { filesInFolders } from '../actions/files/folders.ts';
+import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type PickedFile, type ReadFiles, readFiles } from '../actions/files/read-files.ts';
+import { startDemo } from '../actions/demos/present.ts';
+import type { SessionFile } from '../actions/files/session-file.ts';
+
+const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
+const REJECTIONS_SHOWN = 2;
+
+/** Adds files and activates the first. Nothing is overwritten: a file whose name is taken gets a number. */
+async function addToEditor(files: SessionFile['files']): Promise<void> {
+  if (files.length === 0) return;
+  await filesLoaded;
+  flushEdits();
+  let first: string | undefined;
+  for (const { name, text } of files) {
+    showFile(name, text);
+    first ??= useFiles.getState().activeId;
+  }
+  if (first !== undefined) activateFile(first);
+  foldEditor(false);
+}
+
+/** Adds all clusters to the library and opens the first. */
+async function openClusters([first, ...others]: SessionFile['clusters']): Promise<void> {
+  if (!first) return;
+  for (const { session, ...about } of others) library.add(session, { ...about, origin: 'file' });
+  const { session, ...about } = first;
+  const outcome = await importCluster(session, { ...about, origin: 'file' });
+  if (outcome === 'opened' && session.demo?.marks.length && !session.demo.prepared) await startDemo();
+}
+
+function describe({ files, sessions, refused, skipped }: ReadFiles): string {
+  const t = i18next.getFixedT(null, 'work');
+  const guessed = files.find((file) => file.guessed);
+  const clusters = sessions.flatMap((session) => session.clusters).length;
+  return [
+    ...refused.slice(0, REJECTIONS_SHOWN).map(({ name, reason }) => t(`open.refused.${reason}`, { name, ...LIMITS })),
+    refused.length > REJECTIONS_SHOWN && t('open.moreRefused', { count: refused.length - REJECTIONS_SHOWN }),
+    sessions.length > 0 && t('open.session', { count: clusters }),
+    files.length === 1 && t('open.one', { name: files[0]?.name }),
+    files.length > 1 && t('open.several', { files: files.length }),
+    files.length + sessions.length + refused.length === 0 && t('open.nothing'),
+    guessed !== undefined && t('open.guessed', { name: guessed.name, encoding: guessed.guessed }),
+    files.length > 0 && skipped > 0 && t('open.skipped', { count: skipped }),
+  ]
+    .filter((sentence) => sentence !== false)
+    .join(' ');
+}
+
+/** Whether the files should be graded as homework: the Homework tab is open, or one of them is an attempt. */
+async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
+  if (useLessonMenu.getState().tab === 'homework') return true;
+  for (const { path, blob } of picked) if (/\.json$/i.test(path) && (await isAttempt(blob))) return true;
+  return false;
+}
+
+/** Recognises a lesson by top-level fields that a manifest never has. */
+const isLesson = (text: string): boolean => /^tasks:/m.test(text) && /^(?:id|title):/m.test(text);
+
+/** Recognises the output of `kubectl get -o yaml` or `-o json` by the fields that only an API server sets. */
+const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?:/.test(text) && /\bresourceVersion"?:/.test(text);
+/** Nodes cannot be applied, so files with them are copied into the simulator at once. */
+const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
+
+async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
+  if (picked !== 'tooMany' && (await isHomework(picked))) return (await import('../features/course/homework/marking.ts')).markFiles(picked);
+  const read = picked === 'tooMany' ? picked : await readFiles(picked);
+  if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
+  const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
+  if (only && isLesson(read.files[0]?.text ?? ''))
+    return (await import('../features/course/lessons/open.ts')).openLessonBlob(only.blob, only.path);
+  const snapshots = read.files.filter(isFromCluster);
+  if (snapshots.some(hasNodes) && snapshots.length === read.files.length && read.refused.length + read.sessions.length === 0)
+    return (await import('../actions/open-snapshot.ts')).openSnapshotTexts(snapshots);
+  await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);
+  const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
+  if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });
+  else if (snapshots.length > 0) (await import('../actions/open-snapshot.ts')).offerSnapshot(snapshots);
+  else notify(describe(read));
+  // If the replay fails or diverges, its notice replaces the one above.
+  await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
+}
+
+export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
+  const inFolders = await filesInFolders(folders);
+  await open(
+    inFolders === 'tooMany'
+      ? inFolders
+      : [...files.map((file) => ({ path: file.webkitRelativePath || file.name, blob: file })), ...inFolders],
+  );
+}

@@ -1,0 +1,47 @@
+// Starts the page: preferences before the first paint, then the frame, then the saved files.
+import '@fontsource-variable/inter/wght.css';
+import '@fontsource-variable/jetbrains-mono/wght.css';
+import '../kit/tokens.css';
+import '../kit/base.css';
+import i18next from 'i18next';
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { isEmbedded } from '../../state/embed.ts';
+import { registerServiceWorker, reloadPage } from '../../state/release.ts';
+import { App } from './App.tsx';
+import { startPersistence } from '../actions/files/persistence.ts';
+import { firstDeployment } from '../panels/editor/samples/firstDeployment.ts';
+import { sampleText } from '../panels/editor/samples/sample.ts';
+import { ReloadBanner } from './ReloadBanner.tsx';
+import { notify, reasonOf } from '../kit/notices.ts';
+import { startPreferences, usePreferences } from '../kit/preferences.ts';
+import { setFileOpener } from '../actions/files/actions.ts';
+import { lazyModule } from '../kit/lazy.tsx';
+
+const opening = lazyModule(() => import('./open-files.ts'));
+
+/** Resolves once the page can render in the user's language. */
+export async function startPage(root: HTMLElement): Promise<void> {
+  await startPreferences();
+  setFileOpener((files, folders) => opening.load().then(() => opening.value?.openFiles(files, folders)));
+  void startPersistence(() => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }));
+  createRoot(root).render(
+    <StrictMode>
+      <App />
+      <ReloadBanner />
+    </StrictMode>,
+  );
+}
+
+/** Starts the features that need the web server: offline caching and the bridge. Call it once the first view is usable. */
+export function connectToHost(): void {
+  if (import.meta.env.DEV || isEmbedded) return;
+  void registerServiceWorker();
+  const bridge = document.querySelector<HTMLMetaElement>('meta[name="wheelhouse-bridge"]');
+  if (bridge) void import('./bridge-socket.ts').then(({ connectBridgeSocket }) => connectBridgeSocket(bridge.content));
+}
+
+/** Reports that the cluster did not start, or that the page could not connect to it. */
+export function reportStartupError(error: unknown): void {
+  notify(reasonOf(error), { kind: 'problem', action: { label: i18next.t('reload', { ns: 'errors' }), run: reloadPage } });
+}

@@ -1,0 +1,135 @@
+// The controls on a card. Each runs a kubectl command in the terminal.
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppObject } from '../../protocol/index.ts';
+import { deleteCommand, rolloutCommand, scaleCommand, suspendCommand } from '../../view/apps/commands.ts';
+import { Icon, type IconName } from '../kit/Icon.tsx';
+import { Menu, MenuItem, MenuLine } from '../kit/Menu.tsx';
+import { runKubectl, setEdit } from '../actions/objects.ts';
+import styles from './Cards.module.css';
+import { isWatching } from '../../state/watch.ts';
+
+interface Props {
+  readonly object: AppObject;
+}
+
+interface ControlProps {
+  readonly icon: IconName;
+  readonly label: string;
+  readonly testId: string;
+  readonly disabled?: boolean;
+  readonly onClick: () => void;
+}
+
+function Control({ icon, label, testId, disabled, onClick }: ControlProps): React.JSX.Element {
+  return (
+    <button
+      type="button"
+      className={styles['control']}
+      aria-label={label}
+      title={label}
+      aria-disabled={disabled || undefined}
+      data-testid={testId}
+      onClick={disabled ? undefined : onClick}
+    >
+      <Icon name={icon} />
+    </button>
+  );
+}
+
+/** Clicks within this time build on the last requested count, which the view may not show yet. */
+const REPEAT_MS = 5000;
+
+function Stepper({ object, replicas }: Props & { readonly replicas: number }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const requested = useRef<{ readonly replicas: number; readonly atMs: number }>(undefined);
+  useEffect(() => {
+    if (requested.current?.replicas === replicas) requested.current = undefined;
+  }, [replicas]);
+  const scaleBy = (change: number): void => {
+    const last = requested.current;
+    const from = last && performance.now() - last.atMs < REPEAT_MS ? last.replicas : replicas;
+    requested.current = { replicas: Math.max(0, from + change), atMs: performance.now() };
+    runKubectl(scaleCommand(object, requested.current.replicas));
+  };
+  const { name } = object;
+  return (
+    <span className={styles['stepper']}>
+      <Control
+        icon="minus"
+        label={t('action.scaleDown', { name })}
+        testId="scale-down"
+        disabled={replicas === 0}
+        onClick={() => scaleBy(-1)}
+      />
+      <b title={t('replicas', { count: replicas })} data-testid="replicas">
+        {replicas}
+      </b>
+      <Control icon="add" label={t('action.scaleUp', { name })} testId="scale-up" onClick={() => scaleBy(1)} />
+    </span>
+  );
+}
+
+export function Controls({ object }: Props): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const { replicas, rollout, cron } = object.controller ?? {};
+  return (
+    <div className={styles['controls']}>
+      {replicas !== undefined && <Stepper object={object} replicas={replicas} />}
+      {cron && (
+        <Control
+          icon={cron.suspended ? 'play' : 'pause'}
+          label={t(cron.suspended ? 'action.unsuspend' : 'action.suspend')}
+          testId="suspend"
+          onClick={() => runKubectl(suspendCommand(object, !cron.suspended))}
+        />
+      )}
+      <Control icon="edit" label={t('action.image')} testId="set-image" onClick={() => setEdit({ field: 'image', object })} />
+      {rollout && (
+        <Control
+          icon="undo"
+          label={t(rollout.canUndo ? 'action.undo' : 'action.noUndo')}
+          testId="rollout-undo"
+          disabled={!rollout.canUndo}
+          onClick={() => runKubectl(rolloutCommand(object, 'undo'))}
+        />
+      )}
+    </div>
+  );
+}
+
+export function ActionMenu({ object }: Props): React.JSX.Element | null {
+  const { t } = useTranslation('apps');
+  if (isWatching) return null;
+  const { kind, name, controller } = object;
+  const { rollout, containers } = controller ?? {};
+  const toggle = rollout?.paused ? 'resume' : 'pause';
+  const trigger = (
+    <button type="button" className={styles['menu']} aria-label={t('action.menu', { kind, name })} data-testid="card-menu">
+      <Icon name="more" />
+    </button>
+  );
+  return (
+    <Menu trigger={trigger} align="end">
+      {containers && <MenuItem onSelect={() => setEdit({ field: 'image', object })}>{t('action.image')}</MenuItem>}
+      {rollout && (
+        <>
+          <MenuItem disabled={!rollout.canUndo} onSelect={() => runKubectl(rolloutCommand(object, 'undo'))}>
+            {t('action.undo')}
+          </MenuItem>
+          <MenuItem onSelect={() => runKubectl(rolloutCommand(object, 'restart'))}>{t('action.restart')}</MenuItem>
+          {kind === 'Deployment' && (
+            <MenuItem onSelect={() => runKubectl(rolloutCommand(object, toggle))}>{t(`action.${toggle}`)}</MenuItem>
+          )}
+          <MenuLine />
+        </>
+      )}
+      <MenuItem testId="card-labels" onSelect={() => setEdit({ field: 'labels', object })}>
+        {t('action.labels')}
+      </MenuItem>
+      <MenuItem testId="card-delete" onSelect={() => runKubectl(deleteCommand(object))}>
+        {t('action.delete')}
+      </MenuItem>
+    </Menu>
+  );
+}

@@ -1,0 +1,66 @@
+import { useTranslation } from 'react-i18next';
+import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
+import { useWorld } from '../../state/store.ts';
+import { MEASURES, formatAmount } from '../../view/dashboard/usage.ts';
+import { useAnswer } from '../actions/useAnswer.ts';
+import styles from './NodeTile.module.css';
+import { isWatching } from '../../state/watch.ts';
+
+const NO_PODS: readonly PodSummary[] = [];
+/** The minimum tile width for each part. */
+const SHOWN_FROM = { cpuMilli: 200, names: 262, memoryBytes: 330, pods: 450 } as const;
+
+function Track({ share, isRequested }: { readonly share: number; readonly isRequested?: boolean }): React.JSX.Element {
+  return (
+    <span className={styles['barTrack']}>
+      <span className={styles['barFill']} data-requested={isRequested} style={{ width: `${100 * Math.min(1, share || 0)}%` }} />
+    </span>
+  );
+}
+
+/** Shows how much of a node its pods request, including hidden system pods, above how much of it is in use. */
+export function NodeBars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const pods = useWorld((state) => state.model.podsByNode.get(summary.name)) ?? NO_PODS;
+  const usage = useAnswer({ type: 'nodeUsage', node: summary.name })?.used;
+  const active = pods.filter(({ phase }) => phase !== 'Succeeded');
+  const bars = MEASURES.map((measure) => ({
+    measure,
+    name: t(measure === 'cpuMilli' ? 'node.cpu' : 'node.memory'),
+    requested: active.reduce((sum, pod) => sum + pod[measure], 0),
+    used: usage?.[measure] ?? 0,
+    total: summary[measure],
+  }));
+  const lines = bars.map(({ measure, name, requested, used, total }) => {
+    const format = (amount: number): string => formatAmount(measure, amount);
+    return t('node.usage', { name, requested: format(requested), used: usage ? format(used) : '–', total: format(total) });
+  });
+  lines.push(`${t('node.podCount')} ${pods.length}/${summary.maxPods}`);
+  return (
+    <span className={styles['bars']} role="img" aria-label={lines.join('; ')} title={lines.join('\n')} data-testid="usage-bars">
+      {bars
+        .filter(({ measure }) => width >= SHOWN_FROM[measure])
+        .map(({ name, requested, used, total }) => (
+          <span key={name} className={styles['bar']}>
+            <span>{name}</span>
+            <span className={styles['barTracks']}>
+              <Track share={requested / total} isRequested />
+              {!isWatching && <Track share={used / total} />}
+            </span>
+          </span>
+        ))}
+      {width >= SHOWN_FROM.names && (
+        <span className={styles['barNames']}>
+          <span>{t('node.requested')}</span>
+          {!isWatching && <span>{t('node.used')}</span>}
+        </span>
+      )}
+      {width >= SHOWN_FROM.pods && (
+        <span className={styles['bar']}>
+          <span>{t('node.podCount')}</span>
+          <Track share={pods.length / summary.maxPods} />
+        </span>
+      )}
+    </span>
+  );
+}

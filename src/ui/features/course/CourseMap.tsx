@@ -1,0 +1,173 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { CHAPTERS, LESSONS } from '../../../lessons/content/index.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { finishedLessons, unfinishedCluster } from '../../../lessons/player.ts';
+import { useLesson } from '../../../lessons/state.ts';
+import { type ClusterInfo, lastChanged } from '../../../state/clusters/cluster.ts';
+import { library } from '../../../state/clusters/open.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/Icon.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
+import styles from './Course.module.css';
+import { ProgressTransfer } from './ProgressTransfer.tsx';
+
+interface Progress {
+  readonly finished: ReadonlySet<string>;
+  readonly clusters: readonly ClusterInfo[];
+}
+
+interface MapProps {
+  readonly progress: Progress;
+  readonly next: Lesson | undefined;
+  readonly onStart: (lesson: Lesson) => void;
+}
+
+/** Returns the first unfinished lesson, searching from the most recently used lesson, or else from the start. */
+function nextLesson({ finished, clusters }: Progress): Lesson | undefined {
+  const last = lastChanged(clusters.filter((info) => LESSONS.some(({ id }) => id === info.lesson?.id)));
+  const from = Math.max(
+    0,
+    LESSONS.findIndex(({ id }) => id === last?.lesson?.id),
+  );
+  return [...LESSONS.slice(from), ...LESSONS].find(({ id }) => !finished.has(id));
+}
+
+const stateOf = (lesson: Lesson, { progress, next }: MapProps): string =>
+  progress.finished.has(lesson.id) ? 'finished' : lesson === next ? 'next' : 'open';
+const chapterId = (index: number): string => `course-chapter-${index}`;
+
+function Item({ lesson, ...map }: MapProps & { readonly lesson: Lesson }): React.JSX.Element {
+  const { t } = useTranslation(['lessons', 'work']);
+  const language = usePreferences((state) => state.language);
+  const isCurrent = useLesson((state) => state.lesson === lesson);
+  const state = stateOf(lesson, map);
+  const task = unfinishedCluster(lesson, map.progress.clusters)?.lesson?.task ?? 0;
+  return (
+    <button
+      type="button"
+      className={styles['item']}
+      aria-current={isCurrent || undefined}
+      data-testid={`lesson-${lesson.id}`}
+      onClick={() => map.onStart(lesson)}
+    >
+      {state === 'finished' ? (
+        <span className={styles['number']} data-state={state} role="img" aria-label={t('finished')}>
+          <Icon name="check" />
+        </span>
+      ) : (
+        <span className={styles['number']} data-state={state}>
+          {LESSONS.indexOf(lesson) + 1}
+        </span>
+      )}
+      <strong>{lesson.title[language]}</strong>
+      <span className={styles['about']}>{lesson.about[language]}</span>
+      {task > 0 && (
+        <span className={styles['continue']}>{t('work:lesson.continueAt', { task: task + 1, tasks: lesson.tasks.length })}</span>
+      )}
+    </button>
+  );
+}
+
+/** The whole course at a glance: a card for each chapter, with a dot for each lesson. A card leads to its chapter. */
+function Overview(map: MapProps): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const language = usePreferences((state) => state.language);
+  const goTo = (index: number): void => {
+    const section = document.getElementById(chapterId(index));
+    section?.scrollIntoView();
+    section?.querySelector('button')?.focus({ preventScroll: true });
+  };
+  return (
+    <nav className={styles['overview']} aria-label={t('chapters')}>
+      {CHAPTERS.map(({ title, lessons }, index) => (
+        <button key={title.en} type="button" onClick={() => goTo(index)}>
+          <strong>{title[language]}</strong>
+          <span className={styles['dots']} aria-hidden="true">
+            {lessons.map((lesson) => (
+              <span key={lesson.id} data-state={stateOf(lesson, map)} />
+            ))}
+          </span>
+          <span className={styles['tally']}>
+            {lessons.filter(({ id }) => map.progress.finished.has(id)).length}/{lessons.length}
+          </span>
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+function Summary({ progress, next, onStart }: MapProps): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const language = usePreferences((state) => state.language);
+  const done = LESSONS.filter(({ id }) => progress.finished.has(id)).length;
+  return (
+    <div className={styles['summary']}>
+      <label data-testid="course-progress">
+        {t('finishedCount', { done, total: LESSONS.length })}
+        <progress className={styles['bar']} value={done} max={LESSONS.length} />
+      </label>
+      {next && (
+        <Button look="primary" icon="play" className={styles['wraps']} data-testid="course-next" onClick={() => onStart(next)}>
+          {t(unfinishedCluster(next, progress.clusters) ? 'continue' : 'next', { title: next.title[language] })}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function Chapters({ search, ...map }: MapProps & { readonly search: string }): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const language = usePreferences((state) => state.language);
+  const words = search.toLowerCase().split(/\s+/);
+  const sections = CHAPTERS.flatMap(({ title, lessons }, index) => {
+    const shown = lessons.filter((lesson) => {
+      const text = [lesson.id, ...[title, lesson.title, lesson.about].flatMap((each) => Object.values(each))].join(' ').toLowerCase();
+      return words.every((word) => text.includes(word));
+    });
+    if (shown.length === 0) return [];
+    return (
+      <section key={title.en} id={chapterId(index)} className={styles['chapter']}>
+        <h3>{title[language]}</h3>
+        <ol className={styles['list']}>
+          {shown.map((lesson) => (
+            <li key={lesson.id}>
+              <Item lesson={lesson} {...map} />
+            </li>
+          ))}
+        </ol>
+      </section>
+    );
+  });
+  return sections.length > 0 ? <>{sections}</> : <p className={styles['note']}>{t('nothingFound', { search })}</p>;
+}
+
+/** Shows the course and the user's progress. A click starts or continues a lesson. `children` are extra controls for opening lessons. */
+export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { readonly children?: ReactNode }): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const [progress, setProgress] = useState<Progress>(() => ({ finished: finishedLessons(), clusters: [] }));
+  const [search, setSearch] = useState('');
+  const refresh = (): void => void library.list().then((clusters) => setProgress({ finished: finishedLessons(), clusters }));
+  useEffect(refresh, []);
+  const map: MapProps = { progress, next: nextLesson(progress), onStart };
+  return (
+    <>
+      <Summary {...map} />
+      <Overview {...map} />
+      <div className={styles['row']}>
+        <input
+          type="search"
+          className={styles['field']}
+          aria-label={t('findLesson')}
+          placeholder={t('findLesson')}
+          value={search}
+          data-testid="course-search"
+          onChange={(event) => setSearch(event.target.value)}
+        />
+        <ProgressTransfer onImported={refresh} />
+      </div>
+      {children}
+      <Chapters search={search} {...map} />
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+import '../texts.ts';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { drillOf } from '../../../../lessons/drills/drill.ts';
+import { nextSeed } from '../../../../lessons/drills/seed.ts';
+import { finishedLessons } from '../../../../lessons/player.ts';
+import { startLesson } from '../../../actions/start-lesson.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { Debrief } from './Debrief.tsx';
+
+/** The buttons at the end of a drill. The debrief opens by itself. */
+export function DrillEnd({ seed }: { readonly seed: number }): React.JSX.Element {
+  const { t } = useTranslation('drills');
+  const [open, setOpen] = useState(true);
+  const next = (testId: string): React.JSX.Element => (
+    <Button look="primary" data-testid={testId} onClick={() => void startLesson(drillOf(nextSeed(finishedLessons(), seed)))}>
+      {t('next')}
+    </Button>
+  );
+  return (
+    <>
+      {next('drill-next')}
+      <Button look="outlined" data-testid="drill-debrief" onClick={() => setOpen(true)}>
+        {t('debrief')}
+      </Button>
+      {open && <Debrief seed={seed} onClose={() => setOpen(false)} actions={next('debrief-next')} />}
+    </>
+  );
+}

@@ -1,0 +1,150 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { builtInLesson } from '../../../../lessons/content/built-in.ts';
+import { LESSON_IDS } from '../../../../lessons/content/course.ts';
+import { seedOf } from '../../../../lessons/drills/seed.ts';
+import type { Lesson, Task } from '../../../../lessons/lesson.ts';
+import { useLesson } from '../../../../lessons/state.ts';
+import { useScheduling } from '../../../../state/scheduling.ts';
+import { HandInButton } from '../homework/HandInButton.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
+import { Button, IconButton } from '../../../kit/Button.tsx';
+import { Icon } from '../../../kit/Icon.tsx';
+import { usePreferences } from '../../../kit/preferences.ts';
+import { closeInspector, makeRoomForLesson, showTerminalBeside } from '../../../actions/layout.ts';
+import styles from './Lessons.module.css';
+import { goOn, leaveLesson, startLesson } from '../../../actions/start-lesson.ts';
+import { PredictionPanel, TaskControls } from './TaskPanels.tsx';
+import { showLessonView } from '../../../actions/lesson-view.ts';
+import { Words } from './Words.tsx';
+
+const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
+
+function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  const task = Math.min(Math.max(at, 0) + 1, lesson.tasks.length);
+  return (
+    <div className={styles['progress']}>
+      <p>{t('progress', { task, count: lesson.tasks.length })}</p>
+      <div className={styles['bars']} aria-hidden="true">
+        {lesson.tasks.map((_task, index) => (
+          <span key={index} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
+        ))}
+      </div>
+      <HandInButton />
+    </div>
+  );
+}
+
+const SENTENCE_END = /[.?!。？！]\s*$/;
+
+/** Shows a finished task's explanation and the button to continue. */
+function Learned({ task, chosen }: { readonly task: Task; readonly chosen: number | undefined }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  const language = usePreferences((state) => state.language);
+  const option = task.kind === 'question' ? task.options[chosen ?? -1] : undefined;
+  return (
+    <div className={styles['learned']} data-testid="lesson-learned">
+      <p>
+        <Icon name="check" />
+        {option && (
+          <strong>
+            <Words text={option.text} label />
+            {SENTENCE_END.test(option.text[language]) ? ' ' : t('afterAnswer')}
+          </strong>
+        )}
+        {option?.because && <Words text={option.because} />}
+        {task.learned ? <Words text={task.learned} /> : !option && t('done')}
+      </p>
+      <Button look="primary" data-testid="lesson-next" onClick={goOn}>
+        {t('next')}
+      </Button>
+    </div>
+  );
+}
+
+function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  const language = usePreferences((state) => state.language);
+  const seed = seedOf(lesson.id);
+  const index = LESSON_IDS.indexOf(lesson.id);
+  const following = index < 0 ? undefined : builtInLesson(LESSON_IDS[index + 1] ?? '');
+  return (
+    <>
+      <p data-testid="lesson-debrief">
+        <span className={styles['paragraph']}>{following || index < 0 ? t('over', { title: lesson.title[language] }) : t('allDone')}</span>
+        {lesson.debrief && <Words text={lesson.debrief} />}
+      </p>
+      <div className={styles['help']}>
+        {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
+        {following && (
+          <Button look="primary" data-testid="lesson-following" onClick={() => void startLesson(following)}>
+            {t('nextLesson', { title: following.title[language] })}
+          </Button>
+        )}
+        <Button look="outlined" onClick={() => void leaveLesson()}>
+          {t('leave')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
+  const { solved, chosen, prediction: asked } = useLesson();
+  const prediction = asked && task.kind === 'deed' ? task.predictions[asked.index] : undefined;
+  if (prediction) return <PredictionPanel prediction={prediction} chosen={asked?.chosen} />;
+  return (
+    <>
+      <p className={solved ? styles['past'] : undefined}>
+        <Words text={task.ask} />
+      </p>
+      {solved ? <Learned task={task} chosen={chosen} /> : <TaskControls task={task} />}
+    </>
+  );
+}
+
+/** The lesson strip above the views: the task on the left, and help or the final explanation on the right. */
+export function LessonStrip(): React.JSX.Element | null {
+  const { t } = useTranslation('lessons');
+  const language = usePreferences((state) => state.language);
+  const { lesson, at, hinted, solved, prediction } = useLesson();
+  const task = lesson?.tasks[at];
+  const place = useRef<HTMLDivElement>(null);
+  const isPrepared = at >= 0;
+  useEffect(() => {
+    makeRoomForLesson(true);
+    return () => makeRoomForLesson(false);
+  }, []);
+  useEffect(() => {
+    if (!lesson || (!isPrepared && lesson.view.select !== undefined)) return;
+    // If a link opened a scheduling decision, do not replace it with the lesson's view.
+    if (!useScheduling.getState().open || lesson.view.select !== undefined) showLessonView(lesson.view);
+  }, [lesson, isPrepared]);
+  useEffect(() => {
+    if (!task?.view) return;
+    // Unless the view uses the inspector, it would still show the subject of an earlier task.
+    if (!task.view.tab && !task.view.explorer && !task.view.request) closeInspector();
+    showLessonView(task.view);
+  }, [task]);
+  useEffect(() => {
+    // A drill has no files, so the work is done in the terminal.
+    if (seedOf(lesson?.id) !== undefined) showTerminalBeside();
+  }, [lesson]);
+  useEffect(() => {
+    // If the focused button was removed, move the focus back to the lesson.
+    if (document.activeElement === document.body) place.current?.focus();
+  }, [at, hinted, solved, prediction]);
+  if (!lesson) return null;
+  return (
+    <div className={styles['strip']} data-testid="lesson">
+      <Progress lesson={lesson} at={at} />
+      <div ref={place} className={styles['task']} data-solved={solved || undefined} tabIndex={-1} aria-live="polite">
+        {task && <CurrentTask key={at} task={task} />}
+        {at < 0 && <p>{t('preparing', { title: lesson.title[language] })}</p>}
+        {at === lesson.tasks.length && <Over lesson={lesson} />}
+      </div>
+      <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
+    </div>
+  );
+}

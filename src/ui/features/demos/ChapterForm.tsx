@@ -1,0 +1,111 @@
+import { useTranslation } from 'react-i18next';
+import { DEMO_LIMITS } from '../../../state/saved-demo.ts';
+import { useScheduling } from '../../../state/scheduling.ts';
+import { useSelection } from '../../../state/selection.ts';
+import type { Chapter } from '../../../view/story/chapters.ts';
+import { Button } from '../../kit/Button.tsx';
+import { VIEW_NAMES, type ChapterMark, type ChapterScene } from '../../../protocol/index.ts';
+import { demoText, titleText } from '../../actions/demos/chapters.ts';
+import styles from './Dialogs.module.css';
+import { editMark, removeMark } from './edit.ts';
+
+const EMPHASES = ['highlight', 'spotlight', 'inspector'] as const;
+
+function selectionName(selection: NonNullable<ChapterScene['selection']>): string {
+  if (selection.type === 'component') return selection.actor;
+  const [resource = '', , name] = selection.key.split('/');
+  return `${resource.split('.')[0]}/${name}`;
+}
+
+function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
+  const { t } = useTranslation(['demos', 'views']);
+  const selected = useSelection(({ selection }) =>
+    selection?.type === 'message' || selection?.type === 'explorer' ? undefined : selection,
+  );
+  const setView = (view: string): void =>
+    editMark(mark, { view: view || undefined, pod: (view === 'scheduling' && useScheduling.getState().place.pod) || undefined });
+  const setEmphasis = (value: string): void =>
+    editMark(mark, { emphasis: value === 'spotlight' || value === 'inspector' ? value : undefined });
+  return (
+    <div className={styles['buttons']}>
+      <label>
+        {t('edit.view')}
+        <select value={mark.view ?? ''} data-testid="chapter-view" onChange={(event) => setView(event.target.value)}>
+          <option value="">{t('edit.sameView')}</option>
+          {VIEW_NAMES.map((id) => (
+            <option key={id} value={id}>
+              {t(`views:name.${id}`)}
+            </option>
+          ))}
+        </select>
+      </label>
+      {mark.selection ? (
+        <>
+          <label>
+            {selectionName(mark.selection)}
+            <select
+              value={mark.emphasis ?? 'highlight'}
+              data-testid="chapter-emphasis"
+              onChange={(event) => setEmphasis(event.target.value)}
+            >
+              {EMPHASES.map((each) => (
+                <option key={each} value={each}>
+                  {t(`edit.emphasis.${each}`)}
+                </option>
+              ))}
+            </select>
+          </label>
+          <Button onClick={() => editMark(mark, { selection: undefined, emphasis: undefined })}>{t('edit.clearSelection')}</Button>
+        </>
+      ) : (
+        <Button
+          look="outlined"
+          unavailable={!selected}
+          data-testid="chapter-selection"
+          onClick={() => editMark(mark, { selection: selected, emphasis: 'spotlight' })}
+        >
+          {selected ? t('edit.useSelection', { name: selectionName(selected) }) : t('edit.noSelection')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** The form for a teacher's additions to one chapter. Changes are saved as they are typed. */
+export function ChapterForm({ chapter: { mark, title } }: { readonly chapter: Chapter }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const field = (key: 'name' | 'note' | 'question' | 'answer', maxLength: number) => ({
+    value: demoText(mark[key]),
+    maxLength,
+    'data-testid': `chapter-${key}`,
+    onChange: (event: { readonly target: { readonly value: string } }) => editMark(mark, { [key]: event.target.value || undefined }),
+  });
+  return (
+    <div className={styles['form']}>
+      <label>
+        {t('edit.name')}
+        <input {...field('name', DEMO_LIMITS.name)} placeholder={titleText(title)} data-dialog-start />
+      </label>
+      <label>
+        {t('edit.note')}
+        <textarea {...field('note', DEMO_LIMITS.note)} rows={5} />
+      </label>
+      <label>
+        {t('edit.question')}
+        <input {...field('question', DEMO_LIMITS.question)} />
+      </label>
+      <label>
+        {t('edit.answer')}
+        <input {...field('answer', DEMO_LIMITS.question)} />
+      </label>
+      <SceneFields mark={mark} />
+      {mark.offset && (
+        <div className={styles['buttons']}>
+          <Button icon="trash" data-testid="chapter-remove" onClick={() => removeMark(mark)}>
+            {t('edit.remove')}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+import { useTranslation } from 'react-i18next';
+import { useDemo } from '../../../state/demo.ts';
+import { useWorld } from '../../../state/store.ts';
+import { stopAfter } from '../../../view/story/stops.ts';
+import { Glossed } from '../../kit/Glossed.tsx';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
+import { chapterName, demoText, titleText, useChapters, useCursor } from '../../actions/demos/chapters.ts';
+import styles from './DemoStrip.module.css';
+import { keepDetour } from '../../actions/demos/detour.ts';
+import { openNotesWindow } from './notes-window.ts';
+import { showDemoDialog, showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
+import { nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
+import '../../kit/texts/demos.ts';
+
+function Detour(): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  return (
+    <section className={styles['strip']} aria-label={t('strip')} data-testid="demo-detour" data-detour>
+      <div className={styles['row']}>
+        <p className={styles['heading']} role="status">
+          <strong>{t('detour.title')}</strong>
+          <span>{t('detour.explain')}</span>
+        </p>
+        <Button hint={t('detour.keepHint')} data-testid="demo-keep" onClick={() => void keepDetour()}>
+          {t('detour.keep')}
+        </Button>
+        <Button look="primary" data-testid="demo-return" onClick={() => void returnToDemo()}>
+          {t('detour.back')} <KeyHint bare keys="R" />
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+function Tools(): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const spotlight = useDemoPanels((state) => state.spotlight);
+  return (
+    <span className={styles['tools']}>
+      <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />
+      <IconButton
+        icon="fit"
+        label={t('spotlight.label')}
+        aria-pressed={spotlight}
+        data-testid="demo-spotlight"
+        onClick={() => showSpotlight(!spotlight)}
+      />
+      <IconButton icon="qr" label={t('qr.title')} data-testid="demo-qr" onClick={() => showDemoDialog('qr')} />
+    </span>
+  );
+}
+
+function Presentation(): React.JSX.Element | null {
+  const { t } = useTranslation('demos');
+  const chapters = useChapters();
+  const cursor = useCursor(chapters);
+  const title = useDemo(({ demo }) => demo.title);
+  const presenter = usePreferences((state) => state.presenter);
+  const hasNotesWindow = useDemoPanels((state) => state.notesWindow !== undefined);
+  const isOpening = useWorld((state) => state.status === 'opening');
+  if (isOpening || chapters.length === 0) return null;
+  const { index, phase } = cursor;
+  const chapter = chapters[index];
+  const { name, question, answer, note, offset } = chapter?.mark ?? {};
+  // Hide the notes from the audience in presenter mode, or when they have their own window.
+  const showsNotes = !presenter && !hasNotesWindow;
+  return (
+    <section className={styles['strip']} aria-label={t('strip')} data-testid="demo-strip" data-chapter={index + 1} data-phase={phase}>
+      <div className={styles['row']}>
+        <p className={styles['heading']} aria-live="polite">
+          {chapter && <span className={styles['count']}>{`${index + 1} / ${chapters.length}`}</span>}
+          <strong data-testid="demo-name">{chapter ? chapterName(chapter) : demoText(title) || t('untitled')}</strong>
+          {chapter && name && !offset && <code>{titleText(chapter.title)}</code>}
+          {!chapter && <span>{t('startHint')}</span>}
+        </p>
+        <Tools />
+        <IconButton
+          icon="chevronLeft"
+          label={t('previous')}
+          unavailable={!chapter}
+          data-testid="demo-previous"
+          onClick={() => void previousStop()}
+        />
+        <Button
+          look="outlined"
+          hint={t('nextHint')}
+          unavailable={!stopAfter(chapters, cursor)}
+          data-testid="demo-next"
+          onClick={() => void nextStop()}
+        >
+          {t(chapter ? 'next' : 'start')}
+        </Button>
+      </div>
+      <div
+        className={styles['words']}
+        data-notes={showsNotes || undefined}
+        role="region"
+        aria-label={t('words')}
+        aria-live="polite"
+        tabIndex={0}
+      >
+        {question && (
+          <p className={styles['question']} data-testid="demo-question">
+            {demoText(question)} {phase === 'done' && answer && <strong data-testid="demo-answer">{demoText(answer)}</strong>}
+          </p>
+        )}
+        {showsNotes && note && phase !== 'question' && (
+          <p data-testid="demo-note">
+            <Glossed text={demoText(note)} />
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** The audience's view of a demo: the chapter's name, its command and its question. */
+export function DemoStrip(): React.JSX.Element {
+  return useDemo(({ demo }) => demo.prepared !== undefined) ? <Detour /> : <Presentation />;
+}

@@ -1,0 +1,54 @@
+// Opens a built-in demo as a new cluster. The user's cluster stays in the library.
+import i18next from 'i18next';
+import { READY_DEMOS } from '../../../lessons/demos/index.ts';
+import { recordDemo } from '../../../lessons/demos/record.ts';
+import type { SavedSession } from '../../../protocol/index.ts';
+import { useCluster } from '../../../state/clusters/current.ts';
+import { importCluster } from '../../../state/clusters/open.ts';
+import { type WorkerLike, WorldClient } from '../../../state/worker-client.ts';
+import { takeWorker } from '../../../state/world-worker.ts';
+import { dismissNotice, notify, notifyUntilRead, reasonOf } from '../../kit/notices.ts';
+import { demoText } from '../../actions/demos/chapters.ts';
+import { startDemo } from '../../actions/demos/present.ts';
+import '../../kit/texts/demos.ts';
+
+let requests = 0;
+
+/** Records a demo script in a separate worker, so that the page stays responsive. */
+async function recordInBackground(script: (typeof READY_DEMOS)[number]): Promise<SavedSession> {
+  const worker = takeWorker();
+  const client = new WorldClient({ create: () => worker as unknown as WorkerLike, onDeath: () => undefined, onSlow: () => undefined });
+  try {
+    return await recordDemo(script, client);
+  } finally {
+    worker.terminate();
+  }
+}
+
+export async function openReadyDemo(id: string): Promise<void> {
+  const script = READY_DEMOS.find((each) => each.id === id);
+  const ids = READY_DEMOS.map((each) => each.id).join(', ');
+  if (!script) return notify(i18next.t('unknown', { ns: 'demos', id, ids }), { kind: 'problem' });
+  const [request, { generation }] = [++requests, useCluster.getState()];
+  const name = i18next.t('clusterName', { ns: 'demos', title: demoText(script.title) });
+  const preparing = { kind: 'done', text: i18next.t('preparing', { ns: 'demos', title: demoText(script.title) }) } as const;
+  notifyUntilRead(preparing);
+  try {
+    const session = await recordInBackground(script);
+    // The user may have opened something else meanwhile.
+    if (request !== requests || generation !== useCluster.getState().generation) return;
+    if ((await importCluster(session, { origin: 'new', name })) === 'opened') await startDemo();
+  } catch (error) {
+    notify(i18next.t('failed', { ns: 'demos', reason: reasonOf(error) }), { kind: 'problem' });
+  } finally {
+    dismissNotice(preparing);
+  }
+}
+
+/** Opens the demo that `?demo=` names, and removes the parameter so that a reload continues the same cluster. */
+export async function openAddressedDemo(id: string): Promise<void> {
+  await openReadyDemo(id);
+  const address = new URL(globalThis.location.href);
+  address.searchParams.delete('demo');
+  globalThis.history.replaceState(globalThis.history.state, '', address);
+}

@@ -1,0 +1,48 @@
+import { useTranslation } from 'react-i18next';
+import { usePorts } from '../../actions/ports.ts';
+import { Button } from '../../kit/Button.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
+import { applyFile, useAnswers } from '../../actions/files/answers.ts';
+import styles from './ActionBar.module.css';
+import { fileTypeOf } from '../../actions/files/file-type.ts';
+import { activeFile, useFiles } from '../../actions/files/files.ts';
+
+/** Apply, dry run and diff; for a Dockerfile, build. */
+export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JSX.Element {
+  const { t } = useTranslation('editor');
+  const connected = usePorts((ports) => ports.editor !== undefined);
+  const pending = useAnswers((state) => state.pending);
+  const presenter = usePreferences((state) => state.presenter);
+  const isDockerfile = useFiles((state) => fileTypeOf(activeFile(state)?.name ?? '') === 'dockerfile');
+  const hint = (words: string): string => (connected ? words : t('notConnected'));
+  return (
+    <div className={styles['bar']}>
+      <Button
+        look="primary"
+        data-testid={isDockerfile ? 'build-image' : 'apply'}
+        unavailable={!connected}
+        hint={hint(t(isDockerfile ? 'buildTitle' : 'applyTitle'))}
+        onClick={() => void applyFile(false)}
+      >
+        {t(isDockerfile ? 'build' : 'apply')}
+        {!presenter && (
+          <span className={styles['keys']}>
+            <KeyHint bare keys="Mod+Enter" />
+          </span>
+        )}
+      </Button>
+      {!presenter && !isDockerfile && (
+        <>
+          <Button data-testid="dry-run" unavailable={!connected} hint={hint(t('dryRunTitle'))} onClick={() => void applyFile(true)}>
+            {t('dryRun')}
+          </Button>
+          <Button data-testid="diff" unavailable={!connected} hint={hint(t('diffTitle'))} onClick={onDiff}>
+            {t('diff')}
+          </Button>
+        </>
+      )}
+      <output className={styles['status']}>{pending !== undefined && t('working')}</output>
+    </div>
+  );
+}

@@ -1,0 +1,170 @@
+import { type ComponentType, useCallback, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Language } from '../../../i18n/index.ts';
+import { whenIdle, whenClusterIsReady } from '../../actions/defer.ts';
+import { Button } from '../../kit/Button.tsx';
+import { isImeKey } from '../../kit/ime.ts';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { lazyComponent, preloadLazyModules } from '../../kit/lazy.tsx';
+import { usePreferences } from '../../kit/preferences.ts';
+import { useTouchScreen } from '../../kit/screen.ts';
+import { listShortcuts } from '../../kit/shortcuts.ts';
+import { ActionBar } from './ActionBar.tsx';
+import { applyFile, useAnswers } from '../../actions/files/answers.ts';
+import styles from './EditorPanel.module.css';
+import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles } from '../../actions/files/files.ts';
+import { FileTabs } from './FileTabs.tsx';
+import type { MonacoText } from './monaco/MonacoText.tsx';
+import { PlainText } from './PlainText.tsx';
+import { ProgressStrip } from './ProgressStrip.tsx';
+
+const AnswerStrip = lazyComponent(async () => (await import('./AnswerStrip.tsx')).AnswerStrip);
+const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
+const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
+const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
+
+/** Above this size, the full editor disables its language services. */
+const LARGE_BYTES = 1_000_000;
+
+listShortcuts([
+  { group: 'editor', keys: ['Mod+Enter'], text: 'apply' },
+  { group: 'editor', keys: ['Mod+Shift+Enter'], text: 'dryRun' },
+  { group: 'editor', keys: ['Alt+Enter'], text: 'diff' },
+  { group: 'editor', keys: ['Alt+PageDown'], text: 'nextFile' },
+  { group: 'editor', keys: ['Alt+PageUp'], text: 'previousFile' },
+  { group: 'editor', keys: ['Ctrl+Space'], text: 'suggest' },
+  { group: 'editor', keys: ['F8'], text: 'nextProblem' },
+  { group: 'editor', keys: ['Ctrl+M'], text: 'tabMovesFocus' },
+]);
+
+type Full = ComponentType<React.ComponentProps<typeof MonacoText>>;
+type Loading = { readonly kind: 'loading' | 'failed' } | { readonly kind: 'ready'; readonly Full: Full };
+
+/** Monaco reads its translations once, before it starts. English is built in. */
+async function loadMenus(language: Language): Promise<void> {
+  if (language === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn.js');
+}
+
+/** Loads the full editor after the first view is drawn, and never during IME composition. */
+function useFullEditor(): Loading {
+  const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
+  const load = useCallback(() => {
+    loadMenus(usePreferences.getState().language)
+      .then(() => import('./monaco/MonacoText.tsx'))
+      .finally(() => void preloadLazyModules())
+      .then(
+        (module) => whenNotComposing(() => setLoading({ kind: 'ready', Full: module.MonacoText })),
+        () => setLoading({ kind: 'failed' }),
+      );
+  }, []);
+  useEffect(() => whenClusterIsReady(() => whenIdle(load)), [load]);
+  return loading;
+}
+
+let composing = false;
+globalThis.addEventListener?.('compositionstart', () => {
+  composing = true;
+});
+globalThis.addEventListener?.('compositionend', () => {
+  composing = false;
+});
+
+function whenNotComposing(run: () => void): void {
+  if (composing) globalThis.addEventListener('compositionend', () => setTimeout(run), { once: true });
+  else run();
+}
+
+function useEditorKeys(onDiff: () => void): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.defaultPrevented || isImeKey(event)) return;
+      const mod = event.ctrlKey || event.metaKey;
+      if (event.key === 'Enter' && mod) void applyFile(event.shiftKey);
+      else if (event.key === 'Enter' && event.altKey) onDiff();
+      else if (event.key === 'PageDown' && event.altKey) activateNeighbour(1);
+      else if (event.key === 'PageUp' && event.altKey) activateNeighbour(-1);
+      else return;
+      event.preventDefault();
+    };
+    globalThis.addEventListener('keydown', onKeyDown);
+    return () => globalThis.removeEventListener('keydown', onKeyDown);
+  }, [onDiff]);
+}
+
+/** Monaco does not support on-screen keyboards, so a touch screen gets the browser's own text field. */
+function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
+  return (
+    <>
+      <div className={styles['text']}>
+        <PlainText key={file.id} file={file} />
+      </div>
+      <EditorKeys file={file} />
+    </>
+  );
+}
+
+function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
+  const { t } = useTranslation(['editor', 'errors']);
+  const loading = useFullEditor();
+  return (
+    <>
+      {file.text.length > LARGE_BYTES && (
+        <output className={styles['note']} data-testid="large-file">
+          {t('large')}
+        </output>
+      )}
+      {loading.kind === 'failed' && (
+        <div className={styles['note']}>
+          {t('loadFailed')}
+          <Button small look="outlined" onClick={() => globalThis.location.reload()}>
+            {t('errors:reload')}
+          </Button>
+        </div>
+      )}
+      <div className={styles['text']}>
+        {loading.kind === 'ready' ? <loading.Full file={file} /> : <PlainText key={file.id} file={file} />}
+      </div>
+    </>
+  );
+}
+
+/** The editor panel: file tabs, text, action buttons and the API server's response. */
+export function EditorPanel(): React.JSX.Element {
+  const { t } = useTranslation('editor');
+  const file = useFiles(activeFile);
+  const answer = useAnswers((state) => state.answer);
+  const [dialog, setDialog] = useState<'samples' | 'diff'>();
+  const openSamples = useCallback(() => setDialog('samples'), []);
+  const openDiff = useCallback(() => setDialog('diff'), []);
+  const Editor = useTouchScreen() ? TouchText : Text;
+  useEditorKeys(openDiff);
+  return (
+    <div className={styles['panel']}>
+      <FileTabs onSamples={openSamples} />
+      {file === undefined ? (
+        <EmptyState
+          text={t('noFile')}
+          action={
+            <>
+              <Button look="outlined" onClick={() => addFile('untitled.yaml', '')}>
+                {t('newFile')}
+              </Button>{' '}
+              <Button look="outlined" onClick={openSamples}>
+                {t('samples')}
+              </Button>
+            </>
+          }
+        />
+      ) : (
+        <Editor file={file} />
+      )}
+      <div className={styles['output']} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
+        {answer !== undefined && <AnswerStrip answer={answer} />}
+      </div>
+      <ProgressStrip />
+      <ActionBar onDiff={openDiff} />
+      {dialog === 'samples' && <SampleGallery onClose={() => setDialog(undefined)} />}
+      {dialog === 'diff' && file !== undefined && <DiffDialog name={file.name} onClose={() => setDialog(undefined)} />}
+    </div>
+  );
+}

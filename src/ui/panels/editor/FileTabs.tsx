@@ -1,0 +1,174 @@
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useIsHidden } from '../../../lessons/state.ts';
+import { download, pickFiles } from '../../actions/files/actions.ts';
+import { foldEditor, showTerminal, useLayout } from '../../actions/layout.ts';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
+import { NameField } from '../../kit/NameField.tsx';
+import { notify } from '../../kit/notices.ts';
+import {
+  activateFile,
+  addFile,
+  closeFile,
+  type EditorFile,
+  renameFile,
+  reopenFile,
+  useClosedFiles,
+  useFiles,
+  useHiddenFiles,
+} from '../../actions/files/files.ts';
+import styles from './FileTabs.module.css';
+
+const NEW_FILE = 'untitled.yaml';
+
+/** Scrolls a tab into view. Avoids `scrollIntoView`, which would make the Tab key skip the top bar. */
+function scrollTabIntoView(part: HTMLElement): void {
+  const row = part.parentElement;
+  if (!row) return;
+  const [inner, outer] = [part.getBoundingClientRect(), row.getBoundingClientRect()];
+  if (inner.left < outer.left) row.scrollLeft -= outer.left - inner.left;
+  else if (inner.right > outer.right) row.scrollLeft += inner.right - outer.right;
+}
+
+function Tab({
+  file,
+  active,
+  renaming,
+  onRename,
+}: {
+  readonly file: EditorFile;
+  readonly active: boolean;
+  readonly renaming: boolean;
+  readonly onRename: (id: string | undefined) => void;
+}): React.JSX.Element {
+  const { t } = useTranslation(['editor', 'shell']);
+  const tab = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (active && tab.current) scrollTabIntoView(tab.current);
+  }, [active]);
+  const close = (): void => {
+    const closed = closeFile(file.id);
+    if (closed !== undefined)
+      notify(t('editor:closed', { name: file.name }), { action: { label: t('shell:undoAction'), run: () => reopenFile(closed) } });
+  };
+  const onKeyDown = (event: React.KeyboardEvent): void => {
+    if (event.key === 'F2') onRename(file.id);
+    if (event.key === 'Delete') close();
+  };
+  return (
+    <li ref={tab} className={styles['tab']} data-active={active || undefined} data-testid="file-tab">
+      {renaming ? (
+        <NameField
+          name={file.name}
+          selected={Math.max(0, file.name.lastIndexOf('.'))}
+          label={t('editor:renamePrompt')}
+          className={styles['field']}
+          testId="file-name"
+          onDone={(name) => {
+            if (name !== undefined) renameFile(file.id, name);
+            onRename(undefined);
+          }}
+        />
+      ) : (
+        <button
+          type="button"
+          className={styles['name']}
+          aria-current={active || undefined}
+          title={file.name}
+          onClick={() => activateFile(file.id)}
+          onDoubleClick={() => onRename(file.id)}
+          onKeyDown={onKeyDown}
+          onAuxClick={(event) => {
+            if (event.button === 1) close();
+          }}
+        >
+          {file.name}
+        </button>
+      )}
+      <IconButton small icon="close" label={t('editor:close', { name: file.name })} className={styles['close']} onClick={close} />
+    </li>
+  );
+}
+
+function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; readonly onRename: (id: string) => void }): React.JSX.Element {
+  const { t } = useTranslation(['editor', 'work']);
+  const activeId = useFiles((state) => state.activeId);
+  const closed = useClosedFiles((state) => state.closed.at(-1));
+  return (
+    <Menu trigger={<Button icon="add" className={styles['square']} aria-label={t('editor:add')} data-testid="add-file" />}>
+      <MenuItem icon="file" testId="new-file" onSelect={() => addFile(NEW_FILE, '')}>
+        {t('editor:newFile')}
+      </MenuItem>
+      <MenuItem icon="samples" testId="open-samples" onSelect={onSamples}>
+        {t('editor:samples')}
+      </MenuItem>
+      <MenuItem icon="upload" testId="open-files" onSelect={() => pickFiles('files')}>
+        {t('work:files.open')}
+      </MenuItem>
+      <MenuItem icon="folder" testId="open-folder" onSelect={() => pickFiles('folder')}>
+        {t('work:files.openFolder')}
+      </MenuItem>
+      {closed !== undefined && (
+        <MenuItem icon="undo" testId="restore-file" onSelect={() => reopenFile(closed)}>
+          {t('work:files.reopen', { name: closed.file.name })}
+        </MenuItem>
+      )}
+      <MenuLine />
+      {activeId !== undefined && (
+        <>
+          <MenuItem icon="edit" testId="rename-file" onSelect={() => setTimeout(() => onRename(activeId))}>
+            {t('editor:rename')}
+          </MenuItem>
+          <MenuItem icon="download" testId="download-file" onSelect={() => download((files) => files.downloadActiveFile())}>
+            {t('work:files.download')}
+          </MenuItem>
+          <MenuItem icon="download" testId="download-files" onSelect={() => download((files) => files.downloadAllFiles())}>
+            {t('work:files.downloadAll')}
+          </MenuItem>
+        </>
+      )}
+      <MenuItem icon="download" testId="download-session" onSelect={() => download((files) => files.downloadSession())}>
+        {t('work:files.downloadSession')}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+/** The file tabs, the file menu, and the switches for the terminal and the editor. */
+export function FileTabs({ onSamples }: { readonly onSamples: () => void }): React.JSX.Element {
+  const { t } = useTranslation(['editor', 'shell']);
+  const { files: all, activeId } = useFiles();
+  const hiddenIds = useHiddenFiles((state) => state.ids);
+  const files = all.filter(({ id }) => id === activeId || !hiddenIds.has(id));
+  const [renaming, setRenaming] = useState<string>();
+  const isTerminalHidden = useIsHidden('terminal');
+  const terminal = useLayout((state) => state.terminalOpen);
+  return (
+    <div className={styles['strip']}>
+      <ul className={styles['tabs']} aria-label={t('editor:files')}>
+        {files.map((file) => (
+          <Tab key={file.id} file={file} active={file.id === activeId} renaming={file.id === renaming} onRename={setRenaming} />
+        ))}
+      </ul>
+      <FileMenu onSamples={onSamples} onRename={setRenaming} />
+      <span className={styles['spring']} />
+      <IconButton
+        icon="terminal"
+        label={t('shell:panels.terminal')}
+        aria-pressed={terminal}
+        unavailable={isTerminalHidden}
+        data-testid="terminal-toggle"
+        data-panel-control
+        onClick={() => showTerminal(!terminal)}
+      />
+      <IconButton
+        icon="foldLeft"
+        label={t('shell:panels.foldEditor')}
+        data-testid="fold-editor"
+        data-panel-control
+        onClick={() => foldEditor(true)}
+      />
+    </div>
+  );
+}

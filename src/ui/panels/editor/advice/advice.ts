@@ -1,0 +1,23 @@
+// Suggests fixes for errors whose message only says what is wrong.
+import type { TextRange } from '../../../../base/text-range.ts';
+import { type Advice, suggestionAt } from './documents.ts';
+import { formatSyntaxHint, findSyntaxHint } from './syntax-hints.ts';
+
+/**
+ * Suggests a fix for a problem found by kubectl, the API server or the editor's validation. `said` is the error message, and `field` the
+ * field that it concerns, if known.
+ */
+export function adviceAt(
+  text: string,
+  range: TextRange,
+  errorMessage: string,
+  field: string,
+  lines: readonly string[] = text.split('\n'),
+): Advice | undefined {
+  const hint = findSyntaxHint(lines, range.startLine, errorMessage);
+  if (!hint) return suggestionAt(text, range, field);
+  const { line, mended } = hint;
+  const place =
+    line === range.startLine ? range : { startLine: line, startColumn: 1, endLine: line, endColumn: (lines[line - 1] ?? '').length + 1 };
+  return { sentence: formatSyntaxHint(hint), range: place, ...(mended && { mended }) };
+}

@@ -1,0 +1,98 @@
+import '../../actions/terminal/texts.ts';
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { IconButton } from '../../kit/Button.tsx';
+import { showTerminal, widenEditor } from '../../actions/layout.ts';
+import { inspectObject } from '../../actions/inspect.ts';
+import { Examples } from './Examples.tsx';
+import { LogEntry } from './LogEntry.tsx';
+import { clearLog, useLog } from '../../actions/terminal/log.ts';
+import { Prompt } from './Prompt.tsx';
+import styles from './Terminal.module.css';
+
+/** Within this distance of the end, the log keeps scrolling to new output. */
+const NEAR_PX = 40;
+
+/** Paging scrolls by this fraction of the height, so that pages overlap. */
+const PAGE_SHARE = 0.85;
+
+/** The column counts as wide from this fraction of the page width. */
+const WIDE_SHARE = 0.45;
+
+/** A click without a text selection inspects the object whose name was clicked, or else focuses the prompt. */
+function onClick({ target }: MouseEvent, scroller: HTMLElement): void {
+  if (globalThis.getSelection()?.isCollapsed === false || !(target instanceof HTMLElement) || target.closest('button')) return;
+  const { object } = target.dataset;
+  if (object === undefined) scroller.querySelector('textarea')?.focus({ preventScroll: true });
+  else inspectObject(object);
+}
+
+/** Keeps the log scrolled to the end, unless the user has scrolled up. */
+function useScroller(): React.RefObject<HTMLDivElement | null> {
+  const place = useRef<HTMLDivElement>(null);
+  const entries = useLog((state) => state.entries);
+  const seen = useRef({ atEnd: true, newest: 0 });
+  useEffect(() => {
+    const scroller = place.current;
+    if (scroller === null) return undefined;
+    const listening = new AbortController();
+    const { signal } = listening;
+    scroller.addEventListener(
+      'scroll',
+      () => {
+        seen.current.atEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_PX;
+      },
+      { passive: true, signal },
+    );
+    scroller.addEventListener('click', (event) => onClick(event, scroller), { signal });
+    return () => listening.abort();
+  }, []);
+  useLayoutEffect(() => {
+    const newest = entries.at(-1)?.id ?? 0;
+    if (place.current && (seen.current.atEnd || newest !== seen.current.newest)) place.current.scrollTop = place.current.scrollHeight;
+    seen.current.newest = newest;
+  }, [entries]);
+  return place;
+}
+
+/** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */
+export function TerminalPanel(): React.JSX.Element {
+  const { t } = useTranslation('terminal');
+  const entries = useLog((state) => state.entries);
+  const scroller = useScroller();
+  return (
+    <div className={styles['panel']} data-testid="terminal">
+      <header className={styles['head']}>
+        <h2 className={styles['title']}>{t('title')}</h2>
+        <IconButton
+          small
+          icon="wide"
+          label={t('width')}
+          data-testid="terminal-width"
+          data-panel-control
+          onClick={() => widenEditor((scroller.current?.clientWidth ?? 0) < globalThis.innerWidth * WIDE_SHARE)}
+        />
+        <IconButton
+          small
+          icon="close"
+          label={t('close')}
+          data-testid="terminal-close"
+          data-panel-control
+          onClick={() => showTerminal(false)}
+        />
+      </header>
+      <div ref={scroller} className={styles['scroller']}>
+        {entries.length === 0 && <Examples />}
+        <div role="log" aria-live="polite" aria-label={t('output')} className={styles['log']} data-testid="terminal-log">
+          {entries.map((entry) => (
+            <LogEntry key={entry.id} entry={entry} />
+          ))}
+        </div>
+        <Prompt
+          onClear={clearLog}
+          onPage={(step) => scroller.current?.scrollBy({ top: step * scroller.current.clientHeight * PAGE_SHARE })}
+        />
+      </div>
+    </div>
+  );
+}

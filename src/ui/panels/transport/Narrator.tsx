@@ -1,0 +1,138 @@
+import { useTranslation } from 'react-i18next';
+import { hasFinishedLessons, useLesson } from '../../../lessons/state.ts';
+import { useWorld, world } from '../../../state/store.ts';
+import type { WorldState } from '../../../state/store.ts';
+import type { Narration, StoryFrame } from '../../../protocol/index.ts';
+import { Glossed } from '../../kit/Glossed.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { inspectMessage } from '../../actions/inspect.ts';
+import { BackToStory, CaptionSign, CaptionText, StoryActions } from './StoryCaption.tsx';
+import { Tour } from './Tour.tsx';
+import { useFrame } from './useFrame.ts';
+import { useSentence } from '../../actions/sentence.ts';
+import styles from './Narrator.module.css';
+
+interface CaptionState {
+  readonly text: string;
+  /** The captioned message, which "Why?" explains. */
+  readonly message?: Narration;
+}
+
+function useCaptionState(): CaptionState {
+  const { t } = useTranslation('narrator');
+  const sentence = useSentence();
+  // In a lesson, the task gives the next action and the learner must find the fault, so hints are suppressed.
+  const hasLesson = useLesson((state) => state.lesson !== undefined);
+  const setUpInputs = useLesson((state) => state.lesson?.before.length);
+  const state = useWorld();
+  const { status, slow, playing, model, told } = state;
+  const isSetUp = model.inputs.length === setUpInputs && model.position === model.endPosition && !state.flight;
+  if (status === 'dead') return { text: t('stopped') };
+  if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
+  if (status === 'opening') return { text: t('opening') };
+  if (isFresh(state) && model.facts.setup?.controlPlane === '') return { text: t('freshBare') };
+  if (isFresh(state) && !hasLesson && model.facts.federation) return { text: t('say.federationIdle', { ns: 'story' }) };
+  if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
+  // The outcome comes from the worker. A lesson's set-up has none, because it may give away the solution.
+  if (model.inputs.length < (setUpInputs ?? 0)) return { text: t('preparing') };
+  if (isSetUp && !playing) return { text: t('freshLesson') };
+  if (told) return { text: sentence(told), message: told };
+  if (model.nowUs === 0) return { text: t(model.position === 0 ? 'off' : 'on') };
+  // The last input has been shown, but none of its effects have been shown yet.
+  return { text: t(model.inputs.length > 0 && (playing || !model.quiet) ? (playing ? 'givenPlaying' : 'given') : 'idle') };
+}
+
+/** Reasons that name a broken component. A lesson that broke it in its set-up asks the learner to find it. */
+const SPOILERS: ReadonlySet<unknown> = new Set(['partStopped', 'partCutOff']);
+
+function useVisibleFrame(): StoryFrame | undefined {
+  const frame = useFrame();
+  const hasHiddenFault = useLesson(({ lesson }) =>
+    lesson?.before.some((act) => 'input' in act && /^(?:link|componentStop)$/.test(act.input.type)),
+  );
+  const isWell = useWorld((state) => state.status === 'ready' && !state.slow);
+  if (!frame || !isWell) return undefined;
+  const isSpoiler = hasHiddenFault && SPOILERS.has(frame.caption.params['why']);
+  return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
+}
+
+/** The caption of the current beat, with buttons to explain it and to go to its cause. */
+export function Narrator(): React.JSX.Element {
+  const isIntroductory = useLesson(({ lesson, at }) => lesson?.introductory === true && at === 0);
+  const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
+  return isIntroductory && fresh ? <Tour /> : <Caption />;
+}
+
+function Caption(): React.JSX.Element {
+  const { t } = useTranslation('narrator');
+  const { text, message } = useCaptionState();
+  const slow = useWorld((state) => state.slow && state.status === 'ready');
+  const frame = useVisibleFrame();
+  return (
+    <div className={styles['narrator']}>
+      {frame && <CaptionSign frame={frame} />}
+      <p
+        className={styles['sentence']}
+        aria-live="polite"
+        title={frame ? undefined : text}
+        data-testid="narrator"
+        data-step={frame?.caption.code}
+        data-result={frame?.result}
+      >
+        {frame ? <CaptionText frame={frame} /> : <Glossed text={text} />}
+      </p>
+      {slow && (
+        <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.restart()}>
+          {t('stop')}
+        </Button>
+      )}
+      <FirstLesson />
+      {frame && <StoryActions frame={frame} />}
+      {message && !frame && (
+        <div className={styles['ways']}>
+          <Button small look="outlined" onClick={() => inspectMessage(message.messageId)} data-testid="why">
+            {t('why')}
+          </Button>
+          <Button small onClick={() => void goToCause(message.messageId)} data-testid="because">
+            {t('because')}
+          </Button>
+        </div>
+      )}
+      <BackToStory />
+    </div>
+  );
+}
+
+/** Offers the first lesson to a new user who has taken no lesson and done nothing yet. */
+function FirstLesson(): React.JSX.Element | null {
+  const { t } = useTranslation('narrator');
+  const hasLesson = useLesson((state) => state.lesson !== undefined);
+  const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
+  if (!fresh || hasLesson || hasFinishedLessons()) return null;
+  return (
+    <div className={styles['ways']}>
+      <Button small look="outlined" icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>
+        {t('firstLesson')}
+      </Button>
+    </div>
+  );
+}
+
+async function startCourse(): Promise<void> {
+  const { startFirstLesson } = await import('../../actions/start-lesson.ts');
+  await startFirstLesson();
+}
+
+/** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */
+function isFresh({ model, flight, playing }: WorldState): boolean {
+  return model.inputs.length === 0 && model.nowUs > 0 && model.position === model.endPosition && !flight && !playing;
+}
+
+/** Moves the playhead to the nearest cause that is a message between components. */
+async function goToCause(messageId: number): Promise<void> {
+  const { causes } = await world.query({ type: 'explain', messageId, brief: true });
+  const cause = causes.find((each) => each.kind !== 'timer');
+  if (!cause) return;
+  if (cause.kind !== 'input') await world.seek({ messageId: cause.messageId });
+  inspectMessage(cause.messageId);
+}

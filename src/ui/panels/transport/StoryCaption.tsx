@@ -1,0 +1,102 @@
+import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../lessons/state.ts';
+import type { StoryFrame } from '../../../protocol/index.ts';
+import { isEmbedded } from '../../../state/embed.ts';
+import { identityOf } from '../../../state/identity.ts';
+import { select } from '../../../state/selection.ts';
+import { useWorld, world } from '../../../state/store.ts';
+import { captionParts } from '../../../view/story/caption.ts';
+import { openInspector } from '../../actions/layout.ts';
+import { Glossed } from '../../kit/Glossed.tsx';
+import styles from './Narrator.module.css';
+import { Button } from '../../kit/Button.tsx';
+import { Icon } from '../../kit/Icon.tsx';
+import { Countdown } from '../../diagram/Countdown.tsx';
+
+/** The caption of a story step, with workload names in their identity colours. */
+export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
+  const { t, i18n } = useTranslation('story');
+  const isFirst = useWorld((state) => state.model.inputs.length === 1);
+  const inLesson = useLesson((state) => state.lesson !== undefined);
+  const parts = captionParts(frame.caption, i18n);
+  const context = parts.map(({ text }) => text).join('');
+  return (
+    <>
+      {parts.map(({ text, workload }, index) =>
+        workload === undefined ? (
+          <Glossed key={index} text={text} context={context} />
+        ) : (
+          <b key={index} className={styles['workload']} data-identity={identityOf(workload)}>
+            {text}
+          </b>
+        ),
+      )}
+      {isFirst && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
+    </>
+  );
+}
+
+/** The icon before the caption: a wait's countdown, or the chapter's success or failure. */
+export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JSX.Element | null {
+  const shown = useWorld((state) => state.story);
+  if (shown?.step.wait)
+    return (
+      <span className={styles['sign']}>
+        <Countdown shown={shown} />
+      </span>
+    );
+  if (!frame.result) return null;
+  return (
+    <span className={styles['sign']} data-result={frame.result}>
+      <Icon name={frame.result === 'done' ? 'check' : 'alert'} />
+    </span>
+  );
+}
+
+/** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
+export function StoryActions({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
+  const { t } = useTranslation(['story', 'narrator']);
+  const explain = (): void => {
+    world.pause();
+    select({ type: 'message', id: frame.messageId });
+    openInspector();
+  };
+  return (
+    <div className={styles['ways']}>
+      {frame.messageId > 0 && (
+        <Button small look="outlined" onClick={explain} data-testid="why">
+          {t('narrator:why')}
+        </Button>
+      )}
+      {!frame.result && (
+        <>
+          <Button
+            small
+            look="outlined"
+            hint={t('everyMessageHint')}
+            className={styles['optional']}
+            onClick={() => void world.showEveryMessage()}
+            data-testid="every-message"
+          >
+            {t('everyMessage')}
+          </Button>
+          <Button small look="outlined" onClick={() => void world.skipToResult()} data-testid="skip-to-result">
+            {t('skip')}
+          </Button>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Returns from "Every message" to the step that was opened. */
+export function BackToStory(): React.JSX.Element | null {
+  const { t } = useTranslation('story');
+  const canReturn = useWorld((state) => state.returnPosition !== undefined);
+  if (!canReturn) return null;
+  return (
+    <Button small look="primary" onClick={() => void world.backToStory()} data-testid="back-to-story">
+      {t('backToStory')}
+    </Button>
+  );
+}

@@ -1,0 +1,26 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../../state/store.ts';
+import { useLayout } from '../../actions/layout.ts';
+import { lazyComponent } from '../../kit/lazy.tsx';
+import { MessageList } from './MessageList.tsx';
+import styles from './Timeline.module.css';
+import { Transport } from './Transport.tsx';
+import { usePlaybackKeys } from './usePlaybackKeys.ts';
+
+const Lanes = lazyComponent(async () => (await import('./Lanes.tsx')).Lanes);
+
+/** The playback controls and one lane per component. Only the controls show when folded or at the Story level. */
+export function Timeline(): React.JSX.Element {
+  const { t } = useTranslation('timeline');
+  const folded = useLayout((state) => state.timelineFolded);
+  const isStory = useWorld((state) => state.level === 'story');
+  const [asList, setAsList] = useState(false);
+  usePlaybackKeys();
+  return (
+    <div className={styles['timeline']}>
+      <Transport asList={asList} onList={setAsList} />
+      {!folded && !isStory && (asList ? <MessageList /> : <Lanes label={t('lanes')} nodesLabel={t('nodes')} />)}
+    </div>
+  );
+}
