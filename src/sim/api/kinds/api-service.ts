@@ -1,66 +1,13 @@
 // APIServices (models kube-aggregator's pkg/registry/apiservice). All are served locally.
 import { findCondition } from '../conditions.ts';
 import type { APIService, APIServiceSpec } from '../generated/types.ts';
-import { byteLength as decodedLength } from '../../../base/base64.ts';
 import { change, fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
-import type { Errors } from '../validation/field.ts';
-import { Path } from '../validation/field.ts';
-import { metadataPath, validateObjectMeta } from '../validation/metadata.ts';
-import { dns1035Label, dns1123Subdomain, pathSegmentName } from '../validation/names.ts';
+import { pathSegmentName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
+import { validateAll, validateAPIServiceUpdate, validateAPIServiceStatusWrite } from '../validation/api-service-checks.ts';
 
-const specPath = new Path('spec');
 const empty: APIServiceSpec = { groupPriorityMinimum: 0, versionPriority: 0 };
-const conditionStatuses = ['True', 'False', 'Unknown'];
-
-function validateSpec(
-  {
-    group = '',
-    version = '',
-    groupPriorityMinimum,
-    versionPriority,
-    service,
-    caBundle = '',
-    insecureSkipTLSVerify = false,
-  }: APIServiceSpec,
-  errors: Errors,
-): void {
-  if (group === '' && version !== 'v1')
-    errors.required(specPath.child('group'), 'only v1 may have an empty group and it better be legacy kube');
-  if (group !== '') errors.invalidAll(specPath.child('group'), group, dns1123Subdomain(group));
-  errors.invalidAll(specPath.child('version'), version, dns1035Label(version));
-  if (groupPriorityMinimum <= 0 || groupPriorityMinimum > 20_000)
-    errors.invalid(specPath.child('groupPriorityMinimum'), groupPriorityMinimum, 'must be positive and less than 20000');
-  if (versionPriority <= 0 || versionPriority > 1000)
-    errors.invalid(specPath.child('versionPriority'), versionPriority, 'must be positive and less than 1000');
-  const insecurePath = specPath.child('insecureSkipTLSVerify');
-  if (service === undefined) {
-    if (caBundle !== '')
-      errors.invalid(specPath.child('caBundle'), `${decodedLength(caBundle)} bytes`, 'local APIServices may not have a caBundle');
-    if (insecureSkipTLSVerify) errors.invalid(insecurePath, true, 'local APIServices may not have insecureSkipTLSVerify');
-    return;
-  }
-  for (const name of ['namespace', 'name'] as const)
-    if ((service[name] ?? '') === '') errors.required(specPath.child('service').child(name));
-  if (insecureSkipTLSVerify && caBundle !== '') errors.invalid(insecurePath, true, 'may not be true if caBundle is present');
-}
-
-function validateAll({ metadata, spec = empty }: APIService, errors: Errors): void {
-  const required = `${spec.version ?? ''}.${spec.group ?? ''}`;
-  validateObjectMeta(
-    metadata,
-    false,
-    (name, prefix) => {
-      const problems = pathSegmentName(name, prefix);
-      if (problems.length > 0 || name === required) return problems;
-      return [`must be \`spec.version+"."+spec.group\`: ${JSON.stringify(required)}`];
-    },
-    metadataPath,
-    errors,
-  );
-  validateSpec(spec, errors);
-}
 
 function available({ status }: APIService): string {
   const condition = findCondition(status?.conditions, 'Available');
@@ -100,19 +47,10 @@ export const apiServiceKind = defineKind<APIService>({
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: validateAll,
-  validateUpdate: (next, _old, errors, checks) => {
-    checks.metadata();
-    validateAll(next, errors);
-  },
+  validateUpdate: validateAPIServiceUpdate,
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: ({ status }, _old, errors, checks) => {
-      checks.metadata();
-      status?.conditions?.forEach((condition, i) => {
-        if (!conditionStatuses.includes(condition.status))
-          errors.notSupported(new Path('status').child('conditions').index(i).child('status'), condition.status, conditionStatuses);
-      });
-    },
+    validateUpdate: validateAPIServiceStatusWrite,
   },
   row: (service, nowMs) => {
     const { service: target } = service.spec ?? empty;

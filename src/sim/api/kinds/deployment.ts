@@ -1,33 +1,18 @@
 // Deployments (models pkg/registry/apps/deployment and pkg/apis/apps/validation).
-import type { Deployment, DeploymentSpec, DeploymentStatus, DeploymentStrategy } from '../generated/types.ts';
+import type { Deployment, DeploymentSpec, DeploymentStrategy } from '../generated/types.ts';
 import { change, fill } from '../defaults/fill.ts';
 import { defaultPodTemplate } from '../defaults/pod.ts';
-import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { age, containerCells } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
-import { immutable, nonNegative, orderedSelector } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
-import {
-  intOrPercentValue,
-  isUsableSelector,
-  workloadWarnings,
-  selectorText,
-  validateAtMost100Percent,
-  validateCollisionCount,
-  validateCounts,
-  validateIntOrPercent,
-  validateNotAbove,
-  validateSelectedTemplate,
-} from '../validation/workloads.ts';
+import { isUsableSelector, workloadWarnings, selectorText } from '../validation/workloads.ts';
 import { annotationsOf, defineKind, restoreFields, keepLabels, withGeneration } from './define.ts';
+import { validateDeploymentCreate, validateDeploymentUpdate, validateDeploymentStatusWrite } from '../validation/deployment-checks.ts';
 
 const specPath = new Path('spec');
-const statusPath = new Path('status');
 const templatePath = specPath.child('template');
-const emptySpec: Partial<DeploymentSpec> = {};
 
 function defaultStrategy(before: DeploymentStrategy): DeploymentStrategy {
   const strategy = fill(before, { type: 'RollingUpdate' });
@@ -49,56 +34,6 @@ function defaultSpec(before: DeploymentSpec): DeploymentSpec {
   return change(withStrategy, 'template', defaultPodTemplate);
 }
 
-function validateStrategy(strategy: DeploymentStrategy, path: Path, errors: Errors): void {
-  const rolling = strategy.rollingUpdate;
-  const at = path.child('rollingUpdate');
-  if (strategy.type === 'Recreate') {
-    if (rolling !== undefined) errors.forbidden(at, "may not be specified when strategy `type` is 'Recreate'");
-  } else if (strategy.type !== 'RollingUpdate') {
-    errors.notSupported(path, internalForm(strategy, 'apps.DeploymentStrategy'), ['Recreate', 'RollingUpdate']);
-  } else if (rolling === undefined) {
-    errors.required(at, 'this should be defaulted and never be nil');
-  } else {
-    validateIntOrPercent(rolling.maxUnavailable, at.child('maxUnavailable'), errors);
-    validateIntOrPercent(rolling.maxSurge, at.child('maxSurge'), errors);
-    const none = intOrPercentValue(rolling.maxUnavailable) === 0 && intOrPercentValue(rolling.maxSurge) === 0;
-    if (none) errors.invalid(at.child('maxUnavailable'), rolling.maxUnavailable ?? 0, 'may not be 0 when `maxSurge` is 0');
-    validateAtMost100Percent(rolling.maxUnavailable, at.child('maxUnavailable'), errors);
-  }
-}
-
-function validateSpec(spec: DeploymentSpec, errors: Errors): void {
-  nonNegative(spec.replicas, specPath.child('replicas'), errors);
-  validateSelectedTemplate(spec.template ?? {}, spec.selector, specPath, errors);
-  validateStrategy(spec.strategy ?? {}, specPath.child('strategy'), errors);
-  nonNegative(spec.minReadySeconds, specPath.child('minReadySeconds'), errors);
-  nonNegative(spec.revisionHistoryLimit, specPath.child('revisionHistoryLimit'), errors);
-  const deadline = spec.progressDeadlineSeconds;
-  if (deadline === undefined) return;
-  nonNegative(deadline, specPath.child('progressDeadlineSeconds'), errors);
-  if (deadline <= (spec.minReadySeconds ?? 0))
-    errors.invalid(specPath.child('progressDeadlineSeconds'), deadline, 'must be greater than minReadySeconds');
-}
-
-const counts = [
-  'observedGeneration',
-  'replicas',
-  'updatedReplicas',
-  'readyReplicas',
-  'availableReplicas',
-  'unavailableReplicas',
-  'terminatingReplicas',
-  'collisionCount',
-];
-
-function validateStatus(status: DeploymentStatus, old: DeploymentStatus, errors: Errors): void {
-  validateCounts({ ...status }, counts, statusPath, errors);
-  for (const name of ['updatedReplicas', 'readyReplicas', 'availableReplicas'])
-    validateNotAbove({ ...status }, name, 'replicas', 'cannot be greater than status.replicas', statusPath, errors);
-  validateNotAbove({ ...status }, 'availableReplicas', 'readyReplicas', 'cannot be greater than readyReplicas', statusPath, errors);
-  validateCollisionCount(status.collisionCount, old.collisionCount, statusPath, errors);
-}
-
 export const deploymentKind = defineKind<Deployment>({
   group: 'apps',
   version: 'v1',
@@ -118,18 +53,11 @@ export const deploymentKind = defineKind<Deployment>({
     const kept = restoreFields(next, old, 'status');
     return jsonEqual(annotationsOf(next), annotationsOf(old)) ? kept : withGeneration(kept, (old.metadata.generation ?? 0) + 1);
   },
-  validate: (deployment, errors) => validateSpec(deployment.spec ?? (emptySpec as DeploymentSpec), errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateSpec(next.spec ?? (emptySpec as DeploymentSpec), errors);
-    immutable(next.spec?.selector, old.spec?.selector, specPath.child('selector'), errors, orderedSelector(next.spec?.selector));
-  },
+  validate: validateDeploymentCreate,
+  validateUpdate: validateDeploymentUpdate,
   status: {
     prepareForUpdate: (next, old) => keepLabels(restoreFields(next, old, 'spec'), old),
-    validateUpdate: (next, old, errors, checks) => {
-      checks.metadata();
-      validateStatus(next.status ?? {}, old.status ?? {}, errors);
-    },
+    validateUpdate: validateDeploymentStatusWrite,
   },
   scale: {
     replicas: ({ spec }) => spec?.replicas ?? 0,

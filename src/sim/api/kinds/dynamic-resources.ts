@@ -12,14 +12,21 @@ import type {
 } from '../generated/types.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { validateClaim, validateDeviceClass, validateSlice } from '../validation/devices.ts';
-import { Path } from '../validation/field.ts';
-import { immutable, validateAnnotations, validateLabels } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
+import {
+  validateDeviceClassCreate,
+  validateDeviceClassUpdate,
+  validateResourceClaimCreate,
+  validateResourceClaimUpdate,
+  validateResourceClaimStatusWrite,
+  validateResourceClaimTemplateCreate,
+  validateResourceClaimTemplateUpdate,
+  validateResourceSliceCreate,
+  validateResourceSliceUpdate,
+} from '../validation/dynamic-resources-checks.ts';
 
 const group = 'resource.k8s.io';
-const specPath = new Path('spec');
 
 function defaultRequest<T extends ExactDeviceRequest | DeviceSubRequest>(wanted: T): T {
   const filled = fill(wanted, { allocationMode: 'ExactCount' } as Partial<T>);
@@ -52,11 +59,8 @@ export const deviceClassKind = defineKind<DeviceClass>({
   schema: schemaName('resource.v1', 'DeviceClass'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: ({ spec }, errors) => validateDeviceClass(spec, specPath, errors),
-  validateUpdate: (_next, _old, _errors, checks) => {
-    checks.all();
-    checks.metadata();
-  },
+  validate: validateDeviceClassCreate,
+  validateUpdate: validateDeviceClassUpdate,
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
 
@@ -78,26 +82,11 @@ export const resourceClaimKind = defineKind<ResourceResourceClaim>({
   defaults: (claim) => change(claim, 'spec', defaultClaim),
   prepareForCreate: (claim) => ({ ...claim, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: ({ spec }, errors) => validateClaim(spec, specPath, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.names();
-    checks.metadata();
-    immutable(next.spec, old.spec, specPath, errors);
-  },
+  validate: validateResourceClaimCreate,
+  validateUpdate: validateResourceClaimUpdate,
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: ({ status = {} }, old, errors, checks) => {
-      const path = new Path('status');
-      checks.metadata();
-      status.reservedFor?.forEach(({ resource, name, uid }, i) => {
-        for (const [field, text] of Object.entries({ resource, name, uid }))
-          if (text === '') errors.required(path.child('reservedFor').index(i).child(field));
-      });
-      if ((status.reservedFor ?? []).length > 0 && status.allocation === undefined)
-        errors.forbidden(path.child('reservedFor'), 'may not be specified when `allocated` is not set');
-      if (old.status?.allocation !== undefined && status.allocation !== undefined)
-        immutable(status.allocation, old.status.allocation, path.child('allocation'), errors);
-    },
+    validateUpdate: validateResourceClaimStatusWrite,
   },
   row: (claim, nowMs) => [claim.metadata.name ?? '', stateOf(claim), age(claim.metadata.creationTimestamp, nowMs)],
 });
@@ -111,15 +100,8 @@ export const resourceClaimTemplateKind = defineKind<ResourceClaimTemplate>({
   schema: schemaName('resource.v1', 'ResourceClaimTemplate'),
   nameRule: subdomainName,
   defaults: (template) => change(template, 'spec', (spec) => change(spec, 'spec', defaultClaim)),
-  validate: ({ spec }, errors) => {
-    validateAnnotations(spec.metadata?.annotations ?? {}, specPath.child('metadata').child('annotations'), errors);
-    validateLabels(spec.metadata?.labels ?? {}, specPath.child('metadata').child('labels'), errors);
-    validateClaim(spec.spec, specPath.child('spec'), errors);
-  },
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    immutable(next.spec, old.spec, specPath, errors);
-  },
+  validate: validateResourceClaimTemplateCreate,
+  validateUpdate: validateResourceClaimTemplateUpdate,
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
 
@@ -132,11 +114,8 @@ export const resourceSliceKind = defineKind<ResourceSlice>({
   schema: schemaName('resource.v1', 'ResourceSlice'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: ({ spec }, errors) => validateSlice(spec, undefined, specPath, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateSlice(next.spec, old.spec, specPath, errors);
-  },
+  validate: validateResourceSliceCreate,
+  validateUpdate: validateResourceSliceUpdate,
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec.nodeName ?? '', 'spec.driver': spec.driver }),
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',

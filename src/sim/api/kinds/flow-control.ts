@@ -2,22 +2,10 @@
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/types.ts';
 import { schemaName } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';
-import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import type { KindDescription, KindOf } from './define.ts';
-
-const conditionsPath = new Path('status').child('conditions');
-
-/** Each condition needs a unique type. */
-export function validateFlowConditions(conditions: readonly { readonly type?: string }[], errors: Errors): void {
-  const seen = new Set<string>();
-  conditions.forEach(({ type = '' }, i) => {
-    if (seen.has(type)) errors.duplicate(conditionsPath.index(i).child('type'), type);
-    seen.add(type);
-    if (type === '') errors.required(conditionsPath.index(i).child('type'), 'must not be empty');
-  });
-}
+import { validateFlowConditions } from '../validation/flow-control-checks.ts';
 
 type Description<T extends FlowSchema | PriorityLevelConfiguration> = Pick<
   KindDescription<T>,

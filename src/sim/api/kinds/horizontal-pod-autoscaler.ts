@@ -12,16 +12,13 @@ import { age } from '../printing.ts';
 import type { QuantityText } from '../quantity.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import { schemaName } from '../schema.ts';
-import type { Errors } from '../validation/field.ts';
-import { Path } from '../validation/field.ts';
-import { nonNegative } from '../validation/metadata.ts';
-import type { ApiVersionRule } from '../validation/metrics.ts';
-import { apiVersionProblem, validateMetrics, validateScalingRules, validateTargetReference } from '../validation/metrics.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
-
-const specPath = new Path('spec');
-const statusPath = new Path('status');
+import {
+  validateHorizontalPodAutoscalerCreate,
+  validateHorizontalPodAutoscalerUpdate,
+  validateHorizontalPodAutoscalerStatusWrite,
+} from '../validation/horizontal-pod-autoscaler-checks.ts';
 
 export const roundTripPrefix = 'autoscaling.alpha.kubernetes.io/';
 /** v1 uses these to round-trip the fields it lacks. No version stores them as ordinary annotations. */
@@ -64,41 +61,6 @@ function defaultSpec(before: HorizontalPodAutoscalerSpec): HorizontalPodAutoscal
     scaleUp: { ...scaleUpRules, ...scaleUp },
     scaleDown: { ...scaleDownRules, ...scaleDown },
   }));
-}
-
-interface Rules {
-  readonly minReplicas: number;
-  readonly target: ApiVersionRule;
-  readonly object: ApiVersionRule;
-}
-
-function rulesFor(next: HorizontalPodAutoscalerSpec, old: HorizontalPodAutoscalerSpec | undefined): Rules {
-  const { apiVersion, kind } = next.scaleTargetRef;
-  const same = old !== undefined && old.scaleTargetRef.apiVersion === apiVersion && old.scaleTargetRef.kind === kind;
-  const wasBad = (old?.metrics ?? []).some(
-    ({ type, object }) =>
-      type === 'Object' && object !== undefined && apiVersionProblem(object.describedObject.apiVersion ?? '', 'valid') !== undefined,
-  );
-  return {
-    minReplicas: old?.minReplicas === 0 ? 0 : 1,
-    target: same ? 'any' : kind === 'ReplicationController' ? 'valid' : 'with group',
-    object: wasBad ? 'any' : 'valid',
-  };
-}
-
-function validateSpec(spec: HorizontalPodAutoscalerSpec, rules: Rules, errors: Errors): void {
-  const { minReplicas, maxReplicas } = spec;
-  const maxPath = specPath.child('maxReplicas');
-  if (minReplicas !== undefined && minReplicas < rules.minReplicas)
-    errors.invalid(specPath.child('minReplicas'), minReplicas, `must be greater than or equal to ${rules.minReplicas}`);
-  if (maxReplicas === 0) errors.required(maxPath, 'must be set and greater than 0');
-  else if (maxReplicas < 0) errors.invalid(maxPath, maxReplicas, 'must be greater than or equal to 1');
-  if (minReplicas !== undefined && maxReplicas < minReplicas)
-    errors.invalid(maxPath, maxReplicas, 'must be greater than or equal to `minReplicas`');
-  validateTargetReference(spec.scaleTargetRef, rules.target, specPath.child('scaleTargetRef'), errors);
-  validateMetrics(spec.metrics ?? [], minReplicas, rules.object, specPath.child('metrics'), errors);
-  validateScalingRules(spec.behavior?.scaleUp, specPath.child('behavior').child('scaleUp'), errors);
-  validateScalingRules(spec.behavior?.scaleDown, specPath.child('behavior').child('scaleDown'), errors);
 }
 
 const unknown = '<unknown>';
@@ -170,19 +132,9 @@ export const horizontalPodAutoscalerKind = defineKind<HorizontalPodAutoscaler>({
     status: { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>,
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: ({ spec }, errors) => validateSpec(spec, rulesFor(spec, undefined), errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateSpec(next.spec, rulesFor(next.spec, old.spec), errors);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: ({ status }, _old, errors, checks) => {
-      checks.metadata();
-      nonNegative(status?.currentReplicas, statusPath.child('currentReplicas'), errors);
-      nonNegative(status?.desiredReplicas, statusPath.child('desiredReplicas'), errors);
-    },
-  },
+  validate: validateHorizontalPodAutoscalerCreate,
+  validateUpdate: validateHorizontalPodAutoscalerUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateHorizontalPodAutoscalerStatusWrite },
   row: ({ metadata, spec, status }, nowMs) => [
     metadata.name ?? '',
     `${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`,

@@ -3,17 +3,12 @@ import type { Ingress, IngressRule } from '../generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { Path } from '../validation/field.ts';
-import { ingressPath, validateLoadBalancerAddress } from '../validation/load-balancer.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { balancerCell } from './service.ts';
-import { validateSpec, rulesFor } from '../validation/ingress.ts';
-import type { Rules } from '../validation/ingress.ts';
+import { validateIngressCreate, validateIngressUpdate, validateIngressStatusWrite } from '../validation/ingress-checks.ts';
 
 const classAnnotation = 'kubernetes.io/ingress.class';
-
-const noExceptions: Rules = { anySecretName: false, anyWildcardRule: false };
 
 const maxHosts = 3;
 
@@ -40,28 +35,9 @@ export const ingressKind = defineKind<Ingress>({
   nameRule: subdomainName,
   prepareForCreate: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: ({ metadata, spec = {} }, errors) => {
-    validateSpec(spec, noExceptions, errors);
-    const annotation = metadata.annotations?.[classAnnotation];
-    if (annotation !== undefined && spec.ingressClassName !== undefined && annotation !== spec.ingressClassName) {
-      errors.invalid(new Path('annotations').child(classAnnotation), annotation, 'must match `ingressClassName` when both are specified');
-    }
-  },
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    checks.names();
-    validateSpec(next.spec ?? {}, rulesFor(old), errors);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, old, errors, checks) => {
-      checks.metadata();
-      const before = (old.status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => (ip ? [ip] : []));
-      next.status?.loadBalancer?.ingress?.forEach((address, i) =>
-        validateLoadBalancerAddress(address, before, ingressPath.index(i), errors),
-      );
-    },
-  },
+  validate: validateIngressCreate,
+  validateUpdate: validateIngressUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateIngressStatusWrite },
   warnings: ({ metadata, spec }, old) => {
     const hasAnnotation = metadata.annotations?.[classAnnotation] !== undefined && spec?.ingressClassName === undefined;
     return old === undefined && hasAnnotation

@@ -4,24 +4,21 @@ import { change, fill } from '../defaults/fill.ts';
 import { withMeta } from '../meta.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import type { Errors } from '../validation/field.ts';
-import { Path } from '../validation/field.ts';
-import { validateStandardFinalizer } from '../validation/metadata.ts';
-import { labelName, qualifiedName } from '../validation/names.ts';
+import { labelName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
+import {
+  validateNamespaceCreate,
+  validateNamespaceUpdate,
+  validateNamespaceStatusWrite,
+  validateNamespaceFinalizeWrite,
+} from '../validation/namespace-checks.ts';
 
 const nameLabel = 'kubernetes.io/metadata.name';
-const finalizersPath = new Path('spec').child('finalizers');
 
 /** Sets the label that holds the namespace's own name, for use in namespace selectors. */
 export function withNameLabel(namespace: Namespace): Namespace {
   const { name, labels } = namespace.metadata;
   return !name || labels?.[nameLabel] === name ? namespace : withMeta(namespace, { labels: { ...labels, [nameLabel]: name } });
-}
-
-function validateFinalizer(name: string, path: Path, errors: Errors): void {
-  errors.invalidAll(path, name, qualifiedName(name));
-  validateStandardFinalizer(name, path, errors);
 }
 
 export const namespaceKind = defineKind<Namespace>({
@@ -45,36 +42,11 @@ export const namespaceKind = defineKind<Namespace>({
     });
   },
   prepareForUpdate: (next, old) => withNameLabel(restoreFields(next, old, 'spec', 'status')),
-  validate: (namespace, errors) => {
-    for (const name of namespace.spec?.finalizers ?? []) validateFinalizer(name, finalizersPath, errors);
-  },
-  validateUpdate: (_next, _old, _errors, checks) => {
-    checks.all();
-    checks.metadata();
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, _old, errors, checks) => {
-      checks.metadata();
-      const terminating = next.metadata.deletionTimestamp !== undefined;
-      const expected = terminating ? 'Terminating' : 'Active';
-      const phase = next.status?.phase ?? '';
-      if (phase !== expected)
-        errors.invalid(
-          'status.Phase',
-          phase,
-          `may only be '${expected}' if \`deletionTimestamp\` is ${terminating ? 'not empty' : 'empty'}`,
-        );
-    },
-  },
+  validate: validateNamespaceCreate,
+  validateUpdate: validateNamespaceUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateNamespaceStatusWrite },
   writeSubresources: {
-    finalize: {
-      prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-      validateUpdate: (next, _old, errors, checks) => {
-        checks.metadata();
-        next.spec?.finalizers?.forEach((name, i) => validateFinalizer(name, finalizersPath.index(i), errors));
-      },
-    },
+    finalize: { prepareForUpdate: (next, old) => restoreFields(next, old, 'status'), validateUpdate: validateNamespaceFinalizeWrite },
   },
   selectableFields: (namespace) => ({ 'status.phase': namespace.status?.phase ?? '' }),
   row: (namespace, nowMs) => [

@@ -6,14 +6,18 @@ import { roundResources } from '../defaults/resources.ts';
 import { accessModes, age } from '../printing.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import { schemaName } from '../schema.ts';
-import { validateClaimSpec } from '../validation/claims.ts';
 import { Path } from '../validation/field.ts';
 import { metadataPath } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { claimWarnings } from '../validation/pod-warnings.ts';
 import { CLASS_ANNOTATION, storageClassOf } from '../volumes.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { rulesFor, validateChanges, validateStatus, agreeOnSource } from '../validation/claim-updates.ts';
+import { agreeOnSource } from '../validation/claim-updates.ts';
+import {
+  validatePersistentVolumeClaimCreate,
+  validatePersistentVolumeClaimUpdate,
+  validatePersistentVolumeClaimStatusWrite,
+} from '../validation/persistent-volume-claim-checks.ts';
 
 const specPath = new Path('spec');
 const emptySpec: PersistentVolumeClaimSpec = {};
@@ -60,22 +64,9 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   defaults: defaultClaim,
   prepareForCreate: (claim) => change({ ...claim, status: { phase: 'Pending' as const } }, 'spec', (spec) => sourcesOf(spec, undefined)),
   prepareForUpdate: (next, old) => change(restoreFields(next, old, 'status'), 'spec', (spec) => sourcesOf(spec, old.spec)),
-  validate: (claim, errors) => validateClaimSpec(claim.spec ?? emptySpec, specPath, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    checks.names();
-    validateClaimSpec(next.spec ?? emptySpec, specPath, errors, rulesFor(old));
-    validateChanges(next, old, errors);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, _old, errors, checks) => {
-      checks.metadata();
-      if (!next.metadata.resourceVersion) errors.required('resourceVersion');
-      if ((next.spec?.accessModes ?? []).length === 0) errors.required('Spec.accessModes');
-      validateStatus(next.status ?? {}, errors);
-    },
-  },
+  validate: validatePersistentVolumeClaimCreate,
+  validateUpdate: validatePersistentVolumeClaimUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validatePersistentVolumeClaimStatusWrite },
   warnings: ({ metadata, spec = emptySpec }) => [
     ...(metadata.annotations?.[CLASS_ANNOTATION] === undefined
       ? []

@@ -5,14 +5,15 @@ import { roundResources } from '../defaults/resources.ts';
 import { age } from '../printing.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import { schemaName } from '../schema.ts';
-import { Path } from '../validation/field.ts';
-import { fieldImmutable } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { validateSpec, validateStatus, warningsOf } from '../validation/resource-quota.ts';
+import { warningsOf } from '../validation/resource-quota.ts';
 import type { ResourceList } from '../validation/resource-quota.ts';
-
-const specPath = new Path('spec');
+import {
+  validateResourceQuotaCreate,
+  validateResourceQuotaUpdate,
+  validateResourceQuotaStatusWrite,
+} from '../validation/resource-quota-checks.ts';
 
 function usage({ status }: ResourceQuota, ofLimits: boolean): string {
   return Object.keys(status?.hard ?? {})
@@ -44,25 +45,9 @@ export const resourceQuotaKind = defineKind<ResourceQuota>({
     ),
   prepareForCreate: (quota) => ({ ...quota, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: (quota, errors) => {
-    validateSpec(quota.spec ?? {}, errors);
-    validateStatus(quota, errors);
-  },
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateSpec(next.spec ?? {}, errors);
-    const after = [...new Set(next.spec?.scopes ?? [])].sort().join();
-    const before = [...new Set(old.spec?.scopes ?? [])].sort().join();
-    if (after !== before) errors.invalid(specPath.child('scopes'), next.spec?.scopes ?? null, fieldImmutable);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, _old, errors, checks) => {
-      checks.metadata();
-      if (!next.metadata.resourceVersion) errors.required('resourceVersion');
-      validateStatus(next, errors);
-    },
-  },
+  validate: validateResourceQuotaCreate,
+  validateUpdate: validateResourceQuotaUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateResourceQuotaStatusWrite },
   warnings: (quota, old) => (old === undefined ? warningsOf(quota) : []),
   row: (quota, nowMs) => [quota.metadata.name ?? '', usage(quota, false), usage(quota, true), age(quota.metadata.creationTimestamp, nowMs)],
 });

@@ -1,19 +1,13 @@
 // Secrets (models pkg/registry/core/secret).
 import type { Secret } from '../generated/types.ts';
-import { byteLength as base64Length } from '../../../base/base64.ts';
 import { fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { Path } from '../validation/field.ts';
-import { immutable } from '../validation/metadata.ts';
-import { configMapKey, subdomainName } from '../validation/names.ts';
+import { subdomainName } from '../validation/names.ts';
 import { encodeUtf8 } from '../utf8.ts';
-import { validateImmutableData } from './config-map.ts';
 import { defineKind } from './define.ts';
-import { validateType, tlsWarnings } from '../validation/secret.ts';
-
-const maxDataBytes = 1024 * 1024;
-const dataPath = new Path('data');
+import { tlsWarnings } from '../validation/secret.ts';
+import { validateSecretCreate, validateSecretUpdate } from '../validation/secret-checks.ts';
 
 /** Merges stringData into data. stringData itself is never stored. */
 function mergeStringData(secret: Secret): Secret {
@@ -34,21 +28,8 @@ export const secretKind = defineKind<Secret>({
   nameRule: subdomainName,
   defaults: (secret) => fill(mergeStringData(secret), { type: 'Opaque' }),
   prepareForUpdate: (next, old) => (next.type ? next : { ...next, type: old.type }),
-  validate: (secret, errors) => {
-    let size = 0;
-    for (const [key, value] of Object.entries(secret.data ?? {})) {
-      errors.invalidAll(dataPath.key(key), key, configMapKey(key));
-      size += base64Length(value);
-    }
-    if (size > maxDataBytes) errors.tooLong(dataPath, maxDataBytes);
-    validateType(secret, errors);
-  },
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    immutable(next.type ?? '', old.type ?? '', new Path('type'), errors);
-    validateImmutableData(next, old, ['data'], errors);
-    checks.all();
-  },
+  validate: validateSecretCreate,
+  validateUpdate: validateSecretUpdate,
   warnings: tlsWarnings,
   selectableFields: (secret) => ({ type: secret.type ?? '' }),
   row: (secret, nowMs) => [

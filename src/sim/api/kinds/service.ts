@@ -3,15 +3,12 @@ import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { age, formatLabels } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { Path } from '../validation/field.ts';
-import { cidrWarnings, ipWarnings } from '../validation/ip.ts';
-import { ingressPath, validateServiceAddresses } from '../validation/load-balancer.ts';
 import { labelName } from '../validation/names.ts';
-import { isExternallyAccessible, validateService, validateServiceChanges } from '../validation/service.ts';
+import { isExternallyAccessible } from '../validation/service.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { withoutOldFields } from './service-type-change.ts';
+import { warningsOf, validateServiceCreate, validateServiceUpdate, validateServiceStatusWrite } from '../validation/service-checks.ts';
 
-const specPath = new Path('spec');
 const affinitySeconds = 10_800;
 const emptySpec: ServiceSpec = {};
 
@@ -60,39 +57,6 @@ function prepareForUpdate(before: Service, old: Service): Service {
     : { ...kept, status: { ...kept.status, loadBalancer: {} } };
 }
 
-function ignoredWarnings(spec: ServiceSpec): readonly string[] {
-  const warnings: string[] = [];
-  if (spec.type !== 'ClusterIP' || spec.clusterIP !== 'None') return warnings;
-  if (spec.loadBalancerIP) warnings.push('spec.loadBalancerIP is ignored for headless services');
-  if ((spec.externalIPs ?? []).length > 0) warnings.push('spec.externalIPs is ignored for headless services');
-  if (spec.sessionAffinity !== 'None') warnings.push('spec.SessionAffinity is ignored for headless services');
-  return warnings;
-}
-
-function warningsOf({ metadata, spec = emptySpec }: Service): readonly string[] {
-  const warnings: string[] = [];
-  const hints = 'service.kubernetes.io/topology-aware-hints';
-  if (metadata.annotations?.[hints] !== undefined)
-    warnings.push(`annotation ${hints} is deprecated, please use service.kubernetes.io/topology-mode instead`);
-  const isHeadless = spec.type === 'ClusterIP' && spec.clusterIP === 'None';
-  const externalIps = spec.externalIPs ?? [];
-  if (spec.clusterIP && spec.clusterIP !== 'None')
-    spec.clusterIPs?.forEach((ip, i) => warnings.push(...ipWarnings(ip, specPath.child('clusterIPs').index(i))));
-  warnings.push(...ignoredWarnings(spec));
-  externalIps.forEach((ip, i) => warnings.push(...ipWarnings(ip, specPath.child('externalIPs').index(i))));
-  if (externalIps.length > 0 && !isHeadless && spec.type !== 'ExternalName')
-    warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
-  if (spec.loadBalancerIP) warnings.push(...ipWarnings(spec.loadBalancerIP, specPath.child('loadBalancerIP')));
-  spec.loadBalancerSourceRanges?.forEach((range, i) =>
-    warnings.push(...cidrWarnings(range, specPath.child('loadBalancerSourceRanges').index(i))),
-  );
-  if (spec.type === 'ExternalName' && externalIps.length > 0) warnings.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
-  if (spec.type !== 'ExternalName' && spec.externalName) warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"');
-  if (spec.trafficDistribution === 'PreferClose')
-    warnings.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"');
-  return warnings;
-}
-
 /** Formats the sorted IPs or hostnames of a load balancer. */
 export function balancerCell(list: readonly { readonly ip?: string; readonly hostname?: string }[] | undefined): string {
   return [...new Set((list ?? []).map(({ ip, hostname }) => ip || (hostname ?? '')).filter((text) => text !== ''))].sort().join(',');
@@ -132,22 +96,9 @@ export const serviceKind = defineKind<Service>({
   defaults: defaultService,
   prepareForCreate: (service) => ({ ...withoutInternalPolicy(service), status: { loadBalancer: {} } }),
   prepareForUpdate,
-  validate: (service, errors) => validateService(service, undefined, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateServiceChanges(next.spec ?? emptySpec, old.spec ?? emptySpec, errors);
-    validateService(next, old, errors);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, old, errors, checks) => {
-      checks.metadata();
-      const addresses = next.status?.loadBalancer?.ingress ?? [];
-      if (next.spec?.type !== 'LoadBalancer' && addresses.length > 0)
-        errors.forbidden(ingressPath, "may only be used when `spec.type` is 'LoadBalancer'");
-      else validateServiceAddresses(addresses, old.status?.loadBalancer?.ingress ?? [], errors);
-    },
-  },
+  validate: validateServiceCreate,
+  validateUpdate: validateServiceUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateServiceStatusWrite },
   warnings: warningsOf,
   selectableFields: ({ spec }) => ({ 'spec.clusterIP': spec?.clusterIP ?? '', 'spec.type': spec?.type ?? '' }),
   row: (service, nowMs) => {

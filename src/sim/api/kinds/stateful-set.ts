@@ -2,19 +2,16 @@
 import type { PersistentVolumeClaim, StatefulSet, StatefulSetSpec } from '../generated/types.ts';
 import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { defaultClaimSpec, defaultPodTemplate } from '../defaults/pod.ts';
-import { jsonEqual } from '../json-equal.ts';
 import { age, containerCells } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { Path } from '../validation/field.ts';
 import { labelName } from '../validation/names.ts';
 import { claimWarnings, templateWarnings } from '../validation/pod-warnings.ts';
-import { selectorText, validateCollisionCount } from '../validation/workloads.ts';
-import { collect } from '../validation/metadata.ts';
+import { selectorText } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { validateSpec, validateStatus } from '../validation/stateful-set.ts';
+import { validateStatefulSetCreate, validateStatefulSetUpdate, validateStatefulSetStatusWrite } from '../validation/stateful-set-checks.ts';
 
 const specPath = new Path('spec');
-const statusPath = new Path('status');
 const templatePath = specPath.child('template');
 const claimsPath = specPath.child('volumeClaimTemplates');
 
@@ -51,19 +48,6 @@ function withoutMaxUnavailable(set: StatefulSet): StatefulSet {
   );
 }
 
-const changeable = [
-  'replicas',
-  'template',
-  'updateStrategy',
-  'minReadySeconds',
-  'ordinals',
-  'revisionHistoryLimit',
-  'persistentVolumeClaimRetentionPolicy',
-] as const;
-const forbiddenUpdateMessage =
-  "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
-const emptySpec = {} as StatefulSetSpec;
-
 export const statefulSetKind = defineKind<StatefulSet>({
   group: 'apps',
   version: 'v1',
@@ -79,23 +63,9 @@ export const statefulSetKind = defineKind<StatefulSet>({
   defaults: (set) => change(set, 'spec', defaultSpec),
   prepareForCreate: (set) => ({ ...withoutMaxUnavailable(set), status: { replicas: 0, availableReplicas: 0 } }),
   prepareForUpdate: (next, old) => restoreFields(withoutMaxUnavailable(next), old, 'status'),
-  validate: (set, errors) => validateSpec(set.spec ?? emptySpec, { isUpdate: false, skipTemplate: false }, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    const after = next.spec ?? emptySpec;
-    const before = old.spec ?? emptySpec;
-    const oldProblems = collect((found) => validateSpec(before, { isUpdate: true, skipTemplate: false }, found));
-    validateSpec(after, { isUpdate: true, skipTemplate: oldProblems.length > 0 }, errors);
-    if (!jsonEqual(restoreFields(after, before, ...changeable), before)) errors.forbidden(specPath, forbiddenUpdateMessage);
-  },
-  status: {
-    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-    validateUpdate: (next, old, errors, checks) => {
-      validateStatus(next.status, errors);
-      checks.metadata();
-      validateCollisionCount(next.status?.collisionCount, old.status?.collisionCount, statusPath, errors);
-    },
-  },
+  validate: validateStatefulSetCreate,
+  validateUpdate: validateStatefulSetUpdate,
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateStatefulSetStatusWrite },
   scale: {
     replicas: ({ spec }) => spec?.replicas ?? 0,
     statusReplicas: ({ status }) => status?.replicas ?? 0,
