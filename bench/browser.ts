@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import type { Browser, Locator, Page, Request } from '@playwright/test';
 import { build, preview } from 'vite';
+import { LAUNCH_OPTIONS } from '../e2e/browser.ts';
 import { setSpeed, writeFile } from '../e2e/world.ts';
 import type { ViewId } from '../src/protocol/index.ts';
 import { findBrowser } from '../tools/find-browser.mjs';
@@ -15,17 +16,9 @@ const VISITS = 5;
 const FRAMES_MS = 10_000;
 export const TIMEOUT_MS = 240_000;
 const LATE_REQUESTS_MS = 3_000;
-const FLAGS = [
-  '--disable-gpu',
-  '--disable-quic',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-];
 
 export async function launchBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: await findBrowser(), chromiumSandbox: false, args: FLAGS });
+  return chromium.launch({ ...LAUNCH_OPTIONS, executablePath: await findBrowser() });
 }
 
 /** Builds and serves the page, then calls `work` with a browser and the URL. */

@@ -1,5 +1,6 @@
 import { expect, test } from './support.ts';
 import { walk } from './walk/course.ts';
+import { findIllegibleText } from './walk/legibility.ts';
 import { installProbe } from './walk/probe.ts';
 import { problemsOf } from './walk/record.ts';
 
@@ -21,3 +22,20 @@ for (const { id, language, uses } of WALKS) {
     expect(report.tasks[0]?.captions.filter(({ code }) => code !== '')).not.toEqual([]);
   });
 }
+
+test('the walk finds covered, cut, off-screen and small text, and passes readable text', async ({ page }) => {
+  await page.setContent(`<div id="view-panel" style="height: 300px; overflow: hidden; font-size: 14px">
+    <p>readable</p>
+    <p data-subject style="width: 30px; overflow: hidden; white-space: nowrap">a name that is too long</p>
+    <p style="scale: 0.8">shrunk</p>
+    <p style="position: relative">behind a card<b style="position: absolute; inset: 0; background: white; pointer-events: none"></b></p>
+    <p style="width: 1px; height: 1px; overflow: hidden">for screen readers</p>
+    <p data-subject style="margin-top: 400px">below</p>
+  </div>`);
+  expect(await findIllegibleText(page, 12)).toEqual([
+    { fault: 'cut', text: 'a name that is too long', isSubject: true },
+    { fault: 'too small', text: 'shrunk', isSubject: false },
+    { fault: 'covered', text: 'behind a card', isSubject: false },
+    { fault: 'off-screen', text: 'below', isSubject: true },
+  ]);
+});

@@ -12,6 +12,7 @@ import { onPageError } from '../support.ts';
 import { walkDemo } from './demo.ts';
 import { walkLesson } from './lesson.ts';
 import { Recorder, type Report } from './record.ts';
+import type { Screen } from './screens.ts';
 
 /** A demo and a lesson may have the same id, so a demo's has a prefix. */
 const DEMOS = new Map(READY_DEMOS.map((demo) => [`demo-${demo.id}`, demo]));
@@ -26,10 +27,16 @@ function readLesson(id: string): Lesson {
 }
 
 /** Walks a lesson or a demo in a page that has the probe and nothing stored. Screenshots go to the subfolder `id` of `folder`. */
-export async function walk(page: Page, id: string, language: Language, folder: string): Promise<Report> {
+export async function walk(
+  page: Page,
+  id: string,
+  language: Language,
+  folder: string,
+  otherScreens: readonly Screen[] = [],
+): Promise<Report> {
   const startedMs = Date.now();
   const subject = DEMOS.get(id) ?? readLesson(id);
-  const recorder = new Recorder(page, join(folder, id));
+  const recorder = new Recorder(page, join(folder, id), otherScreens);
   const stopListening = onPageError(page, (error) => recorder.current.problems.push(error));
   try {
     await ('tasks' in subject ? walkLesson(page, subject, language, recorder) : walkDemo(page, subject, language, recorder));

@@ -43,7 +43,7 @@ async function runJob(context: BrowserContext, queue: string[], options: Options
     const page = await context.newPage();
     await clearStorage(page);
     await installProbe(page);
-    const report = await walk(page, id, options.language, folderOf(options));
+    const report = await walk(page, id, options.language, folderOf(options), options.otherScreens);
     await page.close();
     writeReport(folderOf(options), report);
     writeSheet(folderOf(options), WALK_IDS, options.language);

@@ -1,8 +1,8 @@
 /** Collects what a walk did and saw, task by task. */
 import { mkdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { Caption } from './probe.ts';
+import { type Look, type Screen, findingLines, lookOnScreens } from './screens.ts';
 
 /** A task of a lesson, or a stop of a demo. */
 export interface TaskReport {
@@ -13,8 +13,8 @@ export interface TaskReport {
   readonly terminal: readonly string[];
   /** The explanation that the page gave at the end. */
   readonly learned: string;
-  /** The file's name, in the report's folder. */
-  readonly screenshot: string;
+  /** The first is on the screen that was played on. */
+  readonly looks: readonly Look[];
   readonly problems: readonly string[];
 }
 
@@ -37,24 +37,26 @@ export class Recorder {
   private entries: readonly string[] = [];
   private readonly page: Page;
   private readonly folder: string;
+  private readonly otherScreens: readonly Screen[];
 
-  constructor(page: Page, folder: string) {
+  constructor(page: Page, folder: string, otherScreens: readonly Screen[]) {
+    this.otherScreens = otherScreens;
     this.page = page;
     this.folder = folder;
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
   }
 
-  /** Ends the current task with a screenshot. */
+  /** Ends the current task with a look at each screen. */
   async finishTask(): Promise<void> {
     const { page } = this;
-    const screenshot = `${this.tasks.length + 1}.jpg`;
-    await page.screenshot({ path: join(this.folder, screenshot), quality: 80 });
     const captions = await page.evaluate(() => walkProbe.takeCaptions());
     const entries = await page.getByTestId('terminal-entry').allInnerTexts();
     const terminal = entries.filter((entry, index) => entry !== this.entries[index]).map((entry) => entry.replaceAll(/\n+/g, '\n').trim());
     const learned = await page.locator('[data-testid=lesson-learned] > p, [data-testid=demo-answer]').allInnerTexts();
-    this.tasks.push({ ...this.current, captions, terminal, learned: learned.join(' '), screenshot });
+    const looks = await lookOnScreens(page, this.otherScreens, this.folder, this.tasks.length + 1);
+    const problems = [...this.current.problems, ...findingLines(looks, true)];
+    this.tasks.push({ ...this.current, problems, captions, terminal, learned: learned.join(' '), looks });
     this.entries = entries;
     this.current = emptyTask();
   }
@@ -63,6 +65,6 @@ export class Recorder {
   async failTask(problem: string): Promise<void> {
     this.current.problems.push(problem);
     // A page that has crashed gives neither captions nor a screenshot.
-    await this.finishTask().catch(() => this.tasks.push({ ...this.current, captions: [], terminal: [], learned: '', screenshot: '' }));
+    await this.finishTask().catch(() => this.tasks.push({ ...this.current, captions: [], terminal: [], learned: '', looks: [] }));
   }
 }

@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import type { Language } from '../../src/i18n/index.ts';
 import type { Caption } from './probe.ts';
 import { type Report, type TaskReport, problemsOf } from './record.ts';
+import { findingLines } from './screens.ts';
 
 const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 const captionLine = ({ clock, code, text }: Caption): string => `${clock} ${code && `[${code}] `}${text}`.trim();
 
-function taskText({ text, steps, captions, terminal, learned, screenshot, problems }: TaskReport, index: number): string {
+function taskText({ text, steps, captions, terminal, learned, looks, problems }: TaskReport, index: number): string {
   return [
     `## ${index + 1}. ${text}`,
     ...problems.map((problem) => `PROBLEM: ${problem}`),
@@ -16,7 +17,8 @@ function taskText({ text, steps, captions, terminal, learned, screenshot, proble
     ...captions.map((caption) => `Caption: ${captionLine(caption)}`),
     ...terminal.map((entry) => entry.replaceAll(/^/gm, '    ')),
     ...(learned ? [`Learned: ${learned}`] : []),
-    `Screenshot: ${screenshot}`,
+    ...findingLines(looks, false).map((line) => `Outside the subject: ${line}`),
+    `Screenshots: ${looks.map(({ screenshot }) => screenshot).join(' ')}`,
   ].join('\n');
 }
 
@@ -29,11 +31,14 @@ export function writeReport(folder: string, report: Report): void {
 const elements = (tag: string, kind: string, texts: readonly string[]): string =>
   texts.map((text) => `<${tag} class="${kind}">${escapeHtml(text)}</${tag}>`).join('');
 
-function taskHtml(id: string, { text, steps, captions, terminal, learned, screenshot, problems }: TaskReport, index: number): string {
-  const image = escapeHtml(`${id}/${screenshot}`);
+function taskHtml(id: string, { text, steps, captions, terminal, learned, looks, problems }: TaskReport, index: number): string {
+  const images = looks.map(({ screen, screenshot }) => {
+    const image = escapeHtml(`${id}/${screenshot}`);
+    return `<a href="${image}"><img loading="lazy" src="${image}" alt="Task ${index + 1} at ${screen}"></a>`;
+  });
   return `<article>
-<a href="${image}"><img loading="lazy" src="${image}" alt="Task ${index + 1}"></a>
-<div>${elements('h3', 'task', [`${index + 1}. ${text}`])}${elements('p', 'problem', problems)}${elements('p', 'step', steps)}
+<div>${images.join('')}</div>
+<div>${elements('h3', 'task', [`${index + 1}. ${text}`])}${elements('p', 'problem', problems)}${elements('p', 'step', [...steps, ...findingLines(looks, false)])}
 <ol>${elements('li', 'caption', captions.map(captionLine))}</ol>${elements('p', 'learned', [learned])}${elements('pre', 'terminal', terminal)}</div>
 </article>`;
 }
@@ -41,7 +46,7 @@ function taskHtml(id: string, { text, steps, captions, terminal, learned, screen
 const STYLE = `body { margin: 1.5rem; font: 15px/1.4 system-ui, sans-serif; }
 nav { columns: 14rem; } nav a { display: block; }
 article { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: 1rem; padding: 1rem 0; border-top: 1px solid #ccc; }
-img { width: 100%; border: 1px solid #ccc; } h3, p { margin: 0 0 0.4rem; white-space: pre-wrap; } h3 { font-size: 1rem; }
+img { max-width: 100%; max-height: 32rem; border: 1px solid #ccc; } h3, p { margin: 0 0 0.4rem; white-space: pre-wrap; } h3 { font-size: 1rem; }
 pre { max-height: 12rem; overflow: auto; background: #f3f3f3; } .step { color: #555; } .problem { color: #b00020; font-weight: bold; }`;
 
 /** Includes the reports of earlier runs, in the order of `ids`. Returns the sheet's path. */
