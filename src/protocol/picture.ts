@@ -20,6 +20,8 @@ export interface PodSummary {
   readonly owner: string;
   /** `namespace/name` of the top-level workload; see `workloadOf`. */
   readonly workload: string;
+  /** The `app` label of a pod that has no controller. Such pods share a colour. */
+  readonly app?: string;
   /** The image tag of the first container, such as `1.27`. */
   readonly version: string;
   /** The name of the ReplicaSet or ControllerRevision that holds the pod's template; empty if there is none. */
@@ -69,6 +71,8 @@ export interface ObjectSummary {
   readonly image?: string;
   /** The rollout revision of a ReplicaSet or ControllerRevision. */
   readonly revision?: number;
+  /** Short facts about a revision's pod template that may tell it from the others. The first is the image tag. */
+  readonly traits?: readonly string[];
   /** Set for the kinds that keep a number of pods running. */
   readonly replicas?: { readonly desired: number; readonly current: number; readonly ready: number };
   /** The cluster created it for itself, like the `default` ServiceAccount or the built-in ClusterRoles. */

@@ -1,9 +1,12 @@
 // Gives each workload one of the identity colours in tokens.css, the same in every view, chart and caption.
 
 import { isBuiltInWorkload } from '../base/workload.ts';
+import type { PodSummary } from '../protocol/index.ts';
 
 const COLOURS = 6;
 const assigned = new Map<string, number>();
+/** The application whose colour a bare pod takes, both as `namespace/name`. */
+const applications = new Map<string, string>();
 
 /**
  * Returns the value for a `data-identity` attribute, which sets `--identity`, `--identity-text` and `--identity-soft`.
@@ -13,9 +16,18 @@ const assigned = new Map<string, number>();
 export function identityOf(workload: string): number {
   // Built-in workloads share the last colour, so that they do not use up the first ones.
   if (isBuiltInWorkload(workload)) return COLOURS - 1;
-  const colour = assigned.get(workload) ?? assigned.size % COLOURS;
-  assigned.set(workload, colour);
+  const application = applications.get(workload) ?? workload;
+  const colour = assigned.get(application) ?? assigned.size % COLOURS;
+  assigned.set(application, colour);
   return colour;
+}
+
+/** Makes bare pods with the same `app` label share a colour. */
+export function shareIdentities(pods: readonly Pick<PodSummary, 'namespace' | 'workload' | 'app'>[]): void {
+  for (const { namespace, workload, app } of pods) {
+    if (app) applications.set(workload, `${namespace}/${app}`);
+    else applications.delete(workload);
+  }
 }
 
 /** Frees the colours of a namespace's workloads. */

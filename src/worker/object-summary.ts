@@ -1,5 +1,6 @@
 // Summarizes objects other than pods and nodes in one line.
 import { isSystemNamespace, workloadOf } from '../base/workload.ts';
+import { versionOf } from '../catalog/images/reference.ts';
 import type { ObjectSummary } from '../protocol/index.ts';
 import type { ControllerRevision, DaemonSet, Deployment } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
@@ -34,16 +35,20 @@ function firstCellOf(kind: PictureKind, object: ApiObject, nowMs: number): strin
   return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
 }
 
-function rolloutOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'revision' | 'replicas'> {
+function rolloutOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'revision' | 'traits' | 'replicas'> {
   switch (object.kind) {
-    case 'ControllerRevision':
-      return { revision: (object as ControllerRevision).revision };
+    case 'ControllerRevision': {
+      const { revision, data } = object as ControllerRevision;
+      return { revision, traits: traitsOf(data as Partial<Deployment> | undefined) };
+    }
     case 'DaemonSet': {
       const { desiredNumberScheduled = 0, currentNumberScheduled = 0, numberReady = 0 } = (object as DaemonSet).status ?? {};
       return { image: imageOf(object), replicas: { desired: desiredNumberScheduled, current: currentNumberScheduled, ready: numberReady } };
     }
-    case 'ReplicaSet':
-      return { ...scaleOf(object), revision: Number(object.metadata.annotations?.['deployment.kubernetes.io/revision']) || 0 };
+    case 'ReplicaSet': {
+      const revision = Number(object.metadata.annotations?.['deployment.kubernetes.io/revision']) || 0;
+      return { ...scaleOf(object), revision, traits: traitsOf(object as Deployment) };
+    }
     case 'Deployment':
     case 'StatefulSet':
     case 'ReplicationController':
@@ -60,6 +65,19 @@ function scaleOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'replicas'> {
     image: imageOf(object),
     replicas: { desired: spec?.replicas ?? 1, current: status?.replicas ?? 0, ready: status?.readyReplicas ?? 0 },
   };
+}
+
+/** The most characters that fit on a badge. */
+const TRAIT_MAX = 14;
+
+function traitsOf(object: Partial<Deployment> | undefined): readonly string[] {
+  const containers = object?.spec?.template?.spec?.containers ?? [];
+  const traits = containers.flatMap(({ image = '', env = [], resources }) => [
+    image.slice(image.lastIndexOf('/') + 1),
+    ...env.flatMap(({ name, value }) => (value ? `${name}=${value}` : [])),
+    ...Object.entries(resources?.requests ?? {}).map(([name, amount]) => `${name} ${amount}`),
+  ]);
+  return [versionOf(containers[0]?.image ?? ''), ...traits.filter(({ length }) => length <= TRAIT_MAX)];
 }
 
 function imageOf(object: ApiObject): string {

@@ -31,6 +31,7 @@ export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'p
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];
   const owner = controllerOf(pod);
+  const app = metadata.labels?.['app'];
   return {
     key: `${metadata.namespace ?? ''}/${metadata.name ?? ''}`,
     namespace: metadata.namespace ?? '',
@@ -44,6 +45,7 @@ export function summarisePod(pod: Pod, fidelity: Pick<PodSummary, 'standIn' | 'p
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),
     owner: owner ? `${owner.kind}/${owner.name}` : '',
     workload: workloadOf(pod),
+    ...(!owner && app && { app }),
     version: versionOf(spec?.containers[0]?.image ?? ''),
     revisionName: revisionNameOf(pod),
     ip: status?.podIP ?? '',

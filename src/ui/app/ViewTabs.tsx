@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../state/store.ts';
 import { VIEW_PANEL_ID, showSystemNamespaces, showView, useCurrentView, useViews } from '../../state/views.ts';
 import { VIEW_NAMES, type ViewId } from '../../protocol/index.ts';
+import { ViewHeaderSlot } from '../diagram/ViewHeader.tsx';
 import styles from './ViewTabs.module.css';
 
 const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
@@ -47,6 +48,7 @@ export function ViewTabs({ ids = VIEW_NAMES }: { readonly ids?: readonly ViewId[
           </button>
         ))}
       </div>
+      <ViewHeaderSlot />
       {current !== 'scheduling' && current !== 'dashboard' && (
         <label className={styles['system']} title={t('showSystem')}>
           <input

@@ -1,5 +1,5 @@
 // Fits pods into a space: as cards if there are few, otherwise as progressively smaller glyphs.
-import type { Box } from './curve.ts';
+import type { Box } from '../diagram/curve.ts';
 
 /** `card`: name, version and status. `line`: name and version. `suffix`: the end of the name. The others have only the phase glyph. */
 export type Density = 'card' | 'line' | 'suffix' | 'chip' | 'many' | 'crowd' | 'specks';

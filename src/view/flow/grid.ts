@@ -1,6 +1,6 @@
 // Lays out the node tiles. With more nodes, tiles get smaller and show less detail, so that all stay in view and nothing else has to
 // shrink. Units are scene px.
-import type { Box } from './curve.ts';
+import type { Box } from '../diagram/curve.ts';
 import { hasRoomForParts } from './tile.ts';
 
 /** `parts`: the kubelet, runtime, plugins and pods. `cells`: a name and pod cells. `dots`: one small square per node. */

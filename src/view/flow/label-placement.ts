@@ -1,6 +1,6 @@
 // Finds places for the labels of messages.
-import { endOf, lengthOf, pointAt, startOf } from './curve.ts';
-import type { Box, Curve, Point } from './curve.ts';
+import { endOf, lengthOf, pointAt, startOf } from '../diagram/curve.ts';
+import type { Box, Curve, Point } from '../diagram/curve.ts';
 import { podGridFor } from './density.ts';
 import { MEMBERS } from './scene.ts';
 import type { Scene } from './scene.ts';

@@ -1,8 +1,8 @@
 // Divides the available space into the two zones and a slot for each role. The result does not depend on the number of nodes, so the
 // components stay where they are. Units are scene px, in which the smallest text is 12 px.
 import type { ComponentRole } from '../../protocol/index.ts';
-import { clamp } from './curve.ts';
-import type { Box } from './curve.ts';
+import { clamp } from '../diagram/curve.ts';
+import type { Box } from '../diagram/curve.ts';
 
 /**
  * `wide`: the client on the left, and the control plane in three rows. `narrow`: the client above the control plane. `low`: the API server

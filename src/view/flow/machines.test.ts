@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { endOf, startOf } from './curve.ts';
-import type { Box } from './curve.ts';
+import { endOf, startOf } from '../diagram/curve.ts';
+import type { Box } from '../diagram/curve.ts';
 import { frameFor, portraitFrameFor } from './layout.ts';
 import { curveBetween } from './routes.ts';
 import { anchorOf, sceneFor } from './scene.ts';

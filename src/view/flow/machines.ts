@@ -1,8 +1,8 @@
 // Lays out a control plane of three machines: the load balancer on top, the machines side by side, and below them what they share.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import { MACHINE_NAMES } from '../../base/control-plane.ts';
-import { arc, between, centreOf, clamp, reversed, through } from './curve.ts';
-import type { Box, Curve } from './curve.ts';
+import { arc, between, centreOf, clamp, reversed, through } from '../diagram/curve.ts';
+import type { Box, Curve } from '../diagram/curve.ts';
 import type { Frame, Layout } from './layout.ts';
 
 export interface MachinePart {

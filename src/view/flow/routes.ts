@@ -1,6 +1,6 @@
 // The routes that messages take through the scene.
-import { arc, between, centreOf, clamp, endOf, reversed, sideways, startOf, through, vertical } from './curve.ts';
-import type { Box, Curve, Point } from './curve.ts';
+import { arc, between, centreOf, clamp, endOf, reversed, sideways, startOf, through, vertical } from '../diagram/curve.ts';
+import type { Box, Curve, Point } from '../diagram/curve.ts';
 import { anchorOf } from './scene.ts';
 import type { Anchor, Scene } from './scene.ts';
 import { instanceOf } from '../../base/actor-id.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Hop } from '../../protocol/index.ts';
 import { listComponents } from '../../worker/component-list.ts';
-import { pointAt } from './curve.ts';
-import type { Box, Curve } from './curve.ts';
+import { pointAt } from '../diagram/curve.ts';
+import type { Box, Curve } from '../diagram/curve.ts';
 import { podGridFor } from './density.ts';
 import { nameOnTile } from './grid.ts';
 import { frameFor, portraitFrameFor } from './layout.ts';

@@ -1,7 +1,7 @@
 // Builds the Flow view's scene from the worker's component list and the nodes.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { ComponentFacts, ComponentRole, ComponentSummary } from '../../protocol/index.ts';
-import type { Box } from './curve.ts';
+import type { Box } from '../diagram/curve.ts';
 import { gridFor } from './grid.ts';
 import type { SceneNode, Tile, TileLevel, ZoneLabel } from './grid.ts';
 import { layoutFor } from './layout.ts';

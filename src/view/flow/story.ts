@@ -1,8 +1,8 @@
 // The timing and the arrows of a story step.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Hop, StoryStep } from '../../protocol/index.ts';
-import { reversed } from './curve.ts';
-import type { Curve, Point } from './curve.ts';
+import { reversed } from '../diagram/curve.ts';
+import type { Curve, Point } from '../diagram/curve.ts';
 import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween, trunkOf } from './routes.ts';
 import { anchorOf } from './scene.ts';

@@ -1,6 +1,6 @@
 // The layout inside a node's tile, in tile px. When zoomed in, a tile is laid out larger than its scene size and scaled down.
-import { clamp } from './curve.ts';
-import type { Box } from './curve.ts';
+import { clamp } from '../diagram/curve.ts';
+import type { Box } from '../diagram/curve.ts';
 
 export interface TileLayout {
   /**

@@ -3,7 +3,8 @@ import type { Update } from '../../protocol/index.ts';
 import { configOf } from '../../state/config.ts';
 import { WorldHost } from '../../worker/host.ts';
 import { EMPTY_MODEL, applyUpdate } from '../model.ts';
-import { isOlderPod, shortName } from './pods.ts';
+import { shortPodName } from '../diagram/pods.ts';
+import { isOlderPod } from '../diagram/revisions.ts';
 import { objectTree } from './tree.ts';
 
 describe('the tree of objects in etcd', () => {
@@ -41,7 +42,7 @@ describe('the tree of objects in etcd', () => {
     kubectl('set image deployment/web nginx=nginx:no-such-tag');
     const pods = [...model.pods.values()].filter(({ namespace }) => namespace === 'default');
     expect(pods.filter((pod) => isOlderPod(pod, model.objects)).map(({ version }) => version)).toEqual(['1.27', '1.27', '1.27']);
-    expect(pods.map((pod) => shortName(pod).stem)).toEqual(['web-', 'web-', 'web-', 'web-']);
+    expect(pods.map(({ name }) => shortPodName(name).slice(0, -5))).toEqual(['web-', 'web-', 'web-', 'web-']);
     expect(outline(5)).toEqual(['Deployment', '-ReplicaSet', '--Pod', '-ReplicaSet (older)', '--Pod ×3 (older)']);
   });
 

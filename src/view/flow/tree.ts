@@ -2,7 +2,7 @@
 import { isSystemNamespace } from '../../base/workload.ts';
 import type { ObjectSummary, PodSummary } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
-import { isOlderPod, olderRevisions } from './pods.ts';
+import { isOlderPod, revisionsOf } from '../diagram/revisions.ts';
 
 type Content =
   | { readonly type: 'object'; readonly object: ObjectSummary }
@@ -50,7 +50,7 @@ function rootsOf({ objects, pods }: Pick<Model, 'objects' | 'pods'>, showSystem:
     const { key, kind, namespace, name, owner } = object;
     if (BOOKKEEPING.has(kind) || object.builtIn || (!showSystem && isSystemNamespace(namespace))) continue;
     const workload = WORKLOADS.includes(kind) ? object.workload : '';
-    const isOlder = kind === 'ReplicaSet' && olderRevisions(objects).has(`${namespace}/${name}`);
+    const isOlder = kind === 'ReplicaSet' && revisionsOf(objects).get(`${namespace}/${name}`)?.isOlder === true;
     const item: Item = { key, kind, namespace, owner, workload, isOlder, content: { type: 'object', object }, children: [] };
     items.push(item);
     owners.set(`${namespace}/${kind}/${name}`, item);

@@ -13,7 +13,7 @@ import type { CardProps } from './ObjectCard.tsx';
 import { openInNodeView } from '../../actions/open-node.ts';
 import { usePodTraffic } from './traffic/context.ts';
 import { CpuBar, CpuText, Share } from './traffic/PodLoad.tsx';
-import { fidelityLabel } from '../../diagram/fidelity.ts';
+import { fidelityLabel } from '../../../view/diagram/pods.ts';
 
 export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
 

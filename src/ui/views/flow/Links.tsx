@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
-import { centreOf, pointAt, svgPath } from '../../../view/flow/curve.ts';
+import { centreOf, pointAt, svgPath } from '../../../view/diagram/curve.ts';
 import { partOf } from '../../../view/flow/machines.ts';
 import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
 import type { Scene } from '../../../view/flow/scene.ts';

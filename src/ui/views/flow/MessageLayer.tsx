@@ -1,8 +1,8 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import type { Mark, MarkStore } from '../../../view/mark-store.ts';
-import { lengthOf } from '../../../view/flow/curve.ts';
-import type { Curve } from '../../../view/flow/curve.ts';
+import { lengthOf } from '../../../view/diagram/curve.ts';
+import type { Curve } from '../../../view/diagram/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { curveBetween } from '../../../view/flow/routes.ts';
 import { useWorld } from '../../../state/store.ts';

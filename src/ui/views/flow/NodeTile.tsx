@@ -2,7 +2,7 @@ import type { NodeProps } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import type { Box } from '../../../view/flow/curve.ts';
+import type { Box } from '../../../view/diagram/curve.ts';
 import { insideFits, podGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
 import { partName } from '../../../view/flow/tile.ts';

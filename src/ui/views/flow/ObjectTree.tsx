@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
-import { shortName } from '../../../view/flow/pods.ts';
+import { shortPodName } from '../../../view/diagram/pods.ts';
 import { objectTree } from '../../../view/flow/tree.ts';
 import type { TreeRow } from '../../../view/flow/tree.ts';
 import { cx } from '../../kit/classNames.ts';
@@ -57,7 +57,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
 function nameOf(row: TreeRow): string {
   if (row.type === 'group') return `×${row.count}`;
   if (row.type === 'object') return row.object.name;
-  const { stem, suffix } = shortName(row.pod);
+  const [, stem = '', suffix = ''] = /^(.*?)([^-]*)$/.exec(shortPodName(row.pod.name)) ?? [];
   return stem + suffix;
 }
 

@@ -4,16 +4,17 @@ import type { PodSummary } from '../../../protocol/index.ts';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
-import type { Box } from '../../../view/flow/curve.ts';
+import type { Box } from '../../../view/diagram/curve.ts';
 import type { Density, PodGrid } from '../../../view/flow/density.ts';
-import { isOlderPod, shortName, visiblePods } from '../../../view/flow/pods.ts';
+import { shortPodName, visiblePods } from '../../../view/diagram/pods.ts';
+import { isOlderPod } from '../../../view/diagram/revisions.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { useFocus, useIsInspected } from './focus.ts';
 import { inspectPod } from '../../actions/inspect.ts';
 import styles from './PodList.module.css';
 import { openInNodeView } from '../../actions/open-node.ts';
-import { fidelityLabel } from '../../diagram/fidelity.ts';
+import { fidelityLabel } from '../../../view/diagram/pods.ts';
 
 /** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
 export function usePodsOn(node: string): readonly PodSummary[] {
@@ -114,7 +115,7 @@ export function PodFace({ pod, density, isDown, isFocused }: PodProps & { readon
   const wait = useWorld(({ story }) => (isFocused && pod.node !== '' && story?.step.wait ? story : undefined));
   const glyph = <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />;
   if (density !== 'card' && density !== 'line' && density !== 'suffix') return glyph;
-  const { stem, suffix } = shortName(pod);
+  const [, stem = '', suffix = ''] = /^(.*?)([^-]*)$/.exec(shortPodName(pod.name)) ?? [];
   const status = pod.phase === 'NotReady' && pod.status === 'Running' ? tp('NotReady') : pod.status;
   const badge = <span className={styles['badge']}>{isDown ? t('pod.down') : pod.version}</span>;
   return (

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { CSSProperties } from 'react';
 import { useWorld } from '../../../state/store.ts';
 import type { ShownStep } from '../../../state/store.ts';
-import { endAngle, endOf, svgPath } from '../../../view/flow/curve.ts';
+import { endAngle, endOf, svgPath } from '../../../view/diagram/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { arrowsOf, labelsOf, waveDuration } from '../../../view/flow/story.ts';
 import type { Arrow } from '../../../view/flow/story.ts';

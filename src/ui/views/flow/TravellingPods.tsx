@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { CSSProperties } from 'react';
 import { identityOf } from '../../../state/identity.ts';
-import { centreOf, svgPath } from '../../../view/flow/curve.ts';
+import { centreOf, svgPath } from '../../../view/diagram/curve.ts';
 import { podBox, podGridFor } from '../../../view/flow/density.ts';
 import { podRoute } from '../../../view/flow/routes.ts';
 import { anchorOf, trayOf } from '../../../view/flow/scene.ts';

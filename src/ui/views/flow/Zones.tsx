@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
-import type { Box } from '../../../view/flow/curve.ts';
+import type { Box } from '../../../view/diagram/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../actions/useInject.ts';
 import { Countdown } from '../../diagram/Countdown.tsx';

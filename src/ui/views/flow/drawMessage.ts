@@ -1,6 +1,6 @@
 import type { Mark } from '../../../view/mark-store.ts';
-import { endOf, pointAt, startOf } from '../../../view/flow/curve.ts';
-import type { Curve, Point } from '../../../view/flow/curve.ts';
+import { endOf, pointAt, startOf } from '../../../view/diagram/curve.ts';
+import type { Curve, Point } from '../../../view/diagram/curve.ts';
 
 /** The page's current colours and UI scale. */
 export interface Palette {

@@ -1,6 +1,6 @@
 // Turns a scene into React Flow's nodes.
 import type { Node } from '@xyflow/react';
-import type { Box } from '../../../view/flow/curve.ts';
+import type { Box } from '../../../view/diagram/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 
 export interface CardData extends Record<string, unknown> {

@@ -6,7 +6,7 @@ import type { StartStage, WorkloadScene } from '../../../view/node/scene.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
-import { fidelityLabel } from '../../diagram/fidelity.ts';
+import { fidelityLabel } from '../../../view/diagram/pods.ts';
 import { inspectPod } from '../../actions/inspect.ts';
 import styles from './Boxes.module.css';
 import { ContainerBox, PauseBox } from './ContainerBox.tsx';

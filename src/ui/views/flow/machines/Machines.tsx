@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { API_LOAD_BALANCER, machineId } from '../../../../base/control-plane.ts';
 import en from '../../../../i18n/en/machines.ts';
 import { useWorld } from '../../../../state/store.ts';
-import type { Box } from '../../../../view/flow/curve.ts';
+import type { Box } from '../../../../view/diagram/curve.ts';
 import { podGridFor } from '../../../../view/flow/density.ts';
 import type { MachinesLayout, PlacedMachine } from '../../../../view/flow/machines.ts';
 import { useInject } from '../../../actions/useInject.ts';

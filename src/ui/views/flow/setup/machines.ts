@@ -3,9 +3,9 @@ import { instanceOf, kindOf } from '../../../../base/actor-id.ts';
 import type { NodeSummary } from '../../../../protocol/index.ts';
 import type { MachineSummary, SetupFacts } from '../../../../protocol/setup.ts';
 import { useWorld } from '../../../../state/store.ts';
-import type { Box } from '../../../../view/flow/curve.ts';
-import { nodeState } from '../../../../view/flow/pods.ts';
-import type { NodeState } from '../../../../view/flow/pods.ts';
+import type { Box } from '../../../../view/diagram/curve.ts';
+import { nodeState } from '../../../../view/diagram/pods.ts';
+import type { NodeState } from '../../../../view/diagram/pods.ts';
 import type { TileLayout } from '../../../../view/flow/tile.ts';
 
 /** The height of the row of settings, and the least height that a row of pods needs above it. */

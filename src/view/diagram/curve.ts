@@ -1,4 +1,4 @@
-// Geometry of the Flow view: boxes, and curves made of cubic pieces, in scene px.
+// Geometry of diagrams: boxes, and curves made of cubic pieces, in scene px.
 
 export interface Point {
   readonly x: number;

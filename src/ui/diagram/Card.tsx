@@ -1,0 +1,139 @@
+// The frame that all cards share, and the small parts that go inside them.
+import type { HTMLAttributes, MouseEvent, ReactNode } from 'react';
+import { identityOf } from '../../state/identity.ts';
+import { useWorld } from '../../state/store.ts';
+import { inspectObject } from '../actions/inspect.ts';
+import { cx } from '../kit/classNames.ts';
+import styles from './Card.module.css';
+import { Countdown } from './Countdown.tsx';
+import { type Highlight, type Tone, highlightAttributes, useObjectHighlight } from './subject.ts';
+
+interface PartProps extends HTMLAttributes<HTMLElement> {
+  /** The id by which `Edges` finds this element. */
+  readonly anchor?: string | undefined;
+  readonly highlight?: Highlight | undefined;
+  /** Gives the element, and what is inside it, the identity colour of this workload (`namespace/name`). */
+  readonly workload?: string | undefined;
+}
+
+function partAttributes({ anchor, highlight, workload, ...rest }: PartProps, className: string | undefined): HTMLAttributes<HTMLElement> {
+  const identity = workload ? { 'data-identity': identityOf(workload) } : {};
+  return {
+    ...{ 'data-anchor': anchor },
+    ...identity,
+    ...highlightAttributes(highlight),
+    ...rest,
+    className: cx(className, rest.className),
+  };
+}
+
+export interface CardProps extends Omit<PartProps, 'onSelect'> {
+  /** The key of the object, such as `services/default/web`. The card then follows the story and the selection, and shows waits. */
+  readonly objectKey?: string | undefined;
+  /** Called on a click anywhere on the card except its controls. By default a card with an `objectKey` opens the inspector. */
+  readonly onSelect?: (() => void) | undefined;
+  /** Text at the end of the heading's line. */
+  readonly aside?: ReactNode;
+  /** Buttons after the heading. */
+  readonly controls?: ReactNode;
+  /** Draws a dashed outline, for something that does not exist yet or any more. */
+  readonly isAbsent?: boolean | undefined;
+}
+
+interface FrameProps extends CardProps {
+  readonly shape: 'pod' | 'node' | 'object';
+  readonly size: string;
+  readonly heading: ReactNode;
+  /** Content below the heading that has no controls. */
+  readonly body?: ReactNode;
+}
+
+/** Whether a click is meant for the card itself, rather than for a control, a card or a menu inside it. */
+function isOwnClick({ target, currentTarget }: MouseEvent): boolean {
+  const hit = (target as Element).closest('[data-shape], a, input, select, label, summary, button:not([data-heading])');
+  return hit === currentTarget;
+}
+
+function Wait(): ReactNode {
+  const shown = useWorld(({ story }) => (story?.step.wait ? story : undefined));
+  return shown && <Countdown shown={shown} />;
+}
+
+export function Frame(props: FrameProps): React.JSX.Element {
+  const { shape, size, heading, body, objectKey, onSelect: ownSelect, aside, controls, isAbsent, children, ...rest } = props;
+  const onSelect = ownSelect ?? (objectKey ? () => inspectObject(objectKey) : undefined);
+  const followed = useObjectHighlight(objectKey);
+  const highlight = rest.highlight ?? followed;
+  const attributes = {
+    ...partAttributes({ ...rest, anchor: rest.anchor ?? objectKey, highlight }, styles['card']),
+    'data-shape': shape,
+    'data-size': size,
+    'data-absent': isAbsent || undefined,
+    'data-selectable': onSelect && '',
+    onClick: onSelect && ((event: MouseEvent) => isOwnClick(event) && onSelect()),
+  };
+  const isButton = onSelect && !controls && !children;
+  const Root = isButton ? 'button' : 'div';
+  const current = highlight === 'selected' || undefined;
+  return (
+    <Root {...(isButton ? { type: 'button', 'aria-current': current } : { role: 'group' })} {...attributes}>
+      <span className={styles['head']}>
+        {onSelect && !isButton ? (
+          <button type="button" className={styles['heading']} aria-current={current} data-heading>
+            {heading}
+          </button>
+        ) : (
+          <span className={styles['heading']}>{heading}</span>
+        )}
+        {followed === 'now' && size !== 'dot' && <Wait />}
+        {aside && <span className={styles['aside']}>{aside}</span>}
+        {controls}
+      </span>
+      {body}
+      {children}
+    </Root>
+  );
+}
+
+interface ObjectCardProps extends CardProps {
+  /** The small text above the name, or before it on a `line`, such as `Service · NodePort`. */
+  readonly kind?: ReactNode;
+  readonly name: ReactNode;
+  readonly size?: 'line' | 'card' | 'large';
+}
+
+/** A card for any object or component other than a pod or a node. */
+export function ObjectCard({ kind, name, size = 'card', ...rest }: ObjectCardProps): React.JSX.Element {
+  const heading = (
+    <>
+      {kind && <span className={styles['kind']}>{kind} </span>}
+      <b className={styles['name']}>{name}</b>
+    </>
+  );
+  return <Frame {...rest} shape="object" size={size} heading={heading} />;
+}
+
+/** A tinted area with a label, such as a namespace or the outside of the cluster. */
+export function Zone({ label, children, ...rest }: PartProps & { readonly label?: ReactNode }): React.JSX.Element {
+  return (
+    <div {...partAttributes(rest, styles['zone'])}>
+      {label && <p className={styles['zoneLabel']}>{label}</p>}
+      {children}
+    </div>
+  );
+}
+
+/** An outlined line inside a card, such as a key, a rule or a process. Its last child goes to the far end. */
+export function Row({ tone, ...rest }: PartProps & { readonly tone?: Tone | undefined }): React.JSX.Element {
+  return <div {...partAttributes(rest, styles['row'])} data-tone={tone} />;
+}
+
+/** A short tag, such as a label, a port or a state. */
+export function Chip({ tone = 'soft', ...rest }: PartProps & { readonly tone?: Tone | undefined }): React.JSX.Element {
+  return <span {...partAttributes(rest, styles['chip'])} data-tone={tone} />;
+}
+
+/** A line of secondary text. With a tone it is bold and coloured. */
+export function Note({ tone, ...rest }: PartProps & { readonly tone?: Tone | undefined }): React.JSX.Element {
+  return <span {...partAttributes(rest, styles['note'])} data-tone={tone} />;
+}

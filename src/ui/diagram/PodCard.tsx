@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PodSummary } from '../../protocol/index.ts';
+import { useWorld } from '../../state/store.ts';
+import { fidelityLabel, shortPodName } from '../../view/diagram/pods.ts';
+import { isOlderPod, revisionBadge } from '../../view/diagram/revisions.ts';
+import { openInNodeView } from '../actions/open-node.ts';
+import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
+import styles from './Card.module.css';
+import { type CardProps, Frame } from './Card.tsx';
+
+/** A pod that is not in the cluster, such as one in a what-if, needs only a name, a workload and a phase. */
+type Pod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
+
+interface PodCardProps extends CardProps {
+  readonly pod: Pod;
+  /** `dot` is only the glyph, `line` adds the name, and `card` and `large` add a second line. */
+  readonly size?: 'dot' | 'line' | 'card' | 'large';
+  /** Replaces the status on the second line while the pod is Running. */
+  readonly detail?: ReactNode;
+  readonly hasBadge?: boolean;
+  /** The pod's node is powered off, whatever the API server reports. */
+  readonly isDown?: boolean | undefined;
+  /** More lines for the tooltip. */
+  readonly hint?: string;
+}
+
+export function PodCard({ pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, ...rest }: PodCardProps): React.JSX.Element {
+  const { t } = useTranslation(['stage', 'phases']);
+  const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
+  const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
+  const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : (pod.status ?? t(`phases:${pod.phase}`));
+  const fidelity = fidelityLabel(pod);
+  const summary = [pod.name, pod.status, pod.containers && `${pod.ready}/${pod.containers}`, pod.version].filter(Boolean).join(' · ');
+  const notes = [summary, isDown && t('pod.downHint', { status }), isOlder && t('pod.older'), fidelity && t(`pod.${fidelity}Hint`)];
+  const tag = isDown ? t('pod.down') : hasBadge && badge;
+  const badgeElement = tag && <span className={styles['badge']}>{tag}</span>;
+  const heading = (
+    <>
+      <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />
+      {size !== 'dot' && <b className={styles['name']}>{shortPodName(pod.name)}</b>}
+    </>
+  );
+  const body = (size === 'card' || size === 'large') && (
+    <span className={styles['facts']}>
+      <span className={styles['status']}>{isDown ? t('pod.believed', { status }) : (pod.phase === 'Running' && detail) || status}</span>
+      {fidelity && <i>{t(`pod.${fidelity}`)}</i>}
+      {badgeElement}
+    </span>
+  );
+  return (
+    <Frame
+      objectKey={pod.key && `pods/${pod.key}`}
+      workload={pod.workload}
+      aria-label={notes.filter(Boolean).join('. ')}
+      title={[...notes, hint].filter(Boolean).join('\n')}
+      onDoubleClick={() => openInNodeView(`pods/${pod.key}`)}
+      data-phase={pod.phase}
+      data-older={isOlder || undefined}
+      data-down={isDown || undefined}
+      {...rest}
+      shape="pod"
+      size={size}
+      heading={heading}
+      aside={aside ?? (size === 'line' && badgeElement)}
+      body={body}
+    />
+  );
+}

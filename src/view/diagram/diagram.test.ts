@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import type { ObjectSummary } from '../../protocol/index.ts';
+import { endOf, startOf } from './curve.ts';
+import { connect } from './edges.ts';
+import { scrollToShow } from './fit.ts';
+import { shortPodName } from './pods.ts';
+import { revisionBadge } from './revisions.ts';
+
+describe('the short name of a pod', () => {
+  it.each([
+    ['web-7867c9d5f-9dw7x', 'web-9dw7x'],
+    ['recommendation-service-5d8f9c7b6-k2x8p', 'recommendation-service-k2x8p'],
+    ['backup-29453761-x7k2p', 'backup-x7k2p'],
+    ['node-exporter-x7k2p', 'node-exporter-x7k2p'],
+    ['db-0', 'db-0'],
+    ['web-7867c9d5f', 'web-7867c9d5f'],
+  ])('of %s is %s', (name, short) => {
+    expect(shortPodName(name)).toBe(short);
+  });
+});
+
+describe('the revision badge', () => {
+  function badges(...templates: readonly (readonly string[])[]): readonly string[] {
+    const sets = templates.map(
+      (traits, index) =>
+        ({ namespace: 'default', name: `web-${index}`, owner: 'Deployment/web', revision: index + 1, traits }) as ObjectSummary,
+    );
+    const objects = new Map(sets.map((each) => [each.name, each]));
+    return sets.map(({ name }) => revisionBadge({ namespace: 'default', revisionName: name }, objects));
+  }
+
+  it('is the image tag if that differs', () => {
+    expect(badges(['1.27', 'A=1'], ['1.28', 'A=2'])).toEqual(['1.27', '1.28']);
+  });
+
+  it('names another change if the tags are equal', () => {
+    expect(badges(['1.27', 'A=1', 'B=1'], ['1.27', 'A=1', 'B=2'])).toEqual(['B=1', 'B=2']);
+  });
+
+  it('is the number if no short fact differs', () => {
+    expect(badges(['1.27'], ['1.27'])).toEqual(['#1', '#2']);
+  });
+});
+
+describe('scrolling to the subjects', () => {
+  const shown = { x: 0, y: 100, width: 400, height: 300 };
+  const at = (y: number): typeof shown => ({ x: 20, y, width: 100, height: 40 });
+
+  it('stays put if they are in sight', () => {
+    expect(scrollToShow([at(150), at(300)], shown)).toEqual({ x: 0, y: 100 });
+  });
+
+  it('prefers the first if they do not fit together', () => {
+    expect(scrollToShow([at(900), at(0)], shown)).toEqual({ x: 0, y: 652 });
+  });
+});
+
+it('joins the facing sides of two boxes', () => {
+  const box = { x: 0, y: 0, width: 100, height: 40 };
+  const [across, down] = [connect(box, { ...box, x: 200, y: 100 }), connect(box, { ...box, y: 100 })];
+  expect([startOf(across), endOf(across)]).toEqual([
+    { x: 100, y: 20 },
+    { x: 200, y: 120 },
+  ]);
+  expect([startOf(down), endOf(down)]).toEqual([
+    { x: 50, y: 40 },
+    { x: 50, y: 100 },
+  ]);
+});
