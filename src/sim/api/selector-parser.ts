@@ -1,6 +1,6 @@
 // The text form of label selectors: `app=web,tier in (a,b),!canary`. The messages are those that kubectl and the API server print.
 import { by } from '../../base/order.ts';
-import { labelKeyProblems, labelValueProblems } from './label-problems.ts';
+import { labelValue, qualifiedName } from './validation/names.ts';
 import { EVERYTHING, SelectorError, parseInt64 } from './selectors.ts';
 import type { Operator, Requirement, Selector } from './selectors.ts';
 
@@ -61,7 +61,7 @@ export function parseSelector(text: string): Selector {
     const { word } = GRAMMAR[state];
     if (word === 'value') draft = { ...draft, values: [...draft.values, isWord(token) ? token : ''] };
     else if (word === 'key' && isWord(token)) {
-      refuse('<nil>', token, labelKeyProblems(token));
+      refuse('<nil>', token, qualifiedName(token));
       draft = { key: token, operator: state === 'not' ? '!' : 'exists', values: [] };
     } else if (state === 'key') draft = { ...draft, operator: OPERATORS.get(token) ?? 'exists' };
     if (!isBetweenRequirements(state) && isBetweenRequirements(next)) requirements.push(checked(draft));
@@ -75,7 +75,7 @@ function checked({ key, operator, values: written }: Requirement): Requirement {
   values.forEach((value, i) => {
     if ((operator === 'gt' || operator === 'lt') && parseInt64(value) === undefined)
       refuse('values[0]', value, ["for 'Gt', 'Lt' operators, the value must be an integer"]);
-    refuse(`values[${i}][${key}]`, value, labelValueProblems(value));
+    refuse(`values[${i}][${key}]`, value, labelValue(value));
   });
   return { key, operator, values };
 }

@@ -1,8 +1,7 @@
 // kubectl taint. The arguments become a list of changes, which is then applied to each node.
 import type { JsonObject, Node } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
-import { labelKeyProblems } from '../../../sim/api/label-problems.ts';
-import { labelValue } from '../../../sim/api/validation/names.ts';
+import { labelValue, qualifiedName } from '../../../sim/api/validation/names.ts';
 import { patchRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
 import { KubectlError, joinMessages, usageError } from '../../errors.ts';
@@ -38,7 +37,7 @@ function changesIn(words: readonly string[]): Changes {
     const [key = '', value = '', extraValue] = effect === undefined ? [pair] : pair.split('=');
     const taint = { key, effect: effect ?? '', ...(value !== '' && { value }) };
     const invalid = `invalid taint spec: ${spec}`;
-    const problems = [labelValue(value), labelKeyProblems(key)].find((list) => list.length > 0);
+    const problems = [labelValue(value), qualifiedName(key)].find((list) => list.length > 0);
     const error = [
       extraEffect !== undefined && invalid,
       effect !== undefined && !EFFECTS.includes(effect) && `invalid taint effect: ${effect}, unsupported taint effect`,

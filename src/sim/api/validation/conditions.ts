@@ -1,45 +1,32 @@
-// Validates status conditions (models apimachinery/pkg/apis/meta/v1/validation).
+// The rules for the standard form of status conditions.
 import type { Condition } from '../generated/types.ts';
+import type { Rules } from './engine.ts';
+import { validate } from './engine.ts';
 import type { Errors, Path } from './field.ts';
-import { byteLength } from './field.ts';
-import { qualifiedName, regexMessage } from './names.ts';
+import { matches, qualifiedName, textFormat } from './names.ts';
+import { atLeast, each, format, maxBytes, oneOf, required, unique } from './rules.ts';
 
-const statuses = ['False', 'True', 'Unknown'];
-const maxReasonBytes = 1024;
-const maxMessageBytes = 32 * 1024;
-const reasonFormat = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
-const reasonPattern = new RegExp(`^${reasonFormat}$`);
-const reasonMessage =
-  "a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'";
+const reason = textFormat(
+  matches(
+    '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?',
+    "a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'",
+    'my_name',
+    'MY_NAME',
+    'MyName',
+    'ReasonA,ReasonB',
+    'ReasonA:ReasonB',
+  ),
+);
 
-export function validateConditions(conditions: readonly Condition[], path: Path, errors: Errors): void {
-  const seen = new Set<string>();
-  conditions.forEach((condition, i) => {
-    if (seen.has(condition.type)) errors.duplicate(path.index(i).child('type'), condition.type);
-    seen.add(condition.type);
-    validateCondition(condition, path.index(i), errors);
-  });
-}
+export const conditions: Rules<readonly Condition[]> = each({
+  type: [unique(), format(qualifiedName)],
+  status: oneOf(['False', 'True', 'Unknown']),
+  observedGeneration: atLeast(0, 'must be greater than or equal to zero'),
+  lastTransitionTime: required(),
+  reason: required(format(reason), maxBytes(1024)),
+  message: maxBytes(32768),
+});
 
-function validateCondition(
-  { type, status, observedGeneration = 0, lastTransitionTime, reason, message }: Condition,
-  path: Path,
-  errors: Errors,
-): void {
-  errors.invalidAll(path.child('type'), type, qualifiedName(type));
-  if (!statuses.includes(status)) errors.notSupported(path.child('status'), status, statuses);
-  if (observedGeneration < 0) errors.invalid(path.child('observedGeneration'), observedGeneration, 'must be greater than or equal to zero');
-  if (!lastTransitionTime) errors.required(path.child('lastTransitionTime'));
-  const reasonPath = path.child('reason');
-  if (!reason) errors.required(reasonPath);
-  else {
-    if (!reasonPattern.test(reason))
-      errors.invalid(
-        reasonPath,
-        reason,
-        regexMessage(reasonMessage, reasonFormat, 'my_name', 'MY_NAME', 'MyName', 'ReasonA,ReasonB', 'ReasonA:ReasonB'),
-      );
-    if (byteLength(reason) > maxReasonBytes) errors.tooLong(reasonPath, maxReasonBytes);
-  }
-  if (byteLength(message) > maxMessageBytes) errors.tooLong(path.child('message'), maxMessageBytes);
+export function validateConditions(list: readonly Condition[], path: Path, errors: Errors): void {
+  validate(conditions, list, errors, { path });
 }

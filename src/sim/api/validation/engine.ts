@@ -15,7 +15,9 @@ interface RuleList<T, C, P> {
 export type Table<T, C = unknown> = [T] extends [readonly unknown[]]
   ? never
   : [T] extends [object]
-    ? { readonly [K in keyof T]?: Rules<NonNullable<T[K]>, C, T> }
+    ? string extends keyof T
+      ? never
+      : { readonly [K in keyof T]?: Rules<NonNullable<T[K]>, C, T> }
     : never;
 
 /** What one validation finds. */
@@ -174,4 +176,9 @@ export function validate<T, C = unknown>(
 
 export function warningsOf<T, C = unknown>(rules: NoInfer<Rules<T, C>>, value: T | undefined, start?: Start<T, C>): readonly string[] {
   return validate<T, C>(rules, value, new Errors(), start);
+}
+
+/** Wraps rules for a caller that has a path and a list of errors. */
+export function asFunction<T>(rules: NoInfer<Rules<T>>): (value: T | undefined, path: Path, errors: Errors) => void {
+  return (value, path, errors) => validate<T>(rules, value, errors, { path });
 }

@@ -1,106 +1,121 @@
-// IP addresses and ranges (models apimachinery/pkg/util/validation/ip.go with StrictIPCIDRValidation).
+// Rules for IP addresses and ranges. A text has at most one flaw that matters, and each use of it has a table from flaws to messages.
+import type { Check, Rules } from './engine.ts';
+import { asFunction, validate, warningsOf } from './engine.ts';
 import type { Errors, Path } from './field.ts';
-import type { IpAddress, IpRange } from './ip-address.ts';
 import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from './ip-address.ts';
+import { format } from './rules.ts';
 
-const invalidIp = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
-const invalidCidr = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
+export * from './ip-address.ts';
 
-function strictProblems(ip: IpAddress, text: string, path: Path, errors: Errors): void {
-  if (ip.leadingZeros) errors.invalid(path, text, 'must not have leading 0s');
-  if (ip.mapped && !ip.leadingZeros) errors.invalid(path, text, 'must not be an IPv4-mapped IPv6 address');
+type Flaw = 'syntax' | 'zeros' | 'mapped' | 'hostBits' | 'spelling';
+
+interface Reading {
+  /** The flaws of the text, from the most to the least serious. */
+  readonly flaws: readonly Flaw[];
+  readonly canonical: string;
+  /** For a range, the range of its address alone. */
+  readonly single?: string;
 }
 
-/** Validates an address in a field that accepts non-canonical forms. The object's existing values, `before`, are always accepted. */
-export function validateLegacyIp(text: string, path: Path, errors: Errors, before: readonly string[] = []): void {
-  if (before.includes(text)) return;
+type Wording = Partial<Record<Flaw, string | ((text: string, reading: Reading) => string)>>;
+
+const unreadable: Reading = { flaws: ['syntax'], canonical: '' };
+const present = (flaws: Partial<Record<Flaw, boolean>>): Flaw[] => (Object.keys(flaws) as Flaw[]).filter((flaw) => flaws[flaw]);
+
+function readIp(text: string): Reading {
   const ip = parseIp(text);
-  if (ip === undefined) errors.invalid(path, text, invalidIp);
-  else strictProblems(ip, text, path, errors);
+  if (ip === undefined) return unreadable;
+  if (isIpv4(ip) && !ip.leadingZeros && !ip.mapped) return { flaws: [], canonical: text };
+  const canonical = formatIp(ip);
+  return { canonical, flaws: present({ zeros: ip.leadingZeros, mapped: ip.mapped, spelling: text !== canonical }) };
 }
 
-/** Requires an address in canonical form. */
-export function validateIp(text: string, path: Path, errors: Errors): void {
-  const ip = parseIp(text);
-  if (ip === undefined) {
-    errors.invalid(path, text, invalidIp);
-    return;
-  }
-  const count = errors.length;
-  strictProblems(ip, text, path, errors);
-  if (errors.length === count && formatIp(ip) !== text) errors.invalid(path, text, `must be in canonical form ("${formatIp(ip)}")`);
-}
-
-function strictCidrProblems(range: IpRange, text: string, path: Path, errors: Errors): void {
-  if (range.ip.leadingZeros || range.prefixZeros) errors.invalid(path, text, 'must not have leading 0s in IP or prefix length');
-  else if (range.ip.mapped) errors.invalid(path, text, 'must not have an IPv4-mapped IPv6 address');
-  else if (range.ip.bytes.some((byte, i) => byte !== range.network.bytes[i]))
-    errors.invalid(path, text, 'must not have bits set beyond the prefix length');
-}
-
-export function validateLegacyCidr(text: string, path: Path, errors: Errors, before: readonly string[] = []): void {
-  if (before.includes(text)) return;
+function readCidr(text: string): Reading {
   const range = parseCidr(text);
-  if (range === undefined) errors.invalid(path, text, invalidCidr);
-  else strictCidrProblems(range, text, path, errors);
+  if (range === undefined) return unreadable;
+  const { ip, network, prefixZeros } = range;
+  const [canonical, address] = [formatCidr(range), formatIp(ip)];
+  const hostBits = address !== formatIp(network);
+  const flaws = present({ zeros: ip.leadingZeros || prefixZeros, mapped: ip.mapped, hostBits, spelling: text !== canonical });
+  return { canonical, flaws, single: `${address}/${ip.bytes.length * 8}` };
 }
 
-export function validateCidr(text: string, path: Path, errors: Errors): void {
-  const range = parseCidr(text);
-  if (range === undefined) {
-    errors.invalid(path, text, invalidCidr);
-    return;
-  }
-  const count = errors.length;
-  strictCidrProblems(range, text, path, errors);
-  if (errors.length === count && formatCidr(range) !== text)
-    errors.invalid(path, text, `must be in canonical form ("${formatCidr(range)}")`);
+/** Returns a format that gives the message for the most serious flaw that `wording` knows. */
+function judge(read: (text: string) => Reading, wording: Wording): (text: string) => readonly string[] {
+  return (text) => {
+    const reading = read(text);
+    const flaw = reading.flaws.find((each) => each in wording);
+    const message = flaw && wording[flaw];
+    return message === undefined ? [] : [typeof message === 'string' ? message : message(text, reading)];
+  };
 }
 
-/** Returns warnings for a valid but non-canonical address. */
-export function ipWarnings(text: string, path: Path): readonly string[] {
-  const ip = parseIp(text);
-  if (ip === undefined) return [];
-  if (ip.leadingZeros || ip.mapped) return [path.warning(`non-standard IP address "${text}" is invalid: use "${formatIp(ip)}"`)];
-  if (!isIpv4(ip) && formatIp(ip) !== text)
-    return [path.warning(`IPv6 address "${text}" should be in RFC 5952 canonical format ("${formatIp(ip)}")`)];
-  return [];
+const ipErrors: Wording = {
+  syntax: 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
+  zeros: 'must not have leading 0s',
+  mapped: 'must not be an IPv4-mapped IPv6 address',
+};
+const cidrErrors: Wording = {
+  syntax: 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)',
+  zeros: 'must not have leading 0s in IP or prefix length',
+  mapped: 'must not have an IPv4-mapped IPv6 address',
+  hostBits: 'must not have bits set beyond the prefix length',
+};
+const canonicalOnly: Wording = { spelling: (_, { canonical }) => `must be in canonical form ("${canonical}")` };
+
+/** Older fields accept any spelling of an IPv6 address. */
+export const legacyIp: Check<string> = format(judge(readIp, ipErrors));
+export const legacyCidr: Check<string> = format(judge(readCidr, cidrErrors));
+export const canonicalIp: Check<string> = format(judge(readIp, { ...ipErrors, ...canonicalOnly }));
+export const canonicalCidr: Check<string> = format(judge(readCidr, { ...cidrErrors, ...canonicalOnly }));
+
+function advice(noun: string, ipv6Noun: string): Wording {
+  const nonStandard: Wording['zeros'] = (text, { canonical }) => `non-standard ${noun} "${text}" is invalid: use "${canonical}"`;
+  return {
+    zeros: nonStandard,
+    mapped: nonStandard,
+    spelling: (text, { canonical, flaws }) =>
+      flaws.includes('hostBits') ? '' : `${ipv6Noun} "${text}" should be in RFC 5952 canonical format ("${canonical}")`,
+  };
 }
 
-export function cidrWarnings(text: string, path: Path): readonly string[] {
-  const range = parseCidr(text);
-  if (range === undefined) return [];
-  const warnings: string[] = [];
-  const size = isIpv4(range.ip) ? 32 : 128;
-  if (range.ip.bytes.some((byte, i) => byte !== range.network.bytes[i])) {
-    warnings.push(
-      path.warning(
-        `CIDR value "${text}" is ambiguous in this context (should be "${formatCidr(range)}" or "${formatIp(range.ip)}/${size}"?)`,
-      ),
-    );
-  }
-  if (range.ip.leadingZeros || range.prefixZeros || range.ip.mapped)
-    warnings.push(path.warning(`non-standard CIDR value "${text}" is invalid: use "${formatCidr(range)}"`));
-  if (warnings.length === 0 && !isIpv4(range.ip) && formatCidr(range) !== text) {
-    warnings.push(path.warning(`IPv6 CIDR value "${text}" should be in RFC 5952 canonical format ("${formatCidr(range)}")`));
-  }
-  return warnings;
+const ambiguity: Wording = {
+  hostBits: (text, { canonical, single }) => `CIDR value "${text}" is ambiguous in this context (should be "${canonical}" or "${single}"?)`,
+};
+
+function warnings(...formats: readonly ((text: string) => readonly string[])[]): Check<string> {
+  return (text, at) => {
+    for (const each of formats) for (const message of each(text)) if (message !== '') at.findings.warnings.push(at.path.warning(message));
+  };
 }
 
-/** Rejects addresses that are not allowed in endpoints. */
-export function validateEndpointIp(text: string, path: Path, errors: Errors): void {
-  const ip = parseIp(text);
-  if (ip === undefined) {
-    errors.invalid(path, text, 'must be a valid IP address');
-    return;
-  }
-  const [first = 0, second = 0, third = 0] = ip.bytes;
-  const v4 = isIpv4(ip);
-  if (ip.bytes.every((byte) => byte === 0)) errors.invalid(path, text, `may not be unspecified (${text})`);
-  if (v4 ? first === 127 : ip.bytes.slice(0, 15).every((byte) => byte === 0) && ip.bytes[15] === 1)
-    errors.invalid(path, text, 'may not be in the loopback range (127.0.0.0/8, ::1/128)');
-  if (v4 ? first === 169 && second === 254 : first === 0xfe && (second & 0xc0) === 0x80)
-    errors.invalid(path, text, 'may not be in the link-local range (169.254.0.0/16, fe80::/10)');
-  if (v4 ? first === 224 && second === 0 && third === 0 : first === 0xff && (second & 0x0f) === 2)
-    errors.invalid(path, text, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)');
-}
+export const ipAdvice = warnings(judge(readIp, advice('IP address', 'IPv6 address')));
+export const cidrAdvice = warnings(judge(readCidr, ambiguity), judge(readCidr, advice('CIDR value', 'IPv6 CIDR value')));
+
+/** The addresses that an endpoint may not have. The patterns match canonical text. */
+const reservedRanges: readonly (readonly [RegExp, (text: string) => string])[] = [
+  [/^(0\.0\.0\.0|::)$/, (text) => `may not be unspecified (${text})`],
+  [/^(127\.|::1$)/, () => 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
+  [/^(169\.254\.|fe[89ab].:)/, () => 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'],
+  [/^(224\.0\.0\.|ff.2:)/, () => 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)'],
+];
+
+export const endpointIp: Check<string> = format((text) => {
+  const reading = readIp(text);
+  if (reading === unreadable) return ['must be a valid IP address'];
+  return reservedRanges.filter(([range]) => range.test(reading.canonical)).map(([, message]) => message(text));
+});
+
+const unlessStored =
+  (rules: Rules<string>) =>
+  (text: string, path: Path, errors: Errors, before: readonly string[] = []): void => {
+    if (!before.includes(text)) validate<string>(rules, text, errors, { path });
+  };
+
+export const validateLegacyIp = unlessStored(legacyIp);
+export const validateLegacyCidr = unlessStored(legacyCidr);
+export const validateIp = asFunction<string>(canonicalIp);
+export const validateCidr = asFunction<string>(canonicalCidr);
+export const validateEndpointIp = asFunction<string>(endpointIp);
+export const ipWarnings = (text: string, path: Path): readonly string[] => warningsOf(ipAdvice, text, { path });
+export const cidrWarnings = (text: string, path: Path): readonly string[] => warningsOf(cidrAdvice, text, { path });

@@ -1,259 +1,169 @@
-// Format rules and error messages for names, keys and values (models apimachinery/pkg/util/validation and api/validate/content).
+// The formats of names and other texts. A format is a list of demands, and returns the message of each demand that a text fails.
 import { memoize } from '../../../base/memoize.ts';
 import { byteLength } from './field.ts';
 
-/** Returns the error messages for a text, or an empty list if it is valid. */
 export type TextRule = (text: string) => readonly string[];
-/** `prefix` is true for generateName, which may end in a dash. */
+/** With `prefix`, the text is the start of a name that will be generated. */
 export type NameRule = (name: string, prefix: boolean) => readonly string[];
 
-const noProblems: readonly string[] = [];
+type Demand = readonly [holds: (text: string) => boolean, message: string | ((text: string) => string)];
 
-export function maxLengthMessage(length: number): string {
-  return `must be no more than ${length} characters`;
+const valid: readonly string[] = [];
+
+export function textFormat(...demands: readonly Demand[]): TextRule {
+  return (text) => {
+    let messages = valid;
+    for (const [holds, message] of demands)
+      if (!holds(text)) messages = [...messages, typeof message === 'string' ? message : message(text)];
+    return messages;
+  };
 }
 
-export function maxBytesMessage(length: number): string {
-  return `must be no more than ${length} bytes`;
+export const maxLengthMessage = (max: number): string => `must be no more than ${max} characters`;
+export const maxBytesMessage = (max: number): string => `must be no more than ${max} bytes`;
+export const rangeMessage = (low: number, high: number): string => `must be between ${low} and ${high}, inclusive`;
+
+export function regexMessage(wording: string, regex: string, ...examples: readonly string[]): string {
+  const shown = examples.map((example) => `'${example}', `).join(' or ');
+  return `${wording} (${shown && `e.g. ${shown}`}regex used for validation is '${regex}')`;
 }
 
-export function rangeMessage(low: number, high: number): string {
-  return `must be between ${low} and ${high}, inclusive`;
+const has = (regex: RegExp, message: string): Demand => [(text) => regex.test(text), message];
+const lacks = (regex: RegExp, message: string): Demand => [(text) => !regex.test(text), message];
+const upTo = (max: number, message = maxLengthMessage): Demand => [
+  (text) => text.length * 3 <= max || byteLength(text) <= max,
+  message(max),
+];
+
+export function matches(regex: string, wording: string, ...examples: readonly string[]): Demand {
+  return has(new RegExp(`^(?:${regex})$`), regexMessage(wording, regex, ...examples));
 }
 
-export function regexMessage(message: string, format: string, ...examples: readonly string[]): string {
-  if (examples.length === 0) return `${message} (regex used for validation is '${format}')`;
-  return `${message} (e.g. ${examples.map((example) => `'${example}', `).join(' or ')}regex used for validation is '${format}')`;
-}
+const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
+const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`;
+const LOOSE_LABEL = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
+const KEY = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
+const ENDS = 'and must start and end with an alphanumeric character';
+const LOWER_CASE = 'must consist of lower case alphanumeric characters';
+const KEY_CHARACTERS = "consist of alphanumeric characters, '-', '_' or '.'";
 
-const labelFormat = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
-const subdomainFormat = `${labelFormat}(\\.${labelFormat})*`;
-const labelPattern = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/;
-const subdomainPattern = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
-const labelMessage =
-  "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character";
-const subdomainMessage =
-  "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
+const subdomain = matches(SUBDOMAIN, `a lowercase RFC 1123 subdomain ${LOWER_CASE}, '-' or '.', ${ENDS}`, 'example.com');
+const [isSubdomain] = subdomain;
+const [isLabel, notALabel] = matches(LABEL, `a lowercase RFC 1123 label ${LOWER_CASE} or '-', ${ENDS}`, 'my-name', '123-abc');
+const keyName = matches(KEY, `must ${KEY_CHARACTERS}, ${ENDS}`, 'MyName', 'my.name', '123-abc');
 
-/** At most 63 characters of [a-z0-9-]. */
-export const dns1123Label: TextRule = (text) => {
-  if (text.length <= 63 && labelPattern.test(text)) return noProblems;
-  const messages: string[] = [];
-  if (byteLength(text) > 63) messages.push(maxLengthMessage(63));
-  if (!labelPattern.test(text)) {
-    messages.push(subdomainPattern.test(text) ? 'must not contain dots' : regexMessage(labelMessage, labelFormat, 'my-name', '123-abc'));
-  }
-  return messages;
-};
+export const dns1123Subdomain = textFormat(upTo(253), subdomain);
 
-/** At most 253 characters: labels joined by dots. */
-export const dns1123Subdomain: TextRule = (text) => {
-  if (text.length <= 253 && subdomainPattern.test(text)) return noProblems;
-  const messages: string[] = [];
-  if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
-  if (!subdomainPattern.test(text)) messages.push(regexMessage(subdomainMessage, subdomainFormat, 'example.com'));
-  return messages;
-};
+export const dns1123Label = textFormat(upTo(63), [isLabel, (text) => (isSubdomain(text) ? 'must not contain dots' : String(notALabel))]);
 
-const underscoreLabel = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-const underscoreFormat = `${underscoreLabel}(\\.${underscoreLabel})*`;
-const underscorePattern = new RegExp(`^${underscoreFormat}$`);
+export const dns1123SubdomainWithUnderscore = textFormat(
+  upTo(253),
+  matches(`${LOOSE_LABEL}(\\.${LOOSE_LABEL})*`, `a lowercase RFC 1123 subdomain ${LOWER_CASE}, '_', '-' or '.', ${ENDS}`, 'example.com'),
+);
 
-export const dns1123SubdomainWithUnderscore: TextRule = (text) => {
-  const messages: string[] = [];
-  if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
-  if (!underscorePattern.test(text)) {
-    messages.push(
-      regexMessage(
-        "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character",
-        underscoreFormat,
-        'example.com',
-      ),
-    );
-  }
-  return messages;
-};
+export const dns1035Label = textFormat(
+  upTo(63),
+  matches(
+    '[a-z]([-a-z0-9]*[a-z0-9])?',
+    `a DNS-1035 label ${LOWER_CASE} or '-', start with an alphabetic character, and end with an alphanumeric character`,
+    'my-name',
+    'abc-123',
+  ),
+);
 
-const dns1035Format = '[a-z]([-a-z0-9]*[a-z0-9])?';
-const dns1035Pattern = /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/;
+export const wildcardSubdomain = textFormat(
+  upTo(253),
+  matches(
+    `\\*\\.${SUBDOMAIN}`,
+    `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which ${LOWER_CASE}, '-' or '.' and end with an alphanumeric character`,
+    '*.example.com',
+  ),
+);
 
-/** A DNS label that starts with a letter, as required for Service names. */
-export const dns1035Label: TextRule = (text) => {
-  if (text.length <= 63 && dns1035Pattern.test(text)) return noProblems;
-  const messages: string[] = [];
-  if (byteLength(text) > 63) messages.push(maxLengthMessage(63));
-  if (!dns1035Pattern.test(text)) {
-    messages.push(
-      regexMessage(
-        "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
-        dns1035Format,
-        'my-name',
-        'abc-123',
-      ),
-    );
-  }
-  return messages;
-};
+export const configMapKey = textFormat(
+  upTo(253),
+  matches('[-._a-zA-Z0-9]+', `a valid config key must ${KEY_CHARACTERS}`, 'key.name', 'KEY_NAME', 'key-name'),
+  [(text) => text !== '.' && !text.startsWith('..'), (text) => (text.length <= 2 ? `must not be '${text}'` : "must not start with '..'")],
+);
 
-const wildcardFormat = `\\*\\.${subdomainFormat}`;
-const wildcardPattern = new RegExp(`^${wildcardFormat}$`);
+export const labelValue = textFormat(
+  upTo(63, maxBytesMessage),
+  matches(`(${KEY})?`, `a valid label must be an empty string or ${KEY_CHARACTERS}, ${ENDS}`, 'MyValue', 'my_value', '12345'),
+);
 
-/** A wildcard DNS name such as `*.example.com`. */
-export const wildcardSubdomain: TextRule = (text) => {
-  const messages: string[] = [];
-  if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
-  if (!wildcardPattern.test(text)) {
-    messages.push(
-      regexMessage(
-        "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
-        wildcardFormat,
-        '*.example.com',
-      ),
-    );
-  }
-  return messages;
-};
+export const httpHeaderName = textFormat(
+  matches('[-A-Za-z0-9]+', "a valid HTTP header must consist of alphanumeric characters or '-'", 'X-Header-Name'),
+);
 
-const keyFormat = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
-const keyPattern = /^(?:[A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
-const keyMessage = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
+export const percent = textFormat(
+  matches('[0-9]+%', "a valid percent string must be a numeric string followed by an ending '%'", '1%', '93%'),
+);
 
-/** A label key: `name` or `prefix/name`. Also the form of annotation keys, finalizers and resource names. */
+export const environmentName = textFormat(
+  lacks(/^$/, 'environment variable name must be non-empty'),
+  lacks(/[^ -~]|=/, "a valid environment variable name must consist only of printable ASCII characters other than '='"),
+);
+
+export const portName = textFormat(
+  upTo(15),
+  has(/^[-a-z0-9]+$/, 'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)'),
+  has(/[a-z]/, 'must contain at least one letter (a-z)'),
+  lacks(/--/, 'must not contain consecutive hyphens'),
+  lacks(/^-|-$/, 'must not begin or end with a hyphen'),
+);
+
+export const portNumber = (port: number): readonly string[] => (port >= 1 && port <= 65535 ? valid : [rangeMessage(1, 65535)]);
+
+const nonEmpty = lacks(/^$/, 'must be non-empty');
+
+/** The parts of a qualified name, from the last to the first. */
+const qualifiedParts = [
+  { title: 'name', rule: textFormat(nonEmpty, upTo(63, maxBytesMessage), keyName) },
+  { title: 'prefix', rule: textFormat(nonEmpty, upTo(253, maxBytesMessage), [(text) => text === '' || isSubdomain(text), subdomain[1]]) },
+] as const;
+
+/** `[PREFIX/]NAME`, the form of label keys. */
 export const qualifiedName: TextRule = memoize((text: string) => {
-  if (text.length <= 63 && keyPattern.test(text)) return noProblems;
   const parts = text.split('/');
-  if (parts.length > 2) {
-    return [
-      `a valid label key ${regexMessage(keyMessage, keyFormat, 'MyName', 'my.name', '123-abc')} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
-    ];
-  }
-  const messages: string[] = [];
-  const name = parts[parts.length - 1] ?? '';
-  if (parts.length === 2) {
-    const prefix = parts[0] ?? '';
-    if (prefix === '') messages.push('prefix part must be non-empty');
-    else for (const message of prefixRule(prefix)) messages.push(`prefix part ${message}`);
-  }
-  if (name === '') messages.push('name part must be non-empty');
-  else if (byteLength(name) > 63) messages.push(`name part ${maxBytesMessage(63)}`);
-  if (!keyPattern.test(name)) messages.push(`name part ${regexMessage(keyMessage, keyFormat, 'MyName', 'my.name', '123-abc')}`);
-  return messages;
+  if (parts.length > qualifiedParts.length)
+    return [`a valid label key ${String(keyName[1])} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
+  return qualifiedParts.reduceRight<string[]>((found, { title, rule }, i) => {
+    const part = parts.at(-1 - i);
+    return part === undefined ? found : [...found, ...rule(part).map((message) => `${title} part ${message}`)];
+  }, []);
 });
 
-/** Like dns1123Subdomain, but the length error speaks of bytes rather than characters. */
-function prefixRule(prefix: string): readonly string[] {
-  return dns1123Subdomain(prefix).map((message) => (message === maxLengthMessage(253) ? maxBytesMessage(253) : message));
-}
+const urlPath = textFormat(matches("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+", 'Invalid path'));
 
-const valueFormat = `(${keyFormat})?`;
-
-export const labelValue: TextRule = (text) => {
-  if (text === '' || (text.length <= 63 && keyPattern.test(text))) return noProblems;
-  const messages: string[] = [];
-  if (byteLength(text) > 63) messages.push(maxBytesMessage(63));
-  if (!keyPattern.test(text)) {
-    messages.push(
-      regexMessage(
-        "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
-        valueFormat,
-        'MyValue',
-        'my_value',
-        '12345',
-      ),
-    );
-  }
-  return messages;
-};
-
-export function portNumber(port: number): readonly string[] {
-  return port >= 1 && port <= 65_535 ? noProblems : [rangeMessage(1, 65_535)];
-}
-
-/** A port name: at most 15 characters of [a-z0-9-], including at least one letter. */
-export const portName: TextRule = (text) => {
-  const messages: string[] = [];
-  if (byteLength(text) > 15) messages.push(maxLengthMessage(15));
-  if (!/^[-a-z0-9]+$/.test(text)) messages.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
-  if (!/[a-z]/.test(text)) messages.push('must contain at least one letter (a-z)');
-  if (text.includes('--')) messages.push('must not contain consecutive hyphens');
-  if (text.startsWith('-') || text.endsWith('-')) messages.push('must not begin or end with a hyphen');
-  return messages;
-};
-
-export const percent: TextRule = (text) =>
-  /^[0-9]+%$/.test(text)
-    ? noProblems
-    : [regexMessage("a valid percent string must be a numeric string followed by an ending '%'", '[0-9]+%', '1%', '93%')];
-
-const httpPathFormat = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
-const httpPathPattern = new RegExp(`^${httpPathFormat}$`);
-
-/** Validates a path such as `acme.io/foo`. Reports at most one error per part, with the invalid part. */
+/** Checks `HOST/PATH`. Each message comes with the part that it is about. */
 export function domainPrefixedPathProblems(text: string): readonly { readonly value: string; readonly message: string }[] {
-  const slash = text.indexOf('/');
-  const host = text.slice(0, Math.max(0, slash));
-  const path = text.slice(slash + 1);
-  if (slash < 0 || host === '' || path === '') return [{ value: text, message: 'must be a domain-prefixed path (such as "acme.io/foo")' }];
-  const problems = dns1123Subdomain(host).map((message) => ({ value: host, message }));
-  return httpPathPattern.test(path) ? problems : [...problems, { value: path, message: regexMessage('Invalid path', httpPathFormat) }];
+  const parts = /^([^/]+)\/(.+)$/s.exec(text)?.slice(1);
+  if (!parts) return [{ value: text, message: 'must be a domain-prefixed path (such as "acme.io/foo")' }];
+  return parts.flatMap((value, i) => (i === 0 ? dns1123Subdomain : urlPath)(value).map((message) => ({ value, message })));
 }
 
-export const httpHeaderName: TextRule = (text) =>
-  /^[-A-Za-z0-9]+$/.test(text)
-    ? noProblems
-    : [regexMessage("a valid HTTP header must consist of alphanumeric characters or '-'", '[-A-Za-z0-9]+', 'X-Header-Name')];
+/** A prefix may end with a dash, because the generated characters follow it. */
+const nameRule =
+  (rule: TextRule): NameRule =>
+  (name, prefix) =>
+    rule(prefix ? name.replace(/.-$/s, 'a') : name);
 
-/** Printable ASCII without "=" (RelaxedEnvironmentVariableValidation). */
-export const environmentName: TextRule = (text) => {
-  if (text === '') return ['environment variable name must be non-empty'];
-  return /^[\x20-\x3c\x3e-\x7e]*$/.test(text)
-    ? noProblems
-    : ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
-};
+export const subdomainName = nameRule(dns1123Subdomain);
+export const labelName = nameRule(dns1123Label);
 
-const parentMessages = (text: string): readonly string[] =>
-  text === '.'
-    ? ["must not be '.'"]
-    : text === '..'
-      ? ["must not be '..'"]
-      : text.startsWith('..')
-        ? ["must not start with '..'"]
-        : noProblems;
+const segmentStart = [lacks(/\//, "may not contain '/'"), lacks(/%/, "may not contain '%'")];
+const [segmentPrefix, segment] = [
+  textFormat(...segmentStart),
+  textFormat(...segmentStart, [(text) => text !== '.' && text !== '..', (text) => `may not be '${text}'`]),
+];
 
-const configKeyFormat = '[-._a-zA-Z0-9]+';
+/** Any name that can be one segment of a URL. */
+export const pathSegmentName: NameRule = (name, prefix) => (prefix ? segmentPrefix : segment)(name);
 
-/** Keys of ConfigMaps and Secrets. */
-export const configMapKey: TextRule = (text) => {
-  if (text.length <= 253 && /^[-_a-zA-Z0-9][-._a-zA-Z0-9]*$/.test(text)) return noProblems;
-  const messages: string[] = [];
-  if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
-  if (!/^[-._a-zA-Z0-9]+$/.test(text)) {
-    messages.push(
-      regexMessage(
-        "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
-        configKeyFormat,
-        'key.name',
-        'KEY_NAME',
-        'key-name',
-      ),
-    );
-  }
-  messages.push(...parentMessages(text));
-  return messages;
-};
+const relative = lacks(/^\//, 'must be a relative path');
+const descending = lacks(/(^|\/)\.\.(\/|$)/, "must not contain '..'");
 
-/** Masks a trailing dash in a generateName prefix, which a suffix will follow. */
-function maskTrailingDash(name: string): string {
-  return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
-}
-
-export const subdomainName: NameRule = (name, prefix) => dns1123Subdomain(prefix ? maskTrailingDash(name) : name);
-export const labelName: NameRule = (name, prefix) => dns1123Label(prefix ? maskTrailingDash(name) : name);
-
-/** The minimum rule for any name: it must be a valid URL path segment. RBAC and some other kinds require only this. */
-export const pathSegmentName: NameRule = (name, prefix) => {
-  if (!prefix && (name === '.' || name === '..')) return [`may not be '${name}'`];
-  const messages: string[] = [];
-  for (const part of ['/', '%']) if (name.includes(part)) messages.push(`may not contain '${part}'`);
-  return messages.length === 0 ? noProblems : messages;
-};
+export const descendingPath = textFormat(descending);
+export const relativePath = textFormat(relative, descending);
+/** A path in a projected volume, where the kubelet keeps its own files under names that start with two dots. */
+export const projectedPath = textFormat(relative, descending, lacks(/^\.\.(?!\/)/, "must not start with '..'"));

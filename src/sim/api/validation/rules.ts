@@ -186,6 +186,18 @@ export function key<T, C, P>(...rules: Inner<string, C, P>[]): Check<T, C, P> {
   return (_, at) => check(at.key, at.with<string, C>(undefined, at.context));
 }
 
+/** Applies the rules to each key of a map, at the map's own path. `values` follows each key, for its value. */
+export function keys<T, C, P>(rules: Inner<string, C, P>, values: Inner<T, C, P> = []): Check<MapOf<T>, C, P> {
+  const [checkKey, checkValue] = [compile<string, C, P>(rules), compile<T, C, P>(values)];
+  return (map, at) => {
+    const here = at.with<never, C>(undefined, at.context);
+    for (const name in map) {
+      checkKey(name, here);
+      checkValue(map[name] as T, here);
+    }
+  };
+}
+
 interface Uniqueness<T, C, P> {
   /** What must be unique, if not the value itself. */
   readonly by?: From<T, C, P, unknown>;

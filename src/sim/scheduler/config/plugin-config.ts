@@ -1,6 +1,6 @@
 // The arguments of plugins in a KubeSchedulerConfiguration: defaulted and validated as the real scheduler does.
 import type { NodeAffinity, TopologySpreadConstraint } from '../../api/generated/types.ts';
-import { labelKeyProblems } from '../../api/label-problems.ts';
+import { qualifiedName } from '../../api/validation/names.ts';
 import type {
   InterPodAffinityArgs,
   NodeAffinityArgs,
@@ -28,7 +28,7 @@ function range(field: Field, value: number, min: number, max: number, text: stri
 
 function label(field: Field): string {
   const name = field.string('');
-  for (const problem of labelKeyProblems(name)) field.invalid(problem);
+  for (const problem of qualifiedName(name)) field.invalid(problem);
   return name;
 }
 
