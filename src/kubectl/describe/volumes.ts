@@ -251,8 +251,8 @@ function downwardItems({ items }: JsonObject): Lines {
   ];
 }
 
-function projectedLines({ sources = [] }: ProjectedVolumeSource): Lines {
-  return sources.flatMap(({ secret, downwardAPI, configMap, serviceAccountToken }) => {
+function projectedLines({ sources }: ProjectedVolumeSource): Lines {
+  return (sources ?? []).flatMap(({ secret, downwardAPI, configMap, serviceAccountToken }) => {
     if (secret) return [`SecretName:\t${secret.name ?? ''}`, `Optional:\t${secret.optional === true}`];
     if (downwardAPI) return ['DownwardAPI:\ttrue'];
     if (configMap) return [`ConfigMapName:\t${configMap.name ?? ''}`, `Optional:\t${configMap.optional === true}`];

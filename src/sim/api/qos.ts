@@ -28,8 +28,9 @@ function classOf(holders: readonly Holder[]): QosClass {
   return totals.every(({ requests, limits, isEachLimited }) => isEachLimited && requests === limits) ? 'Guaranteed' : 'Burstable';
 }
 
-const containerResources = ({ containers = [], initContainers = [] }: Partial<PodSpec> = {}): readonly Holder[] =>
-  [...containers, ...initContainers].map(({ resources }) => resources);
+/** The class is computed before validation, when `containers` may still be null. */
+const containerResources = ({ containers, initContainers = [] }: Partial<PodSpec> = {}): readonly Holder[] =>
+  [...(containers ?? []), ...initContainers].map(({ resources }) => resources);
 
 /** Resources at the pod level take the place of the containers'. */
 export function qosClass(spec: PodSpec): QosClass {

@@ -59,7 +59,7 @@ export function overlapWarnings(volumes: readonly Volume[], warnings: string[]):
     if (secret) compare(files(secret.items, ''), name, `Secret ${goQuote(secret.secretName ?? '')}`, warnings);
     if (downwardAPI) compare(files(downwardAPI.items, ''), name, 'DownwardAPI', warnings);
     if (projected === undefined) continue;
-    const { sources = [] } = projected;
+    const sources = projected.sources ?? [];
     for (const source of sources)
       if (Object.keys(source).length === 0) warnings.push(`volume ${goQuote(name)} (Projected) has no sources provided`);
     compare(sources.flatMap(projectedFiles), name, 'Projected', warnings);
