@@ -27,7 +27,7 @@ const GENERAL_OUTCOMES: ReadonlySet<Prediction['before']> = new Set([
   'container_commandRuns',
 ]);
 
-function isAbout({ before }: Prediction, { number, caption, rail, result }: StoryFrame): boolean {
+export function isAbout({ before }: Pick<Prediction, 'before'>, { number, caption, rail, result }: StoryFrame): boolean {
   const stage = RAIL_STAGES.findIndex((name) => name === before);
   if (stage >= 0) return rail.states[stage] === 'active' || rail.failure?.stage === before;
   if (before === 'place' && caption.code === 'launch') return true;
