@@ -55,7 +55,7 @@ export function* runLocalProgram(program: NonNullable<RunCommand['program']>, ar
     if (!run.wanted) {
       // Only sleep takes time of its own; other programs only wait for responses.
       if (program === 'sleep' && run.end) yield { type: 'sleep', us: run.end.atUs };
-      for (const { to, text } of run.parts) shell[to === 'out' ? 'stdout' : 'stderr'] += text;
+      for (const { to, text } of run.parts) shell.write(to === 'out' ? 'out' : 'err', text);
       if (run.end && run.end.exitCode !== 0) throw new KubectlError('', { exitCode: run.end.exitCode });
       return;
     }

@@ -55,6 +55,8 @@ export interface Progress {
 export interface RunOutput {
   readonly stdout: string;
   readonly stderr: string;
+  /** For the first lines of stderr, the length that stdout had when each was printed. */
+  readonly stderrAt?: readonly number[];
   /** undefined while the command runs. */
   readonly exitCode: number | undefined;
   readonly problems: readonly FieldProblem[];

@@ -40,7 +40,7 @@ function upgradeError({ message, status }: KubectlError): KubectlError {
 
 /** Writes a chunk of process output to stdout or stderr. */
 export function writeChunk(shell: Shell, { text, to }: StreamChunk): void {
-  shell[to === 'err' ? 'stderr' : 'stdout'] += text;
+  shell.write(to === 'err' ? 'err' : 'out', text);
 }
 
 /** An attach or exec session. If an exec'd command fails, kubectl exits with its code. */

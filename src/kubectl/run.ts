@@ -233,6 +233,7 @@ export class Run {
       exitCode: errors[0]?.exitCode ?? 0,
       problems: errors.flatMap(({ problems }) => problems),
       diffs: this.shell?.diffs ?? [],
+      ...this.shell?.order,
     };
     this.config = config === this.read || config === this.before ? undefined : withWritten(this.before, this.kubeconfig, config);
     this.forget();

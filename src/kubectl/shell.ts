@@ -35,6 +35,7 @@ export class Shell {
   custom: readonly Mapping[] | undefined;
   stdout = '';
   stderr = '';
+  private readonly stderrAt: number[] = [];
   /** Per-object errors, reported at the end. */
   readonly errors: KubectlError[] = [];
   diffs: readonly ObjectDiff[] = [];
@@ -90,7 +91,20 @@ export class Shell {
 
   /** Prints a line to stderr without failing the command. */
   printStderr(line: string): void {
-    this.stderr += `${line}\n`;
+    this.write('err', `${line}\n`);
+  }
+
+  write(to: 'out' | 'err', text: string): void {
+    if (to === 'out') this.stdout += text;
+    else {
+      this.stderr += text;
+      for (const _ of text.matchAll(/\n/g)) this.stderrAt.push(this.stdout.length);
+    }
+  }
+
+  /** The order of the two streams, if stderr did not all come first. */
+  get order(): Pick<RunOutput, 'stderrAt'> {
+    return this.stderrAt.at(-1) ? { stderrAt: [...this.stderrAt] } : {};
   }
 
   warn(text: string): void {
@@ -104,7 +118,7 @@ export class Shell {
   /** The output so far of a running command. Errors are only reported when it ends. */
   partialOutput(): RunOutput {
     const { stdout, stderr, progress } = this;
-    return { stdout, stderr, exitCode: undefined, problems: [], diffs: [], ...(progress && { progress }) };
+    return { stdout, stderr, exitCode: undefined, problems: [], diffs: [], ...this.order, ...(progress && { progress }) };
   }
 }
 

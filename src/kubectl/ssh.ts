@@ -68,7 +68,7 @@ export function* ssh(args: readonly string[], shell: Shell): Task {
   if (done) throw sshError(`ssh: connect to host ${host} port 22: ${why}`);
   if (input !== undefined) yield { type: 'send', stream, sent: { connection: 0, port: 0, text: input, end: true } };
   const exitCode = yield* printUntilExit(shell, stream, host);
-  // A terminal merges stdout and stderr. Displays that separate them show stderr first on success and last on failure.
+  // After an error the line goes to stderr, so that it stays last.
   if (tty) shell[exitCode === 0 ? 'print' : 'printStderr'](`Connection to ${host} closed.`);
   if (exitCode !== 0) throw new KubectlError('', { exitCode });
 }

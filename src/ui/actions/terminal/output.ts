@@ -4,6 +4,8 @@
 export interface ProgramOutput {
   readonly stdout: string;
   readonly stderr: string;
+  /** For the first lines of stderr, the length that stdout had when each was printed. */
+  readonly stderrAt?: readonly number[] | undefined;
   readonly exitCode: number | undefined;
   /** The command may run indefinitely, like a watch, so the next line need not wait for it. */
   readonly follows?: boolean;
@@ -22,3 +24,28 @@ export const failed = (stderr: string, exitCode = 1): ProgramResult => ({ stdout
 
 /** The exit code of a command that Ctrl+C ended. */
 export const EXIT_CODE_INTERRUPTED = 130;
+
+interface Piece {
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+}
+
+/**
+ * Interleaves the two streams as they were printed, at line ends. Without a recorded order, stderr holds either notes, which come first,
+ * or the error that ended the command.
+ */
+export function inPrintedOrder({ stdout, stderr, stderrAt, exitCode }: ProgramOutput): readonly Piece[] {
+  const pieces: Piece[] = [];
+  let from = 0;
+  const printUpTo = (end: number): void => {
+    if (end > from) pieces.push({ stream: 'stdout', text: stdout.slice(from, end) });
+    from = Math.max(from, end);
+  };
+  for (const [index, text] of (stderr === '' ? [] : stderr.replace(/\n$/, '').split('\n')).entries()) {
+    const at = stderrAt?.[index] ?? (exitCode || stderrAt ? stdout.length : 0);
+    printUpTo(at >= stdout.length ? stdout.length : stdout.slice(0, at).lastIndexOf('\n') + 1);
+    pieces.push({ stream: 'stderr', text });
+  }
+  printUpTo(stdout.length);
+  return pieces;
+}

@@ -7,7 +7,7 @@ import { cx } from '../../kit/classNames.ts';
 import { type Entry, isFullScreen, isReading } from '../../actions/terminal/log.ts';
 import { namesIn } from '../../actions/terminal/names.ts';
 import { stop } from '../../actions/terminal/session.ts';
-import type { ProgramOutput } from '../../actions/terminal/output.ts';
+import { type ProgramOutput, inPrintedOrder } from '../../actions/terminal/output.ts';
 import styles from './Terminal.module.css';
 
 /** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */
@@ -33,30 +33,30 @@ function Text({ text, isProse }: { readonly text: string; readonly isProse: bool
   );
 }
 
-/** Shows stderr. It is styled as an error only if the command failed; otherwise it holds notes that kubectl printed first. */
-function Stderr({ text, failed }: { readonly text: string; readonly failed: boolean }): React.JSX.Element[] {
-  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
-  return lines.map((line, index) => (
-    <pre key={index} className={styles[line.startsWith('Warning:') ? 'warning' : failed ? 'error' : 'prose']}>
-      {line}
-    </pre>
-  ));
-}
-
-function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { readonly said: ProgramOutput }): React.JSX.Element {
+function Stdout({ text, isProse }: { readonly text: string; readonly isProse: boolean }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   // Each screen of a program such as top replaces the one before. A container's TTY adds a carriage return to each line.
-  const shown = (stdout.split(CLEAR_SCREEN).at(-1) ?? '').replaceAll('\r', '');
+  const shown = (text.split(CLEAR_SCREEN).at(-1) ?? '').replaceAll('\r', '');
   const lines = shown.split('\n');
   const hidden = lines.length - 1 - LINES_MAX;
-  const aside = <Stderr text={stderr} failed={exitCode !== 0} />;
   return (
     <>
-      {exitCode === 0 && aside}
       {hidden > 0 && <p className={styles['note']}>{t('earlier', { count: hidden })}</p>}
       {shown !== '' && <Text text={hidden > 0 ? lines.slice(hidden).join('\n') : shown} isProse={isProse} />}
-      {exitCode !== 0 && aside}
     </>
+  );
+}
+
+/** Stderr is styled as an error only if the command failed. Otherwise it holds notes. */
+function Output({ said }: { readonly said: ProgramOutput }): React.JSX.Element[] {
+  return inPrintedOrder(said).map(({ stream, text }, index) =>
+    stream === 'stdout' ? (
+      <Stdout key={index} text={text} isProse={said.isProse ?? false} />
+    ) : (
+      <pre key={index} className={styles[text.startsWith('Warning:') ? 'warning' : said.exitCode ? 'error' : 'prose']}>
+        {text}
+      </pre>
+    ),
   );
 }
 
