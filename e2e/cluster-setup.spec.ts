@@ -40,7 +40,7 @@ test('the set-up lesson turns three bare machines into a cluster', async ({ page
   await next.click();
 
   await run(page, /setenforce/);
-  await expect(page.getByTestId('selinux-cp-1')).toHaveText('SELinux off');
+  await expect(page.getByTestId('selinux-cp-1')).toHaveText('SELinux allows');
   await run(page, /flannel\.yaml/);
   await expect(page.getByTestId('node-cp-1')).toHaveAttribute('data-state', 'ready');
   await next.click();

@@ -156,6 +156,7 @@ function showMsOf(): number {
 function describePlayhead(): void {
   const { model, status } = useWorld.getState();
   if (model.inputs.length === 0 || status !== 'ready') return;
+  useWorld.setState({ isCaptionDue: isStory() });
   worker()
     .query({ type: 'storyStep' })
     .then(({ frame, position }) => {
@@ -164,7 +165,8 @@ function describePlayhead(): void {
       if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame, 0, false), flight: undefined });
     })
     // Ignore the error, because the next command reports a dead worker.
-    .catch(() => undefined);
+    .catch(() => undefined)
+    .finally(() => useWorld.setState({ isCaptionDue: false }));
 }
 
 hooks.onDeath = () => player.pause('failed');

@@ -53,6 +53,8 @@ export interface WorldState {
   /** During playback: other messages animated alongside `flight`, and the caption that stays on screen meanwhile. */
   readonly passing: Flight | undefined;
   readonly told: Narration | undefined;
+  /** The story step at the playhead has been asked for, so `told` is about to be replaced. */
+  readonly isCaptionDue: boolean;
   /** The step on screen at the Story level, which uses it instead of `flight`. Undefined once playback is idle. */
   readonly story: ShownStep | undefined;
   /** The story step at the playhead, with its caption and rail. At the deeper levels only the outcome is set. */
@@ -93,6 +95,7 @@ export const useWorld = create<WorldState>(() => ({
   flight: undefined,
   passing: undefined,
   told: undefined,
+  isCaptionDue: false,
   story: undefined,
   frame: undefined,
   level: levelFromAddress(),

@@ -9,7 +9,7 @@ export default {
   noNetworkPlugin: 'No network plugin',
   settings: 'Settings of {{node}}',
   firewall: { on: 'firewall on', open: 'ports open', off: 'firewall off' },
-  selinux: { on: 'SELinux on', off: 'SELinux off' },
+  selinux: { on: 'SELinux enforces', off: 'SELinux allows' },
   swap: { on: 'swap on', off: 'swap off' },
   about: {
     firewall: 'A firewall must let in port 6443 on the control plane, and 10250 and UDP 8472 on every node.',

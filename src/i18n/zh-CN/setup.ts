@@ -9,7 +9,7 @@ export default {
   noNetworkPlugin: '没有网络插件',
   settings: '{{node}} 的设置',
   firewall: { on: '防火墙 开', open: '端口已放行', off: '防火墙 关' },
-  selinux: { on: 'SELinux 开', off: 'SELinux 关' },
+  selinux: { on: 'SELinux 拦截', off: 'SELinux 放行' },
   swap: { on: 'swap 开', off: 'swap 关' },
   about: {
     firewall: '防火墙必须放行控制平面的 6443 端口，以及每个节点的 10250 和 UDP 8472 端口。',

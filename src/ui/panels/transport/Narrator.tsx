@@ -36,6 +36,7 @@ function useCaptionState(): CaptionState {
   // The outcome comes from the worker. A lesson's set-up has none, because it may give away the solution.
   if (model.inputs.length < (setUpInputs ?? 0)) return { text: t('preparing') };
   if (isSetUp && !playing) return { text: t('freshLesson') };
+  if (state.isCaptionDue) return { text: '' };
   if (told) return { text: sentence(told), message: told };
   if (model.nowUs === 0) return { text: t(model.position === 0 ? 'off' : 'on') };
   // The last input has been shown, but none of its effects have been shown yet.
