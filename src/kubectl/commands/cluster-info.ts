@@ -1,12 +1,10 @@
-// kubectl cluster-info and version (models kubectl's pkg/cmd/clusterinfo and pkg/cmd/version).
-import { goYaml } from '../../go/yaml.ts';
+// kubectl cluster-info.
 import type { Namespace, Pod, Service } from '../../sim/api/generated/types.ts';
-import { goJson } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { getRequest, listRequest } from '../../sim/client/requests.ts';
+import { listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
-import { bool, flag } from '../flags.ts';
+import { flag } from '../flags.ts';
 import { OUTPUT_FLAGS } from '../print.ts';
 import { containersOf } from '../pods.ts';
 import { printerOf } from '../printers.ts';
@@ -108,37 +106,4 @@ function* dumpLog(shell: Shell, pod: Pod, container: string): Task {
   shell.stdout += `==== START logs for ${of}\n${text}==== END logs for ${of}\n`;
 }
 
-/** The kubectl release that this one models. */
-const CLIENT_VERSION = {
-  major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.4',
-  gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
-  gitTreeState: 'clean',
-  buildDate: '2026-09-29T20:03:31Z',
-  goVersion: 'go1.27.1',
-  compiler: 'gc',
-  platform: 'linux/amd64',
-};
-const KUSTOMIZE_VERSION = 'v5.8.1';
-
-const version: Command = {
-  name: 'version',
-  about: 'Print the client and server version information for the current context.',
-  flags: [bool('client'), flag('output', 'string', { short: 'o' })],
-  *run(shell) {
-    const { flags, words } = shell;
-    const output = flags.text('output');
-    if (words.length > 0 && !flags.on('client')) throw new KubectlError(`extra arguments: [${words.join(' ')}]`);
-    if (!['', 'yaml', 'json'].includes(output)) throw new KubectlError("--output must be 'yaml' or 'json'");
-    const serverVersion = flags.on('client')
-      ? undefined
-      : yield* fetch<{ readonly gitVersion: string }>(shell, getRequest({ group: '', version: '', resource: '' }, '', '/version'));
-    const all = { clientVersion: CLIENT_VERSION, kustomizeVersion: KUSTOMIZE_VERSION, ...(serverVersion && { serverVersion }) };
-    if (output !== '') return shell.print(output === 'yaml' ? goYaml(all) : goJson(all, 2));
-    shell.print(`Client Version: ${CLIENT_VERSION.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}`);
-    if (serverVersion) shell.print(`Server Version: ${serverVersion.gitVersion}`);
-  },
-};
-
-export const CLUSTER_COMMANDS: readonly Command[] = [clusterInfo, dump, version];
+export const CLUSTER_COMMANDS: readonly Command[] = [clusterInfo, dump];

@@ -40,6 +40,7 @@ import { setSelector, setServiceAccount, setSubject } from './set/references.ts'
 import { setResources } from './set/resources.ts';
 import { TOP_COMMANDS } from './top/index.ts';
 import { wait } from './wait.ts';
+import { version } from './version.ts';
 
 /** All kubectl commands, in help order. Register new commands here. */
 export const COMMANDS: readonly Command[] = [
@@ -95,6 +96,7 @@ export const COMMANDS: readonly Command[] = [
   wait,
   ...AUTH_COMMANDS,
   ...CLUSTER_COMMANDS,
+  version,
   ...DISCOVERY_COMMANDS,
   ...CONFIG_COMMANDS,
   ...LOCAL_COMMANDS,

@@ -11,7 +11,8 @@ import type { Item } from '../../resources.ts';
 import { selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { checkWriteFlags } from '../../writes.ts';
-import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
+import { SET_FLAGS, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
+import { changeAll } from './change-all.ts';
 
 export const setEnv: Command = {
   name: 'set env',

@@ -6,7 +6,8 @@ import { parsePairs, splitPairs } from '../../pairs.ts';
 import { withPodSpec } from '../../pod-templates.ts';
 import type { Shell } from '../../shell.ts';
 import { RECORD, checkWriteFlags } from '../../writes.ts';
-import { SET_FLAGS, changeAll, chosen, containersOf, withContainers } from './changes.ts';
+import { SET_FLAGS, chosen, containersOf, withContainers } from './changes.ts';
+import { changeAll } from './change-all.ts';
 
 export const setImage: Command = {
   name: 'set image',

@@ -8,7 +8,8 @@ import { labelSelector } from '../../label-selector.ts';
 import { withPodSpec } from '../../pod-templates.ts';
 import { RECORD, checkWriteFlags } from '../../writes.ts';
 import { SUBJECT_FLAGS, subjectsOf } from '../create/rbac.ts';
-import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen } from './changes.ts';
+import { SET_FLAGS, checkAll, checkLocal, chosen } from './changes.ts';
+import { changeAll } from './change-all.ts';
 
 export const setSelector: Command = {
   name: 'set selector',

@@ -5,7 +5,8 @@ import { flag } from '../../flags.ts';
 import { withPodSpec } from '../../pod-templates.ts';
 import { RECORD, checkWriteFlags } from '../../writes.ts';
 import { resourceList } from '../create/policies.ts';
-import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
+import { SET_FLAGS, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
+import { changeAll } from './change-all.ts';
 
 export const setResources: Command = {
   name: 'set resources',

@@ -1,5 +1,4 @@
-// The kubelet's server on port 10250. Serves the logs, exec, attach and port-forward requests that the API server proxies (models
-// pkg/kubelet/server and validateContainerLogStatus).
+// The kubelet's server on port 10250. Serves the logs, exec, attach and port-forward requests that the API server proxies.
 import type { ContainerStatus } from '../../api/generated/types.ts';
 import { runtimeId, serverOfStream } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -18,6 +17,7 @@ import type {
 import { LISTS } from './containers.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { respondToHttpClient } from './http-clients.ts';
+import { logOf } from './log-source.ts';
 
 export function onServerRequest(state: KubeletState, request: Exclude<KubeletServerRequest, KubeletHttpRequest>, ctx: Context): void {
   switch (request.type) {
@@ -89,7 +89,6 @@ function readLogs(state: KubeletState, { requestId, namespace, pod, container, o
   const found = find(state, namespace, pod, container);
   const status = found && statusOf(found);
   const names = `container ${JSON.stringify(container)} in pod ${JSON.stringify(pod)}`;
-  if (!status) return respondWithError(state, requestId, 400, `${names} is not available`, ctx);
   const log = logOf(status, names, options.previous);
   if ('problem' in log) return respondWithError(state, requestId, 400, log.problem, ctx);
   toRuntime(state, { type: 'read-log', requestId, containerId: log.id.slice(log.id.indexOf('://') + 3), options }, ctx);
@@ -97,35 +96,6 @@ function readLogs(state: KubeletState, { requestId, namespace, pod, container, o
 
 function statusOf({ worker, view }: NonNullable<ContainerLookup>): ContainerStatus | undefined {
   return (worker.status ?? worker.pod.status)?.[LISTS[view.kind].status]?.find(({ name }) => name === view.name);
-}
-
-/**
- * Selects the container instance whose log to read (models validateContainerLogStatus). A container waiting to restart serves the log of
- * its last run.
- */
-function logOf(
-  { state, lastState, containerID }: ContainerStatus,
-  names: string,
-  ofPrevious: boolean,
-): { id: string } | { problem: string } {
-  const last = lastState?.terminated;
-  if (ofPrevious) return last?.containerID ? { id: last.containerID } : { problem: `previous terminated ${names} not found` };
-  if (state?.running) return { id: containerID ?? '' };
-  const ended = state?.terminated?.containerID ? state.terminated : last;
-  if (ended?.containerID) return { id: ended.containerID };
-  if (state?.terminated || last) return { problem: `${names} is terminated` };
-  return { problem: `${names} is waiting to start: ${waitingMessage(state?.waiting?.reason ?? '')}` };
-}
-
-function waitingMessage(reason: string): string {
-  switch (reason) {
-    case 'ErrImagePull':
-      return "image can't be pulled";
-    case 'ImagePullBackOff':
-      return 'trying and failing to pull image';
-    default:
-      return reason;
-  }
 }
 
 /** Handles exec and attach. */
