@@ -1,5 +1,6 @@
 import type { CertificateSigningRequest } from '../../sim/api/generated/types.ts';
-import { formatLabels, humanDuration } from '../../sim/api/printing.ts';
+import { formatLabels } from '../../sim/api/printing.ts';
+import { humanDuration } from '../../sim/api/human-duration.ts';
 import type { Describer } from './describer.ts';
 import { date } from './page.ts';
 import type { Lines } from './page.ts';

@@ -1,5 +1,6 @@
 import type { CronJob, Job, JobSpec, JobTemplateSpec } from '../../sim/api/generated/types.ts';
-import { elapsedMs, humanDuration } from '../../sim/api/printing.ts';
+import { elapsedMs } from '../../sim/api/printing.ts';
+import { humanDuration } from '../../sim/api/human-duration.ts';
 import { formatSelector, selectorOf } from '../../sim/api/selectors.ts';
 import type { Describer } from './describer.ts';
 import { date, ifAny, yesOrNo } from './page.ts';

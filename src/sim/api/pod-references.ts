@@ -1,5 +1,5 @@
 // Finds the API objects that a pod references (models pkg/api/pod).
-import type { PodSpec, Volume, VolumeProjection } from './generated/types.ts';
+import type { PodSpec } from './generated/types.ts';
 
 export function secretsOf(spec: PodSpec): ReadonlySet<string> {
   const names = new Set<string>();
@@ -38,31 +38,4 @@ type ContainerRefs = Pick<PodSpec['containers'][number], 'env' | 'envFrom'>;
 
 function containersOf(spec: PodSpec): readonly ContainerRefs[] {
   return [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
-}
-
-/** Names a kind of API object that the pod references, for the error that rejects such static pods (HasAPIObjectReference). */
-export function apiReferenceOf(spec: PodSpec): string | undefined {
-  if (spec.serviceAccountName) return 'serviceaccounts';
-  if (secretsOf(spec).size > 0) return 'secrets';
-  if (configMapsOf(spec).size > 0) return 'configmaps';
-  if (spec.resourceClaims) return 'resourceclaims';
-  for (const volume of spec.volumes ?? []) {
-    const reference = volumeReference(volume);
-    if (reference !== undefined) return reference;
-  }
-  return undefined;
-}
-
-function volumeReference({ csi, glusterfs, persistentVolumeClaim, ephemeral, projected }: Volume): string | undefined {
-  if (csi) return 'csidrivers (via CSI volumes)';
-  if (glusterfs) return 'endpoints (via glusterFS volumes)';
-  if (persistentVolumeClaim) return 'persistentvolumeclaims';
-  if (ephemeral) return 'persistentvolumeclaims (via ephemeral volumes)';
-  return projected?.sources?.map(projectionReference).find((reference) => reference !== undefined);
-}
-
-function projectionReference({ serviceAccountToken, clusterTrustBundle, podCertificate }: VolumeProjection): string | undefined {
-  if (serviceAccountToken) return 'serviceaccounts (via projected volumes)';
-  if (clusterTrustBundle) return 'clustertrustbundles';
-  return podCertificate && 'podcertificates';
 }

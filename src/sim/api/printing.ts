@@ -3,6 +3,7 @@ import { parseTime } from '../../base/time.ts';
 import type { Container, OwnerReference } from './generated/types.ts';
 import columnsDocument from './generated/columns.json';
 import type { Column } from './kind.ts';
+import { humanDuration } from './human-duration.ts';
 
 type ColumnRow = readonly [string, Column['type'], string, number];
 const columnRows = columnsDocument.kinds as unknown as Readonly<Record<string, readonly ColumnRow[] | undefined>>;
@@ -11,29 +12,6 @@ const columnRows = columnsDocument.kinds as unknown as Readonly<Record<string, r
 export function columnsOf(kind: string): readonly Column[] {
   const rows = columnRows[kind] ?? columnRows[''] ?? [];
   return rows.map(([name, type, format, priority]) => ({ name, type, format, priority, description: '' }));
-}
-
-/** Formats a duration as `5m30s`, `4d2h` or `3y`, with one or two units (models duration.HumanDuration). */
-export function humanDuration(ms: number): string {
-  const seconds = Math.trunc(ms / 1000);
-  if (seconds < -1) return '<invalid>';
-  if (seconds < 0) return '0s';
-  if (seconds < 120) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return formatTwoUnits(minutes, 'm', seconds % 60, 's');
-  if (minutes < 180) return `${minutes}m`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 8) return formatTwoUnits(hours, 'h', minutes % 60, 'm');
-  if (hours < 48) return `${hours}h`;
-  const days = Math.floor(hours / 24);
-  if (days < 8) return formatTwoUnits(days, 'd', hours % 24, 'h');
-  if (days < 730) return `${days}d`;
-  const years = Math.floor(days / 365);
-  return years < 8 ? formatTwoUnits(years, 'y', days % 365, 'd') : `${years}y`;
-}
-
-function formatTwoUnits(large: number, largeUnit: string, small: number, smallUnit: string): string {
-  return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }
 
 /** Formats the time elapsed since `time`, or `<unknown>` if it is not set. */

@@ -10,9 +10,9 @@ import {
   matchesLabelSelector,
   matchesNodeSelector,
   matchesSelector,
-  parseFieldSelector,
   selectorOfLabels,
 } from './selectors.ts';
+import { parseFieldSelector } from './field-selector-parser.ts';
 
 describe('label selectors of objects', () => {
   it('undefined selects nothing, an empty one everything', () => {

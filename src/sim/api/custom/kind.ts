@@ -6,39 +6,21 @@ import type {
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
   Json,
-  JsonObject,
 } from '../generated/types.ts';
-import { goQuote, goValue } from '../../../go/format.ts';
-import { jsonEqual } from '../json-equal.ts';
+import { goValue } from '../../../go/format.ts';
 import { parseJsonPath } from '../json-path.ts';
 import type { Kind } from '../kind.ts';
-import { allVerbs, restoreFields, withGeneration } from '../kinds/define.ts';
-import type { ApiObject, FieldError } from '../meta.ts';
-import { apiVersionOf, withMeta } from '../meta.ts';
-import { Errors } from '../validation/field.ts';
-import { collect, metadataPath, validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
-import { qualifiedName, subdomainName } from '../validation/names.ts';
+import { allVerbs } from '../kinds/define.ts';
+import type { ApiObject } from '../meta.ts';
+import { apiVersionOf } from '../meta.ts';
 import { tableOfKind } from './columns.ts';
 import { customSchema } from './decoding.ts';
-import { validateEmbedded } from './embedded.ts';
-import { applySchemaDefaults, prune, pruneNulls, validateListTypes } from './walks.ts';
+import { applySchemaDefaults, prune, pruneNulls } from './walks.ts';
 import type { Props } from './props.ts';
-import { cel } from '../lazy-modules.ts';
-import { scaleOfKind, validateScaleSpec, validateScaleStatus } from './scale.ts';
-import { validateValue } from './values.ts';
-
-/** Everything that the strategy needs to know about one version of a definition. */
-interface Version {
-  readonly group: string;
-  readonly kind: string;
-  readonly namespaced: boolean;
-  readonly definition: CustomResourceDefinitionVersion;
-  readonly props: Props;
-  /** Disables pruning of unknown fields (spec.preserveUnknownFields in old definitions). */
-  readonly preservesUnknown: boolean;
-  readonly apiVersion: string;
-  readonly hasStatus: boolean;
-}
+import { scaleOfKind } from './scale.ts';
+import type { Version } from './version.ts';
+import { jsonOf } from './version.ts';
+import { finalizerWarnings, ratchetingWarnings, statusStrategyOf, strategyOf } from './strategy.ts';
 
 const openSchema: Props = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
@@ -98,10 +80,6 @@ function kindOf(
   };
 }
 
-function jsonOf(object: ApiObject): Json {
-  return object as unknown as Json;
-}
-
 function objectOf(value: Json): ApiObject {
   return value as unknown as ApiObject;
 }
@@ -111,134 +89,6 @@ function pruneAndDefault(stored: ApiObject, { props, preservesUnknown, apiVersio
   const object = jsonOf(stored.apiVersion === apiVersion ? stored : { ...stored, apiVersion });
   const known = preservesUnknown ? object : pruneNulls(prune(object, props, true, []), props);
   return objectOf(applySchemaDefaults(known, props));
-}
-
-// ---- create and update ----
-
-function statusOf(object: ApiObject): Json | undefined {
-  return (jsonOf(object) as JsonObject)['status'];
-}
-
-function withStatus(object: ApiObject, status: Json | undefined): ApiObject {
-  return restoreFields(object as ApiObject & { status?: Json }, { ...object, status } as ApiObject & { status?: Json }, 'status');
-}
-
-function strategyOf(version: Version): Pick<Kind, 'prepareForCreate' | 'prepareForUpdate' | 'validate' | 'validateUpdate'> {
-  return {
-    prepareForCreate: (object) => withGeneration(version.hasStatus ? withStatus(object, undefined) : object, 1),
-    prepareForUpdate: (next, old) => {
-      const kept = version.hasStatus ? withStatus(next, statusOf(old)) : next;
-      const { generation } = old.metadata;
-      const changed = !jsonEqual({ ...kept, metadata: undefined }, { ...old, metadata: undefined });
-      return withGeneration(kept, changed ? (generation ?? 0) + 1 : generation);
-    },
-    validate: (object) =>
-      validateCustomObject(object, undefined, version, (errors) => {
-        validateObjectMeta(object.metadata, version.namespaced, subdomainName, metadataPath, errors);
-        validateValue(jsonOf(object), version.props, undefined, errors);
-        validateScale(object, version, errors);
-        validateEmbedded(jsonOf(object), version.props, false, '', errors);
-      }),
-    validateUpdate: (next, old) =>
-      validateCustomObject(next, old, version, (errors) => {
-        validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
-        validateValue(jsonOf(next), version.props, undefined, errors, { value: jsonOf(old) });
-        validateScale(next, version, errors);
-        validateEmbedded(jsonOf(next), version.props, false, '', errors);
-      }),
-  };
-}
-
-function validateScale(object: ApiObject, { definition }: Version, errors: Errors): void {
-  const scale = definition.subresources?.scale;
-  if (scale === undefined) return;
-  validateScaleSpec(object, scale, errors);
-  validateScaleStatus(object, scale, errors);
-}
-
-function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
-  const statusProps = version.props.properties?.['status'];
-  return {
-    prepareForUpdate: (next, old) => {
-      const { managedFields } = next.metadata;
-      return withStatus(
-        jsonEqual(managedFields, old.metadata.managedFields) ? old : withMeta(old, { managedFields: managedFields ?? [] }),
-        statusOf(next),
-      );
-    },
-    validateUpdate: (next, old) =>
-      validateCustomObject(next, old, version, (errors) => {
-        validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
-        const status = statusOf(next);
-        const before = statusOf(old);
-        if (status !== undefined && statusProps !== undefined)
-          validateValue(status, statusProps, 'status', errors, before === undefined ? undefined : { value: before });
-        const scale = version.definition.subresources?.scale;
-        if (scale !== undefined) validateScaleStatus(next, scale, errors);
-      }),
-  };
-}
-
-/** Validates kind and version first, then the write's own checks, then list types and CEL rules. */
-function validateCustomObject(
-  object: ApiObject,
-  old: ApiObject | undefined,
-  version: Version,
-  validate: (errors: Errors) => void,
-): readonly FieldError[] {
-  return collect((errors) => {
-    if (object.kind !== version.kind) errors.invalid('kind', object.kind, `must be ${version.kind}`);
-    if (object.apiVersion !== version.apiVersion) errors.invalid('apiVersion', object.apiVersion, `must be ${version.apiVersion}`);
-    if (errors.length > 0) return;
-    validate(errors);
-    const wasSound = old === undefined || collect((before) => validateListTypes(jsonOf(old), version.props, '', before)).length === 0;
-    if (wasSound) validateListTypes(jsonOf(object), version.props, '', errors);
-    if (!cel.get().hasRules(version.props)) return;
-    if (errors.list.some(({ type }) => blockingErrorTypes.has(type))) {
-      errors.invalid(
-        '<nil>',
-        null,
-        'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
-      );
-    } else {
-      cel.get().runRules(jsonOf(object), version.props, old && jsonOf(old), errors);
-    }
-  });
-}
-
-/** If one of these errors occurs, the CEL rules are skipped, since they would only repeat it or fail. */
-const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
-  'FieldValueNotSupported',
-  'FieldValueRequired',
-  'FieldValueTooLong',
-  'FieldValueTooMany',
-  'FieldValueTypeInvalid',
-]);
-
-/** Returns rule violations in unchanged fields as warnings (ratcheting). */
-function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { props }: Version): readonly string[] {
-  if (old === undefined || !cel.get().hasRules(props)) return [];
-  const unchanged = new Errors();
-  cel.get().runRules(jsonOf(object), props, jsonOf(old), new Errors(), unchanged);
-  return unchanged.list.map(({ path, message }) => `${path}: ${message}`);
-}
-
-// ---- helpers ----
-
-const standardFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion'];
-
-function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined): readonly string[] {
-  const before = old?.metadata.finalizers ?? [];
-  const added = [...new Set(metadata.finalizers)].filter((name) => !before.includes(name)).sort();
-  return added.flatMap((name) => {
-    const at = `metadata.finalizers: ${goQuote(name)}`;
-    const problems = qualifiedName(name).map((message) => `${at}: ${message}`);
-    if (name.includes('/') || standardFinalizers.includes(name)) return problems;
-    return [
-      ...problems,
-      `${at}: prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''} to avoid accidental conflicts with other finalizer writers`,
-    ];
-  });
 }
 
 function selectableFieldsOf({ namespaced, definition }: Version): Kind['selectableFields'] {

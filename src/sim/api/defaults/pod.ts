@@ -20,7 +20,8 @@ import type {
 import { imageTag } from '../image-name.ts';
 import { withoutDisabledFields } from './disabled.ts';
 import { mapItems, change, fill } from './fill.ts';
-import { defaultPodResources, requestsFromLimits, roundResources } from './resources.ts';
+import { requestsFromLimits, roundResources } from './resources.ts';
+import { defaultPodResources } from './pod-resources.ts';
 
 const defaultedSpecs = new WeakCache<PodSpec, true>();
 

@@ -1,8 +1,7 @@
-// Defaults for resources: rounding to milli-units, requests from limits, and pod-level values from the containers.
-import type { PodSpec, ResourceRequirements } from '../generated/types.ts';
+// Defaults for resources: rounding to milli-units, and requests from limits.
+import type { ResourceRequirements } from '../generated/types.ts';
 import type { QuantityText } from '../quantity.ts';
 import { formatQuantity, parseQuantity } from '../quantity.ts';
-import { aggregateResources } from './container-totals.ts';
 
 type ResourceList = Readonly<Record<string, QuantityText>>;
 const nanoPerMilli = 1_000_000n;
@@ -35,29 +34,4 @@ export function requestsFromLimits(resources: ResourceRequirements): ResourceReq
   if (requests === undefined) return { ...resources, requests: limits };
   const missing = Object.keys(limits).some((name) => requests[name] === undefined);
   return missing ? { ...resources, requests: { ...limits, ...requests } } : resources;
-}
-
-function isHugePage(name: string): boolean {
-  return name.startsWith('hugepages-');
-}
-
-function isPodLevel(name: string): boolean {
-  return name === 'cpu' || name === 'memory' || isHugePage(name);
-}
-
-/** Defaults the pod-level requests and limits, if the pod sets any (models defaultHugePagePodLimits and defaultPodRequests). */
-export function defaultPodResources(spec: PodSpec): PodSpec {
-  const own = spec.resources;
-  if (own === undefined || (own.limits === undefined && own.requests === undefined)) return spec;
-  const limits: Record<string, QuantityText> = { ...own.limits };
-  for (const [name, amount] of Object.entries(aggregateResources(spec, 'limits'))) {
-    if (isHugePage(name) && own.requests?.[name] === undefined) limits[name] ??= formatQuantity(amount);
-  }
-  if (Object.keys(limits).length === 0) return spec;
-  const requests: Record<string, QuantityText> = { ...own.requests };
-  for (const [name, amount] of Object.entries(aggregateResources(spec, 'requests'))) {
-    if (isPodLevel(name) && !isHugePage(name)) requests[name] ??= formatQuantity(amount);
-  }
-  for (const name of Object.keys(limits)) if (isPodLevel(name)) requests[name] ??= limits[name] ?? '0';
-  return { ...spec, resources: { ...own, limits, ...(Object.keys(requests).length > 0 ? { requests } : {}) } };
 }

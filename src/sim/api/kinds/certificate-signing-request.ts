@@ -3,7 +3,8 @@
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { decodeUtf8 } from '../utf8.ts';
-import { age, humanDuration } from '../printing.ts';
+import { age } from '../printing.ts';
+import { humanDuration } from '../human-duration.ts';
 import { schemaName } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';

@@ -1,4 +1,4 @@
-import { parseFieldSelector } from '../../../api/selectors.ts';
+import { parseFieldSelector } from '../../../api/field-selector-parser.ts';
 import { namespaceOf, record } from '../../call.ts';
 import type { Call, User } from '../../call.ts';
 import type { StageOutcome } from '../../explanations.ts';

@@ -2,7 +2,8 @@
 import type { PersistentVolumeClaim, Pod, VolumeAttachment } from '../../../api/generated/types.ts';
 import { qualifiedName } from '../../../api/meta.ts';
 import { configMapsOf, secretsOf } from '../../../api/pod-references.ts';
-import { SelectorError, parseFieldSelector } from '../../../api/selectors.ts';
+import { SelectorError } from '../../../api/selectors.ts';
+import { parseFieldSelector } from '../../../api/field-selector-parser.ts';
 import { claimsOfPod } from '../../../api/volumes.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Server } from '../../server.ts';
