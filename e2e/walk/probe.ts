@@ -91,7 +91,7 @@ function createProbe(isBusy: () => boolean, isShown: (name: string) => boolean, 
   const unseen = (): readonly string[] => (names = names.filter((name) => !isShown(name)));
   new MutationObserver(() => {
     readCaption('narrator', '');
-    readCaption('decision-caption', 'decision');
+    if (!find('narrator')) readCaption('decision-caption', 'decision');
   }).observe(document, { subtree: true, childList: true, characterData: true });
   new PerformanceObserver(() => void (counts.restTicks = 0)).observe({ type: 'resource' });
   setInterval(() => {

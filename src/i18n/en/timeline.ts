@@ -2,6 +2,7 @@ export default {
   lanes: 'Timeline; drag to scrub',
   nodes: 'nodes',
   transport: 'Playback',
+  steps: 'Steps',
   start: 'To the beginning (Home)',
   end: 'To the latest moment (End)',
   stepBack: 'Step back (←)',

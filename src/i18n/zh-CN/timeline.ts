@@ -2,6 +2,7 @@ export default {
   lanes: '时间线，拖动可前后移动',
   nodes: '节点',
   transport: '播放',
+  steps: '步骤',
   start: '回到开头（Home）',
   end: '到最新时刻（End）',
   stepBack: '后退一步（←）',

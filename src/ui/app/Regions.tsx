@@ -1,6 +1,7 @@
 // The regions that every layout of the page is made of.
 import { type ComponentType, type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { useIsHidden } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
@@ -103,9 +104,8 @@ export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: 
 }
 
 export function NarratorRegion({ narrator: Narrator }: { readonly narrator: ComponentType }): ReactNode {
-  // Hide the narrator while a decision replaces the stage, because it describes hidden messages. Keep it if the worker is dead or slow.
-  const decision = useScheduling(({ open, beside }) => open && !beside);
-  const silent = useWorld(({ status, slow }) => decision && status !== 'dead' && !slow);
+  // A decision that has its own player also has its own caption.
+  const silent = useDecisionPlayer((state) => state.controls !== undefined);
   if (silent) return null;
   return (
     <Region panel="narrator" className={styles['narrator']}>

@@ -93,6 +93,14 @@ export function MenuSwitch({ checked, testId, onChange, children }: MenuSwitchPr
   );
 }
 
+interface Choice<T> {
+  readonly value: T;
+  readonly label: string;
+  readonly icon?: IconName;
+  readonly hint?: string;
+  readonly testId?: string;
+}
+
 /** A group of mutually exclusive items. The selected one has a tick. */
 export function MenuChoices<T extends string>({
   value,
@@ -100,14 +108,21 @@ export function MenuChoices<T extends string>({
   onChoose,
 }: {
   readonly value: T;
-  readonly options: readonly { readonly value: T; readonly label: string; readonly icon?: IconName }[];
+  readonly options: readonly Choice<T>[];
   readonly onChoose: (value: T) => void;
 }): React.JSX.Element {
   const Radix = parts();
   return (
     <Radix.RadioGroup value={value}>
       {options.map((option) => (
-        <Radix.RadioItem key={option.value} className={styles['item']} value={option.value} onSelect={() => onChoose(option.value)}>
+        <Radix.RadioItem
+          key={option.value}
+          className={styles['item']}
+          value={option.value}
+          title={option.hint}
+          data-testid={option.testId}
+          onSelect={() => onChoose(option.value)}
+        >
           {option.icon !== undefined && (
             <span className={styles['mark']}>
               <Icon name={option.icon} />

@@ -1,12 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { hasFinishedLessons, useLesson } from '../../../lessons/state.ts';
+import { type Sequence, useToldSequence } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { WorldState } from '../../../state/store.ts';
 import type { Narration, StoryFrame } from '../../../protocol/index.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
-import { BackToStory, CaptionSign, CaptionText, StoryActions } from './StoryCaption.tsx';
+import { BackToStory, CaptionSign, CaptionText, ResultSign, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
 import { useFrame } from './useFrame.ts';
 import { useSentence } from '../../actions/sentence.ts';
@@ -61,7 +62,24 @@ function useVisibleFrame(): StoryFrame | undefined {
 export function Narrator(): React.JSX.Element {
   const isIntroductory = useLesson(({ lesson, at }) => lesson?.introductory === true && at === 0);
   const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
+  const sequence = useToldSequence();
+  const isWell = useWorld((state) => state.status === 'ready' && !state.slow);
+  if (sequence && isWell) return <SequenceCaption sequence={sequence} />;
   return isIntroductory && fresh ? <Tour /> : <Caption />;
+}
+
+function SequenceCaption({ sequence: { names, step, caption, result, testId } }: { readonly sequence: Sequence }): React.JSX.Element {
+  return (
+    <div className={styles['narrator']}>
+      <span className={styles['sign']}>{`${step + 1}/${names.length}`}</span>
+      {result && <ResultSign result={result} />}
+      <p className={styles['sentence']} aria-live="polite" title={caption} data-testid="narrator" data-step="sequence">
+        <span data-testid={testId}>
+          <Glossed text={caption} />
+        </span>
+      </p>
+    </div>
+  );
 }
 
 function Caption(): React.JSX.Element {
@@ -112,7 +130,7 @@ function FirstLesson(): React.JSX.Element | null {
   if (!fresh || hasLesson || hasFinishedLessons()) return null;
   return (
     <div className={styles['ways']}>
-      <Button small look="outlined" icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>
+      <Button look="primary" className={styles['invitation']} icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>
         {t('firstLesson')}
       </Button>
     </div>

@@ -4,24 +4,33 @@ import { useWorld, world } from '../../../state/store.ts';
 import { LEVELS } from '../../../state/level.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
-import { Menu, MenuChoices, MenuHeading, MenuLine } from '../../kit/Menu.tsx';
+import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../../kit/Menu.tsx';
 
-/** Combines the level, step size and speed in one menu, for narrow playback controls. */
-export function PaceMenu(): React.JSX.Element {
+interface PaceMenuProps {
+  /** Whether the speed and the step size are in the menu, because the transport has no room for their fields. */
+  readonly hasFields: boolean;
+  /** Whether the button has room for only one word. */
+  readonly isTight: boolean;
+  readonly onMessages: (asList: boolean) => void;
+}
+
+/** Chooses the level of detail of playback. */
+export function PaceMenu({ hasFields, isTight, onMessages }: PaceMenuProps): React.JSX.Element {
   const { t } = useTranslation(['timeline', 'story']);
   const level = useWorld((state) => state.level);
   const granularity = useWorld((state) => state.granularity);
   const { mode, speed } = useWorld((state) => state.pace);
-  const shown = t(mode === 'beats' ? 'beats' : 'realtime', { speed });
+  const shown = [!isTight && t(`story:level.${level}`), hasFields && t(mode === 'beats' ? 'beats' : 'realtime', { speed })].filter(Boolean);
   const speeds = [
     ...BEAT_SPEEDS.map((each) => ({ value: `beats ${each}`, label: t('beats', { speed: each }) })),
     ...REALTIME_SPEEDS.map((each) => ({ value: `realtime ${each}`, label: t('realtime', { speed: each }) })),
   ];
   return (
     <Menu
+      align="end"
       trigger={
-        <Button data-testid="pace" aria-label={`${shown} · ${t('speed')}, ${t('by')}`}>
-          {shown}
+        <Button data-testid="pace" aria-label={`${shown.join(' ')} · ${t('story:levels')}`}>
+          {shown.join(' ')}
           <Icon name="chevronDown" />
         </Button>
       }
@@ -29,19 +38,43 @@ export function PaceMenu(): React.JSX.Element {
       <MenuHeading>{t('story:levels')}</MenuHeading>
       <MenuChoices
         value={level}
-        options={LEVELS.map((value) => ({ value, label: t(`story:level.${value}`) }))}
+        options={LEVELS.map((value) => ({
+          value,
+          label: t(`story:level.${value}`),
+          hint: t(`story:levelHint.${value}`),
+          testId: `level-${value}`,
+        }))}
         onChoose={(value) => world.setLevel(value)}
       />
-      <MenuLine />
-      <MenuHeading>{t('by')}</MenuHeading>
-      <MenuChoices
-        value={granularity}
-        options={GRANULARITIES.map((value) => ({ value, label: t(`granularity.${value}`) }))}
-        onChoose={(value) => world.setGranularity(value)}
-      />
-      <MenuLine />
-      <MenuHeading>{t('speed')}</MenuHeading>
-      <MenuChoices value={`${mode} ${speed}`} options={speeds} onChoose={(value) => world.setPace(paceOf(value))} />
+      {level === 'story' && (
+        <>
+          <MenuLine />
+          <MenuItem icon="unfoldUp" testId="fold-timeline" onSelect={() => onMessages(false)}>
+            {t('unfold')}
+          </MenuItem>
+          <MenuItem icon="list" testId="timeline-list" onSelect={() => onMessages(true)}>
+            {t('asList')}
+          </MenuItem>
+        </>
+      )}
+      {hasFields && level !== 'story' && (
+        <>
+          <MenuLine />
+          <MenuHeading>{t('by')}</MenuHeading>
+          <MenuChoices
+            value={granularity}
+            options={GRANULARITIES.map((value) => ({ value, label: t(`granularity.${value}`) }))}
+            onChoose={(value) => world.setGranularity(value)}
+          />
+        </>
+      )}
+      {hasFields && (
+        <>
+          <MenuLine />
+          <MenuHeading>{t('speed')}</MenuHeading>
+          <MenuChoices value={`${mode} ${speed}`} options={speeds} onChoose={(value) => world.setPace(paceOf(value))} />
+        </>
+      )}
     </Menu>
   );
 }

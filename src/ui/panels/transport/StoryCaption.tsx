@@ -45,10 +45,13 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
         <Countdown shown={shown} />
       </span>
     );
-  if (!frame.result) return null;
+  return frame.result ? <ResultSign result={frame.result} /> : null;
+}
+
+export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame['result']> }): React.JSX.Element {
   return (
-    <span className={styles['sign']} data-result={frame.result}>
-      <Icon name={frame.result === 'done' ? 'check' : 'alert'} />
+    <span className={styles['sign']} data-result={result}>
+      <Icon name={result === 'done' ? 'check' : 'alert'} />
     </span>
   );
 }

@@ -6,6 +6,7 @@ import { lazyComponent } from '../../kit/lazy.tsx';
 import { MessageList } from './MessageList.tsx';
 import styles from './Timeline.module.css';
 import { Transport } from './Transport.tsx';
+import { useSequenceTimer } from './useMoves.ts';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
 
 const Lanes = lazyComponent(async () => (await import('./Lanes.tsx')).Lanes);
@@ -17,6 +18,7 @@ export function Timeline(): React.JSX.Element {
   const isStory = useWorld((state) => state.level === 'story');
   const [asList, setAsList] = useState(false);
   usePlaybackKeys();
+  useSequenceTimer();
   return (
     <div className={styles['timeline']}>
       <Transport asList={asList} onList={setAsList} />

@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../../state/player.ts';
+import { useToldSequence } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { Granularity } from '../../../protocol/index.ts';
 import { usePreferences, useUiScale } from '../../kit/preferences.ts';
@@ -10,16 +11,13 @@ import { useSize } from '../../kit/useSize.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { foldTimeline, useLayout } from '../../actions/layout.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
-import { ChapterBar } from './ChapterBar.tsx';
-import { LevelSwitch } from './LevelSwitch.tsx';
+import { ChapterBar, SequenceBar } from './ChapterBar.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import { useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
 
-/** Below this width, the step and speed fields collapse into one menu. */
-const FIELDS_FROM_PX = 840;
-/** Below this width, the level switch also moves into that menu. */
-const LEVELS_FROM_PX = 680;
+/** Below these widths, the fields move into the menu. The deeper levels have two fields, and a story has one. */
+const FIELDS_FROM_PX = { story: 640, deeper: 840 } as const;
 const BARE_PX = 520;
 /** The minimum width at which the clock is shown. */
 const CLOCK_PX = 360;
@@ -33,10 +31,9 @@ interface Room {
   readonly told: boolean;
   /** There is room for labelled fields. */
   readonly roomy: boolean;
-  readonly levels: boolean;
 }
 
-function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
+function useRoom(bar: RefObject<HTMLDivElement | null>, isStory: boolean): Room {
   const presenter = usePreferences((state) => state.presenter);
   const { width } = useSize(bar);
   const scale = useUiScale();
@@ -47,77 +44,51 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   return {
     tight: !isWider(BARE_PX * scale * fingers),
     told: isWider(CLOCK_PX * scale),
-    roomy: !presenter && isWider(FIELDS_FROM_PX * fingers),
-    levels: isWider(LEVELS_FROM_PX * scale * fingers),
+    roomy: !presenter && isWider(FIELDS_FROM_PX[isStory ? 'story' : 'deeper'] * fingers),
   };
 }
 
-/** The playback controls: play, step and step back, the step size, the speed and the clock. */
-export function Transport({ asList, onList }: { readonly asList: boolean; readonly onList: (asList: boolean) => void }): React.JSX.Element {
+interface TransportProps {
+  readonly asList: boolean;
+  readonly onList: (asList: boolean) => void;
+}
+
+const moveProps = (testId: string, onClick: (() => void) | undefined): object => ({
+  unavailable: !onClick,
+  onClick,
+  'data-testid': testId,
+  'data-moves': '',
+});
+
+/** The playback controls of every view: play and step, the chapters or a view's own steps, the speed, the clock and the level. */
+export function Transport({ asList, onList }: TransportProps): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
   const isStory = useWorld((state) => state.level === 'story');
-  const folded = useLayout((state) => state.timelineFolded) || isStory;
+  const hasInputs = useWorld((state) => state.model.inputs.length > 0);
+  const folded = useLayout((state) => state.timelineFolded);
   const presenter = usePreferences((state) => state.presenter);
+  const sequence = useToldSequence();
+  const { playing, toStart, back, toggle, next, toEnd } = useMoves();
   const bar = useRef<HTMLDivElement>(null);
-  const { tight, told, roomy, levels } = useRoom(bar);
-  /** The lanes and the list show messages, so opening them leaves the Story level. */
-  const unfold = (): void => {
-    if (isStory) world.setLevel('messages');
+  const { tight, told, roomy } = useRoom(bar, isStory);
+  const hasEnds = !tight && (hasInputs || past || !isStory || sequence !== undefined);
+  const hasBar = !tight && (isStory || sequence !== undefined);
+  const showMessages = (list: boolean): void => {
+    world.setLevel('messages');
+    onList(list);
     foldTimeline(false);
   };
-  return (
-    <div ref={bar} className={styles['transport']} role="toolbar" aria-label={t('transport')}>
-      <StepButtons tight={tight} />
-      {isStory && !tight && <ChapterBar />}
-      {roomy && !isStory && <StepBy />}
-      {roomy ? <Speed /> : <PaceMenu />}
-      {told && <Clock brief={tight || isStory || !roomy} />}
-      {(!isStory || tight) && <span className={styles['room']} />}
-      {past && <Fork />}
-      {levels && <LevelSwitch />}
-      {!presenter && !tight && (
-        <IconButton
-          icon="list"
-          label={asList && !isStory ? t('asLanes') : t('asList')}
-          aria-pressed={asList && !isStory}
-          onClick={() => {
-            onList(isStory || !asList);
-            if (isStory) unfold();
-          }}
-          data-testid="timeline-list"
-        />
-      )}
-      <IconButton
-        icon={folded ? 'unfoldUp' : 'foldDown'}
-        label={folded ? t('unfold') : t('fold')}
-        onClick={() => (folded ? unfold() : foldTimeline(true))}
-        data-testid="fold-timeline"
-      />
-    </div>
-  );
-}
-
-function StepButtons({ tight }: { readonly tight: boolean }): React.JSX.Element {
-  const { t } = useTranslation('timeline');
-  const { playing, toStart, back, toggle, next, toEnd } = useMoves();
-  const props = (testId: string, onClick: (() => void) | undefined): object => ({
-    unavailable: !onClick,
-    onClick,
-    'data-testid': testId,
-    'data-moves': '',
-  });
   const label = playing ? t('pause') : t('play');
   const play = {
     look: 'primary',
     icon: playing ? 'pause' : 'play',
     'data-playing': playing || undefined,
-    ...props('play', toggle),
+    ...moveProps('play', toggle),
   } as const;
   return (
-    <>
-      {!tight && <IconButton icon="toStart" label={t('start')} {...props('to-start', toStart)} />}
-      <IconButton icon="stepBack" label={t('stepBack')} {...props('step-back', back)} />
+    <div ref={bar} className={styles['transport']} role="toolbar" aria-label={t('transport')}>
+      <IconButton icon="stepBack" label={t('stepBack')} {...moveProps('step-back', back)} />
       {tight ? (
         <IconButton {...play} label={label} />
       ) : (
@@ -125,9 +96,34 @@ function StepButtons({ tight }: { readonly tight: boolean }): React.JSX.Element 
           {label}
         </Button>
       )}
-      <IconButton icon="step" label={t('step')} {...props('step', next)} />
-      {!tight && <IconButton icon="toEnd" label={t('end')} {...props('to-end', toEnd)} />}
-    </>
+      <IconButton icon="step" label={t('step')} {...moveProps('step', next)} />
+      {hasEnds && <IconButton icon="toStart" label={t('start')} {...moveProps('to-start', toStart)} />}
+      {hasBar && (sequence ? <SequenceBar sequence={sequence} /> : <ChapterBar />)}
+      {hasEnds && <IconButton icon="toEnd" label={t('end')} {...moveProps('to-end', toEnd)} />}
+      {roomy && !isStory && <StepBy />}
+      {roomy && <Speed />}
+      {told && <Clock brief={hasBar || !roomy} />}
+      {!hasBar && <span className={styles['room']} />}
+      {past && <Fork />}
+      <PaceMenu hasFields={!roomy} isTight={tight} onMessages={showMessages} />
+      {!isStory && !presenter && !tight && (
+        <IconButton
+          icon="list"
+          label={t(asList ? 'asLanes' : 'asList')}
+          aria-pressed={asList}
+          onClick={() => onList(!asList)}
+          data-testid="timeline-list"
+        />
+      )}
+      {!isStory && (
+        <IconButton
+          icon={folded ? 'unfoldUp' : 'foldDown'}
+          label={t(folded ? 'unfold' : 'fold')}
+          onClick={() => foldTimeline(!folded)}
+          data-testid="fold-timeline"
+        />
+      )}
+    </div>
   );
 }
 

@@ -1,9 +1,12 @@
+import { useEffect } from 'react';
 import { playDecision, useDecisionPlayer } from '../../../state/decision-player.ts';
 import { useScheduling } from '../../../state/scheduling.ts';
+import { advanceSequence, goToStep, hasNextStep, playSequence, useSequencePlayer } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
+import { readingMs } from '../../../view/story/caption.ts';
 
 /** The actions of the transport's buttons. An undefined action is unavailable. */
-interface Moves extends Readonly<Record<'toStart' | 'back' | 'toggle' | 'next' | 'toEnd', (() => void) | undefined>> {
+export interface Moves extends Readonly<Record<'toStart' | 'back' | 'toggle' | 'next' | 'toEnd', (() => void) | undefined>> {
   readonly playing: boolean;
 }
 
@@ -21,25 +24,64 @@ function useClusterMoves(): Moves {
   };
 }
 
-/** Returns actions that step through the scheduling decision if it fills the stage, or else through the cluster's history. */
-export function useMoves(): Moves {
-  const cluster = useClusterMoves();
+/** Returns the moves through the steps that a view has lent, if it has. */
+export function sequenceMoves(): Moves | undefined {
+  const { sequence, playing } = useSequencePlayer.getState();
+  if (!sequence && !playing) return undefined;
+  const isClusterPlaying = useWorld.getState().playing;
+  const hasNext = sequence !== undefined && hasNextStep(sequence);
+  const { step = 0, names = [''] } = sequence ?? {};
+  const goTo = (target: number): (() => void) | undefined => (target === step ? undefined : () => goToStep(target));
+  const toggle = (): void => {
+    // Pause stops both the sequence and the cluster. After the last step, Play runs the cluster.
+    if (isClusterPlaying || (!playing && !hasNext)) world.toggle();
+    playSequence(!playing && !isClusterPlaying && hasNext);
+  };
+  const next = (): void => {
+    playSequence(false);
+    advanceSequence();
+  };
+  return {
+    playing: playing || isClusterPlaying,
+    toStart: goTo(0),
+    back: goTo(Math.max(0, step - 1)),
+    toggle,
+    next: hasNext ? next : undefined,
+    toEnd: goTo(names.length - 1),
+  };
+}
+
+function useDecisionMoves(cluster: Moves): Moves {
   const { controls, playing } = useDecisionPlayer();
   const beside = useScheduling((state) => state.beside);
   if (!playing && (beside || !controls)) return cluster;
   const { step = 0, last = 0, hasNext = false } = controls ?? {};
   const goTo = (target: number): (() => void) | undefined => (target === step ? undefined : () => controls?.goTo(target));
   const toggle = (): void => {
-    // Pause stops both the decision and the cluster. After the decision's last step, Play runs the cluster.
     if (cluster.playing || (!playing && !hasNext)) cluster.toggle?.();
     playDecision(!playing && !cluster.playing && hasNext);
   };
-  return {
-    playing: playing || cluster.playing,
-    toStart: goTo(0),
-    back: goTo(Math.max(0, step - 1)),
-    toggle,
-    next: hasNext ? controls?.next : undefined,
-    toEnd: goTo(last),
-  };
+  const next = hasNext ? controls?.next : undefined;
+  return { playing: playing || cluster.playing, toStart: goTo(0), back: goTo(Math.max(0, step - 1)), toggle, next, toEnd: goTo(last) };
+}
+
+export function useMoves(): Moves {
+  const cluster = useDecisionMoves(useClusterMoves());
+  useSequencePlayer();
+  return sequenceMoves() ?? cluster;
+}
+
+const MIN_STEP_MS = 150;
+
+/** Advances a playing sequence once its caption has been read. */
+export function useSequenceTimer(): void {
+  const { sequence, playing } = useSequencePlayer();
+  const speed = useWorld(({ pace }) => (pace.mode === 'beats' ? pace.speed : 1));
+  const { step, caption } = sequence ?? {};
+  useEffect(() => {
+    if (!playing) return undefined;
+    const delayMs = caption === undefined ? readingMs([]) : readingMs([{ text: caption }]) / speed;
+    const timer = setTimeout(advanceSequence, Math.max(MIN_STEP_MS, delayMs));
+    return () => clearTimeout(timer);
+  }, [playing, speed, step, caption]);
 }

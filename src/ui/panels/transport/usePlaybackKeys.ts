@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import type { Granularity } from '../../../protocol/index.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
+import { type Moves, sequenceMoves } from './useMoves.ts';
 
 listShortcuts([
   { group: 'playback', keys: ['Space'], text: 'play' },
@@ -31,7 +32,20 @@ function granularityOf({ shiftKey, altKey }: KeyboardEvent): Granularity | 'stor
   return shiftKey ? 'request' : altKey ? 'phase' : PLAIN_STEPS[useWorld.getState().level];
 }
 
+const MOVE_KEYS: Readonly<Record<string, Exclude<keyof Moves, 'playing'>>> = {
+  ' ': 'toggle',
+  ArrowRight: 'next',
+  ArrowLeft: 'back',
+  Home: 'toStart',
+  End: 'toEnd',
+};
+
 function handle(event: KeyboardEvent): boolean {
+  const [moves, move] = [sequenceMoves(), MOVE_KEYS[event.key]];
+  if (moves && move && !event.shiftKey && !event.altKey) {
+    moves[move]?.();
+    return true;
+  }
   switch (event.key) {
     case ' ':
       world.toggle();

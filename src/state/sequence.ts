@@ -1,0 +1,69 @@
+// A view's own steps, such as a scheduling decision or a packet's hops. While a view lends them, the transport and the caption follow them.
+import { useLayoutEffect } from 'react';
+import { create } from 'zustand';
+import { useWorld } from './store.ts';
+
+export interface Sequence {
+  /** A short name for each step. */
+  readonly names: readonly string[];
+  readonly step: number;
+  readonly goTo: (step: number) => void;
+  /** The sentence about the current step. */
+  readonly caption: string;
+  readonly result?: 'done' | 'problem' | undefined;
+  /** The test id of the sentence. */
+  readonly testId?: string;
+  /** Opens the sequence that follows the last step. */
+  readonly onward?: (() => void) | undefined;
+}
+
+interface SequencePlayer {
+  readonly sequence: Sequence | undefined;
+  /** Stays on while the next sequence is loading. */
+  readonly playing: boolean;
+}
+
+export const useSequencePlayer = create<SequencePlayer>(() => ({ sequence: undefined, playing: false }));
+
+/** Lends a view's steps to the transport and the caption for as long as the view is mounted. */
+export function useSequence(sequence: Sequence | undefined): void {
+  useLayoutEffect(() => {
+    if (!sequence) return undefined;
+    useSequencePlayer.setState({ sequence });
+    return () => useSequencePlayer.setState({ sequence: undefined });
+  }, [sequence]);
+}
+
+/** Returns the sequence that the caption tells. While only the cluster plays, its own story is told instead. */
+export function useToldSequence(): Sequence | undefined {
+  const { sequence, playing } = useSequencePlayer();
+  const isClusterPlaying = useWorld((state) => state.playing);
+  return playing || !isClusterPlaying ? sequence : undefined;
+}
+
+export function playSequence(playing: boolean): void {
+  useSequencePlayer.setState({ playing });
+}
+
+export const hasNextStep = ({ step, names, onward }: Sequence): boolean => step < names.length - 1 || onward !== undefined;
+
+function show(sequence: Sequence, step: number): void {
+  // A second key press may arrive before the view has rendered the step.
+  useSequencePlayer.setState({ sequence: { ...sequence, step } });
+  sequence.goTo(step);
+}
+
+/** Pauses at a step. */
+export function goToStep(step: number): void {
+  const { sequence } = useSequencePlayer.getState();
+  playSequence(false);
+  if (sequence) show(sequence, Math.max(0, Math.min(sequence.names.length - 1, step)));
+}
+
+/** Goes to the next step or the next sequence. Playback stops at the last step. */
+export function advanceSequence(): void {
+  const { sequence } = useSequencePlayer.getState();
+  if (!sequence || !hasNextStep({ ...sequence, step: sequence.step + Number(!sequence.onward) })) playSequence(false);
+  if (sequence && sequence.step < sequence.names.length - 1) show(sequence, sequence.step + 1);
+  else sequence?.onward?.();
+}
