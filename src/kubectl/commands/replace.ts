@@ -17,7 +17,8 @@ import { attempt, selectedItems, visit } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { VALIDATE, checkWriteFlags, validationOf, writeFlags, withWriteOptions } from '../writes.ts';
-import { deleteAll, deleteOptions, deletionFlags } from './delete.ts';
+import { deleteOptions, deletionFlags } from './delete.ts';
+import { deleteAll } from './delete-all.ts';
 
 export const replace: Command = {
   name: 'replace',

@@ -9,8 +9,9 @@ import type { Target } from '../resources.ts';
 import type { Shell } from '../shell.ts';
 import { printSessionNotice, canUseTty, pipedInput, podRequest, writeChunk, runStream } from '../pod-streams.ts';
 import { withLogFallback, waitForPod, printEarlierLog } from './attach-when-running.ts';
-import { deleteAll, deleteOptions } from './delete.ts';
+import { deleteOptions } from './delete.ts';
 import { printResumeHint } from './exec.ts';
+import { deleteAll } from './delete-all.ts';
 
 export function* runAttached(shell: Shell, created: readonly JsonObject[]): Task {
   const targets = created.map((object): Target => {

@@ -1,21 +1,18 @@
-import { isPodReady } from '../../api/conditions.ts';
 import type { DaemonSet, Node, Pod } from '../../api/generated/types.ts';
-import { canonicalJson } from '../../api/hash.ts';
-import { controllerOf, keyFor, keyOf } from '../../api/meta.ts';
+import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { CONTROLLER_REVISIONS } from '../../api/resources.ts';
-import { sameLabels } from '../../api/selectors.ts';
 import type { Change } from '../../client/informer.ts';
 import { ConsistencyStore } from '../consistency.ts';
 import type { Controller, Enqueue, Round, Scope } from '../controller.ts';
 import { Expectations } from '../expectations.ts';
-import { belongsElsewhere, enqueueSelecting, ownedIndexValue, ownerIn } from '../owners.ts';
+import { ownedIndexValue } from '../owners.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
 import { FailedPods } from './backoff.ts';
 import { explainDaemonSet, syncDaemonSet } from './sync.ts';
-import { fit } from './template.ts';
 import type { SyncHost, SyncInput } from './work.ts';
+import { onNode, onPod, onRevision } from './handlers.ts';
 
 interface State {
   readonly expectations: Expectations;
@@ -45,7 +42,7 @@ export const daemonSetController: Controller<State, Journal<SyncInput>> = {
       case 'daemonsets':
         return onDaemonSet(change, state, enqueue);
       case 'pods':
-        return onPod(change, state, scope, enqueue);
+        return onPod(change, state.expectations, scope, enqueue);
       case 'nodes':
         return onNode(change, scope, enqueue);
       case REVISIONS:
@@ -110,63 +107,4 @@ function onDaemonSet({ type, object, old }: Change, state: State, enqueue: Enque
     state.expectations.forget(key);
   }
   enqueue(key);
-}
-
-function onPod(change: Change, state: State, scope: Scope, enqueue: Enqueue): void {
-  if (belongsElsewhere(change, 'DaemonSet')) return;
-  const { type, object, old } = change;
-  if (type === 'updated' && old?.metadata.resourceVersion === object.metadata.resourceVersion) return;
-  const set = ownerOf(object, scope);
-  if (type === 'deleted' || object.metadata.deletionTimestamp !== undefined) {
-    if (!set) return;
-    state.expectations.deletionObserved(keyOf(set), keyOf(object));
-    enqueue(keyOf(set));
-    return;
-  }
-  const reowned = type === 'updated' && old !== undefined && controllerOf(old)?.uid !== controllerOf(object)?.uid;
-  const before = reowned && old ? ownerOf(old, scope) : undefined;
-  if (before) enqueue(keyOf(before));
-  if (set) {
-    if (type === 'added') state.expectations.creationObserved(keyOf(set));
-    enqueue(keyOf(set));
-    const minReadySeconds = set.spec?.minReadySeconds ?? 0;
-    if (minReadySeconds > 0 && old && !isPodReady(old as Pod) && isPodReady(object as Pod))
-      enqueue(keyOf(set), (minReadySeconds + 1) * 1_000_000);
-  } else if (!controllerOf(object) && (type === 'added' || reowned || !sameLabels(old?.metadata.labels, object.metadata.labels)))
-    enqueueSelecting(scope.informer('daemonsets'), object, enqueue);
-}
-
-/** Enqueues the DaemonSets affected when a node is added or its labels or taints change. */
-function onNode({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
-  const node = object as Node;
-  if (type === 'deleted') return;
-  if (
-    old &&
-    sameLabels(old.metadata.labels, node.metadata.labels) &&
-    canonicalJson((old as Node).spec?.taints) === canonicalJson(node.spec?.taints)
-  )
-    return;
-  const scheduled = new Set<string>();
-  for (const pod of scope.informer('pods').byIndex('nodeName', node.metadata.name ?? '')) {
-    const owner = controllerOf(pod);
-    if (owner?.kind === 'DaemonSet') scheduled.add(keyFor(pod.metadata.namespace, owner.name));
-  }
-  for (const set of scope.informer('daemonsets').objects.values() as Iterable<DaemonSet>) {
-    const key = keyOf(set);
-    const { run: belongs, stay } = fit(set, node);
-    const there = scheduled.has(key);
-    if ((belongs && !there) || (there && (!stay || (set.status?.numberMisscheduled ?? 0) > 0))) enqueue(key);
-  }
-}
-
-function onRevision({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
-  const set = ownerOf(object, scope);
-  const before = old ? ownerOf(old, scope) : undefined;
-  if (type !== 'added' && before && before !== set) enqueue(keyOf(before));
-  if (type !== 'added' && set) enqueue(keyOf(set));
-  else if (type !== 'deleted' && !controllerOf(object)) enqueueSelecting(scope.informer('daemonsets'), object, enqueue);
-}
-
-function ownerOf(object: ApiObject, scope: Scope): DaemonSet | undefined {
-  return ownerIn(scope.informer('daemonsets'), 'DaemonSet', object) as DaemonSet | undefined;
 }

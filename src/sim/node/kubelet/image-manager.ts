@@ -1,7 +1,6 @@
 // The image manager: pull policy, serialized pulls (serializeImagePulls) and back-off for failed pulls (models pkg/kubelet/images
 // image_manager.go).
 import type { Container } from '../../api/generated/types.ts';
-import { SECRETS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
@@ -10,9 +9,7 @@ import { nextBackoff } from './backoff.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
 import { setView, specOf } from './containers.ts';
-import { containerEvent, podEvent } from './events.ts';
-import { requestNodeStatus } from './node-status.ts';
-import { fetchObject, isMissing } from './objects.ts';
+import { containerEvent } from './events.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, PullJob } from './state.ts';
 
 /** Result of an image step: the image is present, a response is pending, or the container cannot start. */
@@ -81,26 +78,6 @@ export function onImageStatus(
   return failed('ErrImageNeverPull', message);
 }
 
-/** Warns about missing image pull secrets. The pull proceeds without them. */
-export function checkPullSecrets(state: KubeletState, { pod, uid }: PodWorker, ctx: Context): void {
-  if (!pod.spec?.imagePullSecrets) return;
-  const { namespace = '' } = pod.metadata;
-  const names = pod.spec.imagePullSecrets.flatMap(({ name }) => name ?? []);
-  const missing = names.filter((name) => {
-    fetchObject(state, ctx, SECRETS, namespace, name, uid);
-    return isMissing(state, 'secrets', namespace, name);
-  });
-  if (missing.length > 0)
-    podEvent(
-      state,
-      ctx,
-      pod,
-      'Warning',
-      'FailedToRetrieveImagePullSecret',
-      `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`,
-    );
-}
-
 function pull(state: KubeletState, worker: PodWorker, index: number, ctx: Context): ImageOutcome {
   const view = worker.containers[index] as ContainerView;
   const image = specOf(worker.pod, view).image ?? '';
@@ -152,18 +129,4 @@ export function onPulled(
   containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Failed to pull image "${job.image}": ${text}`);
   setView(worker, call.view, { pullBackoff: nextBackoff(view.pullBackoff, ctx.unixUs, ctx.unixUs), pullError: `ErrImagePull: ${text}` });
   return failed('ErrImagePull', text);
-}
-
-/** ImageGCPeriod: the interval at which the image garbage collector lists images. */
-const IMAGE_GC_PERIOD_US = 300_000_000;
-const nextImageGc = ({ startedUs }: KubeletState, nowUs: number): number =>
-  startedUs + Math.ceil((nowUs - startedUs) / IMAGE_GC_PERIOD_US) * IMAGE_GC_PERIOD_US;
-
-/** Remembers an image for the node's status. */
-export function rememberImage(state: KubeletState, image: RuntimeImage, ctx: Context): void {
-  const known = state.images.find(({ ref }) => ref === image.ref);
-  if (known && known.names.length === image.names.length) return;
-  state.images = [...state.images.filter(({ ref }) => ref !== image.ref), image];
-  if (!known) state.imagesSeenUs = new Map(state.imagesSeenUs).set(image.ref, nextImageGc(state, ctx.nowUs));
-  requestNodeStatus(state, ctx);
 }

@@ -31,7 +31,7 @@ import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './co
 import { environmentOf, missingVariable, expandVariables } from './environment.ts';
 import { containerEvent } from './events.ts';
 import { hookFailure, hookSucceeded, portOf, runHook } from './hooks.ts';
-import { ensureImage, nextPull, onImageStatus, onPulled, rememberImage } from './image-manager.ts';
+import { ensureImage, nextPull, onImageStatus, onPulled } from './image-manager.ts';
 import type { ImageOutcome } from './image-manager.ts';
 import { areKilled, killContainer } from './kill.ts';
 import { rootProblem } from './non-root.ts';
@@ -44,6 +44,7 @@ import { hasTokens } from './pod-token.ts';
 import { countStart } from './state.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, StartProgress, StartStep } from './state.ts';
 import { fileVariablesOf, mountsOf } from './volume-files.ts';
+import { rememberImage } from './known-images.ts';
 
 export function beginStart(worker: PodWorker, queue: readonly number[]): void {
   worker.start = { queue, step: 'next', containerId: '', pullStartedUs: 0, problem: '' };

@@ -11,7 +11,7 @@ import type { RunPodSandboxResponse, StopPodSandboxResponse } from '../../wire/c
 import type { RpcError } from '../../wire/rpc.ts';
 import { beginResize, isResized, reviewResize } from './actuation.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
-import { checkPullSecrets } from './image-manager.ts';
+import { checkPullSecrets } from './pull-secrets.ts';
 import { formatPod, isHostNetwork, isRunning, setView } from './containers.ts';
 import { prepareClaims, unprepareClaims } from './device-claims.ts';
 import { advanceDevices, unpublishVolumes } from './csi-volumes.ts';
