@@ -31,6 +31,7 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
     'persistent-volume',
     'pod-resize',
     'pod-update',
+    'windows',
     'resource-quota',
     'secret',
     'stateful-set',

@@ -3,7 +3,7 @@ import type { AppArmorProfile, Container, Pod, PodSpec } from '../generated/type
 import { change, mapItems } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { metadataPath } from '../validation/metadata.ts';
-import { appArmorPrefix } from '../validation/pod.ts';
+import { appArmorPrefix } from '../validation/pod-annotations.ts';
 
 const annotationsPath = metadataPath.child('annotations');
 const maxProfileLength = 4095;

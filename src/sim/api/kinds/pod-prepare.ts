@@ -1,78 +1,65 @@
-// What is stored of a pod that is created, resized or given ephemeral containers.
+// What the API server stores of a pod that it is sent.
 import { change, mapItems } from '../defaults/fill.ts';
-import type { Container, LabelSelector, Pod, PodAffinity, PodAffinityTerm, PodSpec } from '../generated/types.ts';
-import { restoreFields, resetMetaForStatus } from './define.ts';
+import type { Container, Pod, PodAffinity, PodAffinityTerm, PodSpec } from '../generated/types.ts';
+import { emptySpec } from '../validation/pod-context.ts';
+import { resetMetaForStatus, restoreFields } from './define.ts';
 
-/** Converts matchLabelKeys and mismatchLabelKeys to selector requirements, using the pod's own label values. */
-function withLabelKeys(
-  selector: LabelSelector | undefined,
-  labels: Readonly<Record<string, string>>,
-  keys: readonly string[],
-  operator: 'In' | 'NotIn',
-): LabelSelector | undefined {
-  const added = keys.filter((key) => labels[key] !== undefined).map((key) => ({ key, operator, values: [labels[key] ?? ''] }));
-  return selector === undefined || added.length === 0
-    ? selector
-    : { ...selector, matchExpressions: [...(selector.matchExpressions ?? []), ...added] };
+type LabelTerm = Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys' | 'mismatchLabelKeys'>;
+
+const operators = [
+  ['matchLabelKeys', 'In'],
+  ['mismatchLabelKeys', 'NotIn'],
+] as const;
+
+/** Turns each term's label keys into expressions with the pod's own values. Returns the same pod if there are none. */
+export function mergeLabelKeys(pod: Pod): Pod {
+  const { labels } = pod.metadata;
+  if (!labels || !(pod.spec?.affinity ?? pod.spec?.topologySpreadConstraints)) return pod;
+  const merged = <T extends LabelTerm>(term: T): T => {
+    const added = operators.flatMap(([list, operator]) =>
+      (term[list] ?? []).flatMap((key) => (Object.hasOwn(labels, key) ? { key, operator, values: [labels[key] ?? ''] } : [])),
+    );
+    if (added.length === 0 || !term.labelSelector) return term;
+    return {
+      ...term,
+      labelSelector: { ...term.labelSelector, matchExpressions: [...(term.labelSelector.matchExpressions ?? []), ...added] },
+    };
+  };
+  const inTerms = (terms: PodAffinity): PodAffinity =>
+    change(
+      change(terms, 'requiredDuringSchedulingIgnoredDuringExecution', (list) => mapItems(list, merged)),
+      'preferredDuringSchedulingIgnoredDuringExecution',
+      (list) => mapItems(list, (weighted) => change(weighted, 'podAffinityTerm', merged)),
+    );
+  return change(pod, 'spec', (spec) =>
+    change(
+      change(spec, 'affinity', (affinity) => change(change(affinity, 'podAffinity', inTerms), 'podAntiAffinity', inTerms)),
+      'topologySpreadConstraints',
+      (list) => mapItems(list, merged),
+    ),
+  );
 }
 
-export function mergeLabelKeys(pod: Pod): Pod {
-  const labels = pod.metadata.labels ?? {};
-  const term = (before: PodAffinityTerm): PodAffinityTerm => {
-    const matched = withLabelKeys(before.labelSelector, labels, before.matchLabelKeys ?? [], 'In');
-    const selector = withLabelKeys(matched, labels, before.mismatchLabelKeys ?? [], 'NotIn');
-    return selector === before.labelSelector ? before : { ...before, labelSelector: selector };
-  };
-  const terms = (affinity: PodAffinity): PodAffinity => {
-    const preferred = change(affinity, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
-      mapItems(list, (weighted) => change(weighted, 'podAffinityTerm', term)),
-    );
-    return change(preferred, 'requiredDuringSchedulingIgnoredDuringExecution', (list) => mapItems(list, term));
-  };
-  return change(pod, 'spec', (spec) => {
-    const withAffinity = change(spec, 'affinity', (affinity) => change(change(affinity, 'podAffinity', terms), 'podAntiAffinity', terms));
-    return change(withAffinity, 'topologySpreadConstraints', (list) =>
-      mapItems(list, (constraint) => {
-        const selector = withLabelKeys(constraint.labelSelector, labels, constraint.matchLabelKeys ?? [], 'In');
-        return selector === constraint.labelSelector ? constraint : { ...constraint, labelSelector: selector };
-      }),
-    );
-  });
+/** Keeps the stored pod, except for the named fields of the spec, which are those of `sent`. */
+function writing(next: Pod, old: Pod, sent: PodSpec, ...names: readonly (keyof PodSpec)[]): Pod {
+  const spec = restoreFields(old.spec ?? emptySpec, sent, ...names);
+  return resetMetaForStatus(restoreFields({ ...next, spec }, old, 'status'), old);
 }
 
 export function onlyEphemeralContainers(next: Pod, old: Pod): Pod {
-  const ephemeralContainers = next.spec?.ephemeralContainers;
-  const { ephemeralContainers: _, ...spec } = old.spec ?? ({} as PodSpec);
-  return {
-    ...resetMetaForStatus(restoreFields(next, old, 'status'), old),
-    spec: ephemeralContainers === undefined ? spec : { ...spec, ephemeralContainers },
-  };
+  return writing(next, old, next.spec ?? emptySpec, 'ephemeralContainers');
 }
 
-/**
- * Takes only the resources and resize policies of existing containers from a resize request. Validation rejects invalid requests
- * afterwards.
- */
+/** A list with other names is kept as it was sent, for validation to refuse. */
+function resized(sent: readonly Container[], stored: readonly Container[] = []): readonly Container[] {
+  if (sent.some(({ name }, i) => name !== stored[i]?.name)) return sent;
+  return sent.map((each, i) => restoreFields({ ...(stored[i] ?? each), resources: each.resources ?? {} }, each, 'resizePolicy'));
+}
+
 export function onlyResources(next: Pod, old: Pod): Pod {
-  const before = old.spec ?? ({} as PodSpec);
-  const after = next.spec ?? ({} as PodSpec);
-  if (after.containers.length !== before.containers.length || after.initContainers?.length !== before.initContainers?.length) return next;
-  const resources = after.resources === undefined ? {} : { resources: after.resources };
-  const { resources: _, ...rest } = before;
-  const spec: PodSpec = { ...rest, ...resources, containers: withResizedResources(after.containers, before.containers) };
-  const withInit =
-    after.initContainers === undefined
-      ? spec
-      : { ...spec, initContainers: withResizedResources(after.initContainers, before.initContainers ?? []) };
-  return { ...resetMetaForStatus(restoreFields(next, old, 'status'), old), spec: withInit };
-}
-
-function withResizedResources(next: readonly Container[], old: readonly Container[]): readonly Container[] {
-  if (next.some((container, i) => container.name !== old[i]?.name)) return next;
-  return old.map((container, i) => {
-    const { resizePolicy: _, ...rest } = container;
-    const policy = next[i]?.resizePolicy;
-    const result: Container = { ...rest, resources: next[i]?.resources ?? {} };
-    return policy === undefined ? result : { ...result, resizePolicy: policy };
-  });
+  const lists = ['containers', 'initContainers'] as const;
+  const [sent, stored] = [next.spec ?? emptySpec, old.spec ?? emptySpec];
+  if (lists.some((list) => sent[list]?.length !== stored[list]?.length)) return next;
+  const spec = lists.reduce((result, list) => change(result, list, (containers) => resized(containers, stored[list])), sent);
+  return writing(next, old, spec, 'resources', ...lists);
 }

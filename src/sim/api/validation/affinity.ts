@@ -1,192 +1,197 @@
-// Validates node affinity, pod affinity, topology spread constraints and tolerations.
+// The rules for the fields that say where a pod may run: affinity, topology spread and tolerations.
 import type {
   Affinity,
-  LabelSelector,
+  LabelSelectorRequirement,
   NodeSelector,
-  NodeSelectorRequirement,
   NodeSelectorTerm,
+  PodAffinity,
   PodAffinityTerm,
+  PodSpec,
   Toleration,
   TopologySpreadConstraint,
-  WeightedPodAffinityTerm,
 } from '../generated/types.ts';
+import type { Check, Rules } from './engine.ts';
+import { asFunction, validate } from './engine.ts';
 import type { Errors, Path } from './field.ts';
-import { positive, validateLabelSelector } from './metadata.ts';
-import { dns1123Subdomain, labelName, labelValue, qualifiedName } from './names.ts';
+import { expression, labelSelector } from './labels.ts';
+import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from './names.ts';
+import {
+  absentAs,
+  atLeast,
+  cases,
+  derived,
+  duplicate,
+  each,
+  first,
+  forbidden,
+  format,
+  missing,
+  must,
+  oneOf,
+  optional,
+  provided,
+  range,
+  reportAt,
+  required,
+  unsupported,
+  when,
+} from './rules.ts';
 
-function validateRequirement(requirement: NodeSelectorRequirement, checkValues: boolean, path: Path, errors: Errors): void {
-  const values = requirement.values ?? [];
-  const at = path.child('values');
-  switch (requirement.operator) {
-    case 'In':
-    case 'NotIn':
-      if (values.length === 0) errors.required(at, "must be specified when `operator` is 'In' or 'NotIn'");
-      break;
-    case 'Exists':
-    case 'DoesNotExist':
-      if (values.length > 0) errors.forbidden(at, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-      break;
-    case 'Gt':
-    case 'Lt':
-      if (values.length !== 1) errors.required(at, "must be specified single value when `operator` is 'Lt' or 'Gt'");
-      break;
-    default:
-      errors.invalid(path.child('operator'), requirement.operator, 'not a valid selector operator');
-  }
-  errors.invalidAll(path.child('key'), requirement.key, qualifiedName(requirement.key));
-  if (checkValues) values.forEach((value, i) => errors.invalidAll(at.index(i), value, labelValue(value)));
-}
+const oneValue = (detail: string): Rules<LabelSelectorRequirement> =>
+  when(({ values }) => values?.length !== 1, { values: missing(detail) });
 
-function validateFieldRequirement(requirement: NodeSelectorRequirement, path: Path, errors: Errors): void {
-  const values = requirement.values ?? [];
-  if (requirement.operator !== 'In' && requirement.operator !== 'NotIn')
-    errors.invalid(path.child('operator'), requirement.operator, 'not a valid selector operator');
-  else if (values.length !== 1)
-    errors.required(path.child('values'), "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
-  if (requirement.key !== 'metadata.name') errors.invalid(path.child('key'), requirement.key, 'not a valid field selector key');
-  else values.forEach((value, i) => errors.invalidAll(path.child('values').index(i), value, dns1123Subdomain(value)));
-}
+const comparison = oneValue("must be specified single value when `operator` is 'Lt' or 'Gt'");
 
-function validateTerm(term: NodeSelectorTerm, checkValues: boolean, path: Path, errors: Errors): void {
-  term.matchExpressions?.forEach((requirement, i) =>
-    validateRequirement(requirement, checkValues, path.child('matchExpressions').index(i), errors),
+const fieldExpression: Rules<LabelSelectorRequirement> = [
+  first(
+    { operator: must((operator) => operator === 'In' || operator === 'NotIn', 'not a valid selector operator') },
+    oneValue("must be only one value when `operator` is 'In' or 'NotIn' for node field selector"),
+  ),
+  first({ key: must((name) => name === 'metadata.name', 'not a valid field selector key') }, { values: each(format(dns1123Subdomain)) }),
+];
+
+const nodeTerm = (value: Rules<string>): Rules<NodeSelectorTerm> => ({
+  matchExpressions: each<LabelSelectorRequirement, unknown, unknown>(expression(value, { Gt: comparison, Lt: comparison })),
+  matchFields: each<LabelSelectorRequirement, unknown, unknown>(fieldExpression),
+});
+
+const selectorOf = (value: Rules<string>): Rules<NodeSelector> => ({
+  nodeSelectorTerms: required('must have at least one node selector term', each(nodeTerm(value))),
+});
+
+export const nodeSelector = selectorOf(format(labelValue));
+/** A node selector that may name values that no label can have. */
+export const lenientNodeSelector = selectorOf([]);
+
+type LabelTerm = Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys' | 'mismatchLabelKeys'>;
+
+const labelKeys: Check<readonly string[], unknown, LabelTerm> = optional(
+  first(
+    provided(({ parent }) => !parent.labelSelector, forbidden('must not be specified when labelSelector is not set')),
+    each(format(qualifiedName)),
+  ),
+);
+
+/** Each of matchLabelKeys has been added to the selector as an expression, so a key that the user selects too appears twice. */
+const keysNotSelected: Check<LabelTerm> = ({ labelSelector: selector, matchLabelKeys }, at) => {
+  if (!matchLabelKeys || !selector?.matchExpressions) return;
+  const given = Object.keys(selector.matchLabels ?? {});
+  const selected = [...given, ...selector.matchExpressions.map((each) => each.key)];
+  for (const name of selected.filter((each, i) => selected.indexOf(each) < i && matchLabelKeys.includes(each)))
+    at.errors.invalid(at.path.index(matchLabelKeys.lastIndexOf(name)), name, 'exists in both matchLabelKeys and labelSelector');
+};
+
+const podTerm: Rules<PodAffinityTerm> = [
+  {
+    labelSelector,
+    namespaceSelector: labelSelector,
+    namespaces: each(reportAt(['..', '..', 'namespace'], format(dns1123Label))),
+    matchLabelKeys: labelKeys,
+    mismatchLabelKeys: labelKeys,
+  },
+  keysNotSelected,
+  {
+    matchLabelKeys: each(
+      must((name, { parent }) => !parent.mismatchLabelKeys?.includes(name), 'exists in both matchLabelKeys and mismatchLabelKeys'),
+    ),
+    topologyKey: [required('can not be empty'), format(qualifiedName)],
+  },
+];
+
+const weight = range(1, 100, 'must be in the range 1-100');
+
+const podAffinity: Rules<PodAffinity> = {
+  requiredDuringSchedulingIgnoredDuringExecution: each(podTerm),
+  preferredDuringSchedulingIgnoredDuringExecution: each({ weight, podAffinityTerm: podTerm }),
+};
+
+export const affinity: Rules<Affinity> = {
+  nodeAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: nodeSelector,
+    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, preference: nodeTerm([]) }),
+  },
+  podAffinity,
+  podAntiAffinity: podAffinity,
+};
+
+const pairOf = ({ topologyKey, whenUnsatisfiable }: TopologySpreadConstraint): string => `{${topologyKey}, ${whenUnsatisfiable}}`;
+const positive = atLeast(1, 'must be greater than zero');
+const inclusionPolicy = oneOf(['Honor', 'Ignore']);
+
+export const spreadConstraint: Rules<TopologySpreadConstraint, unknown, PodSpec> = [
+  { maxSkew: positive, topologyKey: required('can not be empty'), whenUnsatisfiable: oneOf(['DoNotSchedule', 'ScheduleAnyway']) },
+  when(
+    (own, { parent, index }) => parent.topologySpreadConstraints?.some((other, i) => i > index && pairOf(other) === pairOf(own)),
+    reportAt('{topologyKey, whenUnsatisfiable}', duplicate(pairOf)),
+  ),
+  {
+    minDomains: [
+      positive,
+      must(
+        (_, { parent }) => parent.whenUnsatisfiable === 'DoNotSchedule',
+        (_, { parent }) => `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${parent.whenUnsatisfiable}`,
+      ),
+    ],
+    nodeAffinityPolicy: inclusionPolicy,
+    nodeTaintsPolicy: inclusionPolicy,
+    matchLabelKeys: labelKeys,
+  },
+  keysNotSelected,
+  { labelSelector },
+];
+
+export const taintEffects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+
+type TolerationText = Check<string, unknown, Toleration>;
+
+/** Errors in the value are reported at the operator. */
+const valueMust = (problems: (value: string) => string): TolerationText =>
+  derived(
+    (_, { parent }) => parent.value ?? '',
+    must((value) => problems(value) === '', problems),
   );
-  term.matchFields?.forEach((requirement, i) => validateFieldRequirement(requirement, path.child('matchFields').index(i), errors));
-}
+
+const equal = valueMust((value) => labelValue(value).join(';'));
+const gated = unsupported(['Equal', 'Exists', 'Lt', 'Gt']);
+
+const operatorForKey: TolerationText = absentAs(
+  '',
+  must(
+    (operator, { parent }) => operator === 'Exists' || Boolean(parent.key),
+    'operator must be Exists when `key` is empty, which means "match all values and all keys"',
+  ),
+);
+
+const effectForSeconds: TolerationText = absentAs(
+  '',
+  must(
+    (effect, { parent }) => effect === 'NoExecute' || parent.tolerationSeconds === undefined,
+    "effect must be 'NoExecute' when `tolerationSeconds` is set",
+  ),
+);
+
+const operatorForValue: TolerationText = absentAs(
+  '',
+  cases(
+    (operator) => operator,
+    {
+      '': equal,
+      Equal: equal,
+      Exists: valueMust((value) => value && "value must be empty when `operator` is 'Exists'"),
+      Lt: gated,
+      Gt: gated,
+    },
+    unsupported(['Equal', 'Exists']),
+  ),
+);
+
+export const tolerations: Check<readonly Toleration[]> = each(
+  { key: optional(format(qualifiedName)), operator: operatorForKey, effect: effectForSeconds },
+  { operator: operatorForValue, effect: optional(oneOf(taintEffects)) },
+);
+
+export const validateTolerations = asFunction<readonly Toleration[]>(tolerations);
 
 export function validateNodeSelector(selector: NodeSelector, path: Path, errors: Errors, checkValues = true): void {
-  const at = path.child('nodeSelectorTerms');
-  const terms = selector.nodeSelectorTerms ?? [];
-  if (terms.length === 0) errors.required(at, 'must have at least one node selector term');
-  terms.forEach((term, i) => validateTerm(term, checkValues, at.index(i), errors));
-}
-
-function validateWeight(weight: number, path: Path, errors: Errors): void {
-  if (weight <= 0 || weight > 100) errors.invalid(path.child('weight'), weight, 'must be in the range 1-100');
-}
-
-function validatePodTerm(term: PodAffinityTerm, path: Path, errors: Errors): void {
-  validateLabelSelector(term.labelSelector, path.child('labelSelector'), errors);
-  validateLabelSelector(term.namespaceSelector, path.child('namespaceSelector'), errors);
-  for (const name of term.namespaces ?? []) errors.invalidAll(path.child('namespace'), name, labelName(name, false));
-  validateLabelKeys(term.matchLabelKeys ?? [], term.mismatchLabelKeys ?? [], term.labelSelector, path, errors);
-  if (term.topologyKey === '') errors.required(path.child('topologyKey'), 'can not be empty');
-  errors.invalidAll(path.child('topologyKey'), term.topologyKey, qualifiedName(term.topologyKey));
-}
-
-function validateKeys(keys: readonly string[], selector: LabelSelector | undefined, path: Path, errors: Errors): void {
-  if (keys.length === 0) return;
-  if (selector === undefined) errors.forbidden(path, 'must not be specified when labelSelector is not set');
-  else keys.forEach((key, i) => errors.invalidAll(path.index(i), key, qualifiedName(key)));
-}
-
-/** Validates matchLabelKeys and mismatchLabelKeys, whose requirements are already merged into the selector. */
-function validateLabelKeys(
-  matching: readonly string[],
-  mismatching: readonly string[],
-  selector: LabelSelector | undefined,
-  path: Path,
-  errors: Errors,
-): void {
-  validateKeys(matching, selector, path.child('matchLabelKeys'), errors);
-  validateKeys(mismatching, selector, path.child('mismatchLabelKeys'), errors);
-  const seen = new Set(Object.keys(selector?.matchLabels ?? {}));
-  for (const { key } of selector?.matchExpressions ?? []) {
-    const i = matching.lastIndexOf(key);
-    if (i >= 0 && seen.has(key)) errors.invalid(path.index(i), key, 'exists in both matchLabelKeys and labelSelector');
-    seen.add(key);
-  }
-  matching.forEach((key, i) => {
-    if (mismatching.includes(key))
-      errors.invalid(path.child('matchLabelKeys').index(i), key, 'exists in both matchLabelKeys and mismatchLabelKeys');
-  });
-}
-
-const required = 'requiredDuringSchedulingIgnoredDuringExecution';
-const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
-
-export function validateAffinity(affinity: Affinity, path: Path, errors: Errors): void {
-  const node = affinity.nodeAffinity;
-  if (node) {
-    const at = path.child('nodeAffinity');
-    if (node[required]) validateNodeSelector(node[required], at.child(required), errors);
-    node[preferred]?.forEach((term, i) => {
-      validateWeight(term.weight, at.child(preferred).index(i), errors);
-      validateTerm(term.preference, false, at.child(preferred).index(i).child('preference'), errors);
-    });
-  }
-  for (const kind of ['podAffinity', 'podAntiAffinity'] as const) {
-    const pods = affinity[kind];
-    if (!pods) continue;
-    const at = path.child(kind);
-    pods[required]?.forEach((term, i) => validatePodTerm(term, at.child(required).index(i), errors));
-    pods[preferred]?.forEach((term: WeightedPodAffinityTerm, i) => {
-      validateWeight(term.weight, at.child(preferred).index(i), errors);
-      validatePodTerm(term.podAffinityTerm, at.child(preferred).index(i).child('podAffinityTerm'), errors);
-    });
-  }
-}
-
-const scheduleActions = ['DoNotSchedule', 'ScheduleAnyway'];
-const inclusionPolicies = ['Honor', 'Ignore'];
-
-export function validateTopologySpread(constraints: readonly TopologySpreadConstraint[], path: Path, errors: Errors): void {
-  constraints.forEach((constraint, i) => {
-    const at = path.index(i);
-    const { maxSkew, topologyKey, whenUnsatisfiable, minDomains, nodeAffinityPolicy, nodeTaintsPolicy, labelSelector } = constraint;
-    positive(maxSkew, at.child('maxSkew'), errors);
-    if (topologyKey === '') errors.required(at.child('topologyKey'), 'can not be empty');
-    if (!scheduleActions.includes(whenUnsatisfiable))
-      errors.notSupported(at.child('whenUnsatisfiable'), whenUnsatisfiable, scheduleActions);
-    const repeated = constraints
-      .slice(i + 1)
-      .some((other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable);
-    if (repeated) errors.duplicate(at.child('{topologyKey, whenUnsatisfiable}'), `{${topologyKey}, ${whenUnsatisfiable}}`);
-    positive(minDomains, at.child('minDomains'), errors);
-    if (minDomains !== undefined && whenUnsatisfiable !== 'DoNotSchedule')
-      errors.invalid(
-        at.child('minDomains'),
-        minDomains,
-        `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`,
-      );
-    for (const [name, policy] of [
-      ['nodeAffinityPolicy', nodeAffinityPolicy],
-      ['nodeTaintsPolicy', nodeTaintsPolicy],
-    ] as const) {
-      if (policy !== undefined && !inclusionPolicies.includes(policy)) errors.notSupported(at.child(name), policy, inclusionPolicies);
-    }
-    validateLabelKeys(constraint.matchLabelKeys ?? [], [], labelSelector, at, errors);
-    validateLabelSelector(labelSelector, at.child('labelSelector'), errors);
-  });
-}
-
-export const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
-
-export function validateTolerations(tolerations: readonly Toleration[], path: Path, errors: Errors): void {
-  for (let i = 0; i < tolerations.length; i++) {
-    const { key, operator, value, effect, tolerationSeconds } = tolerations[i] as Toleration;
-    const at = path.index(i);
-    if (key) errors.invalidAll(at.child('key'), key, qualifiedName(key));
-    else if (operator !== 'Exists')
-      errors.invalid(
-        at.child('operator'),
-        operator ?? '',
-        'operator must be Exists when `key` is empty, which means "match all values and all keys"',
-      );
-    if (tolerationSeconds !== undefined && effect !== 'NoExecute')
-      errors.invalid(at.child('effect'), effect ?? '', "effect must be 'NoExecute' when `tolerationSeconds` is set");
-    validateTolerationOperator(operator ?? '', value ?? '', at.child('operator'), errors);
-    if (effect && !taintEffects.includes(effect)) errors.notSupported(at.child('effect'), effect, taintEffects);
-  }
-}
-
-function validateTolerationOperator(operator: string, value: string, path: Path, errors: Errors): void {
-  if (operator === '' || operator === 'Equal') {
-    const messages = labelValue(value);
-    if (messages.length > 0) errors.invalid(path, value, messages.join(';'));
-  } else if (operator === 'Exists') {
-    if (value !== '') errors.invalid(path, value, "value must be empty when `operator` is 'Exists'");
-  } else {
-    errors.notSupported(path, operator, operator === 'Lt' || operator === 'Gt' ? ['Equal', 'Exists', 'Lt', 'Gt'] : ['Equal', 'Exists']);
-  }
+  validate(checkValues ? nodeSelector : lenientNodeSelector, selector, errors, { path });
 }

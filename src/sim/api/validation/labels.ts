@@ -32,17 +32,20 @@ const withoutValues: Rules<LabelSelectorRequirement> = {
   values: optional(forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'")),
 };
 
-const selectorWith = (value: Rules<string>): Rules<LabelSelector> => ({
-  matchLabels: labels,
-  matchExpressions: each(
-    cases(
-      ({ operator }) => operator,
-      { In: withValues, NotIn: withValues, Exists: withoutValues, DoesNotExist: withoutValues },
-      { operator: invalid('not a valid selector operator') },
-    ),
-    { key: format(qualifiedName), values: each(value) },
+/** The rules for a selector's expression. `operators` has the rules for any operators beyond the usual four. */
+export const expression = (
+  value: Rules<string>,
+  operators: Readonly<Record<string, Rules<LabelSelectorRequirement>>> = {},
+): Rules<LabelSelectorRequirement> => [
+  cases(
+    ({ operator }) => operator,
+    { In: withValues, NotIn: withValues, Exists: withoutValues, DoesNotExist: withoutValues, ...operators },
+    { operator: invalid('not a valid selector operator') },
   ),
-});
+  { key: format(qualifiedName), values: each(value) },
+];
+
+const selectorWith = (value: Rules<string>): Rules<LabelSelector> => ({ matchLabels: labels, matchExpressions: each(expression(value)) });
 
 export const labelSelector = selectorWith(format(labelValue));
 /** A selector whose expressions may name values that no label can have. */

@@ -1,67 +1,60 @@
-// Warns about volume files that would overwrite each other (models warningsForOverlappingVirtualPaths).
-import type { Volume, VolumeProjection } from '../generated/types.ts';
+// Finds the files of a volume that would overwrite each other.
 import { goQuote } from '../../../go/format.ts';
+import type { Volume, VolumeProjection } from '../generated/types.ts';
 
 interface File {
-  readonly path: string;
-  /** The kind of source that provides the file, and its name if it has one. */
-  readonly source: string;
-  readonly name?: string | undefined;
+  readonly path?: string;
+  /** The part of a projected volume that the file comes from. */
+  readonly origin?: string;
 }
 
-function describeFile({ path, source, name }: File): string {
-  if (source === '') return goQuote(path);
-  return `${goQuote(path)} (${name === undefined ? source : `${source} ${goQuote(name)}`})`;
+const titled = (kind: string, name = ''): string => `${kind} ${goQuote(name)}`;
+const from = (origin: string, files: readonly File[]): readonly File[] => files.map(({ path }) => ({ path, origin }));
+
+function filesOf(projection: VolumeProjection): readonly File[] | undefined {
+  const { configMap, secret, downwardAPI, serviceAccountToken: token, clusterTrustBundle: bundle, podCertificate } = projection;
+  return (
+    (configMap?.items && from(titled('ConfigMap', configMap.name), configMap.items)) ??
+    (secret?.items && from(titled('Secret', secret.name), secret.items)) ??
+    (downwardAPI?.items && from('DownwardAPI', downwardAPI.items)) ??
+    (token && from('ServiceAccountToken', [token])) ??
+    (bundle && from(titled('ClusterTrustBundle', bundle.name ?? bundle.signerName), [bundle])) ??
+    (podCertificate && [
+      { path: podCertificate.certificateChainPath, origin: 'PodCertificate chain' },
+      { path: podCertificate.keyPath, origin: 'PodCertificate key' },
+      { path: podCertificate.credentialBundlePath, origin: 'PodCertificate credential bundle' },
+    ])
+  );
 }
 
-function files(items: readonly { readonly path: string }[] | undefined, source: string, name?: string): readonly File[] {
-  return (items ?? []).map(({ path }) => ({ path: path.replace(/\/+$/, ''), source, name }));
+const covers = (outer: string, inner: string): boolean => inner.startsWith(outer) && (inner[outer.length] ?? '/') === '/';
+
+function overlaps(volume: string, source: string, files: readonly File[] = []): readonly string[] {
+  const paths = files.map(({ path = '' }) => (path.endsWith('/') ? path.replace(/\/+$/, '') : path));
+  const shown = (i: number): string => goQuote(paths[i] ?? '') + (files[i]?.origin ? ` (${files[i].origin})` : '');
+  const found: string[] = [];
+  paths.forEach((path, i) =>
+    paths.forEach((earlier, j) => {
+      if (j < i && path && earlier && (covers(path, earlier) || covers(earlier, path)))
+        found.push(`volume ${goQuote(volume)} (${source}): overlapping paths: ${shown(i)} with ${shown(j)}`);
+    }),
+  );
+  return found;
 }
 
-function isWithin(path: string, directory: string): boolean {
-  return path.startsWith(directory) && (path.length === directory.length || path[directory.length] === '/');
-}
-
-function overlaps(a: File, b: File): boolean {
-  return a.path !== '' && b.path !== '' && (isWithin(a.path, b.path) || isWithin(b.path, a.path));
-}
-
-/** Warns about each file that overlaps an earlier one in the volume. */
-function compare(list: readonly File[], volume: string, what: string, warnings: string[]): void {
-  list.forEach((file, i) => {
-    for (let j = 0; j < i; j++) {
-      const other = list[j] as File;
-      if (overlaps(file, other))
-        warnings.push(`volume ${goQuote(volume)} (${what}): overlapping paths: ${describeFile(file)} with ${describeFile(other)}`);
-    }
-  });
-}
-
-function projectedFiles(projection: VolumeProjection): readonly File[] {
-  const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = projection;
-  if (configMap?.items) return files(configMap.items, 'ConfigMap', configMap.name ?? '');
-  if (secret?.items) return files(secret.items, 'Secret', secret.name ?? '');
-  if (downwardAPI?.items) return files(downwardAPI.items, 'DownwardAPI');
-  if (serviceAccountToken) return files([serviceAccountToken], 'ServiceAccountToken');
-  if (clusterTrustBundle)
-    return files([clusterTrustBundle], 'ClusterTrustBundle', clusterTrustBundle.name ?? clusterTrustBundle.signerName ?? '');
-  if (podCertificate === undefined) return [];
+export function overlapWarnings({ name, configMap, secret, downwardAPI, projected }: Volume): readonly string[] {
+  const projections = projected?.sources ?? [];
   return [
-    ...files([{ path: podCertificate.certificateChainPath ?? '' }], 'PodCertificate chain'),
-    ...files([{ path: podCertificate.keyPath ?? '' }], 'PodCertificate key'),
-    ...files([{ path: podCertificate.credentialBundlePath ?? '' }], 'PodCertificate credential bundle'),
+    ...(configMap ? overlaps(name, titled('ConfigMap', configMap.name), configMap.items) : []),
+    ...(secret ? overlaps(name, titled('Secret', secret.secretName), secret.items) : []),
+    ...(downwardAPI ? overlaps(name, 'DownwardAPI', downwardAPI.items) : []),
+    ...projections
+      .filter((each) => !Object.values(each).some(Boolean))
+      .map(() => `volume ${goQuote(name)} (Projected) has no sources provided`),
+    ...overlaps(
+      name,
+      'Projected',
+      projections.flatMap((each) => filesOf(each) ?? []),
+    ),
   ];
-}
-
-export function overlapWarnings(volumes: readonly Volume[], warnings: string[]): void {
-  for (const { name, configMap, secret, downwardAPI, projected } of volumes) {
-    if (configMap) compare(files(configMap.items, ''), name, `ConfigMap ${goQuote(configMap.name ?? '')}`, warnings);
-    if (secret) compare(files(secret.items, ''), name, `Secret ${goQuote(secret.secretName ?? '')}`, warnings);
-    if (downwardAPI) compare(files(downwardAPI.items, ''), name, 'DownwardAPI', warnings);
-    if (projected === undefined) continue;
-    const sources = projected.sources ?? [];
-    for (const source of sources)
-      if (Object.keys(source).length === 0) warnings.push(`volume ${goQuote(name)} (Projected) has no sources provided`);
-    compare(sources.flatMap(projectedFiles), name, 'Projected', warnings);
-  }
 }

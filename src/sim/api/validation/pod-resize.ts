@@ -1,145 +1,116 @@
-// Validates the resize subresource: only cpu and memory may change, and none may be removed (models ValidatePodResize).
+// The rules for a pod's resize subresource, which may change the amounts of CPU and memory and nothing else.
 import { isSidecar } from '../../../base/sidecars.ts';
+import type { Container, Pod, PodSpec, ResourceRequirements } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
-import type { Container, Pod, PodSpec, ResourceRequirements } from '../generated/types.ts';
 import { qosClass } from '../qos.ts';
-import type { QuantityText } from '../quantity.ts';
+import type { Check, Rules } from './engine.ts';
 import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { mirrorAnnotation, validatePodParts } from './pod.ts';
+import { emptySpec } from './pod-context.ts';
+import { isMirror, refuseOutright, validateChange } from './pod-update.ts';
+import type { ResourceList } from './resources.ts';
+import { absentAs, cases, changed, each, fields, first, forbidden, ifAbsent, must, provided, reportAt, when } from './rules.ts';
 
-type ResourceList = Readonly<Record<string, QuantityText>>;
+const ONLY_AMOUNTS = 'only cpu and memory resources are mutable';
 
-const specPath = new Path('spec');
-const emptySpec: PodSpec = { containers: [] };
-const immutableResourcesMessage = 'only cpu and memory resources are mutable';
+const without = (list: ResourceList | undefined): unknown => ({ ...list, cpu: undefined, memory: undefined });
+const fixedAmounts = (resources: ResourceRequirements | undefined): unknown => [without(resources?.requests), without(resources?.limits)];
+const sameFixedAmounts = (next?: ResourceRequirements, old?: ResourceRequirements): boolean =>
+  jsonEqual(fixedAmounts(next), fixedAmounts(old));
 
-export function validatePodResize(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
-  checks.metadata();
-  checks.names();
-  validatePodParts(next, errors);
-  const after = next.spec ?? emptySpec;
-  const before = old.spec ?? emptySpec;
-  const refused =
-    old.metadata.annotations?.[mirrorAnnotation] !== undefined ? 'static' : before.os?.name === 'windows' ? 'windows' : undefined;
-  if (refused !== undefined) {
-    errors.list.length = 0;
-    errors.forbidden('', `${refused} pods cannot be resized`);
-    return;
-  }
-  if ((old.status?.qosClass ?? qosClass(before)) !== qosClass(after))
-    errors.invalid(specPath, next.status?.qosClass ?? '', 'Pod QOS Class may not change as a result of resizing');
-  if (!nodeCanResize(old)) errors.forbidden(specPath, 'Pod running on node without support for resize');
-  const podLevel = hasResources(before) || hasResources(after);
-  if (podLevel) validatePodLevel(after, before, errors);
-  if (!sameContainers(after, before, errors)) return;
-  validateRemovals(after.initContainers, before.initContainers, specPath.child('initContainers'), errors);
-  validateRemovals(after.containers, before.containers, specPath.child('containers'), errors);
-  validateOtherChanges(after, before, podLevel, errors);
-}
+/** As on the real server, no container with claims passes. */
+const isAltered = (next: Container, old: Container | undefined): boolean =>
+  old?.resources?.claims !== undefined ||
+  !sameFixedAmounts(next.resources, old?.resources) ||
+  !jsonEqual({ ...next, resources: undefined }, { ...old, resources: undefined });
 
-/** Whether the pod's node supports resizing. Such nodes report the resources of running containers. */
-function nodeCanResize(pod: Pod): boolean {
-  const running = pod.status?.containerStatuses?.find(({ state }) => state?.running !== undefined);
-  return running === undefined || running.resources !== undefined;
-}
-
-function hasResources(spec: PodSpec): boolean {
-  return Object.keys(spec.resources?.requests ?? {}).length + Object.keys(spec.resources?.limits ?? {}).length > 0;
-}
-
-function hasRemovedResource(after: ResourceList | undefined, before: ResourceList | undefined): boolean {
-  return Object.keys(before ?? {}).some((name) => after?.[name] === undefined);
-}
-
-function validatePodLevel(after: PodSpec, before: PodSpec, errors: Errors): void {
-  const path = specPath.child('resources');
-  if (before.resources !== undefined && after.resources === undefined) {
-    errors.forbidden(path, 'pod-level resources cannot be removed');
-    return;
-  }
-  if (hasRemovedResource(after.resources?.requests, before.resources?.requests))
-    errors.forbidden(path.child('requests'), 'pod-level resource requests cannot be removed');
-  if (hasRemovedResource(after.resources?.limits, before.resources?.limits))
-    errors.forbidden(path.child('limits'), 'pod-level resource limits cannot be removed');
-  if (!sameWithoutCompute(after.resources, before.resources))
-    errors.forbidden(specPath, 'only cpu and memory resources are mutable at pod-level');
-}
-
-function sameContainers(after: PodSpec, before: PodSpec, errors: Errors): boolean {
-  const count = errors.length;
-  for (const member of ['containers', 'initContainers'] as const) {
-    const list = after[member] ?? [];
-    const old = before[member] ?? [];
-    if (list.length !== old.length) errors.forbidden(specPath.child(member), `${member} may not be added or removed on resize`);
-    else
-      list.forEach(({ name }, i) => {
-        if (old[i]?.name !== name)
-          errors.forbidden(specPath.child(member).index(i).child('name'), `${member} may not be renamed or reordered on resize`);
-      });
-  }
-  return errors.length === count;
-}
-
-function validateRemovals(
-  after: readonly Container[] | undefined,
-  before: readonly Container[] | undefined,
-  path: Path,
-  errors: Errors,
-): void {
-  before?.forEach(({ resources }, i) => {
-    const now = after?.[i]?.resources;
-    const at = path.index(i).child('resources');
-    if (hasRemovedResource(now?.requests, resources?.requests))
-      errors.forbidden(at.child('requests'), 'resource requests cannot be removed');
-    if (hasRemovedResource(now?.limits, resources?.limits)) errors.forbidden(at.child('limits'), 'resource limits cannot be removed');
-  });
-}
-
-function withoutCompute(list: ResourceList | undefined): ResourceList {
-  const { cpu: _, memory: __, ...rest } = list ?? {};
-  return rest;
-}
-
-function sameWithoutCompute(after: ResourceRequirements | undefined, before: ResourceRequirements | undefined): boolean {
-  return (
-    jsonEqual(withoutCompute(after?.requests), withoutCompute(before?.requests)) &&
-    jsonEqual(withoutCompute(after?.limits), withoutCompute(before?.limits)) &&
-    jsonEqual(after?.claims ?? [], before?.claims ?? [])
+const keepsNames = (noun: string): Check<ResourceRequirements> =>
+  absentAs(
+    {},
+    fields(
+      ['requests', 'limits'],
+      absentAs(
+        {},
+        when(
+          (list, { old }) => Object.keys(old ?? {}).some((name) => !(name in list)),
+          forbidden((_, { step }) => `${noun} ${step as string} cannot be removed`),
+        ),
+      ),
+    ),
   );
-}
 
-/** Compares containers, ignoring cpu and memory. Resource claims are dropped in the comparison, so containers with claims differ. */
-function sameContainer(after: Container, before: Container): boolean {
-  const claims = (before.resources?.claims ?? []).length;
-  return (
-    claims === 0 &&
-    sameWithoutCompute({ ...after.resources, claims: [] }, before.resources) &&
-    jsonEqual({ ...after, resources: undefined }, { ...before, resources: undefined })
+const hasAmounts = (spec: PodSpec | undefined): boolean =>
+  Object.keys({ ...spec?.resources?.requests, ...spec?.resources?.limits }).length > 0;
+const isPodLevel = (spec: PodSpec, old: PodSpec | undefined): boolean => hasAmounts(spec) || hasAmounts(old);
+
+const podLevel: Rules<PodSpec> = first({ resources: ifAbsent(forbidden('pod-level resources cannot be removed')) }, [
+  { resources: keepsNames('pod-level resource') },
+  when(
+    ({ resources }, { old }) => !sameFixedAmounts(resources, old?.resources) || !jsonEqual(resources?.claims, old?.resources?.claims),
+    forbidden(`${ONLY_AMOUNTS} at pod-level`),
+  ),
+]);
+
+const sameContainers = (list: string): Check<readonly Container[]> =>
+  absentAs(
+    [],
+    first(
+      when(({ length }, { old }) => length !== old?.length, forbidden(`${list} may not be added or removed on resize`)),
+      each({ name: changed(forbidden(`${list} may not be renamed or reordered on resize`)) }),
+    ),
   );
+
+const initContainer: Rules<Container> = [
+  when((next, { old }) => isAltered(next, old), forbidden('only cpu and memory resources for init or sidecar containers are mutable')),
+  when((next, { old }) => !isSidecar(next) && !jsonEqual(next, old), {
+    resizePolicy: each(
+      when(
+        ({ restartPolicy }) => restartPolicy === 'RestartContainer',
+        reportAt(['..', '..'], forbidden('non-sidecar init containers with a resize policy of RestartContainer cannot be resized')),
+      ),
+    ),
+  }),
+];
+
+function differsElsewhere(spec: PodSpec, old: PodSpec = emptySpec): boolean {
+  const { containers, initContainers, resources } = old;
+  return !jsonEqual({ ...spec, containers, initContainers, ...(isPodLevel(spec, old) && { resources }) }, old);
 }
 
-function validateOtherChanges(after: PodSpec, before: PodSpec, podLevel: boolean, errors: Errors): void {
-  after.containers.forEach((container, i) => {
-    if (!sameContainer(container, before.containers[i] ?? container)) errors.forbidden(specPath, immutableResourcesMessage);
-  });
-  after.initContainers?.forEach((container, i) => {
-    const old = before.initContainers?.[i] ?? container;
-    const at = specPath.child('initContainers').index(i);
-    if (!sameContainer(container, old)) errors.forbidden(at, 'only cpu and memory resources for init or sidecar containers are mutable');
-    if (jsonEqual(container, old) || isSidecar(container)) return;
-    for (const { restartPolicy } of container.resizePolicy ?? []) {
-      if (restartPolicy === 'RestartContainer')
-        errors.forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized');
-    }
-  });
-  if (errors.length > 0) return;
-  const rest = {
-    ...after,
-    containers: before.containers,
-    initContainers: before.initContainers,
-    ...(podLevel ? { resources: before.resources } : {}),
-  };
-  if (!jsonEqual(rest, before)) errors.forbidden(specPath, immutableResourcesMessage);
+const resizedSpec: Rules<PodSpec> = [
+  when((spec, { old }) => isPodLevel(spec, old), podLevel),
+  first({ containers: sameContainers('containers'), initContainers: sameContainers('initContainers') }, [
+    fields(['initContainers', 'containers'], each({ resources: keepsNames('resource') })),
+    {
+      containers: each(when((next, { old }) => isAltered(next, old), reportAt(['..', '..'], forbidden(ONLY_AMOUNTS)))),
+      initContainers: each(initContainer),
+    },
+    when((spec, { old, errors }) => errors.length === 0 && differsElsewhere(spec, old), forbidden(ONLY_AMOUNTS)),
+  ]),
+];
+
+/** A kubelet that can resize reports the resources of its running containers. */
+function isOnOldNode(pod: Pod | undefined): boolean {
+  const running = pod?.status?.containerStatuses?.find(({ state }) => state?.running);
+  return running !== undefined && !running.resources;
 }
+
+const resize: Rules<Pod> = cases(
+  (_, { old }) => (isMirror(old) ? 'static' : old?.spec?.os?.name === 'windows' && 'windows'),
+  { static: refuseOutright('static pods cannot be resized'), windows: refuseOutright('windows pods cannot be resized') },
+  [
+    reportAt(
+      'spec',
+      must(
+        ({ spec = emptySpec }, { old }) => qosClass(spec) === (old?.status?.qosClass ?? qosClass(old?.spec ?? emptySpec)),
+        'Pod QOS Class may not change as a result of resizing',
+        ({ status }) => status?.qosClass ?? '',
+      ),
+      provided(({ old }) => isOnOldNode(old), forbidden('Pod running on node without support for resize')),
+    ),
+    { spec: absentAs(emptySpec, resizedSpec) },
+  ],
+);
+
+export const validatePodResize = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
+  validateChange(resize, next, old, errors, checks);

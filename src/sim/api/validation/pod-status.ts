@@ -1,155 +1,125 @@
-// Validates pod status updates (models ValidatePodStatusUpdate).
+// The rules for a pod's status subresource.
+import type { Container, ContainerStatus, Pod, PodIP, PodSpec, PodStatus } from '../generated/types.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
-import type { Container, ContainerStatus, Pod, PodSpec } from '../generated/types.ts';
+import { matchingRule } from '../restart-rules.ts';
+import type { Check, Rules } from './engine.ts';
+import { validate } from './engine.ts';
 import type { Errors } from './field.ts';
-import { Path } from './field.ts';
 import { isIpv4, parseIp } from './ip-address.ts';
-import { validateLegacyIp } from './ip.ts';
-import { immutable } from './metadata.ts';
-import { qualifiedName, subdomainName } from './names.ts';
-import { validateAnnotationUpdates } from './pod-update.ts';
+import { legacyIp } from './ip.ts';
+import { dns1123Subdomain, qualifiedName } from './names.ts';
+import { fixedAnnotations } from './pod-annotations.ts';
+import { emptySpec } from './pod-context.ts';
+import {
+  absentAs,
+  atLeast,
+  derived,
+  each,
+  forbidden,
+  format,
+  immutable,
+  invalid,
+  must,
+  provided,
+  reportAt,
+  unique,
+  using,
+  when,
+} from './rules.ts';
 
-const statusPath = new Path('status');
-const conditionsPath = statusPath.child('conditions');
-const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
-const transitionMessage = 'may not be transitioned to non-terminated state';
+interface Specs {
+  readonly spec: PodSpec;
+  readonly oldSpec: PodSpec;
+}
+
+const restartsAll = ({ restartPolicyRules }: Container): boolean =>
+  restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') ?? false;
+
+function mayRestart(spec: PodSpec, list: 'containers' | 'initContainers', name: string, exitCode: number): boolean {
+  if (spec.containers?.some(restartsAll) || spec.initContainers?.some(restartsAll)) return true;
+  const container = spec[list]?.find((each) => each.name === name);
+  if (!container) return false;
+  const policy = container.restartPolicy ?? spec.restartPolicy;
+  const isFinal = policy === 'Never' || (policy === 'OnFailure' && exitCode === 0);
+  return !isFinal || (container.restartPolicy !== undefined && matchingRule(container, exitCode) !== undefined);
+}
+
+/** A container that has ended for good must stay terminated. Ephemeral containers, which have no `list`, never restart. */
+const staysEnded =
+  (list?: 'containers' | 'initContainers'): Check<readonly ContainerStatus[], Specs> =>
+  (statuses, at) =>
+    at.old?.forEach(({ name, state }, i) => {
+      if (!state?.terminated || (list && mayRestart(at.context.oldSpec, list, name, state.terminated.exitCode))) return;
+      const revived = statuses.filter((each) => each.name === name && !each.state?.terminated);
+      for (const _ of list ? revived.slice(0, 1) : revived)
+        at.errors.forbidden(at.path.index(i).child('state'), 'may not be transitioned to non-terminated state');
+    });
+
+const familyOf = ({ ip }: PodIP): boolean | undefined => {
+  const address = parseIp(ip);
+  return address && isIpv4(address);
+};
+
+const onePerFamily: Check<readonly PodIP[]> = (list, at) => {
+  const families = list.map(familyOf);
+  const unreadable = list[families.indexOf(undefined)];
+  if (unreadable) at.errors.internal(at.path, `failed to check for dual stack with error:invalid IP address: ${unreadable.ip}`);
+  if (unreadable || new Set(families).size < list.length)
+    at.errors.invalid(
+      at.path,
+      list.map(({ ip }) => ({ IP: ip })),
+      'may specify no more than one IP for each IP family',
+    );
+};
+
+const newAddress: Check<PodIP, readonly PodIP[] | undefined> = derived(
+  ({ ip }, { context: stored }) => (stored?.some((each) => each.ip === ip) ? undefined : ip),
+  legacyIp,
+);
+
+const addresses: Check<readonly PodIP[]> = when(
+  (list, { old }) => list !== old,
+  using((_, { old }) => old, each<PodIP, readonly PodIP[] | undefined, unknown>(newAddress)),
+  when((list) => list.length > 1, onePerFamily),
+);
+
+const observedGeneration = atLeast(0, 'must be a non-negative integer');
+
+const status: Rules<PodStatus, Specs> = {
+  conditions: each({
+    observedGeneration,
+    type: when((type) => qualifiedName(type).length > 0, reportAt(['..', 'Type'], format(qualifiedName))),
+  }),
+  nominatedNodeName: when(
+    (name, { old }) => name !== '' && name !== old,
+    format(dns1123Subdomain),
+    provided(({ context }) => context.oldSpec.nodeName, forbidden('may not be set on pods that are already bound to a node')),
+  ),
+  observedGeneration,
+  qosClass: absentAs<string, unknown, unknown>('', immutable()),
+  containerStatuses: staysEnded('containers'),
+  initContainerStatuses: staysEnded('initContainers'),
+  ephemeralContainerStatuses: staysEnded(),
+  resourceClaimStatuses: each({
+    name: [
+      must(
+        (name, { context }) => context.spec.resourceClaims?.some((claim) => claim.name === name) ?? false,
+        'must match the name of an entry in `spec.resourceClaims`',
+      ),
+      unique(),
+    ],
+    resourceClaimName: format(dns1123Subdomain),
+  }),
+  podIPs: addresses,
+  hostIPs: [
+    each(when(({ ip }, { index, parent }) => index === 0 && ip !== (parent.hostIP ?? ''), { ip: invalid('must be equal to `hostIP`') })),
+    addresses,
+  ],
+};
+
+const statusUpdate: Rules<Pod, Specs> = { metadata: when((next, { old }) => next !== old, fixedAnnotations), status: absentAs({}, status) };
 
 export function validatePodStatusUpdate(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
   checks.metadata();
-  if (next.metadata.annotations !== old.metadata.annotations) validateAnnotationUpdates(next, old, errors);
-  const status = next.status ?? {};
-  const before = old.status ?? {};
-  status.conditions?.forEach((condition, i) => {
-    if ((condition.observedGeneration ?? 0) < 0)
-      errors.invalid(conditionsPath.index(i).child('observedGeneration'), condition.observedGeneration, 'must be a non-negative integer');
-    if (!systemConditions.has(condition.type))
-      errors.invalidAll(conditionsPath.index(i).child('Type'), condition.type, qualifiedName(condition.type));
-  });
-  validateNominatedNode(status.nominatedNodeName ?? '', before.nominatedNodeName ?? '', old.spec?.nodeName ?? '', errors);
-  if ((status.observedGeneration ?? 0) < 0)
-    errors.invalid(statusPath.child('observedGeneration'), status.observedGeneration, 'must be a non-negative integer');
-  immutable(status.qosClass ?? '', before.qosClass ?? '', statusPath.child('qosClass'), errors);
-  validateContainerStates(next, old, errors);
-  validateClaimStatuses(next, errors);
-  validateAddresses(status.podIPs, before.podIPs, 'podIPs', errors);
-  const hostIP = status.hostIPs?.[0]?.ip;
-  if (hostIP !== undefined && (status.hostIP ?? '') !== hostIP)
-    errors.invalid(statusPath.child('hostIPs').index(0).child('ip'), hostIP, 'must be equal to `hostIP`');
-  validateAddresses(status.hostIPs, before.hostIPs, 'hostIPs', errors);
-}
-
-function validateNominatedNode(name: string, before: string, boundTo: string, errors: Errors): void {
-  if (name === '' || name === before) return;
-  const path = statusPath.child('nominatedNodeName');
-  errors.invalidAll(path, name, subdomainName(name, false));
-  if (boundTo !== '') errors.forbidden(path, 'may not be set on pods that are already bound to a node');
-}
-
-/** A terminated container that will not restart cannot leave the terminated state. */
-function validateContainerStates(next: Pod, old: Pod, errors: Errors): void {
-  const spec: PodSpec = old.spec ?? { containers: [] };
-  const before = old.status;
-  if (!allCouldRestart(spec)) {
-    validateTransitions(
-      next.status?.containerStatuses,
-      before?.containerStatuses,
-      spec.containers,
-      spec,
-      statusPath.child('containerStatuses'),
-      errors,
-    );
-    validateTransitions(
-      next.status?.initContainerStatuses,
-      before?.initContainerStatuses,
-      spec.initContainers ?? [],
-      spec,
-      statusPath.child('initContainerStatuses'),
-      errors,
-    );
-  }
-  const path = statusPath.child('ephemeralContainerStatuses');
-  before?.ephemeralContainerStatuses?.forEach((status, i) => {
-    if (status.state?.terminated === undefined) return;
-    for (const { name, state } of next.status?.ephemeralContainerStatuses ?? []) {
-      if (name === status.name && state?.terminated === undefined) errors.forbidden(path.index(i).child('state'), transitionMessage);
-    }
-  });
-}
-
-function allCouldRestart(spec: PodSpec): boolean {
-  const restartsAll = (container: Container): boolean =>
-    container.restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') === true;
-  return spec.containers.some(restartsAll) || (spec.initContainers ?? []).some(restartsAll);
-}
-
-function validateTransitions(
-  next: readonly ContainerStatus[] | undefined,
-  old: readonly ContainerStatus[] | undefined,
-  containers: readonly Container[],
-  spec: PodSpec,
-  path: Path,
-  errors: Errors,
-): void {
-  old?.forEach((status, i) => {
-    const ended = status.state?.terminated;
-    if (ended === undefined) return;
-    const now = next?.find(({ name, state }) => name === status.name && state?.terminated === undefined);
-    if (now === undefined) return;
-    const container = containers.find(({ name }) => name === status.name);
-    if (container === undefined || !shouldRestart(container, spec, ended.exitCode))
-      errors.forbidden(path.index(i).child('state'), transitionMessage);
-  });
-}
-
-/** Whether a container starts again after it ended with an exit code (models podutil.ContainerShouldRestart). */
-export function shouldRestart(container: Container, spec: PodSpec, exitCode: number): boolean {
-  if (container.restartPolicy !== undefined) {
-    const rule = container.restartPolicyRules?.find(
-      ({ exitCodes }) => exitCodes !== undefined && (exitCodes.values ?? []).includes(exitCode) === (exitCodes.operator === 'In'),
-    );
-    if (rule !== undefined) return true;
-  }
-  const policy = container.restartPolicy ?? spec.restartPolicy;
-  if (policy === 'Never') return false;
-  return policy !== 'OnFailure' || exitCode !== 0;
-}
-
-function validateClaimStatuses(pod: Pod, errors: Errors): void {
-  const statuses = pod.status?.resourceClaimStatuses;
-  if (statuses === undefined) return;
-  const seen = new Set<string>();
-  statuses.forEach(({ name, resourceClaimName }, i) => {
-    const at = statusPath.child('resourceClaimStatuses').index(i);
-    if (!pod.spec?.resourceClaims?.some((claim) => claim.name === name))
-      errors.invalid(at.child('name'), name, 'must match the name of an entry in `spec.resourceClaims`');
-    if (seen.has(name)) errors.duplicate(at.child('name'), name);
-    seen.add(name);
-    if (resourceClaimName !== undefined)
-      errors.invalidAll(at.child('resourceClaimName'), resourceClaimName, subdomainName(resourceClaimName, false));
-  });
-}
-
-/** Allows at most one address per IP family. */
-function validateAddresses(
-  next: readonly { readonly ip: string }[] | undefined,
-  old: readonly { readonly ip: string }[] | undefined,
-  field: 'podIPs' | 'hostIPs',
-  errors: Errors,
-): void {
-  if (next === undefined || next === old || (next.length === 1 && next[0]?.ip === old?.[0]?.ip)) return;
-  const path = statusPath.child(field);
-  const before = (old ?? []).map(({ ip }) => ip);
-  next.forEach(({ ip }, i) => validateLegacyIp(ip, path.index(i), errors, before));
-  if (next.length <= 1) return;
-  const parsed = next.map(({ ip }) => parseIp(ip));
-  const bad = next.find((_, i) => parsed[i] === undefined);
-  if (bad !== undefined) errors.internal(path, `failed to check for dual stack with error:invalid IP address: ${bad.ip}`);
-  const bothFamilies =
-    bad === undefined && parsed.some((ip) => ip !== undefined && isIpv4(ip)) && parsed.some((ip) => ip !== undefined && !isIpv4(ip));
-  if (!bothFamilies || next.length > 2)
-    errors.invalid(
-      path,
-      next.map(({ ip }) => ({ IP: ip })),
-      'may specify no more than one IP for each IP family',
-    );
+  validate<Pod, Specs>(statusUpdate, next, errors, { old, context: { spec: next.spec ?? emptySpec, oldSpec: old.spec ?? emptySpec } });
 }

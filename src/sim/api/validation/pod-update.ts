@@ -1,139 +1,201 @@
-// Validates pod updates (models ValidatePodUpdate and related functions).
-import type { Container, EphemeralContainer, Pod, PodSpec, Toleration } from '../generated/types.ts';
+// The rules for changing a stored pod, directly or through its ephemeralcontainers subresource.
 import { unifiedDiff } from '../../../base/unified-diff.ts';
-import { indentedInternal } from '../internal-form.ts';
+import type { Affinity, Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../generated/types.ts';
+import { indentedInternal, internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
-import { validateTolerations } from './affinity.ts';
+import { tolerations } from './affinity.ts';
+import { trimmedImage } from './containers.ts';
+import type { Check, Rules } from './engine.ts';
+import { validate } from './engine.ts';
 import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { rangeMessage } from './names.ts';
-import { appArmorPrefix, mirrorAnnotation, validatePodParts } from './pod.ts';
-import { withoutUpdates, withoutGatedUpdates } from './pod-changes.ts';
+import { fixedAnnotations, mirrorAnnotation } from './pod-annotations.ts';
+import { emptySpec } from './pod-context.ts';
+import { anyPod } from './pod.ts';
+import {
+  absentAs,
+  cases,
+  changed,
+  derived,
+  each,
+  first,
+  forbidden,
+  ifAbsent,
+  invalid,
+  must,
+  provided,
+  range,
+  reportAt,
+  required,
+  when,
+} from './rules.ts';
 
-const metadataAnnotations = new Path('metadata').child('annotations');
-const specPath = new Path('spec');
-const emptySpec: PodSpec = { containers: [] };
-const maxInt32 = 2_147_483_647;
+const diff = (old: unknown, next: unknown, type: string): string =>
+  unifiedDiff(indentedInternal(old, type), indentedInternal(next, type), 'longest-run');
 
-const updatable =
-  '`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),' +
-  '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
-
-export function validatePodUpdate(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
-  checks.metadata();
-  checks.names();
-  validatePodParts(next, errors);
-  validateAnnotationUpdates(next, old, errors);
-  const after = next.spec ?? emptySpec;
-  const before = old.spec ?? emptySpec;
-  if (!validateContainerUpdates(after.containers, before.containers, specPath.child('containers'), errors)) return;
-  if (!validateContainerUpdates(after.initContainers, before.initContainers, specPath.child('initContainers'), errors)) return;
-  if (!validateDeadline(after, before, errors)) return;
-  validateAddedTolerations(after.tolerations ?? [], before.tolerations ?? [], specPath.child('tolerations'), errors);
-  validateDeletedGates(after, before, errors);
-  if (jsonEqual(after, before)) return;
-  const rest =
-    before.schedulingGates === undefined
-      ? withoutUpdates(after, before)
-      : withoutGatedUpdates(withoutUpdates(after, before), before, errors);
-  if (jsonEqual(rest, before)) return;
-  const difference = unifiedDiff(indentedInternal(before, 'core.PodSpec'), indentedInternal(rest, 'core.PodSpec'), 'longest-run');
-  errors.forbidden(specPath, `pod updates may not change fields other than ${updatable}\n${difference}`);
+/** How one field of the spec may change. */
+interface Allowance<T> {
+  /** The condition on the old spec, without which the field may not change at all. */
+  readonly onlyIf?: (old: PodSpec) => unknown;
+  /** An error from these rules ends the validation. */
+  readonly fatal?: Rules<NonNullable<T>>;
+  readonly rules?: Rules<NonNullable<T>>;
+  /** Takes the allowed part of the change back, if that is not the whole field. */
+  undo?(next: T, old: T): T;
 }
 
-/** Rejects changes to annotations that are immutable after creation. */
-export function validateAnnotationUpdates(next: Pod, old: Pod, errors: Errors): void {
-  const after = next.metadata.annotations ?? {};
-  const before = old.metadata.annotations ?? {};
-  for (const key of Object.keys(before)) {
-    if (after[key] === before[key]) continue;
-    if (key.startsWith(appArmorPrefix)) errors.forbidden(metadataAnnotations.key(key), 'may not remove or update AppArmor annotations');
-    if (key === mirrorAnnotation) errors.forbidden(metadataAnnotations.key(key), 'may not remove or update mirror pod annotation');
-  }
-  for (const key of Object.keys(after)) {
-    if (before[key] !== undefined) continue;
-    if (key.startsWith(appArmorPrefix)) errors.forbidden(metadataAnnotations.key(key), 'may not add AppArmor annotations');
-    if (key === mirrorAnnotation) errors.forbidden(metadataAnnotations.key(key), 'may not add mirror pod annotation');
-  }
+const images: Allowance<readonly Container[] | undefined> = {
+  fatal: absentAs(
+    [],
+    when((list, { old }) => list.length !== old?.length, forbidden('pod updates may not add or remove containers')),
+  ),
+  rules: each({ image: required() }, trimmedImage),
+  undo: (next, old) => next?.map((container, i) => ({ ...container, image: old?.[i]?.image })),
+};
+
+const timeless = (toleration: Toleration): Toleration => ({ ...toleration, tolerationSeconds: undefined });
+const isGated = (spec: PodSpec): unknown => spec.schedulingGates?.length;
+
+const termsOf = (affinity: NodeAffinity | null | undefined): readonly NodeSelectorTerm[] =>
+  affinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+const printedTerm = (term: NodeSelectorTerm): unknown => internalForm(term, 'core.NodeSelectorTerm');
+const termSize = (term: NodeSelectorTerm): number => (term.matchExpressions?.length ?? 0) + (term.matchFields?.length ?? 0);
+const startsWith = (list: readonly unknown[] = [], start: readonly unknown[] = []): boolean =>
+  jsonEqual(list.slice(0, start.length), start);
+
+/** An empty term matches no node, so adding to it would widen the affinity. */
+const narrowedTerm: Check<NodeSelectorTerm> = must(
+  (term, { old = {} }) =>
+    startsWith(term.matchExpressions, old.matchExpressions) &&
+    startsWith(term.matchFields, old.matchFields) &&
+    (termSize(old) > 0 || termSize(term) === 0),
+  'only additions are allowed (no mutations or deletions)',
+  printedTerm,
+);
+
+const narrowed: Check<NodeAffinity> = provided(
+  ({ old }) => termsOf(old).length > 0,
+  changed(
+    reportAt(
+      ['requiredDuringSchedulingIgnoredDuringExecution', 'nodeSelectorTerms'],
+      first(
+        must(
+          (affinity, { old }) => termsOf(affinity).length === termsOf(old).length,
+          'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
+          (affinity) => affinity && termsOf(affinity).map(printedTerm),
+        ),
+        derived(termsOf, each(narrowedTerm)),
+      ),
+    ),
+  ),
+);
+
+function withOldNodeAffinity(next: Affinity | undefined, old: Affinity | undefined): Affinity | undefined {
+  if (jsonEqual(next?.nodeAffinity, old?.nodeAffinity)) return next;
+  const undone = { ...next, nodeAffinity: old?.nodeAffinity };
+  return old === undefined && jsonEqual(undone, {}) ? undefined : undone;
 }
 
-/** Returns false if containers were added or removed, in which case nothing else is compared. */
-function validateContainerUpdates(
-  next: readonly Container[] | null | undefined,
-  old: readonly Container[] | null | undefined,
-  path: Path,
-  errors: Errors,
-): boolean {
-  const [after, before] = [next ?? [], old ?? []];
-  if (after.length !== before.length) {
-    errors.forbidden(path, 'pod updates may not add or remove containers');
-    return false;
-  }
-  after.forEach((container, i) => {
-    const image = container.image ?? '';
-    if (image === '') errors.required(path.index(i).child('image'));
-    if (image.trim() !== image) errors.invalid(path.index(i).child('image'), image, 'must not have leading or trailing whitespace');
-  });
-  return true;
-}
+const allowances: { readonly [K in keyof PodSpec]?: Allowance<PodSpec[K] | undefined> } = {
+  containers: images,
+  initContainers: images,
+  activeDeadlineSeconds: {
+    fatal: first(
+      range(0, 2 ** 31 - 1),
+      must((seconds, { old = seconds }) => seconds <= old, 'must be less than or equal to previous value'),
+    ),
+    rules: provided(({ old }) => old !== undefined, ifAbsent(invalid('must not update from a positive integer to nil value'))),
+  },
+  tolerations: {
+    rules: absentAs(
+      [],
+      first(
+        when(
+          (list, { old }) => old?.some((kept) => !list.some((each) => jsonEqual(timeless(each), timeless(kept)))),
+          forbidden('existing toleration can not be modified except its tolerationSeconds'),
+        ),
+        tolerations,
+      ),
+    ),
+  },
+  schedulingGates: {
+    rules: (gates, at) =>
+      gates.forEach(({ name }, i) => {
+        if (!at.old?.some((gate) => gate.name === name))
+          at.errors.forbidden(at.path.index(i).child('name'), `only deletion is allowed, but found new scheduling gate '${name}'`);
+      }),
+  },
+  nodeSelector: {
+    onlyIf: isGated,
+    rules: changed(
+      must(
+        (pairs, { old }) => Object.entries(old ?? {}).every(([name, value]) => pairs?.[name] === value),
+        'only additions to spec.nodeSelector are allowed (no mutations or deletions)',
+      ),
+    ),
+  },
+  affinity: { onlyIf: isGated, rules: absentAs({}, { nodeAffinity: narrowed }), undo: withOldNodeAffinity },
+  terminationGracePeriodSeconds: { undo: (next, old) => (next === 1 && (old ?? 0) < 0 ? old : next) },
+};
 
-function validateDeadline(after: PodSpec, before: PodSpec, errors: Errors): boolean {
-  const path = specPath.child('activeDeadlineSeconds');
-  const deadline = after.activeDeadlineSeconds;
-  const previous = before.activeDeadlineSeconds;
-  if (deadline === undefined) {
-    if (previous !== undefined) errors.invalid(path, null, 'must not update from a positive integer to nil value');
-    return true;
-  }
-  if (deadline < 0 || deadline > maxInt32) errors.invalid(path, deadline, rangeMessage(0, maxInt32));
-  else if (previous !== undefined && previous < deadline) errors.invalid(path, deadline, 'must be less than or equal to previous value');
-  else return true;
-  return false;
-}
+const rows = Object.entries(allowances) as [keyof PodSpec, Allowance<unknown>][];
 
-function validateAddedTolerations(after: readonly Toleration[], before: readonly Toleration[], path: Path, errors: Errors): void {
-  const kept = before.every((old) =>
-    after.some((toleration) => jsonEqual({ ...toleration, tolerationSeconds: undefined }, { ...old, tolerationSeconds: undefined })),
+/** With every allowed change taken back, the spec must be the old one. */
+const nothingElse: Check<PodSpec> = (spec, at) => {
+  const { old = emptySpec } = at;
+  const rest: Record<string, unknown> = { ...spec };
+  for (const [field, row] of rows)
+    if (!row.onlyIf || row.onlyIf(old)) rest[field] = row.undo ? row.undo(spec[field] ?? undefined, old[field]) : old[field];
+  if (jsonEqual(rest, old)) return;
+  at.errors.forbidden(
+    at.path,
+    'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,' +
+      '`spec.tolerations` (only additions to existing tolerations),' +
+      `\`spec.terminationGracePeriodSeconds\` (allow it to be set to 1 if it was previously negative)\n${diff(old, rest, 'core.PodSpec')}`,
   );
-  if (!kept) errors.forbidden(path, 'existing toleration can not be modified except its tolerationSeconds');
-  else validateTolerations(after, path, errors);
+};
+
+const allowedChanges = rows.reduceRight<Check<PodSpec>>(
+  (later, [field, { onlyIf = () => true, fatal = [], rules = [] }]) =>
+    first({ [field]: fatal }, [provided(({ old = emptySpec }) => onlyIf(old), { [field]: rules }), later]),
+  nothingElse,
+);
+
+/** Replaces all errors with one about the whole pod. */
+export function refuseOutright(detail: string): Check<Pod> {
+  return (_, { errors }) => {
+    errors.list.length = 0;
+    errors.forbidden('', detail);
+  };
 }
 
-function validateDeletedGates(after: PodSpec, before: PodSpec, errors: Errors): void {
-  after.schedulingGates?.forEach(({ name }, i) => {
-    if (before.schedulingGates?.some((gate) => gate.name === name)) return;
-    errors.forbidden(
-      specPath.child('schedulingGates').index(i).child('name'),
-      `only deletion is allowed, but found new scheduling gate '${name}'`,
-    );
-  });
-}
+export const isMirror = (pod: Pod | undefined): boolean => pod?.metadata.annotations?.[mirrorAnnotation] !== undefined;
 
-/** Validates the ephemeralcontainers subresource, which may only add containers. */
-export function validateEphemeralContainersUpdate(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
+const keptEphemeral: Check<readonly Container[]> = absentAs([], (list, at) => {
+  for (const old of at.old ?? []) {
+    const next = list.findLast(({ name }) => name === old.name);
+    const fault = next ? `changed\n${diff(old, next, 'core.EphemeralContainer')}` : 'removed\n';
+    if (!jsonEqual(next, old)) at.errors.forbidden(at.path, `existing ephemeral containers "${old.name}" may not be ${fault}`);
+  }
+});
+
+const update: Rules<Pod> = { metadata: fixedAnnotations, spec: absentAs(emptySpec, allowedChanges) };
+
+const ephemeralUpdate: Rules<Pod> = cases((_, { old }) => isMirror(old), {
+  true: refuseOutright('static pods do not support ephemeral containers'),
+  false: { metadata: fixedAnnotations, spec: absentAs(emptySpec, { ephemeralContainers: keptEphemeral }) },
+});
+
+/** Checks the pod as a whole, and then the change. */
+export function validateChange(rules: Rules<Pod>, next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
   checks.metadata();
   checks.names();
-  validatePodParts(next, errors);
-  validateAnnotationUpdates(next, old, errors);
-  if (old.metadata.annotations?.[mirrorAnnotation] !== undefined) {
-    errors.list.length = 0;
-    errors.forbidden('', 'static pods do not support ephemeral containers');
-    return;
-  }
-  const path = specPath.child('ephemeralContainers');
-  const after = new Map((next.spec?.ephemeralContainers ?? []).map((container) => [container.name, container]));
-  old.spec?.ephemeralContainers?.forEach((container: EphemeralContainer) => {
-    const now = after.get(container.name);
-    if (now === undefined) {
-      errors.forbidden(path, `existing ephemeral containers "${container.name}" may not be removed\n`);
-    } else if (!jsonEqual(container, now)) {
-      const difference = unifiedDiff(
-        indentedInternal(container, 'core.EphemeralContainer'),
-        indentedInternal(now, 'core.EphemeralContainer'),
-        'longest-run',
-      );
-      errors.forbidden(path, `existing ephemeral containers "${container.name}" may not be changed\n${difference}`);
-    }
-  });
+  validate<Pod>(anyPod, next, errors);
+  validate(rules, next, errors, { old });
 }
+
+export const validatePodUpdate = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
+  validateChange(update, next, old, errors, checks);
+
+export const validateEphemeralContainersUpdate = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
+  validateChange(ephemeralUpdate, next, old, errors, checks);

@@ -1,320 +1,216 @@
-// Warnings about pods and pod templates (models pkg/api/pod/warnings.go).
+// The warnings about pods and pod templates: fields that are deprecated, or that probably do not do what was meant.
+import { goQuote } from '../../../go/format.ts';
 import type {
   Container,
   ContainerPort,
-  EnvVar,
-  EphemeralContainer,
-  NodeAffinity,
+  LabelSelector,
   NodeSelectorTerm,
-  ObjectMeta,
   PersistentVolumeClaimSpec,
   Pod,
   PodAffinity,
   PodSpec,
   PodTemplateSpec,
+  ResourceRequirements,
   Volume,
 } from '../generated/types.ts';
-import { goQuote } from '../../../go/format.ts';
-import type { Quantity, QuantityText } from '../quantity.ts';
+import type { QuantityText } from '../quantity.ts';
 import { formatQuantity, parseQuantity } from '../quantity.ts';
 import { deprecatedNodeLabel } from './deprecated-labels.ts';
+import type { Check, Place, Rules } from './engine.ts';
+import { warningsOf } from './engine.ts';
 import { Path } from './field.ts';
-import { ipWarnings } from './ip.ts';
+import { ipAdvice } from './ip.ts';
 import { labelValue } from './names.ts';
 import { overlapWarnings } from './overlaps.ts';
-import { appArmorPrefix, seccompContainerPrefix, seccompPodAnnotation } from './pod.ts';
-import { visitContainers } from './visit.ts';
+import { appArmorPrefix, seccompContainerPrefix, seccompPodAnnotation, spellProfile } from './pod-annotations.ts';
+import { everyContainer } from './pod-context.ts';
+import type { ResourceList } from './resources.ts';
+import { absentAs, derived, each, entries, fields, ifAbsent, isEmpty, key, reportAt, unique, warn, when } from './rules.ts';
 
-type ResourceList = Readonly<Record<string, QuantityText>>;
-type AnyContainer = Container | EphemeralContainer;
-type Annotations = NonNullable<ObjectMeta['annotations']>;
-
-const emptySpec: PodSpec = { containers: [] };
-/** Resources measured in whole bytes. */
-const byteResources = ['memory', 'ephemeral-storage'];
-const nanoPerMilli = 1_000_000n;
-const maxInt64 = 9_223_372_036_854_775_807n;
-const nullSelector = 'a null labelSelector results in matching no pod';
-
-export function podWarnings(pod: Pod): readonly string[] {
-  return warningsOf(pod.spec ?? emptySpec, pod.metadata, new Path('spec'), new Path('metadata'), false);
+interface Whole {
+  readonly pod: PodTemplateSpec;
+  readonly path: Path;
+  readonly isTemplate: boolean;
+  /** The ports that have been visited. */
+  readonly ports: { readonly port: ContainerPort; readonly at: Place }[];
 }
 
-export function templateWarnings(template: PodTemplateSpec | undefined, path: Path): readonly string[] {
-  return template === undefined
-    ? []
-    : warningsOf(template.spec ?? emptySpec, template.metadata ?? {}, path.child('spec'), path.child('metadata'), true);
+/** Gives a warning for each text that `find` returns. */
+const warnOf =
+  <T, C = unknown>(find: (value: T, at: Place<T, C>) => readonly (string | false | undefined)[]): Check<T, C> =>
+  (value, at) => {
+    for (const text of find(value, at)) if (text) at.findings.warnings.push(at.path.warning(text));
+  };
+
+/** The real server computes with 64-bit integers, which some large amounts overflow. */
+function isFractional(amount: QuantityText): boolean {
+  const { nano, format } = parseQuantity(amount);
+  const milli = nano / 1_000_000n;
+  if (milli < 2n ** 63n) return milli % 1000n !== 0n;
+  return (format === 'BinarySI' || /^\d+$/.test(String(amount))) && BigInt.asIntN(64, milli) % 1000n !== 0n;
 }
 
-/** Runs for every pod and rarely warns, so paths are built only when needed. */
-function warningsOf(spec: PodSpec, meta: ObjectMeta, path: Path, metaPath: Path, isTemplate: boolean): readonly string[] {
-  const warnings: string[] = [];
-  nodeLabelWarnings(spec, path, warnings);
-  if (meta.annotations) annotationWarnings(meta.annotations, metaPath, warnings);
-  spec.volumes?.forEach((volume, i) => volumeWarnings(volume, i, path, warnings));
-  if (spec.volumes) overlapWarnings(spec.volumes, warnings);
-  duplicateWarnings(spec, path, warnings);
-  for (const name of byteResources) fractionWarning(spec.overhead, name, path, 'overhead', warnings);
-  if (meta.annotations && spec.securityContext?.seccompProfile === undefined)
-    seccompWarning(meta.annotations, seccompPodAnnotation, metaPath, warnings);
-  visitContainers(spec, path, (container, at) => {
-    if (meta.annotations) containerAnnotationWarnings(container, spec, meta.annotations, metaPath, isTemplate, warnings);
-    containerWarnings(container, at, warnings);
-  });
-  portWarnings(spec, path, warnings);
-  portNameWarnings(spec, path, warnings);
-  if ((spec.terminationGracePeriodSeconds ?? 0) < 0)
-    warnings.push(
-      path.child('terminationGracePeriodSeconds').warning('must be >= 0; negative values are invalid and will be treated as 1'),
-    );
-  podAffinityWarnings(spec.affinity?.podAffinity, path, 'podAffinity', warnings);
-  podAffinityWarnings(spec.affinity?.podAntiAffinity, path, 'podAntiAffinity', warnings);
-  spec.dnsConfig?.nameservers?.forEach((server, i) =>
-    warnings.push(...ipWarnings(server, path.child('dnsConfig').child('nameservers').index(i))),
+const wholeBytes = (name: string): Check<ResourceList> =>
+  derived(
+    (list) => list[name],
+    when(
+      isFractional,
+      reportAt(
+        [{ key: name }],
+        warn((amount) => `fractional byte value ${goQuote(formatQuantity(parseQuantity(amount)))} is invalid, must be an integer`),
+      ),
+    ),
   );
-  spec.hostAliases?.forEach(({ ip }, i) => warnings.push(...ipWarnings(ip, path.child('hostAliases').index(i).child('ip'))));
-  return warnings;
-}
 
-function nodeLabelWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
-  for (const key in spec.nodeSelector) {
-    const message = deprecatedNodeLabel(key);
-    if (message !== undefined) warnings.push(path.child('nodeSelector').key(key).warning(message));
-  }
-  if (spec.affinity?.nodeAffinity) nodeAffinityWarnings(spec.affinity.nodeAffinity, path.child('affinity').child('nodeAffinity'), warnings);
-  spec.topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
-    const at = path.child('topologySpreadConstraints').index(i);
-    const message = deprecatedNodeLabel(topologyKey);
-    if (message !== undefined) warnings.push(at.child('topologyKey').warning(`${topologyKey} is ${message}`));
-    if (labelSelector === undefined) warnings.push(at.child('labelSelector').warning(nullSelector));
-  });
-}
+const byteResources = ['memory', 'ephemeral-storage'].map(wholeBytes);
+const containerBytes: Rules<ResourceRequirements> = byteResources.map((bytes) => ({ limits: bytes, requests: bytes }));
+const claim: Rules<PersistentVolumeClaimSpec> = { resources: fields(['requests', 'limits'], wholeBytes('storage')) };
 
-function nodeAffinityWarnings(affinity: NodeAffinity, path: Path, warnings: string[]): void {
-  affinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms?.forEach((term, i) => {
-    const at = path.child('requiredDuringSchedulingIgnoredDuringExecution').child('nodeSelectorTerms').index(i);
-    warnings.push(...nodeTermWarnings(term, false, at));
-  });
-  affinity.preferredDuringSchedulingIgnoredDuringExecution?.forEach(({ preference }, i) => {
-    const at = path.child('preferredDuringSchedulingIgnoredDuringExecution').index(i).child('preference');
-    warnings.push(...nodeTermWarnings(preference, true, at));
-  });
-}
+const nodeLabel = warnOf((name: string) => [deprecatedNodeLabel(name) && `${name} is ${deprecatedNodeLabel(name)}`]);
+const impossibleValue = warnOf((value: string) => labelValue(value).map((message) => `${value} is invalid, ${message}`));
+const requiredTerm: Rules<NodeSelectorTerm> = { matchExpressions: each({ key: nodeLabel }) };
+const preferredTerm: Rules<NodeSelectorTerm> = { matchExpressions: each({ key: nodeLabel, values: each(impossibleValue) }) };
 
-export function nodeTermWarnings(term: NodeSelectorTerm, checkValues: boolean, path: Path): readonly string[] {
-  const warnings: string[] = [];
-  term.matchExpressions?.forEach(({ key, values }, i) => {
-    const at = path.child('matchExpressions').index(i);
-    const message = deprecatedNodeLabel(key);
-    if (message !== undefined) warnings.push(at.child('key').warning(`${key} is ${message}`));
-    if (checkValues)
-      values?.forEach((value, j) =>
-        warnings.push(...labelValue(value).map((problem) => at.child('values').index(j).warning(`${value} is invalid, ${problem}`))),
-      );
-  });
-  return warnings;
-}
+const labelSelector: Check<LabelSelector> = ifAbsent(warn('a null labelSelector results in matching no pod'));
 
-const deprecatedAnnotations: readonly (readonly [string, string])[] = [
-  ['scheduler.alpha.kubernetes.io/critical-pod', 'non-functional in v1.16+; use the "priorityClassName" field instead'],
-  ['security.alpha.kubernetes.io/sysctls', 'non-functional in v1.11+; use the "sysctls" field instead'],
-  ['security.alpha.kubernetes.io/unsafe-sysctls', 'non-functional in v1.11+; use the "sysctls" field instead'],
+const podTerms: Rules<PodAffinity> = {
+  requiredDuringSchedulingIgnoredDuringExecution: each({ labelSelector }),
+  preferredDuringSchedulingIgnoredDuringExecution: each({ podAffinityTerm: { labelSelector } }),
+};
+
+const removed = (deprecated: number, gone: number): Check<unknown> => warn(`deprecated in v1.${deprecated}, non-functional in v1.${gone}+`);
+
+const volume: Rules<Volume> = {
+  photonPersistentDisk: removed(11, 16),
+  gitRepo: warn('deprecated in v1.11, and disabled by default in v1.33+'),
+  scaleIO: removed(16, 22),
+  flocker: removed(22, 25),
+  storageos: reportAt(['..', 'storageOS'], removed(22, 25)),
+  quobyte: removed(22, 25),
+  glusterfs: removed(25, 26),
+  ephemeral: { volumeClaimTemplate: { spec: claim } },
+  cephfs: removed(28, 31),
+  rbd: removed(28, 31),
+};
+
+/** Warns about an annotation that the pod has, unless `isHarmless`. */
+const annotation =
+  <T>(keyOf: (holder: T) => string, text: string, isHarmless?: (holder: T, value: string, whole: Whole) => unknown): Check<T, Whole> =>
+  (holder, { context, findings }) => {
+    const value = context.pod.metadata?.annotations?.[keyOf(holder)];
+    if (value !== undefined && !isHarmless?.(holder, value, context))
+      findings.warnings.push(context.path.child('metadata').child('annotations').key(keyOf(holder)).warning(text));
+  };
+
+const replacedBy = (version: number, field: string): string => `non-functional in v1.${version}+; use the "${field}" field instead`;
+const hasSeccomp = ({ securityContext }: Container | PodSpec): unknown => securityContext?.seccompProfile;
+
+const container: Rules<Container, Whole> = [
+  annotation<Container>(({ name }) => seccompContainerPrefix + name, replacedBy(27, 'seccompProfile'), hasSeccomp),
+  annotation<Container>(
+    ({ name }) => appArmorPrefix + name,
+    'deprecated since v1.30; use the "appArmorProfile" field instead',
+    ({ securityContext }, value, { pod, isTemplate }) => {
+      const inherited = pod.spec?.securityContext?.appArmorProfile;
+      return !isTemplate || securityContext?.appArmorProfile || (inherited && spellProfile(inherited) === value);
+    },
+  ),
+  {
+    resources: containerBytes,
+    env: each(
+      unique({
+        by: ({ name }) => name,
+        // A variable may extend its earlier value.
+        repeat: when(
+          ({ name, value = '', valueFrom }) => valueFrom || !value.includes(`$(${name})`) || value === `$(${name})`,
+          warn(({ name }) => `hides previous definition of ${goQuote(name)}, which may be dropped when using apply`),
+        ),
+      }),
+    ),
+  },
 ];
 
-function annotationWarnings(annotations: Annotations, metaPath: Path, warnings: string[]): void {
-  for (const [key, message] of deprecatedAnnotations)
-    if (annotations[key] !== undefined) warnings.push(metaPath.child('annotations').key(key).warning(message));
+function portClash(a: ContainerPort, b: ContainerPort): string | false {
+  if (a.containerPort !== b.containerPort || a.protocol !== b.protocol) return false;
+  if (a.hostPort === b.hostPort && a.hostIP === b.hostIP) return 'duplicate';
+  if (!a.hostPort || !b.hostPort) return 'overlapping';
+  return a.hostPort === b.hostPort && !a.hostIP !== !b.hostIP && 'dangerously ambiguous';
 }
 
-const deprecatedVolumes = [
-  ['photonPersistentDisk', 'deprecated in v1.11, non-functional in v1.16+'],
-  ['gitRepo', 'deprecated in v1.11, and disabled by default in v1.33+'],
-  ['scaleIO', 'deprecated in v1.16, non-functional in v1.22+'],
-  ['flocker', 'deprecated in v1.22, non-functional in v1.25+'],
-  ['storageos', 'deprecated in v1.22, non-functional in v1.25+'],
-  ['quobyte', 'deprecated in v1.22, non-functional in v1.25+'],
-  ['glusterfs', 'deprecated in v1.25, non-functional in v1.26+'],
-  ['ephemeral', ''],
-  ['cephfs', 'deprecated in v1.28, non-functional in v1.31+'],
-  ['rbd', 'deprecated in v1.28, non-functional in v1.31+'],
-] as const;
+const portNumbers: Rules<ContainerPort, Whole> = [
+  when(
+    ({ hostIP, hostPort }) => hostIP && !hostPort,
+    warn(
+      ({ name = '', containerPort, protocol = '', hostIP }) =>
+        `hostIP set without hostPort: {Name:${name} HostPort:0 ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`,
+    ),
+  ),
+  warnOf<ContainerPort, Whole>((port, { context }) =>
+    context.ports.map(
+      (earlier) => portClash(port, earlier.port) && `${portClash(port, earlier.port)} port definition with ${earlier.at.path.toString()}`,
+    ),
+  ),
+  (port, at) => at.context.ports.push({ port, at }),
+];
 
-function volumeWarnings(volume: Volume, i: number, path: Path, warnings: string[]): void {
-  for (const [source, message] of deprecatedVolumes) {
-    if (volume[source] === undefined) continue;
-    const at = path.child('volumes').index(i);
-    if (source !== 'ephemeral') warnings.push(at.child(source === 'storageos' ? 'storageOS' : source).warning(message));
-    else if (volume.ephemeral?.volumeClaimTemplate)
-      warnings.push(
-        ...claimWarnings(volume.ephemeral.volumeClaimTemplate.spec, at.child('ephemeral').child('volumeClaimTemplate').child('spec')),
-      );
+/** Runs when all ports have been visited. */
+const portNames: Check<PodSpec, Whole> = (_, { context: { ports }, findings }) => {
+  for (const { port, at } of ports) {
+    const owner = ports.find((each) => each.port.name === port.name)?.at ?? at;
+    if (!port.name || owner === at) continue;
+    const used = owner.path.toString();
+    findings.warnings.push(
+      at.path.warning(
+        `duplicate port name ${goQuote(port.name)} with ${used}, services and probes that select ports by name will use ${used}`,
+      ),
+    );
   }
-}
+};
 
-/** Warns about fractional byte values in storage amounts. */
-export function claimWarnings({ resources }: PersistentVolumeClaimSpec, path: Path): readonly string[] {
-  const warnings: string[] = [];
-  const at = path.child('resources');
-  fractionWarning(resources?.requests, 'storage', at, 'requests', warnings);
-  fractionWarning(resources?.limits, 'storage', at, 'limits', warnings);
-  return warnings;
-}
+const repeated = (noun: string): Check<string> => absentAs('', unique({ repeat: warn((text) => `duplicate ${noun} ${goQuote(text)}`) }));
 
-/** Whether the milli-value is not a multiple of 1000 in Go's int64 arithmetic. Large amounts overflow, or are 0 with a decimal suffix. */
-function hasFraction(amount: Quantity, text: QuantityText): boolean {
-  const milli = amount.nano / nanoPerMilli;
-  if (milli <= maxInt64) return milli % 1000n !== 0n;
-  return (amount.format === 'BinarySI' || /^\d+$/.test(String(text))) && BigInt.asIntN(64, milli) % 1000n !== 0n;
-}
+const spec: Rules<PodSpec, Whole> = [
+  {
+    nodeSelector: entries(key(warnOf((name: string) => [deprecatedNodeLabel(name)]))),
+    affinity: {
+      nodeAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: each(requiredTerm) },
+        preferredDuringSchedulingIgnoredDuringExecution: each({ preference: preferredTerm }),
+      },
+    },
+    topologySpreadConstraints: each({ topologyKey: nodeLabel, labelSelector }),
+  },
+  annotation(() => 'scheduler.alpha.kubernetes.io/critical-pod', replacedBy(16, 'priorityClassName')),
+  annotation(() => 'security.alpha.kubernetes.io/sysctls', replacedBy(11, 'sysctls')),
+  annotation(() => 'security.alpha.kubernetes.io/unsafe-sysctls', replacedBy(11, 'sysctls')),
+  {
+    volumes: [each(volume), each((source, { findings }) => findings.warnings.push(...overlapWarnings(source)))],
+    hostAliases: each({ ip: repeated('ip') }),
+    imagePullSecrets: [each({ name: repeated('name') }), each({ name: absentAs('', when(isEmpty, warn('invalid empty name ""'))) })],
+    overhead: byteResources,
+  },
+  annotation<PodSpec>(() => seccompPodAnnotation, replacedBy(27, 'seccompProfile'), hasSeccomp),
+  everyContainer(container),
+  everyContainer<Whole>({ ports: each(portNumbers) }),
+  portNames,
+  {
+    terminationGracePeriodSeconds: when(
+      (seconds) => seconds < 0,
+      warn('must be >= 0; negative values are invalid and will be treated as 1'),
+    ),
+    affinity: { podAffinity: podTerms, podAntiAffinity: podTerms },
+    dnsConfig: { nameservers: each(ipAdvice) },
+    hostAliases: each({ ip: ipAdvice }),
+  },
+];
 
-/** Warns about a fractional byte value. `list` is the field `member` of the value at `path`. */
-function fractionWarning(list: ResourceList | undefined, name: string, path: Path, member: string, warnings: string[]): void {
-  const text = list?.[name];
-  if (text === undefined) return;
-  const amount = parseQuantity(text);
-  if (!hasFraction(amount, text)) return;
-  const problem = `fractional byte value ${goQuote(formatQuantity(amount))} is invalid, must be an integer`;
-  warnings.push(path.child(member).key(name).warning(problem));
-}
+const warningsAbout = (pod: PodTemplateSpec, path: Path, isTemplate: boolean): readonly string[] =>
+  warningsOf<PodSpec, Whole>(spec, pod.spec, { path: path.child('spec'), context: { pod, path, isTemplate, ports: [] } });
 
-function duplicateWarnings({ hostAliases, imagePullSecrets }: PodSpec, path: Path, warnings: string[]): void {
-  hostAliases?.forEach(({ ip }, i) => {
-    if (hostAliases.findIndex((other) => other.ip === ip) < i)
-      warnings.push(
-        path
-          .child('hostAliases')
-          .index(i)
-          .child('ip')
-          .warning(`duplicate ip ${goQuote(ip)}`),
-      );
-  });
-  const secretNote = (i: number, text: string): string => path.child('imagePullSecrets').index(i).child('name').warning(text);
-  imagePullSecrets?.forEach(({ name = '' }, i) => {
-    if (imagePullSecrets.findIndex((other) => (other.name ?? '') === name) < i)
-      warnings.push(secretNote(i, `duplicate name ${goQuote(name)}`));
-  });
-  imagePullSecrets?.forEach(({ name = '' }, i) => {
-    if (name === '') warnings.push(secretNote(i, 'invalid empty name ""'));
-  });
-}
-
-function seccompWarning(annotations: Annotations, key: string, metaPath: Path, warnings: string[]): void {
-  if (annotations[key] !== undefined)
-    warnings.push(metaPath.child('annotations').key(key).warning('non-functional in v1.27+; use the "seccompProfile" field instead'));
-}
-
-function containerAnnotationWarnings(
-  { name, securityContext }: AnyContainer,
-  spec: PodSpec,
-  annotations: Annotations,
-  metaPath: Path,
-  isTemplate: boolean,
-  warnings: string[],
-): void {
-  if (securityContext?.seccompProfile === undefined) seccompWarning(annotations, seccompContainerPrefix + name, metaPath, warnings);
-  if (!isTemplate || securityContext?.appArmorProfile !== undefined) return;
-  const key = appArmorPrefix + name;
-  const annotation = annotations[key];
-  if (annotation !== undefined && !agreesWithField(annotation, spec))
-    warnings.push(metaPath.child('annotations').key(key).warning('deprecated since v1.30; use the "appArmorProfile" field instead'));
-}
-
-function containerWarnings({ resources, env }: AnyContainer, path: Path, warnings: string[]): void {
-  if (resources) {
-    const at = path.child('resources');
-    for (const name of byteResources) {
-      fractionWarning(resources.limits, name, at, 'limits', warnings);
-      fractionWarning(resources.requests, name, at, 'requests', warnings);
-    }
-  }
-  if (env) envWarnings(env, path, warnings);
-}
-
-function agreesWithField(annotation: string, spec: PodSpec): boolean {
-  const profile = spec.securityContext?.appArmorProfile;
-  if (profile === undefined) return false;
-  if (annotation === 'unconfined') return profile.type === 'Unconfined';
-  if (annotation === 'runtime/default') return profile.type === 'RuntimeDefault';
-  return profile.type === 'Localhost' && annotation === `localhost/${profile.localhostProfile ?? ''}`;
-}
-
-/** Warns about variables that override an earlier variable of the same name without referring to it. */
-function envWarnings(env: readonly EnvVar[], path: Path, warnings: string[]): void {
-  const names = new Set<string>();
-  env.forEach(({ name, value = '', valueFrom }, i) => {
-    const reference = `$(${name})`;
-    if (names.has(name) && (valueFrom !== undefined || value === reference || !value.includes(reference)))
-      warnings.push(
-        path
-          .child('env')
-          .index(i)
-          .warning(`hides previous definition of ${goQuote(name)}, which may be dropped when using apply`),
-      );
-    names.add(name);
-  });
-}
-
-/** Formats a port like Go's %+v. */
-function goPort({ name = '', hostPort = 0, containerPort, protocol, hostIP = '' }: ContainerPort): string {
-  return `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol ?? ''} HostIP:${hostIP}}`;
-}
-
-function portWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
-  const known = new Map<string, { readonly at: Path; readonly port: ContainerPort }[]>();
-  visitContainers(spec, path, (container, containerPath) =>
-    container.ports?.forEach((port, i) => {
-      const at = containerPath.child('ports').index(i);
-      if (port.hostIP && !port.hostPort) warnings.push(at.warning(`hostIP set without hostPort: ${goPort(port)}`));
-      const key = `${port.containerPort}/${port.protocol ?? ''}`;
-      const others = known.get(key) ?? [];
-      for (const other of others) {
-        const clash = portClash(port, other.port);
-        if (clash !== undefined) warnings.push(at.warning(`${clash} port definition with ${String(other.at)}`));
-      }
-      known.set(key, [...others, { at, port }]);
-    }),
-  );
-}
-
-function portClash(port: ContainerPort, other: ContainerPort): string | undefined {
-  const sameHostPort = (port.hostPort ?? 0) === (other.hostPort ?? 0);
-  if (sameHostPort && (port.hostIP ?? '') === (other.hostIP ?? '')) return 'duplicate';
-  if (!port.hostPort || !other.hostPort) return 'overlapping';
-  return sameHostPort && !port.hostIP !== !other.hostIP ? 'dangerously ambiguous' : undefined;
-}
-
-function portNameWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
-  const known = new Map<string, Path>();
-  visitContainers(spec, path, (container, containerPath) =>
-    container.ports?.forEach(({ name }, i) => {
-      if (!name) return;
-      const at = containerPath.child('ports').index(i);
-      const other = known.get(name);
-      if (other === undefined) known.set(name, at);
-      else
-        warnings.push(
-          at.warning(
-            `duplicate port name ${goQuote(name)} with ${String(other)}, services and probes that select ports by name will use ${String(other)}`,
-          ),
-        );
-    }),
-  );
-}
-
-function podAffinityWarnings(
-  affinity: PodAffinity | undefined,
-  path: Path,
-  member: 'podAffinity' | 'podAntiAffinity',
-  warnings: string[],
-): void {
-  if (affinity === undefined) return;
-  const at = path.child('affinity').child(member);
-  affinity.requiredDuringSchedulingIgnoredDuringExecution?.forEach(({ labelSelector }, i) => {
-    if (labelSelector === undefined)
-      warnings.push(at.child('requiredDuringSchedulingIgnoredDuringExecution').index(i).child('labelSelector').warning(nullSelector));
-  });
-  affinity.preferredDuringSchedulingIgnoredDuringExecution?.forEach(({ podAffinityTerm }, i) => {
-    const term = at.child('preferredDuringSchedulingIgnoredDuringExecution').index(i).child('podAffinityTerm');
-    if (podAffinityTerm.labelSelector === undefined) warnings.push(term.child('labelSelector').warning(nullSelector));
-  });
-}
+export const podWarnings = (pod: Pod): readonly string[] => warningsAbout(pod, new Path(''), false);
+export const templateWarnings = (template: PodTemplateSpec | undefined, path: Path): readonly string[] =>
+  warningsAbout(template ?? {}, path, true);
+export const claimWarnings = (claimSpec: PersistentVolumeClaimSpec, path: Path): readonly string[] =>
+  warningsOf(claim, claimSpec, { path });
+export const nodeTermWarnings = (term: NodeSelectorTerm, checkValues: boolean, path: Path): readonly string[] =>
+  warningsOf(checkValues ? preferredTerm : requiredTerm, term, { path });

@@ -1,113 +1,81 @@
-// Validates references from containers and volumes to pod fields, resources, ConfigMaps and Secrets.
-import type { ConfigMapKeySelector, ObjectFieldSelector, ResourceFieldSelector } from '../generated/types.ts';
+// The rules for the downward API: references to the pod's own fields and resources.
+import type { ObjectFieldSelector, ResourceFieldSelector } from '../generated/types.ts';
 import { canonicalQuantity } from '../quantity.ts';
-import type { Errors, Path } from './field.ts';
-import { configMapKey, qualifiedName, subdomainName } from './names.ts';
+import type { Check, Rules } from './engine.ts';
+import { qualifiedName } from './names.ts';
+import { cases, derived, first, format, invalid, must, oneOf, reportAt, required, when } from './rules.ts';
 
-/** The pod fields that the downward API supports. Others are rejected with a conversion error. */
-const convertibleFields = new Set([
-  'metadata.annotations',
-  'metadata.labels',
-  'metadata.name',
-  'metadata.namespace',
-  'metadata.uid',
+const identity = ['metadata.name', 'metadata.namespace', 'metadata.uid'];
+const inVolumes = ['metadata.annotations', 'metadata.labels', ...identity];
+const inVariables = [
+  ...identity,
   'spec.nodeName',
-  'spec.restartPolicy',
   'spec.serviceAccountName',
-  'spec.schedulerName',
-  'status.phase',
   'status.hostIP',
   'status.hostIPs',
   'status.podIP',
   'status.podIPs',
-  'spec.host',
-]);
-
-/** Splits `metadata.labels['a']` into its path and key. */
-function splitSubscript(text: string): { readonly path: string; readonly key: string } | undefined {
-  const match = /^([^[\]]+)\['(.*)'\]$/s.exec(text);
-  return match === null || match[2] === '' ? undefined : { path: match[1] ?? '', key: match[2] ?? '' };
-}
-
-/** Validates a fieldRef. `supported` lists the allowed paths that have no subscript. */
-export function validateFieldRef(selector: ObjectFieldSelector, supported: readonly string[], path: Path, errors: Errors): void {
-  const { apiVersion, fieldPath } = selector;
-  if (!apiVersion) {
-    errors.required(path.child('apiVersion'));
-    return;
-  }
-  if (fieldPath === '') {
-    errors.required(path.child('fieldPath'));
-    return;
-  }
-  const subscript = splitSubscript(fieldPath);
-  const converted =
-    apiVersion !== 'v1'
-      ? `unsupported pod version: ${apiVersion}`
-      : conversionProblem(subscript?.path ?? fieldPath, fieldPath, subscript !== undefined);
-  if (converted !== undefined) {
-    errors.invalid(path.child('fieldPath'), fieldPath, `error converting fieldPath: ${converted}`);
-    return;
-  }
-  const internal = fieldPath === 'spec.host' ? 'spec.nodeName' : fieldPath;
-  if (subscript === undefined) {
-    if (!supported.includes(internal)) errors.notSupported(path.child('fieldPath'), internal, supported);
-  } else {
-    const key = subscript.path === 'metadata.annotations' ? subscript.key.toLowerCase() : subscript.key;
-    errors.invalidAll(path, key, qualifiedName(key));
-  }
-}
-
-function conversionProblem(path: string, whole: string, subscripted: boolean): string | undefined {
-  if (subscripted)
-    return path === 'metadata.annotations' || path === 'metadata.labels' ? undefined : `field label does not support subscript: ${whole}`;
-  return convertibleFields.has(path) ? undefined : `field label not supported: ${whole}`;
-}
-
-const containerResources = [
-  'limits.cpu',
-  'limits.ephemeral-storage',
-  'limits.memory',
-  'requests.cpu',
-  'requests.ephemeral-storage',
-  'requests.memory',
 ];
-const byteDivisors = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
-const byteDivisorText = byteDivisors.join(', ');
+const known = [...inVolumes, ...inVariables, 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'];
 
-function isHugePageField(name: string): boolean {
-  return name.startsWith('requests.hugepages-') || name.startsWith('limits.hugepages-');
-}
+const unconvertible = (reason: string): Check<string> => invalid((path) => `error converting fieldPath: ${reason}: ${path}`);
 
-/** Validates a resourceFieldRef. In a volume, it must name the container. */
-export function validateResourceRef(selector: ResourceFieldSelector, inVolume: boolean, path: Path, errors: Errors): void {
-  const { containerName, resource, divisor } = selector;
-  if (inVolume && !containerName) errors.required(path.child('containerName'));
-  else if (resource === '') errors.required(path.child('resource'));
-  else if (!containerResources.includes(resource) && !isHugePageField(resource))
-    errors.notSupported(path.child('resource'), resource, containerResources);
-  const text = divisor === undefined ? '0' : canonicalQuantity(divisor);
-  if (text === '0') return;
-  const at = path.child('divisor');
-  if (resource.endsWith('.cpu')) {
-    if (text !== '1' && text !== '1m') errors.invalid(at, resource, "only divisor's values 1m and 1 are supported with the cpu resource");
-    return;
-  }
-  const kind = resource.endsWith('.memory')
-    ? 'memory'
-    : resource.endsWith('.ephemeral-storage')
-      ? 'local ephemeral storage'
-      : isHugePageField(resource)
-        ? 'hugepages'
-        : undefined;
-  if (kind !== undefined && !byteDivisors.includes(text))
-    errors.invalid(at, resource, `only divisor's values ${byteDivisorText} are supported with the ${kind} resource`);
-}
+/** Splits `BASE['KEY']`. */
+const subscript = (path: string): readonly string[] => /^([^[\]]+)\['(.+)'\]$/s.exec(path)?.slice(1) ?? [];
+const subscriptKey = (spell: (name: string) => string): Check<string> =>
+  derived((path) => spell(subscript(path)[1] ?? ''), reportAt('..', format(qualifiedName)));
 
-/** Validates a reference to a ConfigMap or Secret key. */
-export function validateKeyRef(selector: ConfigMapKeySelector, path: Path, errors: Errors): void {
-  const name = selector.name ?? '';
-  errors.invalidAll(path.child('name'), name, subdomainName(name, false));
-  if (selector.key === '') errors.required(path.child('key'));
-  else errors.invalidAll(path.child('key'), selector.key, configMapKey(selector.key));
-}
+const fieldReference = (supported: readonly string[]): Rules<ObjectFieldSelector> =>
+  first(
+    { apiVersion: required() },
+    { fieldPath: required() },
+    {
+      fieldPath: first(
+        must(
+          (_, { parent }) => parent.apiVersion === 'v1',
+          (_, { parent }) => `error converting fieldPath: unsupported pod version: ${parent.apiVersion}`,
+        ),
+        cases(
+          (path) => subscript(path)[0],
+          {
+            '': derived(
+              (path) => (path === 'spec.host' ? 'spec.nodeName' : path),
+              first(
+                when((path) => !known.includes(path), unconvertible('field label not supported')),
+                oneOf(supported),
+              ),
+            ),
+            'metadata.labels': subscriptKey((name) => name),
+            'metadata.annotations': subscriptKey((name) => name.toLowerCase()),
+          },
+          unconvertible('field label does not support subscript'),
+        ),
+      ),
+    },
+  );
+
+export const fieldInVolume = fieldReference(inVolumes);
+export const fieldInVariable = fieldReference(inVariables);
+
+const HUGE_PAGES = /^(requests|limits)\.hugepages-/;
+const BYTE_UNITS = '1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei';
+
+const divisors = [
+  { pattern: /\.cpu$/, noun: 'cpu', units: '1m and 1' },
+  { pattern: /\.memory$/, noun: 'memory', units: BYTE_UNITS },
+  { pattern: /\.ephemeral-storage$/, noun: 'local ephemeral storage', units: BYTE_UNITS },
+  { pattern: HUGE_PAGES, noun: 'hugepages', units: BYTE_UNITS },
+];
+
+const divisor: Check<string | number, unknown, ResourceFieldSelector> = (amount, at) => {
+  const { resource } = at.parent;
+  const row = divisors.find(({ pattern }) => pattern.test(resource));
+  if (row && !['0', ...row.units.split(/, | and /)].includes(canonicalQuantity(amount)))
+    at.errors.invalid(at.path, resource, `only divisor's values ${row.units} are supported with the ${row.noun} resource`);
+};
+
+const exposed = ['limits', 'requests'].flatMap((part) => ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${part}.${name}`));
+const resource: Check<string> = required(when((name) => !HUGE_PAGES.test(name), oneOf(exposed)));
+
+export const resourceInVariable: Rules<ResourceFieldSelector> = { resource, divisor };
+export const resourceInVolume: Rules<ResourceFieldSelector> = [first({ containerName: required() }, { resource }), { divisor }];

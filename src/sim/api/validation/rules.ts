@@ -71,6 +71,11 @@ export function ifAbsent<T, C, P>(...rules: Inner<null, C, P>[]): Check<T, C, P>
   return evenIfAbsent((value, at) => value === undefined && check(null, at.with(null, at.context)));
 }
 
+/** Skips even `required` for an absent field. */
+export function ifPresent<T, C, P>(...rules: Inner<T, C, P>[]): Check<T, C, P> {
+  return when<T, C, P>(() => true, rules);
+}
+
 // Values.
 
 export function must<T, C, P>(test: From<T, C, P, boolean>, detail: Text<T, C, P>, shown?: From<T, C, P, unknown>): Check<T, C, P> {
@@ -257,4 +262,9 @@ export function reportAt<T, C, P>(steps: string | readonly Step[], ...rules: Inn
     const to = route.reduce<Place>((from, step) => (step === '..' ? (from.above ?? from) : from.below(step, undefined, undefined)), at);
     check(value, new Place(at.findings, to.above, to.step, at.old, at.parent, at.context));
   });
+}
+
+/** Applies the same rules to several fields, in the order of the names. */
+export function fields<T, C, P, K extends keyof T>(names: readonly K[], ...rules: Inner<NonNullable<T[K]>, C, T>[]): Check<T, C, P> {
+  return compile(Object.fromEntries(names.map((name) => [name, rules])) as unknown as Rules<T, C, P>);
 }

@@ -6,7 +6,7 @@ import type { Errors } from './field.ts';
 import { Path } from './field.ts';
 import { immutable, validateLabels } from './metadata.ts';
 import { dns1123Label } from './names.ts';
-import { validateContainerResourceName, validateRequirements } from './resources.ts';
+import { validateContainerResourceName, validateRequirements } from './requirements.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
 
 const handlerPath = new Path('handler');

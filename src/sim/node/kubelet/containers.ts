@@ -1,7 +1,8 @@
 // Queries on a pod's containers, based on its spec and the runtime state.
 import { isSidecar } from '../../../base/sidecars.ts';
 import { mapPacked } from '../../../base/map-packed.ts';
-import type { Container, ContainerRestartRule, Pod, PodSpec, PodStatus } from '../../api/generated/types.ts';
+import type { Container, Pod, PodSpec, PodStatus } from '../../api/generated/types.ts';
+import { matchingRule } from '../../api/restart-rules.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
 import type { ContainerView, PodWorker, ProbeState, ProbeType } from './state.ts';
 
@@ -52,13 +53,6 @@ export function isRunning(view: ContainerView): boolean {
 
 export function isExited(container: RuntimeContainer | undefined): container is ExitedContainer {
   return container?.state === 'CONTAINER_EXITED';
-}
-
-/** Returns the container's first restart rule that matches the exit code. */
-export function matchingRule({ restartPolicyRules }: Container, exitCode: number): ContainerRestartRule | undefined {
-  return restartPolicyRules?.find(
-    ({ exitCodes }) => exitCodes && (exitCodes.operator === 'In') === (exitCodes.values?.includes(exitCode) ?? false),
-  );
 }
 
 /** Models podutil.ContainerShouldRestart. The container's rules and policy override the pod's. */

@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
-import { mirrorAnnotation } from '../../api/validation/pod.ts';
+import { mirrorAnnotation } from '../../api/validation/pod-annotations.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import { createRequest, deleteRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';

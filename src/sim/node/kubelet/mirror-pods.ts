@@ -2,7 +2,7 @@
 import type { Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { mirrorAnnotation } from '../../api/validation/pod.ts';
+import { mirrorAnnotation } from '../../api/validation/pod-annotations.ts';
 import type { KubeletState, PodWorker, StaticPod } from './state.ts';
 
 const ORPHAN: StaticPod = { pod: undefined, file: '', mirror: undefined, isAsked: false, waitsUntilUs: 0 };
