@@ -17,16 +17,9 @@ import {
   validateObjectMetaUpdate,
   validateStandardFinalizer,
 } from '../validation/metadata.ts';
+import type { UpdateChecks } from '../validation/updates.ts';
 
-/** Reusable steps of update validation. Each kind calls them in its own order. */
-export interface UpdateChecks {
-  /** Runs all create-time validation, including metadata. */
-  all(): void;
-  /** Checks for forbidden metadata changes. */
-  metadata(): void;
-  /** Runs only the create-time metadata validation. */
-  names(): void;
-}
+export type { UpdateChecks };
 
 /** The strategy of a subresource that writes the object. */
 export interface WriteStrategy<T extends ApiObject> {

@@ -2,14 +2,14 @@
 import { isSidecar } from '../../../base/sidecars.ts';
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import type { UpdateChecks } from '../kinds/define.ts';
 import { qosClass } from '../qos.ts';
 import type { Check, Rules } from './engine.ts';
-import type { Errors } from './field.ts';
 import { emptySpec } from './pod-context.ts';
-import { isMirror, refuseOutright, validateChange } from './pod-update.ts';
+import { isMirror, refuseOutright, stillValid } from './pod-update.ts';
 import type { ResourceList } from './resources.ts';
 import { absentAs, cases, changed, each, fields, first, forbidden, ifAbsent, must, provided, reportAt, when } from './rules.ts';
+import type { Update, UpdateRules } from './updates.ts';
+import { validateUpdate } from './updates.ts';
 
 const ONLY_AMOUNTS = 'only cpu and memory resources are mutable';
 
@@ -95,10 +95,11 @@ function isOnOldNode(pod: Pod | undefined): boolean {
   return running !== undefined && !running.resources;
 }
 
-const resize: Rules<Pod> = cases(
+const resize: UpdateRules<Pod> = cases(
   (_, { old }) => (isMirror(old) ? 'static' : old?.spec?.os?.name === 'windows' && 'windows'),
   { static: refuseOutright('static pods cannot be resized'), windows: refuseOutright('windows pods cannot be resized') },
   [
+    stillValid,
     reportAt(
       'spec',
       must(
@@ -112,5 +113,4 @@ const resize: Rules<Pod> = cases(
   ],
 );
 
-export const validatePodResize = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
-  validateChange(resize, next, old, errors, checks);
+export const validatePodResize = (...update: Update<Pod>): void => validateUpdate(resize, ...update);

@@ -1,6 +1,5 @@
 // The rules for a pod's status subresource.
 import type { Container, ContainerStatus, Pod, PodIP, PodSpec, PodStatus } from '../generated/types.ts';
-import type { UpdateChecks } from '../kinds/define.ts';
 import { matchingRule } from '../restart-rules.ts';
 import type { Check, Rules } from './engine.ts';
 import { validate } from './engine.ts';
@@ -26,6 +25,7 @@ import {
   using,
   when,
 } from './rules.ts';
+import type { UpdateChecks } from './updates.ts';
 
 interface Specs {
   readonly spec: PodSpec;

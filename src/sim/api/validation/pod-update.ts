@@ -3,12 +3,9 @@ import { unifiedDiff } from '../../../base/unified-diff.ts';
 import type { Affinity, Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../generated/types.ts';
 import { indentedInternal, internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
-import type { UpdateChecks } from '../kinds/define.ts';
 import { tolerations } from './affinity.ts';
 import { trimmedImage } from './containers.ts';
 import type { Check, Rules } from './engine.ts';
-import { validate } from './engine.ts';
-import type { Errors } from './field.ts';
 import { fixedAnnotations, mirrorAnnotation } from './pod-annotations.ts';
 import { emptySpec } from './pod-context.ts';
 import { anyPod } from './pod.ts';
@@ -29,6 +26,8 @@ import {
   required,
   when,
 } from './rules.ts';
+import type { Update, UpdateRules } from './updates.ts';
+import { metadataAsOnCreate, metadataChange, validateUpdate } from './updates.ts';
 
 const diff = (old: unknown, next: unknown, type: string): string =>
   unifiedDiff(indentedInternal(old, type), indentedInternal(next, type), 'longest-run');
@@ -179,23 +178,15 @@ const keptEphemeral: Check<readonly Container[]> = absentAs([], (list, at) => {
   }
 });
 
-const update: Rules<Pod> = { metadata: fixedAnnotations, spec: absentAs(emptySpec, allowedChanges) };
+/** The pod must be valid as a whole before its change is judged. */
+export const stillValid: UpdateRules<Pod> = [metadataChange, metadataAsOnCreate, anyPod];
 
-const ephemeralUpdate: Rules<Pod> = cases((_, { old }) => isMirror(old), {
+const plain: UpdateRules<Pod> = [stillValid, { metadata: fixedAnnotations, spec: absentAs(emptySpec, allowedChanges) }];
+
+const ephemeral: UpdateRules<Pod> = cases((_, { old }) => isMirror(old), {
   true: refuseOutright('static pods do not support ephemeral containers'),
-  false: { metadata: fixedAnnotations, spec: absentAs(emptySpec, { ephemeralContainers: keptEphemeral }) },
+  false: [stillValid, { metadata: fixedAnnotations, spec: absentAs(emptySpec, { ephemeralContainers: keptEphemeral }) }],
 });
 
-/** Checks the pod as a whole, and then the change. */
-export function validateChange(rules: Rules<Pod>, next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
-  checks.metadata();
-  checks.names();
-  validate<Pod>(anyPod, next, errors);
-  validate(rules, next, errors, { old });
-}
-
-export const validatePodUpdate = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
-  validateChange(update, next, old, errors, checks);
-
-export const validateEphemeralContainersUpdate = (next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void =>
-  validateChange(ephemeralUpdate, next, old, errors, checks);
+export const validatePodUpdate = (...update: Update<Pod>): void => validateUpdate(plain, ...update);
+export const validateEphemeralContainersUpdate = (...update: Update<Pod>): void => validateUpdate(ephemeral, ...update);
