@@ -4,9 +4,10 @@ import { splitCommand } from '../../src/lessons/format/command.ts';
 import { conditionsOf } from '../../src/lessons/goals/goal.ts';
 import { type Act, type Deed, type Lesson, type Look, type Task } from '../../src/lessons/lesson.ts';
 import { appliedFile, filesAfter, filesBefore } from '../../src/lessons/lesson.ts';
+import { RUNNABLE, WAIT } from '../../src/lessons/tools.ts';
 import type { FileText } from '../../src/protocol/index.ts';
 import { inputSteps } from './inputs.ts';
-import { COMMAND_BUTTON, type Step, applyFile, clicks, commandButton, editFile, giveAnswer, pressKey, typeLine } from './steps.ts';
+import { type Step, applyFile, clicks, commandButton, editFile, giveAnswer, pressKey, typeLine } from './steps.ts';
 
 interface Code {
   readonly code: string;
@@ -19,12 +20,11 @@ const codeIn = (text: string): readonly Code[] => [...text.matchAll(CODE)].map((
 /** Clicks or types every piece of code in a task's text. A single letter is a key. */
 export function everyCode({ ask }: Task): readonly Step[] {
   return codeIn(ask.en).map(({ code }) =>
-    COMMAND_BUTTON.test(code) ? commandButton(code) : code.length === 1 ? pressKey(code, 'terminal-input') : typeLine(code),
+    RUNNABLE.test(code) ? commandButton(code) : code.length === 1 ? pressKey(code, 'terminal-input') : typeLine(code),
   );
 }
 
-/** Solutions wait with these commands. A student watches the page instead. */
-const isWait = (act: Act): boolean => 'command' in act && /^(?:sleep|kubectl wait) /.test(act.command);
+const isWait = (act: Act): boolean => 'command' in act && WAIT.test(act.command);
 
 function isCommandOf(act: Act, code: string): boolean {
   if ('input' in act) return false;
@@ -47,7 +47,7 @@ function offsetOf(act: Act, text: string): number {
 }
 
 function mergedSteps(text: string, solution: readonly Act[], start: readonly FileText[]): readonly Step[] {
-  const buttons = codeIn(text).filter(({ code }) => COMMAND_BUTTON.test(code));
+  const buttons = codeIn(text).filter(({ code }) => RUNNABLE.test(code));
   const unused = [...buttons];
   const takeBefore = (end: number): readonly Step[] =>
     unused.splice(0, unused.filter(({ offset }) => offset < end).length).map(({ code }) => commandButton(code));

@@ -10,9 +10,6 @@ export interface Step {
   run(page: Page): Promise<void>;
 }
 
-/** Matches the inline code that the lesson strip shows as a button. */
-export const COMMAND_BUTTON = /^(?:kubectl|curl|docker|ssh) /;
-
 export const exactly = (within: Locator, text: string): Locator => within.getByText(text, { exact: true });
 
 /** Clicks controls one after another. A string is a test id. */

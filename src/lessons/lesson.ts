@@ -113,7 +113,7 @@ export interface Lesson {
   readonly config: WorldConfig;
   readonly view: LessonView;
   readonly hide: readonly Control[];
-  /** The editor shows only the lesson's files, and the caption introduces the components until playback starts. */
+  /** The caption introduces the components until playback starts. */
   readonly introductory: boolean;
   /** The files opened in the editor at the start. The first is active. */
   readonly files: readonly FileText[];

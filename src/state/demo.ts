@@ -57,3 +57,6 @@ export function protectDemo(change: 'read' | 'write' | 'undo'): void {
     // Ignore the error, because the change itself reports a dead worker.
     .catch(() => undefined);
 }
+
+/** Whether the open cluster has a prepared demo, or is on a detour from one. */
+export const useHasDemo = (): boolean => useDemo(({ demo }) => demo.marks.length > 0 || demo.prepared !== undefined);

@@ -1,5 +1,6 @@
 export default {
   files: 'Files',
+  otherFiles: 'Show my other files',
   newFile: 'New file',
   samples: 'Samples',
   add: 'Add a file',

@@ -10,7 +10,7 @@ export default {
   opening: 'The control plane is starting.',
   preparing: 'The cluster for this lesson is being prepared.',
   fresh: 'The cluster is up. Apply the open file and watch it become running pods.',
-  freshLesson: 'The cluster for this lesson is up. Your task is at the top of the page.',
+  freshLesson: 'The cluster for this lesson is up. Read your task to begin.',
   firstLesson: 'New to this? Take the first lesson',
   freshBare: 'These machines form no cluster yet. Prepare one over ssh, then run kubeadm init on it.',
   freshEmpty: 'The control plane is up, but there is no node for pods to run on. Add one.',

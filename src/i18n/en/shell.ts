@@ -31,7 +31,13 @@ export default {
   },
   language: { switchTo: '切换到中文', name: '中文' },
   theme: { label: 'Theme', system: 'System', light: 'Light', dark: 'Dark' },
-  presenter: { label: 'Presenter mode', on: 'Presenter mode: larger, for a projector', off: 'Leave presenter mode' },
+  presenter: {
+    start: 'Present',
+    tools: 'Editor (Ctrl+B or ⌘B) and terminal (Ctrl+`)',
+    label: 'Presenter mode',
+    on: 'Presenter mode: larger, for a projector',
+    off: 'Leave presenter mode',
+  },
   search: {
     label: 'Find',
     title: 'Find an object',

@@ -10,6 +10,7 @@ export default {
   stopTitle: 'Interrupt this command, as Ctrl+C does',
   reads: 'This command reads what you type. Ctrl+D ends it.',
   fullScreen: 'Press q to leave this program.',
+  seeEditor: 'The problem is shown under the file.',
   undone: 'undone',
   waiting: 'runs when the command above finishes',
   held: 'The cluster is paused. The command continues when you press Play.',

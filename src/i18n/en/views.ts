@@ -19,7 +19,5 @@ export default {
     dashboard: 'Tables of all objects, and their CPU and memory use',
   },
   bestSeenHere: 'The current step is best seen here',
-  showSystemItem: 'Show system namespaces',
-  hideSystemItem: 'Hide system namespaces',
   showSystem: 'System namespaces',
 } as const;

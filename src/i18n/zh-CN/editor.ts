@@ -1,5 +1,6 @@
 export default {
   files: '文件',
+  otherFiles: '显示我的其他文件',
   newFile: '新建文件',
   samples: '示例',
   add: '添加文件',

@@ -10,7 +10,7 @@ export default {
   opening: '控制平面正在启动。',
   preparing: '正在准备这一课的集群。',
   fresh: '集群已就绪。应用打开的文件，看它如何变成运行中的 Pod。',
-  freshLesson: '这一课的集群已就绪。任务就在页面上方。',
+  freshLesson: '这一课的集群已就绪。先读一读任务，再动手。',
   firstLesson: '第一次接触？从第一课开始',
   freshBare: '这些机器还没有组成集群。先用 ssh 准备其中一台，再在上面运行 kubeadm init。',
   freshEmpty: '控制平面已就绪，但还没有节点可以运行 Pod。先添加一个节点。',

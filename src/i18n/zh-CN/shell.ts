@@ -30,7 +30,13 @@ export default {
   },
   language: { switchTo: 'Switch to English', name: 'English' },
   theme: { label: '主题', system: '跟随系统', light: '浅色', dark: '深色' },
-  presenter: { label: '演示模式', on: '演示模式：放大显示，适合投影', off: '退出演示模式' },
+  presenter: {
+    start: '投影',
+    tools: '编辑器（Ctrl+B 或 ⌘B）和终端（Ctrl+`）',
+    label: '演示模式',
+    on: '演示模式：放大显示，适合投影',
+    off: '退出演示模式',
+  },
   search: {
     label: '查找',
     title: '查找对象',

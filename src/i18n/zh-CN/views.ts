@@ -11,7 +11,5 @@ export default {
     dashboard: '所有对象的列表，以及它们的 CPU 和内存用量',
   },
   bestSeenHere: '当前这一步在此视图中最清楚',
-  showSystemItem: '显示系统命名空间',
-  hideSystemItem: '隐藏系统命名空间',
   showSystem: '系统命名空间',
 } as const;

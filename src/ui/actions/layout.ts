@@ -1,13 +1,30 @@
 // Tracks which panels are open. Panels use it too: the stage opens the inspector, and the timeline collapses itself.
 import { create } from 'zustand';
+import { useLesson } from '../../lessons/state.ts';
+import type { Tool } from '../../lessons/tools.ts';
 import { useScheduling } from '../../state/scheduling.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
-import { SMALL_BELOW } from '../kit/useMediaQuery.ts';
+import { usePreferences } from '../kit/preferences.ts';
 
 /** The width of the folded editor, including its handle. */
 const FOLDED_REM = 3.25;
 
-export type PanelTab = 'view' | 'editor' | 'terminal';
+export type PanelTab = 'view' | Tool;
+
+/** What the user is doing, which decides what is beside the view. A lesson stays a lesson in presenter mode. */
+export type Activity = 'exploring' | 'lesson' | 'presenting';
+
+/** Where the terminal is: below the editor, or as a tab beside the files. */
+export type TerminalPlace = 'below' | 'tab';
+
+const activityOf = (inLesson: boolean, presenter: boolean): Activity => (inLesson ? 'lesson' : presenter ? 'presenting' : 'exploring');
+const currentActivity = (): Activity => activityOf(useLesson.getState().lesson !== undefined, usePreferences.getState().presenter);
+
+export function useActivity(): Activity {
+  const inLesson = useLesson((state) => state.lesson !== undefined);
+  const presenter = usePreferences((state) => state.presenter);
+  return activityOf(inLesson, presenter);
+}
 
 interface LayoutStore {
   /** The panel that a phone or a tablet shows. */
@@ -15,7 +32,12 @@ interface LayoutStore {
   /** Whether the lesson's task is collapsed to make room on a phone. */
   readonly lessonFolded: boolean;
   readonly editorFolded: boolean;
+  /** Whether the terminal is open below the editor, while exploring. */
   readonly terminalOpen: boolean;
+  /** The one tool that a lesson or a presentation shows. */
+  readonly tool: Tool;
+  /** Whether that tool's column has room for 80 characters. */
+  readonly isToolWide: boolean;
   /** The last requested width of the editor column, as a percentage of the page. Dragging also sets it. */
   readonly editorWidth: { readonly percent: number } | undefined;
   readonly timelineFolded: boolean;
@@ -42,6 +64,8 @@ export const useLayout = create<LayoutStore>()(() => ({
   lessonFolded: false,
   editorFolded: readStored('folded.editor') === 'yes',
   terminalOpen: readStored('open.terminal') === 'yes',
+  tool: 'editor',
+  isToolWide: false,
   editorWidth: undefined,
   timelineFolded: isTimelineKeptFolded(),
   inspectorOpen: false,
@@ -51,20 +75,34 @@ export const useLayout = create<LayoutStore>()(() => ({
   searchOpen: false,
 }));
 
-type FoldRequester = 'audience' | 'decision' | 'inspector' | 'requests';
+type FoldRequester = 'decision' | 'inspector' | 'requests';
 /** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
 const foldRequesters = new Set<FoldRequester>();
 
 export function foldEditor(folded: boolean): void {
   foldRequesters.clear();
-  writeStored('folded.editor', folded ? 'yes' : undefined);
+  if (currentActivity() === 'exploring') writeStored('folded.editor', folded ? 'yes' : undefined);
   useLayout.setState({ editorFolded: folded });
+}
+
+/** Puts a tool in front, without unfolding its column. */
+export function chooseTool(tool: Tool): void {
+  useLayout.setState({ tool });
+}
+
+/** Shows the first of the tools that a task needs. A task that needs none keeps the output or the file of the one before. */
+export function showTaskTools(tools: readonly Tool[]): void {
+  const [tool] = tools;
+  if (tool) useLayout.setState({ tool, isToolWide: tools.includes('terminal'), editorFolded: false });
 }
 
 /** The terminal is in the editor's column, so opening it also unfolds the editor. */
 function setTerminalOpen(open: boolean): void {
-  writeStored('open.terminal', open ? 'yes' : undefined);
-  useLayout.setState({ terminalOpen: open });
+  if (currentActivity() === 'exploring') {
+    writeStored('open.terminal', open ? 'yes' : undefined);
+    useLayout.setState({ terminalOpen: open });
+  }
+  chooseTool(open ? 'terminal' : 'editor');
   if (open) foldEditor(false);
 }
 
@@ -72,15 +110,41 @@ export function showTab(tab: PanelTab): void {
   useLayout.setState({ tab });
 }
 
+export function showEditor(): void {
+  useLayout.setState({ tab: 'editor', tool: 'editor' });
+  foldEditor(false);
+}
+
 /** Opens or closes the terminal. On a phone it takes the place of the view. */
 export function showTerminal(open: boolean): void {
   setTerminalOpen(open);
-  showTab(open ? 'terminal' : 'view');
+  useLayout.setState(open ? { tab: 'terminal', isToolWide: true } : { tab: 'view' });
 }
 
-/** Opens the terminal from a control in a view. On a phone, the view stays on screen. */
+/** Opens the terminal for typing. */
+export function focusTerminal(): void {
+  showTerminal(true);
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>(`#${PANEL_IDS.terminal} [data-panel-start]`)?.focus({ preventScroll: true }),
+  );
+}
+
+/** Opens the terminal from a control in a view. On a phone the view stays on screen, and a presentation has the command in its title. */
 export function showTerminalBeside(): void {
-  setTerminalOpen(true);
+  if (currentActivity() !== 'presenting') setTerminalOpen(true);
+}
+
+/** Calls up a tool, or puts it away if it is on screen. */
+export function toggleTool(wanted: Tool): void {
+  const { editorFolded, terminalOpen, tool } = useLayout.getState();
+  const activity = currentActivity();
+  const isShown = !editorFolded && (activity === 'exploring' ? wanted === 'editor' || terminalOpen : tool === wanted);
+  if (isShown && wanted === 'terminal' && activity !== 'presenting') showTerminal(false);
+  else if (!isShown && wanted === 'terminal') focusTerminal();
+  else {
+    chooseTool(wanted);
+    foldEditor(isShown);
+  }
 }
 
 const EDITOR_PERCENT = 30;
@@ -98,13 +162,16 @@ export function foldTimeline(folded: boolean): void {
 }
 
 function requestEditorFold(by: FoldRequester, wanted: boolean): void {
+  // The task is in the editor's column, and must stay on screen.
+  if (currentActivity() === 'lesson') return;
   if (wanted && (foldRequesters.size > 0 || !useLayout.getState().editorFolded)) foldRequesters.add(by);
   else if (wanted || !foldRequesters.delete(by)) return;
   useLayout.setState({ editorFolded: foldRequesters.size > 0 });
 }
 
 /** The widths needed by the stage's smallest layout, and by all table columns of a scheduling decision. */
-const [STAGE_REM, DECISION_REM] = [33.5, 50] as const;
+export const STAGE_REM = 33.5;
+const DECISION_REM = 50;
 /** The layout must not move during this time, so that the second click of a double click hits the same target. */
 const SECOND_CLICK_MS = 300;
 let settling: ReturnType<typeof setTimeout> | undefined;
@@ -139,25 +206,19 @@ export function showSearch(open: boolean): void {
   useLayout.setState({ searchOpen: open });
 }
 
-/** The window size in px that presenter mode needs. In a smaller one, first the editor and then the timeline fold. */
-const PRESENTER_MIN_PX = { width: SMALL_BELOW, height: 1_200 } as const;
-let timelineFoldedForPresenter = false;
-/** On a small screen, folds panels to make room for the stage in presenter mode, and restores them afterwards. */
-export function makeRoomForPresenter(presenter: boolean): void {
-  requestEditorFold('audience', presenter && globalThis.innerWidth < PRESENTER_MIN_PX.width);
-  const fold = presenter && globalThis.innerHeight < PRESENTER_MIN_PX.height && !useLayout.getState().timelineFolded;
-  if (fold || timelineFoldedForPresenter) useLayout.setState({ timelineFolded: fold });
-  timelineFoldedForPresenter = fold;
+/** In a lower window, presenter mode folds the timeline. */
+const PRESENTER_LANES_FROM_PX = 1_200;
+
+/** Sets the panels as an activity begins. Exploring gets back the user's own arrangement. */
+export function arrangePanels(activity: Activity, presenter: boolean): void {
+  foldRequesters.clear();
+  useLayout.setState({
+    editorFolded: activity === 'presenting' || (activity === 'exploring' && readStored('folded.editor') === 'yes'),
+    timelineFolded: isTimelineKeptFolded() || (presenter && globalThis.innerHeight < PRESENTER_LANES_FROM_PX),
+  });
 }
 
-/** The minimum window height that fits a lesson, the stage and the timeline. */
-const LESSON_REM = 52;
-/** On a small screen, folds the timeline during a lesson to make room for the stage. */
-export function makeRoomForLesson(lesson: boolean): void {
-  useLayout.setState({ timelineFolded: isTimelineKeptFolded() || (lesson && globalThis.innerHeight < LESSON_REM * remPx()) });
-}
-
-const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+export const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 const widthOf = (panel: keyof typeof PANEL_IDS): number => document.getElementById(PANEL_IDS[panel])?.clientWidth ?? 0;
 
 /** The stage and a scheduling decision beside it need 39 rem each. */
@@ -168,7 +229,7 @@ export function besidePx(): number {
 
 /** Whether the window is wide enough for the stage and a decision side by side once the editor is folded. */
 export function hasRoomBeside(): boolean {
-  return globalThis.innerWidth - FOLDED_REM * remPx() >= besidePx();
+  return (currentActivity() === 'lesson' ? widthOf('stage') : globalThis.innerWidth - FOLDED_REM * remPx()) >= besidePx();
 }
 
 /** Folds the editor if the stage and a decision do not fit beside it. Unfolds it once they are no longer side by side. */

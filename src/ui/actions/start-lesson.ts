@@ -24,15 +24,15 @@ import {
   fileNamed,
   flushEdits,
   freeName,
+  hideFiles,
   renameFile,
   setText,
   useFiles,
-  useHiddenFiles,
 } from './files/files.ts';
 import { filesLoaded } from './files/persistence.ts';
 import { failureText } from './session/failures.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
-import { closeInspector, foldEditor } from './layout.ts';
+import { closeInspector } from './layout.ts';
 
 /** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
 const DISPLACED = 'lessons.displaced';
@@ -85,9 +85,7 @@ function openLessonFiles(lesson: Lesson, task: number, keepEdits: boolean): void
   const files = filesBefore(lesson, task);
   for (const file of files) openLessonFile(lesson, file, keepEdits);
   const first = files[0] && fileNamed(files[0].name);
-  if (!first) return;
-  activateFile(first.id);
-  foldEditor(false);
+  if (first) activateFile(first.id);
 }
 
 /** Removes the lesson's unedited files, and gives the user's files their names back. */
@@ -117,10 +115,17 @@ export function followCluster(): void {
   void filesLoaded.then(() => hideOtherFiles(useLesson.getState().lesson));
 }
 
+/** The storage key for the open lesson's id, followed by the ids of the files that were there before it. */
+const EARLIER_FILES = 'lessons.earlierFiles';
+
+/** Hides the files that were there before the lesson. Those that the student adds keep their tabs, also after a reload. */
 function hideOtherFiles(lesson: Lesson | undefined): void {
   const { files } = useFiles.getState();
-  const others = lesson?.introductory ? files.filter((file) => !lesson.files.some(({ name }) => name === file.name)) : [];
-  useHiddenFiles.setState({ ids: new Set(others.map(({ id }) => id)) });
+  const [storedId, ...stored] = readStored(EARLIER_FILES)?.split('\n') ?? [];
+  const earlier = lesson?.id === storedId ? files.filter(({ id }) => stored.includes(id)) : files;
+  const ids = lesson ? earlier.filter((file) => !lesson.files.some(({ name }) => name === file.name)).map(({ id }) => id) : [];
+  writeStored(EARLIER_FILES, lesson && [lesson.id, ...ids].join('\n'));
+  hideFiles(ids);
 }
 
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
@@ -189,8 +194,9 @@ function showInEditor(lesson: Lesson, file: FileText): void {
   const open = fileNamed(file.name);
   // In a lesson that came from a link, a file of this name may be the user's own.
   const isLessons = open?.id === fileIdOf(lesson, file.name) || (open && lesson.builtIn && isLessonText(lesson, file.name, open.text));
-  if (open && isLessons) setText(open.id, file.text);
-  else openLessonFile(lesson, file, false);
+  if (!open || !isLessons) return openLessonFile(lesson, file, false);
+  setText(open.id, file.text);
+  activateFile(open.id);
 }
 
 /** Solves the current task in the editor and in the cluster. */

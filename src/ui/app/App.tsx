@@ -1,5 +1,3 @@
-import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
-import { panelSlots } from './panels.ts';
 import { TooltipProvider } from '../kit/Tooltip.tsx';
 import { PageBoundary } from './PageBoundary.tsx';
 import { AppLayout } from './AppLayout.tsx';
@@ -8,7 +6,7 @@ export function App(): React.JSX.Element {
   return (
     <PageBoundary>
       <TooltipProvider>
-        <AppLayout places={panelSlots} editor={<EditorPanel />} />
+        <AppLayout />
       </TooltipProvider>
     </PageBoundary>
   );

@@ -1,18 +1,18 @@
-// The layout for a large screen: the editor and terminal beside the view, in panels that can be resized.
-import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
+// The layout for a large screen: the task and the tools beside the view, in panels that can be resized.
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { useIsHidden } from '../../lessons/state.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { useWorld } from '../../state/store.ts';
 import { IconButton } from '../kit/Button.tsx';
-import { cx } from '../kit/classNames.ts';
 import { usePreferences } from '../kit/preferences.ts';
 import { SplitHandle } from '../kit/SplitHandle.tsx';
+import { useSize } from '../kit/useSize.ts';
 import styles from './AppLayout.module.css';
-import { foldEditor, foldTimeline, makeRoomForPresenter, useLayout } from '../actions/layout.ts';
-import type { LayoutProps, PanelSlots } from './panel-slots.ts';
-import { NarratorRegion, Region, StageRegion } from './Regions.tsx';
+import { type Activity, foldEditor, foldTimeline, PANEL_IDS, remPx, STAGE_REM, useActivity, useLayout } from '../actions/layout.ts';
+import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
+import { LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
@@ -53,12 +53,11 @@ function usePresenterSize(ref: ReturnType<typeof usePanelRef>): void {
   useEffect(() => {
     if (before.current === presenter) return;
     before.current = presenter;
-    makeRoomForPresenter(presenter);
     if (ref.current?.isCollapsed() === false) ref.current.resize(TIMELINE_SIZE);
   }, [presenter, ref]);
 }
 
-function Right({ places }: { readonly places: PanelSlots }): React.JSX.Element {
+function Right(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const folded = useLayout((state) => state.timelineFolded);
   const isStory = useWorld((state) => state.level === 'story');
@@ -66,23 +65,24 @@ function Right({ places }: { readonly places: PanelSlots }): React.JSX.Element {
   const fold = useFold(folded || isStory, isStory ? () => undefined : foldTimeline, TIMELINE_SIZE);
   const layout = useDefaultLayout({ id: 'rows', storage: layoutStorage });
   usePresenterSize(fold.ref);
-  const { timeline: Timeline } = places;
+  // Keep in sync with --transport-height.
+  const transportSize = usePreferences((state) => state.presenter) ? '2rem' : '3rem';
   return (
     <Group orientation="vertical" id="rows" className={styles['fill']} {...layout}>
       <Panel id="upper" minSize="12rem" className={styles['upper']}>
         <StageRegion />
-        <NarratorRegion narrator={places.narrator} />
+        <NarratorRegion />
       </Panel>
       <SplitHandle id="resize-timeline" label={t('panels.resizeTimeline')} disabled={isStory} />
       <Panel
         id="timeline"
         panelRef={fold.ref}
         onResize={fold.onResize}
-        defaultSize={isStory ? '3rem' : TIMELINE_SIZE}
+        defaultSize={isStory ? transportSize : TIMELINE_SIZE}
         minSize="7rem"
         maxSize="60%"
         collapsible
-        collapsedSize="3rem"
+        collapsedSize={transportSize}
         groupResizeBehavior="preserve-pixel-size"
       >
         <Region panel="timeline" className={styles['timeline']}>
@@ -93,68 +93,134 @@ function Right({ places }: { readonly places: PanelSlots }): React.JSX.Element {
   );
 }
 
-function EditorColumn({ editor, terminal: Terminal }: { readonly editor: ReactNode; readonly terminal: ComponentType }): React.JSX.Element {
+/** The editor, and below it the terminal when it is open. */
+function StackedTools(): React.JSX.Element {
   const { t } = useTranslation('shell');
-  const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
   const folded = useLayout((state) => state.editorFolded);
-  const terminal = useLayout((state) => state.terminalOpen || !hasEditor) && hasTerminal;
+  const hasTerminal = useLayout((state) => state.terminalOpen);
   return (
-    <>
-      {folded && (
-        <div className={styles['rail']}>
-          <IconButton icon="unfoldLeft" label={t('panels.unfoldEditor')} data-testid="unfold-editor" onClick={() => foldEditor(false)} />
-        </div>
+    <Group orientation="vertical" id="editor-rows" className={styles['tools']} inert={folded}>
+      <Panel id="text" minSize="26rem">
+        <Region panel="editor">
+          <EditorPanel terminal={hasTerminal ? 'below' : undefined} />
+        </Region>
+      </Panel>
+      {hasTerminal && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
+      {hasTerminal && (
+        <Panel id="terminal" defaultSize="45%" minSize="8rem">
+          <Region panel="terminal">
+            <Terminal place="below" />
+          </Region>
+        </Panel>
       )}
-      <Group orientation="vertical" id="editor-rows" className={cx(styles['fill'], folded && styles['hidden'])} inert={folded}>
-        {hasEditor && (
-          <Panel id="text" minSize="10rem">
-            <Region panel="editor" className={styles['editor']}>
-              {editor}
-            </Region>
-          </Panel>
-        )}
-        {terminal && hasEditor && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
-        {terminal && (
-          <Panel id="terminal" defaultSize="45%" minSize="8rem">
-            <Region panel="terminal" className={styles['editor']}>
-              <Terminal />
-            </Region>
-          </Panel>
-        )}
-      </Group>
-    </>
+    </Group>
   );
 }
 
-export function Columns({ places, editor }: LayoutProps): React.JSX.Element {
-  const { t } = useTranslation('shell');
+/** A file or the terminal, under one row of tabs. The other stays mounted, so that it keeps its scroll position and its typed text. */
+function TabbedTools(): React.JSX.Element | null {
+  const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
   const folded = useLayout((state) => state.editorFolded);
-  const fold = useFold(folded, foldEditor);
-  const width = useLayout((state) => state.editorWidth);
-  useEffect(() => {
-    if (width) fold.ref.current?.resize(`${width.percent}%`);
-  }, [width, fold.ref]);
-  const layout = useDefaultLayout({ id: 'columns', storage: layoutStorage });
-  const hidden = [useIsHidden('editor'), useIsHidden('terminal')];
-  if (hidden.every(Boolean)) return <Right places={places} />;
+  const isTerminalShown = useLayout((state) => state.tool === 'terminal') || !hasEditor;
+  if (!hasEditor && !hasTerminal) return null;
   return (
-    <Group orientation="horizontal" id="columns" className={styles['fill']} {...layout}>
-      <Panel
-        id="editor"
-        panelRef={fold.ref}
-        onResize={fold.onResize}
-        defaultSize="30%"
-        minSize="17rem"
-        maxSize="60%"
-        collapsible
-        collapsedSize="2.75rem"
+    <div className={styles['tools']} data-tool={isTerminalShown && hasTerminal ? 'terminal' : 'editor'} inert={folded}>
+      {hasEditor && (
+        <Region panel="editor">
+          <EditorPanel terminal={hasTerminal ? 'tab' : undefined} />
+        </Region>
+      )}
+      {hasTerminal && (
+        <Region panel="terminal" className={hasEditor ? styles['overFile'] : undefined} inert={!isTerminalShown}>
+          <Terminal place="tab" />
+        </Region>
+      )}
+    </div>
+  );
+}
+
+/** The widths of the column in a lesson or a presentation. The wide one fits 80 characters of the terminal, and a scroll bar. */
+const COLUMN_REM = { least: 20, usual: 27, wide: 38.5 } as const;
+const EXPLORING_PERCENT = 30;
+
+/** Returns the width that the current tool needs, as far as the view and the inspector leave room for it. */
+function useToolWidth(activity: Activity, pageWidth: number): string {
+  const { isToolWide, tool, editorFolded, inspectorSettled } = useLayout();
+  usePreferences((state) => state.presenter);
+  const rem = remPx();
+  const isWide = activity === 'lesson' ? isToolWide : tool === 'terminal';
+  const wanted = Math.max(COLUMN_REM[isWide ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
+  const inspector = inspectorSettled ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
+  const room = editorFolded && activity === 'lesson' ? 0 : pageWidth - inspector - STAGE_REM * rem;
+  return `${Math.max(COLUMN_REM.least * rem, Math.min(wanted, room))}px`;
+}
+
+/** Gives the column the width that an activity asks for, and afterwards the one that the user had chosen. */
+function useColumnWidth(ref: ReturnType<typeof usePanelRef>, asked: string | undefined, isFolded: boolean): void {
+  const chosen = useLayout((state) => state.editorWidth);
+  const own = useRef<string>(undefined);
+  useEffect(() => {
+    if (chosen) ref.current?.resize(`${chosen.percent}%`);
+  }, [chosen, ref]);
+  useEffect(() => {
+    const panel = ref.current;
+    if (asked) own.current ??= `${panel?.getSize().asPercentage || EXPLORING_PERCENT}%`;
+    const width = asked ?? own.current;
+    if (isFolded || width === undefined) return;
+    panel?.resize(width);
+    if (!asked) own.current = undefined;
+  }, [asked, isFolded, ref]);
+}
+
+function UnfoldButton(): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  return <IconButton icon="unfoldLeft" label={t('panels.unfoldEditor')} data-testid="unfold-editor" onClick={() => foldEditor(false)} />;
+}
+
+export function Columns(): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  const activity = useActivity();
+  const page = useRef<HTMLDivElement>(null);
+  const folded = useLayout((state) => state.editorFolded);
+  const inLesson = activity === 'lesson';
+  const { defaultLayout, onLayoutChanged } = useDefaultLayout({ id: 'columns', storage: layoutStorage });
+  const toolWidth = useToolWidth(activity, useSize(page).width);
+  const fold = useFold(folded && !inLesson, foldEditor);
+  useColumnWidth(fold.ref, activity === 'exploring' ? undefined : toolWidth, folded && !inLesson);
+  return (
+    <div ref={page} className={styles['columns']}>
+      {folded && activity === 'exploring' && (
+        <div className={styles['rail']}>
+          <UnfoldButton />
+        </div>
+      )}
+      <Group
+        orientation="horizontal"
+        id="columns"
+        className={styles['fill']}
+        defaultLayout={defaultLayout}
+        onLayoutChanged={activity === 'exploring' ? onLayoutChanged : undefined}
       >
-        <EditorColumn editor={editor} terminal={places.terminal} />
-      </Panel>
-      <SplitHandle id="resize-editor" upright label={t('panels.resizeEditor')} />
-      <Panel id="right" minSize="24rem">
-        <Right places={places} />
-      </Panel>
-    </Group>
+        <Panel
+          id="editor"
+          panelRef={fold.ref}
+          onResize={fold.onResize}
+          defaultSize={`${EXPLORING_PERCENT}%`}
+          minSize="17rem"
+          maxSize="60%"
+          collapsible
+        >
+          <div className={styles['column']}>
+            {inLesson && <LessonRegion />}
+            {inLesson && folded && <UnfoldButton />}
+            {activity === 'exploring' ? <StackedTools /> : <TabbedTools />}
+          </div>
+        </Panel>
+        <SplitHandle id="resize-editor" upright label={t('panels.resizeEditor')} />
+        <Panel id="right" minSize="24rem">
+          <Right />
+        </Panel>
+      </Group>
+    </div>
   );
 }

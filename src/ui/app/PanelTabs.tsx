@@ -12,8 +12,8 @@ import { useKeyboardRoom } from '../kit/useKeyboardRoom.ts';
 import { VIEW_NAMES } from '../../protocol/index.ts';
 import { type PanelTab, showTab, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
-import type { LayoutProps } from './panel-slots.ts';
-import { NarratorRegion, Region, StageRegion } from './Regions.tsx';
+import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
+import { NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 import { TabBar } from './TabBar.tsx';
 
 /** Matches screens with room for the view above the editor or the terminal. */
@@ -53,8 +53,7 @@ function useViewTabs(): boolean {
   return PANELS.includes('tabs') || hasLeft;
 }
 
-export function PanelTabs({ places, editor }: LayoutProps): React.JSX.Element {
-  const { terminal: Terminal, timeline: Timeline } = places;
+export function PanelTabs(): React.JSX.Element {
   const isTabbed = useTabbed();
   const isTablet = useMediaQuery(TABLET);
   const hidden: Partial<Record<PanelTab, boolean>> = { editor: useIsHidden('editor'), terminal: useIsHidden('terminal') };
@@ -67,25 +66,28 @@ export function PanelTabs({ places, editor }: LayoutProps): React.JSX.Element {
   useKeyboardRoom();
   const arrangement = !isTabbed && tabs.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
   const isShown = (each: PanelTab): boolean => arrangement === 'beside' || each === tab || (arrangement === 'above' && each === 'view');
+  const terminal = arrangement === 'beside' && tabs.includes('editor') && tabs.includes('terminal') ? 'below' : undefined;
   return (
     <div className={styles['layout']}>
       <div className={styles['panes']} data-arrangement={arrangement}>
         <Pane tab="view" isShown={isShown('view')}>
           <StageRegion hasTabs={hasViewTabs} />
-          <NarratorRegion narrator={places.narrator} />
+          <NarratorRegion />
           <Region panel="timeline" className={cx(styles['timeline'], hasLanes && !isFolded && styles['lanes'])}>
             <Timeline />
           </Region>
         </Pane>
         {tabs.includes('editor') && (
           <Pane tab="editor" isShown={isShown('editor')}>
-            <Region panel="editor">{editor}</Region>
+            <Region panel="editor">
+              <EditorPanel terminal={terminal} />
+            </Region>
           </Pane>
         )}
         {tabs.includes('terminal') && (
           <Pane tab="terminal" isShown={isShown('terminal')}>
             <Region panel="terminal">
-              <Terminal />
+              <Terminal place={terminal} />
             </Region>
           </Pane>
         )}

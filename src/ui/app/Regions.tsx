@@ -1,5 +1,5 @@
 // The regions that every layout of the page is made of.
-import { type ComponentType, type ReactNode, useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { isEmbedded } from '../../state/embed.ts';
@@ -7,6 +7,7 @@ import { useIsHidden } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
 import { useWorld } from '../../state/store.ts';
 import { VIEW_PANEL_ID, useCurrentView, useViews } from '../../state/views.ts';
+import { IconButton } from '../kit/Button.tsx';
 import { cx } from '../kit/classNames.ts';
 import { lazyComponent } from '../kit/lazy.tsx';
 import { PanelBoundary } from '../kit/PanelBoundary.tsx';
@@ -15,10 +16,15 @@ import { useSize } from '../kit/useSize.ts';
 import { Rail } from '../panels/transport/Rail.tsx';
 import { isPortraitSize, PortraitContext } from '../kit/portrait.ts';
 import { VIEWS } from './view-registry.ts';
-import { ViewTabs } from './ViewTabs.tsx';
+import { ViewButtons, ViewTabs } from './ViewTabs.tsx';
 import styles from './AppLayout.module.css';
-import { besidePx, PANEL_IDS, useLayout } from '../actions/layout.ts';
+import { besidePx, closeInspector, focusStage, PANEL_IDS, useLayout } from '../actions/layout.ts';
 
+export const Terminal = lazyComponent(async () => (await import('../panels/terminal/TerminalPanel.tsx')).TerminalPanel);
+export const Timeline = lazyComponent(async () => (await import('../panels/transport/Timeline.tsx')).Timeline);
+const Narrator = lazyComponent(async () => (await import('../panels/transport/Narrator.tsx')).Narrator);
+const Inspector = lazyComponent(async () => (await import('../panels/inspector/Inspector.tsx')).Inspector);
+const LessonPanel = lazyComponent(async () => (await import('../features/course/lessons/LessonPanel.tsx')).LessonPanel);
 const FederationView = lazyComponent(async () => (await import('../views/federation/FederationView.tsx')).FederationView);
 const ClusterBar = lazyComponent(async () => (await import('../views/federation/ClusterBar.tsx')).ClusterBar);
 
@@ -88,6 +94,7 @@ export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: 
   if (isFederation && !hasEntered)
     return (
       <Region panel="stage" className={styles['stage']}>
+        <ViewButtons />
         <div id={VIEW_PANEL_ID} className={styles['view']}>
           <FederationView />
         </div>
@@ -96,14 +103,14 @@ export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: 
   return (
     <Region panel="stage" className={styles['stage']}>
       {hasEntered && <ClusterBar />}
-      {hasTabs && <ViewTabs />}
+      {hasTabs ? <ViewTabs hasSystemSwitch={isEmbedded} /> : <ViewButtons />}
       {view === 'flow' && <Rail />}
       <StageArea hasTabs={hasTabs} />
     </Region>
   );
 }
 
-export function NarratorRegion({ narrator: Narrator }: { readonly narrator: ComponentType }): ReactNode {
+export function NarratorRegion(): ReactNode {
   // A decision that has its own player also has its own caption.
   const silent = useDecisionPlayer((state) => state.controls !== undefined);
   if (silent) return null;
@@ -111,5 +118,33 @@ export function NarratorRegion({ narrator: Narrator }: { readonly narrator: Comp
     <Region panel="narrator" className={styles['narrator']}>
       <Narrator />
     </Region>
+  );
+}
+
+export function InspectorRegion(): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  const open = useLayout((state) => state.inspectorOpen);
+  const settled = useLayout((state) => state.inspectorSettled);
+  const needed = useLayout((state) => state.inspectorNeeded);
+  const close = (): void => {
+    closeInspector();
+    focusStage();
+  };
+  return (
+    <Region panel="inspector" className={cx(styles['inspector'], open && styles['open'], settled && styles['settled'])} inert={!open}>
+      {needed && <Inspector />}
+      <div className={styles['inspectorClose']}>
+        <IconButton icon="close" label={t('panels.closeInspector')} data-testid="inspector-close" onClick={close} />
+      </div>
+    </Region>
+  );
+}
+
+export function LessonRegion({ hidden }: { readonly hidden?: boolean }): React.JSX.Element {
+  const { t } = useTranslation('shell');
+  return (
+    <section id={PANEL_IDS.lesson} className={styles['lesson']} hidden={hidden} aria-label={t('panels.lesson')} tabIndex={-1}>
+      <LessonPanel />
+    </section>
   );
 }

@@ -4,7 +4,7 @@ import { useLesson } from '../../lessons/state.ts';
 import { useWorld } from '../../state/store.ts';
 import { Icon, type IconName } from '../kit/Icon.tsx';
 import { useLog } from '../actions/terminal/log.ts';
-import { closeInspector, PANEL_IDS, type PanelTab, showTab, useLayout } from '../actions/layout.ts';
+import { closeInspector, type PanelTab, showTab, useLayout } from '../actions/layout.ts';
 import styles from './PanelTabs.module.css';
 
 const ICONS: Readonly<Record<PanelTab, IconName>> = { view: 'clusters', editor: 'file', terminal: 'terminal' };
@@ -22,14 +22,7 @@ function useUnseenCommand(isShown: boolean): boolean {
 function TaskToggle(): React.JSX.Element {
   const { t } = useTranslation('frame');
   const isFolded = useLayout((state) => state.lessonFolded);
-  useEffect(
-    () =>
-      useLesson.subscribe(({ at, solved }, before) => {
-        useLayout.setState({ lessonFolded: false });
-        if (at !== before.at || solved !== before.solved) document.getElementById(PANEL_IDS.lesson)?.scrollTo({ top: 0 });
-      }),
-    [],
-  );
+  useEffect(() => useLesson.subscribe(() => useLayout.setState({ lessonFolded: false })), []);
   return (
     <button
       type="button"

@@ -2,24 +2,27 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../kit/Button.tsx';
 import type { IconName } from '../kit/Icon.tsx';
+import { KeyHint } from '../kit/KeyHint.tsx';
 import { lazyComponent } from '../kit/lazy.tsx';
 import { useIsHidden, useLesson } from '../../lessons/state.ts';
+import { useHasDemo } from '../../state/demo.ts';
 import { showSystemNamespaces, useViews } from '../../state/views.ts';
 import { closeLessonMenu, openLessonMenu, useLessonMenu } from '../actions/course-menu.ts';
 import { constant, useLive } from '../kit/live.ts';
-import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../kit/Menu.tsx';
+import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine, MenuSwitch } from '../kit/Menu.tsx';
 import { Notices } from '../kit/Notices.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import { setPreference, type Theme, usePreferences } from '../kit/preferences.ts';
-import { PHONE } from '../kit/screen.ts';
-import { SMALL, useMediaQuery } from '../kit/useMediaQuery.ts';
+import { PHONE, useTabbed } from '../kit/screen.ts';
+import { useMediaQuery } from '../kit/useMediaQuery.ts';
+import { useChapterCommand } from '../actions/demos/chapters.ts';
 import { showDemoDialog } from '../actions/demos/panels.ts';
 import { DropZone } from './DropZone.tsx';
 import { usePorts } from '../actions/ports.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import { Facts } from './Facts.tsx';
 import { FaultsMenu } from './FaultsMenu.tsx';
-import { showHelp, showSearch, TOP_BAR_ID } from '../actions/layout.ts';
+import { foldEditor, showHelp, showSearch, TOP_BAR_ID, useActivity, useLayout } from '../actions/layout.ts';
 import { SaveBanner } from './SaveBanner.tsx';
 import styles from './TopBar.module.css';
 import { Wordmark } from './Wordmark.tsx';
@@ -56,123 +59,92 @@ function ThemeChoices(): React.JSX.Element {
   return <MenuChoices value={theme} options={options} onChoose={(value) => setPreference('theme', value)} />;
 }
 
-/** The system namespaces switch as a menu item, because a phone has no room for it beside the view tabs. */
-function SystemNamespacesItem(): React.JSX.Element {
-  const { t } = useTranslation('views');
-  const isShown = useViews((state) => state.showSystem);
-  return (
-    <MenuItem testId="toggle-system" onSelect={() => showSystemNamespaces(!isShown)}>
-      {t(isShown ? 'hideSystemItem' : 'showSystemItem')}
+type DialogName = 'share' | 'reset' | 'clusters' | 'addons';
+
+interface MoreMenuProps {
+  readonly ready: boolean;
+  /** Whether Share and My clusters are in the menu, because the bar has no room for them. */
+  readonly isCompact: boolean;
+  readonly hasLessons: boolean;
+  readonly onOpen: (dialog: DialogName) => void;
+}
+
+function MoreMenu({ ready, isCompact, hasLessons, onOpen }: MoreMenuProps): React.JSX.Element {
+  const { t } = useTranslation(['shell', 'work', 'story', 'views']);
+  const language = usePreferences((state) => state.language);
+  const showSystem = useViews((state) => state.showSystem);
+  const isPhone = useMediaQuery(PHONE);
+  const item = (testId: string, icon: IconName, label: string, onSelect: () => void, keys?: string): React.JSX.Element => (
+    <MenuItem icon={icon} disabled={!ready} testId={testId} aside={keys && !isPhone && <KeyHint keys={keys} />} onSelect={onSelect}>
+      {label}
     </MenuItem>
   );
-}
-
-function useLanguageSwitch(): () => void {
-  const language = usePreferences((state) => state.language);
-  return () => setPreference('language', language === 'en' ? 'zh-CN' : 'en');
-}
-
-interface ActionProps {
-  readonly ready: boolean;
-  readonly onShare: () => void;
-  readonly onReset: () => void;
-  readonly onClusters: () => void;
-  readonly onAddons: () => void;
-}
-
-function WideActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work']);
-  const theme = usePreferences((state) => state.theme);
-  const switchLanguage = useLanguageSwitch();
   return (
-    <>
-      <Button icon="share" unavailable={!ready} data-testid="share" onClick={onShare}>
-        {t('share.label')}
-      </Button>
-      <IconButton icon="clusters" label={t('work:clusters.title')} unavailable={!ready} data-testid="clusters" onClick={onClusters} />
-      <span className={styles['gap']} />
-      <Button className={styles['language']} hint={t('language.switchTo')} data-testid="language" onClick={switchLanguage}>
-        {t('language.name')}
-      </Button>
-      <Menu
-        align="end"
-        trigger={<Button icon={THEME_ICONS[theme]} className={styles['square']} aria-label={t('theme.label')} data-testid="theme" />}
-      >
+    <Menu align="end" trigger={<Button square icon="more" aria-label={t('more')} data-testid="more" />}>
+      {hasLessons && item('lessons', 'lesson', t('lessons'), () => openLessonMenu())}
+      {item('demos', 'demo', t('story:demos'), () => showDemoDialog('demos'))}
+      {item('addons', 'addon', t('addons'), () => onOpen('addons'))}
+      {item('search', 'search', t('search.title'), () => showSearch(true), 'Mod+K')}
+      {isCompact && item('share', 'share', t('share.label'), () => onOpen('share'))}
+      {isCompact && item('clusters', 'clusters', t('work:clusters.title'), () => onOpen('clusters'))}
+      {item('help', 'help', t('help.label'), () => showHelp(true), '?')}
+      {item('reset', 'reset', t('reset.label'), () => onOpen('reset'))}
+      <MenuLine />
+      <MenuSwitch checked={showSystem} testId="toggle-system" onChange={() => showSystemNamespaces(!showSystem)}>
+        <span data-testid="show-system">{t('views:showSystem')}</span>
+      </MenuSwitch>
+      <MenuItem testId="language" onSelect={() => setPreference('language', language === 'en' ? 'zh-CN' : 'en')}>
+        {t('language.switchTo')}
+      </MenuItem>
+      <MenuLine />
+      <div data-testid="theme">
         <MenuHeading>{t('theme.label')}</MenuHeading>
         <ThemeChoices />
-      </Menu>
-      <PresenterButton />
-      <IconButton icon="help" label={t('help.label')} data-testid="help" onClick={() => showHelp(true)} />
-      <IconButton icon="reset" label={t('reset.label')} unavailable={!ready} data-testid="reset" onClick={onReset} />
-    </>
+      </div>
+    </Menu>
   );
 }
 
 function PresenterButton(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const presenter = usePreferences((state) => state.presenter);
+  const common = {
+    icon: 'presenter',
+    'aria-pressed': presenter,
+    'data-testid': 'presenter',
+    onClick: () => setPreference('presenter', !presenter),
+  } as const;
+  if (presenter) return <IconButton {...common} label={t('presenter.label')} hint={t('presenter.off')} />;
+  return (
+    <Button {...common} hint={t('presenter.on')}>
+      {t('presenter.start')}
+    </Button>
+  );
+}
+
+/** Calls up the editor and the terminal during a presentation. */
+function ToolsButton(): React.JSX.Element | null {
+  const { t } = useTranslation('shell');
+  const folded = useLayout((state) => state.editorFolded);
+  if (useTabbed()) return null;
   return (
     <IconButton
-      icon="presenter"
-      label={t('presenter.label')}
-      hint={presenter ? t('presenter.off') : t('presenter.on')}
-      aria-pressed={presenter}
-      data-testid="presenter"
-      onClick={() => setPreference('presenter', !presenter)}
+      icon={folded ? 'unfoldLeft' : 'foldLeft'}
+      label={t(folded ? 'panels.unfoldEditor' : 'panels.foldEditor')}
+      hint={t('presenter.tools')}
+      data-testid={folded ? 'unfold-editor' : 'hide-tools'}
+      onClick={() => foldEditor(!folded)}
     />
   );
 }
 
-function NarrowActions({ ready, onShare, onReset, onClusters, onAddons }: ActionProps): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work', 'story']);
-  const switchLanguage = useLanguageSwitch();
-  const isPhone = useMediaQuery(PHONE);
+/** The title of a presentation without a prepared demo. */
+function Command(): React.JSX.Element {
+  const command = useChapterCommand();
   return (
-    <>
-      {!isPhone && <PresenterButton />}
-      <Menu align="end" trigger={<Button icon="more" className={styles['square']} aria-label={t('more')} data-testid="more" />}>
-        {isPhone && (
-          <MenuItem icon="search" disabled={!ready} testId="search" onSelect={() => showSearch(true)}>
-            {t('search.title')}
-          </MenuItem>
-        )}
-        <MenuItem icon="share" disabled={!ready} testId="share" onSelect={onShare}>
-          {t('share.label')}
-        </MenuItem>
-        <MenuItem icon="clusters" disabled={!ready} testId="clusters" onSelect={onClusters}>
-          {t('work:clusters.title')}
-        </MenuItem>
-        <MenuItem icon="demo" disabled={!ready} testId="demos" onSelect={() => showDemoDialog('demos')}>
-          {t('story:demos')}
-        </MenuItem>
-        <MenuItem icon="addon" disabled={!ready} testId="addons" onSelect={onAddons}>
-          {t('addons')}
-        </MenuItem>
-        <MenuItem icon="help" testId="help" onSelect={() => showHelp(true)}>
-          {t('help.label')}
-        </MenuItem>
-        <MenuItem icon="reset" disabled={!ready} testId="reset" onSelect={onReset}>
-          {t('reset.label')}
-        </MenuItem>
-        <MenuLine />
-        {isPhone && <SystemNamespacesItem />}
-        <MenuItem testId="language" onSelect={switchLanguage}>
-          {t('language.switchTo')}
-        </MenuItem>
-        <MenuLine />
-        <MenuHeading>{t('theme.label')}</MenuHeading>
-        <ThemeChoices />
-      </Menu>
-    </>
-  );
-}
-
-function DemosButton({ ready }: { readonly ready: boolean }): React.JSX.Element {
-  const { t } = useTranslation('story');
-  return (
-    <Button icon="demo" unavailable={!ready} data-testid="demos" onClick={() => showDemoDialog('demos')}>
-      {t('demos')}
-    </Button>
+    <code className={styles['command']} data-testid="chapter-command">
+      {command}
+    </code>
   );
 }
 
@@ -181,74 +153,76 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
   const { t } = useTranslation('shell');
   const lesson = useLesson((state) => state.lesson);
   const language = usePreferences((state) => state.language);
-  const open = useLessonMenu((state) => state.tab !== undefined);
   const title = lesson?.title[language];
   const common = { icon: 'lesson', unavailable: !ready, onClick: () => openLessonMenu(), 'data-testid': 'lessons' } as const;
+  if (iconOnly) return <IconButton {...common} label={title ?? t('lessons')} />;
   return (
-    <>
-      {iconOnly ? (
-        <IconButton {...common} label={title ?? t('lessons')} />
-      ) : (
-        <Button {...common} className={styles['lesson']}>
-          <span>{title ?? t('lessons')}</span>
-        </Button>
-      )}
-      {open && <LessonList onClose={closeLessonMenu} />}
-    </>
+    <Button {...common} className={styles['lesson']}>
+      <span>{title ?? t('lessons')}</span>
+    </Button>
   );
 }
 
+const NARROW = '(max-width: 999px)';
+
 /** The product name, the lesson, the cluster's counts and the actions on the whole session. */
 export function TopBar(): React.JSX.Element {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation(['shell', 'work']);
   const port = usePorts((ports) => ports.shell);
+  const ready = port !== undefined;
   const presenter = usePreferences((state) => state.presenter);
-  const narrow = useMediaQuery(SMALL) || presenter;
+  const isPresenting = useActivity() === 'presenting';
+  const isCompact = useMediaQuery(NARROW) || presenter;
   const hasFaults = !useIsHidden('faults');
   const isPhone = useMediaQuery(PHONE);
-  const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters' | 'addons'>();
+  const isTabbed = useTabbed();
+  // The title of a presented demo takes the left part of the bar.
+  const isBesideDemo = useHasDemo() && isPresenting && !isTabbed;
+  const hasLessonList = useLessonMenu((state) => state.tab !== undefined);
+  const [dialog, setDialog] = useState<DialogName>();
   const close = (): void => setDialog(undefined);
-  const actions: ActionProps = {
-    ready: port !== undefined,
-    onShare: () => setDialog('share'),
-    onReset: () => setDialog('reset'),
-    onClusters: () => setDialog('clusters'),
-    onAddons: () => setDialog('addons'),
-  };
   return (
     <>
-      <header id={TOP_BAR_ID} className={styles['bar']} aria-label={t('product')} tabIndex={-1}>
+      <header
+        id={TOP_BAR_ID}
+        className={styles['bar']}
+        aria-label={t('product')}
+        tabIndex={-1}
+        data-beside-demo={isBesideDemo || undefined}
+      >
         <Wordmark name={t('product')} />
-        <Lessons ready={port !== undefined} iconOnly={narrow} />
-        {!narrow && <DemosButton ready={port !== undefined} />}
-        {!narrow && (
-          <Button icon="addon" unavailable={port === undefined} data-testid="addons" onClick={actions.onAddons}>
-            {t('addons')}
-          </Button>
+        {!isBesideDemo && (
+          <>
+            <Lessons ready={ready} iconOnly={isPhone || isPresenting} />
+            {port ? <Facts facts={port.facts} /> : <p className={styles['starting']}>{t('facts.starting')}</p>}
+            {isPresenting && !isTabbed && <Command />}
+          </>
         )}
-        <span className={styles['divider']} />
-        {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
         <Notices />
         <fieldset className={styles['actions']} aria-label={t('topBar')}>
-          {!isPhone && (
-            <IconButton
-              icon="search"
-              label={t('search.title')}
-              unavailable={port === undefined}
-              data-testid="search"
-              onClick={() => showSearch(true)}
-            />
-          )}
           {hasFaults && <FaultsMenu port={port} />}
-          <UndoButton port={port} iconOnly={narrow} />
-          {narrow ? <NarrowActions {...actions} /> : <WideActions {...actions} />}
+          <UndoButton port={port} iconOnly={isCompact} />
+          {!isCompact && (
+            <>
+              <Button icon="share" unavailable={!ready} data-testid="share" onClick={() => setDialog('share')}>
+                {t('share.label')}
+              </Button>
+              <Button icon="clusters" unavailable={!ready} data-testid="clusters" onClick={() => setDialog('clusters')}>
+                {t('work:clusters.title')}
+              </Button>
+            </>
+          )}
+          {isPresenting && <ToolsButton />}
+          {!isPhone && <PresenterButton />}
+          <MoreMenu ready={ready} isCompact={isCompact} hasLessons={isBesideDemo} onOpen={setDialog} />
         </fieldset>
-        {port !== undefined && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
-        {port !== undefined && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
+        {hasLessonList && <LessonList onClose={closeLessonMenu} />}
+        {port && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
+        {port && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
         {dialog === 'clusters' && <ClustersDialog onClose={close} />}
         {dialog === 'addons' && <AddonsDialog onClose={close} />}
       </header>
-      <SaveBanner onShowClusters={actions.onClusters} />
+      <SaveBanner onShowClusters={() => setDialog('clusters')} />
       <DropZone />
     </>
   );

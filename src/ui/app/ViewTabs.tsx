@@ -7,8 +7,14 @@ import styles from './ViewTabs.module.css';
 
 const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
+interface ViewTabsProps {
+  readonly ids?: readonly ViewId[];
+  /** For a page without the More menu, where the switch for the system namespaces usually is. */
+  readonly hasSystemSwitch: boolean;
+}
+
 /** One tab for each view. A dot marks the view in which the current step is best seen. */
-export function ViewTabs({ ids = VIEW_NAMES }: { readonly ids?: readonly ViewId[] }): React.JSX.Element {
+export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): React.JSX.Element {
   const { t } = useTranslation('views');
   const current = useCurrentView();
   const best = useWorld((state) => state.story?.step.view);
@@ -49,7 +55,7 @@ export function ViewTabs({ ids = VIEW_NAMES }: { readonly ids?: readonly ViewId[
         ))}
       </div>
       <ViewHeaderSlot />
-      {current !== 'scheduling' && current !== 'dashboard' && (
+      {hasSystemSwitch && current !== 'scheduling' && current !== 'dashboard' && (
         <label className={styles['system']} title={t('showSystem')}>
           <input
             type="checkbox"
@@ -60,6 +66,15 @@ export function ViewTabs({ ids = VIEW_NAMES }: { readonly ids?: readonly ViewId[
           <span>{t('showSystem')}</span>
         </label>
       )}
+    </div>
+  );
+}
+
+/** The row of a view that has no tabs. It takes room only if the view has buttons. */
+export function ViewButtons(): React.JSX.Element {
+  return (
+    <div className={styles['bar']} data-no-tabs>
+      <ViewHeaderSlot />
     </div>
   );
 }

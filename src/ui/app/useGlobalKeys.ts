@@ -6,18 +6,7 @@ import { showSpotlight } from '../actions/demos/panels.ts';
 import { setPreference, usePreferences } from '../kit/preferences.ts';
 import { isImeKey } from '../kit/ime.ts';
 import { isTyping, listShortcuts } from '../kit/shortcuts.ts';
-import {
-  closeInspector,
-  focusStage,
-  foldEditor,
-  makeRoomBeside,
-  PANEL_IDS,
-  showHelp,
-  showSearch,
-  showTerminal,
-  TOP_BAR_ID,
-  useLayout,
-} from '../actions/layout.ts';
+import { closeInspector, focusStage, makeRoomBeside, PANEL_IDS, showHelp, showSearch, toggleTool, TOP_BAR_ID } from '../actions/layout.ts';
 
 listShortcuts([
   { group: 'page', keys: ['?'], text: 'help' },
@@ -65,12 +54,12 @@ function handle(event: KeyboardEvent): boolean {
     return true;
   }
   if (mod && !event.shiftKey && event.key.toLowerCase() === 'b') {
-    foldEditor(!useLayout.getState().editorFolded);
+    toggleTool('editor');
     return true;
   }
   // Match the physical key: on many layouts the backtick is a dead key.
   if (event.ctrlKey && event.code === 'Backquote') {
-    showTerminal(!useLayout.getState().terminalOpen);
+    toggleTool('terminal');
     return true;
   }
   if (isPresenterShortcut(event)) {

@@ -16,6 +16,8 @@ export interface ButtonProps extends ButtonAppearance, Omit<ComponentProps<'butt
   readonly icon?: IconName;
   /** Shown on hover and focus. */
   readonly hint?: string;
+  /** For a menu's trigger that has only an icon. */
+  readonly square?: boolean;
 }
 
 export function Button({
@@ -24,6 +26,7 @@ export function Button({
   unavailable,
   icon,
   hint,
+  square,
   className,
   children,
   onClick,
@@ -35,7 +38,7 @@ export function Button({
       {...rest}
       aria-disabled={unavailable || undefined}
       onClick={unavailable ? undefined : onClick}
-      className={cx(styles['button'], look !== 'quiet' && styles[look], small && styles['small'], className)}
+      className={cx(styles['button'], square && styles['icon'], look !== 'quiet' && styles[look], small && styles['small'], className)}
     >
       {icon !== undefined && <Icon name={icon} />}
       {children}

@@ -50,16 +50,17 @@ export function Menu({ trigger, align = 'start', children }: MenuProps): React.J
 interface MenuItemProps {
   readonly icon?: IconName;
   readonly aside?: ReactNode;
+  readonly hint?: string;
   readonly disabled?: boolean;
   readonly testId?: string;
   readonly onSelect: () => void;
   readonly children: ReactNode;
 }
 
-export function MenuItem({ icon, aside, disabled, testId, onSelect, children }: MenuItemProps): React.JSX.Element {
+export function MenuItem({ icon, aside, hint, disabled, testId, onSelect, children }: MenuItemProps): React.JSX.Element {
   const Radix = parts();
   return (
-    <Radix.Item className={styles['item']} disabled={disabled} data-testid={testId} onSelect={onSelect}>
+    <Radix.Item className={styles['item']} disabled={disabled} title={hint} data-testid={testId} onSelect={onSelect}>
       {icon !== undefined && (
         <span className={styles['mark']}>
           <Icon name={icon} />

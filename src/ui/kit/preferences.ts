@@ -13,7 +13,7 @@ export type Theme = (typeof THEMES)[number];
  * The scale of presenter mode; keep in sync with tokens.css. Small screens scale less, because legibility in a classroom depends on the
  * text's size relative to the screen.
  */
-const PRESENTER_SCALE = { usual: 1.4, small: 1.2 } as const;
+const PRESENTER_SCALE = { usual: 1.5, small: 1.2 } as const;
 
 export interface Preferences {
   readonly language: Language;

@@ -9,6 +9,7 @@ import { useWorld } from '../../../state/store.ts';
 import { type Chapter, type ChapterTitle, chaptersOf, textIn } from '../../../view/story/chapters.ts';
 import { type Cursor, type Playhead, cursorAt } from '../../../view/story/stops.ts';
 import { usePreferences } from '../../kit/preferences.ts';
+import { formatCommand } from '../terminal/format-command.ts';
 
 function withoutSetUp(inputs: readonly SessionInput[], marks: readonly ChapterMark[], setUpInputs: number): readonly Chapter[] {
   return chaptersOf(inputs, marks).filter(({ inputIndex }) => setUpInputs === 0 || inputIndex >= setUpInputs);
@@ -45,3 +46,12 @@ export const titleText = (title: ChapterTitle): string =>
   typeof title === 'string' ? title : i18next.t(`chapter.${title.key}`, { ns: 'story', name: title.name });
 
 export const chapterName = ({ mark, title }: Chapter): string => demoText(mark.name) || titleText(title);
+
+/** Returns the command that the current chapter runs, or else the name of its action. A chapter that only continues another has neither. */
+export function useChapterCommand(): string {
+  const chapters = useChapters();
+  const chapter = chapters[useCursor(chapters).index];
+  const input = useWorld((state) => state.model.inputs[chapter?.inputIndex ?? -1]?.input);
+  if (!chapter || chapter.mark.offset) return '';
+  return input?.type === 'kubectl' ? formatCommand(input) : titleText(chapter.title);
+}

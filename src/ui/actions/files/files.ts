@@ -1,6 +1,7 @@
 // The files in the editor. persistence.ts saves them.
 import { create } from 'zustand';
 import { randomId } from '../../../state/storage.ts';
+import { chooseTool } from '../layout.ts';
 
 export interface EditorFile {
   readonly id: string;
@@ -60,6 +61,17 @@ export function withoutFile(state: FilesState, id: string): FilesState {
 
 export const useFiles = create<FilesState>()(() => ({ files: [], activeId: undefined }));
 
+/** The files that have no tab, because they do not belong to the open lesson. They stay saved. */
+export const useHiddenFiles = create<{ readonly ids: ReadonlySet<string> }>(() => ({ ids: new Set() }));
+
+const shownFiles = ({ files }: FilesState): readonly EditorFile[] => files.filter(({ id }) => !useHiddenFiles.getState().ids.has(id));
+
+/** Hides exactly these files. */
+export function hideFiles(ids: readonly string[]): void {
+  useHiddenFiles.setState({ ids: new Set(ids) });
+  useFiles.setState((state) => ({ activeId: (activeFile(state) ?? shownFiles(state)[0])?.id ?? state.activeId }));
+}
+
 /** Callbacks of editors that delay their updates, as they do for large files. */
 const flushers = new Set<() => void>();
 
@@ -75,7 +87,7 @@ export function flushEdits(): void {
 }
 
 export function activeFile(state: FilesState): EditorFile | undefined {
-  return state.files.find((file) => file.id === state.activeId);
+  return shownFiles(state).find((file) => file.id === state.activeId);
 }
 
 export function setText(id: string, text: string): void {
@@ -88,18 +100,21 @@ export const fileNamed = (name: string): EditorFile | undefined => useFiles.getS
 export function writeFile(name: string, text: string): void {
   const file = fileNamed(name);
   if (file) setText(file.id, text);
-  else addFile(name, text);
+  else useFiles.setState((state) => withFile(state, { id: randomId(), name, text }));
 }
 
 export function activateFile(id: string): void {
+  const { ids } = useHiddenFiles.getState();
+  if (ids.has(id)) hideFiles([...ids].filter((each) => each !== id));
   useFiles.setState({ activeId: id });
+  chooseTool('editor');
 }
 
 /** Activates the next or previous file, wrapping around. */
 export function activateNeighbour(step: 1 | -1): void {
   useFiles.setState((state) => {
-    const index = state.files.findIndex((file) => file.id === state.activeId);
-    const next = state.files.at((index + step) % state.files.length);
+    const files = shownFiles(state);
+    const next = files.at((files.findIndex((file) => file.id === state.activeId) + step) % files.length);
     return next === undefined ? state : { activeId: next.id };
   });
 }
@@ -107,6 +122,7 @@ export function activateNeighbour(step: 1 | -1): void {
 /** Adds a file, activates it and returns its id. */
 export function addFile(name: string, text: string, id = randomId()): string {
   useFiles.setState((state) => withFile(state, { id, name, text }));
+  chooseTool('editor');
   return id;
 }
 
@@ -120,6 +136,7 @@ export const useClosedFiles = create<{ readonly closed: readonly ClosedFile[] }>
 /** Removes a file without offering to undo it. */
 export function discardFile(id: string): void {
   useFiles.setState((state) => withoutFile(state, id));
+  hideFiles([...useHiddenFiles.getState().ids]);
 }
 
 /** Deletes a file. `reopenFile` restores it from the result. */
@@ -155,6 +172,3 @@ export function showFile(name: string, text: string): void {
 
 /** Whether `freeName` could have made `name` from `original`. */
 const isNumberedCopy = (name: string, original: string): boolean => name.replace(/-\d+(?=\.[^.]*$|$)/, '') === original;
-
-/** Files that have no tab during an introductory lesson. They stay saved. */
-export const useHiddenFiles = create<{ readonly ids: ReadonlySet<string> }>(() => ({ ids: new Set() }));

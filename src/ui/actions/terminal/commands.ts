@@ -6,8 +6,8 @@ import { type WorldState, useWorld, world } from '../../../state/store.ts';
 import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../../protocol/index.ts';
 import { takeFailure } from '../session/failures.ts';
 import { waitForExit } from '../session/outputs.ts';
+import { formatCommand } from './format-command.ts';
 import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';
-import { quote } from '../../../shell/tokens.ts';
 import type { ProgramOutput } from './output.ts';
 import { dockerNeeds } from '../../../shell/programs/docker-line.ts';
 
@@ -21,7 +21,6 @@ const entryOf = new Map<number, number>();
 /** By input index: the entries whose commands have printed their result. */
 const printedBy = new Map<number, number>();
 
-const formatCommand = ({ program, args }: CommandLine): string => [program ?? 'kubectl', ...args].map(quote).join(' ');
 const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
   a !== undefined && a.position === b.position && a.atUs === b.atUs && a.input.type === b.input.type;
 

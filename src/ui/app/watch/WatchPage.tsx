@@ -6,11 +6,9 @@ import type { ViewId } from '../../../protocol/index.ts';
 import { VIEW_PANEL_ID, useViews } from '../../../state/views.ts';
 import { podGridFor } from '../../../view/flow/density.ts';
 import frame from '../AppLayout.module.css';
-import { InspectorRegion } from '../AppLayout.tsx';
-import { Region } from '../Regions.tsx';
+import { InspectorRegion, Region } from '../Regions.tsx';
 import { closeInspector, focusStage, useLayout } from '../../actions/layout.ts';
 import { PageBoundary } from '../PageBoundary.tsx';
-import { panelSlots } from '../panels.ts';
 import { OVERLAYS_ID } from '../../kit/overlays.ts';
 import { TooltipProvider } from '../../kit/Tooltip.tsx';
 import { useSize } from '../../kit/useSize.ts';
@@ -74,13 +72,13 @@ function Layout(): React.JSX.Element {
       <WatchBar />
       <main className={frame['work']} data-inspecting={isInspecting || undefined}>
         <Region panel="stage" className={frame['stage']}>
-          <ViewTabs ids={REAL_VIEWS} />
+          <ViewTabs ids={REAL_VIEWS} hasSystemSwitch />
           {view === 'flow' && <UnscheduledPods />}
           <div id={VIEW_PANEL_ID} role="tabpanel" aria-labelledby={`view-tab-${view}`} className={frame['view']}>
             <View />
           </div>
         </Region>
-        <InspectorRegion place={panelSlots.inspector} />
+        <InspectorRegion />
         <div id={OVERLAYS_ID} />
       </main>
     </div>

@@ -4,7 +4,7 @@ import type { Addon, Manifest } from '../../../catalog/addons/addon.ts';
 import { ADDONS } from '../../../catalog/addons/index.ts';
 import en from '../../../i18n/en/addons.ts';
 import { SECTION_IDS, showSection, showView } from '../../../state/views.ts';
-import { foldEditor, showTab } from '../../actions/layout.ts';
+import { showEditor } from '../../actions/layout.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Icon } from '../../kit/Icon.tsx';
@@ -18,8 +18,7 @@ i18next.addResourceBundle('en', 'addons', en);
 
 function showManifest(manifest: Manifest): void {
   openManifest(manifest);
-  foldEditor(false);
-  showTab('editor');
+  showEditor();
 }
 
 function showWork(addon: Addon, view: ViewId): void {

@@ -1,4 +1,4 @@
-import { useDemo } from '../../../state/demo.ts';
+import { useHasDemo } from '../../../state/demo.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { showDemoDialog, useDemoPanels } from '../../actions/demos/panels.ts';
 
@@ -13,7 +13,7 @@ const close = (): void => showDemoDialog(undefined);
 
 /** Renders the demo bar and the presenter's tools, loading each when it is first needed. */
 export function DemoLayer(): React.JSX.Element {
-  const hasDemo = useDemo(({ demo }) => demo.marks.length > 0 || demo.prepared !== undefined);
+  const hasDemo = useHasDemo();
   const { dialog, spotlight, notesWindow } = useDemoPanels();
   return (
     <>

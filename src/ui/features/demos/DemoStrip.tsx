@@ -6,7 +6,7 @@ import { Glossed } from '../../kit/Glossed.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
-import { chapterName, demoText, titleText, useChapters, useCursor } from '../../actions/demos/chapters.ts';
+import { chapterName, demoText, useChapterCommand, useChapters, useCursor } from '../../actions/demos/chapters.ts';
 import styles from './DemoStrip.module.css';
 import { keepDetour } from '../../actions/demos/detour.ts';
 import { openNotesWindow } from './notes-window.ts';
@@ -56,6 +56,7 @@ function Presentation(): React.JSX.Element | null {
   const { t } = useTranslation('demos');
   const chapters = useChapters();
   const cursor = useCursor(chapters);
+  const command = useChapterCommand();
   const title = useDemo(({ demo }) => demo.title);
   const presenter = usePreferences((state) => state.presenter);
   const hasNotesWindow = useDemoPanels((state) => state.notesWindow !== undefined);
@@ -63,7 +64,7 @@ function Presentation(): React.JSX.Element | null {
   if (isOpening || chapters.length === 0) return null;
   const { index, phase } = cursor;
   const chapter = chapters[index];
-  const { name, question, answer, note, offset } = chapter?.mark ?? {};
+  const { name, question, answer, note } = chapter?.mark ?? {};
   // Hide the notes from the audience in presenter mode, or when they have their own window.
   const showsNotes = !presenter && !hasNotesWindow;
   return (
@@ -72,7 +73,11 @@ function Presentation(): React.JSX.Element | null {
         <p className={styles['heading']} aria-live="polite">
           {chapter && <span className={styles['count']}>{`${index + 1} / ${chapters.length}`}</span>}
           <strong data-testid="demo-name">{chapter ? chapterName(chapter) : demoText(title) || t('untitled')}</strong>
-          {chapter && name && !offset && <code>{titleText(chapter.title)}</code>}
+          {name && command && (
+            <code title={command} data-testid="chapter-command">
+              {command}
+            </code>
+          )}
           {!chapter && <span>{t('startHint')}</span>}
         </p>
         <Tools />

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { usePorts } from '../../actions/ports.ts';
 import { Button } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
+import { Menu, MenuItem } from '../../kit/Menu.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import styles from './ActionBar.module.css';
@@ -32,15 +33,21 @@ export function ActionBar({ onDiff }: { readonly onDiff: () => void }): React.JS
           </span>
         )}
       </Button>
-      {!presenter && !isDockerfile && (
-        <>
-          <Button data-testid="dry-run" unavailable={!connected} hint={hint(t('dryRunTitle'))} onClick={() => void applyFile(true)}>
+      {!isDockerfile && (
+        <Menu trigger={<Button square icon="chevronDown" aria-label={`${t('dryRun')} · ${t('diff')}`} data-testid="apply-menu" />}>
+          <MenuItem
+            testId="dry-run"
+            disabled={!connected}
+            hint={t('dryRunTitle')}
+            aside={<KeyHint keys="Mod+Shift+Enter" />}
+            onSelect={() => void applyFile(true)}
+          >
             {t('dryRun')}
-          </Button>
-          <Button data-testid="diff" unavailable={!connected} hint={hint(t('diffTitle'))} onClick={onDiff}>
+          </MenuItem>
+          <MenuItem testId="diff" disabled={!connected} hint={t('diffTitle')} aside={<KeyHint keys="Alt+Enter" />} onSelect={onDiff}>
             {t('diff')}
-          </Button>
-        </>
+          </MenuItem>
+        </Menu>
       )}
       <output className={styles['status']}>{pending !== undefined && t('working')}</output>
     </div>

@@ -12,7 +12,8 @@ import { listShortcuts } from '../../kit/shortcuts.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import styles from './EditorPanel.module.css';
-import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles } from '../../actions/files/files.ts';
+import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
+import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
 import { FileTabs } from './FileTabs.tsx';
 import type { MonacoText } from './monaco/MonacoText.tsx';
 import { PlainText } from './PlainText.tsx';
@@ -129,8 +130,9 @@ function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
 }
 
 /** The editor panel: file tabs, text, action buttons and the API server's response. */
-export function EditorPanel(): React.JSX.Element {
+export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | undefined }): React.JSX.Element {
   const { t } = useTranslation('editor');
+  useHiddenFiles();
   const file = useFiles(activeFile);
   const answer = useAnswers((state) => state.answer);
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
@@ -138,31 +140,36 @@ export function EditorPanel(): React.JSX.Element {
   const openDiff = useCallback(() => setDialog('diff'), []);
   const Editor = useTouchScreen() ? TouchText : Text;
   useEditorKeys(openDiff);
+  const isCovered = useLayout((state) => state.tool === 'terminal') && terminal === 'tab';
+  // A terminal below has the same output. Problems stay here, where they link to their lines.
+  const isInTerminal = terminal === 'below' && answer?.dryRun === false && !answer.lines.some(({ problem }) => problem);
   return (
     <div className={styles['panel']}>
-      <FileTabs onSamples={openSamples} />
-      {file === undefined ? (
-        <EmptyState
-          text={t('noFile')}
-          action={
-            <>
-              <Button look="outlined" onClick={() => addFile('untitled.yaml', '')}>
-                {t('newFile')}
-              </Button>{' '}
-              <Button look="outlined" onClick={openSamples}>
-                {t('samples')}
-              </Button>
-            </>
-          }
-        />
-      ) : (
-        <Editor file={file} />
-      )}
-      <div className={styles['output']} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
-        {answer !== undefined && <AnswerStrip answer={answer} />}
+      <FileTabs terminal={terminal} isCovered={isCovered} onSamples={openSamples} />
+      <div className={styles['body']} inert={isCovered}>
+        {file === undefined ? (
+          <EmptyState
+            text={t('noFile')}
+            action={
+              <>
+                <Button look="outlined" onClick={() => addFile('untitled.yaml', '')}>
+                  {t('newFile')}
+                </Button>{' '}
+                <Button look="outlined" onClick={openSamples}>
+                  {t('samples')}
+                </Button>
+              </>
+            }
+          />
+        ) : (
+          <Editor file={file} />
+        )}
+        <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
+          {answer !== undefined && <AnswerStrip answer={answer} />}
+        </div>
+        <ProgressStrip />
+        <ActionBar onDiff={openDiff} />
       </div>
-      <ProgressStrip />
-      <ActionBar onDiff={openDiff} />
       {dialog === 'samples' && <SampleGallery onClose={() => setDialog(undefined)} />}
       {dialog === 'diff' && file !== undefined && <DiffDialog name={file.name} onClose={() => setDialog(undefined)} />}
     </div>

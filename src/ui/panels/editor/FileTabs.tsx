@@ -1,17 +1,22 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useIsHidden } from '../../../lessons/state.ts';
+import { isEmbedded } from '../../../state/embed.ts';
 import { download, pickFiles } from '../../actions/files/actions.ts';
-import { foldEditor, showTerminal, useLayout } from '../../actions/layout.ts';
+import { focusTerminal, foldEditor, type TerminalPlace, toggleTool } from '../../actions/layout.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
 import { NameField } from '../../kit/NameField.tsx';
 import { notify } from '../../kit/notices.ts';
+import { useTabbed } from '../../kit/screen.ts';
 import {
   activateFile,
+  activeFile,
   addFile,
   closeFile,
   type EditorFile,
+  hideFiles,
   renameFile,
   reopenFile,
   useClosedFiles,
@@ -92,11 +97,13 @@ function Tab({
 }
 
 function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; readonly onRename: (id: string) => void }): React.JSX.Element {
-  const { t } = useTranslation(['editor', 'work']);
-  const activeId = useFiles((state) => state.activeId);
+  const { t } = useTranslation(['editor', 'work', 'shell']);
+  const hasHidden = useHiddenFiles((state) => state.ids.size > 0);
+  const activeId = useFiles((state) => activeFile(state)?.id);
+  const canFold = !useTabbed() && !isEmbedded;
   const closed = useClosedFiles((state) => state.closed.at(-1));
   return (
-    <Menu trigger={<Button icon="add" className={styles['square']} aria-label={t('editor:add')} data-testid="add-file" />}>
+    <Menu trigger={<Button square icon="add" aria-label={t('editor:add')} data-testid="add-file" />}>
       <MenuItem icon="file" testId="new-file" onSelect={() => addFile(NEW_FILE, '')}>
         {t('editor:newFile')}
       </MenuItem>
@@ -112,6 +119,11 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
       {closed !== undefined && (
         <MenuItem icon="undo" testId="restore-file" onSelect={() => reopenFile(closed)}>
           {t('work:files.reopen', { name: closed.file.name })}
+        </MenuItem>
+      )}
+      {hasHidden && (
+        <MenuItem icon="folder" testId="show-other-files" onSelect={() => hideFiles([])}>
+          {t('editor:otherFiles')}
         </MenuItem>
       )}
       <MenuLine />
@@ -131,44 +143,55 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
       <MenuItem icon="download" testId="download-session" onSelect={() => download((files) => files.downloadSession())}>
         {t('work:files.downloadSession')}
       </MenuItem>
+      {canFold && (
+        <MenuItem icon="foldLeft" testId="fold-editor" aside={<KeyHint keys="Mod+B" />} onSelect={() => foldEditor(true)}>
+          {t('shell:panels.foldEditor')}
+        </MenuItem>
+      )}
     </Menu>
   );
 }
 
-/** The file tabs, the file menu, and the switches for the terminal and the editor. */
-export function FileTabs({ onSamples }: { readonly onSamples: () => void }): React.JSX.Element {
+interface FileTabsProps {
+  readonly terminal: TerminalPlace | undefined;
+  /** Whether the terminal is in front of the file. */
+  readonly isCovered: boolean;
+  readonly onSamples: () => void;
+}
+
+/** The file tabs, the file menu, and the terminal's switch or tab. */
+export function FileTabs({ terminal, isCovered, onSamples }: FileTabsProps): React.JSX.Element {
   const { t } = useTranslation(['editor', 'shell']);
   const { files: all, activeId } = useFiles();
   const hiddenIds = useHiddenFiles((state) => state.ids);
-  const files = all.filter(({ id }) => id === activeId || !hiddenIds.has(id));
+  const files = all.filter(({ id }) => !hiddenIds.has(id));
   const [renaming, setRenaming] = useState<string>();
   const isTerminalHidden = useIsHidden('terminal');
-  const terminal = useLayout((state) => state.terminalOpen);
   return (
     <div className={styles['strip']}>
       <ul className={styles['tabs']} aria-label={t('editor:files')}>
         {files.map((file) => (
-          <Tab key={file.id} file={file} active={file.id === activeId} renaming={file.id === renaming} onRename={setRenaming} />
+          <Tab
+            key={file.id}
+            file={file}
+            active={file.id === activeId && !isCovered}
+            renaming={file.id === renaming}
+            onRename={setRenaming}
+          />
         ))}
       </ul>
       <FileMenu onSamples={onSamples} onRename={setRenaming} />
-      <span className={styles['spring']} />
-      <IconButton
+      <Button
         icon="terminal"
-        label={t('shell:panels.terminal')}
-        aria-pressed={terminal}
+        className={terminal === 'tab' ? styles['terminalTab'] : styles['terminalSwitch']}
+        aria-pressed={terminal === 'below' || isCovered}
         unavailable={isTerminalHidden}
         data-testid="terminal-toggle"
         data-panel-control
-        onClick={() => showTerminal(!terminal)}
-      />
-      <IconButton
-        icon="foldLeft"
-        label={t('shell:panels.foldEditor')}
-        data-testid="fold-editor"
-        data-panel-control
-        onClick={() => foldEditor(true)}
-      />
+        onClick={terminal === 'tab' ? focusTerminal : () => toggleTool('terminal')}
+      >
+        {t('shell:panels.terminal')}
+      </Button>
     </div>
   );
 }

@@ -89,8 +89,14 @@ function Running({ entry }: { readonly entry: Entry }): React.JSX.Element | null
   );
 }
 
+interface LogEntryProps {
+  readonly entry: Entry;
+  /** An error that the editor shows above the terminal, and that is not repeated here. */
+  readonly inEditor: string | undefined;
+}
+
 /** One command line and its output. */
-export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entry }): React.JSX.Element {
+export const LogEntry = memo(function LogEntry({ entry, inEditor }: LogEntryProps): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const { typed, said, state, undone } = entry;
   return (
@@ -103,9 +109,15 @@ export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entr
         {undone && <span className={styles['mark']}>{t('undone')}</span>}
         {state === 'waiting' && <span className={styles['mark']}>{t('waiting')}</span>}
       </p>
-      {said.map((each, index) => (
-        <Output key={index} said={each} />
-      ))}
+      {said.map((each, index) =>
+        inEditor !== undefined && each.stderr.includes(inEditor) ? (
+          <p key={index} className={styles['note']}>
+            {t('seeEditor')}
+          </p>
+        ) : (
+          <Output key={index} said={each} />
+        ),
+      )}
       {state === 'running' && <Running entry={entry} />}
     </div>
   );

@@ -63,6 +63,8 @@ function useLine(): Line {
 }
 
 interface PromptProps {
+  /** Whether it takes the focus when it appears. */
+  readonly takesFocus: boolean;
   readonly onClear: () => void;
   readonly onPage: (step: 1 | -1) => void;
 }
@@ -103,11 +105,12 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useLine();
   const isTouch = useTouch();
+  const wantsFocus = props.takesFocus && !isTouch;
   const taken = useLog(isInputCaptured);
   // Focus the prompt if the user opened the panel, but not if a reload restored it. An on-screen keyboard would cover the output.
   useEffect(() => {
-    if (!isTouch && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
-  }, [isTouch]);
+    if (wantsFocus && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
+  }, [wantsFocus]);
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
     if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();
   };

@@ -2,7 +2,8 @@ import '../../actions/terminal/texts.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../kit/Button.tsx';
-import { showTerminal, widenEditor } from '../../actions/layout.ts';
+import { showTerminal, type TerminalPlace, widenEditor } from '../../actions/layout.ts';
+import { useAnswers } from '../../actions/files/answers.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { Examples } from './Examples.tsx';
 import { LogEntry } from './LogEntry.tsx';
@@ -56,39 +57,43 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
 }
 
 /** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */
-export function TerminalPanel(): React.JSX.Element {
+export function TerminalPanel({ place }: { readonly place?: TerminalPlace | undefined }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const entries = useLog((state) => state.entries);
   const scroller = useScroller();
+  const inEditor = useAnswers(({ answer }) => (place === 'below' ? answer?.lines.find(({ problem }) => problem)?.text : undefined));
   return (
     <div className={styles['panel']} data-testid="terminal">
-      <header className={styles['head']}>
-        <h2 className={styles['title']}>{t('title')}</h2>
-        <IconButton
-          small
-          icon="wide"
-          label={t('width')}
-          data-testid="terminal-width"
-          data-panel-control
-          onClick={() => widenEditor((scroller.current?.clientWidth ?? 0) < globalThis.innerWidth * WIDE_SHARE)}
-        />
-        <IconButton
-          small
-          icon="close"
-          label={t('close')}
-          data-testid="terminal-close"
-          data-panel-control
-          onClick={() => showTerminal(false)}
-        />
-      </header>
+      {place !== 'tab' && (
+        <header className={styles['head']}>
+          <h2 className={styles['title']}>{t('title')}</h2>
+          <IconButton
+            small
+            icon="wide"
+            label={t('width')}
+            data-testid="terminal-width"
+            data-panel-control
+            onClick={() => widenEditor((scroller.current?.clientWidth ?? 0) < globalThis.innerWidth * WIDE_SHARE)}
+          />
+          <IconButton
+            small
+            icon="close"
+            label={t('close')}
+            data-testid="terminal-close"
+            data-panel-control
+            onClick={() => showTerminal(false)}
+          />
+        </header>
+      )}
       <div ref={scroller} className={styles['scroller']}>
         {entries.length === 0 && <Examples />}
         <div role="log" aria-live="polite" aria-label={t('output')} className={styles['log']} data-testid="terminal-log">
           {entries.map((entry) => (
-            <LogEntry key={entry.id} entry={entry} />
+            <LogEntry key={entry.id} entry={entry} inEditor={entry === entries.at(-1) ? inEditor : undefined} />
           ))}
         </div>
         <Prompt
+          takesFocus={place !== 'tab'}
           onClear={clearLog}
           onPage={(step) => scroller.current?.scrollBy({ top: step * scroller.current.clientHeight * PAGE_SHARE })}
         />

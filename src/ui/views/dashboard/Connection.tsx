@@ -6,7 +6,7 @@ import { DASHBOARD_ADDON } from '../../../catalog/addons/monitoring.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Model } from '../../../view/model.ts';
 import { openManifest, useAddonState } from '../../actions/addons.ts';
-import { foldEditor, showTab } from '../../actions/layout.ts';
+import { showEditor } from '../../actions/layout.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { installDashboard } from './actions.ts';
@@ -29,8 +29,7 @@ function podStatus({ pods, nodes }: Model): string {
 
 function showManifest(): void {
   openManifest(DASHBOARD_ADDON.manifest);
-  foldEditor(false);
-  showTab('editor');
+  showEditor();
 }
 
 function Install(): React.JSX.Element {

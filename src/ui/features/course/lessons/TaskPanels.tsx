@@ -1,4 +1,4 @@
-// The parts of the lesson strip beside the task: options, the answer box, hints and predictions.
+// The controls below a task: options, the answer box, hints and predictions.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasCondition } from '../../../../lessons/goals/goal.ts';
@@ -23,7 +23,7 @@ function Options({ options, chosen, testId, onChoose }: OptionsProps): React.JSX
   const { t } = useTranslation('lessons');
   const option = options[chosen ?? -1];
   return (
-    <div className={styles['help']}>
+    <div className={styles['options']}>
       {options.map(({ text }, index) => (
         <Button
           key={index}

@@ -5,13 +5,15 @@ import { LESSON_IDS } from '../../../../lessons/content/course.ts';
 import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
+import { toolsOf } from '../../../../lessons/tools.ts';
 import { useScheduling } from '../../../../state/scheduling.ts';
 import { HandInButton } from '../homework/HandInButton.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
-import { closeInspector, makeRoomForLesson, showTerminalBeside } from '../../../actions/layout.ts';
+import { useTabbed } from '../../../kit/screen.ts';
+import { closeInspector, PANEL_IDS, showTaskTools, useLayout } from '../../../actions/layout.ts';
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson, startLesson } from '../../../actions/start-lesson.ts';
 import { PredictionPanel, TaskControls } from './TaskPanels.tsx';
@@ -32,6 +34,7 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
         ))}
       </div>
       <HandInButton />
+      <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
     </div>
   );
 }
@@ -104,18 +107,23 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   );
 }
 
-/** The lesson strip above the views: the task on the left, and help or the final explanation on the right. */
-export function LessonStrip(): React.JSX.Element | null {
+/** The task, with its help or its explanation below it. */
+export function LessonPanel(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  const { lesson, at, hinted, solved, prediction } = useLesson();
+  const { lesson, at, hinted, hint, chosen, solved, prediction } = useLesson();
+  const isTabbed = useTabbed();
   const task = lesson?.tasks[at];
   const place = useRef<HTMLDivElement>(null);
   const isPrepared = at >= 0;
   useEffect(() => {
-    makeRoomForLesson(true);
-    return () => makeRoomForLesson(false);
-  }, []);
+    if (!lesson) return;
+    // A drill has no files, so the work is done in the terminal.
+    useLayout.setState({ tool: lesson.files.length > 0 ? 'editor' : 'terminal', isToolWide: seedOf(lesson.id) !== undefined });
+  }, [lesson]);
+  useEffect(() => {
+    if (lesson && task) showTaskTools(toolsOf(task, lesson));
+  }, [lesson, task]);
   useEffect(() => {
     if (!lesson || (!isPrepared && lesson.view.select !== undefined)) return;
     // If a link opened a scheduling decision, do not replace it with the lesson's view.
@@ -128,23 +136,24 @@ export function LessonStrip(): React.JSX.Element | null {
     showLessonView(task.view);
   }, [task]);
   useEffect(() => {
-    // A drill has no files, so the work is done in the terminal.
-    if (seedOf(lesson?.id) !== undefined) showTerminalBeside();
-  }, [lesson]);
+    // In a long task, what has just appeared is at the end.
+    const isNewAtEnd = solved || hint !== undefined || chosen !== undefined || prediction?.chosen !== undefined;
+    const region = document.getElementById(PANEL_IDS.lesson);
+    region?.scrollTo({ top: isNewAtEnd && !(isTabbed && solved) ? region.scrollHeight : 0 });
+  }, [at, solved, hint, chosen, prediction, isTabbed]);
   useEffect(() => {
     // If the focused button was removed, move the focus back to the lesson.
     if (document.activeElement === document.body) place.current?.focus();
   }, [at, hinted, solved, prediction]);
   if (!lesson) return null;
   return (
-    <div className={styles['strip']} data-testid="lesson">
+    <div className={styles['panel']} data-testid="lesson">
       <Progress lesson={lesson} at={at} />
       <div ref={place} className={styles['task']} data-solved={solved || undefined} tabIndex={-1} aria-live="polite">
         {task && <CurrentTask key={at} task={task} />}
         {at < 0 && <p>{t('preparing', { title: lesson.title[language] })}</p>}
         {at === lesson.tasks.length && <Over lesson={lesson} />}
       </div>
-      <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
     </div>
   );
 }

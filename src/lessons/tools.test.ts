@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import type { Act, Deed } from './lesson.ts';
+import { toolsOf } from './tools.ts';
+
+const lesson = { files: [{ name: 'app.yaml', text: '' }] };
+const task = (ask: string, ...solution: Act[]): Deed =>
+  ({ kind: 'deed', ask: { en: ask, 'zh-CN': ask }, solution }) as Partial<Deed> as Deed;
+
+test.each([
+  [task('Run `kubectl get pods`.'), ['terminal']],
+  [task('Scale it to five.', { command: 'kubectl scale deployment web --replicas=5' }), ['terminal']],
+  [task('Run `kubectl delete -f app.yaml`.'), ['terminal']],
+  [task('Repair the pod.', { apply: 'app.yaml' }, { command: 'kubectl wait pod app --for=condition=Ready' }), ['editor']],
+  [task('Read `app.yaml`, then run `kubectl get pods`.'), ['editor', 'terminal']],
+  [task('Watch `web`.', { command: 'sleep 60' }), []],
+])('finds the tools of “$ask.en”', (given, tools) => {
+  expect(toolsOf(given, lesson)).toEqual(tools);
+});

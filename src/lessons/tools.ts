@@ -1,0 +1,20 @@
+// Decides which tool a task needs, so that the page can put it below the task.
+import type { Lesson, Task } from './lesson.ts';
+
+export type Tool = 'editor' | 'terminal';
+
+/** Matches the code in a lesson's text that runs in the terminal when it is clicked. */
+export const RUNNABLE = /^(?:kubectl|curl|docker|ssh) [^\n]*$/;
+
+/** Solutions wait with these commands. A student watches the page instead. */
+export const WAIT = /^(?:sleep|kubectl wait) /;
+
+/** Returns the tools that a task needs, starting with the one that it needs first. A file is read or changed before a command uses it. */
+export function toolsOf(task: Task, { files }: Pick<Lesson, 'files'>): readonly Tool[] {
+  const commands = [...task.ask.en.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code).filter((code) => RUNNABLE.test(code));
+  const prose = commands.reduce((text, command) => text.replace(command, ''), task.ask.en);
+  const solution = task.kind === 'deed' ? task.solution : [];
+  const needsEditor = solution.some((act) => 'apply' in act) || files.some(({ name }) => prose.includes(name));
+  const needsTerminal = commands.length > 0 || solution.some((act) => 'command' in act && !WAIT.test(act.command));
+  return [...(needsEditor ? (['editor'] as const) : []), ...(needsTerminal ? (['terminal'] as const) : [])];
+}
