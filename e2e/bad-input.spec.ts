@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectStored } from './support.ts';
+import { chooseItem, expect, expectStored } from './support.ts';
 import { openMessages, pods, setSpeed, writeFile } from './world.ts';
 
 const GOOD = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\n';
@@ -59,7 +59,7 @@ test(
       await expect(page.getByTestId('apply-progress')).toHaveText(/^\d+ of 299 applied$/);
       await page.getByTestId('hurry').click();
       // The page stays responsive while the worker is busy.
-      await page.getByTestId('search').click();
+      await chooseItem(page, 'search');
       await expect(page.getByTestId('search-dialog')).toBeVisible();
       await page.keyboard.press('Escape');
       await expect(page.getByTestId('answer')).toContainText('no matches for kind "Nothing"');

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { test } from './journey.ts';
-import { expect, expectAccessible, expectStored } from './support.ts';
+import { chooseItem, expect, expectAccessible, expectStored } from './support.ts';
 import { openWorld, pods, setSpeed } from './world.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)> stays text';
@@ -92,6 +92,7 @@ async function takeDetour(page: Page): Promise<void> {
   await expect(page.getByTestId('demo-detour')).toBeVisible();
   await expectOutcome(page, 1);
   await page.getByTestId('presenter').click();
+  await page.keyboard.press('Control+Backquote');
   await page.getByTestId('terminal-input').press('PageDown');
   await expectStop(page, 2, 'question');
   await expect(pods(page, 'Running')).toHaveCount(3);
@@ -124,7 +125,7 @@ test('a ready demo opens from the address, and offers its short link as a QR cod
   await page.getByTestId('chapter').nth(2).click();
   await expectStop(page, 3);
   await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'createReplicaSet');
-  await page.getByTestId('demos').click();
+  await chooseItem(page, 'demos');
   await page.getByTestId('demos-qr').click();
   await expect(page.getByTestId('qr-address')).toHaveValue(/\/\?demo=flow$/);
   await expect(page.getByTestId('qr-code')).toBeVisible();

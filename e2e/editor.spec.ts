@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, pods, setSpeed, writeFile } from './world.ts';
 
 const deployment = (replicas: number): string => `apiVersion: apps/v1
@@ -45,17 +45,17 @@ test(
     'a dry run stores nothing, and the diff shows what an apply would change': async (page) => {
       await openMessages(page);
       await setSpeed(page, 'beats 256');
-      await page.getByTestId('dry-run').click();
+      await chooseItem(page, 'dry-run', 'apply-menu');
       await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created (server dry run)');
       await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
       await applyAndRun(page, 3);
       await pause(page);
-      await page.getByTestId('diff').click();
+      await chooseItem(page, 'diff', 'apply-menu');
       const dialog = page.getByTestId('diff-dialog');
       await expect(dialog).toContainText('No difference');
       await page.keyboard.press('Escape');
       await writeFile(page, deployment(5));
-      await page.getByTestId('diff').click();
+      await chooseItem(page, 'diff', 'apply-menu');
       await expect(dialog).toContainText('replicas: 3');
       await expect(dialog).toContainText('replicas: 5');
       await expectAccessible(page, '[data-testid=diff-dialog]');

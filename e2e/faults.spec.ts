@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, pause, playheadSaved, pods, setSpeed, worldWorker } from './world.ts';
 
 test(
@@ -75,7 +75,7 @@ test(
       await page.keyboard.press('Escape');
     },
     'etcd with three members survives the loss of its leader, and stops without a majority': async (page) => {
-      await page.getByTestId('reset').click();
+      await chooseItem(page, 'reset');
       await page.getByTestId('etcd-members-3').check();
       await expectAccessible(page);
       await page.getByTestId('reset-confirm').click();

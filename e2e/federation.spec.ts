@@ -1,5 +1,5 @@
 import { test } from './journey.ts';
-import { expect, expectAccessible, openPage } from './support.ts';
+import { chooseItem, expect, expectAccessible, openPage } from './support.ts';
 import { pods, setSpeed } from './world.ts';
 
 test('a federation moves the replicas of a cluster that is cut off, and visitors keep being answered', async ({ page }) => {
@@ -39,7 +39,7 @@ test('a federation moves the replicas of a cluster that is cut off, and visitors
   await expect(page.getByTestId('member-member1')).toHaveAttribute('data-cut', 'false');
   await expectReadyPods(4, 2, 2);
 
-  await page.getByTestId('reset').click();
+  await chooseItem(page, 'reset');
   await expect(page.getByTestId('clusters-federation')).toBeChecked();
   await page.getByTestId('clusters-single').check();
   await page.getByTestId('reset-confirm').click();

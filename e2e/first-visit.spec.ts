@@ -1,6 +1,49 @@
+import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible, settled } from './support.ts';
-import { openMessages, openWorld, pause, pods } from './world.ts';
+import { expect, expectAccessible, openPage, settled } from './support.ts';
+import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
+
+const PROMINENT = [
+  'apply',
+  'play',
+  'speed',
+  'clock',
+  'terminal-toggle',
+  'faults',
+  'lessons',
+  'share',
+  'clusters',
+  'presenter',
+  'first-lesson',
+];
+
+/** Counts the controls on screen around the view, without those of the rail and the caption. */
+function countControls(page: Page): Promise<number> {
+  return page
+    .locator('button, a, input, select, summary')
+    .evaluateAll(
+      (controls) =>
+        controls.filter(
+          (control) =>
+            control.checkVisibility({ visibilityProperty: true }) &&
+            control.getBoundingClientRect().bottom > 0 &&
+            !control.closest('#view-panel, [data-testid=rail], #panel-narrator'),
+        ).length,
+    );
+}
+
+/** Returns how many characters fit in a line of the terminal. */
+function terminalColumns(page: Page): Promise<number> {
+  return page
+    .getByTestId('terminal-entry')
+    .last()
+    .locator('code')
+    .evaluate((code) => {
+      const characterPx = code.getBoundingClientRect().width / code.textContent.length;
+      const line = code.parentElement ?? code;
+      return (line.clientWidth - 2 * Number.parseFloat(getComputedStyle(line).paddingLeft)) / characterPx;
+    });
+}
 
 test(
   'a first visit',
@@ -9,6 +52,12 @@ test(
       await openWorld(page);
       await page.keyboard.press('Tab');
       await expect(page.getByText('Skip to the stage')).toBeFocused();
+    },
+    'few controls surround the view, and the main ones are on screen': async (page) => {
+      for (const id of PROMINENT) await expect(page.getByTestId(id)).toBeInViewport();
+      await expect(page.getByTestId('terminal-toggle')).toHaveText('Terminal');
+      await expect(page.getByTestId('presenter')).toHaveText('Present');
+      expect(await countControls(page)).toBeLessThanOrEqual(30);
     },
     'objects are found by the short names of kubectl': async (page) => {
       await page.keyboard.press('ControlOrMeta+K');
@@ -29,10 +78,53 @@ test(
       await expect(page.getByTestId('narrator')).toContainText('kubectl is your tool');
       await expect(page.getByTestId('first-lesson')).toHaveCount(0);
     },
+    'the task is left of the view, above twelve lines of its file': async (page) => {
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await setSpeed(page, 'beats 256');
+      await expect(page.getByTestId('file-tab')).toHaveCount(1);
+      await page.getByTestId('apply').click();
+      await expect(page.getByTestId('answer')).toBeVisible();
+      const [task, file, view] = await Promise.all(
+        ['lesson', 'monaco-editor', 'panel-stage'].map((id) => page.getByTestId(id).boundingBox()),
+      );
+      expect((task?.x ?? 0) + (task?.width ?? Infinity)).toBeLessThanOrEqual(view?.x ?? 0);
+      expect(file?.y).toBeGreaterThan(task?.y ?? Infinity);
+      expect(file?.height).toBeGreaterThanOrEqual(12 * 20);
+    },
+    'a shell task gets 80 columns, and none of the user’s files': async (page) => {
+      await openPage(page, '?lesson=secrets');
+      await page.getByTestId('terminal-input').fill('echo eighty');
+      await page.keyboard.press('Enter');
+      await expect.poll(() => terminalColumns(page)).toBeGreaterThanOrEqual(80);
+      await expect(page.getByTestId('file-tab')).toHaveText(['app.yaml']);
+      await page.getByTestId('lesson-leave').click();
+      await expect(page.getByTestId('file-tab')).toHaveText(['web.yaml']);
+    },
+    'Apply’s output appears once while the terminal is open': async (page) => {
+      await page.getByTestId('terminal-toggle').click();
+      await page.getByTestId('apply').click();
+      await expect(page.getByTestId('terminal-log')).toContainText('deployment.apps/web created');
+      await expect(page.getByTestId('answer')).toBeAttached();
+      await expect(page.getByTestId('answer')).toBeHidden();
+    },
+    'a projector gives the view 60 % of the screen under the command, and keys call up the tools': async (page) => {
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.getByTestId('presenter').click();
+      await expect(page.getByTestId('chapter-command')).toHaveText('kubectl apply -f web.yaml');
+      await settled(page);
+      const view = await page.locator('#view-panel').boundingBox();
+      expect((view?.width ?? 0) * (view?.height ?? 0)).toBeGreaterThanOrEqual(0.6 * 1280 * 720);
+      await page.keyboard.press('Control+Backquote');
+      await expect(page.getByTestId('terminal-input')).toBeFocused();
+      await page.keyboard.press('ControlOrMeta+B');
+      await expect(page.getByTestId('apply')).toBeVisible();
+      await page.keyboard.press('ControlOrMeta+B');
+      await expect(page.getByTestId('apply')).toBeHidden();
+    },
   }),
 );
 
-test('in presenter mode on a small screen the inspector covers nothing, and a lesson takes little room', async ({ page }) => {
+test('in presenter mode on a small screen the inspector covers nothing, and a lesson leaves the view its height', async ({ page }) => {
   // Set the speed through storage, because the small toolbar has no speed field.
   await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
   await page.setViewportSize({ width: 1024, height: 768 });
@@ -47,10 +139,9 @@ test('in presenter mode on a small screen the inspector covers nothing, and a le
   await page.keyboard.press('Escape');
   await page.getByTestId('first-lesson').click();
   await expect(page.getByTestId('lesson')).toBeVisible();
-  expect((await page.getByTestId('lesson').boundingBox())?.height).toBeLessThan(110);
   await page.getByTestId('lesson-show').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible({ timeout: 120_000 });
-  expect((await page.getByTestId('lesson').boundingBox())?.height).toBeLessThan(110);
+  expect((await page.getByTestId('panel-stage').boundingBox())?.height).toBeGreaterThan(600);
   await expect(pods(page, 'Running')).toHaveCount(1);
   await pause(page);
 });

@@ -1,5 +1,5 @@
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { chooseItem, expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessage, openMessages, pause, pods, setSpeed, writeFile } from './world.ts';
 
 test(
@@ -172,7 +172,7 @@ test(
         await page.getByTestId('apply').click();
         await expect(answer).toContainText(/widget\.example\.org\/first (created|unchanged)/, { timeout: 5_000 });
       }).toPass({ timeout: 40_000 });
-      await page.getByTestId('search').click();
+      await chooseItem(page, 'search');
       await page.getByTestId('search-input').fill('widget first');
       await page.getByTestId('search-row').first().click();
       const inspector = page.getByTestId('inspector');

@@ -1,5 +1,5 @@
 import { test } from './journey.ts';
-import { expect, expectAccessible, openPage } from './support.ts';
+import { chooseItem, expect, expectAccessible, openPage } from './support.ts';
 import { setSpeed } from './world.ts';
 
 test('an operator from the Add-ons panel heals a Website until it is stopped', async ({ page }) => {
@@ -17,7 +17,7 @@ test('an operator from the Add-ons panel heals a Website until it is stopped', a
     await page.getByTestId('card-delete').click();
   };
 
-  await page.getByTestId('addons').click();
+  await chooseItem(page, 'addons');
   await expect(addon).toHaveAttribute('data-state', 'absent');
   await expectAccessible(page, '[data-testid=addons-dialog]');
   expect(downloads.filter((url) => url.includes('website-operator'))).toEqual([]);
@@ -25,7 +25,7 @@ test('an operator from the Add-ons panel heals a Website until it is stopped', a
   await expect(page.getByTestId('terminal-log')).toContainText('kubectl apply -f website-operator.yaml');
   await expect(operatorPods).toHaveAttribute('data-phase', 'Running');
 
-  await page.getByTestId('addons').click();
+  await chooseItem(page, 'addons');
   await expect(addon).toHaveAttribute('data-state', 'installed');
   await addon.getByTestId('addon-example').click();
   await page.getByTestId('apply').click();
@@ -43,7 +43,7 @@ test('an operator from the Add-ons panel heals a Website until it is stopped', a
   await operator.getByTestId('scale-up').click();
   await expect(service).toContainText('2 ready endpoints');
 
-  await page.getByTestId('addons').click();
+  await chooseItem(page, 'addons');
   await addon.getByTestId('addon-remove').click();
   await expect(operator).toHaveCount(0);
   await expect(page.getByTestId('object-Website-blog')).toHaveCount(0);

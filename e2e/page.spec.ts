@@ -1,5 +1,5 @@
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible, openPage, settled } from './support.ts';
+import { chooseItem, expect, expectAccessible, openPage, settled } from './support.ts';
 import { applyAndRun, openMessages, openWorld, pause, pods } from './world.ts';
 
 test(
@@ -24,7 +24,7 @@ test(
     },
     'the page speaks English and Chinese, and remembers the choice': async (page) => {
       await expect(page.getByTestId('play')).toHaveText('Play');
-      await page.getByTestId('language').click();
+      await chooseItem(page, 'language');
       await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
       await expect(page.getByTestId('play')).toHaveText('播放');
       await page.reload();

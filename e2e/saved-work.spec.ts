@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { decodeSession, encodeSession } from '../src/state/share.ts';
-import { expect, expectAccessible, test } from './support.ts';
+import { chooseItem, expect, expectAccessible, test } from './support.ts';
 import { applyAndRun, openWorld, pause, pods } from './world.ts';
 
 const fileTabs = (page: Page): Locator => page.getByTestId('file-tab');
@@ -190,7 +190,7 @@ test('a long replay shows progress, and Stop, Undo and Reset work meanwhile', as
 
   await page.getByTestId('replay-again').click();
   await expect(page.getByTestId('replay')).toBeVisible();
-  await page.getByTestId('reset').click();
+  await chooseItem(page, 'reset');
   await page.getByTestId('reset-confirm').click();
   await expect(page.getByTestId('replay')).toHaveCount(0);
 

@@ -37,7 +37,7 @@ test(
     },
     'Every message opens the step, and one click returns': async (page) => {
       await page.getByTestId('every-message').click();
-      await expect(page.getByTestId('level-messages')).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.getByTestId('pace')).toContainText('Messages');
       await expect(page.getByTestId('timeline-canvas')).toBeVisible();
       await page.getByTestId('back-to-story').click();
       await expectStep(page, 'network');

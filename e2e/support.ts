@@ -96,3 +96,10 @@ async function isStored(text: string): Promise<boolean> {
 export async function expectStored(page: Page, text: string): Promise<void> {
   await expect.poll(() => page.evaluate(isStored, text), `IndexedDB contains ${text.slice(0, 40)}`).toBe(true);
 }
+
+/** Chooses an item of a menu. Both are named by their test ids, and the top bar's More menu is the default. */
+export async function chooseItem(page: Page, item: string, menu = 'more'): Promise<void> {
+  await page.getByTestId(menu).click();
+  await page.getByTestId(item).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}

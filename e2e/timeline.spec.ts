@@ -1,5 +1,5 @@
 import { steps, test } from './journey.ts';
-import { expect } from './support.ts';
+import { chooseItem, expect } from './support.ts';
 import { applyAndPause, applyAndRun, moved, openMessages, pause, pods, resetCluster, setSpeed, writeFile } from './world.ts';
 
 test(
@@ -122,7 +122,7 @@ test(
       await expect(pods(page, 'Running')).toHaveCount(3);
     },
     'reset returns to a cluster without a history, and keeps the files': async (page) => {
-      await page.getByTestId('reset').click();
+      await chooseItem(page, 'reset');
       await page.getByTestId('reset-confirm').click();
       await expect(page.getByTestId('stage').locator('[data-testid^="pod-"]')).toHaveCount(0);
       await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');

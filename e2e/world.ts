@@ -1,6 +1,6 @@
 /** User actions and locators for the browser tests. */
 import type { Locator, Page, Worker } from '@playwright/test';
-import { expect, expectStored, openPage, settled } from './support.ts';
+import { chooseItem, expect, expectStored, openPage, settled } from './support.ts';
 
 /** Opens the page and waits until the cluster has come up. */
 export async function openWorld(page: Page, query = ''): Promise<void> {
@@ -16,7 +16,7 @@ export async function openMessages(page: Page, query = ''): Promise<void> {
 
 /** Replaces the cluster with an empty one, which is quicker than loading the page again. */
 export async function resetCluster(page: Page): Promise<void> {
-  await page.getByTestId('reset').click();
+  await chooseItem(page, 'reset');
   await page.getByTestId('reset-confirm').click();
   await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');

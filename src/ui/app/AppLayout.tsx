@@ -19,6 +19,7 @@ import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
 import { useViewAddress } from './useViewAddress.ts';
 
+const LessonScene = lazyComponent(async () => (await import('../features/course/lessons/LessonPanel.tsx')).LessonScene);
 const LessonDialogs = lazyComponent(async () => (await import('../features/course/lessons/LessonDialogs.tsx')).LessonDialogs);
 const PanelTabs = lazyComponent(async () => (await import('./PanelTabs.tsx')).PanelTabs);
 const EmbedBar = lazyComponent(async () => (await import('./EmbedBar.tsx')).EmbedBar);
@@ -68,6 +69,7 @@ export function AppLayout(): React.JSX.Element {
         <div id={OVERLAYS_ID} />
       </main>
       {memoryPause && <MemoryDialog pause={memoryPause} />}
+      {activity === 'lesson' && <LessonScene />}
       {hasLessonDialog && <LessonDialogs />}
       {helping && <ShortcutSheet onClose={() => showHelp(false)} />}
       {searching && <SearchDialog onClose={() => showSearch(false)} />}

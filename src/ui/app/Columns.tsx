@@ -10,7 +10,17 @@ import { usePreferences } from '../kit/preferences.ts';
 import { SplitHandle } from '../kit/SplitHandle.tsx';
 import { useSize } from '../kit/useSize.ts';
 import styles from './AppLayout.module.css';
-import { type Activity, foldEditor, foldTimeline, PANEL_IDS, remPx, STAGE_REM, useActivity, useLayout } from '../actions/layout.ts';
+import {
+  type Activity,
+  foldEditor,
+  foldTimeline,
+  PANEL_IDS,
+  remPx,
+  showTab,
+  STAGE_REM,
+  useActivity,
+  useLayout,
+} from '../actions/layout.ts';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
 import { LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 
@@ -183,6 +193,8 @@ export function Columns(): React.JSX.Element {
   const page = useRef<HTMLDivElement>(null);
   const folded = useLayout((state) => state.editorFolded);
   const inLesson = activity === 'lesson';
+  // A window that becomes too narrow for columns starts on its view.
+  useEffect(() => () => showTab('view'), []);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({ id: 'columns', storage: layoutStorage });
   const toolWidth = useToolWidth(activity, useSize(page).width);
   const fold = useFold(folded && !inLesson, foldEditor);

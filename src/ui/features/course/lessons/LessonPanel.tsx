@@ -107,15 +107,11 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   );
 }
 
-/** The task, with its help or its explanation below it. */
-export function LessonPanel(): React.JSX.Element | null {
-  const { t } = useTranslation('lessons');
-  const language = usePreferences((state) => state.language);
-  const { lesson, at, hinted, hint, chosen, solved, prediction } = useLesson();
-  const isTabbed = useTabbed();
-  const task = lesson?.tasks[at];
-  const place = useRef<HTMLDivElement>(null);
-  const isPrepared = at >= 0;
+/** Opens the view and the tool of each task. It is apart from the panel, which mounts again when the window changes its layout. */
+export function LessonScene(): null {
+  const lesson = useLesson((state) => state.lesson);
+  const task = useLesson(({ at }) => lesson?.tasks[at]);
+  const isPrepared = useLesson(({ at }) => at >= 0);
   useEffect(() => {
     if (!lesson) return;
     // A drill has no files, so the work is done in the terminal.
@@ -135,6 +131,17 @@ export function LessonPanel(): React.JSX.Element | null {
     if (!task.view.tab && !task.view.explorer && !task.view.request) closeInspector();
     showLessonView(task.view);
   }, [task]);
+  return null;
+}
+
+/** The task, with its help or its explanation below it. */
+export function LessonPanel(): React.JSX.Element | null {
+  const { t } = useTranslation('lessons');
+  const language = usePreferences((state) => state.language);
+  const { lesson, at, hinted, hint, chosen, solved, prediction } = useLesson();
+  const isTabbed = useTabbed();
+  const task = lesson?.tasks[at];
+  const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In a long task, what has just appeared is at the end.
     const isNewAtEnd = solved || hint !== undefined || chosen !== undefined || prediction?.chosen !== undefined;
