@@ -10,7 +10,11 @@ import type { Target } from '../resources.ts';
 import { send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { watchUntil } from '../watch-until.ts';
-import type { DeleteOptions } from './delete.ts';
+
+interface DeleteOptions {
+  readonly propagationPolicy: string;
+  readonly gracePeriodSeconds?: number;
+}
 
 export interface DeleteTarget extends Target {
   /** The manifest file that names the object. */ readonly file?: string;

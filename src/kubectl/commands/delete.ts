@@ -96,7 +96,7 @@ const PROPAGATION: Readonly<Record<string, string | undefined>> = {
   false: 'Orphan',
 };
 
-export interface DeleteOptions {
+interface DeleteOptions {
   readonly apiVersion: 'v1';
   readonly kind: 'DeleteOptions';
   readonly propagationPolicy: string;
