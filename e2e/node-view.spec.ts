@@ -34,6 +34,13 @@ test(
       await expectAccessible(page, '[data-testid=node-view]');
       await page.getByTestId('compare-vms').click();
     },
+    'an image goes from the registry to the nodes': async (page) => {
+      await page.getByTestId('node-section-images').click();
+      await expect(page.getByTestId('image-layer')).toHaveCount(2);
+      await expect(page.getByTestId('image-node-node-2')).toContainText(/pulled.*debian ✓/);
+      await expectAccessible(page, '[data-testid=node-view]');
+      await page.getByTestId('node-section-processes').click();
+    },
     'a CPU quota makes the gauge fall from 200% to 10%': async (page) => {
       const gauge = (cgroup: string): Locator => page.getByTestId(`cgroup-${cgroup}`).getByTestId('gauge-cpu').getByTestId('gauge-value');
       await page.getByTestId('terminal-toggle').click();

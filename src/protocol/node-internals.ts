@@ -82,3 +82,42 @@ export interface NodeInternalsAnswer {
   /** Images that the kubelet is pulling. */
   readonly pulls: readonly string[];
 }
+
+export interface ImagesQuery {
+  readonly type: 'images';
+  /** The image to follow; '' lets the worker choose. */
+  readonly name: string;
+  readonly nodes: readonly string[];
+}
+
+export interface FollowedLayer {
+  readonly id: string;
+  readonly createdBy: string;
+  readonly sizeBytes: number;
+  /** False for an instruction that only changes the configuration, such as ENV. */
+  readonly hasFiles: boolean;
+  readonly isBase: boolean;
+  /** An earlier build made it. */
+  readonly isCached: boolean;
+  /** The other images that contain it. */
+  readonly sharedWith: readonly string[];
+  readonly isInRegistry: boolean;
+  readonly onNodes: readonly string[];
+}
+
+/** One image on its way from a Dockerfile through the registry to the nodes. */
+export interface FollowedImage {
+  readonly name: string;
+  /** The node that built it and the image that it starts from. Undefined for a public image. */
+  readonly build: { readonly node: string; readonly base: string } | undefined;
+  readonly isInRegistry: boolean;
+  readonly onNodes: readonly string[];
+  /** Bottom first. */
+  readonly layers: readonly FollowedLayer[];
+}
+
+export interface ImagesAnswer {
+  readonly type: 'images';
+  readonly names: readonly string[];
+  readonly image: FollowedImage | undefined;
+}

@@ -14,7 +14,7 @@ import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
 import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { NetworkAnswer, NetworkQuery } from './network.ts';
-import type { NodeInternalsAnswer } from './node-internals.ts';
+import type { ImagesAnswer, ImagesQuery, NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StorageAnswer, StorageQuery } from './storage.ts';
 import type { StoryStep, StoryStepAnswer } from './story.ts';
@@ -49,6 +49,7 @@ export type Query =
   | { readonly type: 'node'; readonly node: string }
   /** A node's kernel, workloads and images. */
   | { readonly type: 'nodeInternals'; readonly node: string }
+  | ImagesQuery
   /** A node's kube-proxy rules for a Service (`namespace/name`). Undefined selects the newest Service, and '' all of them. */
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode | undefined }
   /** The user's objects and the links between them. */
@@ -231,6 +232,7 @@ export type Answer =
   | ComponentAnswer
   | NodeAnswer
   | NodeInternalsAnswer
+  | ImagesAnswer
   | ProxyRulesAnswer
   | NetworkAnswer
   | AppsAnswer

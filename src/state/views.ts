@@ -10,18 +10,20 @@ export const VIEW_PANEL_ID = 'view-panel';
 export const SECTION_IDS = ['resources', 'monitoring', 'logs'] as const;
 export type SectionId = (typeof SECTION_IDS)[number];
 
+export const NODE_SECTIONS = ['processes', 'images', 'virtual-machines'] as const;
+
 interface ViewState {
   readonly section: SectionId;
   /** The view that is shown while the Scheduling view is closed. */
   readonly main: Exclude<ViewId, 'scheduling'>;
   readonly showSystem: boolean;
-  /** Whether the Node view compares containers with virtual machines. */
-  readonly showVirtualMachines: boolean;
+  /** The picture that the Node view shows. */
+  readonly nodeSection: (typeof NODE_SECTIONS)[number];
   /** The kind of component that a tour is pointing at. */
   readonly spotlight?: string | undefined;
 }
 
-export const useViews = create<ViewState>(() => ({ main: 'flow', section: 'resources', showSystem: false, showVirtualMachines: false }));
+export const useViews = create<ViewState>(() => ({ main: 'flow', section: 'resources', showSystem: false, nodeSection: 'processes' }));
 
 export function useCurrentView(): ViewId {
   const main = useViews((state) => state.main);

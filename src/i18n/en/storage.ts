@@ -17,8 +17,6 @@ export default {
     sample: 'Run three-disks.yaml',
   },
   node: {
-    off: 'Off',
-    cordoned: 'Cordoned',
     taint: 'Mark out of service',
     taintHint: 'Adds the out-of-service taint, your promise that the machine is off. Its pods are deleted and its disks detached at once.',
     untaint: 'Remove out-of-service taint',

@@ -13,8 +13,6 @@ export default {
     sample: '运行 three-disks.yaml',
   },
   node: {
-    off: '已关机',
-    cordoned: '已封锁',
     taint: '标记为 out-of-service',
     taintHint: '添加 out-of-service taint，表示你确认机器已关机。它的 Pod 会被删除，磁盘随即解除挂接。',
     untaint: '去掉 out-of-service taint',

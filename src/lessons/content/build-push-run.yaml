@@ -7,7 +7,7 @@ about:
   zh-CN: 把 Dockerfile 变成镜像，再弄清为什么不推送，集群就运行不了它。
 cluster:
   nodes: 3
-view: node
+view: { name: node, section: images }
 
 files:
   - name: Dockerfile
@@ -42,6 +42,7 @@ tasks:
   - ask:
       en: 'Run it, with its port 80 published as 8080: `docker run -d --name hello -p 8080:80 student/hello:v1`. Then ask it: `curl localhost:8080`'
       zh-CN: 运行它，把它的 80 端口发布为 8080：`docker run -d --name hello -p 8080:80 student/hello:v1`。然后访问它：`curl localhost:8080`
+    view: node
     goal:
       ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
     solution:
@@ -54,6 +55,7 @@ tasks:
   - ask:
       en: 'Edit start.sh, for example by adding a comment, and build again: `docker build -t student/hello:v2 .` Which ADD comes from the cache?'
       zh-CN: 修改 start.sh（比如加一行注释），再构建一次：`docker build -t student/hello:v2 .` 哪条 ADD 用上了缓存？
+    view: { name: node, section: images }
     options:
       - text:
           en: Both
@@ -102,6 +104,7 @@ tasks:
   - ask:
       en: Get all three pods running.
       zh-CN: 让三个 Pod 都运行起来。
+    view: { name: node, section: images }
     hint:
       en: 'Upload the image to the registry: `docker push student/hello:v1`. The kubelets try again by themselves.'
       zh-CN: 把镜像上传到镜像仓库：`docker push student/hello:v1`。kubelet 会自己重试。

@@ -44,7 +44,7 @@ const view = z
       request: requestSchema.optional().describe('Opens the API explorer with this request in its form.'),
       level: z.enum(LEVELS).optional(),
       section: z
-        .enum(['resources', 'monitoring', 'logs', 'virtual-machines'])
+        .enum(['resources', 'monitoring', 'logs', 'images', 'virtual-machines'])
         .optional()
         .describe('A section of the Dashboard or the Node view.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),

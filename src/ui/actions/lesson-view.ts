@@ -3,7 +3,7 @@ import { editDraft, useExplorers } from '../../state/explorers.ts';
 import { openScheduling } from '../../state/scheduling.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
-import { SECTION_IDS, showSection, showSystemNamespaces, showView, useViews } from '../../state/views.ts';
+import { NODE_SECTIONS, SECTION_IDS, showSection, showSystemNamespaces, showView, useViews } from '../../state/views.ts';
 import { openExplorer } from './open-explorer.ts';
 import { openInspector } from './layout.ts';
 
@@ -13,7 +13,7 @@ const isObjectKey = (id: string): boolean => id.split('/').length > 2;
 /** Opens a view with its selection. The inspector opens only if a tab is named. */
 export function showLessonView({ name, select: selected, tab, level, section, system, explorer, request }: LessonView): void {
   showView(name);
-  useViews.setState({ showVirtualMachines: section === 'virtual-machines' });
+  useViews.setState({ nodeSection: NODE_SECTIONS.find((id) => id === section) ?? 'processes' });
   const sectionId = SECTION_IDS.find((id) => id === section);
   if (sectionId) showSection(sectionId);
   if (level && level !== useWorld.getState().level) world.setLevel(level);

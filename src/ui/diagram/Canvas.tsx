@@ -2,6 +2,7 @@ import { type ComponentProps, type PointerEvent, type ReactNode, useLayoutEffect
 import { useWorld } from '../../state/store.ts';
 import { cx } from '../kit/classNames.ts';
 import { usePreferences } from '../kit/preferences.ts';
+import { useTouch } from '../kit/screen.ts';
 import { useSize } from '../kit/useSize.ts';
 import styles from './Canvas.module.css';
 import { Fitter } from './fitter.ts';
@@ -45,6 +46,7 @@ export function Canvas({ label, growth = 1.75, isSecondary, className, children,
   const [frame, viewport, scene] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const fitter = useRef<Fitter>(undefined);
   const floor = usePreferences(({ presenter }) => (presenter ? PRESENTER_FLOOR : 1));
+  const isTouch = useTouch();
   const { width, height } = useSize(frame);
   useLayoutEffect(() => {
     if (!viewport.current || !scene.current || width === 0 || height === 0) return undefined;
@@ -71,7 +73,7 @@ export function Canvas({ label, growth = 1.75, isSecondary, className, children,
   }, [viewport, scene, floor, growth, width, height]);
   return (
     <div ref={frame} className={styles['canvas']}>
-      {!isSecondary && <ZoomControls zoomBy={(factor) => fitter.current?.zoomBy(factor)} fit={() => fitter.current?.reset()} />}
+      {!isSecondary && !isTouch && <ZoomControls zoomBy={(factor) => fitter.current?.zoomBy(factor)} fit={() => fitter.current?.reset()} />}
       <div ref={viewport} className={styles['viewport']} role="group" aria-label={label} data-canvas onPointerMove={pan}>
         <div className={styles['extent']}>
           <div {...rest} ref={scene} className={cx(styles['scene'], className)} data-diagram>

@@ -73,20 +73,26 @@ export function Frame(props: FrameProps): React.JSX.Element {
     onClick: onSelect && ((event: MouseEvent) => isOwnClick(event) && onSelect()),
   };
   const isButton = onSelect && !controls && !children;
-  const Root = isButton ? 'button' : 'div';
+  const Root = isButton ? 'button' : 'section';
   const current = highlight === 'selected' || undefined;
   return (
     <Root {...(isButton ? { type: 'button', 'aria-current': current } : { role: 'group' })} {...attributes}>
-      <span className={styles['head']}>
+      <span className={styles['head']} data-head>
         {onSelect && !isButton ? (
           <button type="button" className={styles['heading']} aria-current={current} data-heading>
             {heading}
           </button>
         ) : (
-          <span className={styles['heading']}>{heading}</span>
+          <span className={styles['heading']} data-heading>
+            {heading}
+          </span>
         )}
         {followed === 'now' && size !== 'dot' && <Wait />}
-        {aside && <span className={styles['aside']}>{aside}</span>}
+        {aside && (
+          <span className={styles['aside']} data-aside>
+            {aside}
+          </span>
+        )}
         {controls}
       </span>
       {body}
@@ -106,7 +112,11 @@ interface ObjectCardProps extends CardProps {
 export function ObjectCard({ kind, name, size = 'card', ...rest }: ObjectCardProps): React.JSX.Element {
   const heading = (
     <>
-      {kind && <span className={styles['kind']}>{kind} </span>}
+      {kind && (
+        <span className={styles['kind']} data-card-kind>
+          {kind}{' '}
+        </span>
+      )}
       <b className={styles['name']}>{name}</b>
     </>
   );

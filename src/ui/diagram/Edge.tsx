@@ -1,8 +1,8 @@
 // The one family of arrows.
 import { type ComponentProps, useLayoutEffect, useRef, useState } from 'react';
 import { identityOf } from '../../state/identity.ts';
-import { type Box, type Curve, pointAt, svgPath } from '../../view/diagram/curve.ts';
-import { type Route, connect, tipOf } from '../../view/diagram/edges.ts';
+import { type Box, type Curve, endAngle, endOf, pointAt, svgPath } from '../../view/diagram/curve.ts';
+import { type Route, connect } from '../../view/diagram/edges.ts';
 import { cx } from '../kit/classNames.ts';
 import styles from './Edge.module.css';
 import type { Highlight } from './subject.ts';
@@ -28,29 +28,42 @@ export function EdgeLayer({ className, ...rest }: ComponentProps<'svg'>): React.
   return <svg aria-hidden="true" {...rest} className={cx(styles['layer'], className)} />;
 }
 
+interface EdgeProps extends EdgeLook, Omit<ComponentProps<'g'>, 'end'> {
+  readonly curve: Curve;
+  /** Multiplies the line's width and the size of its end. */
+  readonly scale?: number;
+  /** Draws the edge from its start in this time, behind a dot. */
+  readonly drawMs?: number | undefined;
+}
+
 /** An edge along a given curve, inside an `EdgeLayer`. */
-export function Edge(props: EdgeLook & Omit<ComponentProps<'g'>, 'end'> & { readonly curve: Curve }): React.JSX.Element {
-  const { curve, state, workload, end = DEFAULT_ENDS[state ?? ''], isDashed, isBusy, label, testId, className, children, ...rest } = props;
+export function Edge(props: EdgeProps): React.JSX.Element {
+  const { curve, state, workload, end = DEFAULT_ENDS[state ?? ''], isDashed, isBusy, label, testId, ...others } = props;
+  const { scale = 1, drawMs, className, style, children, ...rest } = others;
   const path = svgPath(curve);
-  const { x, y, degrees } = tipOf(curve);
+  const { x, y } = endOf(curve);
+  const isDrawing = drawMs !== undefined;
+  const atEnd = `translate(${x} ${y}) scale(${scale})`;
   return (
     <g
       {...rest}
       className={cx(styles['edge'], className)}
+      style={{ ...style, '--scale': scale, '--draw': isDrawing ? `${drawMs}ms` : undefined } as React.CSSProperties}
       data-state={state}
       data-identity={workload ? identityOf(workload) : undefined}
       data-dashed={isDashed || undefined}
+      data-moving={isDrawing || undefined}
       data-testid={testId}
     >
-      <path d={path} className={styles['shaft']} />
-      {end === 'arrow' && <path d="M1 0-9 5V-5Z" className={styles['arrow']} transform={`translate(${x} ${y}) rotate(${degrees})`} />}
-      {end === 'cross' && (
-        <g transform={`translate(${x} ${y})`}>
+      <path d={path} className={styles['shaft']} pathLength={isDrawing ? 1 : undefined} />
+      {end === 'arrow' && !isDrawing && <path d="M1 0-9 5V-5Z" transform={`${atEnd} rotate(${endAngle(curve)})`} />}
+      {end === 'cross' && !isDrawing && (
+        <g transform={atEnd}>
           <circle r={8} />
           <path d="m-3-3 6 6m0-6-6 6" className={styles['cross']} />
         </g>
       )}
-      {isBusy && <circle r={3.5} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
+      {(isBusy || isDrawing) && <circle r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
       {label && (
         <text {...pointAt(curve, 0.5)} dy={-6}>
           {label}

@@ -20,9 +20,14 @@ const percent = (share: number): string => `${100 * Math.min(1, share || 0)}%`;
 export function Gauge({ share, label, tone = 'identity', isReserved, marks, className, children, ...rest }: GaugeProps): React.JSX.Element {
   return (
     <span {...rest} className={cx(styles['gauge'], className)} data-tone={tone}>
-      {label !== undefined && <span>{label}</span>}
+      {label !== undefined && <span className={styles['label']}>{label}</span>}
       <span className={styles['track']}>
-        <span className={styles['fill']} style={{ width: percent(share) }} data-reserved={isReserved || undefined} />
+        <span
+          className={styles['fill']}
+          style={{ width: percent(share) }}
+          data-reserved={isReserved || undefined}
+          data-testid="gauge-fill"
+        />
         {marks?.map((mark, index) => (
           <i key={index} style={{ left: percent(mark.share) }} data-tone={mark.tone ?? 'soft'} title={mark.title} />
         ))}

@@ -1,22 +1,16 @@
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
 import { MEASURES, formatAmount } from '../../view/dashboard/usage.ts';
 import { useAnswer } from '../actions/useAnswer.ts';
-import styles from './NodeTile.module.css';
+import styles from './Chart.module.css';
+import { Gauge } from './Gauge.tsx';
 import { isWatching } from '../../state/watch.ts';
 
 const NO_PODS: readonly PodSummary[] = [];
 /** The minimum tile width for each part. */
 const SHOWN_FROM = { cpuMilli: 200, names: 262, memoryBytes: 330, pods: 450 } as const;
-
-function Track({ share, isRequested }: { readonly share: number; readonly isRequested?: boolean }): React.JSX.Element {
-  return (
-    <span className={styles['barTrack']}>
-      <span className={styles['barFill']} data-requested={isRequested} style={{ width: `${100 * Math.min(1, share || 0)}%` }} />
-    </span>
-  );
-}
 
 /** Shows how much of a node its pods request, including hidden system pods, above how much of it is in use. */
 export function NodeBars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {
@@ -41,26 +35,21 @@ export function NodeBars({ summary, width }: { readonly summary: NodeSummary; re
       {bars
         .filter(({ measure }) => width >= SHOWN_FROM[measure])
         .map(({ name, requested, used, total }) => (
-          <span key={name} className={styles['bar']}>
-            <span>{name}</span>
-            <span className={styles['barTracks']}>
-              <Track share={requested / total} isRequested />
-              {!isWatching && <Track share={used / total} />}
+          <Fragment key={name}>
+            {name}
+            <span className={styles['pair']}>
+              <Gauge share={requested / total} isReserved />
+              {!isWatching && <Gauge share={used / total} />}
             </span>
-          </span>
+          </Fragment>
         ))}
       {width >= SHOWN_FROM.names && (
-        <span className={styles['barNames']}>
+        <span className={styles['pair']}>
           <span>{t('node.requested')}</span>
           {!isWatching && <span>{t('node.used')}</span>}
         </span>
       )}
-      {width >= SHOWN_FROM.pods && (
-        <span className={styles['bar']}>
-          <span>{t('node.podCount')}</span>
-          <Track share={pods.length / summary.maxPods} />
-        </span>
-      )}
+      {width >= SHOWN_FROM.pods && <Gauge label={t('node.podCount')} share={pods.length / summary.maxPods} />}
     </span>
   );
 }

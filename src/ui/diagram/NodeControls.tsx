@@ -2,14 +2,9 @@ import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../protocol/index.ts';
 import { showTerminalBeside } from '../actions/layout.ts';
 import { useInject } from '../actions/useInject.ts';
+import { IconButton } from '../kit/Button.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
-import { Tooltip } from '../kit/Tooltip.tsx';
-import styles from './NodeTile.module.css';
-
-export const ICONS = {
-  cordon: 'M8 2.5a5.5 5.5 0 1 1 0 11 5.5 5.5 0 0 1 0-11ZM4.2 4.2l7.6 7.6',
-  power: 'M8 2v5.5M4.8 4a5.3 5.3 0 1 0 6.4 0',
-} as const;
+import styles from './Card.module.css';
 
 export function runInTerminal(command: string): void {
   showTerminalBeside();
@@ -40,23 +35,19 @@ export function NodeControls({ node: { name, up, unschedulable }, isNode }: Cont
     },
   ] as const;
   return (
-    <div className={styles['controls']}>
+    <span className={styles['switches']} data-switches data-no-export>
       {controls.slice(isNode ? 0 : 1).map(({ id, isActive, text, run }) => (
-        <Tooltip key={id} text={text}>
-          <button
-            type="button"
-            aria-label={text}
-            data-control={id}
-            data-active={isActive || undefined}
-            data-testid={`${id}-${name}`}
-            onClick={run}
-          >
-            <svg viewBox="0 0 16 16" aria-hidden="true">
-              <path d={ICONS[id]} />
-            </svg>
-          </button>
-        </Tooltip>
+        <IconButton
+          key={id}
+          small
+          icon={id}
+          label={text}
+          data-control={id}
+          data-active={isActive || undefined}
+          data-testid={`${id}-${name}`}
+          onClick={run}
+        />
       ))}
-    </div>
+    </span>
   );
 }

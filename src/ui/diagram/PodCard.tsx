@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
-import { fidelityLabel, shortPodName } from '../../view/diagram/pods.ts';
+import { fidelityLabel, fittedPodName } from '../../view/diagram/pods.ts';
 import { isOlderPod, revisionBadge } from '../../view/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
@@ -18,6 +18,8 @@ interface PodCardProps extends CardProps {
   readonly size?: 'dot' | 'line' | 'card' | 'large';
   /** Replaces the status on the second line while the pod is Running. */
   readonly detail?: ReactNode;
+  /** How many letters of the name fit, on a card of fixed width. */
+  readonly letters?: number;
   readonly hasBadge?: boolean;
   /** The pod's node is powered off, whatever the API server reports. */
   readonly isDown?: boolean | undefined;
@@ -25,7 +27,8 @@ interface PodCardProps extends CardProps {
   readonly hint?: string;
 }
 
-export function PodCard({ pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, ...rest }: PodCardProps): React.JSX.Element {
+export function PodCard(props: PodCardProps): React.JSX.Element {
+  const { pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, letters = Infinity, ...rest } = props;
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
   const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
@@ -38,7 +41,7 @@ export function PodCard({ pod, size = 'card', detail, hasBadge = true, isDown, h
   const heading = (
     <>
       <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />
-      {size !== 'dot' && <b className={styles['name']}>{shortPodName(pod.name)}</b>}
+      {size !== 'dot' && <b className={styles['name']}>{fittedPodName(pod.name, letters)}</b>}
     </>
   );
   const body = (size === 'card' || size === 'large') && (

@@ -3,7 +3,7 @@ import type { ObjectSummary } from '../../protocol/index.ts';
 import { endOf, startOf } from './curve.ts';
 import { connect } from './edges.ts';
 import { scrollToShow } from './fit.ts';
-import { shortPodName } from './pods.ts';
+import { fittedPodName, shortPodName } from './pods.ts';
 import { revisionBadge } from './revisions.ts';
 
 describe('the short name of a pod', () => {
@@ -17,6 +17,11 @@ describe('the short name of a pod', () => {
   ])('of %s is %s', (name, short) => {
     expect(shortPodName(name)).toBe(short);
   });
+});
+
+it('shortens a long pod name by its suffix before its application', () => {
+  const names = [20, 12, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
+  expect(names).toEqual(['cartservice-k2x8p', 'cartservice', 'cartser…']);
 });
 
 describe('the revision badge', () => {

@@ -1,5 +1,5 @@
 // The curves of edges between two boxes.
-import { type Box, type Curve, type Point, endOf, pointAt, sideways, vertical } from './curve.ts';
+import { type Box, type Curve, sideways, vertical } from './curve.ts';
 
 /** `across` joins the left and right sides, `down` the top and bottom, and `branch` hangs a child below and to the right of its parent. */
 export type Route = 'across' | 'down' | 'branch';
@@ -18,10 +18,4 @@ export function connect(a: Box, b: Box, route?: Route): Curve {
   const isRightwards = b.x > a.x;
   const [start, end] = isRightwards ? [a.x + a.width, b.x] : [a.x, b.x + b.width];
   return { pieces: [sideways({ x: start, y: middleOf(a) }, { x: end, y: middleOf(b) })] };
-}
-
-/** Returns the end of a curve, and the direction in which it arrives. */
-export function tipOf(curve: Curve): Point & { readonly degrees: number } {
-  const [before, end] = [pointAt(curve, 0.96), endOf(curve)];
-  return { ...end, degrees: (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI };
 }

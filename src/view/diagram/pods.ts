@@ -5,8 +5,18 @@ import type { NodeSummary, PodSummary } from '../../protocol/index.ts';
 /** A ReplicaSet's template hash or a CronJob's scheduled minute, before a pod's random suffix. */
 const HASH = /-(?:[4-9bcdf]{6,10}|\d{8})(?=-[b-df-hj-np-tv-xz24-9]{5}(?![\w-]))/g;
 
+const SUFFIX = /-[b-df-hj-np-tv-xz24-9]{5}$/;
+
 /** Drops the hash from a pod's name, or from the pod names in a text: `web-7867c9d5f-9dw7x` becomes `web-9dw7x`. */
 export const shortPodName = (name: string): string => name.replace(HASH, '');
+
+/** Fits a pod's short name into `letters`. It loses its random suffix first, and only then the end of its application's name. */
+export function fittedPodName(name: string, letters: number): string {
+  const short = shortPodName(name);
+  if (short.length <= letters) return short;
+  const application = short.replace(SUFFIX, '');
+  return application.length <= letters ? application : `${application.slice(0, Math.max(1, letters - 1))}…`;
+}
 
 /** Names the label of a pod that does not behave exactly as a real one would. */
 export function fidelityLabel({ standIn, partlySimulated }: Partial<PodSummary>): 'standIn' | 'partlySimulated' | undefined {

@@ -1,8 +1,8 @@
 // Fits pods into a space: as cards if there are few, otherwise as progressively smaller glyphs.
 import type { Box } from '../diagram/curve.ts';
 
-/** `card`: name, version and status. `line`: name and version. `suffix`: the end of the name. The others have only the phase glyph. */
-export type Density = 'card' | 'line' | 'suffix' | 'chip' | 'many' | 'crowd' | 'specks';
+/** `card`: name, version and status. `line`: name and version. `narrow`: the start of the name. The others have only the phase glyph. */
+export type Density = 'card' | 'line' | 'narrow' | 'chip' | 'many' | 'crowd' | 'specks';
 
 export interface PodGrid {
   readonly density: Density;
@@ -33,8 +33,9 @@ const SIZES: readonly Size[] = [
   { density: 'card', width: 128, widest: 230, height: 32, gap: 4 },
   { density: 'line', width: 124, widest: 200, height: 20, gap: 3 },
   { density: 'line', width: 124, widest: 200, height: 16, gap: 1 },
-  { density: 'suffix', width: 58, widest: 72, height: 20, gap: 2 },
-  { density: 'suffix', width: 58, widest: 72, height: 16, gap: 1 },
+  { density: 'narrow', width: 88, widest: 124, height: 16, gap: 1 },
+  { density: 'narrow', width: 58, widest: 72, height: 20, gap: 2 },
+  { density: 'narrow', width: 58, widest: 72, height: 16, gap: 1 },
   CHIP,
   { density: 'many', width: 12, height: 12, gap: 1 },
   CROWD,
@@ -73,7 +74,7 @@ export function podBox({ columns, width, height, gap, shown }: PodGrid, origin: 
 }
 
 /** The size of a zoomed-in pod that shows its sandbox, a container and a volume. */
-const INSIDE = { width: 244, height: 88 } as const;
+const INSIDE = { width: 244, height: 96 } as const;
 
 /** Whether `count` pods have room to show what is inside them. */
 export function insideFits(count: number, { width, height }: Pick<Box, 'width' | 'height'>): boolean {

@@ -30,8 +30,6 @@ export interface Layout {
   readonly titleHeight: number;
   /** The components of a role share its slot. */
   readonly slots: Readonly<Record<ComponentRole, Box>>;
-  /** Free space for the legend and the zoom buttons. */
-  readonly toolbar: Box;
   /** Whether the API server and etcd show their purpose beside their name instead of below it. */
   readonly isTight: boolean;
 }
@@ -95,10 +93,9 @@ export function layoutFor(frame: Frame, hasMachines = false): Layout {
 }
 
 function nodesOnlyLayout(frame: Frame): Layout {
-  const [edge, titleHeight, toolbarWidth] = [12, 36, 96];
+  const [edge, titleHeight] = [12, 36];
   const workers = { x: edge, y: edge, width: frame.width - 2 * edge, height: frame.height - 2 * edge };
-  const toolbar = { x: frame.width - 2 * edge - toolbarWidth, y: edge + 3, width: toolbarWidth, height: 30 };
-  return { ...tallLayout(frame), workers, nodeArea: inside(workers, edge, titleHeight), titleHeight, toolbar };
+  return { ...tallLayout(frame), workers, nodeArea: inside(workers, edge, titleHeight), titleHeight };
 }
 
 /** Splits `area` into the two zones with a gutter between them. */
@@ -144,9 +141,6 @@ function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
       occasional: { x: inner.x + inner.width - CHIP.wide, y: chipTop, width: CHIP.wide, height: CHIP.height },
       external: isNarrow ? { ...client, x: client.x + client.width + 24, width: 92 } : { ...client, y: top, height: 36 },
     },
-    toolbar: isNarrow
-      ? { x: width - edge - 190, y: edge, width: 190, height: 30 }
-      : { x: edge, y: height - edge - 64, width: clientWidth, height: 64 },
   };
 }
 
@@ -180,7 +174,6 @@ function lowLayout({ width, height }: Frame, share: number): Layout {
       occasional: { ...chip, x: inner.x + inner.width - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
       external: { ...client, y: row.y, height: 36 },
     },
-    toolbar: { x: edge, y: height - edge - 50, width: clientWidth, height: 50 },
   };
 }
 
@@ -211,6 +204,5 @@ function stackedLayout({ width, height }: Frame, workersHeight: number): Layout 
       occasional: { ...chip, x: right - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
       external: { ...chip, x: right - CHIP.wide, y: workers.y + 2, width: CHIP.wide },
     },
-    toolbar: { x: edge, y: edge, width: clientWidth, height: 94 },
   };
 }

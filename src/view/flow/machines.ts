@@ -93,7 +93,6 @@ export function withMachines(layout: Layout, { isStacked, variant }: Frame): Lay
       client,
       external: isBeside && !isStacked ? { ...slots.external, y: client.y + client.height + 16 } : slots.external,
     },
-    toolbar: isStacked ? { ...layout.toolbar, y: client.y + client.height + 8 } : layout.toolbar,
     plane: { balancer, machines, headHeight: sizes.head, hasTwoLines: sizes.part >= 30, leases, pending, store },
   };
 }

@@ -37,7 +37,7 @@ const [[, LAPTOP]] = SCREENS;
 const overlap = (a: Box, b: Box): boolean => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
   x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width + 0.01 && y + height <= outer.y + outer.height + 0.01;
-const boxesOf = (scene: Scene): readonly Box[] => [scene.toolbar, ...[...scene.cards, ...scene.tiles].map(({ box }) => box)];
+const boxesOf = (scene: Scene): readonly Box[] => [...scene.cards, ...scene.tiles].map(({ box }) => box);
 const clashes = (boxes: readonly Box[]): readonly Box[] => boxes.filter((box, i) => boxes.some((other, j) => j > i && overlap(box, other)));
 
 describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
@@ -138,7 +138,7 @@ describe('the grid of nodes', () => {
 
   it('draws pods smaller as their number grows, and counts those that do not fit', () => {
     const space = { width: 318, height: 100 };
-    expect([4, 8, 20, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'suffix', 'chip', 'many']);
+    expect([4, 8, 20, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'narrow', 'chip', 'many']);
     expect(podGridFor(20, { width: 130, height: 20 }, true)).toMatchObject({ density: 'chip', shown: 4 });
     expect(podGridFor(5, { width: 0, height: 0 }).shown).toBe(0);
   });

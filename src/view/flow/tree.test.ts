@@ -57,4 +57,10 @@ describe('the tree of objects in etcd', () => {
     for (const name of ['a', 'b']) kubectl(`create deployment ${name} --image=nginx:1.27`);
     expect(outline(7, ['deployments.apps/default/b']).slice(0, 4)).toEqual(['Deployment', 'Deployment', '-ReplicaSet', '--Pod']);
   });
+
+  it('names twelve Deployments that have no room for a row each', () => {
+    for (let i = 0; i < 10; i++) kubectl(`create deployment service-${i} --image=nginx:1.27 --replicas=0`);
+    const [first] = objectTree(model, { showSystem: false, room: 8, width: 380, focus: new Set() });
+    expect(first?.type === 'group' && first.named).toHaveLength(12);
+  });
 });

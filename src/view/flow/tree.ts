@@ -7,14 +7,16 @@ import { isOlderPod, revisionsOf } from '../diagram/revisions.ts';
 type Content =
   | { readonly type: 'object'; readonly object: ObjectSummary }
   | { readonly type: 'pod'; readonly pod: PodSummary }
-  /** Several siblings of one kind. `ready` counts the running ones among pods. */
-  | { readonly type: 'group'; readonly count: number; readonly ready: number | undefined };
+  /** Several siblings of one kind. `ready` counts the running ones among pods, and `named` lists them if there is room. */
+  | { readonly type: 'group'; readonly count: number; readonly ready: number | undefined; readonly named: readonly ObjectSummary[] };
 
 export type TreeRow = Content & {
   /** The object's key. A group uses its first member's key. */
   readonly key: string;
   readonly kind: string;
   readonly depth: number;
+  /** The row's height. Only a group that names its members needs more than one line. */
+  readonly lines: number;
   /** The distance in rows to the owner's row. 0 at the top level. */
   readonly ownerDistance: number;
   /** Empty if the row has no identity colour. */
@@ -78,7 +80,7 @@ function keysOf(items: readonly Item[], keys: string[] = []): string[] {
 }
 
 function rowOf({ key, kind, workload, isOlder, content }: Item, covers: readonly string[]): TreeRow {
-  return { ...content, key, kind, workload, isOlder, covers, depth: 0, ownerDistance: 0 };
+  return { ...content, key, kind, workload, isOlder, covers, depth: 0, lines: 1, ownerDistance: 0 };
 }
 
 /** One row for siblings of one kind, with everything that they own. */
@@ -90,6 +92,7 @@ function foldedRow(first: Item, members: readonly Item[]): TreeRow {
     ...row,
     type: 'group',
     count: members.length,
+    named: [],
     ready: first.kind === 'Pod' ? running.length : undefined,
     workload: members.every(({ workload }) => workload === first.workload) ? first.workload : '',
     isOlder: members.every(({ isOlder }) => isOlder),
@@ -132,12 +135,28 @@ const KIND_MAX = 6;
 /** A tree in focus gets this many rows even if the list must then scroll. */
 const FOCUS_ROWS = 5;
 
-/** Returns about `room` rows. Trees that contain a key in `focus` are expanded first. */
+/** The width of a letter and of the rest of a name's card, and the part of etcd's card that the tree cannot use, in px. */
+const NAME_PX = { letter: 6.9, rest: 15, frame: 24 } as const;
+
+/** Lets a group of workloads name its members, if they fit in `room` lines of `width` px. */
+function withNames(row: TreeRow, roots: readonly Item[], width: number, room: number): TreeRow {
+  if (row.type !== 'group' || !WORKLOADS.includes(row.kind)) return row;
+  const named = roots.flatMap(({ kind, content }) => (kind === row.kind && content.type === 'object' ? content.object : []));
+  let [lines, left] = [1, width - NAME_PX.frame];
+  for (const { length } of [`${row.kind} ×${row.count} `, ...named.map(({ name }) => name)]) {
+    const px = length * NAME_PX.letter + NAME_PX.rest;
+    if (px > left) [lines, left] = [lines + 1, width - NAME_PX.frame];
+    left -= px;
+  }
+  return named.length > 0 && lines <= room ? { ...row, named, lines } : row;
+}
+
+/** Returns about `room` lines of `width` px. Trees that contain a key in `focus` are expanded first. */
 export function objectTree(
   model: Pick<Model, 'objects' | 'pods'>,
-  options: { readonly showSystem: boolean; readonly room: number; readonly focus: ReadonlySet<string> },
+  options: { readonly showSystem: boolean; readonly room: number; readonly width?: number; readonly focus: ReadonlySet<string> },
 ): readonly TreeRow[] {
-  const { showSystem, room, focus } = options;
+  const { showSystem, room, width = 0, focus } = options;
   const trees = rootsOf(model, showSystem).map((root) => {
     const keys = keysOf([root]);
     return { root, keys, isFocused: keys.some((key) => focus.has(key)) };
@@ -148,15 +167,19 @@ export function objectTree(
   const isListed = ({ root, isFocused }: (typeof trees)[number]): boolean =>
     trees.length <= room || (perKind.get(root.kind) ?? 0) <= KIND_MAX || (isFocused && focused.length <= KIND_MAX);
   const visibleTrees = trees.filter(isListed);
-  const groups = foldByKind(trees.filter((tree) => !isListed(tree)).map(({ root }) => root));
+  const folded = trees.flatMap((tree) => (isListed(tree) ? [] : tree.root)).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const groups = foldByKind(folded).map((row) => withNames(row, folded, width, room));
   const sorted = visibleTrees.toSorted((a, b) => compare(a.root, b.root));
   const unfolded = new Map<Item, readonly TreeRow[]>();
-  let spare = room - sorted.length - groups.length;
+  let spare = room - sorted.length - groups.reduce((sum, { lines }) => sum + lines, 0);
   for (const { root, keys, isFocused } of sorted.toSorted((a, b) => Number(b.isFocused) - Number(a.isFocused))) {
     const least = isFocused && unfolded.size === 0 ? Math.min(room, FOCUS_ROWS) : 1;
     const rows = fittingRows(root, keys.length, Math.max(least, spare + 1)) ?? [rowOf(root, keys)];
     unfolded.set(root, rows);
     spare -= rows.length - 1;
   }
-  return [...sorted.flatMap(({ root }) => unfolded.get(root) ?? []), ...groups];
+  const rows = sorted.map(({ root }) => unfolded.get(root) ?? []);
+  // Workloads come first, whether they are listed or grouped.
+  const isWorkload = ([row]: readonly TreeRow[]): number => Number(WORKLOADS.includes(row?.kind ?? ''));
+  return [...rows, ...groups.map((row) => [row])].toSorted((a, b) => isWorkload(b) - isWorkload(a)).flat();
 }

@@ -1,27 +1,7 @@
-// Arranges a node's images as a forest of layers, in which a shared layer appears once.
+// The images in a node's cache.
 import type { CachedImage, NodeWorkload } from '../../protocol/index.ts';
 
-export interface LayerNode {
-  readonly id: string;
-  readonly createdBy: string;
-  readonly sizeBytes: number;
-  /** How many images contain the layer. */
-  readonly imageCount: number;
-  /** The images whose top layer it is. */
-  readonly tags: readonly string[];
-  readonly children: readonly LayerNode[];
-}
-
 const SYSTEM_IMAGE = /(?:^|\/)(?:pause|kube-proxy|coredns)[:@]/;
-
-export function layerForest(images: readonly CachedImage[], level = 0): readonly LayerNode[] {
-  const layers = new Map(images.flatMap((image) => image.layers.slice(level, level + 1)).map((layer) => [layer.id, layer]));
-  return [...layers.values()].map(({ id, createdBy, sizeBytes }) => {
-    const users = images.filter((image) => image.layers[level]?.id === id);
-    const tags = users.filter((image) => image.layers.length === level + 1).map(({ name }) => name);
-    return { id, createdBy, sizeBytes, imageCount: users.length, tags, children: layerForest(users, level + 1) };
-  });
-}
 
 /** Returns the disk space that images take when each layer is stored once. */
 export function storedBytes(images: readonly CachedImage[]): number {

@@ -4,7 +4,7 @@ import { FAILING_PODS, SIDECAR_POD } from '../../testing/node-manifests.ts';
 import { StoryPlayer, apply, command } from '../../testing/story.ts';
 import { cgroupRows } from './cgroups.ts';
 import { commandTarget, defaultNode, nodeOfKey } from './follow.ts';
-import { layerForest, storedBytes } from './images.ts';
+import { storedBytes } from './images.ts';
 import { nodeScene } from './scene.ts';
 import type { NodeScene, WorkloadScene } from './scene.ts';
 import { GUEST, compareCosts } from './virtual-machines.ts';
@@ -102,7 +102,7 @@ describe('a node with a sidecar pod and two failing pods', () => {
   });
 });
 
-test('a layer that two images share appears once', () => {
+test('a layer that two images share is stored once', () => {
   const image = (name: string): CachedImage => ({
     name,
     sizeBytes: 40,
@@ -112,6 +112,5 @@ test('a layer that two images share appears once', () => {
     ],
   });
   const images = [image('nginx'), image('redis')];
-  expect(layerForest(images)).toMatchObject([{ id: 'debian', imageCount: 2, children: [{ tags: ['nginx'] }, { tags: ['redis'] }] }]);
   expect(storedBytes(images)).toBe(50);
 });

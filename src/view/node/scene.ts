@@ -151,3 +151,11 @@ export function nodeScene(linux: LinuxSnapshot, workloads: readonly NodeWorkload
     folded: workloads.filter(isFolded).map(({ name }) => name),
   };
 }
+
+/** Chooses `count` workloads to draw in full: the `recent` ones (`namespace/name`), then the user's newest. Keeps their order. */
+export function unfoldedWorkloads(workloads: readonly WorkloadScene[], recent: readonly string[], count: number): readonly WorkloadScene[] {
+  const named = recent.flatMap((key) => workloads.find(({ namespace, name }) => `${namespace}/${name}` === key) ?? []);
+  const newest = workloads.filter(({ namespace }) => !isSystemNamespace(namespace)).toReversed();
+  const chosen = [...new Set([...named, ...newest, ...workloads])].slice(0, count);
+  return workloads.filter((workload) => chosen.includes(workload));
+}

@@ -26,10 +26,10 @@ export function freeSpan(disk: Span, used: readonly number[], nodeCount: number)
 
 const NODES_MIN = 3;
 const NODES_MAX = 8;
-const CHAIN_REM = 12.5;
-const NODE_REM = 8;
+const CHAIN_PX = 240;
+const NODE_PX = 160;
 
 /** Returns how many node columns fit in a width. In portrait, the claim and the volume are above the columns. */
-export function nodesThatFit(widthRem: number, isPortrait: boolean): number {
-  return Math.min(NODES_MAX, Math.max(NODES_MIN, Math.floor((widthRem - (isPortrait ? 0 : CHAIN_REM)) / NODE_REM)));
+export function nodesThatFit(widthPx: number, isPortrait: boolean): number {
+  return Math.min(NODES_MAX, Math.max(NODES_MIN, Math.floor((widthPx - (isPortrait ? 0 : CHAIN_PX)) / NODE_PX)));
 }

@@ -29,6 +29,7 @@ import { explorers } from './explorers/lazy-modules.ts';
 import { gameAnswer } from './game.ts';
 import { loggingQueries } from './logging/lazy-modules.ts';
 import { networkAnswer } from './network/index.ts';
+import { imagesAnswer } from './node-images.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
@@ -81,6 +82,8 @@ export function answer(
       return { type: 'node', node: query.node, inspection: inspectionOf(session.kernel, query.node) };
     case 'network':
       return networkAnswer(session.kernel, query);
+    case 'images':
+      return imagesAnswer(session.kernel, query);
     case 'nodeInternals':
       return nodeInternalsAnswer(session.kernel, query.node);
     case 'proxyRules':

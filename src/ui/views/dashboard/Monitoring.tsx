@@ -8,6 +8,8 @@ import { MEASURES, type Measure, formatAmount, levelsOf, scaleOf } from '../../.
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
+import { Gauge } from '../../diagram/Gauge.tsx';
+import { Segments } from '../../diagram/ViewHeader.tsx';
 import { skipMinute } from './actions.ts';
 import { Connection } from './Connection.tsx';
 import common from './Dashboard.module.css';
@@ -17,7 +19,7 @@ import styles from './Monitoring.module.css';
 import { RequestError, RequestLine } from './Request.tsx';
 import resources from './Resources.module.css';
 import { useDashboard } from './state.ts';
-import { UsageChart } from './UsageChart.tsx';
+import { LEVEL_TONES, UsageChart } from './UsageChart.tsx';
 
 const RESOURCES = ['nodes', 'pods'] as const;
 type Resource = (typeof RESOURCES)[number];
@@ -27,20 +29,19 @@ function UsageBar({ row, measure }: { readonly row: UsageRow; readonly measure: 
   const { t } = useTranslation('dashboard');
   const { used } = row;
   const scale = scaleOf(row, measure, used ? [used] : []);
-  const percent = (amount: number): string => `${(100 * amount) / scale}%`;
   const levels = levelsOf(row, measure);
   const description = levels.map(({ name, amount }) => `${t(`level.${name}`)} ${formatAmount(measure, amount)}`).join(', ');
   return (
-    <span className={styles['usage']} title={description}>
-      <span>{used ? formatAmount(measure, used[measure]) : '–'}</span>
-      <span className={styles['bar']}>
-        <i data-level="used" style={{ width: percent(used?.[measure] ?? 0) }} />
-        {levels.map(({ name, amount }) => (
-          <i key={name} data-level={name} style={{ left: percent(amount) }} />
-        ))}
-      </span>
+    <Gauge
+      className={styles['usage']}
+      title={description}
+      label={used ? formatAmount(measure, used[measure]) : '–'}
+      share={(used?.[measure] ?? 0) / scale}
+      tone="now"
+      marks={levels.flatMap(({ name, amount }) => (name === 'capacity' ? [] : { share: amount / scale, tone: LEVEL_TONES[name] }))}
+    >
       <span className="sr-only">{description}</span>
-    </span>
+    </Gauge>
   );
 }
 
@@ -77,22 +78,15 @@ function Toolbar({
   const { t } = useTranslation('dashboard');
   return (
     <div className={common['toolbar']}>
-      {RESOURCES.map((each) => (
-        <button
-          key={each}
-          type="button"
-          className={common['section']}
-          aria-pressed={each === resource}
-          data-testid={`monitor-${each}`}
-          onClick={() => onChange(each)}
-        >
-          {t(`monitored.${each}`)}
-        </button>
-      ))}
+      <Segments
+        label={t('usage')}
+        options={RESOURCES.map((id) => ({ id, label: t(`monitored.${id}`), testId: `monitor-${id}` }))}
+        value={resource}
+        onChange={onChange}
+      />
       <ul className={styles['legend']}>
         {(['used', 'request', 'limit'] as const).map((name) => (
-          <li key={name}>
-            <i data-level={name} />
+          <li key={name} data-tone={LEVEL_TONES[name]}>
             {t(`level.${name}`)}
           </li>
         ))}

@@ -3,11 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { FederationAnswer, MemberCard, PropagationPath } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
+import { Canvas } from '../../diagram/Canvas.tsx';
+import { Edges, type Link } from '../../diagram/Edge.tsx';
 import styles from './Federation.module.css';
 import { Host } from './Host.tsx';
 import { Member } from './Member.tsx';
 import { Visitors } from './Visitors.tsx';
-import { type Wire, Wires } from './Wires.tsx';
 
 const NO_FOCUS: readonly string[] = [];
 
@@ -18,40 +19,58 @@ function shownPath({ paths }: FederationAnswer, focus: readonly string[], chosen
   return paths.find(isInFocus) ?? paths.find(({ template }) => template.key === chosen) ?? paths[0];
 }
 
-/** A member that the load balancer avoids is drawn as failing only while visitors notice. */
-const trafficState = (isDown: boolean, failing: number): Wire['state'] => (!isDown ? 'flowing' : failing > 0 ? 'failing' : 'none');
+function linksOf({ members, visitors }: FederationAnswer, path: PropagationPath | undefined, focus: readonly string[]): readonly Link[] {
+  const into = (from: string, to: string, exists: unknown, key = ''): Link => ({
+    from,
+    to,
+    end: 'arrow',
+    state: focus.includes(key) ? 'now' : exists ? 'selected' : 'faint',
+  });
+  const ofMember = ({ name, isCut, traffic }: MemberCard): readonly Link[] => {
+    const isVisited = Boolean(visitors?.rate && traffic);
+    // A member that the load balancer avoids is drawn as failing only while visitors notice.
+    const isFailing = isVisited && traffic?.isDown && (visitors?.failing ?? 0) > 0;
+    const isServing = isVisited && !traffic?.isDown && !isCut;
+    const cut = { state: 'refused', end: 'cross' } as const;
+    const isTarget = path?.binding?.targets.some((target) => target.name === name);
+    return [
+      { ...into('binding', `work ${name}`, isTarget, path?.works[name]?.key), route: 'down', end: 'none', testId: `wire-binding-${name}` },
+      { ...into(`work ${name}`, name, path?.works[name], `apply/${name}`), ...(isCut && cut), testId: `wire-apply-${name}` },
+      {
+        ...into('visitors', name, isServing),
+        ...((isCut || isFailing) && cut),
+        route: 'down',
+        isBusy: isServing,
+        testId: `wire-visitors-${name}`,
+      },
+    ];
+  };
+  return [
+    into('template', 'policy', path?.policy, path?.policy?.key),
+    into('policy', 'binding', path?.binding, path?.binding?.key),
+    ...members.flatMap(ofMember),
+  ];
+}
 
 /** The overview of a federation: the host above its members, and the visitors below them. */
 export function FederationView(): React.JSX.Element {
   const { t } = useTranslation('federation');
   const federation = useAnswer({ type: 'federation' });
   const focus = useWorld((state) => state.story?.step.focus) ?? NO_FOCUS;
-  const isPlaying = useWorld((state) => state.playing);
   const [chosen, choose] = useState('');
-  if (!federation) return <div className={styles['view']} />;
+  if (!federation) return <div />;
   const { members, entrance, visitors } = federation;
   const path = shownPath(federation, focus, chosen);
-  const applyWire = ({ name, isCut }: MemberCard): Wire => ({
-    member: name,
-    state: isCut ? 'cut' : focus.includes(`apply/${name}`) ? 'now' : path?.works[name] ? 'on' : 'none',
-  });
-  const visitorWire = ({ name, isCut, traffic }: MemberCard): Wire => ({
-    member: name,
-    state: isCut ? 'cut' : visitors?.rate && traffic ? trafficState(traffic.isDown, visitors.failing) : 'none',
-  });
   return (
-    <section className={styles['view']} aria-label={t('label')} data-testid="federation" data-playing={isPlaying || undefined}>
-      <div className={styles['scene']}>
-        <Host federation={federation} path={path} focus={focus} onChoose={choose} />
-        <Wires name="apply" wires={members.map(applyWire)} />
-        <div className={`${styles['columns']} ${styles['members']}`}>
-          {members.map((member) => (
-            <Member key={member.name} member={member} isInFocus={focus.includes(`member/${member.name}`)} />
-          ))}
-        </div>
-        <Wires name="visitors" wires={members.map(visitorWire)} hub={{ x: 50, side: 'bottom' }} />
-        <Visitors entrance={entrance} visitors={visitors} />
+    <Canvas label={t('label')} className={styles['scene']} data-testid="federation">
+      <Host federation={federation} path={path} onChoose={choose} />
+      <div className={styles['columns']}>
+        {members.map((member) => (
+          <Member key={member.name} member={member} />
+        ))}
       </div>
-    </section>
+      <Visitors entrance={entrance} visitors={visitors} />
+      <Edges links={linksOf(federation, path, focus)} />
+    </Canvas>
   );
 }

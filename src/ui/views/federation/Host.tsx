@@ -4,45 +4,23 @@ import { useTranslation } from 'react-i18next';
 import { HOST_CLUSTER } from '../../../base/federation.ts';
 import { FAILOVER_MANIFEST, federationExample } from '../../../catalog/federation.ts';
 import type { FederationAnswer, PolicyCard, PropagationPath, WorkCard } from '../../../protocol/index.ts';
-import { identityOf } from '../../../state/identity.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { Icon } from '../../kit/Icon.tsx';
-import { inspect } from '../../actions/objects.ts';
+import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
 import { applyOnHost, enterCluster, runOnHost } from './actions.ts';
 import styles from './Federation.module.css';
-import { Wires } from './Wires.tsx';
-
-type Focus = readonly string[];
-/** The centre of the binding's card, which is the last of three columns. */
-const BINDING_X = 250 / 3;
 
 interface CardProps {
+  readonly id: 'template' | 'policy' | 'binding';
   readonly kind: string;
   readonly object: { readonly key: string; readonly name: string } | undefined;
-  readonly focus: Focus;
-  readonly testId: string;
-  readonly isProblem?: boolean;
   readonly children: ReactNode;
 }
 
-function Card({ kind, object, focus, testId, isProblem, children }: CardProps): React.JSX.Element {
+function Card({ id, kind, object, children }: CardProps): React.JSX.Element {
   return (
-    <div
-      className={styles['card']}
-      data-testid={testId}
-      data-absent={!object || undefined}
-      data-now={(object && focus.includes(object.key)) || undefined}
-      data-problem={isProblem || undefined}
-    >
-      {object ? (
-        <button type="button" className={styles['title']} onClick={() => inspect(object.key)}>
-          {kind} <span>{object.name}</span>
-        </button>
-      ) : (
-        <span className={styles['title']}>{kind}</span>
-      )}
-      <div className={styles['facts']}>{children}</div>
-    </div>
+    <ObjectCard anchor={id} kind={kind} name={object?.name} objectKey={object?.key} isAbsent={!object} data-testid={`federation-${id}`}>
+      <div className={styles['line']}>{children}</div>
+    </ObjectCard>
   );
 }
 
@@ -55,7 +33,7 @@ function Replicas({ template }: { readonly template: PropagationPath['template']
   return (
     <>
       <IconButton small look="outlined" icon="minus" label={t('fewer')} unavailable={replicas === 0} onClick={() => scale(replicas - 1)} />
-      <b className={styles['count']}>{t('replicas', { count: replicas })}</b>
+      <Note tone="identity">{t('replicas', { count: replicas })}</Note>
       <IconButton
         small
         look="outlined"
@@ -79,35 +57,44 @@ function PolicyFacts({ policy: { mode, targets } }: { readonly policy: PolicyCar
 }
 
 /** Draws each member's share as a bar, in the order of the columns below. */
-function Shares({ binding, members }: { readonly binding: NonNullable<PropagationPath['binding']>; readonly members: Focus }): ReactNode {
+function Shares({
+  binding,
+  members,
+}: {
+  readonly binding: NonNullable<PropagationPath['binding']>;
+  readonly members: readonly string[];
+}): ReactNode {
   const { t } = useTranslation('federation');
-  if (binding.state !== 'scheduled') return t(`binding.${binding.state}`);
+  if (binding.state !== 'scheduled')
+    return <Note tone={binding.state === 'noFit' ? 'bad' : undefined}>{t(`binding.${binding.state}`)}</Note>;
   return members.map((member) => {
     const target = binding.targets.find(({ name }) => name === member);
     return (
-      <span
-        key={member}
-        className={styles['share']}
-        title={member}
-        data-empty={!target || undefined}
-        style={{ flexGrow: target?.replicas ?? 1 }}
-      >
-        {target ? (target.replicas ?? <Icon name="check" size={12} />) : 0}
-      </span>
+      <Chip key={member} tone={target ? 'identity' : 'soft'} title={member} style={{ flexGrow: target && (target.replicas ?? 1) }}>
+        {target ? (target.replicas ?? '✓') : 0}
+      </Chip>
     );
   });
 }
 
-function Work({ member, work, focus }: { readonly member: string; readonly work: WorkCard | undefined; readonly focus: Focus }): ReactNode {
+const TROUBLES: readonly string[] = ['failed', 'evicting', 'deleting'];
+
+function Work({ member, work }: { readonly member: string; readonly work: WorkCard | undefined }): ReactNode {
   const { t } = useTranslation('federation');
-  const common = { className: styles['work'], 'data-testid': `work-${member}`, 'data-state': work?.state ?? 'none' };
-  if (!work) return <div {...common}>{t('work.none')}</div>;
+  const state = work?.state ?? 'none';
   return (
-    <button type="button" {...common} data-now={focus.includes(work.key) || undefined} title={work.error} onClick={() => inspect(work.key)}>
-      <b>Work</b>
-      {work.replicas !== undefined && <b className={styles['count']}>{t('replicas', { count: work.replicas })}</b>}
-      <span>{t(`work.${work.state}`)}</span>
-    </button>
+    <ObjectCard
+      size="line"
+      anchor={`work ${member}`}
+      kind={work && 'Work'}
+      name={work?.replicas !== undefined && t('replicas', { count: work.replicas })}
+      aside={<Note tone={TROUBLES.includes(state) ? 'bad' : undefined}>{t(`work.${state}`)}</Note>}
+      objectKey={work?.key}
+      isAbsent={!work}
+      title={work?.error}
+      data-testid={`work-${member}`}
+      data-state={state}
+    />
   );
 }
 
@@ -125,8 +112,7 @@ function FailoverSwitch({ policies }: { readonly policies: readonly string[] }):
       data-testid="federation-failover"
       onClick={toggle}
     >
-      <span className={styles['switch']} data-on={isOn || undefined} />
-      {t('failover')} <b>{t(isOn ? 'on' : 'off')}</b>
+      {t('failover')} <Chip tone={isOn ? 'good' : 'soft'}>{t(isOn ? 'on' : 'off')}</Chip>
     </Button>
   );
 }
@@ -134,16 +120,15 @@ function FailoverSwitch({ policies }: { readonly policies: readonly string[] }):
 interface HostProps {
   readonly federation: FederationAnswer;
   readonly path: PropagationPath | undefined;
-  readonly focus: Focus;
   readonly onChoose: (key: string) => void;
 }
 
-function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }: Omit<HostProps, 'focus'>): React.JSX.Element {
+function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }: HostProps): React.JSX.Element {
   const { t } = useTranslation('federation');
   return (
-    <div className={styles['header']}>
+    <div className={styles['line']}>
       <h2>
-        {t('host')} <span>{HOST_CLUSTER}</span>
+        {t('host')} <Note>{HOST_CLUSTER}</Note>
       </h2>
       {paths.length > 1 && (
         <select
@@ -174,23 +159,16 @@ function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }:
   );
 }
 
-export function Host({ federation, path, focus, onChoose }: HostProps): React.JSX.Element {
+export function Host({ federation, path, onChoose }: HostProps): React.JSX.Element {
   const { t } = useTranslation('federation');
   const members = federation.members.map(({ name }) => name);
   const { template, binding, works = {} } = path ?? {};
   const policy = path ? path.policy : federation.policies[0];
-  const arrow = (to: { readonly key: string } | undefined): ReactNode => (
-    <span className={styles['arrow']} data-state={to ? (focus.includes(to.key) ? 'now' : 'on') : 'none'} />
-  );
-  const wires = members.map((member) => {
-    const isTarget = binding?.targets.some(({ name }) => name === member);
-    return { member, state: focus.includes(works[member]?.key ?? '') ? 'now' : isTarget ? 'on' : 'none' } as const;
-  });
   return (
-    <div className={styles['host']} data-identity={template && identityOf(`${template.namespace}/${template.name}`)}>
+    <Zone workload={template && `${template.namespace}/${template.name}`}>
       <HostHeader federation={federation} path={path} onChoose={onChoose} />
       <div className={styles['path']}>
-        <Card kind={template?.kind ?? t('template')} object={template} focus={focus} testId="federation-template">
+        <Card kind={template?.kind ?? t('template')} object={template} id="template">
           {template ? (
             <Replicas template={template} />
           ) : (
@@ -199,21 +177,18 @@ export function Host({ federation, path, focus, onChoose }: HostProps): React.JS
             </Button>
           )}
         </Card>
-        {arrow(policy)}
-        <Card kind="PropagationPolicy" object={policy} focus={focus} testId="federation-policy">
+        <Card kind="PropagationPolicy" object={policy} id="policy">
           {policy ? <PolicyFacts policy={policy} /> : t('none')}
         </Card>
-        {arrow(binding)}
-        <Card kind="ResourceBinding" object={binding} focus={focus} testId="federation-binding" isProblem={binding?.state === 'noFit'}>
+        <Card kind="ResourceBinding" object={binding} id="binding">
           {binding ? <Shares binding={binding} members={members} /> : t('none')}
         </Card>
       </div>
-      <Wires name="binding" wires={wires} hub={{ x: BINDING_X, side: 'top' }} />
       <div className={styles['columns']}>
         {members.map((member) => (
-          <Work key={member} member={member} work={works[member]} focus={focus} />
+          <Work key={member} member={member} work={works[member]} />
         ))}
       </div>
-    </div>
+    </Zone>
   );
 }

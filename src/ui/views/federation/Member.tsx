@@ -1,45 +1,47 @@
 import { useTranslation } from 'react-i18next';
 import type { MemberCard } from '../../../protocol/index.ts';
-import { identityOf } from '../../../state/identity.ts';
-import { useWorld, world } from '../../../state/store.ts';
-import { Button } from '../../kit/Button.tsx';
-import { Icon } from '../../kit/Icon.tsx';
-import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
-import { Countdown } from '../../diagram/Countdown.tsx';
+import { world } from '../../../state/store.ts';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import { Note, ObjectCard } from '../../diagram/Card.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
 import { enterCluster } from './actions.ts';
 import styles from './Federation.module.css';
 
 /** A member cluster with its pods. A click anywhere on it enters it. */
-export function Member({ member, isInFocus }: { readonly member: MemberCard; readonly isInFocus: boolean }): React.JSX.Element {
+export function Member({ member }: { readonly member: MemberCard }): React.JSX.Element {
   const { t } = useTranslation('federation');
-  const shown = useWorld((state) => state.story);
   const { name, zone, isReady, isCut, isEvicting, pods, morePods } = member;
   return (
-    <div
+    <ObjectCard
+      anchor={name}
+      kind={zone}
+      name={name}
+      objectKey={`member/${name}`}
+      isAbsent={isCut}
       className={styles['member']}
       data-testid={`member-${name}`}
-      data-now={isInFocus || undefined}
       data-cut={isCut}
       data-ready={isReady}
       data-ready-pods={pods.filter(({ phase }) => phase === 'Running').length}
-    >
-      <div className={styles['memberHeader']}>
-        <button
-          type="button"
-          className={styles['enter']}
-          aria-label={t('enter', { cluster: name })}
-          title={t('enter', { cluster: name })}
+      onSelect={() => void enterCluster(name)}
+      controls={
+        <IconButton
+          small
+          icon="chevronRight"
+          label={t('enter', { cluster: name })}
           data-testid={`enter-${name}`}
+          data-no-export
           onClick={() => void enterCluster(name)}
-        >
-          {name}
-          <Icon name="chevronRight" />
-        </button>
-        <span className={styles['zone']}>{zone}</span>
+        />
+      }
+    >
+      <div className={styles['line']}>
+        <Note tone={isReady ? 'good' : 'bad'}>{t(isReady ? 'ready' : 'notReady')}</Note>
+        {isCut && <Note tone="bad">{t('isCut')}</Note>}
+        {isEvicting && <Note tone="bad">NoExecute</Note>}
         <Button
           small
           look="outlined"
-          className={styles['cut']}
           aria-label={t(isCut ? 'restoreLabel' : 'cutLabel', { member: name })}
           data-testid={`cut-${name}`}
           data-no-export
@@ -48,23 +50,21 @@ export function Member({ member, isInFocus }: { readonly member: MemberCard; rea
           {t(isCut ? 'restore' : 'cut')}
         </Button>
       </div>
-      <div className={styles['status']}>
-        <b data-problem={!isReady || undefined}>{t(isReady ? 'ready' : 'notReady')}</b>
-        {isCut && <b data-problem>{t('isCut')}</b>}
-        {isEvicting && <b data-problem>NoExecute</b>}
-        {isInFocus && shown && <Countdown shown={shown} />}
-      </div>
-      <ul className={styles['pods']}>
-        {pods.map(({ key, name: pod, phase, workload, node }) => (
-          <li key={key} data-identity={identityOf(workload)} title={pod}>
-            <PhaseGlyph phase={phase} />
-            <span>{workload.slice(workload.indexOf('/') + 1)}</span>
-            <small>{node}</small>
-          </li>
+      <div className={styles['pods']}>
+        {pods.map((pod) => (
+          <PodCard
+            key={pod.key}
+            pod={pod}
+            size="line"
+            hasBadge={false}
+            hint={pod.node}
+            objectKey={undefined}
+            onSelect={() => void enterCluster(name)}
+          />
         ))}
-        {morePods > 0 && <li>{t('morePods', { count: morePods })}</li>}
-        {pods.length === 0 && <li data-empty>{t('noPods')}</li>}
-      </ul>
-    </div>
+        {morePods > 0 && <Note>{t('morePods', { count: morePods })}</Note>}
+        {pods.length === 0 && <Note>{t('noPods')}</Note>}
+      </div>
+    </ObjectCard>
   );
 }

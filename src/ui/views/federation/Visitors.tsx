@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { FederationAnswer } from '../../../protocol/index.ts';
 import { world } from '../../../state/store.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import styles from './Federation.module.css';
 
 const RATE = 30;
@@ -12,12 +13,19 @@ export function Visitors({ entrance, visitors }: Pick<FederationAnswer, 'entranc
   const { rate = 0, answered = 0, failed = 0 } = visitors ?? {};
   const number = (value: number): { number: string } => ({ number: value.toLocaleString(i18n.language) });
   return (
-    <div className={styles['visitors']} data-testid="federation-visitors" data-answered={answered} data-failed={failed}>
-      <b>{t('visitors.title')}</b>
-      <span className={styles['via']}>{t(entrance ? 'visitors.via' : 'visitors.needsService')}</span>
+    <ObjectCard
+      size="line"
+      anchor="visitors"
+      name={t('visitors.title')}
+      className={styles['visitors']}
+      data-testid="federation-visitors"
+      data-answered={answered}
+      data-failed={failed}
+    >
+      <Note>{t(entrance ? 'visitors.via' : 'visitors.needsService')}</Note>
       {rate > 0 && <span>{t('visitors.rate', { rate })}</span>}
-      {visitors && <b className={styles['answered']}>{t('visitors.answered', number(answered))}</b>}
-      {visitors && <b data-problem={failed > 0 || undefined}>{t('visitors.failed', number(failed))}</b>}
+      {visitors && <Note tone="good">{t('visitors.answered', number(answered))}</Note>}
+      {visitors && <Note tone={failed > 0 ? 'bad' : undefined}>{t('visitors.failed', number(failed))}</Note>}
       {entrance && (
         <Button
           small
@@ -29,6 +37,6 @@ export function Visitors({ entrance, visitors }: Pick<FederationAnswer, 'entranc
           {rate > 0 ? t('visitors.stop') : t('visitors.start', { name: entrance.name })}
         </Button>
       )}
-    </div>
+    </ObjectCard>
   );
 }

@@ -75,7 +75,7 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
         request && isDetailed ? (
           <RequestLine {...request} />
         ) : (
-          t(scene.isTight && box.width < 370 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
+          t(scene.isTight && box.width < 450 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
         )
       }
       aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}

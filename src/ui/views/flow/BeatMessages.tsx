@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { Mark } from '../../../view/mark-store.ts';
 import { placeLabels, textAreas } from '../../../view/flow/label-placement.ts';
 import type { LabelBox } from '../../../view/flow/label-placement.ts';
-import { endAngle, endOf, svgPath } from '../../../view/diagram/curve.ts';
 import type { Curve } from '../../../view/diagram/curve.ts';
 import { visiblePods } from '../../../view/diagram/pods.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { curveBetween } from '../../../view/flow/routes.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
+import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { useFocus } from './focus.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import styles from './Stage.module.css';
@@ -20,8 +20,6 @@ const LETTER_PX = 7.5;
 const LABEL_PX = { sides: 20, height: 24 } as const;
 /** Beats shorter than this are too fast to read, so they show dots without labels. */
 export const READABLE_MS = 140;
-
-export const ARROW_HEAD = 'M1 0L-9 -5.5V5.5Z';
 
 /** How many pods are drawn on a node now. */
 export const podCount = (node: string): number =>
@@ -59,12 +57,19 @@ export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; read
   );
   return (
     <>
-      <svg className={styles['ties']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
+      <EdgeLayer className={styles['arrows']}>
         {hops.map(({ mark, curve }) => (
-          <MessageLine key={mark.id} mark={mark} curve={curve} scale={scale} />
+          <Edge
+            key={mark.id}
+            curve={curve}
+            state={mark.refused || mark.lost ? 'refused' : 'now'}
+            end={mark.lost ? 'none' : 'arrow'}
+            isDashed={mark.kind === 'read'}
+            scale={scale}
+          />
         ))}
         {places.map((place, i) => place.tie && <path key={named[i]?.mark.id} d={`M${place.x} ${place.y}L${place.tie.x} ${place.tie.y}`} />)}
-      </svg>
+      </EdgeLayer>
       {named.map(({ mark }, i) => (
         <button
           key={mark.id}
@@ -84,18 +89,5 @@ export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; read
         </button>
       ))}
     </>
-  );
-}
-
-/** The line of a message with an arrow head where it arrives. */
-function MessageLine({ mark, curve, scale }: Hop & { readonly scale: number }): React.JSX.Element {
-  const [end, angle] = [endOf(curve), endAngle(curve)];
-  return (
-    <g data-kind={mark.kind} data-refused={mark.refused || mark.lost || undefined}>
-      <path className={styles['way']} d={svgPath(curve)} />
-      {!mark.lost && (
-        <path className={styles['tip']} d={ARROW_HEAD} transform={`translate(${end.x} ${end.y}) rotate(${angle}) scale(${scale})`} />
-      )}
-    </g>
   );
 }

@@ -4,9 +4,10 @@ import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { useWorld } from '../../../state/store.ts';
 import { ExplorerLink } from '../../diagram/ExplorerLink.tsx';
 import { explorerOf } from '../../actions/open-explorer.ts';
+import { ObjectCard } from '../../diagram/Card.tsx';
 import { cx } from '../../kit/classNames.ts';
 import styles from './Card.module.css';
-import { useIsInspected, useHighlight } from './focus.ts';
+import { useHighlight } from './focus.ts';
 import { inspectComponent } from '../../actions/inspect.ts';
 
 interface CardProps {
@@ -33,40 +34,31 @@ const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 export function Card({ actor, title, hint, purpose, aside, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
-  const standing = useHighlight(actor);
-  const inspected = useIsInspected(actor);
+  const highlight = useHighlight(actor);
   const kind = kindOf(actor);
   const panel = explorerOf(actor);
   const name = `${title} ${instanceOf(actor)}`.trim();
   return (
-    <section
+    <ObjectCard
+      size="line"
+      name={<span title={hint}>{name}</span>}
       className={cx(styles['card'], 'nopan')}
-      data-kind={kind}
-      data-standing={standing}
-      data-stopped={stopped || undefined}
-      data-inspected={inspected || undefined}
-      data-testid={`component-${actor}`}
+      highlight={highlight}
+      isAbsent={stopped}
       aria-label={name}
+      data-kind={kind}
+      data-stopped={stopped || undefined}
+      data-testid={`component-${actor}`}
+      onSelect={() => inspectComponent(actor)}
+      aside={
+        <>
+          {stopped ? t('node.stopped') : aside}
+          {!stopped && panel && <ExplorerLink panel={panel} />}
+        </>
+      }
+      controls={!stopped && purpose !== undefined && <span className={styles['purpose']}>{purpose}</span>}
     >
-      <div className={styles['head']}>
-        <button
-          type="button"
-          className={styles['title']}
-          aria-current={inspected || undefined}
-          title={hint}
-          onClick={() => inspectComponent(actor)}
-        >
-          {name}
-        </button>
-        {!stopped && purpose !== undefined && <p className={styles['purpose']}>{purpose}</p>}
-        {(stopped || aside || panel) && (
-          <span className={styles['aside']}>
-            {stopped ? t('node.stopped') : aside}
-            {!stopped && panel && <ExplorerLink panel={panel} />}
-          </span>
-        )}
-      </div>
       {stopped && canStop(kind) ? <p className={styles['consequence']}>{t(STOPPED[kind])}</p> : children}
-    </section>
+    </ObjectCard>
   );
 }

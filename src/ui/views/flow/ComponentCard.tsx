@@ -12,8 +12,8 @@ import { ApiServerCard } from './ApiServerCard.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { EtcdCard } from './EtcdCard.tsx';
-import { useFocus, useIsDetailed, useIsInspected, useHighlight } from './focus.ts';
-import { inspectComponent } from '../../actions/inspect.ts';
+import { useFocus, useIsDetailed } from './focus.ts';
+import { Part } from './Part.tsx';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { MissingCard } from './setup/lazy.ts';
@@ -139,21 +139,7 @@ const hasTexts = (kind: string): kind is keyof typeof CHIP_TEXTS => kind in CHIP
 /** A component that has only a name. */
 export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const standing = useHighlight(actor);
-  const inspected = useIsInspected(actor);
   const kind = kindOf(actor);
-  return (
-    <div className={`${styles['chipFrame']} nopan`} data-standing={standing} data-testid={`component-${actor}`}>
-      <button
-        type="button"
-        className={styles['chip']}
-        data-standing={standing}
-        aria-current={inspected || undefined}
-        title={hasTexts(kind) ? t(`${CHIP_TEXTS[kind]}.hint`) : actor}
-        onClick={() => inspectComponent(actor)}
-      >
-        {hasTexts(kind) ? t(`${CHIP_TEXTS[kind]}.title`) : actor}
-      </button>
-    </div>
-  );
+  const [name, hint] = hasTexts(kind) ? [t(`${CHIP_TEXTS[kind]}.title`), t(`${CHIP_TEXTS[kind]}.hint`)] : [actor, actor];
+  return <Part actor={actor} name={name} title={hint} className="nopan" data-testid={`component-${actor}`} />;
 }

@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ViewHeader } from '../../diagram/ViewHeader.tsx';
+import { IconButton } from '../../kit/Button.tsx';
 import { PHASES } from '../../kit/phases.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
@@ -25,23 +27,21 @@ export function Legend(): React.JSX.Element {
     return () => removeEventListener('keydown', onKey);
   }, []);
   return (
-    <div className={styles['legend']}>
-      <button
-        type="button"
-        className={styles['toggle']}
-        aria-expanded={open}
-        aria-keyshortcuts="L"
-        onClick={() => setOpen(!open)}
-        data-testid="legend-toggle"
-      >
-        {t('legend.title')}
-      </button>
+    <>
+      <ViewHeader>
+        <IconButton
+          small
+          icon="help"
+          label={t('legend.title')}
+          aria-expanded={open}
+          aria-keyshortcuts="L"
+          onClick={() => setOpen(!open)}
+          data-testid="legend-toggle"
+        />
+      </ViewHeader>
       {open && (
-        <div className={styles['body']}>
-          {(['messages', 'timeline', 'pods'] as const).map((heading) => (
-            <h3 key={heading}>{t(`legend.heading.${heading}`)}</h3>
-          ))}
-          <ul>
+        <div className={styles['body']} data-no-export>
+          <ul aria-label={t('legend.heading.messages')}>
             {KINDS.map((kind) => (
               <li key={kind}>
                 <span className={styles['sample']} data-kind={kind} aria-hidden="true" />
@@ -53,7 +53,7 @@ export function Legend(): React.JSX.Element {
               {t('legend.refused')}
             </li>
           </ul>
-          <ul>
+          <ul aria-label={t('legend.heading.timeline')}>
             {MARKS.map((mark) => (
               <li key={mark}>
                 <span className={styles['lane']} data-mark={mark} aria-hidden="true" />
@@ -61,7 +61,7 @@ export function Legend(): React.JSX.Element {
               </li>
             ))}
           </ul>
-          <ul>
+          <ul aria-label={t('legend.heading.pods')}>
             {PHASES.map((phase) => (
               <li key={phase}>
                 <PhaseGlyph phase={phase} decorative />
@@ -72,6 +72,6 @@ export function Legend(): React.JSX.Element {
           <p>{t('legend.colours')}</p>
         </div>
       )}
-    </div>
+    </>
   );
 }

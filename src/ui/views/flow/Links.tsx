@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
-import { centreOf, pointAt, svgPath } from '../../../view/diagram/curve.ts';
+import { centreOf, pointAt, sideways } from '../../../view/diagram/curve.ts';
 import { partOf } from '../../../view/flow/machines.ts';
 import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
+import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { useInject } from '../../actions/useInject.ts';
 import styles from './Stage.module.css';
 import { isRunning } from './setup/machines.ts';
@@ -28,22 +29,38 @@ export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
       parts.map(({ id }, row) => (row === 0 ? ([API_LOAD_BALANCER, id] as const) : ([id, `kube-apiserver/${name}`] as const))),
     ),
   ];
-  const faultOf = (a: string, b: string): string | undefined => {
+  const faultOf = (a: string, b: string): 'cut' | 'slow' | undefined => {
     if (a === API_LOAD_BALANCER) return servers?.some(({ id, isHealthy }) => id === b && !isHealthy) ? 'cut' : undefined;
     const fault = faults.find((each) => [each.a, each.b].includes(a) && [each.a, each.b].some((end) => end === b || end === kindOf(b)));
     return fault && (fault.cut ? 'cut' : 'slow');
   };
+  const { api } = scene.slots;
+  const [{ y }, scale] = [centreOf(api), 1 / scene.nearness];
   return (
     <>
-      <svg className={styles['links']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
+      <EdgeLayer className={styles['links']}>
         {pairs.map(([a, b]) => {
           const curve = curveBetween(scene, a, b);
           if (!isRunning(setup, a) || !isRunning(setup, b)) return null;
-          return curve && <path key={`${a} ${b}`} d={svgPath(curve)} data-fault={faultOf(a, b)} />;
+          const fault = faultOf(a, b);
+          const state = fault && (fault === 'cut' ? 'refused' : 'stale');
+          return (
+            curve && (
+              <Edge
+                key={`${a} ${b}`}
+                curve={curve}
+                state={state}
+                end="none"
+                isDashed={fault !== undefined}
+                scale={scale}
+                data-fault={fault}
+              />
+            )
+          );
         })}
-        {scene.plane && <path d={`M${scene.slots.api.x} ${centreOf(scene.slots.api).y}h${scene.slots.api.width}`} />}
-        {scene.level !== 'parts' && <path d={svgPath(trunkOf(scene))} />}
-      </svg>
+        {scene.plane && <Edge curve={{ pieces: [sideways({ x: api.x, y }, { x: api.x + api.width, y })] }} scale={scale} />}
+        {scene.level !== 'parts' && <Edge curve={trunkOf(scene)} scale={scale} />}
+      </EdgeLayer>
       <FaultTags scene={scene} />
     </>
   );

@@ -3,8 +3,7 @@ import { instanceOf } from '../../../base/actor-id.ts';
 import type { MemberFacts } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { ElectionTimer } from './ElectionTimer.tsx';
-import { useIsInspected, useHighlight } from './focus.ts';
-import { inspectComponent } from '../../actions/inspect.ts';
+import { Part } from './Part.tsx';
 import styles from './Members.module.css';
 
 /** The lag at which a follower is shown as behind. A lag of one or two entries is normal during a write. */
@@ -28,8 +27,6 @@ export function Members(): React.JSX.Element {
 function MemberChip({ member }: { readonly member: MemberFacts }): React.JSX.Element {
   const { id, role, behind, serves } = member;
   const { t } = useTranslation('stage');
-  const standing = useHighlight(id);
-  const inspected = useIsInspected(id);
   const isBehind = role !== 'stopped' && behind >= BEHIND_FROM;
   const hint = [
     t(`etcd.roleHint.${role}`),
@@ -37,22 +34,18 @@ function MemberChip({ member }: { readonly member: MemberFacts }): React.JSX.Ele
     ...(serves && role !== 'stopped' ? [t('etcd.serves')] : []),
   ];
   return (
-    <button
-      type="button"
-      className={styles['member']}
+    <Part
+      actor={id}
+      name={`${instanceOf(id)}${isBehind ? ` −${behind}` : ''}`}
+      kind={
+        <>
+          {t(`etcd.role.${role}`)}
+          <ElectionTimer member={member} />
+        </>
+      }
       data-role={role}
-      data-standing={standing}
       data-testid={`member-${instanceOf(id)}`}
-      aria-current={inspected || undefined}
       title={hint.join('\n')}
-      onClick={() => inspectComponent(id)}
-    >
-      <span className={styles['name']}>
-        {instanceOf(id)}
-        {isBehind && <span className={styles['behind']}>−{behind}</span>}
-      </span>
-      <span className={styles['role']}>{t(`etcd.role.${role}`)}</span>
-      <ElectionTimer member={member} />
-    </button>
+    />
   );
 }

@@ -9,11 +9,13 @@ import { partName } from '../../../view/flow/tile.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
-import { useFocus, useIsInspected, useHighlight, useWait } from './focus.ts';
-import { inspectComponent, inspectNode } from '../../actions/inspect.ts';
+import { useFocus, useWait } from './focus.ts';
+import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Part } from './Part.tsx';
+import { inspectNode } from '../../actions/inspect.ts';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
 import { NodeControls, runInTerminal } from '../../diagram/NodeControls.tsx';
-import styles from '../../diagram/NodeTile.module.css';
+import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 import { openInNodeView } from '../../actions/open-node.ts';
 import { isWatching } from '../../../state/watch.ts';
@@ -34,7 +36,6 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const pods = usePodsOn(node);
   const isLit = useFocus(({ nodes }) => nodes.has(node));
   const isFocused = useFocus(({ objects }) => objects.has(`nodes//${node}`));
-  const inspected = useIsInspected(`nodes//${node}`);
   const { state, podBox, stopped, absent, controlled, status } = useMachineTile(node, summary, tile, pods.length);
   const stateText = t(`node.state.${state}`);
   const grid = podGridFor(pods.length, podBox);
@@ -44,51 +45,42 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
     ({ objects }) => !['card', 'line'].includes(grid.density) && pods.some(({ key }) => objects.has(`pods/${key}`)),
   );
   const wait = useWait();
-  const countdown = hasParts && wait && (isFocused || waitsForPods) && <Countdown shown={wait} />;
+  const countdown = hasParts && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
+  const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused);
   const isNear = !isWatching && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
-    <section
+    <NodeFrame
+      name={nameOnTile(node, tile.width)}
+      objectKey={`nodes//${node}`}
+      state={state}
+      size={hasParts ? 'card' : 'tile'}
       className={`${styles['tile']} nopan`}
       style={{ width: tile.width, height: tile.height, transform: `scale(${1 / nearness})` }}
+      highlight={isLit ? 'now' : undefined}
       data-level={shown}
       data-style={tile.style}
-      data-state={state}
-      data-standing={isLit || isFocused ? 'now' : undefined}
-      data-inspected={inspected || undefined}
       data-testid={`node-${node}`}
       aria-label={t('node.label', { node, state: stateText, count: pods.length })}
+      title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
+      onSelect={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
+      onDoubleClick={({ target, shiftKey }) => {
+        if ((target as Element).closest('button:not([data-heading]), [data-shape=pod]')) return;
+        if (shiftKey) lookInside(node);
+        else openInNodeView(`nodes//${node}`);
+      }}
+      aside={countdown || (hasBars && <NodeBars summary={summary} width={tile.width} />)}
+      controls={hasParts && controlled && !isWatching && <NodeControls node={controlled} isNode={summary !== undefined} />}
     >
-      <button
-        type="button"
-        className={styles['head']}
-        style={tile.style === 'inline' ? { width: tile.parts[0]?.box.x } : undefined}
-        aria-current={inspected || undefined}
-        title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
-        onClick={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
-        onDoubleClick={(event) => (event.shiftKey ? lookInside(node) : openInNodeView(`nodes//${node}`))}
-      >
-        <span className={styles['name']}>{nameOnTile(node, tile.width)}</span>
-        {tile.style === 'stacked' && summary && state === 'ready' && !countdown && <NodeBars summary={summary} width={tile.width} />}
-      </button>
-      {hasParts && (state !== 'ready' || countdown) && (
-        <span className={styles['flags']}>
-          {countdown}
-          {state !== 'ready' && <span className={styles['state']}>{stateText}</span>}
-        </span>
-      )}
       {tile.parts.map(({ kind, box }) => (
-        <Part key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
+        <NodePart key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
       ))}
       {isNear ? (
-        <div className={styles['near']} style={{ top: tile.pods.y - 8 }}>
-          <PodDetails node={node} pods={pods} />
-        </div>
+        <PodDetails node={node} pods={pods} top={tile.pods.y} />
       ) : (
         <PodList pods={pods} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
       {status && !isNear && <MachineStatus {...status} />}
-      {hasParts && controlled && !isWatching && <NodeControls node={controlled} isNode={summary !== undefined} />}
-    </section>
+    </NodeFrame>
   );
 }
 
@@ -111,27 +103,20 @@ interface PartProps {
   readonly isAbsent: boolean;
 }
 
-function Part({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
+function NodePart({ kind, node, box, isStopped, isAbsent }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
-  const standing = useHighlight(actor);
-  const inspected = useIsInspected(actor);
   const explained = EXPLAINED.find((each) => each === kind);
   return (
-    <button
-      type="button"
-      className={styles['part']}
-      style={{ left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
-      aria-current={inspected || undefined}
-      data-standing={standing}
+    <Part
+      actor={actor}
+      name={partName(kind, box.width)}
+      style={{ position: 'absolute', left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
+      isAbsent={isAbsent || isStopped}
       data-stopped={isStopped || undefined}
-      data-absent={isAbsent || undefined}
       aria-label={[partName(kind, Infinity), node, ...(isStopped || isAbsent ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}
       data-testid={`part-${actor}`}
-      onClick={() => inspectComponent(actor)}
-    >
-      {partName(kind, box.width)}
-    </button>
+    />
   );
 }

@@ -10,7 +10,9 @@ import type { TreeRow } from '../../../view/flow/tree.ts';
 import { cx } from '../../kit/classNames.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
-import { useFocus, useIsInspected, useWait } from './focus.ts';
+import { useFocus, useWait } from './focus.ts';
+import { ObjectCard } from '../../diagram/Card.tsx';
+import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import styles from './ObjectTree.module.css';
 
@@ -28,14 +30,19 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
   const room = Math.floor(height / least);
-  const rows = useMemo(() => objectTree({ objects, pods }, { showSystem, room, focus: recent }), [objects, pods, showSystem, room, recent]);
-  const pitch = Math.max(least, Math.min(PITCH.most, Math.floor(height / Math.max(1, rows.length))));
+  const rows = useMemo(
+    () => objectTree({ objects, pods }, { showSystem, room, width, focus: recent }),
+    [objects, pods, showSystem, room, width, recent],
+  );
+  const lines = rows.reduce((sum, row) => sum + row.lines, 0);
+  const pitch = Math.max(least, Math.min(PITCH.most, Math.floor(height / Math.max(1, lines))));
   const isFocused = (row: TreeRow): boolean => focus.size > 0 && row.covers.some((key) => focus.has(key));
   const firstFocused = rows.findIndex(isFocused);
-  const overflows = rows.length > room;
+  const overflows = lines > room;
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
-    if (overflows && firstFocused >= 0) list.current?.scrollTo({ top: (firstFocused - 2) * pitch, behavior: 'smooth' });
+    const row = list.current?.children[firstFocused];
+    if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - pitch, behavior: 'smooth' });
   }, [overflows, firstFocused, pitch]);
   if (rows.length === 0) return <p className={styles['empty']}>{height >= least && t('tree.empty')}</p>;
   return (
@@ -57,8 +64,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
 function nameOf(row: TreeRow): string {
   if (row.type === 'group') return `×${row.count}`;
   if (row.type === 'object') return row.object.name;
-  const [, stem = '', suffix = ''] = /^(.*?)([^-]*)$/.exec(shortPodName(row.pod.name)) ?? [];
-  return stem + suffix;
+  return shortPodName(row.pod.name);
 }
 
 function Row({
@@ -78,27 +84,34 @@ function Row({
     wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
   return (
     <li
-      style={{ '--depth': row.depth, '--reach': row.ownerDistance } as CSSProperties}
+      style={{ '--depth': row.depth, '--reach': row.ownerDistance, '--lines': row.lines } as CSSProperties}
+      data-named={(row.type === 'group' && row.named.length > 0) || undefined}
       data-owned={row.depth > 0 || undefined}
       data-identity={row.workload === '' ? undefined : identityOf(row.workload)}
     >
-      <button
-        type="button"
+      <ObjectCard
+        size="line"
+        kind={row.kind}
+        name={nameOf(row)}
         className={styles['row']}
+        highlight={isFocused ? 'now' : inspected ? 'selected' : undefined}
         data-type={row.type}
         data-kind={row.kind}
-        data-focus={isFocused || undefined}
         data-older={row.isOlder || undefined}
         data-testid={`stored-${row.kind}-${fullName}`}
-        aria-current={inspected || undefined}
         title={`${row.kind} ${fullName}`}
-        onClick={() => (row.type === 'group' ? inspectComponent('etcd') : inspectObject(row.key))}
-      >
-        <span className={styles['kind']}>{row.kind}</span>
-        <span className={styles['name']}>{nameOf(row)}</span>
-        <span className={styles['detail']}>{hasCountdown ? <Countdown shown={wait} /> : <Detail row={row} isNarrow={isNarrow} />}</span>
-        {row.type === 'pod' && <PhaseGlyph phase={row.pod.phase} />}
-      </button>
+        onSelect={() => (row.type === 'group' ? inspectComponent('etcd') : inspectObject(row.key))}
+        aside={
+          <>
+            {hasCountdown ? <Countdown shown={wait} /> : <Detail row={row} isNarrow={isNarrow} />}
+            {row.type === 'pod' && <PhaseGlyph phase={row.pod.phase} />}
+          </>
+        }
+      />
+      {row.type === 'group' &&
+        row.named.map(({ key, name, workload }) => (
+          <ObjectCard key={key} size="line" name={name} objectKey={key} workload={workload} data-testid={`stored-${row.kind}-${name}`} />
+        ))}
     </li>
   );
 }

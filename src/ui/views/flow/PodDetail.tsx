@@ -1,21 +1,25 @@
 import { useTranslation } from 'react-i18next';
 import type { ContainerInspection, PodInspection } from '../../../sim/node/inspect.ts';
 import type { PodSummary } from '../../../protocol/index.ts';
-import { identityOf } from '../../../state/identity.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
-import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
-import { inspectPod } from '../../actions/inspect.ts';
-import styles from './PodDetail.module.css';
-import { openInNodeView } from '../../actions/open-node.ts';
+import { Note, Row } from '../../diagram/Card.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
+import styles from './PodList.module.css';
+
+interface PodDetailsProps {
+  readonly node: string;
+  readonly pods: readonly PodSummary[];
+  readonly top: number;
+}
 
 const LINES_MAX = 4;
 
 /** The zoomed-in pods of a node: the sandbox with its pause container and IP address, the containers and the volumes. */
-export function PodDetails({ node, pods }: { readonly node: string; readonly pods: readonly PodSummary[] }): React.JSX.Element {
+export function PodDetails({ node, pods, top }: PodDetailsProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const answer = useAnswer({ type: 'node', node });
   return (
-    <ul className={styles['pods']} aria-label={t('node.pods', { node, count: pods.length })}>
+    <ul className={styles['details']} style={{ top }} aria-label={t('node.pods', { node, count: pods.length })}>
       {pods.map((pod) => (
         <li key={pod.key}>
           <PodDetail pod={pod} inside={answer?.inspection.pods.find((each) => each.uid === pod.uid)} />
@@ -31,64 +35,25 @@ function PodDetail({ pod, inside }: { readonly pod: PodSummary; readonly inside:
   const containers = newest(inside?.containers ?? []);
   const volumes = inside?.volumes ?? [];
   return (
-    <button
-      type="button"
-      className={styles['pod']}
-      data-testid={`pod-${pod.name}`}
-      data-phase={pod.phase}
-      data-identity={identityOf(pod.workload)}
-      title={`${pod.name} · ${pod.status} · ${pod.ready}/${pod.containers}`}
-      onClick={() => inspectPod(pod.key)}
-      onDoubleClick={() => openInNodeView(`pods/${pod.key}`)}
-    >
-      <span className={styles['head']}>
-        <PhaseGlyph phase={pod.phase} size={14} />
-        <span className={styles['name']}>{pod.name}</span>
-      </span>
-      {sandbox ? (
-        <span
-          className={styles['sandbox']}
-          data-ready={sandbox.state === 'SANDBOX_READY' || undefined}
-          title={t('pod.sandbox', { pid: sandbox.pausePid })}
-          data-testid="sandbox"
-        >
-          <span className={styles['line']}>
-            <span className={styles['what']}>pause</span>
-            <span>{sandbox.ip || t('pod.noAddress')}</span>
-          </span>
-          {containers.slice(0, LINES_MAX).map((container) => (
-            <span
-              key={container.name}
-              className={styles['line']}
-              data-state={container.state}
-              title={container.image}
-              data-testid="sandbox-container"
-            >
-              <span className={styles['what']}>{container.name}</span>
-              <span>{stateText(container, t)}</span>
-            </span>
-          ))}
-          {containers.length > LINES_MAX && <span className={styles['line']}>+{containers.length - LINES_MAX}</span>}
-        </span>
-      ) : (
-        <span className={styles['line']}>
-          <span className={styles['what']}>{t('pod.noSandbox')}</span>
-          <span>{pod.status}</span>
-        </span>
-      )}
-      {volumes.slice(0, 2).map((volume) => (
-        <span
-          key={volume.name}
-          className={styles['volume']}
-          data-mounted={volume.phase === 'mounted' || undefined}
-          title={`${volume.name} · ${volume.driver || t('pod.volume.local')}`}
-          data-testid="sandbox-volume"
-        >
-          <span className={styles['what']}>{volume.name}</span>
-          <span>{t(`pod.volume.${volume.phase}`)}</span>
-        </span>
+    <PodCard pod={pod} size="line" data-testid={`pod-${pod.name}`}>
+      <Row title={sandbox && t('pod.sandbox', { pid: sandbox.pausePid })} data-testid={sandbox && 'sandbox'}>
+        <code>{sandbox ? 'pause' : t('pod.noSandbox')}</code>
+        <Note>{sandbox ? sandbox.ip || t('pod.noAddress') : pod.status}</Note>
+      </Row>
+      {containers.slice(0, LINES_MAX).map((container) => (
+        <Row key={container.name} title={container.image} data-state={container.state} data-testid="sandbox-container">
+          <code>{container.name}</code>
+          <Note tone={container.exitCode === 0 ? undefined : 'bad'}>{stateText(container, t)}</Note>
+        </Row>
       ))}
-    </button>
+      {containers.length > LINES_MAX && <Note>+{containers.length - LINES_MAX}</Note>}
+      {volumes.slice(0, 2).map(({ name, driver, phase }) => (
+        <Row key={name} title={`${name} · ${driver || t('pod.volume.local')}`} data-testid="sandbox-volume">
+          <code>{name}</code>
+          <Note>{t(`pod.volume.${phase}`)}</Note>
+        </Row>
+      ))}
+    </PodCard>
   );
 }
 

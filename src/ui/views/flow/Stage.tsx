@@ -1,8 +1,9 @@
-import { ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
+import { ReactFlow, ReactFlowProvider, ViewportPortal, useReactFlow } from '@xyflow/react';
 import type { Edge, NodeTypes } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ZoomControls } from '../../diagram/ViewHeader.tsx';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
@@ -13,7 +14,6 @@ import { Links } from './Links.tsx';
 import { MessageLayer } from './MessageLayer.tsx';
 import { NodeTile } from './NodeTile.tsx';
 import styles from './Stage.module.css';
-import { StageControls } from './StageControls.tsx';
 import { StoryArrows } from './StoryArrows.tsx';
 import { TravellingPods } from './TravellingPods.tsx';
 import { useFittedScene } from './useFittedScene.ts';
@@ -40,11 +40,11 @@ export function Stage(): React.JSX.Element {
   );
 }
 
-/** Passes a click on the empty part of a card to its title. */
+/** Passes on a tap that a small component's button does not take itself. */
 function clickCard({ target, currentTarget }: React.MouseEvent): void {
   const element = target as Element;
   // React also bubbles clicks from tooltips, which are outside the card.
-  if (currentTarget.contains(element) && !element.closest('button, canvas')) currentTarget.querySelector('button')?.click();
+  if (currentTarget.contains(element) && !element.closest('[data-shape], button, canvas')) currentTarget.querySelector('button')?.click();
 }
 
 function Flow(): React.JSX.Element {
@@ -53,7 +53,7 @@ function Flow(): React.JSX.Element {
   const { scene, view, fit, lookInside, leave } = useFittedScene(wrapper);
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
   const isFocused = useFocus(({ actors }) => actors.size > 0);
-  const { x, y, width, height } = scene.toolbar;
+  const { zoomTo, getZoom } = useReactFlow();
   const { zoom } = view;
   return (
     <div
@@ -103,14 +103,8 @@ function Flow(): React.JSX.Element {
         </ViewportPortal>
         <MessageLayer scene={scene} />
       </ReactFlow>
-      <div
-        className={styles['toolbar']}
-        data-no-export
-        style={{ left: view.x + x * zoom, top: view.y + y * zoom, width: width * zoom, height: height * zoom, fontSize: 12 * zoom }}
-      >
-        {!isWatching && <Legend />}
-        <StageControls fit={fit} />
-      </div>
+      {!isWatching && <Legend />}
+      <ZoomControls zoomBy={(factor) => void zoomTo(getZoom() * factor, { duration: 200 })} fit={fit} />
     </div>
   );
 }

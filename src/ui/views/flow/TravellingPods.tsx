@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import type { CSSProperties } from 'react';
-import { identityOf } from '../../../state/identity.ts';
 import { centreOf, svgPath } from '../../../view/diagram/curve.ts';
 import { podBox, podGridFor } from '../../../view/flow/density.ts';
 import { podRoute } from '../../../view/flow/routes.ts';
@@ -11,7 +10,8 @@ import { kindOf } from '../../../base/actor-id.ts';
 import { endTravel, useFocus } from './focus.ts';
 import type { Traveller } from './focus.ts';
 import styles from './PodList.module.css';
-import { PodFace, usePodsOn } from './PodList.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
+import { usePodsOn } from './PodList.tsx';
 import { useWorld } from '../../../state/store.ts';
 
 /** Moves each newly bound pod from the scheduler to its place on its node, where it is hidden until then. */
@@ -50,7 +50,6 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
   const grid = podGridFor(neighbours.length, scene.tile.pods);
   const to = scene.shown === 'dots' ? tile : inScene(podBox(grid, scene.tile.pods, place), tile, scene.nearness);
   const isNamed = scene.nearness === 1 && (grid.density === 'card' || grid.density === 'line');
-  const density = isNamed ? 'line' : 'chip';
   const style = {
     width: isNamed ? to.width : 20,
     height: isNamed ? to.height : 20,
@@ -60,10 +59,8 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
     animationDuration: `${durationMs}ms`,
   } as CSSProperties;
   return (
-    <div className={styles['traveller']} style={style} data-density={density} data-testid="travelling-pod" aria-hidden="true">
-      <div className={styles['pod']} data-identity={identityOf(pod.workload)}>
-        <PodFace pod={pod} density={density} isDown={false} isFocused={false} />
-      </div>
+    <div className={styles['traveller']} style={style} data-testid="travelling-pod" aria-hidden="true">
+      <PodCard pod={pod} objectKey={undefined} size={isNamed ? 'line' : 'dot'} className={styles['pod']} data-highlight="now" />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../actions/useInject.ts';
+import { Zone } from '../../diagram/Card.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { Chip } from './ComponentCard.tsx';
 import { useFocus, useWait } from './focus.ts';
@@ -24,16 +25,18 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
   return (
     <>
-      <div className={styles['zone']} style={placed(scene.controlPlane)} hidden={isWatching} data-testid="zone-control-plane">
-        <p style={title}>{isBare ? <ZoneTitle zone="controlPlane" /> : t('zone.controlPlane')}</p>
-      </div>
-      <div className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
+      {!isWatching && (
+        <Zone className={styles['zone']} style={placed(scene.controlPlane)} data-testid="zone-control-plane">
+          <p style={title}>{isBare ? <ZoneTitle zone="controlPlane" /> : t('zone.controlPlane')}</p>
+        </Zone>
+      )}
+      <Zone className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
         <p style={title}>
           {isWatching ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>
-      </div>
+      </Zone>
       {scene.zones.map(({ zone, nodes, box }) => (
         <span key={zone} className={styles['zoneLabel']} style={{ left: box.x, top: box.y, transform: `scale(${1 / scene.nearness})` }}>
           {zone || t('dots.noZone')} · {nodes}

@@ -4,14 +4,13 @@ import { create } from 'zustand';
 import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { isBuiltInWorkload } from '../../../base/workload.ts';
 import type { PodSummary } from '../../../protocol/index.ts';
-import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Flight, ShownStep, WorldState } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
 import { podTravel, waveDuration, wavesArrived } from '../../../view/flow/story.ts';
 import type { Mark, MarkStore } from '../../../view/mark-store.ts';
 import type { Model } from '../../../view/model.ts';
-import { useLayout } from '../../actions/layout.ts';
+import { type Highlight, useIsInspected } from '../../diagram/subject.ts';
 
 /** A pod on its way from the scheduler to its node. */
 export interface Traveller {
@@ -151,10 +150,11 @@ export function useFollowPlayback(): void {
   }, []);
 }
 
-/** Returns the highlight of an actor (by id or kind) that sends or receives a message on screen. */
-export function useHighlight(actor: string): 'now' | 'failed' | undefined {
+/** Returns the highlight of an actor (by id or kind) that is inspected, or that sends or receives a message on screen. */
+export function useHighlight(actor: string): Highlight | undefined {
   const isSpotlit = useViews(({ spotlight }) => spotlight === kindOf(actor));
-  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : isSpotlit || actors.has(actor) ? 'now' : undefined));
+  const resting = useIsInspected(actor) ? 'selected' : undefined;
+  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'refused' : isSpotlit || actors.has(actor) ? 'now' : resting));
 }
 
 /** Whether playback is at a deeper level, where revisions, keys and queues are shown. */
@@ -165,14 +165,4 @@ export function useIsDetailed(): boolean {
 /** Returns the current story step if it is a wait. */
 export function useWait(): ShownStep | undefined {
   return useWorld(({ story }) => (story?.step.wait ? story : undefined));
-}
-
-/** Whether the inspector is open on this object key or actor, or the editor's cursor is in its manifest. */
-export function useIsInspected(id: string): boolean {
-  const isOpen = useLayout((state) => state.inspectorOpen);
-  const isSelected = useSelection(({ selection }) =>
-    selection?.type === 'object' ? selection.key === id : selection?.type === 'component' && selection.actor === id,
-  );
-  const fromEditor = useSelection((state) => state.fromEditor);
-  return (isOpen || fromEditor) && isSelected;
 }

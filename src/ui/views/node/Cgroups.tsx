@@ -3,17 +3,18 @@ import type { LinuxSnapshot, NodeWorkload } from '../../../protocol/index.ts';
 import { cgroupNote, cgroupRows, cpuScaleOf } from '../../../view/node/cgroups.ts';
 import type { CgroupNote, CgroupRow } from '../../../view/node/cgroups.ts';
 import { formatBytes, formatCpu } from '../../../view/node/units.ts';
-import styles from './Panels.module.css';
-import { useIdentity } from './useIdentity.ts';
-import { useReveal } from './useReveal.ts';
+import { shortPodName } from '../../../view/diagram/pods.ts';
+import { Note, Row, Zone } from '../../diagram/Card.tsx';
+import { Gauge } from '../../diagram/Gauge.tsx';
+import styles from './NodeView.module.css';
+import { usePod } from './usePod.ts';
 
 /** A memory gauge extends slightly past the limit. */
 const LIMIT_HEADROOM = 1.25;
 
-interface GaugeProps {
+interface UsageProps {
   readonly resource: 'cpu' | 'memory';
   readonly used: number;
-  readonly wanted?: number;
   /** 0 means no limit. */
   readonly limit: number;
   readonly scale: number;
@@ -21,19 +22,19 @@ interface GaugeProps {
   readonly isAtLimit: boolean;
 }
 
-function Gauge({ resource, used, wanted = 0, limit, scale, text, isAtLimit }: GaugeProps): React.JSX.Element {
+function Usage({ resource, used, limit, scale, text, isAtLimit }: UsageProps): React.JSX.Element {
   const { t } = useTranslation('node');
-  const share = (amount: number): string => `${Math.min(100, (100 * amount) / scale)}%`;
   return (
-    <div className={styles['gauge']} data-testid={`gauge-${resource}`} data-resource={resource} data-at-limit={isAtLimit || undefined}>
-      <span>{t(`cgroups.${resource}`)}</span>
-      <span className={styles['track']} aria-hidden>
-        <span className={styles['wanted']} style={{ width: share(wanted) }} />
-        <span className={styles['used']} style={{ width: share(used) }} data-testid="gauge-fill" />
-        {limit > 0 && <span className={styles['limit']} style={{ left: share(limit) }} />}
-      </span>
+    <Gauge
+      label={t(`cgroups.${resource}`)}
+      share={used / scale}
+      tone={isAtLimit ? 'warn' : 'identity'}
+      marks={limit > 0 ? [{ share: limit / scale, tone: 'bad' }] : []}
+      data-testid={`gauge-${resource}`}
+      data-at-limit={isAtLimit || undefined}
+    >
       <span data-testid="gauge-value">{text}</span>
-    </div>
+    </Gauge>
   );
 }
 
@@ -44,33 +45,33 @@ interface RowProps {
   readonly nodeBytes: number;
 }
 
-function Row({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Element {
+function Cgroup({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { path, kind, depth, weight, cpuMilli, cpuLimitMilli, isThrottled, memoryBytes, memoryLimitBytes, oomKills, processCount } = row;
-  const ref = useReveal<HTMLLIElement>(kind === 'custom' ? [cpuLimitMilli, memoryLimitBytes, processCount, oomKills].join(' ') : '');
   const amount = (format: (value: number) => string, used: number, limit: number): string =>
     limit > 0 ? t('cgroups.ofLimit', { used: format(used), limit: format(limit) }) : format(used);
   const name = kind === 'pod' ? (workload?.name ?? row.label) : row.label;
   return (
-    <li ref={ref} className={styles['cgroup']} data-testid={`cgroup-${name}`} data-kind={kind} data-identity={useIdentity(workload)}>
-      <span
-        className={styles['cgroupName']}
-        style={{ paddingLeft: `${depth * 0.625}rem` }}
-        title={t('cgroups.hint', { path, weight: Math.round(weight), processCount })}
-      >
-        <code>{name}</code>
-        {oomKills > 0 && (kind === 'custom' || workload) && <b>{t('cgroups.oomKills', { number: oomKills })}</b>}
+    <Row
+      className={styles['cgroup']}
+      workload={usePod(workload)?.workload}
+      highlight={kind === 'custom' || isThrottled ? 'selected' : undefined}
+      data-testid={`cgroup-${name}`}
+      data-kind={kind}
+    >
+      <span style={{ paddingLeft: depth * 8 }} title={t('cgroups.hint', { path, weight: Math.round(weight), processCount })}>
+        <code>{shortPodName(name)}</code>{' '}
+        {oomKills > 0 && (kind === 'custom' || workload) && <Note tone="bad">{t('cgroups.oomKills', { number: oomKills })}</Note>}
       </span>
-      <Gauge
+      <Usage
         resource="cpu"
         used={cpuMilli}
-        wanted={row.wantedMilli}
         limit={cpuLimitMilli}
         scale={cpuScale}
         isAtLimit={isThrottled}
         text={isThrottled ? t('cgroups.throttled', { used: formatCpu(cpuMilli) }) : amount(formatCpu, cpuMilli, cpuLimitMilli)}
       />
-      <Gauge
+      <Usage
         resource="memory"
         used={memoryBytes}
         limit={memoryLimitBytes}
@@ -78,15 +79,15 @@ function Row({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Elemen
         isAtLimit={memoryLimitBytes > 0 && memoryBytes >= 0.9 * memoryLimitBytes}
         text={amount(formatBytes, memoryBytes, memoryLimitBytes)}
       />
-    </li>
+    </Row>
   );
 }
 
-function Note({ note: { type, name, cgroup } }: { readonly note: CgroupNote }): React.JSX.Element {
+function Event({ note: { type, name, cgroup } }: { readonly note: CgroupNote }): React.JSX.Element {
   const { t } = useTranslation('node');
   const { quotaUs, periodUs, cpuMilli, memoryLimitBytes } = cgroup;
   return (
-    <p className={styles['event']} data-testid="cgroup-note" data-type={type}>
+    <Note tone={type === 'throttled' ? 'warn' : 'bad'} data-testid="cgroup-note" data-type={type}>
       {type === 'throttled'
         ? t('cgroups.throttledNote', {
             name,
@@ -96,7 +97,7 @@ function Note({ note: { type, name, cgroup } }: { readonly note: CgroupNote }): 
             used: formatCpu(cpuMilli),
           })
         : t('cgroups.oomNote', { name, limit: formatBytes(memoryLimitBytes) })}
-    </p>
+    </Note>
   );
 }
 
@@ -114,16 +115,15 @@ export function Cgroups({ linux, workloads }: CgroupsProps): React.JSX.Element {
   const workloadOf = ({ ownerId }: CgroupRow): NodeWorkload | undefined =>
     workloads.find(({ sandboxId, containers }) => ownerId !== '' && (sandboxId === ownerId || containers.some(({ id }) => id === ownerId)));
   return (
-    <div role="region" className={styles['panel']} aria-label="cgroups" tabIndex={0} data-testid="cgroups">
-      <div className={styles['heading']}>
-        <h2>cgroups</h2>
-        {note ? <Note note={note} /> : <p>{t('cgroups.idea')}</p>}
-      </div>
-      <ul className={styles['cgroups']}>
+    <Zone className={styles['zone']} data-testid="cgroups">
+      <p>
+        <b>cgroups</b> {note ? <Event note={note} /> : <Note>{t('cgroups.idea')}</Note>}
+      </p>
+      <div className={styles['cgroups']} data-many={rows.length > 5 || undefined}>
         {rows.map((row) => (
-          <Row key={row.path} row={row} workload={workloadOf(row)} cpuScale={cpuScale} nodeBytes={linux.memoryBytes} />
+          <Cgroup key={row.path} row={row} workload={workloadOf(row)} cpuScale={cpuScale} nodeBytes={linux.memoryBytes} />
         ))}
-      </ul>
-    </div>
+      </div>
+    </Zone>
   );
 }

@@ -5,7 +5,8 @@ import type { ContainerScene, WorkloadScene } from '../../../view/node/scene.ts'
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import type { Phase } from '../../kit/phases.ts';
 import { CountdownRing } from '../../diagram/Countdown.tsx';
-import styles from './Boxes.module.css';
+import { Note, ObjectCard } from '../../diagram/Card.tsx';
+import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
 
 const GLYPHS: Readonly<Record<NodeContainer['state'], Phase>> = {
@@ -27,10 +28,10 @@ function TimeLeft({ span: { fromUs, untilUs }, title }: { readonly span: TimeSpa
 function Probe({ probe: { type, lastResult, failures, failureThreshold, next } }: { readonly probe: NodeProbe }): React.JSX.Element {
   const { t } = useTranslation('node');
   return (
-    <p className={styles['fact']} data-testid={`probe-${type}`} data-result={lastResult}>
-      <span>
+    <p className={styles['line']} data-testid={`probe-${type}`} data-result={lastResult}>
+      <Note tone={lastResult === 'failure' ? 'bad' : undefined}>
         {type} {t(`probe.${lastResult || 'none'}`, { failures, failureThreshold })}
-      </span>
+      </Note>
       {next && <TimeLeft span={next} title={t('probe.next')} />}
     </p>
   );
@@ -52,19 +53,25 @@ export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): Re
     listeners.length > 0 && t('listens', { addresses: listeners.join(' ') }),
   ];
   return (
-    <div className={styles['container']} data-testid="sandbox-container" data-name={name} data-kind={kind} data-state={state}>
-      <div className={styles['title']}>
-        <b title={image}>{name}</b>
-        {kind !== 'container' && <span className={styles['badge']}>{kind}</span>}
-        <Namespaces label={t('own')} types={own} />
-      </div>
+    <ObjectCard
+      size="line"
+      kind={kind !== 'container' && kind}
+      name={name}
+      anchor={name}
+      title={image}
+      aside={own.length > 0 && <Namespaces label={t('own')} types={own} />}
+      className={styles['container']}
+      data-testid="sandbox-container"
+      data-name={name}
+      data-kind={kind}
+      data-state={state}
+    >
       <Processes rows={processes} />
-      <p className={styles['status']}>
-        <PhaseGlyph phase={GLYPHS[state]} size={12} decorative />
-        <span>{status.filter(Boolean).join(' · ')}</span>
-      </p>
+      <Note tone={state === 'failed' ? 'bad' : undefined}>
+        <PhaseGlyph phase={GLYPHS[state]} decorative /> {status.filter(Boolean).join(' · ')}
+      </Note>
       {backoff && showsBackoff && (
-        <p className={styles['fact']} data-testid="backoff">
+        <p className={styles['line']} data-testid="backoff">
           <span>{t(`backoff.${backoff.of}`)}</span>
           <TimeLeft span={backoff} title={t('backoff.hint')} />
         </p>
@@ -73,11 +80,11 @@ export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): Re
         <Probe key={probe.type} probe={probe} />
       ))}
       {mounts.map(({ volume, path, readOnly }) => (
-        <p key={path} className={styles['mount']}>
+        <Note key={path}>
           {volume} → <code>{path}</code> {readOnly && t('readOnly')}
-        </p>
+        </Note>
       ))}
-    </div>
+    </ObjectCard>
   );
 }
 
@@ -85,13 +92,16 @@ export function PauseBox({ workload: { pause, isCreatingSandbox } }: { readonly 
   const { t } = useTranslation('node');
   const state = pause ? 'running' : isCreatingSandbox ? 'starting' : 'waiting';
   return (
-    <div className={styles['container']} data-testid="sandbox" data-state={state}>
-      <div className={styles['title']}>
-        <b>pause</b>
-        <Namespaces label={t('own')} types={pause?.own ?? []} />
-      </div>
+    <ObjectCard
+      size="line"
+      name="pause"
+      aside={pause && <Namespaces label={t('own')} types={pause.own} />}
+      className={styles['container']}
+      data-testid="sandbox"
+      data-state={state}
+    >
       <Processes rows={pause?.processes ?? []} />
-      <p className={styles['status']}>{t(`pause.${state}`)}</p>
-    </div>
+      <Note>{t(`pause.${state}`)}</Note>
+    </ObjectCard>
   );
 }

@@ -1,102 +1,125 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { showSystemNamespaces } from '../../../state/views.ts';
-import type { NamespaceGroup, NodeScene, WorkloadScene } from '../../../view/node/scene.ts';
+import type { NodeInternalsAnswer } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
+import { showSystemNamespaces, useViews } from '../../../state/views.ts';
+import { storedBytes, totalBytes, visibleImages } from '../../../view/node/images.ts';
+import { type NamespaceGroup, type NodeScene, type WorkloadScene, unfoldedWorkloads } from '../../../view/node/scene.ts';
+import { formatBytes } from '../../../view/node/units.ts';
+import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
+import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Button } from '../../kit/Button.tsx';
-import { useSize } from '../../kit/useSize.ts';
-import boxes from './Boxes.module.css';
 import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
-import { useReveal } from './useReveal.ts';
-import { WorkloadBox } from './WorkloadBox.tsx';
+import { WorkloadCard, WorkloadBox } from './WorkloadBox.tsx';
 
-/** The number of workloads drawn until the user asks for more. */
-const FIRST_WORKLOADS = 12;
+/** The usual height of an unfolded pod, and of everything else in the picture, in scene px. */
+const HEIGHT = { workload: 140, rest: 180 } as const;
 
 function GroupBox({ group }: { readonly group: NamespaceGroup }): React.JSX.Element {
   const { t } = useTranslation('node');
-  const ref = useReveal<HTMLDivElement>(group.id);
   return (
-    <div ref={ref} className={boxes['container']} data-testid="namespace-group" data-manual>
-      <div className={boxes['title']}>
-        <b>{group.own.length > 0 ? 'unshare' : 'nsenter'}</b>
-        <Namespaces label={t('own')} types={group.own} />
-        <Namespaces label={t('joins', { name: group.joinedName })} types={group.joined} />
-      </div>
+    <ObjectCard
+      size="line"
+      name={group.own.length > 0 ? 'unshare' : 'nsenter'}
+      className={styles['container']}
+      data-testid="namespace-group"
+      data-subject="now"
+    >
+      <Namespaces label={t('own')} types={group.own} />
+      <Namespaces label={t('joins', { name: group.joinedName })} types={group.joined} />
       <Processes rows={group.processes} />
-      {group.hostname !== undefined && <p className={boxes['note']}>hostname {group.hostname}</p>}
-    </div>
+      {group.hostname !== undefined && <Note>hostname {group.hostname}</Note>}
+    </ObjectCard>
   );
 }
 
-interface BridgeProps {
+function ImageCache({
+  answer,
+  workloads,
+}: {
+  readonly answer: NodeInternalsAnswer;
   readonly workloads: readonly WorkloadScene[];
-  readonly selected: string;
+}): React.JSX.Element {
+  const { t } = useTranslation('node');
+  const images = useViews((state) => state.showSystem) ? answer.images : visibleImages(answer.images, workloads);
+  const stored = storedBytes(images);
+  const saved = totalBytes(images) - stored;
+  return (
+    <ObjectCard
+      size="line"
+      name={t('images.title')}
+      aside={formatBytes(stored)}
+      title={[...images.map(({ name }) => name), ...(saved > 0 ? [t('images.saved', { size: formatBytes(saved) })] : [])].join('\n')}
+      highlight={answer.pulls.length > 0 ? 'now' : undefined}
+      data-testid="image-cache"
+      onSelect={() => useViews.setState({ nodeSection: 'images' })}
+    />
+  );
 }
 
-/** Draws workloads beside the bridge that their veth pairs connect to. */
-function Bridge({ workloads, selected }: BridgeProps): React.JSX.Element {
-  const { t } = useTranslation('node');
-  const list = useRef<HTMLDivElement>(null);
-  const { width } = useSize(list);
-  const bridge = workloads.find(({ network }) => network)?.network?.bridge;
-  return (
-    <div className={styles['bridged']}>
-      {bridge !== undefined && (
-        <p className={styles['bridge']} title={t('bridgeHint')}>
-          <code>{bridge}</code> {t('bridge')}
-        </p>
-      )}
-      <div ref={list} className={styles['workloads']}>
-        {workloads.map((workload) => (
-          <WorkloadBox
-            key={workload.id}
-            workload={workload}
-            width={width}
-            isSelected={`${workload.namespace}/${workload.name}` === selected}
-          />
-        ))}
-      </div>
-    </div>
-  );
+/** Returns the workloads that were last selected, opened or named by a story step, latest first. */
+function useRecent(workloads: readonly WorkloadScene[], selected: string): readonly [readonly string[], (key: string) => void] {
+  const [state, setState] = useState({ selected: '', focused: '', recent: [] as readonly string[] });
+  const focused = useWorld(({ story }) => {
+    const keys = workloads.map(({ namespace, name }) => `${namespace}/${name}`);
+    return keys.find((key) => story?.step.focus.includes(`pods/${key}`)) ?? '';
+  });
+  const open = (key: string): void => setState({ selected, focused, recent: [...new Set([key, ...state.recent])] });
+  if (selected !== state.selected) open(selected);
+  else if (focused !== state.focused) open(focused);
+  return [state.recent, open];
+}
+
+interface MachineProps {
+  readonly scene: NodeScene;
+  readonly answer: NodeInternalsAnswer;
+  readonly selected: string;
+  readonly height: number;
 }
 
 /** Shows the host's processes, and beside them the processes that have their own namespaces. */
-export function Machine({ scene, selected }: { readonly scene: NodeScene; readonly selected: string }): React.JSX.Element {
+export function Machine({ scene: { host, groups, workloads, folded }, answer, selected, height }: MachineProps): React.JSX.Element {
   const { t } = useTranslation('node');
-  const { host, groups, workloads, folded } = scene;
-  const [showsAll, setShowsAll] = useState(false);
-  const shown = workloads.filter(({ namespace, name }, i) => showsAll || i < FIRST_WORKLOADS || `${namespace}/${name}` === selected);
+  const [recent, open] = useRecent(workloads, selected);
+  const shown = unfoldedWorkloads(workloads, recent, Math.max(1, Math.floor((height - HEIGHT.rest) / HEIGHT.workload)));
+  const links = shown.flatMap(({ id, network }): readonly Link[] =>
+    network ? [{ from: network.bridge, to: `eth0 ${id}`, route: 'across', state: 'selected' }] : [],
+  );
   return (
-    <div role="region" className={styles['machine']} aria-label={t('label')} tabIndex={0}>
-      <div className={styles['host']} data-testid="host-namespaces">
-        <div>
-          <h2>{t('host')}</h2>
-          <Processes rows={host} />
-        </div>
-      </div>
+    <div className={styles['processes']}>
+      <Zone className={styles['zone']} label={t('host')} data-testid="host-namespaces">
+        <Processes rows={host} />
+        <ImageCache answer={answer} workloads={workloads} />
+        {[...new Set(links.map(({ from }) => from))].map((bridge) => (
+          <Row key={bridge} anchor={bridge} title={t('bridgeHint')}>
+            <code>{bridge}</code> <Note>{t('bridge')}</Note>
+          </Row>
+        ))}
+      </Zone>
       <div className={styles['guests']}>
         {groups.map((group) => (
           <GroupBox key={group.id} group={group} />
         ))}
-        {(['docker', 'pod'] as const).map((kind) => {
-          const ofKind = shown.filter((workload) => workload.kind === kind);
-          return ofKind.length > 0 && <Bridge key={kind} workloads={ofKind} selected={selected} />;
-        })}
-        {workloads.length + groups.length === 0 && <p className={styles['vacant']}>{t('vacant')}</p>}
-        <div className={styles['folded']} data-no-export>
-          {shown.length < workloads.length && (
-            <Button small look="outlined" onClick={() => setShowsAll(true)}>
-              {t('showAll', { number: workloads.length })}
-            </Button>
+        {shown.map((workload) => (
+          <WorkloadBox key={workload.id} workload={workload} />
+        ))}
+        {workloads.length + groups.length === 0 && <Note className={styles['vacant']}>{t('vacant')}</Note>}
+        <div className={styles['line']}>
+          {workloads.map(
+            (each) =>
+              !shown.includes(each) && (
+                <WorkloadCard key={each.id} workload={each} onSelect={() => open(`${each.namespace}/${each.name}`)} />
+              ),
           )}
           {folded.length > 0 && (
-            <Button small hint={folded.join(', ')} data-testid="system-pods" onClick={() => showSystemNamespaces(true)}>
+            <Button small hint={folded.join(', ')} data-testid="system-pods" data-no-export onClick={() => showSystemNamespaces(true)}>
               {t('systemPods', { number: folded.length })}
             </Button>
           )}
         </div>
       </div>
+      <Edges links={links} />
     </div>
   );
 }

@@ -3,15 +3,18 @@ import { useTranslation } from 'react-i18next';
 import type { LinuxSnapshot, NodeInternalsAnswer } from '../../../protocol/index.ts';
 import { select, useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
-import { useViews } from '../../../state/views.ts';
-import { visibleImages } from '../../../view/node/images.ts';
+import { NODE_SECTIONS, useViews } from '../../../state/views.ts';
+import { nodeState } from '../../../view/diagram/pods.ts';
 import { nodeScene } from '../../../view/node/scene.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
-import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
+import { Canvas } from '../../diagram/Canvas.tsx';
+import { Note } from '../../diagram/Card.tsx';
+import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { Segments, ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Cgroups } from './Cgroups.tsx';
-import { ImageCache } from './ImageCache.tsx';
+import { Images } from './Images.tsx';
 import { Machine } from './Machine.tsx';
 import styles from './NodeView.module.css';
 import './texts.ts';
@@ -23,6 +26,7 @@ import { useMachines } from './useMachines.ts';
 const REFRESH_US = 250_000;
 /** The width of a tile that shows both CPU and memory. */
 const BARS_WIDTH = 400;
+const IDEA_FROM_HEIGHT = 420;
 
 function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
   const { t } = useTranslation('node');
@@ -35,6 +39,7 @@ function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
     <select
       aria-label={t('pick')}
       data-testid="node-view-pick"
+      data-no-export
       value={node}
       onChange={(event) => select({ type: 'object', key: `nodes//${event.target.value}` })}
     >
@@ -46,58 +51,73 @@ function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
 interface ContentsProps {
   readonly answer: NodeInternalsAnswer;
   readonly linux: LinuxSnapshot;
-  readonly isComparing: boolean;
+  /** The height of the view, in scene px. */
+  readonly height: number;
 }
 
-function Contents({ answer: { workloads, images, pulls }, linux, isComparing }: ContentsProps): React.JSX.Element {
-  const showSystem = useViews((state) => state.showSystem);
+function Contents({ answer, linux, height }: ContentsProps): React.JSX.Element {
+  const { workloads, images } = answer;
+  const { showSystem, nodeSection } = useViews();
   const selected = useSelection(({ selection }) =>
     selection?.type === 'object' && selection.key.startsWith('pods/') ? selection.key.slice('pods/'.length) : '',
   );
   const scene = useMemo(() => nodeScene(linux, workloads, showSystem, selected), [linux, workloads, showSystem, selected]);
-  if (isComparing) return <VirtualMachines linux={linux} workloads={scene.workloads} images={images} />;
+  if (nodeSection === 'virtual-machines') return <VirtualMachines linux={linux} workloads={scene.workloads} images={images} />;
   return (
     <>
-      <Machine scene={scene} selected={selected} />
-      <div className={styles['dock']}>
-        <Cgroups linux={linux} workloads={scene.workloads} />
-        <ImageCache images={showSystem ? images : visibleImages(images, scene.workloads)} pulls={pulls} />
-      </div>
+      <Machine scene={scene} answer={answer} selected={selected} height={height} />
+      <Cgroups linux={linux} workloads={scene.workloads} />
     </>
   );
 }
 
-/** One node from the inside: its processes in their namespaces, its cgroups and its images. */
+function Inside({ node, isComparing }: { readonly node: string; readonly isComparing: boolean }): React.ReactNode {
+  const { t } = useTranslation('node');
+  const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
+  const answer = useAnswer({ type: 'nodeInternals', node }, true, tick);
+  const summary = useWorld(({ model }) => model.nodes.get(node));
+  if (!answer) return null;
+  return (
+    <Canvas key={`${isComparing}`} label={t('label')} growth={1.5}>
+      {({ width, height }) => (
+        <NodeFrame
+          name={node}
+          objectKey={undefined}
+          state={summary ? nodeState(summary) : 'bare'}
+          className={styles['machine']}
+          aside={summary?.up && width > 1.5 * BARS_WIDTH && <NodeBars summary={summary} width={BARS_WIDTH} />}
+          controls={<NodePicker node={node} />}
+        >
+          {height > IDEA_FROM_HEIGHT && <Note>{t(isComparing ? 'machines.idea' : 'idea')}</Note>}
+          {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} height={height} /> : <p>{t('off', { node })}</p>}
+        </NodeFrame>
+      )}
+    </Canvas>
+  );
+}
+
+/** One node from the inside: its processes and cgroups, its images, or the same workloads as virtual machines. */
 export function NodeView(): React.JSX.Element {
   const { t } = useTranslation('node');
   const node = useShownNode();
-  const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
-  const answer = useAnswer({ type: 'nodeInternals', node }, false, tick);
-  const summary = useWorld(({ model }) => model.nodes.get(node));
-  const isComparing = useViews((state) => state.showVirtualMachines);
+  const section = useViews((state) => state.nodeSection);
+  const options = NODE_SECTIONS.map((id) => ({
+    id,
+    label: t(`section.${id}`),
+    ...(id === 'virtual-machines' ? { hint: t('machines.compare'), testId: 'compare-vms' } : { testId: `node-section-${id}` }),
+  }));
+  const picture = section === 'images' ? <Images node={node} /> : <Inside node={node} isComparing={section === 'virtual-machines'} />;
   return (
     <div className={styles['view']} data-testid="node-view" data-node={node}>
-      <div className={styles['page']}>
-        {node !== '' && (
-          <div className={styles['header']}>
-            <NodePicker node={node} />
-            {summary?.up && <NodeBars summary={summary} width={BARS_WIDTH} />}
-            <p>{t(isComparing ? 'machines.idea' : 'idea')}</p>
-            <Button
-              small
-              look="outlined"
-              aria-pressed={isComparing}
-              data-testid="compare-vms"
-              data-no-export
-              onClick={() => useViews.setState({ showVirtualMachines: !isComparing })}
-            >
-              {t('machines.compare')}
-            </Button>
-          </div>
-        )}
-        {answer?.linux && <Contents key={node} answer={answer} linux={answer.linux} isComparing={isComparing} />}
-        {answer && !answer.linux && <EmptyState text={node === '' ? t('noNodes') : t('off', { node })} />}
-      </div>
+      <ViewHeader>
+        <Segments
+          label={t('section.label')}
+          options={options}
+          value={section}
+          onChange={(id) => useViews.setState({ nodeSection: id === section ? 'processes' : id })}
+        />
+      </ViewHeader>
+      {node === '' ? <EmptyState text={t('noNodes')} /> : picture}
     </div>
   );
 }

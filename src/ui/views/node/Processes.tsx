@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { NamespaceType } from '../../../protocol/index.ts';
 import type { ProcessRow } from '../../../view/node/processes.ts';
 import { formatCpu } from '../../../view/node/units.ts';
-import styles from './Boxes.module.css';
+import { Note, Row } from '../../diagram/Card.tsx';
+import styles from './NodeView.module.css';
 
 const MAX_ROWS = 12;
 /** The minimum millicores at which a process shows its CPU usage. */
@@ -14,9 +15,10 @@ function Process({ row: { process, label, depth, count, cpuMilli } }: { readonly
   const { pid, innerPid, command, state, uid, wantedMilli } = process;
   const isBusy = Math.max(cpuMilli, wantedMilli) >= BUSY_MILLI;
   return (
-    <li
+    <Row
+      tone={isBusy || state === 'Z' || state === 'T' ? 'warn' : undefined}
       className={styles['process']}
-      style={{ marginLeft: `${depth * 0.625}rem` }}
+      style={{ marginLeft: depth * 10 }}
       title={`${command}\nUID ${uid}`}
       data-testid={`process-${label}`}
       data-depth={depth > 0 ? depth : undefined}
@@ -29,8 +31,8 @@ function Process({ row: { process, label, depth, count, cpuMilli } }: { readonly
       </code>
       {isBusy && <b>{formatCpu(cpuMilli)}</b>}
       {(state === 'Z' || state === 'T') && <b>{t(`process.${state}`)}</b>}
-      <span>{innerPid === pid || depth > 0 ? `PID ${innerPid}` : t('process.pids', { innerPid, pid })}</span>
-    </li>
+      <Note>{innerPid === pid || depth > 0 ? `PID ${innerPid}` : t('process.pids', { innerPid, pid })}</Note>
+    </Row>
   );
 }
 
@@ -39,12 +41,12 @@ export function Processes({ rows }: { readonly rows: readonly ProcessRow[] }): R
   const hidden = rows.slice(MAX_ROWS).reduce((sum, { count }) => sum + count, 0);
   return (
     rows.length > 0 && (
-      <ul className={styles['processes']}>
+      <div className={styles['list']}>
         {rows.slice(0, MAX_ROWS).map((row) => (
           <Process key={row.process.pid} row={row} />
         ))}
-        {hidden > 0 && <li className={styles['note']}>{t('process.more', { number: hidden })}</li>}
-      </ul>
+        {hidden > 0 && <Note>{t('process.more', { number: hidden })}</Note>}
+      </div>
     )
   );
 }
@@ -59,7 +61,7 @@ export function Namespaces({ label, types }: NamespacesProps): React.ReactNode {
   const { t } = useTranslation('node');
   return (
     types.length > 0 && (
-      <span className={styles['namespaces']}>
+      <Note>
         {label}
         {types.map((type, i) => (
           <Fragment key={type}>
@@ -67,7 +69,7 @@ export function Namespaces({ label, types }: NamespacesProps): React.ReactNode {
             <abbr title={t(`namespace.${type}`)}>{type}</abbr>
           </Fragment>
         ))}
-      </span>
+      </Note>
     )
   );
 }

@@ -3,9 +3,11 @@ import type { CachedImage, LinuxSnapshot, NodeWorkload } from '../../../protocol
 import { formatBytes, formatSeconds } from '../../../view/node/units.ts';
 import { GUEST, compareCosts } from '../../../view/node/virtual-machines.ts';
 import type { Comparison, Cost } from '../../../view/node/virtual-machines.ts';
-import { EmptyState } from '../../kit/EmptyState.tsx';
-import { useIdentity } from './useIdentity.ts';
-import styles from './VirtualMachines.module.css';
+import { shortPodName } from '../../../view/diagram/pods.ts';
+import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
+import { Gauge } from '../../diagram/Gauge.tsx';
+import styles from './NodeView.module.css';
+import { usePod } from './usePod.ts';
 
 const MAX_DRAWN = 4;
 const MEASURES: readonly (readonly [keyof Cost, (value: number) => string])[] = [
@@ -18,19 +20,18 @@ const MEASURES: readonly (readonly [keyof Cost, (value: number) => string])[] = 
 function Guest({ workload, isMachine }: { readonly workload: NodeWorkload; readonly isMachine: boolean }): React.JSX.Element {
   const { t } = useTranslation('node');
   return (
-    <li className={styles['guest']} data-identity={useIdentity(workload)}>
-      <b title={workload.name}>{workload.name}</b>
-      <span>{t('machines.libraries')}</span>
+    <ObjectCard size="line" name={shortPodName(workload.name)} workload={usePod(workload)?.workload} className={styles['guest']}>
+      <Row>{t('machines.libraries')}</Row>
       {isMachine && (
         <>
-          <span>{t('machines.guestSystem')}</span>
-          <span className={styles['kernel']} data-testid="guest-kernel">
+          <Row>{t('machines.guestSystem')}</Row>
+          <Row className={styles['kernel']} data-testid="guest-kernel">
             {t('machines.guestKernel')}
-          </span>
-          <span>{t('machines.virtualHardware')}</span>
+          </Row>
+          <Row>{t('machines.virtualHardware')}</Row>
         </>
       )}
-    </li>
+    </ObjectCard>
   );
 }
 
@@ -44,33 +45,27 @@ function Side({ side, workloads, costs }: SideProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const isMachine = side === 'machines';
   return (
-    <div className={styles['side']} data-testid={`compare-${side}`}>
-      <h2>{t(`machines.side.${side}`)}</h2>
-      <div className={styles['stack']}>
-        <ul className={styles['guests']}>
-          {workloads.slice(0, MAX_DRAWN).map((workload) => (
-            <Guest key={workload.id} workload={workload} isMachine={isMachine} />
-          ))}
-          {workloads.length > MAX_DRAWN && <li className={styles['more']}>+{workloads.length - MAX_DRAWN}</li>}
-        </ul>
-        <p>{t(isMachine ? 'machines.hypervisor' : 'machines.runtime')}</p>
-        <p className={styles['kernel']}>{t(isMachine ? 'machines.hostKernel' : 'machines.sharedKernel')}</p>
-        <p>{t('machines.hardware')}</p>
-      </div>
-      <dl className={styles['costs']}>
-        {MEASURES.map(([measure, format]) => (
-          <div key={measure} data-testid={`cost-${measure}`}>
-            <dt>{t(`machines.cost.${measure}`)}</dt>
-            <dd>
-              <span className={styles['track']}>
-                <span style={{ width: `${(100 * costs[side][measure]) / costs.machines[measure]}%` }} />
-              </span>
-              <b>{format(costs[side][measure])}</b>
-            </dd>
-          </div>
+    <Zone label={t(`machines.side.${side}`)} className={styles['side']} data-testid={`compare-${side}`}>
+      <div className={styles['line']}>
+        {workloads.slice(0, MAX_DRAWN).map((workload) => (
+          <Guest key={workload.id} workload={workload} isMachine={isMachine} />
         ))}
-      </dl>
-    </div>
+        {workloads.length > MAX_DRAWN && <Note>+{workloads.length - MAX_DRAWN}</Note>}
+      </div>
+      <Row>{t(isMachine ? 'machines.hypervisor' : 'machines.runtime')}</Row>
+      <Row className={styles['kernel']}>{t(isMachine ? 'machines.hostKernel' : 'machines.sharedKernel')}</Row>
+      <Row>{t('machines.hardware')}</Row>
+      {MEASURES.map(([measure, format]) => (
+        <Gauge
+          key={measure}
+          label={t(`machines.cost.${measure}`)}
+          share={costs[side][measure] / costs.machines[measure]}
+          data-testid={`cost-${measure}`}
+        >
+          {format(costs[side][measure])}
+        </Gauge>
+      ))}
+    </Zone>
   );
 }
 
@@ -84,14 +79,14 @@ interface VirtualMachinesProps {
 export function VirtualMachines({ linux, workloads, images }: VirtualMachinesProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const running = workloads.filter(({ startUs }) => startUs !== undefined);
-  if (running.length === 0) return <EmptyState title={t('machines.nothing')} text={t('vacant')} />;
+  if (running.length === 0) return <Note className={styles['vacant']}>{`${t('machines.nothing')}\n${t('vacant')}`}</Note>;
   const costs = compareCosts(linux, running, images);
   const guest = { boot: formatSeconds(GUEST.bootUs), memory: formatBytes(GUEST.memoryBytes), disk: formatBytes(GUEST.diskBytes) };
   return (
-    <div role="region" className={styles['comparison']} aria-label={t('machines.compare')} tabIndex={0}>
+    <div className={styles['comparison']}>
       <Side side="containers" workloads={running} costs={costs} />
       <Side side="machines" workloads={running} costs={costs} />
-      <p className={styles['assumption']}>{t('machines.assumption', guest)}</p>
+      <Note>{t('machines.assumption', guest)}</Note>
     </div>
   );
 }

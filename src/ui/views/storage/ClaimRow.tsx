@@ -1,55 +1,71 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { StorageClaim, StorageRow, StorageVolume } from '../../../protocol/index.ts';
-import { identityOf } from '../../../state/identity.ts';
+import type { StorageClaim, StorageLink, StorageRow, StorageVolume } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { deleteArgs } from '../../../view/storage/commands.ts';
 import { diskSpan, freeSpan } from '../../../view/storage/layout.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { inspect, runKubectl } from '../../actions/objects.ts';
-import { useIsInFocus, useIsSelected } from '../../diagram/highlight.ts';
+import { runKubectl } from '../../actions/objects.ts';
 import { usePortrait } from '../../kit/portrait.ts';
+import { Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
+import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Disk } from './Disk.tsx';
 import { columns } from './grid.ts';
 import { NodeCell, PodChip } from './NodeCell.tsx';
 import { ProblemNote } from './ProblemNote.tsx';
 import styles from './Storage.module.css';
 
-interface ObjectCardProps {
+/** The name of a provisioned volume, which holds its claim's UID. */
+const GENERATED = /^(pvc-[\da-f]{8})-.*/;
+
+interface ChainCardProps {
   readonly kind: 'pvc' | 'pv';
   readonly object: StorageClaim | StorageVolume;
   readonly canDelete: boolean;
   readonly children: ReactNode;
 }
 
-function ObjectCard({ kind, object: { key, name, status }, canDelete, children }: ObjectCardProps): React.JSX.Element {
+function ChainCard({ kind, object: { key, name, status }, canDelete, children }: ChainCardProps): React.JSX.Element {
   const { t } = useTranslation('storage');
   return (
-    <div
+    <ObjectCard
+      size="line"
+      kind={t(`${kind}.kind`)}
+      name={name.replace(GENERATED, '$1…')}
+      title={name}
+      objectKey={key}
+      anchor={kind}
+      isAbsent={status === 'Pending'}
       className={styles[kind]}
       data-testid={`storage-${kind}`}
       data-status={status}
-      data-selected={useIsSelected(key) || undefined}
-      data-focus={useIsInFocus(key) || undefined}
+      controls={
+        canDelete && (
+          <IconButton
+            small
+            icon="trash"
+            label={t(`${kind}.delete`, { name })}
+            data-no-export
+            onClick={() => runKubectl(deleteArgs(kind, key))}
+          />
+        )
+      }
     >
-      <button type="button" className={styles['name']} title={name} onClick={() => inspect(key)}>
-        <small>{t(`${kind}.kind`)}</small> {name}
-      </button>
-      {canDelete && (
-        <IconButton
-          small
-          icon="trash"
-          label={t(`${kind}.delete`, { name })}
-          data-no-export
-          onClick={() => runKubectl(deleteArgs(kind, key))}
-        />
-      )}
-      <p>
-        <b>{status}</b> · {children}
-      </p>
-    </div>
+      <Note>
+        <Note tone={status === 'Bound' ? 'good' : 'warn'}>{status}</Note> · {children}
+      </Note>
+    </ObjectCard>
   );
 }
+
+const EDGE_STATES: Readonly<Partial<Record<StorageLink['state'], Link['state']>>> = {
+  waiting: 'faint',
+  lost: 'faint',
+  attaching: 'now',
+  detaching: 'now',
+  held: 'stale',
+  blocked: 'refused',
+};
 
 /** One claim: the pods that use it above, and its volume and disk below. */
 export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly nodes: readonly string[] }): React.JSX.Element {
@@ -61,27 +77,26 @@ export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly no
   const span = (volume && diskSpan(nodes, volume.reach)) ?? everyNode;
   const unscheduled = pods.filter(({ node }) => node === '');
   const used = links.map(({ node }) => nodes.indexOf(node));
-  const beside = usePortrait() ? undefined : freeSpan(span, used, nodes.length);
+  const isPortrait = usePortrait();
+  const beside = isPortrait ? undefined : freeSpan(span, used, nodes.length);
+  const edges: readonly Link[] = [
+    { from: 'pvc', to: 'pv', end: 'arrow' },
+    ...(isPortrait ? [] : [{ from: 'pv', to: 'disk', end: 'arrow' } as const]),
+    ...links.map(({ node, state }): Link => ({ from: `pods ${node}`, to: 'disk', route: 'down', state: EDGE_STATES[state], workload })),
+  ];
   return (
-    <div
-      className={styles['row']}
-      role="group"
-      aria-label={name}
-      data-testid={`storage-row-${name}`}
-      data-identity={workload && identityOf(workload)}
-    >
+    <Zone className={styles['row']} role="group" aria-label={name} data-testid={`storage-row-${name}`} workload={workload}>
       {claim && (
-        <ObjectCard kind="pvc" object={claim} canDelete={claim.status !== 'Terminating'}>
+        <ChainCard kind="pvc" object={claim} canDelete={claim.status !== 'Terminating'}>
           {[claim.size, claim.className, ...claim.accessModes, claim.namespace !== 'default' && claim.namespace]
             .filter(Boolean)
             .join(' · ')}
-        </ObjectCard>
+        </ChainCard>
       )}
-      {claim && volume && <span className={styles['binding']} aria-hidden="true" />}
       {volume && (
-        <ObjectCard kind="pv" object={volume} canDelete={!claim && volume.status !== 'Terminating'}>
+        <ChainCard kind="pv" object={volume} canDelete={!claim && volume.status !== 'Terminating'}>
           {t('pv.reclaim', { policy: volume.reclaimPolicy })}
-        </ObjectCard>
+        </ChainCard>
       )}
       {nodes.map((node, column) => (
         <NodeCell
@@ -93,13 +108,6 @@ export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly no
           pods={pods.filter((pod) => pod.node === node)}
         />
       ))}
-      {volume && (
-        <span
-          className={styles['lead']}
-          style={{ gridColumn: `2 / span ${span.from + 1}`, '--span': span.from + 1 } as React.CSSProperties}
-          aria-hidden="true"
-        />
-      )}
       {volume ? (
         <Disk volume={volume} span={span} pods={pods} />
       ) : (
@@ -113,9 +121,10 @@ export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly no
             <PodChip key={pod.key} pod={pod} />
           ))}
           {problem && <ProblemNote problem={problem} />}
-          {morePods > 0 && <p className={styles['more']}>{t('morePods', { count: morePods })}</p>}
+          {morePods > 0 && <Note>{t('morePods', { count: morePods })}</Note>}
         </div>
       )}
-    </div>
+      <Edges links={edges} />
+    </Zone>
   );
 }

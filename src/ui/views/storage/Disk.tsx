@@ -6,7 +6,8 @@ import { readArgs } from '../../../view/storage/commands.ts';
 import type { Span } from '../../../view/storage/layout.ts';
 import { Icon } from '../../kit/Icon.tsx';
 import { runKubectl } from '../../actions/objects.ts';
-import { useIsInFocus } from '../../diagram/highlight.ts';
+import { Note, ObjectCard } from '../../diagram/Card.tsx';
+import { useObjectHighlight } from '../../diagram/subject.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 
@@ -15,7 +16,7 @@ function File({ file, reader }: { readonly file: StorageFile; readonly reader: S
   const { path, bytes, lastLines, isDirty } = file;
   const title = (
     <>
-      <Icon name="file" size={14} />
+      <Icon name="file" />
       <span>{path}</span>
     </>
   );
@@ -34,7 +35,7 @@ function File({ file, reader }: { readonly file: StorageFile; readonly reader: S
         <span className={styles['fileName']}>{title}</span>
       )}
       <pre>{lastLines.length > 0 ? lastLines.join('\n') : formatBytes(bytes)}</pre>
-      {isDirty && <em>{t('disk.dirty')}</em>}
+      {isDirty && <Note tone="warn">{t('disk.dirty')}</Note>}
     </li>
   );
 }
@@ -52,34 +53,29 @@ export function Disk({ volume: { key, system, place, files, fileCount }, span, p
   const isOff = useWorld(({ model }) => isOnNode && place !== '' && model.nodes.get(place)?.up === false);
   const reader = pods.find(({ isMounted, mountPath, subPath }) => isMounted && mountPath !== '' && subPath === '');
   return (
-    <div
+    <ObjectCard
+      size="line"
+      anchor="disk"
+      name={t(`system.${system}.name`)}
+      aside={<Note tone={isOff ? 'bad' : undefined}>{isOff ? t('disk.off', { place }) : t(`system.${system}.rule`, { place })}</Note>}
+      isAbsent={isOff}
+      highlight={useObjectHighlight(key)}
       className={styles['disk']}
       style={columns(span)}
       data-testid="storage-disk"
       data-system={system}
       data-place={place}
       data-off={isOff || undefined}
-      data-focus={useIsInFocus(key) || undefined}
     >
-      <div className={styles['system']}>
-        <svg viewBox="0 0 24 24" aria-hidden="true">
-          <path d="M4 6c0-4 16-4 16 0v12c0 4-16 4-16 0Z" />
-          <path d="M4 6c0 4 16 4 16 0M4 12c0 4 16 4 16 0" fill="none" />
-        </svg>
-        <p>
-          <b>{t(`system.${system}.name`)}</b>
-          {isOff ? t('disk.off', { place }) : t(`system.${system}.rule`, { place })}
-        </p>
-      </div>
       {system !== 'other' && (
         <ul className={styles['files']}>
           {files.map((file) => (
             <File key={file.path} file={file} reader={reader} />
           ))}
-          {fileCount === 0 && <li className={styles['more']}>{t('disk.empty')}</li>}
-          {fileCount > files.length && <li className={styles['more']}>{t('disk.moreFiles', { count: fileCount - files.length })}</li>}
+          {fileCount === 0 && <li>{t('disk.empty')}</li>}
+          {fileCount > files.length && <li>{t('disk.moreFiles', { count: fileCount - files.length })}</li>}
         </ul>
       )}
-    </div>
+    </ObjectCard>
   );
 }

@@ -1,50 +1,35 @@
 import { useTranslation } from 'react-i18next';
 import type { StorageLink, StoragePod, StorageVolume } from '../../../protocol/index.ts';
-import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
 import { deleteArgs, writeArgs } from '../../../view/storage/commands.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown, CountdownRing } from '../../diagram/Countdown.tsx';
-import { inspect, runKubectl } from '../../actions/objects.ts';
-import { WaitBadge } from '../../diagram/CardFrame.tsx';
-import { useIsInFocus, useIsSelected } from '../../diagram/highlight.ts';
+import { runKubectl } from '../../actions/objects.ts';
+import { Chip } from '../../diagram/Card.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
+import type { Tone } from '../../diagram/subject.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 
 export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Element | undefined {
   const { t } = useTranslation('storage');
-  const key = `pods/${pod.key}`;
   const summary = useWorld(({ model }) => model.pods.get(pod.key));
   const isNodeOff = useWorld(({ model }) => model.nodes.get(pod.node)?.up === false);
-  const [isSelected, isInFocus] = [useIsSelected(key), useIsInFocus(key)];
   if (!summary) return undefined;
-  const { name, phase, status, workload } = summary;
+  const { name, phase, status } = summary;
   const isTerminating = phase === 'Terminating';
   const canWrite = pod.isMounted && !pod.readOnly && pod.mountPath !== '' && (phase === 'Running' || phase === 'NotReady');
   return (
-    <div
-      className={styles['pod']}
-      data-testid="storage-pod"
-      data-phase={phase}
-      data-identity={identityOf(workload)}
-      data-selected={isSelected || undefined}
-      data-focus={isInFocus || undefined}
-    >
-      <PhaseGlyph phase={phase} decorative />
-      <button type="button" className={styles['name']} title={name} onClick={() => inspect(key)}>
-        <bdi>{name}</bdi>
-      </button>
-      <p>
-        {pod.node === '' ? t('pod.noNode', { status }) : status} <WaitBadge keys={[key]} />
-      </p>
-      <div className={styles['actions']} data-no-export>
+    <PodCard pod={summary} size="line" hasBadge={false} isDown={isNodeOff} data-testid="storage-pod">
+      <div className={styles['actions']}>
+        <span>{pod.node === '' ? t('pod.noNode', { status }) : status}</span>
         {canWrite && (
           <IconButton
             small
             icon="edit"
             label={t('pod.write', { name })}
             data-testid="storage-write"
+            data-no-export
             onClick={() => runKubectl(writeArgs(pod))}
           />
         )}
@@ -54,11 +39,12 @@ export function PodChip({ pod }: { readonly pod: StoragePod }): React.JSX.Elemen
             icon="trash"
             label={t(isTerminating ? 'pod.force' : 'pod.delete', { name })}
             data-testid="storage-delete-pod"
+            data-no-export
             onClick={() => runKubectl(deleteArgs('pod', pod.key, isTerminating))}
           />
         )}
       </div>
-    </div>
+    </PodCard>
   );
 }
 
@@ -72,6 +58,8 @@ function DetachCountdown({ wait }: { readonly wait: NonNullable<StorageLink['for
     <CountdownRing left={(seconds * 1e6) / (wait.untilUs - wait.fromUs)} seconds={seconds} title={t('wait.unmount')} reason="unmount" />
   );
 }
+
+const TONES: Readonly<Partial<Record<StorageLink['state'], Tone>>> = { attaching: 'now', detaching: 'now', held: 'warn', blocked: 'bad' };
 
 interface NodeCellProps {
   readonly node: string;
@@ -94,15 +82,16 @@ export function NodeCell({ node, column, volume, link, pods }: NodeCellProps): R
       data-testid={`storage-cell-${node}`}
       data-off={isOff || undefined}
     >
-      {link && <span className={styles['nodeName']}>{node}</span>}
-      {pods.map((pod) => (
-        <PodChip key={pod.key} pod={pod} />
-      ))}
+      <div data-anchor={`pods ${node}`}>
+        {pods.map((pod) => (
+          <PodChip key={pod.key} pod={pod} />
+        ))}
+      </div>
       {link && state && volume && (
-        <p className={styles['link']} data-testid="storage-link" data-state={link.state}>
+        <Chip tone={TONES[link.state]} className={styles['link']} data-testid="storage-link" data-state={link.state}>
           {t(`link.${state}`, { path })}
           {link.forceDetach && <DetachCountdown wait={link.forceDetach} />}
-        </p>
+        </Chip>
       )}
     </div>
   );

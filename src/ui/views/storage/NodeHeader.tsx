@@ -4,9 +4,10 @@ import { useWorld } from '../../../state/store.ts';
 import { OUT_OF_SERVICE, outOfServiceArgs } from '../../../view/storage/commands.ts';
 import { zoneSpans } from '../../../view/storage/layout.ts';
 import { Button } from '../../kit/Button.tsx';
-import { inspect, runKubectl } from '../../actions/objects.ts';
-import { WaitBadge } from '../../diagram/CardFrame.tsx';
+import { runKubectl } from '../../actions/objects.ts';
 import { NodeControls } from '../../diagram/NodeControls.tsx';
+import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { nodeState } from '../../../view/diagram/pods.ts';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 
@@ -14,26 +15,17 @@ const isOutOfService = (node: NodeSummary): boolean => node.taints.some((taint) 
 
 function NodeCard({ node, column }: { readonly node: NodeSummary; readonly column: number }): React.JSX.Element {
   const { t } = useTranslation('storage');
-  const { name, up, ready, unschedulable } = node;
+  const { name, up, ready } = node;
   const isTainted = isOutOfService(node);
-  const status = [!up && t('node.off'), ready !== 'True' && 'NotReady', unschedulable && t('node.cordoned')].filter(Boolean).join(' · ');
   return (
-    <div
+    <NodeFrame
+      name={name}
+      state={nodeState(node)}
       className={styles['node']}
       style={columns({ from: column, count: 1 })}
       data-testid={`storage-node-${name}`}
-      data-down={!up || ready !== 'True' || undefined}
+      controls={<NodeControls node={node} isNode />}
     >
-      <button type="button" className={styles['name']} onClick={() => inspect(`nodes//${name}`)}>
-        {name}
-      </button>
-      <div className={styles['switches']} data-no-export>
-        <NodeControls node={node} isNode />
-      </div>
-      <span className={styles['status']}>
-        {status}
-        <WaitBadge keys={[`nodes//${name}`]} />
-      </span>
       {(isTainted || (!up && ready !== 'True')) && (
         <Button
           small
@@ -46,7 +38,7 @@ function NodeCard({ node, column }: { readonly node: NodeSummary; readonly colum
           {t(isTainted ? 'node.untaint' : 'node.taint')}
         </Button>
       )}
-    </div>
+    </NodeFrame>
   );
 }
 
@@ -56,7 +48,7 @@ export function NodeHeader({ nodes }: { readonly nodes: readonly string[] }): Re
   const known = useWorld(({ model }) => model.nodes);
   const hidden = known.size - nodes.length;
   return (
-    <div className={styles['head']} data-head>
+    <div className={styles['head']}>
       <p className={styles['idea']}>
         {t('idea')} {hidden > 0 && t('moreNodes', { count: hidden })}
       </p>

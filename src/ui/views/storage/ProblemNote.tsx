@@ -7,7 +7,6 @@ import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
 import { installAddon, useAddonState } from '../../actions/addons.ts';
 import { takeFailure } from '../../actions/session/failures.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Icon } from '../../kit/Icon.tsx';
 import { notify } from '../../kit/notices.ts';
 import styles from './Storage.module.css';
 
@@ -40,7 +39,6 @@ export function ProblemNote({ problem: { code, params, message, pod } }: { reado
   const addon = STORAGE_ADDONS.find(({ id }) => id === params['addon']);
   return (
     <div className={styles['problem']} data-testid="storage-problem" data-code={code}>
-      <Icon name="alert" />
       <p>
         {code.startsWith('plugin') && pod !== undefined && <code>{pod}: </code>}
         <b>{t(`problem.${code}.what`, { replace: params })}</b> {t(`problem.${code}.fix`, { replace: params })}

@@ -4,9 +4,12 @@ import type { ControllerLoopAnswer, LoopPass } from '../../../../protocol/explor
 import { comparisonOf, groupWrites } from '../../../../view/explorers/loop.ts';
 import { useActionText } from '../../../diagram/explanation/ExplanationView.tsx';
 import { MessageLink } from '../../../diagram/explanation/links.tsx';
+import { ObjectCard } from '../../../diagram/Card.tsx';
+import { Edges } from '../../../diagram/Edge.tsx';
 import styles from './LoopPicture.module.css';
 
 const STEPS = ['watch', 'cache', 'queue', 'compare', 'act'] as const;
+const RING = ['server', ...STEPS].map((from, index) => ({ from, to: STEPS[index] ?? 'server' }));
 const CACHES_SHOWN = 3;
 const ACTIONS_SHOWN = 3;
 const PIPS_MAX = 10;
@@ -66,20 +69,24 @@ export function LoopPicture({
     act: pass && <Actions pass={pass} />,
   };
   return (
-    <ol className={styles['loop']} aria-label={t('loop.picture')} data-acting={pass?.acted || undefined}>
-      <li data-step="server">
-        <h3>API server</h3>
+    <div className={styles['loop']} role="group" aria-label={t('loop.picture')} data-acting={pass?.acted || undefined}>
+      <ObjectCard size="line" name="API server" anchor="server" isAbsent>
         <p>{t('loop.server')}</p>
-      </li>
+      </ObjectCard>
       {STEPS.map((step, index) => (
-        <li key={step} data-step={step} data-testid={`loop-${step}`}>
-          <h3>
-            <span>{index + 1}</span> {t(`loop.step.${step}`)}
-          </h3>
+        <ObjectCard
+          key={step}
+          size="line"
+          name={`${index + 1} ${t(`loop.step.${step}`)}`}
+          anchor={step}
+          style={{ gridArea: step }}
+          data-testid={`loop-${step}`}
+        >
           {contents[step]}
-        </li>
+        </ObjectCard>
       ))}
-    </ol>
+      <Edges links={RING.map((link) => ({ ...link, end: 'arrow', state: pass?.acted ? 'now' : 'selected' }))} />
+    </div>
   );
 }
 

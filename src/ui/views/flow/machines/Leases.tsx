@@ -5,7 +5,7 @@ import { Countdown, CountdownRing } from '../../../diagram/Countdown.tsx';
 import { useWait } from '../focus.ts';
 import { inspectObject } from '../../../actions/inspect.ts';
 import styles from './Machines.module.css';
-import { TITLES } from './Part.tsx';
+import { TITLES } from './MachinePart.tsx';
 
 /** The Leases of the controller manager and the scheduler, each with its holder and the time until it expires. */
 export function Leases(): React.JSX.Element {

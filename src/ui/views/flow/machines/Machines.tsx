@@ -9,23 +9,23 @@ import type { MachinesLayout, PlacedMachine } from '../../../../view/flow/machin
 import { useInject } from '../../../actions/useInject.ts';
 import { showDecision } from '../../../actions/show-decision.ts';
 import { cx } from '../../../kit/classNames.ts';
-import { Tooltip } from '../../../kit/Tooltip.tsx';
-import { useIsInspected, useHighlight } from '../focus.ts';
+import { IconButton } from '../../../kit/Button.tsx';
+import { useHighlight } from '../focus.ts';
 import { inspectComponent } from '../../../actions/inspect.ts';
-import { ICONS } from '../../../diagram/NodeControls.tsx';
+import { ObjectCard } from '../../../diagram/Card.tsx';
 import { PodList, usePodsOn } from '../PodList.tsx';
 import { Leases } from './Leases.tsx';
 import styles from './Machines.module.css';
-import { Part, useIsStopped } from './Part.tsx';
+import { MachinePart, useIsStopped } from './MachinePart.tsx';
 
 i18next.addResourceBundle('en', 'machines', en);
 
-const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
+const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ position: 'absolute', left: x, top: y, width, height });
 
 /** A control plane of three machines: the load balancer, the machines with their components, and the Leases. */
 export function Machines({ plane }: { readonly plane: MachinesLayout }): React.JSX.Element {
   return (
-    <div className={cx(styles['plane'], 'nopan')} data-two-lines={plane.hasTwoLines || undefined}>
+    <div className={cx(styles['plane'], 'nopan')}>
       <Balancer box={plane.balancer} />
       {plane.machines.map((machine) => (
         <Machine key={machine.name} machine={machine} plane={plane} />
@@ -42,18 +42,16 @@ function Balancer({ box }: { readonly box: Box }): React.JSX.Element {
   const { t } = useTranslation('machines');
   const count = useWorld(({ model }) => model.facts.controlPlane?.servers.filter(({ isHealthy }) => isHealthy).length ?? 0);
   return (
-    <button
-      type="button"
-      className={styles['balancer']}
-      style={placed(box)}
+    <ObjectCard
+      size="line"
+      name={t('balancer.title')}
+      aside={t('balancer.healthy', { count })}
+      style={{ ...placed(box), paddingTop: 0 }}
       title={t('balancer.hint')}
-      aria-current={useIsInspected(API_LOAD_BALANCER) || undefined}
-      data-standing={useHighlight(API_LOAD_BALANCER)}
+      highlight={useHighlight(API_LOAD_BALANCER)}
       data-testid={`component-${API_LOAD_BALANCER}`}
-      onClick={() => inspectComponent(API_LOAD_BALANCER)}
-    >
-      <b>{t('balancer.title')}</b> <span>{t('balancer.healthy', { count })}</span>
-    </button>
+      onSelect={() => inspectComponent(API_LOAD_BALANCER)}
+    />
   );
 }
 
@@ -64,33 +62,35 @@ function Machine({ machine, plane }: { readonly machine: PlacedMachine; readonly
   const isOff = useIsStopped(machineId(name));
   const text = t(isOff ? 'node.powerOn' : 'node.powerOff', { node: name });
   return (
-    <section
+    <ObjectCard
+      size="line"
+      name={name}
       className={styles['machine']}
-      style={placed(box)}
+      style={{ ...placed(box), '--small-control': `${plane.headHeight - 2}px` } as React.CSSProperties}
       aria-label={name}
       data-state={isOff ? 'off' : 'on'}
       data-testid={`machine-${name}`}
+      controls={
+        <IconButton
+          small
+          icon="power"
+          label={text}
+          data-no-export
+          data-testid={`power-${name}`}
+          onClick={() => inject?.({ type: isOff ? 'componentStart' : 'componentStop', component: machineId(name) })}
+        />
+      }
     >
-      <p className={styles['head']} style={{ height: plane.headHeight - 1 }}>
-        <b>{name}</b>
-        <Tooltip text={text}>
-          <button
-            type="button"
-            aria-label={text}
-            data-no-export
-            data-testid={`power-${name}`}
-            onClick={() => inject?.({ type: isOff ? 'componentStart' : 'componentStop', component: machineId(name) })}
-          >
-            <svg viewBox="0 0 16 16" aria-hidden="true">
-              <path d={ICONS.power} />
-            </svg>
-          </button>
-        </Tooltip>
-      </p>
       {parts.map(({ id, box: part }) => (
-        <Part key={id} id={id} isOff={isOff} style={placed({ ...part, x: part.x - box.x - 1, y: part.y - box.y - 1 })} />
+        <MachinePart
+          key={id}
+          id={id}
+          isOff={isOff}
+          hasTwoLines={plane.hasTwoLines}
+          style={placed({ ...part, x: part.x - box.x - 1, y: part.y - box.y - 1 })}
+        />
       ))}
-    </section>
+    </ObjectCard>
   );
 }
 

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { MachineSummary } from '../../../../protocol/setup.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { Tooltip } from '../../../kit/Tooltip.tsx';
+import { Note, ObjectCard } from '../../../diagram/Card.tsx';
 import { runInTerminal } from '../../../diagram/NodeControls.tsx';
 import type { StatusProps } from './machines.ts';
 import styles from './Setup.module.css';
@@ -18,10 +19,9 @@ export function MissingCard({ actor }: { readonly actor: string }): React.JSX.El
   const { t } = useTranslation('setup');
   const isInitialized = useWorld(({ model }) => Boolean(model.facts.setup?.controlPlane));
   return (
-    <div className={styles['missing']} data-testid={`missing-${actor}`}>
-      <b>{TITLES[actor] ?? actor}</b>
-      <span>{t(isInitialized ? 'notRunning' : 'startsWith')}</span>
-    </div>
+    <ObjectCard isAbsent size="line" name={TITLES[actor] ?? actor} className={styles['missing']} data-testid={`missing-${actor}`}>
+      <Note>{t(isInitialized ? 'notRunning' : 'startsWith')}</Note>
+    </ObjectCard>
   );
 }
 

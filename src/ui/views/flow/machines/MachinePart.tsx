@@ -3,9 +3,7 @@ import { kindOf } from '../../../../base/actor-id.ts';
 import type { ComponentFacts } from '../../../../protocol/index.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { ElectionTimer } from '../ElectionTimer.tsx';
-import { useIsInspected, useHighlight } from '../focus.ts';
-import { inspectComponent } from '../../../actions/inspect.ts';
-import styles from './Machines.module.css';
+import { Part } from '../Part.tsx';
 
 export const TITLES: Readonly<Record<string, string>> = {
   'kube-apiserver': 'API server',
@@ -30,11 +28,12 @@ function roleOf(facts: ComponentFacts, id: string): Role {
 interface PartProps {
   readonly id: string;
   readonly isOff: boolean;
+  readonly hasTwoLines: boolean;
   readonly style: React.CSSProperties;
 }
 
 /** One component on a control-plane machine, with its role. A leader has a star. */
-export function Part({ id, isOff, style }: PartProps): React.JSX.Element {
+export function MachinePart({ id, isOff, hasTwoLines, style }: PartProps): React.JSX.Element {
   const { t } = useTranslation('machines');
   const role = useWorld(({ model }) => (isOff ? 'stopped' : roleOf(model.facts, id)));
   const count = useWorld(({ model }) => model.facts.controlPlane?.servers.find((each) => each.id === id)?.clients ?? 0);
@@ -42,20 +41,20 @@ export function Part({ id, isOff, style }: PartProps): React.JSX.Element {
   const kind = kindOf(id);
   const state = role === 'serving' ? t('clients', { count }) : t(`role.${isOff ? 'off' : role}`);
   return (
-    <button
-      type="button"
-      className={styles['part']}
+    <Part
+      actor={id}
+      name={
+        <>
+          {TITLES[kind]}
+          {member && <ElectionTimer member={member} />}
+        </>
+      }
+      kind={hasTwoLines && state}
       style={style}
       title={`${id}: ${state}\n${t(`roleHint.${kind === 'etcd' && role === 'leader' ? 'raftLeader' : role}`)}`}
       aria-label={`${TITLES[kind]} ${state}`}
-      aria-current={useIsInspected(id) || undefined}
       data-role={role}
-      data-standing={useHighlight(id)}
       data-testid={`component-${id}`}
-      onClick={() => inspectComponent(id)}
-    >
-      <b>{TITLES[kind]}</b> <span>{state}</span>
-      {member && <ElectionTimer member={member} />}
-    </button>
+    />
   );
 }

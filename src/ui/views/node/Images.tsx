@@ -1,0 +1,148 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { FollowedImage, FollowedLayer } from '../../../protocol/index.ts';
+import { formatBytes } from '../../../view/node/units.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+import { Canvas } from '../../diagram/Canvas.tsx';
+import { Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
+import { Edges, type Link } from '../../diagram/Edge.tsx';
+import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { usePortrait } from '../../kit/portrait.ts';
+import styles from './NodeView.module.css';
+import { useMachines } from './useMachines.ts';
+
+const NODES_MAX = 3;
+
+const labelOf = ({ id, createdBy, isBase }: FollowedLayer): string => (isBase ? createdBy : id.slice('sha256:'.length, 14));
+
+function Layer({ layer }: { readonly layer: FollowedLayer }): React.JSX.Element {
+  const { id, createdBy, sizeBytes, isCached, sharedWith } = layer;
+  const { t } = useTranslation('node');
+  const isShared = sharedWith.length > 0;
+  return (
+    <Row anchor={`layer ${id}`} tone="identity" title={createdBy} data-testid="image-layer" data-shared={isShared || undefined}>
+      <code>{labelOf(layer)}</code>
+      {isCached && <Chip tone="good">{t('images.cached')}</Chip>}
+      {isShared && <Chip title={t('images.sharedWith', { names: sharedWith.join(', ') })}>{t('images.shared')}</Chip>}
+      <span>{formatBytes(sizeBytes)}</span>
+    </Row>
+  );
+}
+
+/** The layers that the registry or a node has. */
+function Copies({
+  layers,
+  has,
+}: {
+  readonly layers: readonly FollowedLayer[];
+  readonly has: (layer: FollowedLayer) => boolean;
+}): React.ReactNode {
+  const { t } = useTranslation('node');
+  return layers.map((layer) => (
+    <Row key={layer.id} tone={has(layer) ? 'identity' : undefined} data-missing={!has(layer) || undefined}>
+      <code>{labelOf(layer)}</code> <span>{has(layer) ? '✓' : t('images.missing')}</span>
+    </Row>
+  ));
+}
+
+function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readonly string[], isPortrait: boolean): readonly Link[] {
+  const step = (from: string, to: string, isDone: boolean): Link => ({ from, to, end: 'arrow', state: isDone ? 'selected' : 'faint' });
+  return [
+    ...(isPortrait ? [] : layers).map(({ id, isBase }): Link => ({
+      from: `line ${isBase ? 'FROM' : id}`,
+      to: `layer ${id}`,
+      route: 'across',
+    })),
+    ...(isPortrait ? [step('Dockerfile', 'image', true)] : []),
+    { ...step('image', 'registry', isInRegistry), label: 'push' },
+    ...nodes.map((node, i): Link => ({
+      ...step('registry', `nodes//${node}`, onNodes.includes(node)),
+      route: 'down',
+      label: i === 1 || nodes.length === 1 ? 'pull' : undefined,
+    })),
+  ];
+}
+
+/** Follows one image from the lines of its Dockerfile to its layers, the registry and the nodes. */
+export function Images({ node }: { readonly node: string }): React.ReactNode {
+  const { t } = useTranslation('node');
+  const nodes = [...new Set([node, ...useMachines().keys()])].slice(0, NODES_MAX).toSorted();
+  const isPortrait = usePortrait();
+  const [chosen, choose] = useState('');
+  const answer = useAnswer({ type: 'images', name: chosen, nodes }, true);
+  if (!answer?.image) return answer && <EmptyState title={t('images.empty')} text={t('images.hint')} />;
+  const { image, names } = answer;
+  const { name, build, isInRegistry, onNodes } = image;
+  const layers = image.layers.filter(({ hasFiles }) => hasFiles);
+  const picker = names.length > 1 && (
+    <select
+      aria-label={t('images.pick')}
+      value={name}
+      data-testid="image-pick"
+      data-no-export
+      onChange={({ target }) => choose(target.value)}
+    >
+      {names.map((each) => (
+        <option key={each}>{each}</option>
+      ))}
+    </select>
+  );
+  return (
+    <Canvas label={t('section.images')} className={styles['images']} data-testid="image-path" data-identity={0}>
+      <div className={styles['build']}>
+        {build && (
+          <ObjectCard name="Dockerfile" anchor="Dockerfile" className={styles['dockerfile']}>
+            <code data-anchor="line FROM">FROM {build.base}</code>
+            {image.layers.map(
+              ({ id, createdBy, isBase, hasFiles }) =>
+                !isBase && (
+                  <code
+                    key={id}
+                    data-anchor={`line ${id}`}
+                    data-setting={!hasFiles || undefined}
+                    title={hasFiles ? undefined : t('images.noLayer')}
+                  >
+                    {createdBy}
+                  </code>
+                ),
+            )}
+          </ObjectCard>
+        )}
+        <ObjectCard anchor="image" kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')} name={name}>
+          {layers.map((layer) => (
+            <Layer key={layer.id} layer={layer} />
+          ))}
+          {picker}
+        </ObjectCard>
+        <ObjectCard
+          anchor="registry"
+          kind={t(isInRegistry ? 'images.inRegistry' : 'images.notPushed')}
+          name={t('images.registry')}
+          isAbsent={!isInRegistry}
+          data-testid="image-registry"
+        >
+          <Copies layers={layers} has={(layer) => layer.isInRegistry} />
+        </ObjectCard>
+      </div>
+      <div className={styles['pullers']}>
+        {nodes.map((each) => (
+          <NodeFrame
+            key={each}
+            name={each}
+            data-testid={`image-node-${each}`}
+            aside={
+              <Note tone={onNodes.includes(each) ? 'good' : undefined}>
+                {t(onNodes.includes(each) ? 'images.pulled' : 'images.notPulled')}
+              </Note>
+            }
+          >
+            <Copies layers={layers} has={(layer) => layer.onNodes.includes(each)} />
+          </NodeFrame>
+        ))}
+      </div>
+      <Note>{t('images.idea')}</Note>
+      <Edges links={linksOf(image, nodes, isPortrait)} />
+    </Canvas>
+  );
+}
