@@ -4,22 +4,19 @@ import { decodeBody } from '../api/decode-body.ts';
 import { splitGroupVersion, apiVersionOf } from '../api/meta.ts';
 import { parseGoJson } from '../../go/json.ts';
 import type { ParsedJson } from '../../go/json-document.ts';
-import type { FieldError } from '../api/meta.ts';
 import { parseSelector } from '../api/selector-parser.ts';
 import { SelectorError } from '../api/selectors.ts';
 import { parseFieldSelector } from '../api/field-selector-parser.ts';
-import { Errors } from '../api/validation/field.ts';
 import { EncodedBody } from '../rest/body.ts';
 import type { DeleteOptions } from '../rest/query-options.ts';
 import type { Call } from './call.ts';
 import { resourceOf } from './call.ts';
-import type { RequestOptions } from '../wire/api.ts';
 import { selectableFieldsOf } from './scheme.ts';
 import { StatusError, badRequest, invalid, unclassified } from '../api/status.ts';
 import type { Scope } from './watch-cache.ts';
+import { validateDeleteOptions } from './option-checks.ts';
 
 const NO_OPTIONS: DeleteOptions = {};
-const PROPAGATION = ['Foreground', 'Background', 'Orphan', 'nil'];
 const OPTIONS_SCHEME = 'k8s.io/apimachinery/pkg/apis/meta/internalversion/scheme/register.go:27';
 const deleteOptionsKind = { group: '', version: 'v1', kind: 'DeleteOptions', schema: 'io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions' };
 
@@ -62,17 +59,6 @@ function decoderMessage(message: string): string {
     /^the object provided is unrecognized \(must be of type DeleteOptions\): (.*) \([^()]*\)$/s.exec(message)?.[1] ??
     message.replace(/^\w+ in version "[^"]*" cannot be handled as a DeleteOptions: /, '')
   );
-}
-
-function validateDeleteOptions({ propagationPolicy, orphanDependents, dryRun }: DeleteOptions): readonly FieldError[] {
-  const errors = new Errors();
-  if (orphanDependents !== undefined && propagationPolicy !== undefined) {
-    errors.invalid('propagationPolicy', propagationPolicy, 'orphanDependents and deletionPropagation cannot be both set');
-  }
-  if (propagationPolicy !== undefined && !PROPAGATION.includes(propagationPolicy))
-    errors.notSupported('propagationPolicy', propagationPolicy, PROPAGATION);
-  if ((dryRun ?? []).some((value) => value !== 'All')) errors.notSupported('dryRun', dryRun, ['All']);
-  return errors.list;
 }
 
 /** The scope of a list or watch. Throws StatusError (400) for invalid selectors or unsupported fields. */
@@ -137,41 +123,4 @@ export function parseResourceVersion(text: string | undefined): number {
   throw new StatusError(
     unclassified(`resourceVersion: Invalid value: ${JSON.stringify(text)}: strconv.ParseUint: parsing ${JSON.stringify(text)}: ${why}`),
   );
-}
-
-/** Models metainternalversion validation of ListOptions; throws StatusError (422). */
-export function checkListOptions(options: RequestOptions, watch: boolean): void {
-  const errors = new Errors();
-  if (watch) checkWatchOptions(options, errors);
-  else checkList(options, errors);
-  if (errors.length > 0) throw new StatusError(invalid('meta.k8s.io', 'ListOptions', '', errors.list));
-}
-
-const MATCH = 'resourceVersionMatch';
-
-function checkList(options: RequestOptions, errors: Errors): void {
-  const { resourceVersionMatch: match, resourceVersion = '' } = options;
-  if (match) {
-    if (resourceVersion === '') errors.forbidden(MATCH, 'resourceVersionMatch is forbidden unless resourceVersion is provided');
-    if (options.continue) errors.forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided');
-    if (match !== 'Exact' && match !== 'NotOlderThan') errors.notSupported(MATCH, match, ['Exact', 'NotOlderThan', '']);
-    if (match === 'Exact' && resourceVersion === '0')
-      errors.forbidden(MATCH, 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"');
-  }
-  if (options.sendInitialEvents !== undefined) errors.forbidden('sendInitialEvents', 'sendInitialEvents is forbidden for list');
-}
-
-function checkWatchOptions(options: RequestOptions, errors: Errors): void {
-  const { resourceVersionMatch: match } = options;
-  if (options.sendInitialEvents !== undefined && match !== 'NotOlderThan') {
-    errors.forbidden(MATCH, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan');
-  }
-  // A watch from the current state implies sendInitialEvents.
-  const startsNow = !match && options.sendInitialEvents === undefined && ['', '0'].includes(options.resourceVersion ?? '');
-  if (options.continue && startsNow) errors.forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided');
-  if (!match) return;
-  if (options.sendInitialEvents === undefined)
-    errors.forbidden(MATCH, 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided');
-  if (match !== 'NotOlderThan') errors.notSupported(MATCH, match, ['NotOlderThan']);
-  if (options.continue) errors.forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided');
 }

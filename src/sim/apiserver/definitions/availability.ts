@@ -2,7 +2,7 @@
 // discovery check fails; a backend outside the simulation reports its own status.
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
-import type { APIService, APIServiceCondition, EndpointSlice, Service } from '../../api/generated/types.ts';
+import type { APIService, APIServiceCondition } from '../../api/generated/types.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { backendOf, followBackends } from '../aggregation.ts';
@@ -11,10 +11,10 @@ import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { WatchCache } from '../watch-cache.ts';
 import { API_SERVICES } from './api-services.ts';
+import { checkAvailability } from './service-faults.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
 const WATCHED_RESOURCES = new Set([API_SERVICES, 'services', SLICES]);
-type Availability = Pick<APIServiceCondition, 'status' | 'reason' | 'message'>;
 const listObjects = (server: Server, name: string, namespace = ''): readonly unknown[] =>
   cacheNamed(server, name)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? [];
 
@@ -48,33 +48,5 @@ function updateAvailability(server: Server, service: APIService, ctx: Context): 
     },
     { step: 'upkeep' },
     ctx,
-  );
-}
-
-function checkAvailability(server: Server, { spec }: APIService): Availability {
-  const { namespace = '', name = '', port = 443 } = spec?.service ?? {};
-  const notAvailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
-  const what = `service/${name} in "${namespace}"`;
-  const target = cacheNamed(server, 'services')?.get(namespace, name) as Service | undefined;
-  if (!target) return notAvailable('ServiceNotFound', `${what} is not present`);
-  if ((target.spec?.type ?? 'ClusterIP') === 'ClusterIP') {
-    const found = target.spec?.ports?.find((each) => each.port === port);
-    if (!found) return notAvailable('ServicePortError', `${what} is not listening on port ${port}`);
-    const slices = (listObjects(server, SLICES, namespace) as readonly EndpointSlice[]).filter(
-      ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
-    );
-    if (slices.length === 0) return notAvailable('EndpointsNotFound', `cannot find endpointslices for ${what}`);
-    const portName = found.name ?? '';
-    const isReady = slices.some(
-      ({ endpoints, ports }) =>
-        endpoints?.some(({ conditions }) => conditions?.ready !== false) === true &&
-        ports?.some((each) => (each.name ?? '') === portName) === true,
-    );
-    if (!isReady) return notAvailable('MissingEndpoints', `endpointslices for ${what} have no addresses with port name "${portName}"`);
-  }
-  const url = `https://${target.spec?.clusterIP ?? name}:${port}/apis/${spec?.group}/${spec?.version}`;
-  return notAvailable(
-    'FailedDiscoveryCheck',
-    `failing or missing response from ${url}: Get "${url}": dial tcp ${target.spec?.clusterIP}:${port}: connect: connection refused`,
   );
 }

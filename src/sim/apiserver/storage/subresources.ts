@@ -1,8 +1,6 @@
 // The binding and scale subresources, which have their own kinds but read and write the parent object.
-import { extend } from '../../../base/extend.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Binding, JsonObject, Pod, Scale } from '../../api/generated/types.ts';
-import { Errors } from '../../api/validation/field.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { apiVersionOf, withMeta } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -17,11 +15,12 @@ import { checkName, decode } from '../stages/decode.ts';
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { patchObject } from '../stages/patch.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
-import { StatusError, badRequest, conflict, invalid, success, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, invalid, success } from '../../api/status.ts';
 import { inNamespace } from './create.ts';
 import { checkSameObject } from './preconditions.ts';
 import { currentScale, scalePath, scaleOf, scaleRulesOf } from './scale.ts';
 import type { Kind } from '../../api/kind.ts';
+import { checkBinding, checkBindable, withNode } from './binding.ts';
 
 export const bindingKind = { group: '', version: 'v1', kind: 'Binding', schema: 'io.k8s.api.core.v1.Binding' };
 export const scaleKind = {
@@ -43,45 +42,6 @@ export function applyBinding(server: Server, call: Call, key: string, existing: 
   checkSameObject(call, key, binding, existing, true);
   checkBindable(existing as Pod);
   return withNode(existing as Pod, binding, formatTime(ctx.unixUs));
-}
-
-/** The real server does not wrap these errors in a Status, so they are returned as 500. */
-function checkBinding({ target }: Binding): void {
-  const errors = new Errors();
-  if ((target.kind ?? '') !== '' && target.kind !== 'Node') errors.notSupported('target.kind', target.kind, ['Node', '<empty>']);
-  if ((target.name ?? '') === '') errors.required('target.name');
-  if (errors.length === 0) return;
-  const texts = errors.list.map(({ path, message }) => `${path}: ${message}`);
-  throw new StatusError(unclassified(texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`));
-}
-
-function checkBindable({ metadata, spec }: Pod): void {
-  const name = metadata.name ?? '';
-  const failWithConflict = (why: string): never => {
-    throw new StatusError(conflict({ group: '', resource: 'pods/binding' }, name, why));
-  };
-  if (metadata.deletionTimestamp) failWithConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
-  if (spec?.nodeName) failWithConflict(`pod ${name} is already assigned to node ${JSON.stringify(spec.nodeName)}`);
-  if ((spec?.schedulingGates ?? []).length > 0) failWithConflict(`pod ${name} has non-empty .spec.schedulingGates`);
-}
-
-function withNode(pod: Pod, { target, metadata }: Binding, now: string): Pod {
-  const { nominatedNodeName: _, ...status } = pod.status ?? {};
-  const scheduled = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now } as unknown as NonNullable<
-    typeof status.conditions
-  >[number];
-  const others = (status.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
-  const next = {
-    ...pod,
-    spec: extend(pod.spec as NonNullable<Pod['spec']>, { nodeName: target.name }),
-    status: extend(status, { conditions: [...others, scheduled] }),
-  };
-  if (!metadata.annotations && !metadata.labels) return next;
-  const { annotations, labels } = pod.metadata;
-  return withMeta(next, {
-    ...(metadata.annotations ? { annotations: { ...annotations, ...metadata.annotations } } : {}),
-    ...(metadata.labels ? { labels: extend(labels ?? {}, metadata.labels) } : {}),
-  }) as Pod;
 }
 
 /** Applies the replica count of a PUT, PATCH or apply on the Scale to the parent object. Throws StatusError. */
