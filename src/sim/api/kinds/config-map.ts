@@ -4,7 +4,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateData, validateConfigMapUpdate } from '../validation/config-map-checks.ts';
+import { configMapRules, configMapUpdate } from '../validation/core-objects.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export const configMapKind = defineKind<ConfigMap>({
   group: '',
@@ -15,8 +16,8 @@ export const configMapKind = defineKind<ConfigMap>({
   namespaced: true,
   schema: schemaName('core.v1', 'ConfigMap'),
   nameRule: subdomainName,
-  validate: validateData,
-  validateUpdate: validateConfigMapUpdate,
+  validate: onCreate(configMapRules),
+  validateUpdate: onUpdate(configMapUpdate),
   row: (map, nowMs) => [
     map.metadata.name ?? '',
     Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length,

@@ -4,7 +4,8 @@ import { age, ownerCell } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateControllerRevisionCreate, validateControllerRevisionUpdate } from '../validation/controller-revision-checks.ts';
+import { controllerRevisionRules, controllerRevisionUpdate } from '../validation/stateless.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export const controllerRevisionKind = defineKind<ControllerRevision>({
   group: 'apps',
@@ -14,8 +15,8 @@ export const controllerRevisionKind = defineKind<ControllerRevision>({
   namespaced: true,
   schema: schemaName('apps.v1', 'ControllerRevision'),
   nameRule: subdomainName,
-  validate: validateControllerRevisionCreate,
-  validateUpdate: validateControllerRevisionUpdate,
+  validate: onCreate(controllerRevisionRules),
+  validateUpdate: onUpdate(controllerRevisionUpdate),
   row: ({ metadata, revision }, nowMs) => [
     metadata.name ?? '',
     ownerCell(metadata.ownerReferences),

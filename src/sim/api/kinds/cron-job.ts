@@ -9,7 +9,7 @@ import { subdomainName } from '../validation/names.ts';
 import { podNameWarnings } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { defaultJobTemplate, jobSpecWarnings } from './job.ts';
-import { validateCronJobCreate, validateCronJobUpdate } from '../validation/cron-job-checks.ts';
+import { validateCronJob, validateCronJobUpdate } from '../validation/job.ts';
 
 const specPath = new Path('spec');
 const jobPath = specPath.child('jobTemplate').child('spec');
@@ -36,7 +36,7 @@ export const cronJobKind = defineKind<CronJob>({
     ),
   prepareForCreate: (job) => ({ ...job, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateCronJobCreate,
+  validate: validateCronJob,
   validateUpdate: validateCronJobUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: () => undefined },
   warnings: (next, old) => {

@@ -11,7 +11,8 @@ import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { templateWarnings } from '../validation/pod-warnings.ts';
 import { annotationsOf, defineKind, restoreFields } from './define.ts';
-import { validateDaemonSetCreate, validateDaemonSetUpdate, validateDaemonSetStatusWrite } from '../validation/daemon-set-checks.ts';
+import { daemonSetRules, daemonSetStatus, daemonSetUpdate } from '../validation/stateless.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const specPath = new Path('spec');
 const templatePath = specPath.child('template');
@@ -64,11 +65,11 @@ export const daemonSetKind = defineKind<DaemonSet>({
     const changed = !jsonEqual(next.spec?.template, old.spec?.template);
     return withTemplateGeneration(restoreFields(next, old, 'status'), generationOf(old) + (changed ? 1 : 0));
   },
-  validate: validateDaemonSetCreate,
-  validateUpdate: validateDaemonSetUpdate,
+  validate: onCreate(daemonSetRules),
+  validateUpdate: onUpdate(daemonSetUpdate),
   status: {
     prepareForUpdate: (next, old) => withTemplateGeneration(restoreFields(next, old, 'spec'), generationOf(old)),
-    validateUpdate: validateDaemonSetStatusWrite,
+    validateUpdate: onUpdate(daemonSetStatus),
   },
   warnings: (next, old) =>
     old === undefined || next.metadata.generation !== old.metadata.generation ? templateWarnings(next.spec?.template, templatePath) : [],

@@ -9,7 +9,8 @@ import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { isUsableSelector, workloadWarnings, selectorText } from '../validation/workloads.ts';
 import { annotationsOf, defineKind, restoreFields, keepLabels, withGeneration } from './define.ts';
-import { validateDeploymentCreate, validateDeploymentUpdate, validateDeploymentStatusWrite } from '../validation/deployment-checks.ts';
+import { deploymentRules, deploymentStatus, deploymentUpdate } from '../validation/stateless.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const specPath = new Path('spec');
 const templatePath = specPath.child('template');
@@ -53,11 +54,11 @@ export const deploymentKind = defineKind<Deployment>({
     const kept = restoreFields(next, old, 'status');
     return jsonEqual(annotationsOf(next), annotationsOf(old)) ? kept : withGeneration(kept, (old.metadata.generation ?? 0) + 1);
   },
-  validate: validateDeploymentCreate,
-  validateUpdate: validateDeploymentUpdate,
+  validate: onCreate(deploymentRules),
+  validateUpdate: onUpdate(deploymentUpdate),
   status: {
     prepareForUpdate: (next, old) => keepLabels(restoreFields(next, old, 'spec'), old),
-    validateUpdate: validateDeploymentStatusWrite,
+    validateUpdate: onUpdate(deploymentStatus),
   },
   scale: {
     replicas: ({ spec }) => spec?.replicas ?? 0,

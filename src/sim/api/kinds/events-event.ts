@@ -4,9 +4,9 @@ import type { Event, EventsEvent } from '../generated/types.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { eventFields } from './event.ts';
-import { eventRow } from '../validation/event-checks.ts';
-import { validateEventsEventCreate, validateEventsEventUpdate } from '../validation/events-event-checks.ts';
+import { eventFields, eventRow } from './event.ts';
+import { eventUpdate, newEvent } from '../validation/events.ts';
+import { validateCreate, validateUpdate } from '../validation/updates.ts';
 import { fromCoreEvent, toCoreEvent } from './event-conversion.ts';
 
 /** Returns the selectable fields under their events.k8s.io names. */
@@ -31,8 +31,8 @@ export const eventsEventKind = defineKind<EventsEvent>({
   nameRule: subdomainName,
   storedAs: { apiVersion: 'v1', kind: 'Event', toStored: toCoreEvent, fromStored: (stored) => fromCoreEvent(stored as Event) },
   checksMetadata: false,
-  validate: validateEventsEventCreate,
-  validateUpdate: validateEventsEventUpdate,
+  validate: (event, errors) => validateCreate(newEvent, toCoreEvent(event), errors),
+  validateUpdate: (next, old, errors, checks) => validateUpdate(eventUpdate, toCoreEvent(next), toCoreEvent(old), errors, checks),
   selectableFields: fieldsOf,
   row: (event, nowMs) => eventRow(toCoreEvent(event), nowMs),
 });

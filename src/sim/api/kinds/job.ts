@@ -14,7 +14,9 @@ import { subdomainName } from '../validation/names.ts';
 import { templateWarnings } from '../validation/pod-warnings.ts';
 import { podNameWarnings } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { withSelector, validateJobCreate, validateJobUpdate, validateJobStatusWrite } from '../validation/job-checks.ts';
+import { withSelector } from '../job-labels.ts';
+import { validateJobStatusWrite } from '../validation/job-status.ts';
+import { validateJob, validateJobUpdate } from '../validation/job.ts';
 
 const specPath = new Path('spec');
 const maxInt32 = 2_147_483_647;
@@ -98,7 +100,7 @@ export const jobKind = defineKind<Job>({
   prepareForCreate: (job) => ({ ...withSelector(job), status: {} }),
   asRead: withLabels,
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateJobCreate,
+  validate: validateJob,
   validateUpdate: validateJobUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateJobStatusWrite },
   warnings: (next, old) => {

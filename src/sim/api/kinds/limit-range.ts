@@ -6,7 +6,8 @@ import type { QuantityText } from '../quantity.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateLimitRangeCreate, validateLimitRangeUpdate } from '../validation/limit-range-checks.ts';
+import { validateLimitRange } from '../validation/resource-policies.ts';
+import { asOnCreate, onUpdate } from '../validation/updates.ts';
 
 type ResourceList = Readonly<Record<string, QuantityText>>;
 const lists = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
@@ -47,6 +48,6 @@ export const limitRangeKind = defineKind<LimitRange>({
   nameRule: subdomainName,
   namesItself: true,
   defaults: (range) => change(range, 'spec', (spec) => change(spec, 'limits', (limits) => mapItems(limits, defaultItem))),
-  validate: validateLimitRangeCreate,
-  validateUpdate: validateLimitRangeUpdate,
+  validate: validateLimitRange,
+  validateUpdate: onUpdate(asOnCreate),
 });

@@ -6,12 +6,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { labelName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
-import {
-  validateNamespaceCreate,
-  validateNamespaceUpdate,
-  validateNamespaceStatusWrite,
-  validateNamespaceFinalizeWrite,
-} from '../validation/namespace-checks.ts';
+import { namespaceFinalization, namespaceRules, namespaceStatus, namespaceUpdate } from '../validation/core-objects.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const nameLabel = 'kubernetes.io/metadata.name';
 
@@ -42,11 +38,11 @@ export const namespaceKind = defineKind<Namespace>({
     });
   },
   prepareForUpdate: (next, old) => withNameLabel(restoreFields(next, old, 'spec', 'status')),
-  validate: validateNamespaceCreate,
-  validateUpdate: validateNamespaceUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateNamespaceStatusWrite },
+  validate: onCreate(namespaceRules),
+  validateUpdate: onUpdate(namespaceUpdate),
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: onUpdate(namespaceStatus) },
   writeSubresources: {
-    finalize: { prepareForUpdate: (next, old) => restoreFields(next, old, 'status'), validateUpdate: validateNamespaceFinalizeWrite },
+    finalize: { prepareForUpdate: (next, old) => restoreFields(next, old, 'status'), validateUpdate: onUpdate(namespaceFinalization) },
   },
   selectableFields: (namespace) => ({ 'status.phase': namespace.status?.phase ?? '' }),
   row: (namespace, nowMs) => [

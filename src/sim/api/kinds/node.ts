@@ -7,7 +7,7 @@ import { schemaName } from '../schema.ts';
 import { Path } from '../validation/field.ts';
 import { cidrWarnings } from '../validation/ip.ts';
 import { subdomainName } from '../validation/names.ts';
-import { validateNode, validateNodeChanges } from '../validation/node.ts';
+import { validateNode, validateNodeStatusWrite, validateNodeUpdate } from '../validation/node.ts';
 import { defineKind, restoreFields } from './define.ts';
 
 const rolePrefix = 'node-role.kubernetes.io/';
@@ -76,20 +76,13 @@ export const nodeKind = defineKind<Node>({
     return old.spec?.configSource === undefined ? withoutConfig(kept) : kept;
   },
   validate: validateNode,
-  validateUpdate: (next, old, errors, checks) => {
-    checks.all();
-    checks.metadata();
-    validateNodeChanges(next, old, errors);
-  },
+  validateUpdate: validateNodeUpdate,
   status: {
     prepareForUpdate: (next, old) => {
       const kept = restoreFields(next, old, 'spec');
       return old.status?.config === undefined ? change(kept, 'status', (status) => omitField(status, 'config')) : kept;
     },
-    validateUpdate: (next, old, errors, checks) => {
-      checks.metadata();
-      validateNodeChanges(next, old, errors);
-    },
+    validateUpdate: validateNodeStatusWrite,
   },
   warnings: ({ spec }) => [
     ...(spec?.configSource === undefined ? [] : ['spec.configSource: the feature is removed']),

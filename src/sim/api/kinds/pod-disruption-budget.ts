@@ -6,10 +6,10 @@ import { schemaName, schemaOf } from '../schema.ts';
 import { pathSegmentName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import {
-  validatePodDisruptionBudgetCreate,
+  validatePodDisruptionBudget,
   validatePodDisruptionBudgetUpdate,
   validatePodDisruptionBudgetStatusWrite,
-} from '../validation/pod-disruption-budget-checks.ts';
+} from '../validation/disruption-budget.ts';
 
 export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
   group: 'policy',
@@ -31,7 +31,7 @@ export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
     >,
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validatePodDisruptionBudgetCreate,
+  validate: validatePodDisruptionBudget,
   validateUpdate: validatePodDisruptionBudgetUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validatePodDisruptionBudgetStatusWrite },
   row: ({ metadata, spec, status }, nowMs) => [

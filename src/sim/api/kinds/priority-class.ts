@@ -5,7 +5,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validatePriorityClassCreate, validatePriorityClassUpdate } from '../validation/priority-class-checks.ts';
+import { priorityClassRules, priorityClassUpdate } from '../validation/core-objects.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export const priorityClassKind = defineKind<PriorityClass>({
   group: 'scheduling.k8s.io',
@@ -22,8 +23,8 @@ export const priorityClassKind = defineKind<PriorityClass>({
       ? 'this is a system priority class and cannot be deleted'
       : undefined,
   defaults: (pc) => fill(pc, { preemptionPolicy: 'PreemptLowerPriority' }),
-  validate: validatePriorityClassCreate,
-  validateUpdate: validatePriorityClassUpdate,
+  validate: onCreate(priorityClassRules),
+  validateUpdate: onUpdate(priorityClassUpdate),
   row: (pc, nowMs) => [
     pc.metadata.name ?? '',
     pc.value ?? 0,

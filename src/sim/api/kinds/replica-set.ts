@@ -9,7 +9,8 @@ import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { workloadWarnings, selectorText } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { validateReplicaSetCreate, validateReplicaSetUpdate, validateReplicaSetStatusWrite } from '../validation/replica-set-checks.ts';
+import { replicaSetRules, replicaSetStatus, replicaSetUpdate } from '../validation/stateless.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const specPath = new Path('spec');
 const templatePath = specPath.child('template');
@@ -29,9 +30,9 @@ export const replicaSetKind = defineKind<ReplicaSet>({
   defaults: (set) => change(set, 'spec', (spec) => change(fill(spec, { replicas: 1 }), 'template', defaultPodTemplate)),
   prepareForCreate: (set) => ({ ...set, status: { replicas: 0 } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateReplicaSetCreate,
-  validateUpdate: validateReplicaSetUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateReplicaSetStatusWrite },
+  validate: onCreate(replicaSetRules),
+  validateUpdate: onUpdate(replicaSetUpdate),
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: onUpdate(replicaSetStatus) },
   scale: {
     replicas: ({ spec }) => spec?.replicas ?? 0,
     statusReplicas: ({ status }) => status?.replicas ?? 0,

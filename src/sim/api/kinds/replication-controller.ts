@@ -9,15 +9,19 @@ import { Path } from '../validation/field.ts';
 import { maxBytesMessage, maxLengthMessage, subdomainName } from '../validation/names.ts';
 import { workloadWarnings } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
-import {
-  defaultLabels,
-  validateReplicationControllerCreate,
-  validateReplicationControllerUpdate,
-  validateReplicationControllerStatusWrite,
-} from '../validation/replication-controller-checks.ts';
+import { replicaSetStatus, replicationControllerRules, replicationControllerUpdate } from '../validation/stateless.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const specPath = new Path('spec');
 const templatePath = specPath.child('template');
+
+/** The template's labels also serve as the selector and as the controller's own labels, if it has none. */
+function defaultLabels(controller: ReplicationController): ReplicationController {
+  const labels = controller.spec?.template?.metadata?.labels;
+  if (labels === undefined) return controller;
+  const selecting = change(controller, 'spec', (spec) => fill(spec, { selector: labels }));
+  return change(selecting, 'metadata', (metadata) => fill(metadata, { labels }));
+}
 
 export const replicationControllerKind = defineKind<ReplicationController>({
   group: '',
@@ -38,9 +42,9 @@ export const replicationControllerKind = defineKind<ReplicationController>({
     defaultLabels(change(controller, 'spec', (spec) => change(fill(spec, { replicas: 1 }), 'template', defaultPodTemplate))),
   prepareForCreate: (controller) => ({ ...controller, status: { replicas: 0 } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateReplicationControllerCreate,
-  validateUpdate: validateReplicationControllerUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateReplicationControllerStatusWrite },
+  validate: onCreate(replicationControllerRules),
+  validateUpdate: onUpdate(replicationControllerUpdate),
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: onUpdate(replicaSetStatus) },
   scale: {
     replicas: ({ spec }) => spec?.replicas ?? 0,
     statusReplicas: ({ status }) => status?.replicas ?? 0,

@@ -7,13 +7,13 @@ import { canonicalQuantity } from '../quantity.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { warningsOf } from '../validation/resource-quota.ts';
-import type { ResourceList } from '../validation/resource-quota.ts';
+import type { ResourceList } from '../validation/resources.ts';
 import {
-  validateResourceQuotaCreate,
+  quotaWarnings,
+  validateResourceQuota,
   validateResourceQuotaUpdate,
   validateResourceQuotaStatusWrite,
-} from '../validation/resource-quota-checks.ts';
+} from '../validation/resource-quota.ts';
 
 function usage({ status }: ResourceQuota, ofLimits: boolean): string {
   return Object.keys(status?.hard ?? {})
@@ -45,9 +45,9 @@ export const resourceQuotaKind = defineKind<ResourceQuota>({
     ),
   prepareForCreate: (quota) => ({ ...quota, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateResourceQuotaCreate,
+  validate: validateResourceQuota,
   validateUpdate: validateResourceQuotaUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateResourceQuotaStatusWrite },
-  warnings: (quota, old) => (old === undefined ? warningsOf(quota) : []),
+  warnings: (quota, old) => (old === undefined ? quotaWarnings(quota) : []),
   row: (quota, nowMs) => [quota.metadata.name ?? '', usage(quota, false), usage(quota, true), age(quota.metadata.creationTimestamp, nowMs)],
 });

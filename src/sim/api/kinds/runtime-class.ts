@@ -8,7 +8,7 @@ import { deprecatedNodeLabel } from '../validation/deprecated-labels.ts';
 import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateRuntimeClassCreate, validateRuntimeClassUpdate } from '../validation/runtime-class-checks.ts';
+import { validateRuntimeClass, validateRuntimeClassUpdate } from '../validation/resource-policies.ts';
 
 const schedulingPath = new Path('scheduling');
 
@@ -25,7 +25,7 @@ export const runtimeClassKind = defineKind<RuntimeClass>({
   anyFinalizers: true,
   defaults: (runtime) =>
     change(runtime, 'overhead', (overhead) => change(overhead, 'podFixed', (list) => roundResources({ limits: list }).limits)),
-  validate: validateRuntimeClassCreate,
+  validate: validateRuntimeClass,
   validateUpdate: validateRuntimeClassUpdate,
   warnings: ({ scheduling }) =>
     Object.keys(scheduling?.nodeSelector ?? {}).flatMap((key) => {

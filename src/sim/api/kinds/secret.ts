@@ -7,7 +7,8 @@ import { subdomainName } from '../validation/names.ts';
 import { encodeUtf8 } from '../utf8.ts';
 import { defineKind } from './define.ts';
 import { tlsWarnings } from '../validation/secret.ts';
-import { validateSecretCreate, validateSecretUpdate } from '../validation/secret-checks.ts';
+import { secretRules, secretUpdate } from '../validation/core-objects.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 /** Merges stringData into data. stringData itself is never stored. */
 function mergeStringData(secret: Secret): Secret {
@@ -28,8 +29,8 @@ export const secretKind = defineKind<Secret>({
   nameRule: subdomainName,
   defaults: (secret) => fill(mergeStringData(secret), { type: 'Opaque' }),
   prepareForUpdate: (next, old) => (next.type ? next : { ...next, type: old.type }),
-  validate: validateSecretCreate,
-  validateUpdate: validateSecretUpdate,
+  validate: onCreate(secretRules),
+  validateUpdate: onUpdate(secretUpdate),
   warnings: tlsWarnings,
   selectableFields: (secret) => ({ type: secret.type ?? '' }),
   row: (secret, nowMs) => [

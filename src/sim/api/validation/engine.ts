@@ -133,7 +133,7 @@ function compileTable(table: Readonly<Record<string, Rules<unknown>>>): Check<Fi
   return (object, at) => {
     for (const { name, check, always } of rows) {
       const value = object?.[name] ?? undefined;
-      if (always || value !== undefined) check(value, at.below(name, at.old?.[name], object));
+      if (always || value !== undefined) check(value, at.below(name, at.old?.[name] ?? undefined, object));
     }
   };
 }

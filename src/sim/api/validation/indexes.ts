@@ -1,48 +1,49 @@
-// Lists of a Job's completion indexes, such as `0,3-5`.
+// Reads the lists of completion indexes in a Job, such as `0,2-4`.
 import { goQuote } from '../../../go/format.ts';
 
-interface Range {
-  readonly first: number;
-  readonly last: number;
+/** A fragment's first and last index, or what is wrong with it. */
+type Fragment = readonly [number, number] | string;
+
+const disorder = (earlier: number, later: number): string => `non-increasing order, previous: ${earlier}, current: ${later}`;
+
+function readFragment(text: string, completions: number): Fragment {
+  const parts = text.split('-');
+  if (parts.length > 2)
+    return `the fragment ${goQuote(text)} violates the requirement that an index interval can have at most two parts separated by '-'`;
+  const isNumber = (part: string): boolean => /^\+?\d+$/.test(part);
+  const bad = parts.find((part) => !isNumber(part) || Number(part) >= completions);
+  if (bad !== undefined) return `${isNumber(bad) ? 'too large index' : 'cannot convert string to integer for index'}: ${goQuote(bad)}`;
+  const [from = 0, to] = parts.map(Number);
+  return to !== undefined && to <= from ? disorder(from, to) : [from, to ?? from];
 }
 
-const outOfOrder = (previous: number, current: number): string => `non-increasing order, previous: ${previous}, current: ${current}`;
+const fragmentsOf = (text: string, completions: number): readonly Fragment[] =>
+  text === '' ? [] : text.split(',').map((part) => readFragment(part, completions));
 
-/** Each fragment as a range, or as the message that says what is wrong with it. */
-function rangesOf(text: string, completions: number): readonly (Range | string)[] {
-  return (text === '' ? [] : text.split(',')).map((fragment) => {
-    const ends = fragment.split('-');
-    if (ends.length > 2)
-      return `the fragment ${goQuote(fragment)} violates the requirement that an index interval can have at most two parts separated by '-'`;
-    for (const end of ends) {
-      if (!/^\+?\d+$/.test(end)) return `cannot convert string to integer for index: ${goQuote(end)}`;
-      if (Number(end) >= completions) return `too large index: ${goQuote(end)}`;
-    }
-    const [first = 0, last] = ends.map(Number);
-    return last !== undefined && last <= first ? outOfOrder(first, last) : { first, last: last ?? first };
-  });
+const rangesOf = (text: string, completions: number): readonly (readonly [number, number])[] =>
+  fragmentsOf(text, completions).filter((fragment) => typeof fragment !== 'string');
+
+/** Returns the leftmost fault of a list. */
+export function indexFault(text: string, completions: number): string | undefined {
+  return fragmentsOf(text, completions)
+    .map((fragment, i, all) => {
+      const before = all[i - 1];
+      if (typeof fragment === 'string') return fragment;
+      return typeof before === 'object' && fragment[0] <= before[1] ? disorder(before[1], fragment[0]) : undefined;
+    })
+    .find(Boolean);
 }
 
-/** The number of indexes in a list, or the message for its first fault. */
-export function countIndexes(text: string, completions: number): number | string {
-  let [count, previous] = [0, -1];
-  for (const range of rangesOf(text, completions)) {
-    if (typeof range === 'string') return range;
-    if (range.first <= previous) return outOfOrder(previous, range.first);
-    count += range.last - range.first + 1;
-    previous = range.last;
-  }
-  return count;
+/** A faulty list has no indexes. */
+export function countIndexes(text: string, completions: number): number {
+  return indexFault(text, completions) ? 0 : rangesOf(text, completions).reduce((sum, [from, to]) => sum + to - from + 1, 0);
 }
 
-/** The smallest index that is in both lists. Faulty fragments are ignored. */
-export function overlappingIndex(completed: string, failed: string, completions: number): number | undefined {
-  const [ours = [], theirs = []] = [completed, failed].map((text) =>
-    rangesOf(text, completions).filter((range) => typeof range !== 'string'),
-  );
-  for (const { first, last } of ours) {
-    const other = theirs.find((range) => range.first <= last && first <= range.last);
-    if (other) return Math.max(first, other.first);
+export function firstSharedIndex(a: string, b: string, completions: number): number | undefined {
+  const others = rangesOf(b, completions);
+  for (const [from, to] of rangesOf(a, completions)) {
+    const met = others.find(([start, end]) => start <= to && from <= end);
+    if (met) return Math.max(from, met[0]);
   }
   return undefined;
 }

@@ -1,175 +1,177 @@
-// Validates Job status updates (models validateJobStatus and ValidateJobStatusUpdate). Most rules check only changed fields, so that an
-// already invalid status can still be updated.
-import { parseTime } from '../../../base/time.ts';
-import type { Job, JobStatus } from '../generated/types.ts';
+// The rules for a Job's status.
+import { isConditionTrue } from '../conditions.ts';
+import type { Job, JobSpec, JobStatus, UncountedTerminatedPods } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { countIndexes, overlappingIndex } from './indexes.ts';
-import { nonNegative } from './metadata.ts';
+import type { Check, Rules } from './engine.ts';
+import { firstSharedIndex } from './indexes.ts';
+import { indexList, invalidPart, isIndexed } from './job-spec.ts';
+import {
+  absentAs,
+  derived,
+  each,
+  fields,
+  first,
+  immutable,
+  invalid,
+  isEmpty,
+  must,
+  optional,
+  provided,
+  range,
+  reportAt,
+  required,
+  unique,
+  using,
+  when,
+} from './rules.ts';
+import type { Update, UpdateRules } from './updates.ts';
+import { metadataChange, validateUpdate } from './updates.ts';
+import { count } from './workloads.ts';
 
-const statusPath = new Path('status');
-const conditionsPath = statusPath.child('conditions');
-const completionPath = statusPath.child('completionTime');
+const TYPES = ['Complete', 'Failed', 'FailureTarget', 'SuccessCriteriaMet', 'Suspended'] as const;
+type Type = (typeof TYPES)[number];
 
-interface Change {
-  readonly next: Job;
-  readonly old: Job;
-  readonly status: JobStatus;
-  readonly before: JobStatus;
+/** A status, with a flag for each condition that is true. */
+type State = JobStatus & Partial<Record<Type | 'finished', boolean>>;
+
+function stateOf(status: JobStatus): State {
+  const flags: Partial<Record<Type, boolean>> = Object.fromEntries(TYPES.map((type) => [type, isConditionTrue(status.conditions, type)]));
+  return { active: 0, completedIndexes: '', ...status, ...flags, finished: flags.Complete || flags.Failed };
 }
 
-function has(status: JobStatus, type: string, value = 'True'): boolean {
-  return status.conditions?.some((condition) => condition.type === type && condition.status === value) === true;
-}
+type Row = Check<State, JobSpec>;
 
-function isFinished(status: JobStatus): boolean {
-  return has(status, 'Complete') || has(status, 'Failed');
-}
+/** A stored status that breaks a rule may stay as it is: the rule applies only when one of the `watched` values changes. */
+const onChange = (watched: readonly (keyof State)[], test: (state: State, spec: JobSpec) => unknown, verdict: Rules<State, JobSpec>): Row =>
+  when((state, { old, context }) => test(state, context) && watched.some((name) => !jsonEqual(state[name], old?.[name])), verdict);
 
-export function validateJobStatusUpdate(next: Job, old: Job, errors: Errors): void {
-  const change: Change = { next, old, status: next.status ?? {}, before: old.status ?? {} };
-  for (const name of ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const)
-    nonNegative(change.status[name], statusPath.child(name), errors);
-  validateUncounted(change.status, errors);
-  validateEnd(change, errors);
-  validateFinished(change, errors);
-  validateIndexes(change, errors);
-  validateCounts(change, errors);
-  validateCriteria(change, errors);
-  validateProgress(change, errors);
-}
+const conditions = (detail: string): Check<unknown> => reportAt('conditions', invalidPart(detail));
 
-function validateUncounted({ uncountedTerminatedPods: pods }: JobStatus, errors: Errors): void {
-  const seen = new Set<string>();
-  for (const name of ['succeeded', 'failed'] as const) {
-    pods?.[name]?.forEach((uid, i) => {
-      const at = statusPath.child('uncountedTerminatedPods').child(name).index(i);
-      if (uid === '') errors.invalid(at, uid, 'must not be empty');
-      else if (seen.has(uid)) errors.duplicate(at, uid);
-      else seen.add(uid);
-    });
-  }
-}
+const lasting = (type: Type, noun = `terminal ${type}`): Row =>
+  when((state, { old }) => old?.[type] && !state[type], conditions(`cannot disable the ${noun}=True condition`));
 
-function validateEnd({ status, before }: Change, errors: Errors): void {
-  const changed = (type: string): boolean => has(status, type) !== has(before, type);
-  const complete = has(status, 'Complete');
-  const timeChanged = status.completionTime !== before.completionTime;
-  if ((changed('Complete') || changed('Failed')) && complete && has(status, 'Failed'))
-    errors.invalidPart(conditionsPath, 'cannot set Complete=True and Failed=true conditions');
-  if ((changed('Complete') || changed('FailureTarget')) && complete && has(status, 'FailureTarget'))
-    errors.invalidPart(conditionsPath, 'cannot set Complete=True and FailureTarget=true conditions');
-  if (changed('Complete') || timeChanged) {
-    if (status.completionTime !== undefined && !complete)
-      errors.invalid(completionPath, status.completionTime, 'cannot set completionTime when there is no Complete=True condition');
-    if (status.completionTime === undefined && complete) errors.required(completionPath, 'completionTime is required for Complete jobs');
-  }
-  const { startTime, completionTime } = status;
-  if (
-    (timeChanged || startTime !== before.startTime) &&
-    startTime !== undefined &&
-    completionTime !== undefined &&
-    (parseTime(completionTime) ?? 0) < (parseTime(startTime) ?? 0)
-  ) {
-    errors.invalid(completionPath, completionTime, 'must be equal to or after `startTime`');
-  }
-  if ((changed('Failed') || status.failedIndexes !== before.failedIndexes) && has(status, 'Failed') && !has(status, 'FailureTarget')) {
-    errors.invalidPart(conditionsPath, 'cannot set Failed=True condition without the FailureTarget=true condition');
-  }
-  if ((changed('Complete') || changed('SuccessCriteriaMet')) && complete && !has(status, 'SuccessCriteriaMet')) {
-    errors.invalidPart(conditionsPath, 'cannot set Complete=True condition without the SuccessCriteriaMet=true condition');
-  }
-}
+const growing = (name: string): Check<number> =>
+  absentAs(
+    0,
+    must((next, { old = 0 }) => next >= old, `cannot decrease the ${name} counter`),
+  );
 
-function validateFinished({ next, status, before }: Change, errors: Errors): void {
-  const finished = isFinished(status);
-  const changed = finished !== isFinished(before);
-  if (!finished) return;
-  if ((changed || status.active !== before.active) && (status.active ?? 0) > 0)
-    errors.invalid(statusPath.child('active'), status.active, 'active>0 is invalid for finished job');
-  const isEmpty = next.spec?.suspend === true && next.spec.completions === 0;
-  if ((changed || status.startTime !== before.startTime) && !isEmpty && status.startTime === undefined)
-    errors.required(statusPath.child('startTime'), 'startTime is required for finished job');
-  const pods = status.uncountedTerminatedPods;
-  if ((changed || !jsonEqual(pods, before.uncountedTerminatedPods)) && (pods?.failed ?? []).length + (pods?.succeeded ?? []).length > 0) {
-    errors.invalid(
-      statusPath.child('uncountedTerminatedPods'),
-      { Succeeded: pods?.succeeded ?? null, Failed: pods?.failed ?? null },
+const uids: Rules<UncountedTerminatedPods, Set<unknown>> = fields(
+  ['succeeded', 'failed'],
+  each(
+    first(
+      must((uid) => uid !== '', 'must not be empty'),
+      unique({ among: (_, { context }) => context }),
+    ),
+  ),
+);
+
+const sharedIndex = ({ completedIndexes = '', failedIndexes = '' }: State, { completions }: JobSpec): number | undefined =>
+  completions === undefined ? undefined : firstSharedIndex(completedIndexes, failedIndexes, completions);
+
+const isResumed = (state: State, old: State | undefined): unknown =>
+  old?.Suspended && state.conditions?.some(({ type, status }) => type === 'Suspended' && status === 'False');
+
+const outcome: Rules<State, JobSpec> = [
+  onChange(['Complete', 'Failed'], (s) => s.Complete && s.Failed, conditions('cannot set Complete=True and Failed=true conditions')),
+  onChange(
+    ['Complete', 'FailureTarget'],
+    (s) => s.Complete && s.FailureTarget,
+    conditions('cannot set Complete=True and FailureTarget=true conditions'),
+  ),
+  onChange(['Complete', 'completionTime'], (s) => !s.Complete, {
+    completionTime: invalid('cannot set completionTime when there is no Complete=True condition'),
+  }),
+  onChange(['Complete', 'completionTime'], (s) => s.Complete, { completionTime: required('completionTime is required for Complete jobs') }),
+  onChange(['startTime', 'completionTime'], (s) => s.startTime && s.completionTime && s.completionTime < s.startTime, {
+    completionTime: invalid('must be equal to or after `startTime`'),
+  }),
+  onChange(
+    ['Failed', 'failedIndexes'],
+    (s) => s.Failed && !s.FailureTarget,
+    conditions('cannot set Failed=True condition without the FailureTarget=true condition'),
+  ),
+  onChange(
+    ['Complete', 'SuccessCriteriaMet'],
+    (s) => s.Complete && !s.SuccessCriteriaMet,
+    conditions('cannot set Complete=True condition without the SuccessCriteriaMet=true condition'),
+  ),
+  onChange(['finished', 'active'], (s) => s.finished, { active: range(-Infinity, 0, 'active>0 is invalid for finished job') }),
+  onChange(['finished', 'startTime'], (s, spec) => s.finished && !(spec.suspend && spec.completions === 0), {
+    startTime: required('startTime is required for finished job'),
+  }),
+  onChange(['finished', 'uncountedTerminatedPods'], (s) => s.finished, {
+    uncountedTerminatedPods: must(
+      (pods) => isEmpty(pods.succeeded) && isEmpty(pods.failed),
       'must be empty for finished job',
-    );
-  }
-}
+      (pods) => ({ Succeeded: pods.succeeded ?? null, Failed: pods.failed ?? null }),
+    ),
+  }),
+];
 
-function validateIndexes({ next, status, before }: Change, errors: Errors): void {
-  const completedPath = statusPath.child('completedIndexes');
-  const failedPath = statusPath.child('failedIndexes');
-  const { completedIndexes: completed = '', failedIndexes: failed } = status;
-  const { completions, backoffLimitPerIndex, completionMode } = next.spec ?? ({} as NonNullable<Job['spec']>);
-  const completedChanged = completed !== (before.completedIndexes ?? '');
-  const failedChanged = failed !== before.failedIndexes;
-  const problem = (text: string): string | undefined => {
-    const count = countIndexes(text, completions ?? 0);
-    return typeof count === 'string' ? count : undefined;
-  };
-  if (completedChanged && completions !== undefined && problem(completed) !== undefined)
-    errors.invalid(completedPath, completed, `error parsing completedIndexes: ${problem(completed) ?? ''}`);
-  if (
-    failedChanged &&
-    completions !== undefined &&
-    backoffLimitPerIndex !== undefined &&
-    failed !== undefined &&
-    problem(failed) !== undefined
-  ) {
-    errors.invalid(failedPath, failed, `error parsing failedIndexes: ${problem(failed) ?? ''}`);
-  }
-  if (completedChanged && completed !== '' && completionMode !== 'Indexed')
-    errors.invalid(completedPath, completed, 'cannot set non-empty completedIndexes when non-indexed completion mode');
-  if (failedChanged && backoffLimitPerIndex === undefined && failed !== undefined)
-    errors.invalid(failedPath, failed, 'cannot set non-null failedIndexes when backoffLimitPerIndex is null');
-  if (!(failedChanged || completedChanged) || completions === undefined || failed === undefined) return;
-  const shared = overlappingIndex(completed, failed, completions);
-  if (shared !== undefined) errors.invalid(failedPath, failed, `failedIndexes and completedIndexes overlap at index: ${shared}`);
-}
+const progress: Rules<State, JobSpec> = [
+  onChange(['completedIndexes'], (_, spec) => spec.completions !== undefined, { completedIndexes: indexList('completedIndexes') }),
+  onChange(['failedIndexes'], (_, spec) => spec.completions !== undefined && spec.backoffLimitPerIndex !== undefined, {
+    failedIndexes: indexList('failedIndexes'),
+  }),
+  onChange(['completedIndexes'], (_, spec) => !isIndexed(spec), {
+    completedIndexes: optional(invalid('cannot set non-empty completedIndexes when non-indexed completion mode')),
+  }),
+  onChange(['failedIndexes'], (_, spec) => spec.backoffLimitPerIndex === undefined, {
+    failedIndexes: invalid('cannot set non-null failedIndexes when backoffLimitPerIndex is null'),
+  }),
+  onChange(['completedIndexes', 'failedIndexes'], (s, spec) => s.failedIndexes && sharedIndex(s, spec) !== undefined, {
+    failedIndexes: invalid(
+      (_, { parent, context }) => `failedIndexes and completedIndexes overlap at index: ${sharedIndex(parent, context)}`,
+    ),
+  }),
+  onChange(['finished', 'terminating'], (s) => s.finished, {
+    terminating: range(-Infinity, 0, 'terminating>0 is invalid for finished job'),
+  }),
+  onChange(['ready', 'active'], ({ ready = -Infinity, active = 0 }) => ready > active, {
+    ready: invalid('cannot set more ready pods than active'),
+  }),
+];
 
-function validateCounts({ status, before }: Change, errors: Errors): void {
-  const finished = isFinished(status);
-  const { terminating, ready, active = 0 } = status;
-  if ((finished !== isFinished(before) || terminating !== before.terminating) && terminating !== undefined && terminating > 0 && finished) {
-    errors.invalid(statusPath.child('terminating'), terminating, 'terminating>0 is invalid for finished job');
-  }
-  if ((ready !== before.ready || active !== (before.active ?? 0)) && ready !== undefined && ready > active)
-    errors.invalid(statusPath.child('ready'), ready, 'cannot set more ready pods than active');
-}
+const success: Rules<State, JobSpec> = [
+  when((s) => s.SuccessCriteriaMet && s.Failed, conditions('cannot set SuccessCriteriaMet=True and Failed=true conditions')),
+  when((s) => s.SuccessCriteriaMet && s.FailureTarget, conditions('cannot set SuccessCriteriaMet=True and FailureTarget=true conditions')),
+  when(
+    (s, { context }) => s.Complete && !s.SuccessCriteriaMet && context.successPolicy,
+    conditions('cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True'),
+  ),
+];
 
-function validateCriteria({ next, status }: Change, errors: Errors): void {
-  const met = has(status, 'SuccessCriteriaMet');
-  if (met && has(status, 'Failed')) errors.invalidPart(conditionsPath, 'cannot set SuccessCriteriaMet=True and Failed=true conditions');
-  if (met && has(status, 'FailureTarget'))
-    errors.invalidPart(conditionsPath, 'cannot set SuccessCriteriaMet=True and FailureTarget=true conditions');
-  if (next.spec?.successPolicy && !met && has(status, 'Complete'))
-    errors.invalidPart(conditionsPath, 'cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True');
-}
+/** What has happened cannot be taken back. */
+const history: Rules<State, JobSpec> = [
+  lasting('Failed'),
+  lasting('Complete'),
+  lasting('FailureTarget'),
+  {
+    failed: growing('failed'),
+    // An Indexed Job that can be scaled down loses indexes.
+    succeeded: provided(({ context }) => !isIndexed(context) || context.completions !== context.parallelism, growing('succeeded')),
+    completionTime: when((_, { old }) => old, immutable()),
+  },
+  when((s, { old, context }) => old?.startTime && !context.suspend && !isResumed(s, old), {
+    startTime: immutable('field is immutable for unsuspended job once set'),
+  }),
+  lasting('SuccessCriteriaMet', 'SuccessCriteriaMet'),
+  when(
+    (s, { old }) => old?.Complete && !old.SuccessCriteriaMet && s.SuccessCriteriaMet,
+    conditions('cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions'),
+  ),
+];
 
-function validateProgress({ next, status, before }: Change, errors: Errors): void {
-  for (const type of ['Failed', 'Complete', 'FailureTarget']) {
-    if (has(before, type) && !has(status, type)) errors.invalidPart(conditionsPath, `cannot disable the terminal ${type}=True condition`);
-  }
-  const { completionMode, completions, parallelism, suspend } = next.spec ?? ({} as NonNullable<Job['spec']>);
-  if ((status.failed ?? 0) < (before.failed ?? 0))
-    errors.invalid(statusPath.child('failed'), status.failed ?? 0, 'cannot decrease the failed counter');
-  const isElastic = completionMode === 'Indexed' && completions === parallelism;
-  if (!isElastic && (status.succeeded ?? 0) < (before.succeeded ?? 0))
-    errors.invalid(statusPath.child('succeeded'), status.succeeded ?? 0, 'cannot decrease the succeeded counter');
-  if (status.completionTime !== undefined && before.completionTime !== undefined && status.completionTime !== before.completionTime)
-    errors.invalid(completionPath, status.completionTime, 'field is immutable');
-  const resumes = has(before, 'Suspended') && has(status, 'Suspended', 'False');
-  if (status.startTime !== before.startTime && !resumes && before.startTime !== undefined && suspend !== true) {
-    errors.invalid(statusPath.child('startTime'), status.startTime ?? null, 'field is immutable for unsuspended job once set');
-  }
-  if (has(before, 'SuccessCriteriaMet') && !has(status, 'SuccessCriteriaMet'))
-    errors.invalidPart(conditionsPath, 'cannot disable the SuccessCriteriaMet=True condition');
-  if (has(before, 'Complete') && !has(before, 'SuccessCriteriaMet') && has(status, 'SuccessCriteriaMet')) {
-    errors.invalidPart(conditionsPath, 'cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions');
-  }
-}
+const status: Rules<Job, JobSpec> = {
+  status: absentAs(
+    {},
+    fields(['active', 'succeeded', 'failed', 'ready', 'terminating'], count),
+    { uncountedTerminatedPods: using(() => new Set(), uids) },
+    derived(stateOf, outcome, progress, success, history),
+  ),
+};
+
+const update: UpdateRules<Job> = [metadataChange, using(({ spec = { template: {} } }: Job) => spec, status)];
+
+export const validateJobStatusWrite = (...args: Update<Job>): void => validateUpdate(update, ...args);

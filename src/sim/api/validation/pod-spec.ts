@@ -4,8 +4,6 @@ import { internalForm } from '../internal-form.ts';
 import { affinity, spreadConstraint, tolerations } from './affinity.ts';
 import { containerLists } from './containers.ts';
 import type { Check, Rules } from './engine.ts';
-import { validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
 import { byteLength } from './field.ts';
 import { legacyIp } from './ip.ts';
 import { labels } from './labels.ts';
@@ -148,7 +146,3 @@ export const podSpec: Rules<PodSpec, InPod> = [
   when((spec) => spec.os, checkOperatingSystem),
   everyContainer<InPod>({ env: each({ valueFrom: { fileKeyRef: { volumeName: envFileVolume } } }) }),
 ];
-
-export function validateChoice(value: string, choices: readonly string[], path: Path, errors: Errors): void {
-  validate<string>(required(oneOf(choices)), value, errors, { path });
-}

@@ -4,8 +4,6 @@ import type { PodSpec, ResourceClaim, ResourceRequirements } from '../generated/
 import type { QuantityText } from '../quantity.ts';
 import { compareQuantities, formatQuantity, parseQuantity, quantityError, value } from '../quantity.ts';
 import type { Check, Rules } from './engine.ts';
-import { validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
 import { Preformatted } from './field.ts';
 import { dns1123Label } from './names.ts';
 import type { InPod } from './pod-context.ts';
@@ -137,15 +135,3 @@ export const podResources: Rules<ResourceRequirements, InPod> = cases(
     derived<ResourceRequirements, InPod, unknown, PodSpec>((_, { context }) => context.spec, containerLimits),
   ],
 );
-
-export { validateContainerResourceName } from './resources.ts';
-
-export function validateRequirements(
-  { limits }: ResourceRequirements,
-  _names: unknown,
-  _claims: unknown,
-  path: Path,
-  errors: Errors,
-): void {
-  validate(overhead, limits, errors, { path });
-}

@@ -1,124 +1,113 @@
-// Validates the limits, scopes and status of a ResourceQuota.
+// The rules for ResourceQuotas.
 import type { ResourceQuota, ResourceQuotaSpec, ScopedResourceSelectorRequirement } from '../generated/types.ts';
 import { canonicalQuantity, compareQuantities, parseQuantity } from '../quantity.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { isQuotaResource, validateResourceAmount, validateResourceName } from './resources.ts';
-import type { QuantityText } from '../quantity.ts';
+import type { Check, Rules } from './engine.ts';
+import type { ResourceList } from './resources.ts';
+import { isQuotaResource, resourceAmount, resourceName } from './resources.ts';
+import { cases, changed, each, entries, invalid, key, must, optional, reportAt, required, using, when } from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { metadataChange, validateCreate, validateUpdate } from './updates.ts';
 
-const specPath = new Path('spec');
-const statusPath = new Path('status');
-const scopes = new Set([
-  'Terminating',
-  'NotTerminating',
-  'BestEffort',
-  'NotBestEffort',
-  'PriorityClass',
-  'VolumeAttributesClass',
-  'CrossNamespacePodAffinity',
+const OF_PODS = ['pods', 'cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory'];
+
+/** The resources that a quota with each scope may limit. A scope with `hasValues` can be selected by value. */
+const scopes: ReadonlyMap<string, { readonly resources: readonly string[]; readonly hasValues?: true }> = new Map([
+  ['BestEffort', { resources: ['pods'] }],
+  ['NotBestEffort', { resources: OF_PODS }],
+  ['Terminating', { resources: OF_PODS }],
+  ['NotTerminating', { resources: OF_PODS }],
+  ['CrossNamespacePodAffinity', { resources: OF_PODS }],
+  ['PriorityClass', { resources: OF_PODS, hasValues: true }],
+  ['VolumeAttributesClass', { resources: ['persistentvolumeclaims', 'requests.storage'], hasValues: true }],
 ]);
-const podResources = ['pods', 'cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory'];
-const claimResources = ['persistentvolumeclaims', 'requests.storage'];
-const existsOnly = ['BestEffort', 'NotBestEffort', 'Terminating', 'NotTerminating', 'CrossNamespacePodAffinity'];
-const existsMessage =
-  "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
 
-function validateList(list: ResourceList | undefined, path: Path, errors: Errors): void {
-  for (const name of Object.keys(list ?? {})) {
-    const at = path.key(name);
-    validateResourceName(name, at, errors);
-    if (!name.includes('/') && !isQuotaResource(name)) errors.invalid(at, name, 'must be a standard resource for quota');
-    validateResourceAmount(name, list?.[name] ?? '0', at, errors);
-  }
-}
+const amounts: Check<ResourceList> = entries(
+  key(
+    resourceName,
+    must((name) => name.includes('/') || isQuotaResource(name), 'must be a standard resource for quota'),
+  ),
+  resourceAmount,
+);
 
-function scopeSupports(scope: string, resource: string): boolean {
-  if (scope === 'BestEffort') return resource === 'pods';
-  if (scope === 'VolumeAttributesClass') return claimResources.includes(resource);
-  return !scopes.has(scope) || podResources.includes(resource);
-}
+/** Gives a message for each limited resource that a scope does not apply to. */
+const misfits = (scope: string, { hard = {} }: ResourceQuotaSpec): readonly string[] =>
+  Object.keys(hard)
+    .filter((name) => isQuotaResource(name) && scopes.get(scope)?.resources.includes(name) === false)
+    .map(() => 'unsupported scope applied to resource');
 
-/** Lists the quota's resources that the scope does not support. */
-function unsupportedResources(spec: ResourceQuotaSpec, scope: string): readonly string[] {
-  return Object.keys(spec.hard ?? {}).filter((name) => isQuotaResource(name) && !scopeSupports(scope, name));
-}
+const conflicts = (names: readonly string[]): readonly string[] =>
+  ['BestEffort', 'Terminating'].filter((name) => names.includes(name) && names.includes(`Not${name}`)).map(() => 'conflicting scopes');
 
-function hasConflict(names: readonly string[]): number {
-  return [
-    ['BestEffort', 'NotBestEffort'],
-    ['Terminating', 'NotTerminating'],
-  ].filter((pair) => pair.every((name) => names.includes(name))).length;
-}
+const scopeList: Check<readonly string[], ResourceQuotaSpec> = (names, at) =>
+  at.errors.invalidAll(at.path, names, [
+    ...names.flatMap((name) => (scopes.has(name) ? misfits(name, at.context) : 'unsupported scope')),
+    ...conflicts(names),
+  ]);
 
-function validateScopes(spec: ResourceQuotaSpec, errors: Errors): void {
-  const list: readonly string[] = spec.scopes ?? [];
-  const path = specPath.child('scopes');
-  for (const scope of list) {
-    if (!scopes.has(scope)) errors.invalid(path, list, 'unsupported scope');
-    for (const _ of unsupportedResources(spec, scope)) errors.invalid(path, list, 'unsupported scope applied to resource');
-  }
-  for (let i = hasConflict(list); i > 0; i--) errors.invalid(path, list, 'conflicting scopes');
-}
+const printedSelector = ({ scopeSelector }: ResourceQuotaSpec): unknown => ({
+  MatchExpressions: scopeSelector?.matchExpressions?.map((term) => ({
+    ScopeName: term.scopeName,
+    Operator: term.operator,
+    Values: term.values ?? null,
+  })),
+});
 
-function validateRequirement({ scopeName, operator, values = [] }: ScopedResourceSelectorRequirement, path: Path, errors: Errors): void {
-  if (existsOnly.includes(scopeName) && operator !== 'Exists') errors.invalid(path.child('operator'), operator, existsMessage);
-  switch (operator) {
-    case 'In':
-    case 'NotIn':
-      if (values.length === 0)
-        errors.required(path.child('values'), "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector");
-      break;
-    case 'Exists':
-    case 'DoesNotExist':
-      if (values.length > 0)
-        errors.invalid(path.child('values'), values, "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector");
-      break;
-    default:
-      errors.invalid(path.child('operator'), operator, 'not a valid selector operator');
-  }
-}
+type Term = ScopedResourceSelectorRequirement;
 
-function validateScopeSelector(spec: ResourceQuotaSpec, errors: Errors): void {
-  const expressions = spec.scopeSelector?.matchExpressions ?? [];
-  const path = specPath.child('scopeSelector').child('matchExpressions');
-  const shown = {
-    MatchExpressions: expressions.map(({ scopeName, operator, values }) => ({
-      ScopeName: scopeName,
-      Operator: operator,
-      Values: values ?? null,
-    })),
-  };
-  for (const requirement of expressions) {
-    if (!scopes.has(requirement.scopeName)) errors.invalid(path.child('scopeName'), requirement.scopeName, 'unsupported scope');
-    for (const _ of unsupportedResources(spec, requirement.scopeName)) errors.invalid(path, shown, 'unsupported scope applied to resource');
-    validateRequirement(requirement, path, errors);
-  }
-  for (let i = hasConflict(expressions.map(({ scopeName }) => scopeName)); i > 0; i--)
-    errors.invalid(path, spec.scopes ?? null, 'conflicting scopes');
-}
+const withValues: Rules<Term> = { values: required("must be at least one value when `operator` is 'In' or 'NotIn' for scope selector") };
+const withoutValues: Rules<Term> = {
+  values: optional(invalid("must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector")),
+};
 
-export function validateSpec(spec: ResourceQuotaSpec, errors: Errors): void {
-  validateList(spec.hard, specPath.child('hard'), errors);
-  validateScopes(spec, errors);
-  validateScopeSelector(spec, errors);
-}
+const term: Rules<Term, ResourceQuotaSpec> = [
+  { scopeName: must((name) => scopes.has(name), 'unsupported scope') },
+  ({ scopeName }, { errors, path, context }) => errors.invalidAll(path, printedSelector(context), misfits(scopeName, context)),
+  when(({ scopeName, operator }) => operator !== 'Exists' && scopes.has(scopeName) && !scopes.get(scopeName)?.hasValues, {
+    operator: invalid(
+      "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
+    ),
+  }),
+  cases(
+    ({ operator }) => operator,
+    { In: withValues, NotIn: withValues, Exists: withoutValues, DoesNotExist: withoutValues },
+    { operator: invalid('not a valid selector operator') },
+  ),
+];
 
-export function validateStatus({ status }: ResourceQuota, errors: Errors): void {
-  validateList(status?.hard, statusPath.child('hard'), errors);
-  validateList(status?.used, statusPath.child('used'), errors);
-}
+const specFields: Rules<ResourceQuotaSpec, ResourceQuotaSpec> = {
+  hard: amounts,
+  scopes: scopeList,
+  scopeSelector: {
+    matchExpressions: [
+      each(reportAt('..', term)),
+      (terms, { errors, path, context }) => errors.invalidAll(path, context.scopes, conflicts(terms.map(({ scopeName }) => scopeName))),
+    ],
+  },
+};
 
-/** Warns about request quotas that exceed the corresponding limit quotas. */
-export function warningsOf({ spec }: ResourceQuota): readonly string[] {
-  const hard: ResourceList = spec?.hard ?? {};
+const spec: Check<ResourceQuotaSpec> = using((whole: ResourceQuotaSpec) => whole, specFields);
+const status: Rules<ResourceQuota> = { status: { hard: amounts, used: amounts } };
+const quota: Rules<ResourceQuota> = [{ spec }, status];
+
+const asSet = (names: readonly string[] | null | undefined): string => [...new Set(names)].sort().join();
+
+const update: UpdateRules<ResourceQuota> = [
+  metadataChange,
+  { spec: [spec, { scopes: changed(must((names, { old }) => asSet(names) === asSet(old), 'field is immutable')) }] },
+];
+
+const statusUpdate: UpdateRules<ResourceQuota> = [metadataChange, { metadata: reportAt('..', { resourceVersion: required() }) }, status];
+
+export const validateResourceQuota = (...args: Create<ResourceQuota>): void => validateCreate(quota, ...args);
+export const validateResourceQuotaUpdate = (...args: Update<ResourceQuota>): void => validateUpdate(update, ...args);
+export const validateResourceQuotaStatusWrite = (...args: Update<ResourceQuota>): void => validateUpdate(statusUpdate, ...args);
+
+/** Warns about a quota for requests that exceeds the one for limits. */
+export function quotaWarnings({ spec: { hard = {} } = {} }: ResourceQuota): readonly string[] {
   return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((resource) => {
-    const bare = resource === 'cpu' || resource === 'memory' ? resource : undefined;
-    const name = hard[`requests.${resource}`] === undefined && bare !== undefined ? bare : `requests.${resource}`;
-    const request = hard[name];
-    const limit = hard[`limits.${resource}`];
+    const name = resource.endsWith('storage') || `requests.${resource}` in hard ? `requests.${resource}` : resource;
+    const [request, limit] = [hard[name], hard[`limits.${resource}`]];
     if (request === undefined || limit === undefined || compareQuantities(parseQuantity(request), parseQuantity(limit)) <= 0) return [];
-    return [`ResourceQuota ${name} (${canonicalQuantity(request)}) should be less than limits.${resource} (${canonicalQuantity(limit)})`];
+    return `ResourceQuota ${name} (${canonicalQuantity(request)}) should be less than limits.${resource} (${canonicalQuantity(limit)})`;
   });
 }
-
-export type ResourceList = Readonly<Record<string, QuantityText>>;

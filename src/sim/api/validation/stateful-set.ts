@@ -1,133 +1,144 @@
-// Validates the spec and status of a StatefulSet.
-import type { PodTemplateSpec, StatefulSetSpec, StatefulSetStatus, Volume } from '../generated/types.ts';
+// The rules for StatefulSets.
+import type { PodTemplateSpec, StatefulSet, StatefulSetSpec, StatefulSetUpdateStrategy } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
+import { jsonEqual } from '../json-equal.ts';
 import { validateClaimSpec } from './claims.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { nonNegative, orderedSelector, validateAnnotations, validateLabels } from './metadata.ts';
+import type { Check, Rules } from './engine.ts';
+import { validate } from './engine.ts';
+import { annotations, labels, labelSelector, orderedSelector } from './labels.ts';
+import { collect } from './metadata.ts';
 import { dns1123Label } from './names.ts';
-import { validatePodAnnotations, validatePodTemplateSpec } from './pod.ts';
+import { podAnnotations } from './pod-annotations.ts';
+import { emptySpec } from './pod-context.ts';
+import { podTemplate } from './pod.ts';
 import {
-  intOrPercentValue,
-  isUsableSelector,
-  validateAtMost100Percent,
-  validateCounts,
-  validateIntOrPercent,
-  validateLongRunningTemplate,
-  validateNotAbove,
-  validateRequiredSelector,
-  validateTemplateLabels,
-} from './workloads.ts';
+  cases,
+  derived,
+  each,
+  fields,
+  forbidden,
+  format,
+  invalid,
+  must,
+  oneOf,
+  optional,
+  provided,
+  reportAt,
+  required,
+  using,
+  when,
+} from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { metadataChange, validateCreate, validateUpdate } from './updates.ts';
+import { atMost, count, hasUsableSelector, neverDecremented, notEmpty, runsForever, selectsTemplate } from './workloads.ts';
 
-const specPath = new Path('spec');
-const statusPath = new Path('status');
-const templatePath = specPath.child('template');
-const claimsPath = specPath.child('volumeClaimTemplates');
+/** Valid templates are remembered by identity, so each spec keeps its copy. */
+const templatesAsRun = new WeakMap<StatefulSetSpec, PodTemplateSpec>();
 
-function validateStrategy(spec: StatefulSetSpec, errors: Errors): void {
-  const path = specPath.child('updateStrategy');
-  const rolling = spec.updateStrategy?.rollingUpdate;
-  const at = path.child('rollingUpdate');
-  switch (spec.updateStrategy?.type ?? '') {
-    case '':
-      errors.required(path);
-      break;
-    case 'OnDelete':
-      if (rolling !== undefined)
-        errors.invalid(
-          at,
-          internalForm(rolling, 'apps.RollingUpdateStatefulSetStrategy'),
-          "only allowed for updateStrategy 'RollingUpdate'",
-        );
-      break;
-    case 'RollingUpdate':
-      if (rolling === undefined) break;
-      nonNegative(rolling.partition, at.child('partition'), errors);
-      if (rolling.maxUnavailable === undefined) break;
-      validateIntOrPercent(rolling.maxUnavailable, at.child('maxUnavailable'), errors);
-      if (intOrPercentValue(rolling.maxUnavailable) === 0)
-        errors.invalid(at.child('maxUnavailable'), rolling.maxUnavailable, 'cannot be 0');
-      validateAtMost100Percent(rolling.maxUnavailable, at.child('maxUnavailable'), errors);
-      break;
-    default:
-      errors.invalid(path, internalForm(spec.updateStrategy, 'apps.StatefulSetUpdateStrategy'), "must be 'RollingUpdate' or 'OnDelete'");
-  }
-}
-
-const validatedTemplates = new WeakMap<StatefulSetSpec, PodTemplateSpec>();
-
-/** Returns the template as the controller will complete it, with claim volumes and a hostname. */
+/** The controller names each pod's host, and gives it a volume for each claim. */
 function templateAsRun(spec: StatefulSetSpec): PodTemplateSpec {
-  const { template } = spec;
-  const pod = template?.spec;
-  const claims = spec.volumeClaimTemplates ?? [];
-  if (template === undefined || pod === undefined || (!pod.subdomain && !pod.hostname && claims.length === 0)) return template ?? {};
-  const known = validatedTemplates.get(spec);
-  if (known !== undefined) return known;
-  const { subdomain: _, hostname: __, ...rest } = pod;
-  const names = new Set(claims.map(({ metadata }) => metadata.name ?? ''));
-  const added: readonly Volume[] = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
-  const kept = (rest.volumes ?? []).filter(({ name }) => !names.has(name));
-  const changed = { ...template, spec: claims.length === 0 ? rest : { ...rest, volumes: [...added, ...kept] } };
-  validatedTemplates.set(spec, changed);
-  return changed;
+  const { template, volumeClaimTemplates = [] } = spec;
+  const { hostname, subdomain, volumes = [], ...rest } = template.spec ?? emptySpec;
+  if (volumeClaimTemplates.length === 0 && !hostname && !subdomain) return template;
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
+  const claims = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
+  const asRun = templatesAsRun.get(spec) ?? {
+    ...template,
+    spec: { ...rest, volumes: [...claims, ...volumes.filter(({ name }) => !names.has(name))] },
+  };
+  templatesAsRun.set(spec, asRun);
+  return asRun;
 }
 
-interface Rules {
-  readonly isUpdate: boolean;
-  readonly skipTemplate: boolean;
-}
+const updateStrategy: Rules<StatefulSetUpdateStrategy> = cases(
+  ({ type }) => type,
+  {
+    OnDelete: {
+      rollingUpdate: invalid("only allowed for updateStrategy 'RollingUpdate'", (value) =>
+        internalForm(value, 'apps.RollingUpdateStatefulSetStrategy'),
+      ),
+    },
+    RollingUpdate: { rollingUpdate: { partition: count } },
+  },
+  invalid("must be 'RollingUpdate' or 'OnDelete'", (value) => internalForm(value, 'apps.StatefulSetUpdateStrategy')),
+);
 
-function validateTemplate(spec: StatefulSetSpec, rules: Rules, errors: Errors): void {
-  const template = templateAsRun(spec);
-  validateTemplateLabels(template, spec.selector, templatePath, errors);
-  if (!rules.skipTemplate) validatePodTemplateSpec(template, templatePath, errors);
-  const { labels, annotations } = template.metadata ?? {};
-  if (labels !== undefined) validateLabels(labels, templatePath.child('labels'), errors);
-  if (annotations === undefined) return;
-  validateAnnotations(annotations, templatePath.child('annotations'), errors);
-  validatePodAnnotations(annotations, template.spec ?? { containers: [] }, templatePath.child('annotations'), errors);
-}
+const templateMetadata: Check<PodTemplateSpec> = using(({ spec = emptySpec }: PodTemplateSpec) => ({ spec }), {
+  metadata: reportAt('..', { labels, annotations: [annotations, podAnnotations] }),
+});
 
-const retention = ['Retain', 'Delete'];
-
-export function validateSpec(spec: StatefulSetSpec, rules: Rules, errors: Errors): void {
-  const policy = spec.podManagementPolicy ?? '';
-  if (policy === '') errors.required(specPath.child('podManagementPolicy'));
-  else if (policy !== 'OrderedReady' && policy !== 'Parallel')
-    errors.invalid(specPath.child('podManagementPolicy'), policy, "must be 'OrderedReady' or 'Parallel'");
-  validateStrategy(spec, errors);
-  for (const when of ['whenDeleted', 'whenScaled'] as const) {
-    const value = spec.persistentVolumeClaimRetentionPolicy?.[when];
-    if (spec.persistentVolumeClaimRetentionPolicy && !retention.includes(value ?? ''))
-      errors.notSupported(specPath.child('persistentVolumeClaimRetentionPolicy').child(when), value ?? '', retention);
-  }
-  if (!rules.isUpdate)
-    spec.volumeClaimTemplates?.forEach((claim, i) => validateClaimSpec(claim.spec ?? {}, claimsPath.index(i).child('spec'), errors));
-  nonNegative(spec.replicas, specPath.child('replicas'), errors);
-  nonNegative(spec.minReadySeconds, specPath.child('minReadySeconds'), errors);
-  nonNegative(spec.ordinals?.start, specPath.child('ordinals.start'), errors);
-  if (!rules.isUpdate && spec.serviceName)
-    errors.invalidAll(specPath.child('serviceName'), spec.serviceName, dns1123Label(spec.serviceName));
-  validateRequiredSelector(spec.selector, 'statefulset', specPath.child('selector'), errors);
-  if (isUsableSelector(spec.selector)) validateTemplate(spec, rules, errors);
-  else errors.invalid(specPath.child('selector'), orderedSelector(spec.selector), '');
-  validateLongRunningTemplate(spec.template ?? {}, 'StatefulSet', templatePath, errors);
-}
-const counts = [
-  'replicas',
-  'readyReplicas',
-  'currentReplicas',
-  'updatedReplicas',
-  'availableReplicas',
-  'observedGeneration',
-  'collisionCount',
+/** The context says which of the rules apply that an existing StatefulSet may break. */
+const spec: Rules<StatefulSetSpec, { readonly isNew?: boolean; readonly skipsPod?: boolean }> = [
+  {
+    podManagementPolicy: must((policy) => policy === 'OrderedReady' || policy === 'Parallel', "must be 'OrderedReady' or 'Parallel'"),
+    updateStrategy,
+    persistentVolumeClaimRetentionPolicy: fields(['whenDeleted', 'whenScaled'], oneOf(['Retain', 'Delete'])),
+    volumeClaimTemplates: provided(
+      ({ context }) => context.isNew,
+      each({ spec: (claim, at) => validateClaimSpec(claim, at.path, at.errors) }),
+    ),
+    replicas: count,
+    minReadySeconds: count,
+    ordinals: { start: count },
+    serviceName: provided(({ context }) => context.isNew, optional(format(dns1123Label))),
+    selector: required(labelSelector, notEmpty('statefulset')),
+  },
+  cases(hasUsableSelector, {
+    true: [
+      selectsTemplate,
+      provided(({ context }) => !context.skipsPod, derived(templateAsRun, reportAt('template', podTemplate))),
+      { template: templateMetadata },
+    ],
+    false: { selector: invalid('', orderedSelector) },
+  }),
+  { template: runsForever('StatefulSet') },
 ];
 
-export function validateStatus(status: StatefulSetStatus | undefined, errors: Errors): void {
-  const all = { ...status };
-  validateCounts(all, counts, statusPath, errors);
-  for (const name of ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'])
-    validateNotAbove(all, name, 'replicas', 'cannot be greater than status.replicas', statusPath, errors);
-  validateNotAbove(all, 'availableReplicas', 'readyReplicas', 'cannot be greater than status.readyReplicas', statusPath, errors);
-}
+const statefulSet: Rules<StatefulSet> = { spec: using(() => ({ isNew: true }), spec) };
+
+const MUTABLE = [
+  'replicas',
+  'ordinals',
+  'template',
+  'updateStrategy',
+  'revisionHistoryLimit',
+  'persistentVolumeClaimRetentionPolicy',
+  'minReadySeconds',
+];
+const quoted = MUTABLE.map((name) => `'${name}'`);
+
+const fixedPart = (whole: StatefulSetSpec): object => Object.fromEntries(Object.entries(whole).filter(([name]) => !MUTABLE.includes(name)));
+const isInvalid = (stored: StatefulSetSpec | undefined): boolean =>
+  collect((errors) => validate(spec, stored, errors, { context: {} })).length > 0;
+
+const update: UpdateRules<StatefulSet> = [
+  metadataChange,
+  {
+    spec: [
+      using((_, { old }) => ({ skipsPod: isInvalid(old) }), spec),
+      when(
+        (next, { old = next }) => !jsonEqual(fixedPart(next), fixedPart(old)),
+        forbidden(`updates to statefulset spec for fields other than ${quoted.slice(0, -1).join(', ')} and ${quoted.at(-1)} are forbidden`),
+      ),
+    ],
+  },
+];
+
+const statusUpdate: UpdateRules<StatefulSet> = [
+  {
+    status: [
+      fields(
+        ['replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas', 'observedGeneration', 'collisionCount'],
+        count,
+      ),
+      fields(['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'], atMost('replicas')),
+      { availableReplicas: atMost('readyReplicas') },
+    ],
+  },
+  metadataChange,
+  { status: { collisionCount: neverDecremented } },
+];
+
+export const validateStatefulSet = (...args: Create<StatefulSet>): void => validateCreate(statefulSet, ...args);
+export const validateStatefulSetUpdate = (...args: Update<StatefulSet>): void => validateUpdate(update, ...args);
+export const validateStatefulSetStatusWrite = (...args: Update<StatefulSet>): void => validateUpdate(statusUpdate, ...args);

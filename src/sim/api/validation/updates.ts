@@ -23,3 +23,19 @@ export const metadataAsOnCreate: Check<unknown, UpdateChecks> = (_, { context })
 export function validateUpdate<T>(rules: NoInfer<UpdateRules<T>>, ...[next, old, errors, checks]: Update<T>): void {
   validate<T, UpdateChecks>(rules, next, errors, { old, context: checks });
 }
+
+export type Create<T> = [object: T, errors: Errors];
+
+export function validateCreate<T>(rules: NoInfer<Rules<T>>, ...[object, errors]: Create<T>): void {
+  validate<T>(rules, object, errors);
+}
+
+/** Turn rules into the members of a kind's description. A deferred file must export plain functions instead. */
+export const onCreate =
+  <T>(rules: NoInfer<Rules<T>>) =>
+  (...args: Create<T>): void =>
+    validateCreate<T>(rules, ...args);
+export const onUpdate =
+  <T>(rules: NoInfer<UpdateRules<T>>) =>
+  (...args: Update<T>): void =>
+    validateUpdate<T>(rules, ...args);
