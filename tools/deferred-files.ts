@@ -47,7 +47,7 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   'sim/apiserver/storage': ['before-delete', 'eviction', 'pod-streams', 'proxy'],
   'sim/client': ['errors'],
   'sim/controllers/attachdetach': ['sync'],
-  'sim/controllers/cronjob': ['due', 'schedule', 'sync'],
+  'sim/controllers/cronjob': ['schedule', 'sync', 'ticks'],
   'sim/controllers/disruption': ['health'],
   'sim/controllers/garbagecollector': ['sync'],
   'sim/controllers/job': ['policy', 'status', 'sync'],

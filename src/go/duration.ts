@@ -1,32 +1,30 @@
-// Durations in Go's notation, such as `1h30m`.
+// Durations as Go writes them: `1h30m`, `250ms`.
 import { goQuote } from './format.ts';
 
-type GoDuration = { readonly ok: true; readonly us: number } | { readonly ok: false; readonly message: string };
+const UNITS_US: Readonly<Record<string, number>> = { ns: 0.001, us: 1, µs: 1, μs: 1, ms: 1e3, s: 1e6, m: 6e7, h: 36e8 };
+/** Sticky, so that its matches are the valid terms at the start of a text. */
+const TERMS = /(\d+(?:\.\d*)?|\.\d+)([nuµμm]?s|m|h)(?![^\d.])/gy;
+const MAX_US = 2 ** 63 / 1000;
 
-const UNITS_US = new Map(Object.entries({ ns: 0.001, us: 1, µs: 1, μs: 1, ms: 1000, s: 1e6, m: 6e7, h: 3.6e9 }));
-const LONGEST_US = 2 ** 63 / 1000;
-/** A number and its unit, either of which may be missing. */
-const TERM = /(?=.)(\d*\.?\d*)([^\d.]*)/gs;
+type Parsed = { readonly ok: true; readonly us: number } | { readonly ok: false; readonly message: string };
 
-export function parseGoDuration(text: string): GoDuration {
-  const refuse = (problem: string): GoDuration => ({ ok: false, message: `time: ${problem} duration ${goQuote(text)}` });
-  const terms = text.replace(/^[+-]/, '');
-  if (terms === '') return refuse('invalid');
-  let us = 0;
-  for (const [, number = '', unit = ''] of terms === '0' ? [] : terms.matchAll(TERM)) {
-    const unitUs = UNITS_US.get(unit);
-    if (!/\d/.test(number)) return refuse('invalid');
-    if (unitUs === undefined) return refuse(unit === '' ? 'missing unit in' : `unknown unit ${goQuote(unit)} in`);
-    us += Number(number) * unitUs;
-    if (us > LONGEST_US) return refuse('invalid');
-  }
-  return { ok: true, us: text.startsWith('-') ? 0 - us : us };
+export function parseGoDuration(text: string): Parsed {
+  const unsigned = text.replace(/^[+-]/, '');
+  const us = [...unsigned.matchAll(TERMS)].reduce((sum, [, count, unit = '']) => sum + Number(count) * (UNITS_US[unit] ?? 0), 0);
+  const rest = unsigned === '0' ? '' : unsigned.replace(TERMS, '');
+  if (unsigned !== '' && rest === '' && us <= MAX_US) return { ok: true, us: text.startsWith('-') ? 0 - us : us };
+  return { ok: false, message: `time: ${us > MAX_US ? 'invalid' : diagnosis(rest)} duration ${goQuote(text)}` };
 }
 
-/** Truncates to milliseconds: `250ms`, `1.234s`, `5m0s`. */
+/** Says what is wrong with the text that follows the valid terms. */
+function diagnosis(rest: string): string {
+  const unit = /^(?:\d+\.?\d*|\.\d+)([^\d.]*)/.exec(rest)?.[1];
+  return unit === undefined ? 'invalid' : unit === '' ? 'missing unit in' : `unknown unit ${goQuote(unit)} in`;
+}
+
+/** Truncates to milliseconds: `250ms`, `1.234s`, `1h0m0s`. */
 export function formatDuration(us: number): string {
   const ms = Math.floor(us / 1000);
-  if (ms < 1000) return ms === 0 ? '0s' : `${ms}ms`;
-  const whole = `${Math.floor(ms / 3_600_000)}h${Math.floor(ms / 60_000) % 60}m${(ms % 60_000) / 1000}s`;
-  return whole.replace(/^0h(0m)?/, '');
+  if (ms < 1000 && ms !== 0) return `${ms}ms`;
+  return `${Math.floor(ms / 3_600_000)}h${Math.floor(ms / 60_000) % 60}m${(ms % 60_000) / 1000}s`.replace(/^0h(?:0m)?/, '');
 }

@@ -20,7 +20,7 @@ export function jsonPathTemplate(template: string, allowsMissing: boolean, asJso
   return (value) => fill(partsFrom(paths, 0, false).parts, value);
 }
 
-const isWord = (path: Path, name: string): boolean => path[0]?.word === name;
+const isWord = ([first]: Path, name: string): boolean => first?.type === 'word' && first.word === name;
 
 /** Parses up to the {end} of the current {range}, or to the end of the template. */
 function partsFrom(

@@ -3,11 +3,13 @@ import { isObject } from '../../base/is-object.ts';
 import type { JsonObject } from '../../base/json.ts';
 import { byKey } from '../../base/order.ts';
 import { goQuote, goValue } from '../format.ts';
+import { compileExpression, constantOf } from './expression.ts';
+import type { Compiler, Expression } from './expression.ts';
 import { FUNCTIONS, isTrue } from './functions.ts';
 import type { TemplateFunctions } from './functions.ts';
 import { TemplateError, lineAt } from './lexer.ts';
-import { ExecutionError, constantOf, pipeline } from './pipeline.ts';
-import type { Compiler, Frame, Pipeline } from './pipeline.ts';
+import { ExecutionError, execute, setVariable } from './machine.ts';
+import type { Frame } from './machine.ts';
 import type { Value } from './printf.ts';
 import { Reader } from './reader.ts';
 
@@ -47,7 +49,7 @@ function runSteps(steps: readonly Step[] | undefined, frame: Frame): ReturnType<
 const nested = (frame: Frame, dot = frame.dot): Frame => ({ ...frame, dot, scope: new Map(frame.scope) });
 const frameFor = (dot: Value, depth: number, run: Frame['run']): Frame => ({ dot, depth, run, scope: new Map([['$', { value: dot }]]) });
 
-function entriesOf(value: Value, subject: Pipeline): readonly (readonly [Value, Value])[] {
+function entriesOf(value: Value, subject: Expression): readonly (readonly [Value, Value])[] {
   if (value === null || value === undefined) return [];
   if (Array.isArray(value)) return [...(value as readonly Value[]).entries()];
   if (isObject(value)) return Object.entries(value as JsonObject).sort(byKey);
@@ -55,14 +57,15 @@ function entriesOf(value: Value, subject: Pipeline): readonly (readonly [Value, 
   throw new ExecutionError(subject, `range can't iterate over ${goValue(value)}`);
 }
 
-function runBlock({ keyword, body, otherwise }: Block, subject: Pipeline, frame: Frame): ReturnType<Step> {
-  const value = subject.value(frame);
+function runBlock({ keyword, body, otherwise }: Block, subject: Expression, frame: Frame): ReturnType<Step> {
+  const value = execute(subject.code, frame);
   if (keyword !== 'range')
     return isTrue(value) ? runSteps(body, keyword === 'with' ? { ...frame, dot: value } : frame) : runSteps(otherwise, frame);
   const entries = entriesOf(value, subject);
+  const { names = [], isDeclaration = false } = subject.targets ?? {};
   for (const [key, element] of entries) {
     const round = nested(frame, element);
-    subject.bind?.(round.scope, element, key);
+    names.forEach((name, at) => setVariable(round.scope, name, isDeclaration, at === names.length - 1 ? element : key));
     if (runSteps(body, round) === 'break') break;
   }
   if (entries.length === 0) return runSteps(otherwise, frame);
@@ -81,7 +84,7 @@ function expectClose({ reader }: Program, where: string): void {
 
 function openBlock(program: Program, keyword: string): void {
   const block: Block = { keyword, body: [], outerNames: program.names };
-  const subject = pipeline(program, keyword);
+  const subject = compileExpression(program, keyword);
   emit(program, (frame) => runBlock(block, subject, nested(frame)));
   program.blocks.push(block);
 }
@@ -126,12 +129,12 @@ function namedTemplate(program: Program, keyword: string): void {
   const name = goValue(constantOf(reader));
   if (keyword === 'define') expectClose(program, where);
   else {
-    const argument = reader.accept('}}') ? undefined : pipeline(program, where);
+    const argument = reader.accept('}}') ? undefined : compileExpression(program, where);
     const place = { text: `{{template ${goQuote(name)}}}`, at };
     emit(program, (frame) => {
       if (!templates.has(name)) throw new ExecutionError(place, `template ${goQuote(name)} not defined`);
       if (frame.depth >= MAX_DEPTH) throw new ExecutionError(place, 'exceeded maximum template depth (100000)');
-      runSteps(templates.get(name), frameFor(argument?.value(frame), frame.depth + 1, frame.run));
+      runSteps(templates.get(name), frameFor(argument && execute(argument.code, frame), frame.depth + 1, frame.run));
     });
   }
   if (keyword === 'template') return;
@@ -140,10 +143,10 @@ function namedTemplate(program: Program, keyword: string): void {
 }
 
 function printing(program: Program): void {
-  const { value, bind } = pipeline(program, 'command');
+  const { code, targets } = compileExpression(program, 'command');
   emit(program, (frame) => {
-    const result = value(frame);
-    if (!bind) frame.run.output += goValue(result ?? '<no value>');
+    const result = execute(code, frame);
+    if (!targets) frame.run.output += goValue(result ?? '<no value>');
   });
 }
 

@@ -1,22 +1,40 @@
-// The schedules of CronJobs: five fields, or a shorthand that begins with `@`. The messages are those of the API server.
+// Cron schedules. A schedule is read into a flat list of terms, and a column's values are the numbers that one of its terms matches.
 import { SECOND_US } from '../../base/time.ts';
 import { parseGoDuration } from '../../go/duration.ts';
-import timeZones from './generated/time-zones.json';
+import { goQuote } from '../../go/format.ts';
+import zonesDocument from './generated/time-zones.json';
 
 export interface CronField {
   readonly values: ReadonlySet<number>;
-  /** Written as `*` or `?`. This matters for the two day fields: a day must match both only if one of them is `any`. */
+  /** Written as `*`, which matters for how the two day columns combine. */
   readonly any: boolean;
 }
-type FieldName = 'minute' | 'hour' | 'dayOfMonth' | 'month' | 'dayOfWeek';
+
+type ColumnName = 'minute' | 'hour' | 'dayOfMonth' | 'month' | 'dayOfWeek';
 export type CronSchedule =
-  | ({ readonly kind: 'fields' } & Readonly<Record<FieldName, CronField>>)
+  | ({ readonly kind: 'fields' } & Readonly<Record<ColumnName, CronField>>)
   | { readonly kind: 'every'; readonly seconds: number };
-export type CronResult = { readonly ok: true; readonly schedule: CronSchedule } | { readonly ok: false; readonly message: string };
+type Parsed = { readonly ok: true; readonly schedule: CronSchedule } | { readonly ok: false; readonly message: string };
+
+interface Column {
+  readonly name: ColumnName;
+  readonly min: number;
+  readonly max: number;
+  /** The names of the values, from `min` on. */
+  readonly names?: readonly string[];
+}
+
+const COLUMNS: readonly Column[] = [
+  { name: 'minute', min: 0, max: 59 },
+  { name: 'hour', min: 0, max: 23 },
+  { name: 'dayOfMonth', min: 1, max: 31 },
+  { name: 'month', min: 1, max: 12, names: ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'] },
+  { name: 'dayOfWeek', min: 0, max: 6, names: ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'] },
+];
 
 const SHORTHANDS = new Map([
-  ['@yearly', '0 0 1 1 *'],
   ['@annually', '0 0 1 1 *'],
+  ['@yearly', '0 0 1 1 *'],
   ['@monthly', '0 0 1 * *'],
   ['@weekly', '0 0 * * 0'],
   ['@daily', '0 0 * * *'],
@@ -24,89 +42,112 @@ const SHORTHANDS = new Map([
   ['@hourly', '0 * * * *'],
 ]);
 
-class Refusal extends Error {}
+/** A number as it was written. Its value is NaN if the word is no number. */
+interface Word {
+  readonly text: string;
+  readonly value: number;
+}
 
-function refuse(message: string): never {
-  throw new Refusal(message);
+/** `FROM-TO/STEP`, with the parts that were left out filled in. */
+interface Term extends Readonly<Record<'from' | 'to' | 'step', Word>> {
+  readonly column: Column;
+  readonly source: string;
+  readonly isWildcard: boolean;
+  readonly hasExtraHyphen: boolean;
+  readonly hasExtraSlash: boolean;
+}
+
+function wordOf(text: string, column?: Column): Word {
+  const named = column?.names?.indexOf(text.toLowerCase()) ?? -1;
+  return { text, value: column && named >= 0 ? column.min + named : /^[+-]?\d+$/.test(text) ? Number(text) : NaN };
+}
+
+function termOf(source: string, column: Column): Term {
+  const [range = '', step, extraStep] = source.split('/');
+  const isWildcard = /^[*?](?:-|$)/.test(range);
+  const [from = '', to, extraBound] = (isWildcard ? `${column.min}-${column.max}` : range).split('-');
+  return {
+    column,
+    source,
+    isWildcard,
+    from: wordOf(from, column),
+    to: wordOf(to ?? (step === undefined ? from : String(column.max)), column),
+    step: wordOf(step ?? '1'),
+    hasExtraHyphen: extraBound !== undefined,
+    hasExtraSlash: extraStep !== undefined,
+  };
+}
+
+function wordFault({ text, value }: Word): string | false {
+  if (Number.isSafeInteger(value)) return value < 0 && `negative number (${value}) not allowed: ${text}`;
+  const cause = Number.isNaN(value) ? 'invalid syntax' : 'value out of range';
+  return `failed to parse int from ${text}: strconv.Atoi: parsing ${goQuote(text)}: ${cause}`;
+}
+
+/** Of the faults of a term, the first is reported. */
+const TERM_FAULTS: readonly ((term: Term) => string | false)[] = [
+  ({ from }) => wordFault(from),
+  ({ to }) => wordFault(to),
+  ({ hasExtraHyphen, source }) => hasExtraHyphen && `too many hyphens: ${source}`,
+  ({ hasExtraSlash, source }) => hasExtraSlash && `too many slashes: ${source}`,
+  ({ step }) => wordFault(step),
+  ({ from, column: { min }, source }) => from.value < min && `beginning of range (${from.value}) below minimum (${min}): ${source}`,
+  ({ to, column: { max }, source }) => to.value > max && `end of range (${to.value}) above maximum (${max}): ${source}`,
+  ({ from, to, source }) => from.value > to.value && `beginning of range (${from.value}) beyond end of range (${to.value}): ${source}`,
+  ({ step, source }) => step.value === 0 && `step of range should be a positive number: ${source}`,
+];
+
+const matches = ({ from, to, step }: Term, n: number): boolean => n >= from.value && n <= to.value && (n - from.value) % step.value === 0;
+
+function fieldOf(column: Column, allTerms: readonly Term[]): CronField {
+  const terms = allTerms.filter((term) => term.column === column);
+  const numbers = Array.from({ length: column.max - column.min + 1 }, (_, index) => column.min + index);
+  return {
+    values: new Set(numbers.filter((n) => terms.some((term) => matches(term, n)))),
+    any: terms.some(({ isWildcard, step }) => isWildcard && step.value === 1),
+  };
+}
+
+const refused = (message: string): Parsed => ({ ok: false, message });
+
+function fromColumns(text: string): Parsed {
+  const words = text.match(/\S+/g) ?? [];
+  if (words.length !== COLUMNS.length) return refused(`expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`);
+  const terms = COLUMNS.flatMap((column, at) => (words[at]?.match(/[^,]+/g) ?? []).map((source) => termOf(source, column)));
+  const fault = terms.flatMap((term) => TERM_FAULTS.map((faultOf) => faultOf(term))).find(Boolean);
+  if (fault) return refused(fault);
+  const fields = Object.fromEntries(COLUMNS.map((column) => [column.name, fieldOf(column, terms)])) as Record<ColumnName, CronField>;
+  return { ok: true, schedule: { kind: 'fields', ...fields } };
+}
+
+function fromInterval(text: string, interval: string): Parsed {
+  const duration = parseGoDuration(interval);
+  if (!duration.ok) return refused(`failed to parse duration ${text}: ${duration.message}`);
+  return { ok: true, schedule: { kind: 'every', seconds: Math.max(1, Math.floor(duration.us / SECOND_US)) } };
+}
+
+/** The forms of a schedule without its zone. The first that matches counts. */
+const FORMS: readonly (readonly [RegExp, (text: string, rest: string) => Parsed])[] = [
+  [/^@every /, fromInterval],
+  [/^@/, (text) => refused(`unrecognized descriptor: ${text}`)],
+  [/^/, fromColumns],
+];
+
+/** A leading `TZ=zone` or `CRON_TZ=zone` is checked, but is no part of the result. */
+export function parseCron(written: string): Parsed {
+  const [prefix, zone = ''] = /^(?:CRON_)?TZ=(\S*)/.exec(written) ?? [];
+  if (written === '') return refused('empty spec string');
+  if (written === prefix) return refused('invalid schedule format: runtime error: slice bounds out of range [:-1]');
+  if (!isTimeZone(zone)) return refused(`provided bad location ${zone}: unknown time zone ${zone}`);
+  const schedule = prefix ? written.slice(prefix.length).trim() : written;
+  const text = SHORTHANDS.get(schedule) ?? schedule;
+  const [start, parse] = FORMS.find(([pattern]) => pattern.test(text)) as (typeof FORMS)[number];
+  return parse(text, text.replace(start, ''));
 }
 
 export function isTimeZone(name: string): boolean {
   const slash = name.indexOf('/');
-  const area = name.slice(0, Math.max(slash, 0));
-  const places = Object.entries<readonly string[]>(timeZones.zones).find(([each]) => each === area)?.[1];
-  return ['', 'UTC', 'Local'].includes(name) || (places?.includes(name.slice(slash + 1)) ?? false);
-}
-
-export function parseCron(text: string): CronResult {
-  if (text === '') return { ok: false, message: 'empty spec string' };
-  try {
-    return { ok: true, schedule: scheduleOf(withoutZone(text)) };
-  } catch (error) {
-    if (error instanceof Refusal) return { ok: false, message: error.message };
-    throw error;
-  }
-}
-
-function withoutZone(text: string): string {
-  const [, zone, rest = ''] = /^(?:CRON_)?TZ=(\S*)(.*)$/s.exec(text) ?? [];
-  if (zone === undefined) return text;
-  if (rest === '') refuse('invalid schedule format: runtime error: slice bounds out of range [:-1]');
-  return isTimeZone(zone) ? rest.trim() : refuse(`provided bad location ${zone}: unknown time zone ${zone}`);
-}
-
-function scheduleOf(text: string): CronSchedule {
-  if (text.startsWith('@every ')) {
-    const period = parseGoDuration(text.slice('@every '.length));
-    if (!period.ok) return refuse(`failed to parse duration ${text}: ${period.message}`);
-    return { kind: 'every', seconds: Math.max(1, Math.floor(period.us / SECOND_US)) };
-  }
-  const expanded = text.startsWith('@') ? (SHORTHANDS.get(text) ?? refuse(`unrecognized descriptor: ${text}`)) : text;
-  const words = expanded.match(/\S+/g) ?? [];
-  if (words.length !== 5) refuse(`expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`);
-  const field = (index: number, min: number, max: number, names = ''): CronField => {
-    const ranges = (words[index]?.match(/[^,]+/g) ?? []).map((part) => rangeOf(part, min, max, names.match(/\w+/g) ?? []));
-    return { values: new Set(ranges.flatMap(({ values }) => values)), any: ranges.some(({ any }) => any) };
-  };
-  return {
-    kind: 'fields',
-    minute: field(0, 0, 59),
-    hour: field(1, 0, 23),
-    dayOfMonth: field(2, 1, 31),
-    month: field(3, 1, 12, 'jan feb mar apr may jun jul aug sep oct nov dec'),
-    dayOfWeek: field(4, 0, 6, 'sun mon tue wed thu fri sat'),
-  };
-}
-
-/** `A`, `A-B`, `*` or `?`, then optionally `/STEP`. The last group of each half catches one separator too many. */
-const PART = /^([^-/]*)(?:-([^-/]*)(-[^/]*)?)?(?:\/([^/]*)(\/.*)?)?$/;
-
-function rangeOf(
-  part: string,
-  min: number,
-  max: number,
-  names: readonly string[],
-): { readonly values: readonly number[]; readonly any: boolean } {
-  const [, first = '', last, extraHyphen, stride, extraSlash] = PART.exec(part) ?? [];
-  const valueOf = (word: string): number => (names.includes(word.toLowerCase()) ? min + names.indexOf(word.toLowerCase()) : numberOf(word));
-  const isAll = first === '*' || first === '?';
-  const from = isAll ? min : valueOf(first);
-  const to = isAll ? max : last !== undefined ? valueOf(last) : stride === undefined ? from : max;
-  if (extraHyphen && !isAll) refuse(`too many hyphens: ${part}`);
-  if (extraSlash) refuse(`too many slashes: ${part}`);
-  const step = numberOf(stride ?? '1');
-  const faults = [
-    from < min && `beginning of range (${from}) below minimum (${min})`,
-    to > max && `end of range (${to}) above maximum (${max})`,
-    from > to && `beginning of range (${from}) beyond end of range (${to})`,
-    step === 0 && 'step of range should be a positive number',
-  ];
-  for (const fault of faults) if (fault) refuse(`${fault}: ${part}`);
-  return { values: Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, i) => from + i * step), any: isAll && step === 1 };
-}
-
-function numberOf(word: string): number {
-  const number = Number(word);
-  const fault = /^[-+]?\d+$/.test(word) ? !Number.isSafeInteger(number) && 'value out of range' : 'invalid syntax';
-  if (fault) refuse(`failed to parse int from ${word}: strconv.Atoi: parsing "${word}": ${fault}`);
-  return number < 0 ? refuse(`negative number (${number}) not allowed: ${word}`) : number;
+  const [, places] =
+    Object.entries<readonly string[]>(zonesDocument.zones).find(([area]) => area === name.slice(0, Math.max(0, slash))) ?? [];
+  return ['', 'UTC', 'Local'].includes(name) || places?.includes(name.slice(slash + 1)) === true;
 }

@@ -1,130 +1,130 @@
-// The syntax of kubectl's JSONPath, as a table of patterns. Each pattern stands for some steps, or for an error.
-import { goUnquote } from '../../go/format.ts';
-import type { Json } from './generated/types.ts';
-import {
-  JsonPathError,
-  children,
-  comparison,
-  descendants,
-  evaluatePath,
-  fail,
-  filter,
-  member,
-  slice,
-  valuesAt,
-} from './json-path-steps.ts';
-import type { Path, Step } from './json-path-steps.ts';
+// JSONPath as kubectl and custom resources understand it. Each step maps a list of values to the next list.
+import type { Json } from '../../base/json.ts';
+import { goValue } from '../../go/format.ts';
+import { JsonPathError, fail, parseJsonTemplate } from './json-path-syntax.ts';
+import type { Filter, Path, Selection, Step, Window } from './json-path-syntax.ts';
+import { goTypeOf, isList } from './patch/members.ts';
 
-export { JsonPathError, evaluatePath };
+export { JsonPathError, parseJsonTemplate };
 export type { Path };
-
-const NAME = String.raw`(?:\\[^]?|[^\s.,\[\]$@\{\}\\])*`;
-const quoted = (quote: string): string => String.raw`${quote}(?:[^${quote}\n]|(?<=\\)${quote})*(?<!\\)${quote}`;
-const STRING = `${quoted('"')}|${quoted("'")}`;
-
-/** Gets the text and the groups of a match, and the steps before it. */
-type Meaning = (match: readonly string[], before: Path) => Path;
-const rule = (pattern: string, meaning: Meaning): readonly [RegExp, Meaning] => [new RegExp(pattern, 'uy'), meaning];
-
-/** The first pattern that matches counts. */
-const SYNTAX = [
-  rule('[ @$]', () => []),
-  rule(String.raw`\.\.((?=[\p{L}\p{Nd}_])${NAME}|)`, ([, name = ''], before) => {
-    if (before.at(-1) === descendants) fail('invalid multiple recursive descent');
-    return name === '' ? [descendants] : [descendants, field(name)];
-  }),
-  rule(String.raw`\.(${NAME})`, ([, name = '']) => [field(name)]),
-  rule(STRING, ([text = '']) => {
-    const value = goUnquote(text.slice(1, -1), text.charAt(0)) ?? fail(`unquote string ${text} error invalid syntax`);
-    return [() => [value]];
-  }),
-  rule(`["']`, () => fail('unterminated quoted string')),
-  rule(String.raw`[\-+\d][\d.]*`, ([text = '']) => [
-    Number.isNaN(Number(text)) ? fail(`cannot parse number ${text}`) : constant(Number(text)),
-  ]),
-  rule(String.raw`(?=[\p{L}_])${NAME}`, ([word = '']) => [
-    word === 'true' || word === 'false'
-      ? constant(word === 'true')
-      : Object.assign(() => fail(`unrecognized identifier ${word}`), { word }),
-  ]),
-  rule(String.raw`\[\?\(((?:${STRING}|[^\n"')])*)\)(\]?)`, ([, inside = '', end]) => [
-    end ? condition(inside) : fail('unclosed array expect ]'),
-  ]),
-  rule(String.raw`\[\?\(`, () => fail('unterminated filter')),
-  rule(String.raw`\[([^\]\n]*)\]`, ([, inside = '']) => brackets(inside)),
-  rule(String.raw`\[`, () => fail('unterminated array')),
-  rule(String.raw`[\r\n]|$`, () => fail('unclosed action')),
-  rule('[^]', ([character = '']) => {
-    const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-    return fail(`unrecognized character in action: U+${code} '${character}'`);
-  }),
-];
-
-/** Reads steps up to a closing brace, and returns the text after it. */
-function readPath(text: string): readonly [Path, string] {
-  const path: Step[] = [];
-  let at = 0;
-  while (text[at] !== '}')
-    for (const [pattern, meaning] of SYNTAX) {
-      pattern.lastIndex = at;
-      const match = pattern.exec(text);
-      if (!match) continue;
-      at += match[0].length;
-      path.push(...meaning(match, path));
-      break;
-    }
-  return [path, text.slice(at + 1)];
-}
-
-const innerPath = (text: string): Path => readPath(`${text}}`)[0];
-const field = (name: string): Step => (name === '*' ? children : member(name.replaceAll('\\', '')));
-
-function constant(value: Json): Step {
-  return (values) => values.map(() => value);
-}
-
-function brackets(inside: string): Path {
-  if (inside.includes(',')) {
-    const paths = inside.split(',').map((piece) => innerPath(`[${piece.trim()}]`));
-    return [(values, allowsMissing) => paths.flatMap((path) => evaluatePath(values, path, allowsMissing))];
-  }
-  if (/^'[^']*'$/.test(inside)) return innerPath(`.${inside.slice(1, -1)}`);
-  if (inside === '*') return [slice(0, undefined, 1)];
-  if (!/^-?\d*(:-?\d*){0,2}$/.test(inside)) fail(`invalid array index ${inside}`);
-  const [from = 0, to, stride = 1] = inside
-    .split(':')
-    .map((text) => (text === '' ? undefined : text === '-' ? fail('array index - is not a number') : Number(text)));
-  return [slice(from, inside.includes(':') ? to : 'one', stride)];
-}
-
-function condition(inside: string): Step {
-  const [, left = '', operator, right = ''] = /^([^!<>=]+)([!<>=]+)(.+)$/s.exec(inside) ?? [];
-  if (operator !== undefined) return filter(comparison(innerPath(left), operator, innerPath(right)));
-  const path = innerPath(inside);
-  return filter((item, allowsMissing) => valuesAt(item, path, allowsMissing).length > 0);
-}
-
-/** One path for each `{…}` and for each run of text around them. Throws JsonPathError. */
-export function parseJsonTemplate(template: string): readonly Path[] {
-  const parts: Path[] = [];
-  for (let rest = template; rest !== '';) {
-    const [text = ''] = rest.split('{', 1);
-    const [path, after] = text === '' ? readPath(rest.slice(1)) : [[() => [text]], rest.slice(text.length)];
-    parts.push(path);
-    rest = after;
-  }
-  return parts;
-}
-
 export type JsonPath = (root: Json) => readonly Json[];
 
-/** A path without braces, as a CRD has them; undefined if it is malformed. It finds nothing where its evaluation fails. */
-export function parseJsonPath(text: string): JsonPath | undefined {
+/** Each entry gives its message if it applies, and the first that does is reported. */
+type Faults<Facts> = readonly ((facts: Facts) => string | false | undefined)[];
+
+function check<Facts>(faults: Faults<Facts>, facts: Facts): void {
+  for (const fault of faults) {
+    const message = fault(facts);
+    if (message) fail(message);
+  }
+}
+
+const WINDOW_FAULTS: Faults<Readonly<Record<'from' | 'to' | 'step' | 'length', number>>> = [
+  ({ from, length }) => (from < 0 || from >= length) && `array index out of bounds: index ${from}, length ${length}`,
+  ({ to, length }) => (to < 0 || to > length) && `array index out of bounds: index ${to - 1}, length ${length}`,
+  ({ from, to }) => from > to && `starting index ${from} is greater than ending index ${to}`,
+  ({ step }) => step <= 0 && 'step must be > 0',
+];
+
+/** The signs of `left - right` for which each operator holds. */
+const OPERATORS: Readonly<Record<string, readonly number[] | undefined>> = {
+  '==': [0],
+  '!=': [-1, 1],
+  '<': [-1],
+  '<=': [-1, 0],
+  '>': [1],
+  '>=': [0, 1],
+};
+
+const COMPARISON_FAULTS: Faults<{ readonly a: Json; readonly b: Json; readonly operator: string }> = [
+  ({ a, b }) => (typeof a === 'object' || typeof b === 'object') && 'invalid type for comparison',
+  ({ a, b }) => goTypeOf(a) !== goTypeOf(b) && 'incompatible types for comparison',
+  ({ a, operator }) => typeof a === 'boolean' && operator !== '==' && operator !== '!=' && 'invalid type for comparison',
+  ({ operator }) => !OPERATORS[operator] && `unrecognized filter operator ${operator}`,
+];
+
+/** A list's keys are numbers, so that no name selects an item. */
+function childrenOf(value: Json): readonly (readonly [string | number, Json])[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return isList(value) ? [...value.entries()] : (Object.entries(value) as [string, Json][]);
+}
+
+function positionsIn(window: Window, length: number): (position: number) => boolean {
+  const resolved = (position: number): number => (position < 0 ? position + length : position);
+  const { step } = window;
+  const from = resolved(window.from);
+  const to = window.to === 'next' ? from + 1 : resolved(window.to ?? length);
+  if (from !== to) check(WINDOW_FAULTS, { from, to, step, length });
+  return (position) => position >= from && position < to && (position - from) % step === 0;
+}
+
+function passes(item: Json, { left, comparison }: Filter, allowsMissing: boolean): boolean {
+  if (!comparison) return (orUndefined(() => evaluatePath([item], left, allowsMissing)) ?? []).length > 0;
+  const side = (path: Path): Json | undefined => {
+    const found = evaluatePath([item], path, allowsMissing);
+    return found.length > 1 ? fail('can only compare one element at a time') : found[0];
+  };
+  const { operator, right } = comparison;
+  const [a, b] = [side(left), side(right)];
+  if (a === undefined || b === undefined) return false;
+  check(COMPARISON_FAULTS, { a, b, operator });
+  return OPERATORS[operator]?.includes(a === b ? 0 : (a as number | string) < (b as number | string) ? -1 : 1) === true;
+}
+
+function select(value: Json, { name, window, filter }: Selection, allowsMissing: boolean): readonly Json[] {
+  if (filter && !isList(value)) fail(`${goValue(value)} is not array or slice and cannot be filtered`);
+  if (window && !isList(value)) return value === null ? [] : fail(`${goTypeOf(value)} is not array or slice`);
+  const children = childrenOf(value);
+  const isInWindow = window && positionsIn(window, children.length);
+  return children
+    .filter(([key, child]) => child !== undefined && (name ?? key) === key && (isInWindow?.(Number(key)) ?? true))
+    .map(([, child]) => child)
+    .filter((child) => !filter || passes(child, filter, allowsMissing));
+}
+
+/** The value and its descendants, as far as they have contents. */
+function subtrees(value: Json): readonly Json[] {
+  const children = childrenOf(value);
+  const hasContents = children.length > 0 || (typeof value === 'string' && value !== '');
+  return hasContents ? [value, ...children.flatMap(([, child]) => subtrees(child))] : [];
+}
+
+function advance(values: readonly Json[], step: Step, allowsMissing: boolean): readonly Json[] {
+  switch (step.type) {
+    case 'select': {
+      const found = values.flatMap((value) => select(value, step, allowsMissing));
+      const isMissing = step.name !== undefined && values.length > 0 && found.length === 0;
+      return isMissing && !allowsMissing ? fail(`${step.name} is not found`) : found;
+    }
+    case 'descend':
+      return values.flatMap(subtrees);
+    case 'union':
+      return step.paths.flatMap((path) => evaluatePath(values, path, allowsMissing));
+    case 'text':
+      return [step.value];
+    case 'constant':
+      return values.map(() => step.value);
+    case 'word':
+      return fail(`unrecognized identifier ${step.word}`);
+  }
+}
+
+/** Throws JsonPathError. */
+export function evaluatePath(values: readonly Json[], path: Path, allowsMissing: boolean): readonly Json[] {
+  return path.reduce((found, step) => advance(found, step, allowsMissing), values);
+}
+
+function orUndefined<T>(compute: () => T): T | undefined {
   try {
-    const [path = []] = parseJsonTemplate(`{${text}}`);
-    return (root) => valuesAt(root, path, true);
+    return compute();
   } catch (error) {
     if (error instanceof JsonPathError) return undefined;
     throw error;
   }
+}
+
+/** Compiles a path without braces, as a CustomResourceDefinition has them. It finds nothing where it does not fit the object. */
+export function parseJsonPath(text: string): JsonPath | undefined {
+  const path = orUndefined(() => parseJsonTemplate(`{${text}}`)[0]);
+  return path && ((root) => orUndefined(() => evaluatePath([root], path, true)) ?? []);
 }

@@ -23,6 +23,12 @@ export function isAlreadyExists(result: WriteResult): boolean {
   return result.code === 409 && statusOf(result).reason === 'AlreadyExists';
 }
 
+/** Sorts an answer into the few kinds by which a controller looks up what to do next. */
+export function answerKind(result: WriteResult): 'success' | 'notFound' | 'alreadyExists' | 'failure' {
+  if (isSuccess(result)) return 'success';
+  return isNotFound(result) ? 'notFound' : isAlreadyExists(result) ? 'alreadyExists' : 'failure';
+}
+
 export function isInvalid(result: WriteResult): boolean {
   return result.code === 422;
 }

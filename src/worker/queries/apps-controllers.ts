@@ -3,7 +3,7 @@ import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { formatSelector, selectorOf, selectorOfLabels } from '../../sim/api/selectors.ts';
 import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
-import { timetableOf } from '../../sim/controllers/cronjob/due.ts';
+import { timetableOf } from '../../sim/controllers/cronjob/ticks.ts';
 import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
 import { revisionOf, sameTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
 import { desiredReplicas, maxSurge } from '../../sim/controllers/deployment/sizes.ts';

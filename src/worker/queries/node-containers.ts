@@ -35,7 +35,7 @@ function probesOf(kernel: Kernel, view: ContainerView, container: Container, run
     if (!spec) return [];
     const probe = view.probes.find((each) => each.type === type && each.containerId === running.id);
     const failureThreshold = spec.failureThreshold ?? 3;
-    const run = probe?.isFinished ? failureThreshold : Math.min(failureThreshold, probe?.streak ?? 0);
+    const run = probe?.isFinished ? failureThreshold : failureThreshold - (probe?.remaining ?? 0);
     const lastResult = probe?.outcome ?? '';
     const next = probe && nextAttempt(kernel, probe, spec, running.startedUnixUs);
     return [{ type, lastResult, failures: lastResult === 'failure' ? run : 0, failureThreshold, next }];

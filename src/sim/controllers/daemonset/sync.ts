@@ -9,7 +9,7 @@ import type { PlanExplanation } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { write } from '../writes.ts';
-import { recordTemplate, trimHistory } from './history.ts';
+import { recordTemplate, trimHistory } from './revisions.ts';
 import { placement } from './placement.ts';
 import { replacement } from './rolling-update.ts';
 import type { Replacement } from './rolling-update.ts';
@@ -44,7 +44,7 @@ export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): O
   if (selectsAll) report(work, 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
   if (selectsAll || set.metadata.deletionTimestamp !== undefined) return {};
 
-  const { hash, old } = recordTemplate(work);
+  const { hash, history } = recordTemplate(work);
   const isCacheCurrent = (): boolean => steps.remember(() => host.satisfied());
   const mayAct = isCacheCurrent();
   let waitsUs: readonly number[] = [];
@@ -55,7 +55,7 @@ export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): O
     carryOut(work, hash, plan, 'excess');
     if (set.spec?.updateStrategy?.type === 'RollingUpdate' && isCacheCurrent())
       carryOut(work, hash, replacement({ ...input, hash, byNode: lookAtNodes(work) }), 'update');
-    return trimHistory(work, old);
+    return trimHistory(work, history);
   });
   const byNode = lookAtNodes(work);
   const statusFailure = failureOf(() => (waitsUs = waitsUs.concat(publishStatus(work, byNode, hash, mayAct) ?? [])));

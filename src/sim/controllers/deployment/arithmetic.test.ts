@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { newReplicaSetAnnotations } from './annotations.ts';
+import { planSizes } from './edit-plans.ts';
 import { lastRevision, sameTemplate } from './replica-sets.ts';
-import { planRescale } from './scale.ts';
 import { maxSurge, maxUnavailable, newReplicaSetSize } from './sizes.ts';
 
 function deployment(
@@ -62,7 +62,7 @@ describe('the size of the new ReplicaSet', () => {
 describe('proportional scaling', () => {
   const MAX = 'deployment.kubernetes.io/max-replicas';
   const sizes = (subject: Deployment, ...old: readonly ReplicaSet[]): readonly number[] =>
-    planRescale(subject, { current: undefined, old }).map(({ size }) => size);
+    planSizes(subject, { current: undefined, old }).map(({ size }) => size);
 
   it('follows ReplicaSet sizes and never exceeds the total', () => {
     const [eight, five] = [replicaSet(8, { [MAX]: '13' }), replicaSet(5, { [MAX]: '13' })];

@@ -2,13 +2,14 @@
 import type { ReplicaSet } from '../../api/generated/types.ts';
 import { SyncError } from '../steps.ts';
 import type { Outcome } from '../steps.ts';
+import { syncRevision } from './current-set.ts';
+import { applyEdit, applyEdits } from './edits.ts';
+import { planDeletions } from './edit-plans.ts';
 import { active, byCreation, sumSpec, sumStatus } from './replica-sets.ts';
-import { syncRevision } from './revision.ts';
-import { scaleReplicaSet, trimHistory } from './scale.ts';
 import { planScaling } from './scaling-plan.ts';
 import type { Replicas, Shrink } from './scaling-plan.ts';
 import { desiredReplicas, maxUnavailable, newReplicaSetSize, specReplicas } from './sizes.ts';
-import { isComplete, syncRolloutStatus } from './status.ts';
+import { isComplete, syncRolloutStatus } from './status-rules.ts';
 import type { RevisionSets, Sync } from './sync-state.ts';
 
 const replicasOf = (replicaSet: ReplicaSet): Replicas => ({
@@ -27,7 +28,7 @@ export function rollOut(sync: Sync): Outcome {
   const plan = planScaling({ current: replicasOf(current), old: old.map(replicasOf), allowedSize, minAvailable });
   switch (plan.type) {
     case 'resizeCurrent':
-      scaleReplicaSet(sync, current, plan.size, 'new');
+      applyEdit(sync, { type: 'resize', replicaSet: current, size: plan.size, why: 'new' });
       return syncRolloutStatus(sync, generations);
     case 'hold':
       sync.steps.action('holdOld', { oldSize: plan.oldSize, minAvailable, newUnavailable: plan.newUnavailable });
@@ -43,7 +44,8 @@ export function rollOut(sync: Sync): Outcome {
 function shrink(sync: Sync, old: readonly ReplicaSet[], shrinks: readonly Shrink[]): boolean {
   const latest = [...old];
   try {
-    for (const { index, size, why } of shrinks) latest[index] = scaleReplicaSet(sync, latest[index] as ReplicaSet, size, why);
+    for (const { index, size, why } of shrinks)
+      latest[index] = applyEdit(sync, { type: 'resize', replicaSet: latest[index] as ReplicaSet, size, why });
     return true;
   } catch (thrown) {
     if (thrown instanceof SyncError) return false;
@@ -53,7 +55,7 @@ function shrink(sync: Sync, old: readonly ReplicaSet[], shrinks: readonly Shrink
 
 /** Ends a sync that has nothing more to scale. A complete rollout also trims its history. */
 function settle(sync: Sync, generations: RevisionSets): Outcome {
-  if (isComplete(sync.deployment, sync.deployment.status)) trimHistory(sync, generations.old);
+  if (isComplete(sync.deployment, sync.deployment.status)) applyEdits(sync, planDeletions(sync.deployment, generations.old));
   return syncRolloutStatus(sync, generations);
 }
 
@@ -65,10 +67,11 @@ export function recreate(sync: Sync): Outcome {
   const hasOldPods = replicas > 0 || sync.input.withPods.some((uid) => uid !== found.current?.metadata.uid);
   if (running.length === 0 && !hasOldPods) {
     const generations = found.current ? found : syncRevision(sync, true);
-    scaleReplicaSet(sync, generations.current as ReplicaSet, desiredReplicas(sync.deployment), 'recreate');
+    const replicaSet = generations.current as ReplicaSet;
+    applyEdit(sync, { type: 'resize', replicaSet, size: desiredReplicas(sync.deployment), why: 'recreate' });
     return settle(sync, generations);
   }
-  for (const replicaSet of running) scaleReplicaSet(sync, replicaSet, 0, 'recreate');
+  for (const replicaSet of running) applyEdit(sync, { type: 'resize', replicaSet, size: 0, why: 'recreate' });
   if (running.length === 0) sync.steps.action('waitForOldPods', { replicas });
   return syncRolloutStatus(sync, found);
 }

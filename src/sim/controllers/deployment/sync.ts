@@ -8,13 +8,14 @@ import type { PlanExplanation } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { PROGRESSING, REASON } from './conditions.ts';
-import { splitByTemplate } from './replica-sets.ts';
-import { syncRevision } from './revision.ts';
+import { syncRevision } from './current-set.ts';
+import { planDeletions, planSizes } from './edit-plans.ts';
+import { applyEdits } from './edits.ts';
+import { active, splitByTemplate } from './replica-sets.ts';
 import { requestedRevision, rollBack } from './rollback.ts';
 import { recreate, rollOut } from './rollout.ts';
-import { planRescale, scaleReplicaSet, trimHistory, wasScaled } from './scale.ts';
-import { desiredReplicas, maxSurge, maxUnavailable } from './sizes.ts';
-import { syncPlainStatus } from './status.ts';
+import { DESIRED_REPLICAS, countAnnotation, desiredReplicas, maxSurge, maxUnavailable } from './sizes.ts';
+import { syncPlainStatus } from './status-rules.ts';
 import { allOf, noteProgress, statusWrite, writeStatus } from './sync-state.ts';
 import type { RevisionSets, Sync, SyncInput } from './sync-state.ts';
 
@@ -54,8 +55,8 @@ export function syncDeployment(input: SyncInput, steps: Steps, cached: (key: str
 const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (sync: Sync, sets: RevisionSets) => Outcome>> = {
   deleted: syncPlainStatus,
   paused(sync, sets) {
-    rescale(sync, sets);
-    if (requestedRevision(sync.deployment) === undefined) trimHistory(sync, sets.old);
+    const deletions = requestedRevision(sync.deployment) === undefined ? planDeletions(sync.deployment, sets.old) : [];
+    applyEdits(sync, [...planSizes(sync.deployment, sets), ...deletions]);
     return syncPlainStatus(sync, sets);
   },
   rollingBack(sync, sets) {
@@ -64,7 +65,12 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
   },
   // The real controller repeats the revision step here, and recordings show the conflicts that this causes.
   running(sync, sets) {
-    if (wasScaled(sync.deployment, sets)) return syncPlainStatus(sync, rescale(sync, syncRevision(sync, false)));
+    const desired = desiredReplicas(sync.deployment);
+    if (active(allOf(sets)).some((replicaSet) => (countAnnotation(replicaSet, DESIRED_REPLICAS) ?? desired) !== desired)) {
+      const found = syncRevision(sync, false);
+      applyEdits(sync, planSizes(sync.deployment, found));
+      return syncPlainStatus(sync, found);
+    }
     const type = sync.deployment.spec?.strategy?.type ?? '';
     const strategy = STRATEGIES.get(type);
     if (!strategy) throw new SyncError(`unexpected deployment strategy type: ${type}`);
@@ -76,12 +82,6 @@ function modeOf({ deployment }: SyncInput): (typeof MODES)['running'] {
   if (deployment.metadata.deletionTimestamp !== undefined) return MODES.deleted;
   if (deployment.spec?.paused) return MODES.paused;
   return requestedRevision(deployment) === undefined ? MODES.running : MODES.rollingBack;
-}
-
-/** Returns `sets` as they were: the status counts their old sizes. */
-function rescale(sync: Sync, sets: RevisionSets): RevisionSets {
-  for (const { replicaSet, size, why } of planRescale(sync.deployment, sets)) scaleReplicaSet(sync, replicaSet, size, why);
-  return sets;
 }
 
 function refuse({ deployment }: SyncInput, steps: Steps): Outcome {

@@ -22,7 +22,7 @@ export interface Sync {
 }
 
 /** An entry of a strategic patch of owner references: a replacement, or a deletion. */
-type ReferenceEdit = OwnerReference | { readonly $patch: 'delete'; readonly uid: string };
+export type ReferenceEdit = OwnerReference | { readonly $patch: 'delete'; readonly uid: string };
 
 const UNSUPPORTED_MEDIA_TYPE = 415;
 

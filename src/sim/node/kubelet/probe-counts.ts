@@ -1,16 +1,19 @@
-// A probe's result follows its outcomes only after enough equal ones in a row.
+// A probe's result is the outcome of its latest run of equal outcomes that was long enough.
 import type { Probe } from '../../api/generated/types.ts';
 import type { ProbeState, ProbeType } from './state.ts';
 
 type Outcome = 'success' | 'failure';
 
-/** The results after which a container needs no more probes of that type. */
-const FINAL: Readonly<Record<ProbeType, readonly Outcome[]>> = { startup: ['success', 'failure'], liveness: ['failure'], readiness: [] };
+/** The results after which a probe has nothing more to find out about its container. */
+const FINAL_RESULTS: Readonly<Record<ProbeType, readonly Outcome[]>> = {
+  startup: ['success', 'failure'],
+  liveness: ['failure'],
+  readiness: [],
+};
 
-/** The caller cancels the timer of a probe that has finished. */
-export function countResult(probe: ProbeState, spec: Probe, outcome: Outcome): ProbeState {
-  const needed = outcome === 'failure' ? (spec.failureThreshold ?? 3) : (spec.successThreshold ?? 1);
-  const counted = { ...probe, outcome, streak: probe.outcome === outcome ? probe.streak + 1 : 1 };
-  if (counted.streak < needed) return counted;
-  return { ...counted, result: outcome, ...(FINAL[probe.type].includes(outcome) && { isFinished: true, timer: 0 }) };
+export function countResult(probe: ProbeState, { failureThreshold = 3, successThreshold = 1 }: Probe, outcome: Outcome): ProbeState {
+  const needed = { failure: failureThreshold, success: successThreshold, [probe.outcome]: probe.remaining };
+  const counted = { ...probe, outcome, remaining: Math.max(0, needed[outcome] - 1) };
+  if (counted.remaining > 0) return counted;
+  return { ...counted, result: outcome, ...(FINAL_RESULTS[probe.type].includes(outcome) && { isFinished: true, timer: 0 }) };
 }

@@ -54,7 +54,7 @@ function syncProbe(worker: PodWorker, index: number, type: ProbeType, spec: Prob
   let probe = probeOf(view, type);
   if (probe?.containerId !== containerId) {
     if (probe && probe.timer !== 0) ctx.cancel(probe.timer);
-    probe = { type, containerId, result: INITIAL[type], outcome: '', streak: 0, isFinished: false, timer: 0, call: 0 };
+    probe = { type, containerId, result: INITIAL[type], outcome: '', remaining: 0, isFinished: false, timer: 0, call: 0 };
     setProbe(worker, index, probe);
   }
   if (worker.phase === 'terminating' && type !== 'readiness') return;

@@ -37,9 +37,9 @@ export interface ProbeState {
   readonly type: ProbeType;
   readonly containerId: string;
   readonly result: 'success' | 'failure' | 'unknown' | undefined;
-  /** The latest attempt's outcome, and how often it has come in a row. */
+  /** The latest attempt's outcome, and how often it must still repeat to become the result. */
   readonly outcome: 'success' | 'failure' | '';
-  readonly streak: number;
+  readonly remaining: number;
   readonly isFinished: boolean;
   readonly timer: TimerId;
   /** ID of the pending call, or 0. */

@@ -1,19 +1,37 @@
-// Sizes and ages as docker and crictl print them.
+// Sizes and ages as `docker` and `crictl` list them.
+import { SECOND_US } from '../../../base/time.ts';
 import type { ProgramProcess } from '../shell/process.ts';
 
-export function formatSize(bytes: number): string {
-  let [size, unit] = [bytes, 0];
-  while (size >= 1000 && unit < 3) [size, unit] = [size / 1000, unit + 1];
-  return `${Number(size.toPrecision(3))}${['B', 'kB', 'MB', 'GB'][unit] ?? ''}`;
+const SIZE_UNITS = [
+  [1e9, 'GB'],
+  [1e6, 'MB'],
+  [1e3, 'kB'],
+] as const;
+
+export function formatSize(sizeBytes: number): string {
+  const [unitBytes, unit] = SIZE_UNITS.find(([least]) => sizeBytes >= least) ?? [1, 'B'];
+  return `${Number((sizeBytes / unitBytes).toPrecision(3))}${unit}`;
 }
 
-/** Formats an age as Docker does: a single unit, spelled out when the count is one. */
+const HOUR_S = 3600;
+/** From hours on, an age is rounded to the nearest hour before it is counted. */
+const ROUNDING_S = HOUR_S / 2;
+
+/** The wording from each age on. With a unit, the text follows the number of whole units. */
+const AGES: readonly { readonly fromS: number; readonly text: string; readonly unitS?: number }[] = [
+  { fromS: -Infinity, text: 'Less than a second' },
+  { fromS: 1, text: '1 second' },
+  { fromS: 2, text: 'seconds', unitS: 1 },
+  { fromS: 60, text: 'About a minute' },
+  { fromS: 120, text: 'minutes', unitS: 60 },
+  { fromS: HOUR_S, text: 'About an hour' },
+  { fromS: 2 * HOUR_S - ROUNDING_S, text: 'hours', unitS: HOUR_S },
+  { fromS: 48 * HOUR_S - ROUNDING_S, text: 'days', unitS: 24 * HOUR_S },
+  { fromS: 336 * HOUR_S - ROUNDING_S, text: 'weeks', unitS: 168 * HOUR_S },
+];
+
 export function formatAge({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string {
-  const seconds = Math.floor((startedUnixUs + nowUs - unixUs) / 1_000_000);
-  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600 + 0.5)];
-  if (seconds < 1) return 'Less than a second ago';
-  if (seconds < 60) return `${seconds} second${seconds === 1 ? '' : 's'} ago`;
-  if (minutes < 60) return minutes === 1 ? 'About a minute ago' : `${minutes} minutes ago`;
-  if (hours < 48) return hours === 1 ? 'About an hour ago' : `${hours} hours ago`;
-  return hours < 336 ? `${Math.floor(hours / 24)} days ago` : `${Math.floor(hours / 168)} weeks ago`;
+  const ageS = Math.floor((startedUnixUs + nowUs - unixUs) / SECOND_US);
+  const { text, unitS } = AGES.findLast(({ fromS }) => ageS >= fromS) as (typeof AGES)[number];
+  return unitS ? `${Math.floor((ageS + (unitS >= HOUR_S ? ROUNDING_S : 0)) / unitS)} ${text} ago` : `${text} ago`;
 }

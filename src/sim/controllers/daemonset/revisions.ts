@@ -1,0 +1,152 @@
+// A DaemonSet's ControllerRevisions. Each invariant lists the repairs that would make it true, and one loop carries them out.
+import type { ControllerRevision, DaemonSet, Pod } from '../../api/generated/types.ts';
+import { computeHash } from '../../api/hash.ts';
+import { CONTROLLER_REVISIONS, DAEMON_SETS, PODS } from '../../api/resources.ts';
+import { createRequest, getRequest, patchRequest, updateRequest } from '../../client/requests.ts';
+import { isAlreadyExists, isSuccess } from '../api-errors.ts';
+import { claim } from '../claim.ts';
+import { deleteRevision, renumberRevision, revisionData, sameRevision } from '../history.ts';
+import { controllerRef } from '../owners.ts';
+import { SyncError, toSyncError } from '../steps.ts';
+import { write } from '../writes.ts';
+import { HASH_LABEL, targetNode } from './template.ts';
+import { lookAtPods, ownership } from './work.ts';
+import type { Work } from './work.ts';
+
+/** A revision as the latest answer showed it. A `twin` has the template of the current one, but not a higher number. */
+interface Entry {
+  readonly role: 'current' | 'twin' | 'old';
+  revision: ControllerRevision;
+}
+
+export interface History {
+  readonly entries: readonly Entry[];
+  /** If the template has no revision yet, this is the one to create. */
+  readonly current: Entry;
+  readonly isRecorded: boolean;
+  /** One more than any old revision's number. */
+  readonly number: number;
+}
+
+type Repair =
+  | { readonly type: 'label' | 'create' | 'renumber' | 'delete'; readonly entry: Entry }
+  | { readonly type: 'labelPod'; readonly pod: Pod };
+
+/** Looking at the pods may send requests, so an invariant does that only when it is broken. */
+type Invariant = (history: History, set: DaemonSet, pods: () => readonly Pod[]) => readonly Repair[];
+
+const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL];
+const byNumber = (a: Entry, b: Entry): number => a.revision.revision - b.revision.revision;
+const withRole = ({ entries }: History, role: Entry['role']): readonly Entry[] => entries.filter((entry) => entry.role === role);
+
+const allAreLabelled: Invariant = ({ entries }) =>
+  entries.filter(({ revision }) => hashOf(revision) === undefined).map((entry) => ({ type: 'label', entry }));
+
+const templateIsRecorded: Invariant = ({ current, isRecorded }) => (isRecorded ? [] : [{ type: 'create', entry: current }]);
+
+const noTwins: Invariant = (history, _, pods) => {
+  const twins = withRole(history, 'twin');
+  const strays = twins.length === 0 ? [] : pods().filter((pod) => hashOf(pod) !== (hashOf(history.current.revision) ?? ''));
+  return [...strays.map((pod) => ({ type: 'labelPod', pod }) as const), ...twins.map((entry) => ({ type: 'delete', entry }) as const)];
+};
+
+const currentIsNewest: Invariant = ({ current, number }) =>
+  current.revision.revision < number ? [{ type: 'renumber', entry: current }] : [];
+
+const withinLimit: Invariant = (history, { spec }, pods) => {
+  const old = withRole(history, 'old');
+  const excess = old.length - (spec?.revisionHistoryLimit ?? 10);
+  if (excess <= 0) return [];
+  const inUse = new Set(pods().flatMap((pod) => (targetNode(pod) === undefined ? [] : [hashOf(pod)])));
+  const unused = old.filter(({ revision }) => !inUse.has(hashOf(revision))).sort(byNumber);
+  return unused.slice(0, excess).map((entry) => ({ type: 'delete', entry }));
+};
+
+function historyOf(set: DaemonSet, revisions: readonly ControllerRevision[]): History {
+  const template = set.spec?.template ?? {};
+  const draft: ControllerRevision = {
+    apiVersion: 'apps/v1',
+    kind: 'ControllerRevision',
+    revision: 0,
+    data: revisionData(template),
+    metadata: {},
+  };
+  const matches = revisions.filter((revision) => sameRevision(revision, draft));
+  const newest = matches.toSorted((a, b) => a.revision - b.revision).at(-1);
+  const entries = revisions.map((revision): Entry => ({
+    revision,
+    role: revision === newest ? 'current' : matches.includes(revision) ? 'twin' : 'old',
+  }));
+  const number = 1 + Math.max(0, ...entries.map(({ role, revision }) => (role === 'old' ? revision.revision : 0)));
+  const current = entries.find(({ role }) => role === 'current') ?? { role: 'current', revision: { ...draft, revision: number } };
+  return { entries, current, isRecorded: newest !== undefined, number };
+}
+
+/** If the name is taken by another template, the sync fails after raising the collision count, which gives the retry another name. */
+function create({ steps, set }: Work, draft: ControllerRevision): ControllerRevision {
+  const { name: setName = '', namespace = '', annotations } = set.metadata;
+  const { template = {} } = set.spec ?? {};
+  const ours = set.status?.collisionCount;
+  const hash = computeHash(template, ours);
+  const [name, labels] = [`${setName}-${hash}`, { ...template.metadata?.labels, [HASH_LABEL]: hash }];
+  const metadata = { name, namespace, labels, ...(annotations && { annotations }), ownerReferences: [controllerRef(set)] };
+  steps.action('createRevision', { revision: draft.revision });
+  const answer = steps.attempt(write('createRevision', createRequest(CONTROLLER_REVISIONS, { ...draft, metadata }, namespace)));
+  if (isSuccess(answer)) return answer.body as ControllerRevision;
+  if (!isAlreadyExists(answer)) throw toSyncError(answer);
+  const holder = steps.write(write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name))).body as ControllerRevision;
+  if (sameRevision(holder, draft)) return holder;
+  const fresh = steps.write(write('refetch', getRequest(DAEMON_SETS, namespace, setName))).body as DaemonSet;
+  const theirs = fresh.status?.collisionCount;
+  if (theirs !== ours)
+    throw new SyncError(
+      `found a stale collision count (${ours}, expected ${theirs}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
+    );
+  const counted = { ...fresh, status: { ...fresh.status, collisionCount: (ours ?? 0) + 1 } };
+  steps.write(write('countCollision', updateRequest(DAEMON_SETS, counted, 'status')));
+  throw toSyncError(answer);
+}
+
+function carryOut(work: Work, { current, number }: History, repair: Repair): void {
+  const { steps } = work;
+  if (repair.type === 'labelPod') {
+    const { namespace = '', name = '' } = repair.pod.metadata;
+    const patch = { metadata: { labels: { [HASH_LABEL]: hashOf(current.revision) ?? '' } } };
+    steps.write(write('labelPod', patchRequest(PODS, namespace, name, 'merge', patch)));
+    return;
+  }
+  const { type, entry } = repair;
+  const { revision } = entry;
+  const { labels, name = '' } = revision.metadata;
+  switch (type) {
+    case 'label': {
+      const labelled = { ...revision, metadata: { ...revision.metadata, labels: { ...labels, [HASH_LABEL]: name } } };
+      entry.revision = steps.write(write('labelRevision', updateRequest(CONTROLLER_REVISIONS, labelled))).body as ControllerRevision;
+      break;
+    }
+    case 'create':
+      entry.revision = create(work, revision);
+      break;
+    case 'renumber':
+      entry.revision = renumberRevision(steps, revision, number);
+      break;
+    case 'delete':
+      deleteRevision(steps, revision);
+  }
+}
+
+function establish(work: Work, history: History, invariants: readonly Invariant[]): void {
+  for (const invariant of invariants)
+    for (const repair of invariant(history, work.set, () => lookAtPods(work))) carryOut(work, history, repair);
+}
+
+/** Returns the hash that marks the pods of the current template. */
+export function recordTemplate(work: Work): { readonly hash: string; readonly history: History } {
+  const history = historyOf(work.set, claim(work.steps, work.revisions, { ...ownership(work), resource: CONTROLLER_REVISIONS }));
+  establish(work, history, [allAreLabelled, templateIsRecorded, noTwins, currentIsNewest]);
+  return { hash: hashOf(history.current.revision) ?? '', history };
+}
+
+export function trimHistory(work: Work, history: History): void {
+  establish(work, history, [withinLimit]);
+}

@@ -1,0 +1,75 @@
+// Plans the edits of ReplicaSets that are no part of a rollout: following a new replica count, and trimming the history.
+import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
+import type { Edit, Resize } from './edits.ts';
+import { active, byRevision, bySizeNewer, bySizeOlder, sumSpec } from './replica-sets.ts';
+import { DESIRED_REPLICAS, MAX_REPLICAS, countAnnotation, desiredReplicas, isRollingUpdate, maxSurge, specReplicas } from './sizes.ts';
+import { allOf } from './sync-state.ts';
+import type { RevisionSets } from './sync-state.ts';
+
+interface Census extends RevisionSets {
+  readonly deployment: Deployment;
+  readonly desired: number;
+  /** The ReplicaSets whose size is not 0. */
+  readonly running: readonly ReplicaSet[];
+}
+
+type Target = readonly [replicaSet: ReplicaSet, size: number];
+
+/** Sizes of 8 and 5, given out when 13 replicas were allowed, become 11 and 7 when 18 are. */
+function shares({ deployment, desired, running }: Census): readonly Target[] {
+  const allowed = desired === 0 ? 0 : desired + maxSurge(deployment);
+  const change = allowed - sumSpec(running);
+  const inTurn = change === 0 ? running : running.toSorted(change > 0 ? bySizeNewer : bySizeOlder);
+  const fairChange = (replicaSet: ReplicaSet): number => {
+    const size = specReplicas(replicaSet);
+    const allowedBefore = countAnnotation(replicaSet, MAX_REPLICAS) || deployment.status?.replicas;
+    return (allowed === 0 ? 0 : allowedBefore ? Math.round(Math.imul(size, allowed) / allowedBefore) : size) - size;
+  };
+  const capped = change > 0 ? Math.min : Math.max;
+  let left = change;
+  const targets = inTurn.map((replicaSet): Target => {
+    const share = left === 0 ? 0 : capped(left, fairChange(replicaSet));
+    left -= share;
+    return [replicaSet, specReplicas(replicaSet) + share];
+  });
+  return targets.map(([replicaSet, size], turn) => [replicaSet, turn === 0 ? Math.max(0, size + left) : size]);
+}
+
+const countsOf = (replicaSet: ReplicaSet): readonly (number | undefined)[] => [
+  specReplicas(replicaSet),
+  countAnnotation(replicaSet, DESIRED_REPLICAS),
+  replicaSet.status?.availableReplicas ?? 0,
+];
+
+/** The first layout that fits decides the sizes. */
+const LAYOUTS: readonly { readonly why: string; fits(census: Census): boolean; targets(census: Census): readonly Target[] }[] = [
+  {
+    why: 'scaled',
+    fits: ({ running }) => running.length <= 1,
+    targets: (census) => [...allOf(census), ...census.running].slice(-1).map((replicaSet) => [replicaSet, census.desired]),
+  },
+  {
+    why: 'saturated',
+    fits: ({ current, desired }) => current !== undefined && countsOf(current).every((count) => count === desired),
+    targets: ({ old }) => active(old).map((replicaSet) => [replicaSet, 0]),
+  },
+  { why: 'proportion', fits: ({ deployment }) => isRollingUpdate(deployment), targets: shares },
+];
+
+export function planSizes(deployment: Deployment, sets: RevisionSets): readonly Resize[] {
+  const census = { ...sets, deployment, desired: desiredReplicas(deployment), running: active(allOf(sets)) };
+  const layout = LAYOUTS.find((each) => each.fits(census));
+  return layout?.targets(census).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why: layout.why })) ?? [];
+}
+
+const isIdle = (replicaSet: ReplicaSet): boolean =>
+  specReplicas(replicaSet) === 0 &&
+  !replicaSet.status?.replicas &&
+  (replicaSet.status?.observedGeneration ?? 0) >= (replicaSet.metadata.generation ?? 0);
+
+/** Deletes the idle ReplicaSets that are older than the newest `revisionHistoryLimit` revisions. */
+export function planDeletions({ spec }: Deployment, old: readonly ReplicaSet[]): readonly Edit[] {
+  const history = old.filter(({ metadata }) => metadata.deletionTimestamp === undefined).sort(byRevision);
+  const isExpired = (at: number): boolean => history.length - at > (spec?.revisionHistoryLimit ?? Infinity);
+  return history.flatMap((replicaSet, at) => (isExpired(at) && isIdle(replicaSet) ? [{ type: 'delete', replicaSet } as const] : []));
+}

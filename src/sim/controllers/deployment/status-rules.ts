@@ -1,0 +1,147 @@
+// The status of a Deployment: counts summed over its ReplicaSets, and one rule for each condition.
+import { SECOND_US, parseTime } from '../../../base/time.ts';
+import { findCondition } from '../../api/conditions.ts';
+import type { Deployment, DeploymentCondition, DeploymentStatus } from '../../api/generated/types.ts';
+import type { Outcome } from '../steps.ts';
+import {
+  AVAILABLE,
+  PROGRESSING,
+  REASON,
+  REPLICA_FAILURE,
+  conditionsOf,
+  hasProgressDeadline,
+  newCondition,
+  removeCondition,
+  sameConditions,
+  setCondition,
+} from './conditions.ts';
+import type { Conditions } from './conditions.ts';
+import { sumSpec, sumStatus, sumTerminating } from './replica-sets.ts';
+import { desiredReplicas, maxUnavailable } from './sizes.ts';
+import { allOf, statusWrite } from './sync-state.ts';
+import type { RevisionSets, Sync } from './sync-state.ts';
+
+const COUNTS = ['observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'unavailableReplicas'] as const;
+type Counts = Readonly<Record<(typeof COUNTS)[number], number>>;
+
+interface Observations {
+  /** Its status is still the stored one. */
+  readonly deployment: Deployment;
+  readonly sets: RevisionSets;
+  readonly counts: Counts;
+  readonly unixUs: number;
+}
+
+function observe({ deployment, input }: Sync, sets: RevisionSets): Observations {
+  const all = allOf(sets);
+  const availableReplicas = sumStatus(all, 'availableReplicas');
+  const counts = {
+    observedGeneration: deployment.metadata.generation ?? 0,
+    replicas: sumStatus(all, 'replicas'),
+    updatedReplicas: sets.current?.status?.replicas ?? 0,
+    readyReplicas: sumStatus(all, 'readyReplicas'),
+    availableReplicas,
+    unavailableReplicas: Math.max(0, sumSpec(all) - availableReplicas),
+  };
+  return { deployment, sets, counts, unixUs: input.unixUs };
+}
+
+export function isComplete(deployment: Deployment, status: DeploymentStatus = {}): boolean {
+  const isAtDesired = (count = 0): boolean => count === desiredReplicas(deployment);
+  const isObserved = (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0);
+  return isObserved && [status.replicas, status.updatedReplicas, status.availableReplicas].every(isAtDesired);
+}
+
+/** A rollout has advanced when one of these has grown. */
+const MEASURES: readonly ((status: DeploymentStatus) => number)[] = [
+  ({ updatedReplicas = 0 }) => updatedReplicas,
+  ({ readyReplicas = 0 }) => readyReplicas,
+  ({ availableReplicas = 0 }) => availableReplicas,
+  ({ updatedReplicas = 0, replicas = 0 }) => updatedReplicas - replicas,
+];
+
+function timeLeftUs({ deployment: { spec, status }, unixUs }: Observations): number {
+  const condition = findCondition(status?.conditions, PROGRESSING);
+  if (!condition || condition.reason === REASON.timedOut) return Infinity;
+  return (parseTime(condition.lastUpdateTime ?? '') ?? 0) + (spec?.progressDeadlineSeconds ?? 0) * SECOND_US - unixUs;
+}
+
+type Trend = 'complete' | 'advanced' | 'overdue' | 'waiting';
+
+function trendOf(seen: Observations): Trend {
+  const { deployment, counts } = seen;
+  if (isComplete(deployment, counts)) return 'complete';
+  if (MEASURES.some((measure) => measure(counts) > measure(deployment.status ?? {}))) return 'advanced';
+  return timeLeftUs(seen) < 0 ? 'overdue' : 'waiting';
+}
+
+const DONE = ['True', REASON.newReplicaSetAvailable, 'has successfully progressed'] as const;
+const MOVING = ['True', REASON.replicaSetUpdated, 'is progressing'] as const;
+const LATE = ['False', REASON.timedOut, 'has timed out progressing'] as const;
+
+/** What Progressing becomes, by its state and the trend. A finished rollout is `disturbed` while it has replicas of another template. */
+const TRANSITIONS: Readonly<
+  Record<'finished' | 'disturbed' | 'underway', Partial<Record<Trend, typeof DONE | typeof MOVING | typeof LATE>>>
+> = { finished: {}, disturbed: { advanced: MOVING }, underway: { complete: DONE, advanced: MOVING, overdue: LATE } };
+
+type Rule = (conditions: Conditions, seen: Observations) => Conditions;
+
+const available: Rule = (conditions, { deployment, counts, unixUs }) =>
+  setCondition(
+    conditions,
+    counts.availableReplicas >= desiredReplicas(deployment) - maxUnavailable(deployment)
+      ? newCondition(AVAILABLE, 'True', REASON.available, 'Deployment has minimum availability.', unixUs)
+      : newCondition(AVAILABLE, 'False', REASON.unavailable, 'Deployment does not have minimum availability.', unixUs),
+  );
+
+const progressing: Rule = (conditions, seen) => {
+  const { deployment, sets, counts, unixUs } = seen;
+  if (!hasProgressDeadline(deployment)) return removeCondition(conditions, PROGRESSING);
+  const stored = findCondition(conditions, PROGRESSING);
+  const state = stored?.reason !== DONE[1] ? 'underway' : counts.replicas === counts.updatedReplicas ? 'finished' : 'disturbed';
+  const next = TRANSITIONS[state][trendOf(seen)];
+  if (!next) return conditions;
+  const subject = sets.current ? `ReplicaSet "${sets.current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
+  // Without its reason the stored condition never counts as unchanged, so each advance restarts the deadline.
+  const outdated = conditions.map((each) => (each === stored && next === MOVING ? { ...each, reason: undefined } : each));
+  return setCondition(outdated, newCondition(PROGRESSING, next[0], next[1], `${subject} ${next[2]}.`, unixUs));
+};
+
+const replicaFailure: Rule = (conditions, { sets: { current, old } }) => {
+  const failure = [current, ...old].map((each) => findCondition(each?.status?.conditions, REPLICA_FAILURE)).find(Boolean);
+  if (!failure) return removeCondition(conditions, REPLICA_FAILURE);
+  const copy: DeploymentCondition = { ...failure, lastUpdateTime: failure.lastTransitionTime };
+  return setCondition(conditions, copy);
+};
+
+/** Undefined if the stored status already says the same. */
+function publish({ steps }: Sync, seen: Observations, rules: readonly Rule[]): Outcome | undefined {
+  const { deployment, counts, sets } = seen;
+  const stored = deployment.status ?? {};
+  const terminatingReplicas = sumTerminating(allOf(sets));
+  const conditions = rules.reduce((each, rule) => rule(each, seen), conditionsOf(stored));
+  const sameCounts = terminatingReplicas === stored.terminatingReplicas && COUNTS.every((name) => counts[name] === (stored[name] ?? 0));
+  if (sameCounts && sameConditions(conditions, conditionsOf(stored))) return undefined;
+  const status: { -readonly [field in keyof DeploymentStatus]: DeploymentStatus[field] } = {};
+  for (const name of COUNTS) if (counts[name] !== 0) status[name] = counts[name];
+  if (terminatingReplicas !== undefined) status.terminatingReplicas = terminatingReplicas;
+  if (stored.collisionCount !== undefined) status.collisionCount = stored.collisionCount;
+  status.conditions = conditions;
+  const { replicas, updatedReplicas, availableReplicas } = counts;
+  const reason = findCondition(conditions, PROGRESSING)?.reason ?? '';
+  steps.action('updateStatus', { replicas, updatedReplicas, availableReplicas, progressing: reason });
+  return { lastWrite: statusWrite({ ...deployment, status }) };
+}
+
+/** For a sync that does not advance the rollout, and so does not judge it. */
+export function syncPlainStatus(sync: Sync, sets: RevisionSets): Outcome {
+  return publish(sync, observe(sync, sets), [available]) ?? {};
+}
+
+/** A rollout that stands still is looked at again just after its deadline. */
+export function syncRolloutStatus(sync: Sync, sets: RevisionSets): Outcome {
+  const seen = observe(sync, sets);
+  const written = publish(sync, seen, [available, progressing, replicaFailure]);
+  const leftUs = written || isComplete(seen.deployment, seen.counts) ? Infinity : timeLeftUs(seen);
+  return leftUs === Infinity ? (written ?? {}) : { requeueAfterUs: leftUs < SECOND_US ? 'limited' : leftUs + SECOND_US };
+}
