@@ -1,4 +1,4 @@
-// kubectl autoscale (models kubectl's pkg/cmd/autoscale).
+// kubectl autoscale.
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
 import { canonicalQuantity, quantityError } from '../../sim/api/quantity.ts';
@@ -6,15 +6,70 @@ import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { resetPrinter, dryRunOf, report } from '../print.ts';
-import type { Task } from '../program.ts';
+import type { Flags } from '../flags.ts';
+import { objectCommand, staysLocal } from '../proposals.ts';
+import type { Proposal } from '../proposals.ts';
 import type { Item } from '../resources.ts';
-import { visit } from '../selection.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, checkWriteFlags, writeFlags } from '../writes.ts';
-import { createGenerated } from './create/generator.ts';
+import { generatedWrite } from './create/generator.ts';
 
-export const autoscale: Command = {
+/** The resources that can have a target, with the unit of a bare number. */
+const UNITS = { cpu: 'm', memory: 'Mi' };
+
+const average = (quantity: string): JsonObject => ({ averageValue: canonicalQuantity(quantity), type: 'AverageValue' });
+
+/** The first form that matches a target gives the target, or the reason why it is none. */
+const TARGET_FORMS: readonly (readonly [RegExp, (text: string, name: string, unit: string) => JsonObject | string])[] = [
+  [/^\d+%$/, (text) => ({ averageUtilization: parseInt(text, 10), type: 'Utilization' })],
+  [/%$/, (text) => `invalid percentage value: ${text.slice(0, -1)}`],
+  [/^[+-]?(?:\d+\.?\d*|\.\d+)$/, (text, _, unit) => average(`${Number(text)}${unit}`)],
+  [/^/, (text, name) => (quantityError(text) ? `invalid resource ${name} value: ${text}` : average(text))],
+];
+
+function targetsOf(flags: Flags): readonly { readonly name: string; readonly target: JsonObject | string | undefined }[] {
+  return Object.entries(UNITS).flatMap(([name, unit]) => {
+    const text = name === 'cpu' && flags.number('cpu-percent') > 0 ? `${flags.number('cpu-percent')}%` : flags.text(name).trim();
+    return text === '' && flags.text(name) === ''
+      ? []
+      : [{ name, target: TARGET_FORMS.find(([form]) => form.test(text))?.[1](text, name, unit) }];
+  });
+}
+
+function propose(shell: Shell, { kind: { kind, group, version, plural, subresources }, name }: Item): Proposal {
+  const { flags } = shell;
+  if (!subresources.includes('scale'))
+    throw new KubectlError(
+      `cannot autoscale a ${kind}: could not find scale subresource for ${group}/${version}, Resource=${plural} in discovery information`,
+    );
+  const autoscaler = (apiVersion: string, metrics: readonly JsonObject[], status: JsonObject): JsonObject => ({
+    apiVersion,
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name: flags.text('name') || name },
+    spec: {
+      maxReplicas: flags.number('max'),
+      ...(metrics.length > 0 && { metrics }),
+      ...(flags.number('min') > 0 && { minReplicas: flags.number('min') }),
+      scaleTargetRef: { apiVersion: apiVersionOf(group, version), kind, name },
+    },
+    status: { ...status, desiredReplicas: 0 },
+  });
+  const metrics = targetsOf(flags).map((resource) => ({ resource: resource as JsonObject, type: 'Resource' }));
+  const cpu = flags.text('cpu').trim();
+  const incompatible = 'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1';
+  return {
+    ...generatedWrite(shell, autoscaler('autoscaling/v2', metrics, { currentMetrics: null })),
+    refusal: () =>
+      cpu.endsWith('%') && flags.text('memory') === ''
+        ? generatedWrite(shell, autoscaler('autoscaling/v1', [], { currentReplicas: 0 }))
+        : new KubectlError(`${incompatible}: ${cpu === '' ? 'empty input' : '%!w(<nil>)'}`),
+    word: staysLocal(shell) ? 'created' : 'autoscaled',
+    isTyped: true,
+    isAlone: true,
+  };
+}
+
+export const autoscale: Command = objectCommand({
   name: 'autoscale',
   about:
     'Creates an autoscaler that automatically chooses and sets the number of pods that run in a Kubernetes cluster. The command will attempt to use the autoscaling/v2 API first, in case of an error, it will fall back to autoscaling/v1 API.',
@@ -33,76 +88,17 @@ export const autoscale: Command = {
       deprecated: "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
     }),
   ],
-  *run(shell) {
-    const { flags } = shell;
-    const [min, max, percent, cpu, memory] = [
-      flags.number('min'),
-      flags.number('max'),
-      flags.number('cpu-percent'),
-      flags.text('cpu'),
-      flags.text('memory'),
-    ];
-    checkWriteFlags(shell);
-    if (max < 1) throw new KubectlError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-    if (max < min) throw new KubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-    if (percent > 0 && cpu !== '') throw new KubectlError('--cpu-percent and --cpu are mutually exclusive');
-    const metrics = [
-      ...(percent > 0 ? [metric('cpu', `${percent}%`)] : []),
-      ...(cpu === '' ? [] : [metric('cpu', cpu)]),
-      ...(memory === '' ? [] : [metric('memory', memory)]),
-    ];
-    const spec = { maxReplicas: max, ...(metrics.length > 0 && { metrics }), ...(min > 0 && { minReplicas: min }) };
-    const count = yield* visit(shell, shell.words, {}, (item) => autoscaleItem(shell, item, spec));
-    if (count === 0 && shell.errors.length === 0) throw new KubectlError('no objects passed to autoscale');
-  },
-};
-
-/** Parses a target: a percentage of the request (`70%`) or an average value per pod. Bare numbers are millicores or mebibytes. */
-function metric(name: 'cpu' | 'memory', given: string): JsonObject {
-  const text = given.trim();
-  if (text.endsWith('%') && !/^\d+%$/.test(text)) throw new KubectlError(`invalid percentage value: ${text.slice(0, -1)}`);
-  const amount = /^[+-]?(?:\d+\.?\d*|\.\d+)$/.test(text) ? `${Number(text)}${name === 'cpu' ? 'm' : 'Mi'}` : text;
-  if (!text.endsWith('%') && quantityError(amount) !== undefined) throw new KubectlError(`invalid resource ${name} value: ${text}`);
-  const target = text.endsWith('%')
-    ? { averageUtilization: Number(text.slice(0, -1)), type: 'Utilization' }
-    : { averageValue: canonicalQuantity(amount), type: 'AverageValue' };
-  return { resource: { name, target }, type: 'Resource' };
-}
-
-function* autoscaleItem(shell: Shell, { kind, name }: Item, spec: JsonObject): Task {
-  const apiVersion = apiVersionOf(kind.group, kind.version);
-  if (!kind.subresources.includes('scale'))
-    throw new KubectlError(
-      `cannot autoscale a ${kind.kind}: could not find scale subresource for ${kind.group}/${kind.version}, Resource=${kind.plural} in discovery information`,
-    );
-  const scaler = {
-    apiVersion: 'autoscaling/v2',
-    kind: 'HorizontalPodAutoscaler',
-    metadata: { name: shell.flags.text('name') || name },
-    spec: { ...spec, scaleTargetRef: { apiVersion, kind: kind.kind, name } },
-    status: { currentMetrics: null, desiredReplicas: 0 },
-  };
-  report(resetPrinter(shell), dryRunOf(shell) === 'client' ? 'created' : 'autoscaled', yield* createAny(shell, scaler), true);
-}
-
-/** If the server rejects the object, retries with the older API version, provided that it can express the spec. */
-function* createAny(shell: Shell, scaler: JsonObject): Task<JsonObject> {
-  try {
-    return yield* createGenerated(shell, scaler);
-  } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
-    const [cpu, memory] = [shell.flags.text('cpu').trim(), shell.flags.text('memory')];
-    if (cpu === '' || memory !== '' || !cpu.endsWith('%')) {
-      throw new KubectlError(
-        `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${cpu === '' ? 'empty input' : '%!w(<nil>)'}`,
-      );
-    }
-    const { metrics: _, ...spec } = scaler['spec'] as JsonObject;
-    return yield* createGenerated(shell, {
-      ...scaler,
-      apiVersion: 'autoscaling/v1',
-      spec,
-      status: { currentReplicas: 0, desiredReplicas: 0 },
-    });
-  }
-}
+  objections: [
+    checkWriteFlags,
+    ({ flags }) => flags.number('max') < 1 && `--max=MAXPODS is required and must be at least 1, max: ${flags.number('max')}`,
+    ({ flags }) =>
+      flags.number('max') < flags.number('min') &&
+      `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${flags.number('max')}, min: ${flags.number('min')}`,
+    ({ flags }) => flags.number('cpu-percent') > 0 && flags.text('cpu') !== '' && '--cpu-percent and --cpu are mutually exclusive',
+    ({ flags }) =>
+      targetsOf(flags)
+        .map(({ target }) => target)
+        .find((target) => typeof target === 'string'),
+  ],
+  propose,
+});

@@ -1,75 +1,64 @@
-// kubectl certificate approve and deny (models kubectl's pkg/cmd/certificates).
+// kubectl certificate approve and deny.
 import { formatTime } from '../../base/time.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { gvrOf } from '../../sim/api/kind.ts';
-import type { ApiObject } from '../../sim/api/meta.ts';
-import { getRequest, updateRequest } from '../../sim/client/requests.ts';
+import { qualifiedName } from '../../sim/api/meta.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
+import { KubectlError, serverError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool } from '../flags.ts';
-import { OUTPUT_FLAGS, requirePrinter, printResult } from '../print.ts';
+import { OUTPUT_FLAGS, requirePrinter } from '../print.ts';
 import type { Task } from '../program.ts';
+import { objectCommand, readOf, updateOf } from '../proposals.ts';
+import type { Proposal } from '../proposals.ts';
 import type { Item } from '../resources.ts';
-import { visit } from '../selection.ts';
-import { fetch, send } from '../shell.ts';
+import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 
-type Decision = 'Approved' | 'Denied';
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
-  readonly lastUpdateTime?: string;
+const KIND = 'CertificateSigningRequest.certificates.k8s.io';
+const MAX_RETRIES = 10;
+/** Each verb with the condition that it sets. A request can only ever have one of them. */
+const CONDITIONS = { Approve: 'Approved', Deny: 'Denied' };
+type Verb = keyof typeof CONDITIONS;
+
+function* decision(shell: Shell, item: Item, verb: Verb, retries: number): Task<Proposal> {
+  const kind = qualifiedName(item.kind.kind, item.kind.group);
+  if (kind !== KIND) throw new KubectlError(`can only handle ${KIND} objects, got ${kind}`);
+  const fresh = yield* fetch<JsonObject>(shell, readOf(item));
+  const status = (fresh['status'] ?? {}) as { readonly conditions?: readonly JsonObject[] };
+  const { conditions = [] } = status;
+  const type = CONDITIONS[verb];
+  const decided = Object.values(CONDITIONS).filter((each) => conditions.some((condition) => condition['type'] === each));
+  const opposite = decided.find((each) => each !== type);
+  if (opposite) throw new KubectlError(`certificate signing request ${JSON.stringify(item.name)} is already ${opposite}`);
+  const word = type.toLowerCase();
+  const message = `This CSR was ${word} by kubectl certificate ${verb.toLowerCase()}.`;
+  const condition = { type, status: 'True', reason: `Kubectl${verb}`, message, lastUpdateTime: formatTime(shell.unixUs) };
+  const next = decided.length > 0 ? fresh : { ...fresh, status: { ...status, conditions: [...conditions, condition] } };
+  return {
+    request: next !== fresh || shell.flags.on('force') ? updateOf(item, next, 'approval') : undefined,
+    refusal: (response) => (response.code === 409 && retries > 0 ? decision(shell, item, verb, retries - 1) : serverError(response)),
+    word,
+    preview: fresh,
+    shown: item.object,
+  };
 }
 
-const MAX_CONFLICTS = 10;
+const certificateCommand = (verb: Verb): Command =>
+  objectCommand({
+    name: `certificate ${verb.toLowerCase()}`,
+    about: `${verb} a certificate signing request.`,
+    flags: [...FILE_FLAGS, ...OUTPUT_FLAGS, bool('force')],
+    objections: [
+      requirePrinter,
+      (shell) => shell.words.length === 0 && !hasFiles(shell) && 'one or more CSRs must be specified as <name> or -f <filename>',
+    ],
+    selection: ({ words }) => ({
+      words: words.map((word) => (word.includes('/') ? word : `certificatesigningrequests/${word}`)),
+      latest: true,
+    }),
+    ifNone: 'No resources found\n',
+    propose: (shell, item) => decision(shell, item, verb, MAX_RETRIES),
+  });
 
-const decisionCommand = (verb: 'approve' | 'deny', decision: Decision): Command => ({
-  name: `certificate ${verb}`,
-  about: `${verb === 'approve' ? 'Approve' : 'Deny'} a certificate signing request.`,
-  flags: [...FILE_FLAGS, ...OUTPUT_FLAGS, bool('force')],
-  *run(shell) {
-    requirePrinter(shell);
-    if (shell.words.length === 0 && !hasFiles(shell))
-      throw new KubectlError('one or more CSRs must be specified as <name> or -f <filename>');
-    const count = yield* visit(
-      shell,
-      shell.words.map((word) => (word.includes('/') ? word : `certificatesigningrequests/${word}`)),
-      { latest: true },
-      (item) => decide(shell, item, verb, decision),
-    );
-    if (count === 0 && shell.errors.length === 0) shell.print('No resources found');
-  },
-});
-
-function* decide(shell: Shell, item: Item, verb: 'approve' | 'deny', decision: Decision): Task {
-  if (item.kind.kind !== 'CertificateSigningRequest')
-    throw new KubectlError(
-      `can only handle CertificateSigningRequest.certificates.k8s.io objects, got ${item.kind.kind}${item.kind.group === '' ? '' : `.${item.kind.group}`}`,
-    );
-  for (let i = 0; ; i++) {
-    const request = yield* fetch<ApiObject & { readonly status?: JsonObject }>(shell, getRequest(gvrOf(item.kind), '', item.name));
-    const conditions = (request.status?.['conditions'] ?? []) as unknown as readonly Condition[];
-    const opposite = conditions.find(({ type }) => type === (decision === 'Approved' ? 'Denied' : 'Approved'));
-    if (opposite) throw new KubectlError(`certificate signing request ${JSON.stringify(item.name)} is already ${opposite.type}`);
-    const isDecided = conditions.some(({ type }) => type === decision);
-    if (isDecided && !shell.flags.on('force')) break;
-    const condition: Condition = {
-      type: decision,
-      status: 'True',
-      reason: decision === 'Approved' ? 'KubectlApprove' : 'KubectlDeny',
-      message: `This CSR was ${decision.toLowerCase()} by kubectl certificate ${verb}.`,
-      lastUpdateTime: formatTime(shell.unixUs),
-    };
-    const next = isDecided ? request : { ...request, status: { ...request.status, conditions: [...conditions, condition] } };
-    const response = yield* send(shell, updateRequest(gvrOf(item.kind), next as ApiObject, 'approval'));
-    if (!isErrorResponse(response)) break;
-    if (response.code !== 409 || i >= MAX_CONFLICTS) throw serverError(response);
-  }
-  printResult(shell, decision.toLowerCase(), item.object);
-}
-
-export const approve = decisionCommand('approve', 'Approved');
-export const deny = decisionCommand('deny', 'Denied');
+export const approve = certificateCommand('Approve');
+export const deny = certificateCommand('Deny');

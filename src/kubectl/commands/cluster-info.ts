@@ -1,109 +1,143 @@
-// kubectl cluster-info.
-import type { Namespace, Pod, Service } from '../../sim/api/generated/types.ts';
+// kubectl cluster-info and cluster-info dump. Their output is a tree of sections, each made from the answer to one request.
+import type { Pod, Service } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { listRequest } from '../../sim/client/requests.ts';
+import type { RequestSpec } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
+import { KubectlError } from '../errors.ts';
 import { flag } from '../flags.ts';
-import { OUTPUT_FLAGS } from '../print.ts';
+import { podRequest } from '../pod-streams.ts';
 import { containersOf } from '../pods.ts';
+import { OUTPUT_FLAGS } from '../print.ts';
 import { printerOf } from '../printers.ts';
 import type { Task } from '../program.ts';
+import { caught } from '../proposals.ts';
 import { ALL_NAMESPACES } from '../resources.ts';
-import { attempt, fetch, send } from '../shell.ts';
-import type { ListOf, Shell } from '../shell.ts';
-import { podRequest } from '../pod-streams.ts';
+import { attempt } from '../shell.ts';
+import type { Shell } from '../shell.ts';
 
-const clusterInfo: Command = {
-  name: 'cluster-info',
-  about:
-    "Display addresses of the control plane and services with label kubernetes.io/cluster-service=true. To further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.",
-  flags: [],
-  *run(shell) {
-    const { server, flags } = shell;
-    const request = listRequest({ group: '', version: 'v1', resource: 'services' }, flags.text('namespace') || 'kube-system', {
-      labelSelector: 'kubernetes.io/cluster-service=true',
-    });
-    const found = yield* attempt<ListOf<Service>>(shell, request);
-    if (found instanceof KubectlError) shell.errors.push(found);
-    else shell.print(`Kubernetes control plane is running at ${server}`);
-    for (const service of found instanceof KubectlError ? [] : found.items)
-      shell.print(
-        `${service.metadata.labels?.['kubernetes.io/name'] || (service.metadata.name ?? '')} is running at ${linkTo(service, server)}`,
-      );
-    shell.print("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.");
-  },
-};
-
-/** A Service's URL, through its load balancer or else the API server's proxy. */
-function linkTo({ metadata: { name = '', namespace = '' }, spec, status }: Service, server: string): string {
-  const ports = spec?.ports ?? [];
-  const ingress = status?.loadBalancer?.ingress?.[0];
-  if (ingress) return ports.map(({ port }) => `http://${ingress.ip || (ingress.hostname ?? '')}:${port} `).join('');
-  const [first] = ports;
-  const isSecure = first?.name === 'https' || first?.port === 443;
-  const target = first ? [...(isSecure ? ['https'] : []), name, ...(isSecure || first.name ? [first.name ?? ''] : [])].join(':') : name;
-  return `${server}/api/v1/namespaces/${namespace}/services/${target}/proxy`;
+interface Body {
+  readonly items?: readonly ApiObject[];
+  readonly plainText?: string;
 }
 
-/** The resources that are dumped for each namespace. */
-const DUMPED_RESOURCES = [
-  ['', 'events'],
-  ['', 'replicationcontrollers'],
-  ['', 'services'],
-  ['apps', 'daemonsets'],
-  ['apps', 'deployments'],
-  ['apps', 'replicasets'],
-  ['', 'pods'],
-] as const;
+interface Section {
+  readonly request: RequestSpec;
+  /** Text to print, and further sections. */
+  readonly parts: (body: Body) => readonly Part[];
+  /** Without this, a refusal ends the command. */
+  readonly ifRefused?: (message: string) => string;
+}
+type Part = string | Section;
 
-const dump: Command = {
-  name: 'cluster-info dump',
-  about:
-    "Dump cluster information out suitable for debugging and diagnosing cluster problems.  By default, dumps everything to stdout. You can optionally specify a directory with --output-directory.  If you specify a directory, Kubernetes will build a set of files in that directory.  By default, only dumps things in the current namespace and 'kube-system' namespace, but you can switch to a different namespace with the --namespaces flag, or specify --all-namespaces to dump all namespaces.",
-  flags: [
-    { ...flag('output', 'string', { short: 'o' }), initial: 'json' },
-    ...OUTPUT_FLAGS.slice(1),
-    flag('output-directory'),
-    flag('namespaces', 'strings'),
-    ALL_NAMESPACES,
-    flag('pod-running-timeout', 'duration', { initial: '20s' }),
-  ],
-  *run(shell) {
-    const { flags, namespace } = shell;
-    const directory = flags.text('output-directory');
-    if (directory !== '' && directory !== '-')
-      throw new KubectlError(
-        `mkdir ${directory}: this kubectl has no directory to write to. Without --output-directory everything is printed.`,
-      );
-    yield* printList(shell, '', 'nodes', '');
-    const everywhere = flags.on('all-namespaces')
-      ? yield* fetch<ListOf<Namespace>>(shell, listRequest({ group: '', version: 'v1', resource: 'namespaces' }, '', {}))
-      : undefined;
-    const named = flags.all('namespaces').length > 0 ? flags.all('namespaces') : ['kube-system', namespace];
-    for (const each of everywhere?.items.map(({ metadata }) => metadata.name ?? '') ?? named) {
-      let pods: readonly Pod[] = [];
-      for (const [group, resource] of DUMPED_RESOURCES) pods = yield* printList(shell, group, resource, each) as Task<readonly Pod[]>;
-      for (const pod of pods) for (const { name } of containersOf(pod)) yield* dumpLog(shell, pod, name);
+function* print(shell: Shell, parts: readonly Part[]): Task {
+  for (const part of parts) {
+    if (typeof part === 'string') {
+      shell.write('out', part);
+      continue;
     }
+    const answer = yield* attempt<Body>(shell, part.request);
+    if (!(answer instanceof KubectlError)) yield* print(shell, part.parts(answer));
+    else if (part.ifRefused) shell.write('out', part.ifRefused(answer.message));
+    else throw answer;
+  }
+}
+
+const listOf = (resource: string, namespace = '', group = ''): RequestSpec =>
+  listRequest({ group, version: 'v1', resource }, namespace, {});
+
+function linkTo(server: string, { metadata: { name, namespace }, spec: { ports = [] } = {}, status }: Service): string {
+  const [ingress] = status?.loadBalancer?.ingress ?? [];
+  if (ingress) return ports.map(({ port }) => `http://${ingress.ip || (ingress.hostname ?? '')}:${port} `).join('');
+  const { port, name: portName = '' } = ports[0] ?? {};
+  const target = port === 443 || portName === 'https' ? ['https', name, portName] : [name, portName].filter(Boolean);
+  return `${server}/api/v1/namespaces/${namespace}/services/${target.join(':')}/proxy`;
+}
+
+const addresses = (shell: Shell): Section => ({
+  request: {
+    ...listOf('services', shell.flags.text('namespace') || 'kube-system'),
+    options: { labelSelector: 'kubernetes.io/cluster-service=true' },
   },
-};
+  parts: ({ items = [] }) =>
+    [
+      ['Kubernetes control plane', shell.server],
+      ...items.map((each) => [each.metadata.labels?.['kubernetes.io/name'] || each.metadata.name, linkTo(shell.server, each as Service)]),
+    ].map(([title, link]) => `${title} is running at ${link}\n`),
+});
 
-function* printList(shell: Shell, group: string, resource: string, namespace: string): Task<readonly ApiObject[]> {
-  const list = yield* fetch<ListOf<ApiObject>>(shell, listRequest({ group, version: 'v1', resource }, namespace, {}));
-  const items = list.items.map(({ kind: _kind, apiVersion: _version, ...object }) => object);
-  const separator = shell.flags.text('output') === 'yaml' && shell.stdout !== '' ? '---\n' : '';
-  shell.stdout += separator + (printerOf(shell, { isTyped: true })?.({ ...list, items: items.length === 0 ? null : items }) ?? '');
-  return list.items;
+function logsOf(pod: Pod): readonly Part[] {
+  return containersOf(pod).flatMap(({ name }): readonly Part[] => {
+    const mark = (word: string): string =>
+      `==== ${word} logs for container ${name} of pod ${pod.metadata.namespace}/${pod.metadata.name} ====\n`;
+    const log: Section = {
+      request: podRequest(pod, 'log', { container: name }),
+      parts: ({ plainText = '' }) => [plainText],
+      ifRefused: (message) => `Request log error: ${message}\n`,
+    };
+    return [mark('START'), log, mark('END')];
+  });
 }
 
-function* dumpLog(shell: Shell, pod: Pod, container: string): Task {
-  const of = `container ${container} of pod ${pod.metadata.namespace ?? ''}/${pod.metadata.name ?? ''} ====`;
-  const response = yield* send(shell, podRequest(pod, 'log', { container }));
-  const text = isErrorResponse(response)
-    ? `Request log error: ${serverError(response).message}\n`
-    : (response.body as unknown as { readonly plainText: string }).plainText;
-  shell.stdout += `==== START logs for ${of}\n${text}==== END logs for ${of}\n`;
+const DUMPED_BY_GROUP = { '': ['events', 'replicationcontrollers', 'services'], apps: ['daemonsets', 'deployments', 'replicasets'] };
+
+function dumpOf(shell: Shell): readonly Part[] {
+  const { flags } = shell;
+  const listing = (request: RequestSpec): Section => ({
+    request,
+    parts({ items = [], ...list }) {
+      const printer = printerOf(shell, { isTyped: true });
+      const bare = items.map(({ kind: _kind, apiVersion: _version, ...item }) => item);
+      const separator = flags.text('output') === 'yaml' && shell.stdout !== '' ? '---\n' : '';
+      const text = printer ? separator + printer({ ...list, items: bare.length > 0 ? bare : null }) : '';
+      return [text, ...(request.gvr.resource === 'pods' ? items.flatMap((pod) => logsOf(pod as Pod)) : [])];
+    },
+  });
+  const contentsOf = (namespace = ''): readonly Part[] => [
+    ...Object.entries(DUMPED_BY_GROUP).flatMap(([group, resources]) =>
+      resources.map((resource) => listing(listOf(resource, namespace, group))),
+    ),
+    listing(listOf('pods', namespace)),
+  ];
+  const everywhere: Section = {
+    request: listOf('namespaces'),
+    parts: ({ items = [] }) => items.flatMap(({ metadata }) => contentsOf(metadata.name)),
+  };
+  const named = flags.all('namespaces').length > 0 ? flags.all('namespaces') : ['kube-system', shell.namespace];
+  return [listing(listOf('nodes')), ...(flags.on('all-namespaces') ? [everywhere] : named.flatMap((namespace) => contentsOf(namespace)))];
 }
 
-export const CLUSTER_COMMANDS: readonly Command[] = [clusterInfo, dump];
+const HINT = "To further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.";
+
+export const CLUSTER_COMMANDS: readonly Command[] = [
+  {
+    name: 'cluster-info',
+    about: `Display addresses of the control plane and services with label kubernetes.io/cluster-service=true. ${HINT}`,
+    flags: [],
+    *run(shell) {
+      const error = yield* caught(print(shell, [addresses(shell)]));
+      if (error) shell.errors.push(error);
+      shell.print(`\n${HINT}`);
+    },
+  },
+  {
+    name: 'cluster-info dump',
+    about:
+      "Dump cluster information out suitable for debugging and diagnosing cluster problems.  By default, dumps everything to stdout. You can optionally specify a directory with --output-directory.  If you specify a directory, Kubernetes will build a set of files in that directory.  By default, only dumps things in the current namespace and 'kube-system' namespace, but you can switch to a different namespace with the --namespaces flag, or specify --all-namespaces to dump all namespaces.",
+    flags: [
+      ...OUTPUT_FLAGS.map((each) => (each.name === 'output' ? { ...each, initial: 'json' } : each)),
+      flag('output-directory'),
+      flag('namespaces', 'strings'),
+      ALL_NAMESPACES,
+      flag('pod-running-timeout', 'duration', { initial: '20s' }),
+    ],
+    *run(shell) {
+      const directory = shell.flags.text('output-directory');
+      if (directory !== '' && directory !== '-')
+        throw new KubectlError(
+          `mkdir ${directory}: this kubectl has no directory to write to. Without --output-directory everything is printed.`,
+        );
+      yield* print(shell, dumpOf(shell));
+    },
+  },
+];

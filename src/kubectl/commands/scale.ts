@@ -1,22 +1,80 @@
-// kubectl scale (models kubectl's pkg/cmd/scale and pkg/scale).
+// kubectl scale.
 import { SECOND_US } from '../../base/time.ts';
-import type { JsonObject, Scale } from '../../sim/api/generated/types.ts';
-import { gvrOf } from '../../sim/api/kind.ts';
-import type { ApiObject } from '../../sim/api/meta.ts';
-import { getRequest, patchRequest, updateRequest } from '../../sim/client/requests.ts';
+import type { JsonObject } from '../../sim/api/generated/types.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
+import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { poll } from '../polling.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, report, requirePrinter } from '../print.ts';
 import type { Task } from '../program.ts';
+import { caught, patchOf, raise, readOf, record, requireObjects, staysLocal, submit, updateOf } from '../proposals.ts';
+import type { Objection, Write } from '../proposals.ts';
+import { LABEL_SELECTOR } from '../resources.ts';
 import type { Item } from '../resources.ts';
 import { selectedItems } from '../selection.ts';
-import { fetch, send } from '../shell.ts';
+import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, withWriteOptions } from '../writes.ts';
-import { record } from './patch.ts';
+
+const RETRY_FOR_US = 300 * SECOND_US;
+
+const OBJECTIONS: readonly Objection[] = [
+  requirePrinter,
+  ({ flags }) => flags.number('replicas') < 0 && 'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
+  ({ flags }) => flags.number('current-replicas') < -1 && 'The --current-replicas must specify an integer of -1 or greater',
+];
+
+const replicasIn = (scale: JsonObject, part: 'spec' | 'status'): number =>
+  Number((scale[part] as JsonObject | undefined)?.['replicas'] ?? 0);
+
+/** The flags that say what the Scale must be like beforehand, each with the value that means "anything". */
+const PRECONDITIONS = [
+  { name: 'current-replicas', unset: '-1', about: 'replicas', actual: (scale: JsonObject) => String(replicasIn(scale, 'spec')) },
+  {
+    name: 'resource-version',
+    unset: '',
+    about: 'resource version',
+    actual: (scale: JsonObject) => (scale['metadata'] as { readonly resourceVersion?: string }).resourceVersion ?? '',
+  },
+];
+
+/** Without preconditions a patch will do. With them, the update of the Scale that was checked fails if it has changed since. */
+function* resizing(shell: Shell, item: Item): Task<Write> {
+  const { flags } = shell;
+  const expected = (name: string): string => (name === 'current-replicas' ? String(flags.number(name)) : flags.text(name));
+  const preconditions = staysLocal(shell) ? [] : PRECONDITIONS.filter(({ name, unset }) => expected(name) !== unset);
+  const preview = { spec: { replicas: flags.number('replicas') } };
+  const scale = preconditions.length > 0 && (yield* fetch<JsonObject>(shell, readOf(item, 'scale')));
+  const broken = scale && preconditions.find(({ name, actual }) => actual(scale) !== expected(name));
+  if (broken) throw new KubectlError(`Expected ${broken.about} to be ${expected(broken.name)}, was ${broken.actual(scale)}`);
+  const request = scale ? updateOf(item, { ...scale, ...preview }, 'scale') : patchOf(item, 'merge', preview, 'scale');
+  return { request: withWriteOptions(shell, request), preview };
+}
+
+/** The wait also ends if someone else asks for another size. */
+function* awaitSize(shell: Shell, item: Item): Task {
+  const [wanted, timeoutUs] = [shell.flags.number('replicas'), shell.flags.durationUs('timeout')];
+  if (timeoutUs === 0 || dryRunOf(shell) !== 'none') return;
+  const isSettled = yield* poll(shell, SECOND_US, timeoutUs, function* () {
+    const scale = yield* fetch<JsonObject>(shell, readOf(item, 'scale'));
+    return replicasIn(scale, 'status') === wanted || replicasIn(scale, 'spec') !== wanted || undefined;
+  });
+  if (!isSettled) throw new KubectlError(`timed out waiting for ${JSON.stringify(item.name)} to be synced`);
+}
+
+function* scaleItem(shell: Shell, item: Item): Task {
+  const { kind, object } = item;
+  const answer = yield* poll(shell, SECOND_US, RETRY_FOR_US, function* () {
+    const result = yield* caught(submit(shell, yield* resizing(shell, item)));
+    return result instanceof KubectlError && result.status?.code === 409 ? undefined : result;
+  });
+  if (!answer || answer instanceof KubectlError) throw answer ?? new KubectlError('context deadline exceeded');
+  yield* awaitSize(shell, item);
+  if (!staysLocal(shell)) yield* record(shell, item);
+  const spec = { ...(object['spec'] as JsonObject), replicas: replicasIn(answer, 'spec') };
+  report(shell, 'scaled', kind.group === '' || kind.group === 'apps' ? { ...object, spec } : object);
+}
 
 export const scale: Command = {
   name: 'scale',
@@ -26,7 +84,7 @@ export const scale: Command = {
     ...OUTPUT_FLAGS,
     DRY_RUN,
     RECORD,
-    flag('selector', 'string', { short: 'l' }),
+    LABEL_SELECTOR,
     bool('all'),
     flag('replicas', 'int', { required: true }),
     flag('current-replicas', 'int', { initial: '-1' }),
@@ -34,71 +92,14 @@ export const scale: Command = {
     flag('timeout', 'duration', { initial: '0s' }),
   ],
   *run(shell) {
-    const { flags } = shell;
-    requirePrinter(shell);
-    if (flags.number('replicas') < 0)
-      throw new KubectlError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
-    if (flags.number('current-replicas') < -1) throw new KubectlError('The --current-replicas must specify an integer of -1 or greater');
-    const items = yield* selectedItems(shell, shell.words, { everything: flags.on('all') });
-    if (flags.text('resource-version') !== '' && items.length > 1)
+    raise(OBJECTIONS, shell);
+    const items = yield* selectedItems(shell, shell.words, { everything: shell.flags.on('all') });
+    if (items.length > 1 && shell.flags.text('resource-version') !== '')
       throw new KubectlError('cannot use --resource-version with multiple resources');
-    if (items.length === 0 && shell.errors.length === 0) throw new KubectlError('no objects passed to scale');
-    // The first scaling failure ends the command and hides any read errors.
+    requireObjects(shell, items.length, 'scale');
+    // The errors of reading are only reported if every object that was read could be scaled.
     const unread = shell.errors.splice(0);
     for (const item of items) yield* scaleItem(shell, item);
     shell.errors.push(...unread);
   },
 };
-
-function* scaleItem(shell: Shell, item: Item): Task {
-  const replicas = shell.flags.number('replicas');
-  const set = dryRunOf(shell) === 'client' ? replicas : yield* poll(shell, SECOND_US, 300 * SECOND_US, () => resize(shell, item, replicas));
-  if (set === undefined) throw new KubectlError('context deadline exceeded');
-  if (dryRunOf(shell) === 'none') yield* waitForReplicas(shell, item, replicas);
-  if (dryRunOf(shell) !== 'client') yield* record(shell, item);
-  const { group } = item.kind;
-  report(
-    shell,
-    'scaled',
-    group === '' || group === 'apps' ? { ...item.object, spec: { ...(item.object['spec'] as JsonObject), replicas: set } } : item.object,
-  );
-}
-
-const scaleOf = ({ kind, namespace, name }: Item): ReturnType<typeof getRequest> => ({
-  ...getRequest(gvrOf(kind), namespace, name),
-  subresource: 'scale',
-});
-
-/** Scales an object. Returns the resulting replica count, or undefined after a conflict, which the caller must retry. */
-function* resize(shell: Shell, item: Item, replicas: number): Task<number | undefined> {
-  const { flags } = shell;
-  const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];
-  const isConditional = size !== -1 || version !== '';
-  const before = isConditional ? yield* fetch<Scale & ApiObject>(shell, scaleOf(item)) : undefined;
-  if (before && size !== -1 && (before.spec?.replicas ?? 0) !== size)
-    throw new KubectlError(`Expected replicas to be ${size}, was ${before.spec?.replicas ?? 0}`);
-  if (before && version !== '' && before.metadata.resourceVersion !== version)
-    throw new KubectlError(`Expected resource version to be ${version}, was ${before.metadata.resourceVersion}`);
-  const request = before
-    ? {
-        ...updateRequest(gvrOf(item.kind), { ...before, spec: { replicas } } as ApiObject, 'scale'),
-        namespace: item.namespace,
-        name: item.name,
-      }
-    : patchRequest(gvrOf(item.kind), item.namespace, item.name, 'merge', { spec: { replicas } }, 'scale');
-  const response = yield* send(shell, withWriteOptions(shell, request));
-  if (response.code === 409) return undefined;
-  if (isErrorResponse(response)) throw serverError(response);
-  return (response.body as unknown as Scale).spec?.replicas ?? 0;
-}
-
-/** --timeout: waits until the requested number of replicas exist. */
-function* waitForReplicas(shell: Shell, item: Item, replicas: number): Task {
-  const forUs = shell.flags.durationUs('timeout');
-  if (forUs === 0) return;
-  const isSized = yield* poll(shell, SECOND_US, forUs, function* () {
-    const { spec, status } = yield* fetch<Scale>(shell, scaleOf(item));
-    return (spec?.replicas ?? 0) !== replicas || status?.replicas === replicas ? true : undefined;
-  });
-  if (!isSized) throw new KubectlError(`timed out waiting for ${JSON.stringify(item.name)} to be synced`);
-}

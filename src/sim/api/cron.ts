@@ -1,7 +1,6 @@
 // Cron schedules. A schedule is read into a flat list of terms, and a column's values are the numbers that one of its terms matches.
 import { SECOND_US } from '../../base/time.ts';
 import { parseGoDuration } from '../../go/duration.ts';
-import { goQuote } from '../../go/format.ts';
 import zonesDocument from './generated/time-zones.json';
 
 export interface CronField {
@@ -81,7 +80,7 @@ function termOf(source: string, column: Column): Term {
 function wordFault({ text, value }: Word): string | false {
   if (Number.isSafeInteger(value)) return value < 0 && `negative number (${value}) not allowed: ${text}`;
   const cause = Number.isNaN(value) ? 'invalid syntax' : 'value out of range';
-  return `failed to parse int from ${text}: strconv.Atoi: parsing ${goQuote(text)}: ${cause}`;
+  return `failed to parse int from ${text}: strconv.Atoi: parsing "${text}": ${cause}`;
 }
 
 /** Of the faults of a term, the first is reported. */

@@ -3,21 +3,23 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { withoutNulls } from '../../../sim/api/patch/patch.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, usageError } from '../../errors.ts';
+import { KubectlError } from '../../errors.ts';
 import { FILE_FLAGS, requireFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { LAST_APPLIED, lastApplied, withLastApplied } from '../../last-applied.ts';
 import { dryRunOf, report } from '../../print.ts';
 import type { Task } from '../../program.ts';
+import { noWords, raise, requireObjects, submit } from '../../proposals.ts';
 import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
 import { RECORD, VALIDATE, withChangeCause, validationOf, writeFlags } from '../../writes.ts';
 import { deletionFlags } from '../delete.ts';
-import { createLive, liveObject, patchFor, patchLive, patchLocally } from './client-side.ts';
+import { creation, liveObject, patchFor, patchLocally } from './client-side.ts';
 import { prune, prunedKinds } from './prune.ts';
+import { patchLive } from './recovery.ts';
 import { applyOnServer } from './server-requests.ts';
 
 /** Flags shared with diff. */
@@ -47,13 +49,13 @@ export const apply: Command = {
   ],
   *run(shell) {
     const { flags } = shell;
-    if (shell.words.length > 0) throw usageError('apply', `Unexpected args: [${shell.words.join(' ')}]`);
+    raise([noWords('apply')], shell);
     dryRunOf(shell);
     requireFiles(shell);
     const kinds = flags.on('prune') ? yield* prunedKinds(shell) : [];
     checkFlags(shell);
     const items = yield* selectedItems(shell, [], { canBeUnnamed: true, validates: validationOf(shell) !== 'Ignore' });
-    if (items.length === 0 && shell.errors.length === 0) throw new KubectlError('no objects passed to apply');
+    requireObjects(shell, items.length, 'apply');
     const applied: JsonObject[] = [];
     for (const [done, item] of items.entries()) {
       shell.progress = { done, total: items.length };
@@ -142,7 +144,7 @@ function* applyClientSide(shell: Shell, item: Item): Task<ApplyResult> {
   const isClient = dryRunOf(shell) === 'client';
   if (!live) {
     const object = withoutNulls(withLastApplied(item.object)) as JsonObject;
-    return { word: 'created', object: isClient ? object : yield* createLive(shell, item, object) };
+    return { word: 'created', object: yield* submit(shell, creation(shell, item, object)) };
   }
   if (lastApplied(live) === undefined) shell.warn(missingAnnotation(item));
   const patch = patchFor(item, live);

@@ -3,13 +3,14 @@ import { goYaml } from '../../../go/yaml.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { isErrorResponse, serverError, KubectlError, usageError } from '../../errors.ts';
+import { isErrorResponse, serverError, KubectlError } from '../../errors.ts';
 import type { Command } from '../../command.ts';
 import { requireFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Mapping } from '../../mapping.ts';
 import { withoutManagedFields } from '../../printers.ts';
 import type { Task } from '../../program.ts';
+import { noWords, raise, submit } from '../../proposals.ts';
 import { printedName } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
@@ -18,8 +19,9 @@ import type { Shell } from '../../shell.ts';
 import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { managerFlag } from '../../writes.ts';
 import { APPLY_FLAGS } from './apply.ts';
-import { createLive, liveObject, patchFor, patchLive } from './client-side.ts';
+import { creation, liveObject, patchFor } from './client-side.ts';
 import { findPrunable, prunedKinds } from './prune.ts';
+import { patchLive } from './recovery.ts';
 import { applyRequest } from './server-side.ts';
 
 /** The live and merged text of one object, under the file name that `diff` would show. */
@@ -57,8 +59,7 @@ export const diff: Command = {
 
 function* compare(shell: Shell): Task<boolean> {
   const { flags } = shell;
-  if (shell.words.length > 0) throw usageError('diff', `Unexpected args: [${shell.words.join(' ')}]`);
-  requireFiles(shell);
+  raise([noWords('diff'), requireFiles], shell);
   if (flags.on('force-conflicts') && !flags.on('server-side')) throw new KubectlError('--force-conflicts only works with --server-side');
   const kinds = flags.on('prune') ? yield* prunedKinds(shell) : [];
   const pairs: Pair[] = [];
@@ -104,7 +105,7 @@ function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): 
     if (isErrorResponse(response)) throw serverError(response);
     return response.body as JsonObject;
   }
-  if (!live) return yield* createLive(shell, item, item.object, { dryRun: true });
+  if (!live) return yield* submit(shell, creation(shell, item, item.object, { dryRun: true }));
   const patch = patchFor(item, live, false);
   return Object.keys(patch).length === 0 ? live : yield* patchLive(shell, item, live, patch, { dryRun: true });
 }

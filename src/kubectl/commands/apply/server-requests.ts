@@ -1,50 +1,56 @@
-// The requests of apply --server-side: the apply itself, then a handover of what client-side apply left on the object.
+// The requests of apply --server-side: the apply itself, and the follow-ups that take an object over from client-side apply.
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
-import { gvrOf } from '../../../sim/api/kind.ts';
-import { patchRequest } from '../../../sim/client/requests.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
-import { KubectlError } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
 import { LAST_APPLIED, lastApplied } from '../../last-applied.ts';
 import type { Task } from '../../program.ts';
+import { patchOf, submit } from '../../proposals.ts';
 import type { Item } from '../../resources.ts';
-import { attempt } from '../../shell.ts';
+import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 import { withWriteOptions } from '../../writes.ts';
 import { CONFLICT, MANAGER, applyRequest, entriesOf, hasAnnotation, managerOf, movedFields } from './server-side.ts';
 
-/** Gives the last-applied annotation a manager of its own, so that it survives the handover. */
-function annotationClaim(shell: Shell, { kind, namespace, name }: Item, live: JsonObject): RequestSpec | undefined {
-  const text = lastApplied(live);
-  const isOwned = (): boolean => entriesOf(live).some((entry) => entry.operation === 'Apply' && hasAnnotation(entry));
-  if (managerOf(shell) !== MANAGER || text === undefined || isOwned()) return undefined;
-  const metadata = { annotations: { [LAST_APPLIED]: text }, name, ...(namespace !== '' && { namespace }) };
-  const request = patchRequest(gvrOf(kind), namespace, name, 'apply', { apiVersion: live['apiVersion'], kind: live['kind'], metadata });
-  return withWriteOptions(shell, request, { fieldManager: 'kubectl-last-applied' });
-}
+/** A list of requests, which ends at the first refusal. If all are accepted, the last answer is the live object. */
+type FollowUp = (shell: Shell, item: Item, live: JsonObject) => readonly RequestSpec[];
 
-function handover(shell: Shell, { kind, namespace, name }: Item, live: JsonObject): RequestSpec | undefined {
+/** A manager of its own keeps the last-applied annotation, so that a return to client-side apply stays possible. */
+const keepAnnotation: FollowUp = (shell, item, live) => {
+  const text = lastApplied(live);
+  const isKept = entriesOf(live).some((entry) => entry.operation === 'Apply' && hasAnnotation(entry));
+  if (text === undefined || isKept || managerOf(shell) !== MANAGER) return [];
+  const { name, namespace } = item;
+  const metadata = { annotations: { [LAST_APPLIED]: text }, name, ...(namespace !== '' && { namespace }) };
+  const patch = { apiVersion: live['apiVersion'], kind: live['kind'], metadata };
+  return [withWriteOptions(shell, patchOf(item, 'apply', patch), { fieldManager: 'kubectl-last-applied' })];
+};
+
+/** Once the manager owns the fields of client-side apply, applying again removes those that the manifest no longer has. */
+const takeOverFields: FollowUp = (shell, item, live) => {
   const managedFields = movedFields(live, managerOf(shell));
-  if (!managedFields) return undefined;
-  const { resourceVersion } = live['metadata'] as JsonObject;
+  if (!managedFields) return [];
+  const { resourceVersion } = (live as unknown as ApiObject).metadata;
   const patch = Object.entries({ managedFields, resourceVersion }).map(([key, value]) => ({
     op: 'replace',
     path: `/metadata/${key}`,
     value,
   }));
-  return withWriteOptions(shell, patchRequest(gvrOf(kind), namespace, name, 'json', patch));
-}
+  return [withWriteOptions(shell, patchOf(item, 'json', patch)), applyRequest(shell, item)];
+};
 
-/** The response to a request that may be needless, and whose failure is no error. */
-function* optional(shell: Shell, request: RequestSpec | undefined): Task<JsonObject | undefined> {
-  const result = request && (yield* attempt<JsonObject>(shell, request));
-  return result instanceof KubectlError ? undefined : result;
+function* lastAnswer(shell: Shell, [request, ...rest]: readonly RequestSpec[]): Task<JsonObject | undefined> {
+  const response = request && (yield* send(shell, request));
+  if (!response || isErrorResponse(response)) return undefined;
+  return rest.length > 0 ? yield* lastAnswer(shell, rest) : (response.body as JsonObject);
 }
 
 export function* applyOnServer(shell: Shell, item: Item): Task<JsonObject> {
-  const applied = yield* attempt<JsonObject>(shell, applyRequest(shell, item));
-  if (applied instanceof KubectlError) throw applied.status?.code === 409 ? new KubectlError(applied.message + CONFLICT) : applied;
-  const live = (yield* optional(shell, annotationClaim(shell, item, applied))) ?? applied;
-  // Applying again removes the handed-over fields that the file no longer has.
-  const handedOver = yield* optional(shell, handover(shell, item, live));
-  return (yield* optional(shell, handedOver && applyRequest(shell, item))) ?? live;
+  let live = yield* submit(shell, {
+    request: applyRequest(shell, item),
+    preview: item.object,
+    refusal: (response) => (response.code === 409 ? new KubectlError(serverError(response).message + CONFLICT) : serverError(response)),
+  });
+  for (const followUp of [keepAnnotation, takeOverFields]) live = (yield* lastAnswer(shell, followUp(shell, item, live))) ?? live;
+  return live;
 }

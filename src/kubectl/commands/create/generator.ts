@@ -3,13 +3,14 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, isErrorResponse, serverError, usageError } from '../../errors.ts';
+import { KubectlError, serverError, usageError } from '../../errors.ts';
 import { bool } from '../../flags.ts';
 import { withTypedLastApplied } from '../../last-applied.ts';
 import { mappingFor } from '../../mapping.ts';
-import { dryRunOf, report } from '../../print.ts';
+import { report } from '../../print.ts';
 import type { Task } from '../../program.ts';
-import { fetch, send } from '../../shell.ts';
+import { staysLocal, submit } from '../../proposals.ts';
+import type { Write } from '../../proposals.ts';
 import type { Shell } from '../../shell.ts';
 import { VALIDATE, checkWriteFlags, withChangeCause, writeFlags, withWriteOptions } from '../../writes.ts';
 
@@ -57,11 +58,10 @@ interface CreateOptions {
 }
 
 /** Creates a generated object, unless this is a client dry run. Returns the resulting object. */
-export function* createGenerated(
-  shell: Shell,
-  object: JsonObject,
-  { refused, isNamespaceLate = false }: CreateOptions = {},
-): Task<JsonObject> {
+export const createGenerated = (shell: Shell, object: JsonObject, options?: CreateOptions): Task<JsonObject> =>
+  submit(shell, generatedWrite(shell, object, options));
+
+export function generatedWrite(shell: Shell, object: JsonObject, { refused, isNamespaceLate = false }: CreateOptions = {}): Write {
   const {
     apiVersion,
     kind: kindName,
@@ -71,16 +71,15 @@ export function* createGenerated(
   if (!kind) throw new KubectlError(`no matches for kind "${kindName}" in version "${apiVersion}"`);
   const namespace = kind.namespaced ? shell.namespace : '';
   // The object only gets a namespace if one was given explicitly.
-  const isHere = dryRunOf(shell) === 'client';
   const named =
-    kind.namespaced && shell.isNamespaceGiven && (isHere || !isNamespaceLate)
+    kind.namespaced && shell.isNamespaceGiven && (staysLocal(shell) || !isNamespaceLate)
       ? { ...object, metadata: { ...metadata, namespace } }
       : object;
   const full = withChangeCause(shell, shell.flags.on('save-config') ? withTypedLastApplied(named) : named);
-  if (isHere) return full;
-  const request = withWriteOptions(shell, createRequest(gvrOf(kind), full, namespace));
-  if (refused === undefined) return yield* fetch(shell, request);
-  const response = yield* send(shell, request);
-  if (isErrorResponse(response)) throw new KubectlError(`${refused} ${serverError(response).message}`);
-  return response.body as JsonObject;
+  return {
+    request: withWriteOptions(shell, createRequest(gvrOf(kind), full, namespace)),
+    preview: full,
+    refusal: (response) =>
+      refused === undefined ? serverError(response) : new KubectlError(`${refused} ${serverError(response).message}`),
+  };
 }

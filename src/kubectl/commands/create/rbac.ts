@@ -1,6 +1,6 @@
 // kubectl create role, clusterrole, rolebinding and clusterrolebinding.
 import type { Resource } from './role-rules.ts';
-import { checkPaths, checkResources, GROUP, rulesOf } from './role-rules.ts';
+import { GROUP, rulesOf } from './role-rules.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
@@ -41,10 +41,8 @@ const role: Generator = {
   flags: ROLE_FLAGS,
   *make(name, shell) {
     const verbs = verbsOf(shell);
-    if (verbs.length === 0) throw new KubectlError('at least one verb must be specified');
-    const resources = yield* resourcesOf(shell);
-    checkResources(shell, verbs, resources);
-    return { apiVersion: `${GROUP}/v1`, kind: 'Role', metadata: { name }, rules: rulesOf(verbs, resources, shell.flags, []) };
+    const resources = verbs.length > 0 ? yield* resourcesOf(shell) : [];
+    return { apiVersion: `${GROUP}/v1`, kind: 'Role', metadata: { name }, rules: rulesOf(shell, { verbs, resources, urls: undefined }) };
   },
 };
 
@@ -65,11 +63,7 @@ const clusterRole: Generator = {
       );
       return { ...made, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] }, rules: null };
     }
-    if (verbs.length === 0) throw new KubectlError('at least one verb must be specified');
-    if (resources.length === 0 && paths.length === 0) throw new KubectlError('one of resource or nonResourceURL must be specified');
-    if (resources.length > 0) checkResources(shell, verbs, resources);
-    checkPaths(verbs, paths);
-    return { ...made, rules: rulesOf(verbs, resources, flags, paths) };
+    return { ...made, rules: rulesOf(shell, { verbs, resources, urls: paths }) };
   },
 };
 

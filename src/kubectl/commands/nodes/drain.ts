@@ -1,17 +1,97 @@
-// kubectl drain: cordons the nodes, then empties one after the other.
+// kubectl drain. A node moves through stages until it is drained or has failed, and the output is the text of each stage that it enters.
 import { parseSelector } from '../../../sim/api/selector-parser.ts';
 import { SelectorError } from '../../../sim/api/selectors.ts';
+import { keyOf } from '../../../sim/api/meta.ts';
 import type { Command } from '../../command.ts';
 import { KubectlError, joinMessages } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import { dryRunOf, report } from '../../print.ts';
 import type { Task } from '../../program.ts';
+import { caught } from '../../proposals.ts';
+import type { Item } from '../../resources.ts';
 import type { Shell } from '../../shell.ts';
 import { NODE_FLAGS, namedNodes, setSchedulable } from './cordon.ts';
 import { evictOrDeletePods } from './evict.ts';
 import { surveyNode } from './filters.ts';
+import type { Survey } from './filters.ts';
 
-const joined = (errors: readonly string[]): string => joinMessages([...new Set(errors)]);
+interface Stage {
+  readonly name: 'cordoned' | 'cleared' | 'rehearsed' | 'resisted' | 'leftWithPods' | 'drained' | 'failed';
+  /** The latest look at the node's pods. */
+  readonly survey: Survey;
+  readonly errors: readonly string[];
+}
+
+interface Row {
+  readonly text?: (stage: Stage, node: string) => readonly (readonly [stream: 'out' | 'err', text: string])[];
+  /** Absent for a final stage. */
+  readonly work?: ((shell: Shell, stage: Stage, node: string) => Task<Partial<Stage>>) | Stage['name'];
+}
+
+const joined = (messages: readonly string[]): string => joinMessages([...new Set(messages)]);
+const errorIf = (applies: boolean, text: string): readonly (readonly ['err', string])[] => (applies ? [['err', text]] : []);
+
+const STAGES: Readonly<Record<Stage['name'], Row>> = {
+  cordoned: {
+    *work(shell, _, node) {
+      const survey = yield* surveyNode(shell, node);
+      return { name: survey.errors.length > 0 ? 'failed' : 'cleared', survey, errors: survey.errors };
+    },
+  },
+  cleared: {
+    text: ({ survey: { warnings } }) => errorIf(warnings.length > 0, `Warning: ${warnings.join('; ')}\n`),
+    *work(shell, { survey }) {
+      if (dryRunOf(shell) === 'client') return { name: 'rehearsed' };
+      const errors = yield* evictOrDeletePods(shell, survey.toRemove);
+      return { name: errors.length > 0 ? 'resisted' : 'drained', errors };
+    },
+  },
+  rehearsed: { text: ({ survey }) => survey.toRemove.map((pod) => ['out', `evicting pod ${keyOf(pod)} (dry run)\n`]), work: 'drained' },
+  resisted: {
+    *work(shell, _, node) {
+      return { name: 'leftWithPods', survey: yield* surveyNode(shell, node) };
+    },
+  },
+  leftWithPods: {
+    text: ({ survey, errors }, node) => [
+      ...errorIf(
+        survey.toRemove.length > 0,
+        `There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${joined(errors)}\n`,
+      ),
+      ...survey.toRemove.map(({ metadata }) => ['err', `pod/${metadata.name}\n`] as const),
+      ...errorIf(survey.errors.length > 0, `Following errors occurred while getting the list of pods to delete:\n${joined(survey.errors)}`),
+    ],
+    work: 'failed',
+  },
+  drained: {},
+  failed: {
+    text: ({ errors }, node) => [
+      ['err', `error: unable to drain node ${JSON.stringify(node)} due to error: ${joined(errors)}, continuing command...\n`],
+    ],
+  },
+};
+
+/** Returns the node's errors. */
+function* empty(shell: Shell, { name: node, object }: Item): Task<readonly string[]> {
+  let stage: Stage = { name: 'cordoned', survey: { toRemove: [], warnings: [], errors: [] }, errors: [] };
+  for (;;) {
+    const { text, work }: Row = STAGES[stage.name];
+    for (const [stream, part] of text?.(stage, node) ?? []) shell.write(stream, part);
+    if (!work) break;
+    const news: Partial<Stage> | KubectlError = typeof work === 'string' ? { name: work } : yield* caught(work(shell, stage, node));
+    stage = news instanceof KubectlError ? { ...stage, name: 'failed', errors: [news.message] } : { ...stage, ...news };
+  }
+  if (stage.name === 'drained') report(shell, 'drained', object);
+  return stage.errors;
+}
+
+function checkPodSelector({ flags }: Shell): void {
+  try {
+    parseSelector(flags.text('pod-selector'));
+  } catch (error) {
+    throw error instanceof SelectorError ? new KubectlError('--pod-selector=<pod_selector> must be a valid label selector') : error;
+  }
+}
 
 export const drain: Command = {
   name: 'drain',
@@ -27,49 +107,13 @@ export const drain: Command = {
   ],
   *run(shell) {
     const nodes = yield* namedNodes(shell, 'drain');
-    try {
-      parseSelector(shell.flags.text('pod-selector'));
-    } catch (error) {
-      throw error instanceof SelectorError ? new KubectlError('--pod-selector=<pod_selector> must be a valid label selector') : error;
-    }
+    checkPodSelector(shell);
     yield* setSchedulable(shell, nodes, false);
-    const failed: { readonly name: string; readonly errors: readonly string[] }[] = [];
-    for (const { name, object } of nodes) {
-      const errors = yield* emptyNode(shell, name);
-      if (errors.length === 0) report(shell, 'drained', object);
-      else {
-        failed.push({ name, errors });
-        shell.printStderr(`error: unable to drain node ${JSON.stringify(name)} due to error: ${joined(errors)}, continuing command...`);
-      }
-    }
+    const results: { readonly name: string; readonly errors: readonly string[] }[] = [];
+    for (const node of nodes) results.push({ name: node.name, errors: yield* empty(shell, node) });
+    const failed = results.filter(({ errors }) => errors.length > 0);
     if (failed.length > 0) shell.printStderr(['There are pending nodes to be drained:', ...failed.map(({ name }) => name)].join('\n '));
-    const messages = failed.flatMap(({ errors }) => (failed.length === 1 ? errors : [joined(errors)]));
+    const messages = failed.flatMap(({ errors }) => (failed.length === 1 ? errors : joined(errors)));
     shell.errors.push(...messages.map((message) => new KubectlError(message, { isPlain: true })));
   },
 };
-
-/** Returns the errors that kept the node from being emptied. */
-function* emptyNode(shell: Shell, node: string): Task<readonly string[]> {
-  try {
-    const { toRemove, warnings, errors } = yield* surveyNode(shell, node);
-    if (errors.length > 0) return errors;
-    if (warnings.length > 0) shell.warn(warnings.join('; '));
-    if (dryRunOf(shell) === 'client') {
-      for (const { metadata } of toRemove) shell.print(`evicting pod ${metadata.namespace}/${metadata.name} (dry run)`);
-      return [];
-    }
-    const failures = yield* evictOrDeletePods(shell, toRemove);
-    if (failures.length > 0) yield* printRemaining(shell, node, joined(failures));
-    return failures;
-  } catch (error) {
-    if (error instanceof KubectlError) return [error.message];
-    throw error;
-  }
-}
-
-function* printRemaining(shell: Shell, node: string, failure: string): Task {
-  const { toRemove, errors } = yield* surveyNode(shell, node);
-  if (toRemove.length > 0) shell.printStderr(`There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${failure}`);
-  for (const { metadata } of toRemove) shell.printStderr(`pod/${metadata.name}`);
-  if (errors.length > 0) shell.stderr += `Following errors occurred while getting the list of pods to delete:\n${joined(errors)}`;
-}

@@ -43,7 +43,7 @@ function* verdictOn(shell: Shell, pod: PodObject): Task<Verdict> {
   return blocked ?? (owner ? ['remove'] : ['remove', 'deleting Pods that declare no controller']);
 }
 
-interface Survey {
+export interface Survey {
   readonly toRemove: readonly PodObject[];
   readonly warnings: readonly string[];
   readonly errors: readonly string[];

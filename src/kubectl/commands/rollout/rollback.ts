@@ -1,72 +1,85 @@
-// kubectl rollout undo for one workload: picks a revision and patches its template back in.
+// What kubectl rollout undo proposes for one workload.
 import type { Deployment, PodTemplateSpec } from '../../../sim/api/generated/types.ts';
-import { jsonEqual } from '../../../sim/api/json-equal.ts';
-import { gvrOf } from '../../../sim/api/kind.ts';
-import { patchRequest } from '../../../sim/client/requests.ts';
-import { KubectlError } from '../../errors.ts';
+import { jsonEqual } from '../../../sim/api/patch/patch.ts';
+import type { RequestSpec } from '../../../sim/client/requests.ts';
+import { part } from '../../../sim/controllers/deployment/annotations.ts';
+import { TEMPLATE_HASH } from '../../../sim/controllers/deployment/replica-sets.ts';
+import { KubectlError, serverError } from '../../errors.ts';
 import { LAST_APPLIED, lastApplied } from '../../last-applied.ts';
-import { dryRunOf, report, resetPrinter } from '../../print.ts';
 import type { Task } from '../../program.ts';
+import { patchOf, staysLocal, withDryRun } from '../../proposals.ts';
+import type { Proposal } from '../../proposals.ts';
 import type { Item } from '../../resources.ts';
-import { attempt } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 import { requireHistory, revisionsOf, templateText } from './history.ts';
 import type { Revision } from './history.ts';
 
-/** The annotations that describe a Deployment's present state, and so are not rolled back. */
-const KEPT = [
-  LAST_APPLIED,
-  'deprecated.deployment.rollback.to',
-  ...['revision', 'revision-history', 'desired-replicas', 'max-replicas'].map((name) => `deployment.kubernetes.io/${name}`),
+const PAUSED = "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again";
+
+interface Case {
+  readonly shell: Shell;
+  readonly item: Item;
+  /** The flag's value, in which 0 stands for the revision before the last. */
+  readonly wanted: number;
+  readonly target: Revision;
+  /** The item. The other workloads have the same fields, as far as they are read here. */
+  readonly workload: Deployment;
+}
+
+function withoutHash(template: PodTemplateSpec = {}): PodTemplateSpec {
+  const { [TEMPLATE_HASH]: _, ...labels } = template.metadata?.labels ?? {};
+  return { ...template, metadata: { ...template.metadata, labels } };
+}
+
+/** The reasons to send nothing, strongest first: the words to print instead, or an error. */
+const HOLDS: readonly ((facts: Case) => string | KubectlError | false)[] = [
+  ({ shell, target }) => staysLocal(shell) && `${target.patch ? 'will roll back to ' : ''}${templateText(target.template)}`,
+  ({ target, workload }) => !target.patch && workload.spec?.paused === true && new KubectlError(PAUSED),
+  ({ target, workload, wanted }) =>
+    jsonEqual(withoutHash(target.template), withoutHash(workload.spec?.template)) &&
+    `skipped rollback (current template already matches revision ${wanted})`,
 ];
 
-function withoutHash(template: PodTemplateSpec | undefined): PodTemplateSpec {
-  const labels = Object.entries(template?.metadata?.labels ?? {}).filter(([key]) => key !== 'pod-template-hash');
-  return { ...template, metadata: { ...template?.metadata, labels: Object.fromEntries(labels) } };
+function restoring({ item, target, workload }: Case): RequestSpec {
+  if (target.patch) return patchOf(item, 'strategic', target.patch);
+  const values = {
+    '/spec/template': withoutHash(target.template),
+    '/metadata/annotations': { ...part('private', workload.metadata.annotations), ...part('shared', target.annotations) },
+  };
+  return patchOf(
+    item,
+    'json',
+    Object.entries(values).map(([path, value]) => ({ op: 'replace', path, value })),
+  );
 }
 
-function deploymentPatch({ metadata }: Deployment, { template, annotations }: Revision): readonly object[] {
-  const kept = Object.entries(metadata.annotations ?? {}).filter(([key]) => KEPT.includes(key));
-  const restored = Object.entries(annotations).filter(([key]) => !KEPT.includes(key));
-  return [
-    { op: 'replace', path: '/spec/template', value: withoutHash(template) },
-    { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries([...kept, ...restored]) },
-  ];
-}
-
-function* targetOf(shell: Shell, item: Item): Task<Revision> {
-  const wanted = shell.flags.number('to-revision');
+function* targetOf(shell: Shell, item: Item, wanted: number): Task<Revision> {
   const revisions = wanted < 0 ? [] : yield* revisionsOf(shell, item);
   const target = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
   if (target) return target;
-  if (wanted !== 0) throw new KubectlError(`unable to find specified revision ${wanted} in history`);
-  const isDeployment = item.kind.kind === 'Deployment';
-  throw new KubectlError(isDeployment ? `no rollout history found for deployment "${item.name}"` : 'no last revision to roll back to');
+  const noHistory =
+    item.kind.kind === 'Deployment' ? `no rollout history found for deployment "${item.name}"` : 'no last revision to roll back to';
+  throw new KubectlError(wanted === 0 ? noHistory : `unable to find specified revision ${wanted} in history`);
 }
 
-/** Returns the words for the result. */
-function* restore(shell: Shell, { kind, namespace, name, object }: Item, target: Revision): Task<string> {
-  // All three kinds have their template in the same place.
-  const workload = object as unknown as Deployment;
-  const revision = shell.flags.number('to-revision');
-  if (dryRunOf(shell) === 'client') return `${target.patch ? 'will roll back to ' : ''}${templateText(target.template)}`;
-  if (!target.patch && workload.spec?.paused)
-    throw new KubectlError("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
-  if (jsonEqual(withoutHash(workload.spec?.template), withoutHash(target.template)))
-    return `skipped rollback (current template already matches revision ${revision})`;
-  const patch = target.patch ?? deploymentPatch(workload, target);
-  const request = patchRequest(gvrOf(kind), namespace, name, target.patch ? 'strategic' : 'json', patch);
-  const result = yield* attempt<object>(shell, dryRunOf(shell) === 'server' ? { ...request, options: { dryRun: true } } : request);
-  if (result instanceof KubectlError) throw new KubectlError(`failed restoring revision ${revision}: ${result.message}`);
-  return 'rolled back';
-}
-
-export function* undoItem(shell: Shell, item: Item): Task {
-  if (lastApplied(item.object) !== undefined)
+export function* proposeUndo(shell: Shell, item: Item): Task<Proposal> {
+  const { kind, name, object } = item;
+  if (lastApplied(object) !== undefined)
     shell.warn(
-      `resource ${item.kind.plural}/${item.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
+      `resource ${kind.plural}/${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
     );
   requireHistory(item, 'rollbacker', 'rollbacker');
-  const words = yield* restore(shell, item, yield* targetOf(shell, item));
-  report(resetPrinter(shell), words, item.object, true);
+  const wanted = shell.flags.number('to-revision');
+  const facts: Case = { shell, item, wanted, target: yield* targetOf(shell, item, wanted), workload: object as unknown as Deployment };
+  const hold = HOLDS.map((holdOf) => holdOf(facts)).find(Boolean);
+  if (hold instanceof KubectlError) throw hold;
+  return {
+    request: hold ? undefined : withDryRun(shell, restoring(facts)),
+    refusal: (response) => new KubectlError(`failed restoring revision ${wanted}: ${serverError(response).message}`),
+    word: hold || 'rolled back',
+    preview: object,
+    shown: object,
+    isTyped: true,
+    isAlone: true,
+  };
 }

@@ -1,19 +1,20 @@
-// kubectl rollout undo and history (models kubectl's polymorphichelpers/rollback.go and history.go).
-import { undoItem } from './rollback.ts';
+// kubectl rollout undo and history.
 import type { Command } from '../../command.ts';
 import { KubectlError } from '../../errors.ts';
 import { FILE_FLAGS } from '../../files.ts';
 import { flag } from '../../flags.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, requirePrinter, printResult } from '../../print.ts';
 import type { Task } from '../../program.ts';
+import { objectCommand } from '../../proposals.ts';
 import type { Item } from '../../resources.ts';
 import { visit } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { requireResource } from './change.ts';
 import { requireHistory, revisionsOf, templateText, templateToPrint } from './history.ts';
 import type { Revision } from './history.ts';
+import { proposeUndo } from './rollback.ts';
 
-export const undo: Command = {
+export const undo: Command = objectCommand({
   name: 'rollout undo',
   about: 'Roll back to a previous rollout.',
   flags: [
@@ -23,13 +24,11 @@ export const undo: Command = {
     flag('selector', 'string', { short: 'l' }),
     flag('to-revision', 'int', { initial: '0' }),
   ],
-  *run(shell) {
-    dryRunOf(shell);
-    requireResource(shell);
-    requirePrinter(shell);
-    yield* visit(shell, shell.words, { everything: true, latest: true, isTyped: true }, (item) => undoItem(shell, item));
-  },
-};
+  objections: [(shell) => void dryRunOf(shell), requireResource, requirePrinter],
+  selection: () => ({ everything: true, latest: true, isTyped: true }),
+  ifNone: '',
+  propose: proposeUndo,
+});
 
 export const history: Command = {
   name: 'rollout history',
