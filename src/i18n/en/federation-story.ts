@@ -18,7 +18,7 @@ export default {
   federationRemove: 'Karmada deletes {{kind}} {{name}} in {{member}}.',
   federationPodsReady_one: '{{member}} starts a pod of {{app}} on its own nodes, and it becomes ready.',
   federationPodsReady_other: 'The members’ own controllers start {{count}} pods of {{app}}, and they become ready.',
-  federationReroute: 'Requests to {{member}} time out, so the global load balancer sends visitors to the other clusters.',
+  federationReroute: 'Requests to {{member}} time out, so the global load balancer retries them in other clusters.',
   federationRerouteBack: '{{member}} passes a health check, so the load balancer sends it visitors again.',
   federationWaitDown: 'Karmada’s health checks get no answer. It waits 30 seconds, in case the fault is brief.',
   federationWaitUp: 'Karmada waits until {{member}} has passed its health checks for 30 seconds.',
@@ -35,6 +35,6 @@ export default {
   federationUnready: 'In {{member}}, {{ready}} of {{replicas}} pods of {{name}} are ready. Enter the cluster to see why.',
   federationGone: '{{kind}} {{name}} is gone from the host, and from every member that Karmada can reach.',
   federationPlaced: '{{kind}} {{name}} is in {{split}}.',
-  federationDone: '{{name}} runs in {{split}}.',
-  federationDoneServing: '{{name}} runs in {{split}}. Failed requests: {{failed}}.',
+  federationDone: '{{name}} is placed in {{split}}.',
+  federationDoneServing: '{{name}} is placed in {{split}}. Failed requests: {{failed}}.',
 };

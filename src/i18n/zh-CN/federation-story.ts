@@ -18,7 +18,7 @@ export default {
   federationRemove: 'Karmada 删除 {{member}} 中的 {{kind}} {{name}}。',
   federationPodsReady_one: '{{member}} 在自己的节点上启动 {{app}} 的一个 Pod，它已就绪。',
   federationPodsReady_other: '各成员自己的控制器启动了 {{app}} 的 {{count}} 个 Pod，它们已就绪。',
-  federationReroute: '发往 {{member}} 的请求超时，全局负载均衡器把访客转到其他集群。',
+  federationReroute: '发往 {{member}} 的请求超时，全局负载均衡器改到其他集群重试。',
   federationRerouteBack: '{{member}} 通过了健康检查，负载均衡器重新把访客发给它。',
   federationWaitDown: 'Karmada 的健康检查没有回应。它先等 30 秒，以防只是短暂故障。',
   federationWaitUp: 'Karmada 要等 {{member}} 连续 30 秒通过健康检查。',
@@ -35,6 +35,6 @@ export default {
   federationUnready: '在 {{member}} 中，{{name}} 的 {{replicas}} 个 Pod 只有 {{ready}} 个就绪。进入该集群查看原因。',
   federationGone: '{{kind}} {{name}} 已从主控面和 Karmada 连得上的所有成员中删除。',
   federationPlaced: '{{kind}} {{name}} 已分发到 {{split}}。',
-  federationDone: '{{name}} 运行在 {{split}}。',
-  federationDoneServing: '{{name}} 运行在 {{split}}。失败的请求：{{failed}} 个。',
+  federationDone: '{{name}} 被分配到 {{split}}。',
+  federationDoneServing: '{{name}} 被分配到 {{split}}。失败的请求：{{failed}} 个。',
 };

@@ -53,8 +53,8 @@ tasks:
     solution:
       run: kubectl exec deploy/cache -- fallocate -l 90G /cache/big
     learned:
-      en: First the kubelet removed dead containers and unused images. That was not enough, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows each step.
-      zh-CN: kubelet 先清理没人用的东西：已经结束的容器和旧镜像。这还不够，于是它驱逐了写得最多的 Pod，文件也随之删除。`kubectl get events` 里有整个经过。
+      en: First the kubelet looked for dead containers and unused images to remove. That freed too little, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows the attempt and the eviction.
+      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了写得最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
 
   - ask:
       en: 'The disk has free space again, but a taint still keeps new pods off the node: `kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key`. Why?'

@@ -68,8 +68,8 @@ tasks:
           zh-CN: 它的 kubelet 无法更新状态
         right: true
         because:
-          en: A pod’s phase is whatever its kubelet last reported. The controller only marked the pod as not ready, so that Services stop sending it traffic.
-          zh-CN: Pod 的阶段是 kubelet 最后一次上报的。控制器只是把它标为未就绪，这样 Service 就不会再把请求发过去。
+          en: A pod’s phase is whatever its kubelet last reported. The controller only marked the pod as not ready, so that Services stop sending it traffic. The READY column counts containers, and does not show that.
+          zh-CN: Pod 的阶段是 kubelet 最后一次上报的。控制器只是把它标为未就绪，这样 Service 就不会再把请求发过去。READY 列统计的是容器，看不出这一点。
     experiment:
       actions:
         - run: kubectl get pods --field-selector spec.nodeName=node-2

@@ -65,8 +65,8 @@ tasks:
     solution:
       apply: telescope.yaml
     learned:
-      en: 'The event’s message, at the far right of the last line, is a tally: each node is counted under the first reason that rules it out. node-1 is full, node-2 has a taint, node-3 lacks the label `roof=open`.'
-      zh-CN: 最后一行最右边的事件消息是一份统计：每个节点都计入排除它的第一条理由。node-1 满了，node-2 有污点，node-3 没有标签 `roof=open`。
+      en: 'The event’s message, at the far right of the last line, is a tally: each node is counted under the first reason that rules it out. node-1 has too little CPU left, node-2 has a taint, node-3 lacks the label `roof=open`.'
+      zh-CN: 最后一行最右边的事件消息是一份统计：每个节点都计入排除它的第一条理由。node-1 剩余的 CPU 不够，node-2 有污点，node-3 没有标签 `roof=open`。
 
   - ask:
       en: How many of the three problems do you need to fix?

@@ -55,8 +55,8 @@ tasks:
         output: { of: ssh node-2 systemctl status kubelet, matches: '(?s)inactive \(dead\).*status=0/SUCCESS' }
 
   - ask:
-      en: 'Its web server is unaffected: `ssh node-2 crictl ps` lists the containers running there. Now start the kubelet. Does it leave them alone?'
-      zh-CN: 它的 Web 服务器毫无察觉：`ssh node-2 crictl ps` 会列出那里正在运行的容器。现在启动 kubelet，看它会不会动这些容器。
+      en: 'Its web server still runs: `ssh node-2 crictl ps` lists the containers running there. Now start the kubelet. Does it leave them alone?'
+      zh-CN: 它的 Web 服务器仍在运行：`ssh node-2 crictl ps` 会列出那里正在运行的容器。现在启动 kubelet，看它会不会动这些容器。
     hint:
       en: '`ssh node-2 systemctl start kubelet`'
       zh-CN: '`ssh node-2 systemctl start kubelet`'

@@ -49,8 +49,8 @@ tasks:
       - run: docker run -d --name hello -p 8080:80 student/hello:v1
       - run: curl localhost:8080
     learned:
-      en: The container ran the ENTRYPOINT with the image’s files and its ENV. One image can start any number of containers.
-      zh-CN: 容器带着镜像里的文件和 ENV 运行了 ENTRYPOINT。一个镜像可以启动任意多个容器。
+      en: The container ran the ENTRYPOINT with the image’s files and its ENV. One image can start any number of containers. Here, localhost stands for the Docker host.
+      zh-CN: 容器带着镜像里的文件和 ENV 运行了 ENTRYPOINT。一个镜像可以启动任意多个容器。这里的 localhost 指的是 Docker 主机。
 
   - ask:
       en: 'Edit start.sh, for example by adding a comment, and build again: `docker build -t student/hello:v2 .` Which ADD comes from the cache?'

@@ -122,8 +122,8 @@ tasks:
       - run: ssh cp-1 kubeadm token create abcdef.0123456789abcdef
       - run: ssh node-1 kubeadm join 172.18.0.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification
     learned:
-      en: A worker must reach the API server on port 6443 of cp-1. While the firewall there rejects it, kubeadm ends with “no route to host”.
-      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API server。只要那里的防火墙还在拒绝，kubeadm 就会以“no route to host”告终。
+      en: A worker must reach the API server on port 6443 of cp-1. While the firewall there rejects it, kubeadm ends with “no route to host”. Your kubectl gets through because it counts as running on cp-1.
+      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API server。只要那里的防火墙还在拒绝，kubeadm 就会以“no route to host”告终。你的 kubectl 能连上，是因为它相当于在 cp-1 上运行。
 
   - ask:
       en: 'Run `ssh cp-1 systemctl disable --now firewalld`, then join both workers: `ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)` and `ssh node-2 $(ssh cp-1 kubeadm token create --print-join-command)`'

@@ -124,5 +124,5 @@ tasks:
         - from: 'app: cache'
           to: 'app: queue'
     learned:
-      en: 'The new pod joins the queue on node-3. Pod affinity names no node: it follows the labels of other pods.'
+      en: 'The new pod goes to node-3, next to the pod `queue`. Pod affinity names no node: it follows the labels of other pods.'
       zh-CN: 新 Pod 去了 queue 所在的 node-3。Pod 亲和性不指定节点，而是跟随其他 Pod 的标签。

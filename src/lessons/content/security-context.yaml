@@ -52,8 +52,8 @@ tasks:
     solution:
       run: kubectl exec deploy/web -- id
     learned:
-      en: It is root, and the same user 0 as on the node. Anyone who breaks into the server can change every file in the container.
-      zh-CN: 是 root，而且和节点上的 0 号用户是同一个。谁攻破了这个服务器，谁就能改动容器里的所有文件。
+      en: It is root, and the same user 0 as on the node. Anyone who takes over a root process can change every file in the container.
+      zh-CN: 是 root，而且和节点上的 0 号用户是同一个。谁控制了以 root 运行的进程，谁就能改动容器里的所有文件。
 
   - ask:
       en: 'Set `runAsUser: 1000` in `web.yaml`, apply it, and watch the new pod.'

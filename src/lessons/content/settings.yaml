@@ -77,8 +77,8 @@ tasks:
         - from: 'color: blue'
           to: 'color: green'
     learned:
-      en: 'The file has changed: the kubelet updates volumes about once a minute. The variable has not: a process keeps the environment it was started with.'
-      zh-CN: 文件变了：kubelet 大约每分钟更新一次卷。环境变量没变：进程启动时是什么，就一直是什么。
+      en: 'Read the log once more: `kubectl logs deploy/painter --tail=3`. The file has changed: the kubelet updates volumes about once a minute. The variable has not: a process keeps the environment it was started with.'
+      zh-CN: '再看一次日志：`kubectl logs deploy/painter --tail=3`。文件变了：kubelet 大约每分钟更新一次卷。环境变量没变：进程启动时是什么，就一直是什么。'
 
   - ask:
       en: Make the variable green as well.

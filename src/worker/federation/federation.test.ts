@@ -38,7 +38,7 @@ describe('a federation', () => {
 
   test('divides replicas by weight through a binding and Works', () => {
     expect(codesOf(deployed)).toEqual(['Template', 'Policy', 'Bind', 'Divide', 'Work', 'Apply', 'PodsReady', 'Done']);
-    expect(captionText(deployed.at(-1) as StoryFrame)).toBe('web runs in member1 ×4, member2 ×2, member3 ×2.');
+    expect(captionText(deployed.at(-1) as StoryFrame)).toBe('web is placed in member1 ×4, member2 ×2, member3 ×2.');
     expect(runningPods()).toEqual([4, 2, 2]);
     expect(tryOut('get deployment web --no-headers').stdout).toMatch(/^web +8\/8 +8 +8/);
     expect(tryOut('get pods').stderr).toContain('No resources found');

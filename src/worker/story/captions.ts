@@ -91,7 +91,7 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
     case 'schedule':
       return [kind, schedulingVariant(members, episode)];
     case 'bind':
-      return [kind, ofType(episode, 'schedule').length === 0 ? { variant: 'named' } : {}];
+      return [kind, members.every(({ params }) => params['named'] === 1) ? { variant: 'named' } : {}];
     case 'fault':
       return [FAULTS[String(last['type'])] ?? 'setting'];
     case 'submit':
@@ -146,7 +146,8 @@ function waitChoice({ members, wait }: Group, episode: readonly Milestone[]): Ch
   if (wait.reason === 'toleration' && ofType(episode, 'nodeLost').length === 0) return ['wait_taint', params];
   const grace = Number(params['graceSeconds']);
   const isKilled = wait.reason === 'termination' && params['killed'] === 1 && Number(params['seconds']) >= grace;
-  return [`wait_${wait.reason}`, isKilled ? { ...params, variant: 'killed', seconds: grace } : params];
+  if (isKilled) return ['wait_termination', { ...params, variant: 'killed', seconds: grace }];
+  return [`wait_${wait.reason}`, params['hasHook'] === 1 ? { ...params, variant: 'hook' } : params];
 }
 
 /** Describes the first exit. */
@@ -229,8 +230,10 @@ export function exchangeCaption(kernel: Kernel, messages: readonly TraceEntry[])
   const client = agent === 'dashboard' || agent === API_EXPLORER ? agent : 'kubectl';
   const makeCaption = (code: CaptionCode): Caption => ({ code, params: { resource: asked, client }, workloads: [] });
   if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return makeCaption('stream');
+  if (group === 'authorization.k8s.io') return { ...makeCaption('read'), params: { client, variant: 'review' } };
   if (requests.length > 0) return makeCaption('read');
   if (messages.some(({ body }) => hasType(body, 'login') && body.docker)) return { ...makeCaption('login'), params: { variant: 'docker' } };
-  if (messages.some(({ body }) => body.type.startsWith('login'))) return makeCaption('login');
+  if (messages.some(({ body }) => body.type === 'login')) return makeCaption('login');
+  if (messages.some(({ body }) => body.type.startsWith('login'))) return { ...makeCaption('login'), params: { variant: 'typed' } };
   return makeCaption(messages.some(({ body }) => body.type.startsWith('net-')) ? 'connect' : 'exchange');
 }

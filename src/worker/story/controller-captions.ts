@@ -75,6 +75,7 @@ export function controllerChoice(members: readonly Milestone[], episode: readonl
   );
   if (isLimited) return ['createPods', { ...counted, variant: 'limited' }];
   if (replacesRemoved(created[0], episode)) return ['recreate', counted];
+  if (created.length === 1 && created[0].params['owner'] === 'StatefulSet') return ['createPods', { ...counted, variant: 'ordered' }];
   return [
     ofType(members, 'createObject').some(({ params }) => params['kind'] === 'ReplicaSet') ? 'createReplicaSet' : 'createPods',
     counted,

@@ -167,7 +167,7 @@ test('says what a request or a command in a pod did', () => {
     ['kubectl exec box -- nslookup absent', 'Problem: The name absent could not be resolved'],
     ["kubectl exec box -- sh -c 'sleep 1 &'", 'stays a zombie'],
     ['kubectl run shared --image=busybox --overrides={"spec":{"shareProcessNamespace":true}} -- sleep 9999', 'Done'],
-    ["kubectl exec shared -- sh -c 'sleep 1 &'", 'in pod shared, sleep has ended and was reaped'],
+    ["kubectl exec shared -- sh -c 'sleep 1 &'", 'in pod shared, a sleep process has ended and was reaped'],
     ['kubectl exec box -- bash', 'has no program named bash'],
   ]);
   expect(wrong).toEqual([]);
@@ -180,8 +180,8 @@ test('says where the network stopped a request', () => {
       ['kubectl run box --image=busybox -- sleep 9999', 'Done'],
       ['kubectl exec box -- hostname', 'the command ran inside pod box, on node-'],
       ['kubectl create service nodeport web --tcp=80 --node-port=30080', /./],
-      ['kubectl exec box -- wget -T 3 -qO- web', 'Problem: Service web has no endpoints, so node-'],
-      ['curl 172.18.0.2:30080', 'Problem: Service web has no endpoints, so node-1 refused the connection.'],
+      ['kubectl exec box -- wget -T 3 -qO- web', 'Problem: Service web has no ready endpoints, so node-'],
+      ['curl 172.18.0.2:30080', 'Problem: Service web has no ready endpoints, so node-1 refused the connection.'],
       ['kubectl create deployment web --image=nginx', 'Done'],
       ['kubectl exec box -- wget -T 3 -qO- web:81', 'Service web has no port 81'],
     ],

@@ -1,4 +1,5 @@
 // Reads milestones from requests, watch events and calls on a node.
+import { findCondition } from '../../sim/api/conditions.ts';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import { workloadOf } from '../../base/workload.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
@@ -83,6 +84,7 @@ export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Fi
     finding('refused', '', {
       code,
       stage,
+      ...(request.subresource === 'eviction' && { variant: 'eviction' }),
       ...reasonOf(message, 'refusedOther'),
       client: request.userAgent === API_EXPLORER ? API_EXPLORER : receiver,
     }),
@@ -105,8 +107,10 @@ export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly 
   if (resource !== 'pods' || event !== 'ADDED') return NO_FINDINGS;
   const pod = object as Pod;
   const receiver = kindOf(kernel.actorId(entry.to));
+  // A binding sets this condition, so a pod without it was created with the name of its node.
+  const named = Number(!findCondition(pod.status?.conditions, 'PodScheduled'));
   // The kubelet itself has created the mirror of a static pod.
-  if (receiver === 'kubelet') return controllerOf(pod)?.kind === 'Node' ? NO_FINDINGS : [podFinding(pod, 'bind')];
+  if (receiver === 'kubelet') return controllerOf(pod)?.kind === 'Node' ? NO_FINDINGS : [podFinding(pod, 'bind', { named })];
   return receiver === SCHEDULER && !pod.spec?.nodeName ? [podFinding(pod, 'notice')] : NO_FINDINGS;
 }
 

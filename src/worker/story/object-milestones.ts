@@ -102,6 +102,7 @@ function goneFinding(pod: Pod, { component }: Writer): Finding {
     waited,
     confirmed: waited || Number(!containerStatusesOf(pod).some(({ state }) => state?.running)),
     killed: Number(containerStatusesOf(pod).some(({ state }) => state?.terminated?.exitCode === EXIT_CODE_SIGKILL)),
+    hasHook: Number(pod.spec?.containers.some(({ lifecycle }) => lifecycle?.preStop) ?? false),
     graceSeconds: pod.spec?.terminationGracePeriodSeconds ?? 0,
   });
 }

@@ -70,7 +70,7 @@ describe('when a node fails', () => {
     const { player, run, row, lines, install } = cluster();
     expect(install('cloud-disk')).toEqual(
       expect.arrayContaining([
-        'Only now that the scheduler has picked a node does each claim get a volume from its CSI driver.',
+        'A claim that waits for its pod gets its volume only now that a node is picked.',
         'The disk is attached to node-1, like a drive that is plugged in.',
       ]),
     );

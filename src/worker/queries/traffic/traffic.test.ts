@@ -57,7 +57,7 @@ describe('visitors', () => {
     cluster.submitInput(visitors(10));
     const frames = [cluster.move('next')];
     const overloaded = cluster.traffic;
-    expect(captionText(frames[0]!)).toBe('Visitors send 10 requests a second to Service web, which spreads them over its pods.');
+    expect(captionText(frames[0]!)).toBe('Visitors send 10 requests a second to Service web, shared among the pods behind it.');
     expect(overloaded.pods).toMatchObject([{ share: 1, cpuMilli: 601, requestMilli: 500 }]);
     while (!frames.at(-1)?.result && frames.length < 15) frames.push(cluster.move('next'));
     expect(frames.at(-1)?.caption.code).toBe('visitorsAnswered');

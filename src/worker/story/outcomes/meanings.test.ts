@@ -127,3 +127,20 @@ it('tells the election, the members that are left, and the catch-up in etcd', ()
   });
   expect(stories.flatMap(({ codes }) => codes)).toContain('raftLeader');
 });
+
+it('says that a crashing pod has not yet read its changed ConfigMap', () => {
+  const act = storyIn();
+  const settings = (value: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' }, data: { value } });
+  const containers = [{ name: 'main', image: 'busybox:1.36', command: ['false'], volumeMounts: [{ name: 'v', mountPath: '/etc/app' }] }];
+  const web = workload('Deployment', 'web', {}, { containers, volumes: [{ name: 'v', configMap: { name: 'settings' } }] });
+  expect(act(file(settings('wrong'), web)).outcome).toContain('keeps crashing');
+  act('kubectl wait --for=delete deployment/web --timeout=400s');
+  expect(act(file(settings('right'), web)).outcome).toContain('last crashed before its ConfigMap changed');
+});
+
+it('says that no scheduler is needed only of a pod that was created with its node', () => {
+  const player = new StoryPlayer(DEFAULT_CONFIG);
+  const bindOf = (object: object) => player.playToOutcome(file(object)).find(({ caption }) => caption.code === 'bind');
+  expect(captionText(bindOf(workload('Deployment', 'placed', {}, { nodeName: 'node-1' }))!)).toContain('No scheduler is needed');
+  expect(captionText(bindOf(workload('DaemonSet', 'agent'))!)).toContain('stores each choice');
+});

@@ -121,11 +121,25 @@ function waitOf({ cluster, facts }: Ending, pod: Pod): Outcome {
   return apiOutage(facts) ?? stuck(pod.status?.phase === 'Running' ? 'pod_notReadyYet' : 'stuckStarting', { node });
 }
 
+/** Whether a container waits for a restart, and a ConfigMap that the pod mounts has changed since its last run began. */
+function isReconfigured({ cluster }: Ending, pod: Pod): boolean {
+  const starts = containerStatusesOf(pod).flatMap(
+    ({ state, lastState }) => (state?.waiting ? lastState : state)?.terminated?.startedAt ?? [],
+  );
+  const writes = (pod.spec?.volumes ?? []).flatMap(
+    ({ configMap }) =>
+      (configMap && cluster.get(`/registry/configmaps/${pod.metadata.namespace}/${configMap.name}`)?.metadata.managedFields) ?? [],
+  );
+  return starts.length > 0 && writes.some(({ time = '' }) => starts.every((start) => time > start));
+}
+
 function troubleOfPod(ending: Ending, pod: Pod): Outcome | undefined {
   // The scheduler's last verdict on a pod is out of date once the scheduler is gone.
   const absence = pod.spec?.nodeName ? undefined : absenceOf(ending.facts, SCHEDULER);
   if (absence) return stuck('noScheduler', absence, 'notice', 'stopped');
   const problem = podProblems(ending.cluster, pod, false).find((each) => !isOver(each, pod));
+  if (problem?.code === 'crash' && isReconfigured(ending, pod))
+    return stuck('stuckCrash', { ...problem.params, variant: 'reconfigured' }, 'run', 'CrashLoopBackOff');
   if (problem) return problemOutcome(problem, pod);
   if (!isPodReady(pod)) return waitOf(ending, pod);
   return isConditionTrue(pod.status?.conditions, 'PodResizePending') ? stuck('pod_resizePending') : undefined;
