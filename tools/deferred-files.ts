@@ -17,7 +17,6 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   'sim/api/quota': ['evaluators', 'pod-resources', 'resource-list'],
   'sim/api/validation': [
     'admission-policies',
-    'claim-updates',
     'claims',
     'conditions',
     'deprecated-labels',

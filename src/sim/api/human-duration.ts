@@ -1,24 +1,25 @@
-// Formats ages and durations for tables.
+// Formats the ages in tables. The longer the time, the coarser its units.
 
-/** Formats a duration as `5m30s`, `4d2h` or `3y`, with one or two units (models duration.HumanDuration). */
+const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400, y: 365 * 86_400 };
+type Unit = keyof typeof SECONDS;
+
+/** The units for times below a limit in seconds. */
+const RANGES: readonly (readonly [limitS: number, main: Unit, rest?: Unit])[] = [
+  [2 * SECONDS.m, 's'],
+  [10 * SECONDS.m, 'm', 's'],
+  [3 * SECONDS.h, 'm'],
+  [8 * SECONDS.h, 'h', 'm'],
+  [2 * SECONDS.d, 'h'],
+  [8 * SECONDS.d, 'd', 'h'],
+  [2 * SECONDS.y, 'd'],
+  [8 * SECONDS.y, 'y', 'd'],
+];
+
+/** A time just below zero comes from clocks that disagree, and is shown as 0s. */
 export function humanDuration(ms: number): string {
-  const seconds = Math.trunc(ms / 1000);
-  if (seconds < -1) return '<invalid>';
-  if (seconds < 0) return '0s';
-  if (seconds < 120) return `${seconds}s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10) return formatTwoUnits(minutes, 'm', seconds % 60, 's');
-  if (minutes < 180) return `${minutes}m`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 8) return formatTwoUnits(hours, 'h', minutes % 60, 'm');
-  if (hours < 48) return `${hours}h`;
-  const days = Math.floor(hours / 24);
-  if (days < 8) return formatTwoUnits(days, 'd', hours % 24, 'h');
-  if (days < 730) return `${days}d`;
-  const years = Math.floor(days / 365);
-  return years < 8 ? formatTwoUnits(years, 'y', days % 365, 'd') : `${years}y`;
-}
-
-function formatTwoUnits(large: number, largeUnit: string, small: number, smallUnit: string): string {
-  return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
+  if (ms <= -2000) return '<invalid>';
+  const seconds = Math.max(0, Math.trunc(ms / 1000));
+  const [, main, rest] = RANGES.find(([limitS]) => seconds < limitS) ?? [Infinity, 'y'];
+  const left = rest ? Math.floor((seconds % SECONDS[main]) / SECONDS[rest]) : 0;
+  return `${Math.floor(seconds / SECONDS[main])}${main}${left > 0 ? `${left}${rest}` : ''}`;
 }

@@ -39,3 +39,21 @@ type ContainerRefs = Pick<PodSpec['containers'][number], 'env' | 'envFrom'>;
 function containersOf(spec: PodSpec): readonly ContainerRefs[] {
   return [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
 }
+
+/** Names the first kind of API object that a pod refers to. A static pod may refer to none. */
+export function apiReferenceOf(spec: PodSpec): string | undefined {
+  const references: readonly (readonly [string, unknown])[] = [
+    ['serviceaccounts', spec.serviceAccountName],
+    ['secrets', secretsOf(spec).size],
+    ['configmaps', configMapsOf(spec).size],
+    ['resourceclaims', spec.resourceClaims?.length],
+    ...(spec.volumes ?? []).flatMap((volume): (readonly [string, unknown])[] => [
+      ['csidrivers (via CSI volumes)', volume.csi],
+      ['persistentvolumeclaims (via ephemeral volumes)', volume.ephemeral],
+      ['endpoints (via glusterFS volumes)', volume.glusterfs],
+      ['persistentvolumeclaims', volume.persistentVolumeClaim],
+      ['serviceaccounts (via projected volumes)', volume.projected?.sources?.some((source) => source.serviceAccountToken)],
+    ]),
+  ];
+  return references.find(([, isUsed]) => isUsed)?.[0];
+}

@@ -1,5 +1,13 @@
 // Shared helpers for reading claims and volumes (models component-helpers storage/volume and storage/ephemeral).
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, TopologySelectorTerm, Volume } from './generated/types.ts';
+import type {
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  PersistentVolumeClaimSpec,
+  Pod,
+  TopologySelectorTerm,
+  Volume,
+} from './generated/types.ts';
 import { controllerOf } from './meta.ts';
 import { compareQuantities, parseQuantity, ZERO_QUANTITY } from './quantity.ts';
 import type { Quantity } from './quantity.ts';
@@ -99,4 +107,12 @@ export function topologyAllowed(terms: readonly TopologySelectorTerm[] | undefin
         return actual !== undefined && values.includes(actual);
       }),
   );
+}
+
+/** If a claim has only one of dataSource and dataSourceRef, the other becomes a copy. */
+export function agreeOnSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
+  const { dataSource, dataSourceRef } = spec;
+  if (!dataSourceRef) return dataSource ? { ...spec, dataSourceRef: dataSource } : spec;
+  const { namespace, ...local } = dataSourceRef;
+  return dataSource || namespace ? spec : { ...spec, dataSource: local };
 }

@@ -1,30 +1,38 @@
-// Defaults for the resources of a whole pod.
+// Defaults for the requests and limits of a whole pod.
 import type { PodSpec } from '../generated/types.ts';
+import type { Part } from '../pod-totals.ts';
 import type { QuantityText } from '../quantity.ts';
 import { formatQuantity } from '../quantity.ts';
 import { aggregateResources } from './container-totals.ts';
 
-function isHugePage(name: string): boolean {
-  return name.startsWith('hugepages-');
+type Entries = readonly (readonly [string, QuantityText])[];
+
+const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
+const isBasic = (name: string): boolean => name === 'cpu' || name === 'memory';
+
+/** Each name gets its amount from the first layer that has it. */
+function merged(...layers: readonly Entries[]): Entries {
+  return layers.flat().filter(([name], i, all) => all.findIndex(([other]) => other === name) === i);
 }
 
-function isPodLevel(name: string): boolean {
-  return name === 'cpu' || name === 'memory' || isHugePage(name);
-}
-
-/** Defaults the pod-level requests and limits, if the pod sets any (models defaultHugePagePodLimits and defaultPodRequests). */
 export function defaultPodResources(spec: PodSpec): PodSpec {
-  const own = spec.resources;
-  if (own === undefined || (own.limits === undefined && own.requests === undefined)) return spec;
-  const limits: Record<string, QuantityText> = { ...own.limits };
-  for (const [name, amount] of Object.entries(aggregateResources(spec, 'limits'))) {
-    if (isHugePage(name) && own.requests?.[name] === undefined) limits[name] ??= formatQuantity(amount);
-  }
-  if (Object.keys(limits).length === 0) return spec;
-  const requests: Record<string, QuantityText> = { ...own.requests };
-  for (const [name, amount] of Object.entries(aggregateResources(spec, 'requests'))) {
-    if (isPodLevel(name) && !isHugePage(name)) requests[name] ??= formatQuantity(amount);
-  }
-  for (const name of Object.keys(limits)) if (isPodLevel(name)) requests[name] ??= limits[name] ?? '0';
-  return { ...spec, resources: { ...own, limits, ...(Object.keys(requests).length > 0 ? { requests } : {}) } };
+  const { resources } = spec;
+  if (!resources?.limits && !resources?.requests) return spec;
+  const ofContainers = (part: Part, applies: (name: string) => boolean): Entries =>
+    Object.entries(aggregateResources(spec, part)).flatMap(([name, sum]) => (applies(name) ? [[name, formatQuantity(sum)] as const] : []));
+  const { limits: ownLimits = {}, requests: ownRequests = {} } = resources;
+  const limits = merged(
+    Object.entries(ownLimits),
+    ofContainers('limits', (name) => isHugePages(name) && !(name in ownRequests)),
+  );
+  if (limits.length === 0) return spec;
+  const requests = merged(
+    Object.entries(ownRequests),
+    ofContainers('requests', isBasic),
+    limits.filter(([name]) => isBasic(name) || isHugePages(name)),
+  );
+  return {
+    ...spec,
+    resources: { ...resources, limits: Object.fromEntries(limits), ...(requests.length > 0 && { requests: Object.fromEntries(requests) }) },
+  };
 }

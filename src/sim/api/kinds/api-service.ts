@@ -5,7 +5,8 @@ import { change, fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { pathSegmentName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
-import { validateAll, validateAPIServiceUpdate, validateAPIServiceStatusWrite } from '../validation/api-service-checks.ts';
+import { apiServiceRules, apiServiceStatus, apiServiceUpdate } from '../validation/registrations.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const empty: APIServiceSpec = { groupPriorityMinimum: 0, versionPriority: 0 };
 
@@ -46,11 +47,11 @@ export const apiServiceKind = defineKind<APIService>({
         },
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateAll,
-  validateUpdate: validateAPIServiceUpdate,
+  validate: onCreate(apiServiceRules),
+  validateUpdate: onUpdate(apiServiceUpdate),
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: validateAPIServiceStatusWrite,
+    validateUpdate: onUpdate(apiServiceStatus),
   },
   row: (service, nowMs) => {
     const { service: target } = service.spec ?? empty;

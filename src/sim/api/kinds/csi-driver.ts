@@ -6,7 +6,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { bumpGeneration, defineKind } from './define.ts';
-import { validateCSIDriverCreate, validateCSIDriverUpdate } from '../validation/csi-driver-checks.ts';
+import { csiDriverRules, csiDriverUpdate } from '../validation/storage-drivers.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const tokensWarning =
   'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes';
@@ -41,8 +42,8 @@ export const csiDriverKind = defineKind<CSIDriver>({
   prepareForCreate: withoutScaling,
   // The generation is not set on create, only on the first update.
   prepareForUpdate: (next, old) => bumpGeneration(withoutScaling(next), old, ['spec']),
-  validate: validateCSIDriverCreate,
-  validateUpdate: validateCSIDriverUpdate,
+  validate: onCreate(csiDriverRules),
+  validateUpdate: onUpdate(csiDriverUpdate),
   warnings: ({ spec }, old) => {
     const changed = old === undefined || !jsonEqual(old.spec?.tokenRequests, spec.tokenRequests);
     return changed && (spec.tokenRequests ?? []).length > 0 && spec.serviceAccountTokenInSecrets === undefined ? [tokensWarning] : [];

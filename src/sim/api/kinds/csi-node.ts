@@ -4,7 +4,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateCSINodeCreate, validateCSINodeUpdate } from '../validation/csi-node-checks.ts';
+import { csiNodeRules, csiNodeUpdate } from '../validation/storage-drivers.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export const csiNodeKind = defineKind<CSINode>({
   group: 'storage.k8s.io',
@@ -15,7 +16,7 @@ export const csiNodeKind = defineKind<CSINode>({
   schema: schemaName('storage.v1', 'CSINode'),
   unconditionalUpdate: false,
   nameRule: subdomainName,
-  validate: validateCSINodeCreate,
-  validateUpdate: validateCSINodeUpdate,
+  validate: onCreate(csiNodeRules),
+  validateUpdate: onUpdate(csiNodeUpdate),
   row: (node, nowMs) => [node.metadata.name ?? '', node.spec?.drivers?.length ?? 0, age(node.metadata.creationTimestamp, nowMs)],
 });

@@ -5,7 +5,8 @@ import { deprecatedNodeLabel } from '../validation/deprecated-labels.ts';
 import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateCSIStorageCapacityCreate, validateCSIStorageCapacityUpdate } from '../validation/csi-storage-capacity-checks.ts';
+import { csiStorageCapacityRules, csiStorageCapacityUpdate } from '../validation/storage-drivers.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const topologyPath = new Path('nodeTopology');
 
@@ -18,8 +19,8 @@ export const csiStorageCapacityKind = defineKind<CSIStorageCapacity>({
   schema: schemaName('storage.v1', 'CSIStorageCapacity'),
   unconditionalUpdate: false,
   nameRule: subdomainName,
-  validate: validateCSIStorageCapacityCreate,
-  validateUpdate: validateCSIStorageCapacityUpdate,
+  validate: onCreate(csiStorageCapacityRules),
+  validateUpdate: onUpdate(csiStorageCapacityUpdate),
   warnings: ({ nodeTopology }) => [
     ...(nodeTopology?.matchExpressions ?? []).flatMap(({ key }, i) => {
       const message = deprecatedNodeLabel(key);

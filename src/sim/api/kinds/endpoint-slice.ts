@@ -8,7 +8,8 @@ import { Path } from '../validation/field.ts';
 import { ipWarnings } from '../validation/ip.ts';
 import { subdomainName } from '../validation/names.ts';
 import { bumpGeneration, defineKind, withGeneration } from './define.ts';
-import { validateEndpointSliceCreate, validateEndpointSliceUpdate } from '../validation/endpoint-slice-checks.ts';
+import { endpointSliceRules, endpointSliceUpdate } from '../validation/endpoints.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const endpointsPath = new Path('endpoints');
 const hostLabel = 'kubernetes.io/hostname';
@@ -49,8 +50,8 @@ export const endpointSliceKind = defineKind<EndpointSlice>({
     const touched = counted.metadata.generation !== old.metadata.generation && !jsonEqual(next.endpoints, old.endpoints);
     return touched ? change(counted, 'endpoints', (endpoints) => withoutTopology(endpoints, old.endpoints ?? [])) : counted;
   },
-  validate: validateEndpointSliceCreate,
-  validateUpdate: validateEndpointSliceUpdate,
+  validate: onCreate(endpointSliceRules),
+  validateUpdate: onUpdate(endpointSliceUpdate),
   warnings: (slice, old) => {
     const warnings: string[] = [];
     if (old === undefined && slice.addressType === 'FQDN') warnings.push('spec.addressType: FQDN endpoints are deprecated');

@@ -7,7 +7,8 @@ import { Path } from '../validation/field.ts';
 import { ipWarnings } from '../validation/ip.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateEndpointsCreate, validateEndpointsUpdate } from '../validation/endpoints-checks.ts';
+import { endpointsRules, endpointsUpdate } from '../validation/endpoints.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const subsetsPath = new Path('subsets');
 
@@ -31,8 +32,8 @@ export const endpointsKind = defineKind<Endpoints>({
     change(endpoints, 'subsets', (subsets) =>
       mapItems(subsets, (subset) => change(subset, 'ports', (ports) => mapItems(ports, (port) => fill(port, { protocol: 'TCP' })))),
     ),
-  validate: validateEndpointsCreate,
-  validateUpdate: validateEndpointsUpdate,
+  validate: onCreate(endpointsRules),
+  validateUpdate: onUpdate(endpointsUpdate),
   warnings: ({ metadata, subsets = [] }) => {
     if (metadata.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') return [];
     return subsets.flatMap((subset, i) =>

@@ -6,7 +6,7 @@ import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { balancerCell } from './service.ts';
-import { validateIngressCreate, validateIngressUpdate, validateIngressStatusWrite } from '../validation/ingress-checks.ts';
+import { validateIngress, validateIngressUpdate, validateIngressStatusWrite } from '../validation/ingress.ts';
 
 const classAnnotation = 'kubernetes.io/ingress.class';
 
@@ -35,7 +35,7 @@ export const ingressKind = defineKind<Ingress>({
   nameRule: subdomainName,
   prepareForCreate: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateIngressCreate,
+  validate: validateIngress,
   validateUpdate: validateIngressUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateIngressStatusWrite },
   warnings: ({ metadata, spec }, old) => {

@@ -4,10 +4,9 @@ import { change, mapItems, fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { formatLabelSelector } from '../selectors.ts';
-import { cidrWarnings } from '../validation/ip.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { directions, validateSpec, rulesFor } from '../validation/network-policy.ts';
+import { networkPolicyWarnings, validateNetworkPolicy, validateNetworkPolicyUpdate } from '../validation/network-policy.ts';
 
 function defaultSpec(before: NetworkPolicySpec): NetworkPolicySpec {
   const port = (item: NetworkPolicyPort): NetworkPolicyPort => fill(item, { protocol: 'TCP' });
@@ -16,8 +15,6 @@ function defaultSpec(before: NetworkPolicySpec): NetworkPolicySpec {
   if ((spec.policyTypes ?? []).length > 0) return spec;
   return { ...spec, policyTypes: (spec.egress ?? []).length > 0 ? ['Ingress', 'Egress'] : ['Ingress'] };
 }
-
-const emptySpec: NetworkPolicySpec = {};
 
 export const networkPolicyKind = defineKind<NetworkPolicy>({
   group: 'networking.k8s.io',
@@ -30,22 +27,9 @@ export const networkPolicyKind = defineKind<NetworkPolicy>({
   generation: ['spec'],
   nameRule: subdomainName,
   defaults: (policy) => change(policy, 'spec', defaultSpec),
-  validate: ({ spec }, errors) => validateSpec(spec ?? emptySpec, { allowInvalidValues: false, knownRanges: [] }, errors),
-  validateUpdate: (next, old, errors, checks) => {
-    checks.metadata();
-    validateSpec(next.spec ?? emptySpec, rulesFor(old.spec ?? emptySpec), errors);
-  },
-  warnings: ({ spec }) =>
-    directions(spec ?? emptySpec).flatMap(({ peers, peersPath }) =>
-      peers.flatMap(({ ipBlock }, i) => {
-        if (ipBlock === undefined) return [];
-        const at = peersPath.index(i).child('ipBlock');
-        return [
-          ...cidrWarnings(ipBlock.cidr, at.child('cidr')),
-          ...(ipBlock.except ?? []).flatMap((text, j) => cidrWarnings(text, at.child('except').index(j))),
-        ];
-      }),
-    ),
+  validate: validateNetworkPolicy,
+  validateUpdate: validateNetworkPolicyUpdate,
+  warnings: networkPolicyWarnings,
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     formatLabelSelector(spec?.podSelector ?? {}),

@@ -10,14 +10,13 @@ import { Path } from '../validation/field.ts';
 import { metadataPath } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { claimWarnings } from '../validation/pod-warnings.ts';
-import { CLASS_ANNOTATION, storageClassOf } from '../volumes.ts';
+import { agreeOnSource, CLASS_ANNOTATION, storageClassOf } from '../volumes.ts';
 import { defineKind, restoreFields } from './define.ts';
-import { agreeOnSource } from '../validation/claim-updates.ts';
 import {
-  validatePersistentVolumeClaimCreate,
+  validatePersistentVolumeClaim,
   validatePersistentVolumeClaimUpdate,
   validatePersistentVolumeClaimStatusWrite,
-} from '../validation/persistent-volume-claim-checks.ts';
+} from '../validation/claims.ts';
 
 const specPath = new Path('spec');
 const emptySpec: PersistentVolumeClaimSpec = {};
@@ -64,7 +63,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   defaults: defaultClaim,
   prepareForCreate: (claim) => change({ ...claim, status: { phase: 'Pending' as const } }, 'spec', (spec) => sourcesOf(spec, undefined)),
   prepareForUpdate: (next, old) => change(restoreFields(next, old, 'status'), 'spec', (spec) => sourcesOf(spec, old.spec)),
-  validate: validatePersistentVolumeClaimCreate,
+  validate: validatePersistentVolumeClaim,
   validateUpdate: validatePersistentVolumeClaimUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validatePersistentVolumeClaimStatusWrite },
   warnings: ({ metadata, spec = emptySpec }) => [

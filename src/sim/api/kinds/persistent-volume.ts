@@ -9,11 +9,11 @@ import { subdomainName } from '../validation/names.ts';
 import { storageClassOf } from '../volumes.ts';
 import { defineKind, restoreFields } from './define.ts';
 import {
-  warningsOf,
-  validatePersistentVolumeCreate,
+  persistentVolumeWarnings,
+  validatePersistentVolume,
   validatePersistentVolumeUpdate,
   validatePersistentVolumeStatusWrite,
-} from '../validation/persistent-volume-checks.ts';
+} from '../validation/persistent-volume.ts';
 
 const emptySpec: PersistentVolumeSpec = {};
 
@@ -43,8 +43,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
   },
   prepareForCreate: (volume, ctx) => ({ ...volume, status: { phase: 'Pending', lastPhaseTransitionTime: ctx.now } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validatePersistentVolumeCreate,
-  // The real strategy validates everything twice.
+  validate: validatePersistentVolume,
   validateUpdate: validatePersistentVolumeUpdate,
   status: {
     prepareForUpdate: (next, old, ctx) => {
@@ -58,7 +57,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
     },
     validateUpdate: validatePersistentVolumeStatusWrite,
   },
-  warnings: warningsOf,
+  warnings: persistentVolumeWarnings,
   row: ({ metadata, spec = emptySpec, status }, nowMs) => {
     const claim = spec.claimRef;
     const phase = metadata.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating';

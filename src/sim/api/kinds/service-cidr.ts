@@ -8,13 +8,8 @@ import { collect } from '../validation/metadata.ts';
 import type { NameRule } from '../validation/names.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
-import {
-  validateServiceCIDRCreate,
-  validateServiceCIDRUpdate,
-  validateServiceCIDRStatusWrite,
-  validateIPAddressCreate,
-  validateIPAddressUpdate,
-} from '../validation/service-cidr-checks.ts';
+import { ipAddressRules, ipAddressUpdate, serviceCidrRules, serviceCidrUpdate } from '../validation/registrations.ts';
+import { metadataChange, onCreate, onUpdate } from '../validation/updates.ts';
 
 const parentPath = new Path('spec').child('parentRef');
 
@@ -29,11 +24,11 @@ export const serviceCidrKind = defineKind<ServiceCIDR>({
   nameRule: subdomainName,
   prepareForCreate: (item) => ({ ...item, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateServiceCIDRCreate,
-  validateUpdate: validateServiceCIDRUpdate,
+  validate: onCreate(serviceCidrRules),
+  validateUpdate: onUpdate(serviceCidrUpdate),
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: validateServiceCIDRStatusWrite,
+    validateUpdate: onUpdate(metadataChange),
   },
   row: ({ metadata, spec }, nowMs) => [metadata.name ?? '', (spec?.cidrs ?? []).join(','), age(metadata.creationTimestamp, nowMs)],
 });
@@ -59,7 +54,7 @@ export const ipAddressKind = defineKind<IPAddress>({
   namespaced: false,
   schema: schemaName('networking.v1', 'IPAddress'),
   nameRule: addressName,
-  validate: validateIPAddressCreate,
-  validateUpdate: validateIPAddressUpdate,
+  validate: onCreate(ipAddressRules),
+  validateUpdate: onUpdate(ipAddressUpdate),
   row: ({ metadata, spec }, nowMs) => [metadata.name ?? '', parentCell(spec?.parentRef), age(metadata.creationTimestamp, nowMs)],
 });

@@ -2,7 +2,7 @@
 import { change, mapItems, omitField } from '../defaults/fill.ts';
 import type { ServiceSpec } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import { isExternallyAccessible, needsHealthCheck } from '../validation/service.ts';
+import { isExternallyAccessible, needsHealthCheck } from '../service-exposure.ts';
 
 const hasAddress = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
 const isBalanced = ({ type }: ServiceSpec): boolean => type === 'LoadBalancer';

@@ -4,10 +4,12 @@ import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { age, formatLabels } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { labelName } from '../validation/names.ts';
-import { isExternallyAccessible } from '../validation/service.ts';
+import { isExternallyAccessible } from '../service-exposure.ts';
+import { warningsOf } from '../validation/engine.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { withoutOldFields } from './service-type-change.ts';
-import { warningsOf, validateServiceCreate, validateServiceUpdate, validateServiceStatusWrite } from '../validation/service-checks.ts';
+import { serviceAdvice, serviceRules, serviceStatus, serviceUpdate } from '../validation/service.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const affinitySeconds = 10_800;
 const emptySpec: ServiceSpec = {};
@@ -96,10 +98,10 @@ export const serviceKind = defineKind<Service>({
   defaults: defaultService,
   prepareForCreate: (service) => ({ ...withoutInternalPolicy(service), status: { loadBalancer: {} } }),
   prepareForUpdate,
-  validate: validateServiceCreate,
-  validateUpdate: validateServiceUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateServiceStatusWrite },
-  warnings: warningsOf,
+  validate: onCreate(serviceRules),
+  validateUpdate: onUpdate(serviceUpdate),
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: onUpdate(serviceStatus) },
+  warnings: (service) => warningsOf(serviceAdvice, service),
   selectableFields: ({ spec }) => ({ 'spec.clusterIP': spec?.clusterIP ?? '', 'spec.type': spec?.type ?? '' }),
   row: (service, nowMs) => {
     const { metadata, spec = emptySpec } = service;

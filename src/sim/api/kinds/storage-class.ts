@@ -7,7 +7,8 @@ import { deprecatedNodeLabel } from '../validation/deprecated-labels.ts';
 import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateStorageClassCreate, validateStorageClassUpdate } from '../validation/storage-class-checks.ts';
+import { storageClassRules, storageClassUpdate } from '../validation/storage-drivers.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export function isDefaultClass(sc: StorageClass): boolean {
   const annotations = sc.metadata.annotations ?? {};
@@ -27,8 +28,8 @@ export const storageClassKind = defineKind<StorageClass>({
   schema: schemaName('storage.v1', 'StorageClass'),
   nameRule: subdomainName,
   defaults: (sc) => fill(sc, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
-  validate: validateStorageClassCreate,
-  validateUpdate: validateStorageClassUpdate,
+  validate: onCreate(storageClassRules),
+  validateUpdate: onUpdate(storageClassUpdate),
   warnings: ({ allowedTopologies = [] }) =>
     allowedTopologies.flatMap(({ matchLabelExpressions = [] }, i) =>
       matchLabelExpressions.flatMap(({ key }, j) => {

@@ -4,7 +4,8 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { validateVolumeAttributesClassCreate, validateVolumeAttributesClassUpdate } from '../validation/volume-attributes-class-checks.ts';
+import { volumeAttributesClassRules, volumeAttributesClassUpdate } from '../validation/storage-drivers.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 export const volumeAttributesClassKind = defineKind<VolumeAttributesClass>({
   group: 'storage.k8s.io',
@@ -15,7 +16,7 @@ export const volumeAttributesClassKind = defineKind<VolumeAttributesClass>({
   namespaced: false,
   schema: schemaName('storage.v1', 'VolumeAttributesClass'),
   nameRule: subdomainName,
-  validate: validateVolumeAttributesClassCreate,
-  validateUpdate: validateVolumeAttributesClassUpdate,
+  validate: onCreate(volumeAttributesClassRules),
+  validateUpdate: onUpdate(volumeAttributesClassUpdate),
   row: ({ metadata, driverName }, nowMs) => [metadata.name ?? '', driverName, age(metadata.creationTimestamp, nowMs)],
 });

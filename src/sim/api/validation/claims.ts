@@ -1,83 +1,218 @@
-// Validates PersistentVolumeClaim specs, both in claims and in templates.
-import type { PersistentVolumeClaimSpec, PersistentVolumeClaimTemplate, TypedObjectReference } from '../generated/types.ts';
-import { parseQuantity } from '../quantity.ts';
-import type { Errors, Path } from './field.ts';
+// The rules for PersistentVolumeClaims and their templates.
+import type {
+  ObjectMeta,
+  PersistentVolumeClaim,
+  PersistentVolumeClaimSpec,
+  PersistentVolumeClaimTemplate,
+  TypedObjectReference,
+} from '../generated/types.ts';
+import { internalDiff } from '../internal-diff.ts';
+import { jsonEqual } from '../json-equal.ts';
+import type { QuantityText } from '../quantity.ts';
+import { parseQuantity, value } from '../quantity.ts';
+import { agreeOnSource, CLASS_ANNOTATION, storageOf } from '../volumes.ts';
+import type { Check, Place, Rules } from './engine.ts';
+import { compile } from './engine.ts';
 import { Preformatted } from './field.ts';
-import { validateAnnotations, validateLabels, validateLabelSelector } from './metadata.ts';
-import { dns1123Subdomain, labelName, subdomainName } from './names.ts';
-import { validateResourceAmount } from './resources.ts';
+import { annotations, labels } from './labels.ts';
+import { passes } from './metadata.ts';
+import { dns1123Label, dns1123Subdomain, qualifiedName } from './names.ts';
+import { isNativeResource } from './resources.ts';
+import {
+  changed,
+  derived,
+  each,
+  entries,
+  first,
+  forbidden,
+  format,
+  immutable,
+  invalid,
+  key,
+  must,
+  oneOf,
+  optional,
+  provided,
+  reportAt,
+  required,
+  unsupported,
+  using,
+  when,
+} from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { metadataAsOnCreate, metadataChange, validateCreate, validateUpdate } from './updates.ts';
+import { selectorAsStored } from './workloads.ts';
 
-export const accessModes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
-export const volumeModes = ['Block', 'Filesystem'];
+type Claim = PersistentVolumeClaim;
+type Spec = PersistentVolumeClaimSpec;
 
-export interface ClaimRules {
-  /** Set for existing claims that already have invalid values. */
-  readonly allowInvalidSelectorValues?: boolean;
-  readonly allowInvalidApiGroup?: boolean;
+const MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
+
+export const accessModes = compile<readonly string[], unknown, unknown>([
+  each(reportAt('..', oneOf(MODES))),
+  when(
+    (modes) => modes.includes('ReadWriteOncePod') && MODES.filter((mode) => modes.includes(mode)).length > 1,
+    forbidden('may not use ReadWriteOncePod with other access modes'),
+  ),
+]);
+
+export const volumeMode = oneOf(['Block', 'Filesystem']);
+export const subdomain: Check<string> = format(dns1123Subdomain);
+export const notNegative: Check<QuantityText> = must(
+  (amount) => parseQuantity(amount).nano >= 0n,
+  'must be a valid resource quantity',
+  value,
+);
+export const hasVersion = compile<{ readonly metadata: ObjectMeta }, unknown, unknown>({
+  metadata: reportAt('..', { resourceVersion: required() }),
+});
+
+/** The context is the stored spec, which may keep an invalid group. */
+const dataSource = compile<TypedObjectReference, Spec, unknown>([
+  { name: required(), kind: required() },
+  must(
+    ({ apiGroup, kind }) => Boolean(apiGroup) || kind === 'PersistentVolumeClaim',
+    "must be 'PersistentVolumeClaim' when referencing the default apiGroup",
+    ({ kind }) => kind,
+  ),
+  {
+    apiGroup: provided(
+      ({ context }) => [context.dataSource, context.dataSourceRef].every((stored) => passes(subdomain, stored?.apiGroup || undefined)),
+      optional(subdomain),
+    ),
+    namespace: optional(format(dns1123Label)),
+  },
+]);
+
+const identityOf = (source: TypedObjectReference | undefined): unknown => [source?.apiGroup ?? null, source?.kind, source?.name];
+const atOdds = (detail: string): Check<unknown> => invalid(detail, () => new Preformatted('{}'));
+
+const specFields: Rules<Spec, Spec> = [
+  { accessModes: required('at least 1 access mode is required'), selector: selectorAsStored },
+  { accessModes },
+  derived(
+    ({ resources }): QuantityText | undefined => resources?.requests?.['storage'],
+    reportAt(['resources', { key: 'storage' }], required(must((amount) => parseQuantity(amount).nano > 0n, 'must be greater than zero'))),
+  ),
+  { storageClassName: optional(subdomain), volumeMode, dataSource, dataSourceRef: dataSource },
+  when(
+    (both) => both.dataSource && both.dataSourceRef,
+    first(
+      when((both) => both.dataSourceRef?.namespace, atOdds('may not be specified when dataSourceRef.namespace is specified')),
+      when((both) => !jsonEqual(identityOf(both.dataSource), identityOf(both.dataSourceRef)), atOdds('must match dataSourceRef')),
+    ),
+  ),
+  { volumeAttributesClassName: optional(subdomain) },
+];
+
+const spec: Check<Spec> = using((_, { old = {} }) => old, specFields);
+
+const otherMetadata: Check<ObjectMeta> = (metadata, at) => {
+  for (const [name, member] of Object.entries(metadata))
+    if (name !== 'labels' && name !== 'annotations' && (member ?? undefined) !== undefined)
+      at.errors.forbidden(at.path.child(name), 'cannot be set');
+};
+
+const template = compile<PersistentVolumeClaimTemplate, unknown, unknown>({ metadata: [{ annotations, labels }, otherMetadata], spec });
+
+const classOf = (claim: Claim | undefined): string | undefined => claim?.metadata.annotations?.[CLASS_ANNOTATION];
+
+/** The class may move from its annotation to its field. */
+function keepsClass(next: Claim, old: Claim | undefined): boolean {
+  const isMoved = classOf(next) === undefined && old?.spec?.storageClassName === undefined && next.spec?.storageClassName === classOf(old);
+  return isMoved || (classOf(next) ?? '') === (classOf(old) ?? '');
 }
 
-export function validateAccessModes(modes: readonly string[] | undefined, path: Path, errors: Errors): void {
-  if (!modes || modes.length === 0) errors.required(path);
-  for (const mode of modes ?? []) if (!accessModes.includes(mode)) errors.notSupported(path, mode, accessModes);
-  const known = (modes ?? []).filter((mode) => accessModes.includes(mode));
-  if (known.includes('ReadWriteOncePod') && known.some((mode) => mode !== 'ReadWriteOncePod'))
-    errors.forbidden(path, 'may not use ReadWriteOncePod with other access modes');
+/** Returns the stored and the new spec, with the same values in the fields that may change. */
+function comparable({ spec: next = {}, status }: Claim, old: Claim): readonly [Spec, Spec] {
+  const stored = old.spec ?? {};
+  const setsClass = stored.storageClassName === undefined && (classOf(old) ?? next.storageClassName) === next.storageClassName;
+  const requests = next.resources?.requests && { ...next.resources.requests, storage: stored.resources?.requests?.['storage'] ?? '0' };
+  const whileBound = {
+    volumeAttributesClassName: stored.volumeAttributesClassName,
+    resources: next.resources && { ...next.resources, requests },
+  };
+  return [
+    { ...stored, volumeName: stored.volumeName || next.volumeName },
+    { ...next, ...(setsClass && { storageClassName: undefined }), ...(status?.phase === 'Bound' && whileBound) },
+  ];
 }
 
-function validateSource(source: TypedObjectReference, allowInvalidGroup: boolean, path: Path, errors: Errors): void {
-  if (source.name === '') errors.required(path.child('name'));
-  if (source.kind === '') errors.required(path.child('kind'));
-  const group = source.apiGroup ?? '';
-  if (group === '' && source.kind !== 'PersistentVolumeClaim')
-    errors.invalid(path, source.kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
-  if (group !== '' && !allowInvalidGroup) errors.invalidAll(path.child('apiGroup'), group, dns1123Subdomain(group));
-  if (source.namespace) errors.invalidAll(path.child('namespace'), source.namespace, labelName(source.namespace, false));
-}
+const fixedSpec: Check<Claim> = (next, at) => {
+  const [before, after] = comparable(next, at.old ?? next);
+  if (!jsonEqual(before, after))
+    at.errors.forbidden(
+      at.path.child('spec'),
+      `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${internalDiff(before, after, 'core.PersistentVolumeClaimSpec')}`,
+    );
+};
 
-/** How a path prints when used as an error's value. Go's path type has no exported fields, so it prints as `{}`. */
-const printedPath = new Preformatted('{}');
+const requestOf = (claim: Claim | undefined): bigint => storageOf(claim?.spec?.resources?.requests).nano;
 
-function validateSources(spec: PersistentVolumeClaimSpec, rules: ClaimRules, path: Path, errors: Errors): void {
-  const { dataSource, dataSourceRef } = spec;
-  if (dataSource) validateSource(dataSource, rules.allowInvalidApiGroup ?? false, path.child('dataSource'), errors);
-  if (dataSourceRef) validateSource(dataSourceRef, rules.allowInvalidApiGroup ?? false, path.child('dataSourceRef'), errors);
-  if (!dataSource || !dataSourceRef) return;
-  if (dataSourceRef.namespace) errors.invalid(path, printedPath, 'may not be specified when dataSourceRef.namespace is specified');
-  else if (
-    (dataSource.apiGroup ?? null) !== (dataSourceRef.apiGroup ?? null) ||
-    dataSource.kind !== dataSourceRef.kind ||
-    dataSource.name !== dataSourceRef.name
-  )
-    errors.invalid(path, printedPath, 'must match dataSourceRef');
-}
+const changes: UpdateRules<Claim> = [
+  metadataChange,
+  metadataAsOnCreate,
+  { spec },
+  reportAt(
+    ['metadata', 'annotations', CLASS_ANNOTATION],
+    must(
+      (next, { old }) => keepsClass(next, old),
+      'field is immutable',
+      (next) => classOf(next) ?? '',
+    ),
+  ),
+  fixedSpec,
+  when(
+    (next, { old }) => requestOf(next) < requestOf(old) && requestOf(next) <= storageOf(old?.status?.capacity).nano,
+    reportAt(['spec', 'resources', 'requests', 'storage'], forbidden('field can not be less than status.capacity')),
+  ),
+  { spec: reportAt('..', { volumeMode: immutable() }) },
+  provided(({ old }) => old?.status?.currentVolumeAttributesClassName !== undefined, {
+    spec: {
+      volumeAttributesClassName: changed(
+        when(
+          (name) => !name,
+          forbidden(
+            (name) =>
+              `update to ${name === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`,
+          ),
+        ),
+      ),
+    },
+  }),
+];
 
-export function validateClaimSpec(spec: PersistentVolumeClaimSpec, path: Path, errors: Errors, rules: ClaimRules = {}): void {
-  const modesPath = path.child('accessModes');
-  if (!spec.accessModes || spec.accessModes.length === 0) errors.required(modesPath, 'at least 1 access mode is required');
-  validateLabelSelector(spec.selector, path.child('selector'), errors, { allowInvalidValues: rules.allowInvalidSelectorValues ?? false });
-  if (spec.accessModes && spec.accessModes.length > 0) validateAccessModes(spec.accessModes, modesPath, errors);
-  const storagePath = path.child('resources').key('storage');
-  const storage = spec.resources?.requests?.['storage'];
-  if (storage === undefined) errors.required(storagePath);
-  else if (parseQuantity(storage).nano <= 0n) errors.invalid(storagePath, storage, 'must be greater than zero');
-  else validateResourceAmount('storage', storage, storagePath, errors);
-  if (spec.storageClassName)
-    errors.invalidAll(path.child('storageClassName'), spec.storageClassName, subdomainName(spec.storageClassName, false));
-  if (spec.volumeMode !== undefined && !volumeModes.includes(spec.volumeMode))
-    errors.notSupported(path.child('volumeMode'), spec.volumeMode, volumeModes);
-  validateSources(spec, rules, path, errors);
-  const attributes = spec.volumeAttributesClassName;
-  if (attributes) errors.invalidAll(path.child('volumeAttributesClassName'), attributes, subdomainName(attributes, false));
-}
+const statusKey: Check<unknown> = key(reportAt('..', first(format(qualifiedName), when(isNativeResource, oneOf(['storage'])))));
+const RESIZE_STATES = [
+  'ControllerResizeInProgress',
+  'ControllerResizeInfeasible',
+  'NodeResizeInProgress',
+  'NodeResizeInfeasible',
+  'NodeResizePending',
+];
 
-/** Validates a claim template. Its metadata may only set labels and annotations. */
-export function validateClaimTemplate(template: PersistentVolumeClaimTemplate, path: Path, errors: Errors): void {
-  const metadata = template.metadata ?? {};
-  const at = path.child('metadata');
-  if (metadata.annotations) validateAnnotations(metadata.annotations, at.child('annotations'), errors);
-  if (metadata.labels) validateLabels(metadata.labels, at.child('labels'), errors);
-  for (const [name, value] of Object.entries(metadata)) {
-    if (name !== 'labels' && name !== 'annotations' && value !== undefined) errors.forbidden(at.child(name), 'cannot be set');
-  }
-  validateClaimSpec(template.spec, path.child('spec'), errors);
-}
+const status: UpdateRules<Claim> = [
+  metadataChange,
+  hasVersion,
+  {
+    spec: reportAt(['..', 'Spec'], { accessModes: required() }),
+    status: {
+      capacity: entries(notNegative),
+      allocatedResourceStatuses: entries(
+        statusKey,
+        when((state) => !RESIZE_STATES.includes(state), key(reportAt('..', unsupported(RESIZE_STATES)))),
+      ),
+      allocatedResources: entries(first(statusKey, notNegative)),
+    },
+  },
+];
+
+const claim: Rules<Claim> = { spec };
+
+export const checkClaimSpec = (claimSpec: Spec, at: Place<Spec>): void => spec(claimSpec, at);
+export const checkClaimTemplate = (sent: PersistentVolumeClaimTemplate, at: Place<PersistentVolumeClaimTemplate>): void =>
+  template(sent, at);
+export const validatePersistentVolumeClaim = (...args: Create<Claim>): void => validateCreate(claim, ...args);
+export const validatePersistentVolumeClaimStatusWrite = (...args: Update<Claim>): void => validateUpdate(status, ...args);
+export const validatePersistentVolumeClaimUpdate = (...[next, old, ...rest]: Update<Claim>): void =>
+  validateUpdate(changes, next, { ...old, spec: agreeOnSource(old.spec ?? {}) }, ...rest);

@@ -56,7 +56,7 @@ export const namespaceStatus: UpdateRules<Namespace> = [
 
 const MAX_DATA_BYTES = 1024 * 1024;
 
-const decodedLength = (base64: string): number => Math.floor((base64.replace(/=?=$/, '').length * 3) / 4);
+export const decodedLength = (base64: string): number => Math.floor((base64.replace(/=?=$/, '').length * 3) / 4);
 const sizeOf = (data: Secret['data'], measure: (value: string) => number): number =>
   Object.values(data ?? {}).reduce((sum, value) => sum + measure(value), 0);
 

@@ -1,14 +1,13 @@
-// Validates CSI driver names.
-import type { Errors, Path } from './field.ts';
-import { byteLength } from './field.ts';
+// The rule for the names of drivers.
+import type { Check } from './engine.ts';
+import { asFunction } from './engine.ts';
 import { dns1123Subdomain } from './names.ts';
+import { format, maxBytes, required } from './rules.ts';
 
-/** A driver name must be a DNS subdomain of at most 63 bytes. Uppercase letters are allowed. */
-export function validateDriverName(name: string, path: Path, errors: Errors): void {
-  if (name === '') {
-    errors.required(path);
-    return;
-  }
-  if (byteLength(name) > 63) errors.tooLong(path, 63);
-  errors.invalidAll(path, name, dns1123Subdomain(name.toLowerCase()));
-}
+/** A DNS subdomain of at most 63 bytes, which may have uppercase letters. */
+export const driverName: Check<string> = required(
+  maxBytes(63),
+  format((name) => dns1123Subdomain(name.toLowerCase())),
+);
+
+export const validateDriverName = asFunction<string>(driverName);

@@ -1,117 +1,155 @@
-// Validates the spec of an Ingress (models pkg/apis/networking/validation).
+// The rules for Ingresses and IngressClasses.
 import type {
   HTTPIngressPath,
   Ingress,
   IngressBackend,
+  IngressClass,
   IngressRule,
-  IngressServiceBackend,
   IngressSpec,
-  IngressTLS,
   TypedLocalObjectReference,
 } from '../generated/types.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { parseIp } from './ip-address.ts';
-import { collect } from './metadata.ts';
-import { dns1123Label, dns1123Subdomain, pathSegmentName, portName, portNumber, subdomainName, wildcardSubdomain } from './names.ts';
+import type { Check, Rules } from './engine.ts';
+import { compile } from './engine.ts';
+import { balancerAddresses, notAnIp } from './load-balancer.ts';
+import { domainPrefixedPath, passes, urlSegment } from './metadata.ts';
+import { dns1123Label, dns1123Subdomain, portName, portNumber, wildcardSubdomain } from './names.ts';
+import {
+  absentAs,
+  cases,
+  each,
+  first,
+  forbidden,
+  format,
+  ifAbsent,
+  immutable,
+  invalid,
+  isEmpty,
+  maxBytes,
+  missing,
+  must,
+  optional,
+  provided,
+  reportAt,
+  required,
+  setFields,
+  unsupported,
+  using,
+  when,
+} from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { asOnCreate, metadataAsOnCreate, metadataChange, validateCreate, validateUpdate } from './updates.ts';
 
-const specPath = new Path('spec');
-const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];
-const badSequences = ['//', '/./', '/../', '%2f', '%2F'];
-const badSuffixes = ['/..', '/.'];
+const subdomain: Check<string> = format(dns1123Subdomain);
+const host: Check<string> = format((name) => (name.includes('*') ? wildcardSubdomain : dns1123Subdomain)(name));
+const refused = (detail: string): Check<unknown> => invalid(detail, () => '');
 
-function validateReference({ apiGroup, kind, name }: TypedLocalObjectReference, path: Path, errors: Errors): void {
-  if (apiGroup !== undefined && apiGroup !== null) errors.invalidAll(path.child('apiGroup'), apiGroup, dns1123Subdomain(apiGroup));
-  for (const [part, text] of [
-    ['kind', kind],
-    ['name', name],
-  ] as const) {
-    if (text === '') errors.required(path.child(part));
-    else errors.invalidAll(path.child(part), text, pathSegmentName(text, false));
-  }
-}
+const reference = compile<TypedLocalObjectReference, unknown, unknown>({
+  apiGroup: subdomain,
+  kind: required(urlSegment),
+  name: required(urlSegment),
+});
 
-function validateService({ name, port = {} }: IngressServiceBackend, path: Path, errors: Errors): void {
-  const at = path.child('service');
-  if (!name) errors.required(at.child('name'));
-  else errors.invalidAll(at.child('name'), name, dns1123Label(name));
-  if (port.name && port.number) errors.invalid(path, '', 'cannot set both port name & port number');
-  else if (port.name) errors.invalidAll(at.child('port').child('name'), port.name, portName(port.name));
-  else if (port.number) errors.invalidAll(at.child('port').child('number'), port.number, portNumber(port.number));
-  else errors.required(path, 'port name or number is required');
-}
+const serviceBackend: Rules<IngressBackend> = [
+  { service: { name: required(format(dns1123Label)) } },
+  cases(({ service }) => String(setFields(service?.port ?? {}, ['name', 'number'])), {
+    '': missing('port name or number is required'),
+    name: { service: { port: { name: format(portName) } } },
+    number: { service: { port: { number: format(portNumber) } } },
+    'name,number': refused('cannot set both port name & port number'),
+  }),
+];
 
-function validateBackend({ resource, service }: IngressBackend, path: Path, errors: Errors): void {
-  if (resource && service) errors.invalid(path, '', 'cannot set both resource and service backends');
-  else if (resource) validateReference(resource, path.child('resource'), errors);
-  else if (service) validateService(service, path, errors);
-  else errors.invalid(path, '', 'resource or service backend is required');
-}
+const backend: Check<IngressBackend> = cases((both) => String(setFields(both, ['resource', 'service'])), {
+  '': refused('resource or service backend is required'),
+  resource: { resource: reference },
+  service: serviceBackend,
+  'resource,service': refused('cannot set both resource and service backends'),
+});
 
-function validatePath({ path: text = '', pathType, backend }: HTTPIngressPath, path: Path, errors: Errors): void {
-  if (pathType === undefined || pathType === null) {
-    errors.required(path.child('pathType'), 'pathType must be specified');
-    return;
-  }
-  const at = path.child('path');
-  if (!pathTypes.includes(pathType)) errors.notSupported(path.child('pathType'), pathType, pathTypes);
-  else if (pathType === 'ImplementationSpecific') {
-    if (text !== '' && !text.startsWith('/')) errors.invalid(at, text, 'must be an absolute path');
-  } else {
-    if (!text.startsWith('/')) errors.invalid(at, text, 'must be an absolute path');
-    for (const bad of badSequences) if (text.includes(bad)) errors.invalid(at, text, `must not contain '${bad}'`);
-    for (const bad of badSuffixes) if (text.endsWith(bad)) errors.invalid(at, text, `cannot end with '${bad}'`);
-  }
-  validateBackend(backend ?? {}, path.child('backend'), errors);
-}
+const absolute: Check<string> = must((path) => path.startsWith('/'), 'must be an absolute path');
 
-function validateRuleValue({ http }: IngressRule, path: Path, errors: Errors): void {
-  if (!http) return;
-  const at = path.child('http').child('paths');
-  const paths = http.paths ?? [];
-  if (paths.length === 0) errors.required(at);
-  paths.forEach((item, i) => validatePath(item, at.index(i), errors));
-}
+const normalPath: Check<string> = absentAs(
+  '',
+  absolute,
+  format((path) => ['//', '/./', '/../', '%2f', '%2F'].filter((part) => path.includes(part)).map((part) => `must not contain '${part}'`)),
+  format((path) => ['/..', '/.'].filter((end) => path.endsWith(end)).map((end) => `cannot end with '${end}'`)),
+);
 
-function hostProblems(host: string): readonly string[] {
-  return host.includes('*') ? wildcardSubdomain(host) : dns1123Subdomain(host);
-}
+const httpPath: Check<HTTPIngressPath> = first({ pathType: ifAbsent(missing('pathType must be specified')) }, [
+  cases(
+    ({ pathType }) => pathType,
+    { Exact: { path: normalPath }, Prefix: { path: normalPath }, ImplementationSpecific: { path: optional(absolute) } },
+    { pathType: unsupported(['Exact', 'ImplementationSpecific', 'Prefix']) },
+  ),
+  { backend: absentAs({}, backend) },
+]);
 
-function validateRule(rule: IngressRule, rules: Rules, path: Path, errors: Errors): void {
-  const { host = '' } = rule;
-  if (host !== '') {
-    if (parseIp(host) !== undefined) errors.invalid(path.child('host'), host, 'must be a DNS name, not an IP address');
-    errors.invalidAll(path.child('host'), host, hostProblems(host));
-  }
-  if (!host.includes('*') || !rules.anyWildcardRule) validateRuleValue(rule, path, errors);
-}
+const http: Rules<IngressRule> = { http: { paths: required(each(httpPath)) } };
+const isWildcard = (rule: IngressRule): boolean => rule.host?.includes('*') ?? false;
 
-function validateTls({ hosts = [], secretName = '' }: IngressTLS, rules: Rules, path: Path, errors: Errors): void {
-  hosts.forEach((host, i) => errors.invalidAll(path.child('hosts').index(i), host, hostProblems(host)));
-  if (!rules.anySecretName && secretName !== '') errors.invalidAll(path.child('secretName'), secretName, subdomainName(secretName, false));
-}
-
-export function validateSpec(spec: IngressSpec, rules: Rules, errors: Errors): void {
-  if ((spec.rules ?? []).length === 0 && spec.defaultBackend === undefined)
-    errors.invalid(specPath, null, 'either `defaultBackend` or `rules` must be specified');
-  if (spec.defaultBackend) validateBackend(spec.defaultBackend, specPath.child('defaultBackend'), errors);
-  spec.rules?.forEach((rule, i) => validateRule(rule, rules, specPath.child('rules').index(i), errors));
-  spec.tls?.forEach((tls, i) => validateTls(tls, rules, specPath.child('tls').index(i), errors));
-  if (spec.ingressClassName !== undefined)
-    errors.invalidAll(specPath.child('ingressClassName'), spec.ingressClassName, subdomainName(spec.ingressClassName, false));
-}
-
-export function rulesFor({ spec }: Ingress): Rules {
-  return {
-    anySecretName: (spec?.tls ?? []).some(({ secretName = '' }) => secretName !== '' && subdomainName(secretName, false).length > 0),
-    anyWildcardRule: (spec?.rules ?? []).some(
-      (rule) => rule.host?.includes('*') === true && collect((errors) => validateRuleValue(rule, specPath, errors)).length > 0,
+/** The context is the stored spec. Two rules do not apply to an Ingress that was stored before they existed. */
+const specFields: Rules<IngressSpec, IngressSpec> = {
+  defaultBackend: backend,
+  rules: each(
+    { host: optional(notAnIp, host) },
+    when((rule, { context }) => !isWildcard(rule) || !context.rules?.some((stored) => isWildcard(stored) && !passes(http, stored)), http),
+  ),
+  tls: each({
+    hosts: each(host),
+    secretName: provided(
+      ({ context }) => !context.tls?.some(({ secretName }) => secretName && !passes(subdomain, secretName)),
+      optional(subdomain),
     ),
-  };
-}
+  }),
+  ingressClassName: subdomain,
+};
 
-/** Relaxations that apply to existing Ingresses but not to new ones. */
-export interface Rules {
-  readonly anySecretName: boolean;
-  readonly anyWildcardRule: boolean;
-}
+const spec: Rules<IngressSpec> = [
+  must(
+    ({ rules, defaultBackend }) => !isEmpty(rules) || defaultBackend !== undefined,
+    'either `defaultBackend` or `rules` must be specified',
+    () => null,
+  ),
+  using((_, { old = {} }) => old, specFields),
+];
+
+const CLASS = 'kubernetes.io/ingress.class';
+
+const ingress: Rules<Ingress> = [
+  { spec },
+  when(
+    ({ metadata, spec: { ingressClassName: name } = {} }) => name !== undefined && name !== (metadata.annotations?.[CLASS] ?? name),
+    reportAt(
+      ['annotations', CLASS],
+      invalid('must match `ingressClassName` when both are specified', ({ metadata }) => metadata.annotations?.[CLASS]),
+    ),
+  ),
+];
+
+const update: UpdateRules<Ingress> = [metadataChange, metadataAsOnCreate, { spec }];
+const status: UpdateRules<Ingress> = [metadataChange, { status: { loadBalancer: { ingress: balancerAddresses([]) } } }];
+
+const ingressClass: Rules<IngressClass> = {
+  spec: {
+    controller: required(maxBytes(250), domainPrefixedPath),
+    parameters: [
+      reference,
+      cases(
+        ({ scope }) => scope,
+        {
+          Cluster: { namespace: forbidden("`parameters.scope` is set to 'Cluster'") },
+          Namespace: { namespace: [ifAbsent(missing("`parameters.scope` is set to 'Namespace'")), format(dns1123Label)] },
+        },
+        { scope: unsupported(['Cluster', 'Namespace']) },
+      ),
+    ],
+  },
+};
+
+const classUpdate: UpdateRules<IngressClass> = [metadataChange, { spec: { controller: absentAs('', immutable()) } }, asOnCreate];
+
+export const validateIngress = (...args: Create<Ingress>): void => validateCreate(ingress, ...args);
+export const validateIngressUpdate = (...args: Update<Ingress>): void => validateUpdate(update, ...args);
+export const validateIngressStatusWrite = (...args: Update<Ingress>): void => validateUpdate(status, ...args);
+export const validateIngressClass = (...args: Create<IngressClass>): void => validateCreate(ingressClass, ...args);
+export const validateIngressClassUpdate = (...args: Update<IngressClass>): void => validateUpdate(classUpdate, ...args);

@@ -3,7 +3,7 @@ import type { Check, Rules } from './engine.ts';
 import { asFunction, validate, warningsOf } from './engine.ts';
 import type { Errors, Path } from './field.ts';
 import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from './ip-address.ts';
-import { format } from './rules.ts';
+import { format, wasInList, when } from './rules.ts';
 
 export * from './ip-address.ts';
 
@@ -66,6 +66,8 @@ const canonicalOnly: Wording = { spelling: (_, { canonical }) => `must be in can
 /** Older fields accept any spelling of an IPv6 address. */
 export const legacyIp: Check<string> = format(judge(readIp, ipErrors));
 export const legacyCidr: Check<string> = format(judge(readCidr, cidrErrors));
+/** An address in a list, where a stored one is accepted whatever it is. */
+export const keptOrLegacyIp: Check<string> = when((text, at) => !wasInList(text, at), legacyIp);
 export const canonicalIp: Check<string> = format(judge(readIp, { ...ipErrors, ...canonicalOnly }));
 export const canonicalCidr: Check<string> = format(judge(readCidr, { ...cidrErrors, ...canonicalOnly }));
 

@@ -3,7 +3,8 @@ import type { JobSpec, PodFailurePolicyRule, SuccessPolicyRule } from '../genera
 import { internalForm } from '../internal-form.ts';
 import type { Check, Rules } from './engine.ts';
 import { countIndexes, indexFault } from './indexes.ts';
-import { domainPrefixedPathProblems, qualifiedName } from './names.ts';
+import { domainPrefixedPath } from './metadata.ts';
+import { qualifiedName } from './names.ts';
 import { podTemplate } from './pod.ts';
 import {
   absentAs,
@@ -136,10 +137,6 @@ const indexed: Rules<JobSpec> = [
     { parallelism: ofHugeJob, maxFailedIndexes: ofHugeJob },
   ),
 ];
-
-const domainPrefixedPath: Check<string> = (text, at) => {
-  for (const { value, message } of domainPrefixedPathProblems(text)) at.errors.invalid(at.path, value, message);
-};
 
 const restartPolicy: Check<string, JobSpec> = absentAs(
   '',

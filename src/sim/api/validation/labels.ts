@@ -8,7 +8,7 @@ import { cases, each, forbidden, format, invalid, keys, optional, required, when
 
 type Texts = Readonly<Record<string, string>>;
 
-const MAX_ANNOTATION_BYTES = 256 * 1024;
+const MAX_MAP_BYTES = 256 * 1024;
 
 export const labels: Check<Texts> = keys(format(qualifiedName), format(labelValue));
 
@@ -18,14 +18,13 @@ function sizeOf(texts: Texts, measure: (text: string) => number): number {
   return size;
 }
 
-/** A character has at most three bytes, so short annotations need no exact count. */
+/** A character has at most three bytes, so a small map needs no exact count. */
 const isTooLarge = (texts: Texts): boolean =>
-  sizeOf(texts, (text) => text.length * 3) > MAX_ANNOTATION_BYTES && sizeOf(texts, byteLength) > MAX_ANNOTATION_BYTES;
+  sizeOf(texts, (text) => text.length * 3) > MAX_MAP_BYTES && sizeOf(texts, byteLength) > MAX_MAP_BYTES;
 
-export const annotations: Rules<Texts> = [
-  keys(format((name) => qualifiedName(name.toLowerCase()))),
-  when(isTooLarge, (_, at) => at.errors.tooLong(at.path, MAX_ANNOTATION_BYTES)),
-];
+export const totalBytes: Check<Texts> = when(isTooLarge, (_, at) => at.errors.tooLong(at.path, MAX_MAP_BYTES));
+
+export const annotations: Rules<Texts> = [keys(format((name) => qualifiedName(name.toLowerCase()))), totalBytes];
 
 const withValues: Rules<LabelSelectorRequirement> = { values: required("must be specified when `operator` is 'In' or 'NotIn'") };
 const withoutValues: Rules<LabelSelectorRequirement> = {

@@ -1,40 +1,26 @@
-// Validates load balancer addresses in Service and Ingress statuses (models ValidateLoadBalancerStatus).
-import type { LoadBalancerIngress } from '../generated/types.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
+// The rules for the addresses in the status of a Service or an Ingress.
+import type { Check, Rules } from './engine.ts';
+import { compile } from './engine.ts';
 import { parseIp } from './ip-address.ts';
-import { validateLegacyIp } from './ip.ts';
+import { legacyIp } from './ip.ts';
 import { dns1123Subdomain } from './names.ts';
+import { each, format, must, optional, using, when } from './rules.ts';
 
-export const ingressPath = new Path('status').child('loadBalancer').child('ingress');
-const modes = ['Proxy', 'VIP'];
-
-export function validateLoadBalancerAddress(
-  ingress: { readonly ip?: string; readonly hostname?: string },
-  before: readonly string[],
-  path: Path,
-  errors: Errors,
-): void {
-  if (ingress.ip) validateLegacyIp(ingress.ip, path.child('ip'), errors, before);
-  const { hostname } = ingress;
-  if (!hostname) return;
-  errors.invalidAll(path.child('hostname'), hostname, dns1123Subdomain(hostname));
-  if (parseIp(hostname) !== undefined) errors.invalid(path.child('hostname'), hostname, 'must be a DNS name, not an IP address');
+interface Address {
+  readonly ip?: string;
+  readonly hostname?: string;
 }
 
-export function validateServiceAddresses(next: readonly LoadBalancerIngress[], old: readonly LoadBalancerIngress[], errors: Errors): void {
-  const before = old.flatMap(({ ip }) => (ip ? [ip] : []));
-  next.forEach((ingress, i) => {
-    const at = ingressPath.index(i);
-    const mode = ingress.ipMode;
-    if (ingress.ip) validateLegacyIp(ingress.ip, at.child('ip'), errors, before);
-    if (mode === undefined) {
-      if (ingress.ip) errors.required(at.child('ipMode'), 'must be specified when `ip` is set');
-    } else if (!ingress.ip) {
-      errors.forbidden(at.child('ipMode'), 'may not be specified when `ip` is not set');
-    } else if (!modes.includes(mode)) {
-      errors.notSupported(at.child('ipMode'), mode, modes);
-    }
-    validateLoadBalancerAddress({ hostname: ingress.hostname ?? '' }, before, at, errors);
+export const notAnIp: Check<string> = must((host) => parseIp(host) === undefined, 'must be a DNS name, not an IP address');
+
+/** The context has the stored addresses. `between` comes after the rules for `ip`, and before those for `hostname`. */
+export function balancerAddresses<T extends Address>(between: Rules<T>): Check<readonly T[]> {
+  const ip = compile<Address, readonly Address[], unknown>({
+    ip: optional(when((text, { context }) => !context.some((stored) => stored.ip === text), legacyIp)),
   });
+  const hostname = compile<Address, unknown, unknown>({ hostname: optional(format(dns1123Subdomain), notAnIp) });
+  return using<readonly T[], unknown, unknown, readonly Address[]>(
+    (_, { old = [] }) => old,
+    each<T, readonly Address[], unknown>(ip, compile(between), hostname),
+  );
 }

@@ -8,7 +8,7 @@ import { asFunction, validate } from './engine.ts';
 import { Errors, Path } from './field.ts';
 import { annotations, labels, labelSelector, lenientLabelSelector } from './labels.ts';
 import type { NameRule } from './names.ts';
-import { dns1123Label, pathSegmentName, qualifiedName } from './names.ts';
+import { dns1123Label, domainPrefixedPathProblems, pathSegmentName, qualifiedName } from './names.ts';
 import {
   absentAs,
   atLeast,
@@ -36,6 +36,16 @@ export function collect(run: (errors: Errors) => void): readonly FieldError[] {
   run(errors);
   return errors.list;
 }
+
+export function passes<T>(rules: NoInfer<Rules<T>>, value: T | undefined): boolean {
+  return collect((errors) => validate<T>(rules, value ?? undefined, errors)).length === 0;
+}
+
+export const urlSegment: Check<string> = format((name) => pathSegmentName(name, false));
+
+export const domainPrefixedPath: Check<string> = (text, at) => {
+  for (const { value, message } of domainPrefixedPathProblems(text)) at.errors.invalid(at.path, value, message);
+};
 
 /** How a kind names its objects. */
 export interface Naming {

@@ -1,116 +1,95 @@
-// Validates the spec of a NetworkPolicy.
-import type { IPBlock, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../generated/types.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import type { IpRange } from './ip-address.ts';
-import { parseCidr } from './ip-address.ts';
-import { validateLegacyCidr } from './ip.ts';
-import { collect, validateLabelSelector } from './metadata.ts';
+// The rules and warnings for NetworkPolicies.
+import type { IPBlock, LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../generated/types.ts';
+import type { Check, Rules } from './engine.ts';
+import { warningsOf } from './engine.ts';
+import { cidrContains, parseCidr } from './ip-address.ts';
+import { cidrAdvice, legacyCidr } from './ip.ts';
+import { labelSelector, lenientLabelSelector } from './labels.ts';
+import { passes } from './metadata.ts';
 import { portName, portNumber } from './names.ts';
+import { cases, each, first, forbidden, format, invalid, missing, must, oneOf, provided, required, using, when } from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { metadataChange, validateCreate, validateUpdate } from './updates.ts';
 
-const specPath = new Path('spec');
-const protocols = ['TCP', 'UDP', 'SCTP'];
-const policyTypes = ['Ingress', 'Egress'];
-
-interface Rules {
-  readonly allowInvalidValues: boolean;
-  /** The CIDRs that the policy had before the update. */
-  readonly knownRanges: readonly string[];
+/** What the stored policy may keep. */
+interface Stored {
+  readonly hasValidSelector: boolean;
+  readonly ranges: readonly string[];
 }
 
-function validatePort({ protocol, port, endPort }: NetworkPolicyPort, path: Path, errors: Errors): void {
-  const endPath = path.child('endPort');
-  if (protocol !== undefined && !protocols.includes(protocol)) errors.notSupported(path.child('protocol'), protocol, protocols);
-  if (port === undefined) {
-    if (endPort !== undefined) errors.invalid(endPath, endPort, 'may not be specified when `port` is not specified');
-  } else if (typeof port === 'number') {
-    errors.invalidAll(path.child('port'), port, portNumber(port));
-    if (endPort === undefined) return;
-    if (endPort < port) errors.invalid(endPath, port, 'must be greater than or equal to `port`');
-    errors.invalidAll(endPath, endPort, portNumber(endPort));
-  } else {
-    if (endPort !== undefined) errors.invalid(endPath, endPort, 'may not be specified when `port` is non-numeric');
-    errors.invalidAll(path.child('port'), port, portName(port));
-  }
-}
-
-function contains(outer: IpRange, inner: IpRange): boolean {
-  if (outer.network.bytes.length !== inner.network.bytes.length || outer.prefix >= inner.prefix) return false;
-  return outer.network.bytes.every((byte, i) => {
-    const mask = (0xff << Math.max(0, Math.min(8, (i + 1) * 8 - outer.prefix))) & 0xff;
-    return ((inner.network.bytes[i] ?? 0) & mask) === byte;
-  });
-}
-
-function validateBlock({ cidr, except = [] }: IPBlock, rules: Rules, path: Path, errors: Errors): void {
-  if (!cidr) {
-    errors.required(path.child('cidr'));
-    return;
-  }
-  validateLegacyCidr(cidr, path.child('cidr'), errors, rules.knownRanges);
-  const outer = parseCidr(cidr);
-  if (outer === undefined) return;
-  except.forEach((text, i) => {
-    const at = path.child('except').index(i);
-    validateLegacyCidr(text, at, errors, rules.knownRanges);
-    const inner = parseCidr(text);
-    if (inner !== undefined && !contains(outer, inner)) errors.invalid(at, text, 'must be a strict subset of `cidr`');
-  });
-}
-
-function validatePeer({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer, rules: Rules, path: Path, errors: Errors): void {
-  const { allowInvalidValues } = rules;
-  validateLabelSelector(podSelector, path.child('podSelector'), errors, { allowInvalidValues });
-  validateLabelSelector(namespaceSelector, path.child('namespaceSelector'), errors, { allowInvalidValues });
-  if (ipBlock) validateBlock(ipBlock, rules, path.child('ipBlock'), errors);
-  if (!podSelector && !namespaceSelector && !ipBlock) errors.required(path, 'must specify a peer');
-  else if (ipBlock && (podSelector ?? namespaceSelector)) errors.forbidden(path, 'may not specify both ipBlock and another peer');
-}
-
-/** Returns the ingress and egress rules, each with the field path of its peers. */
-export function directions(
-  spec: NetworkPolicySpec,
-): readonly {
-  readonly path: Path;
-  readonly ports: readonly NetworkPolicyPort[];
-  readonly peers: readonly NetworkPolicyPeer[];
-  readonly peersPath: Path;
-}[] {
-  return [
-    ...(spec.ingress ?? []).map((rule, i) => ({
-      path: specPath.child('ingress').index(i),
-      ports: rule.ports ?? [],
-      peers: rule.from ?? [],
-      peersPath: specPath.child('ingress').index(i).child('from'),
-    })),
-    ...(spec.egress ?? []).map((rule, i) => ({
-      path: specPath.child('egress').index(i),
-      ports: rule.ports ?? [],
-      peers: rule.to ?? [],
-      peersPath: specPath.child('egress').index(i).child('to'),
-    })),
-  ];
-}
-
-export function validateSpec(spec: NetworkPolicySpec, rules: Rules, errors: Errors): void {
-  validateLabelSelector(spec.podSelector, specPath.child('podSelector'), errors, { allowInvalidValues: rules.allowInvalidValues });
-  for (const { path, ports, peers, peersPath } of directions(spec)) {
-    ports.forEach((port, i) => validatePort(port, path.child('ports').index(i), errors));
-    peers.forEach((peer, i) => validatePeer(peer, rules, peersPath.index(i), errors));
-  }
-  const types: readonly string[] = spec.policyTypes ?? [];
-  const at = specPath.child('policyTypes');
-  if (types.length > policyTypes.length) errors.invalid(at, types, 'may not specify more than two policyTypes');
-  else
-    types.forEach((type, i) => {
-      if (!policyTypes.includes(type)) errors.notSupported(at.index(i), type, policyTypes);
-    });
-}
-
-export function rulesFor(old: NetworkPolicySpec): Rules {
-  const blocks = directions(old).flatMap(({ peers }) => peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock] : [])));
+function storedIn({ podSelector, ingress = [], egress = [] }: NetworkPolicySpec = {}): Stored {
+  const peers = [...ingress.flatMap(({ from = [] }) => from), ...egress.flatMap(({ to = [] }) => to)];
   return {
-    allowInvalidValues: collect((errors) => validateLabelSelector(old.podSelector, specPath, errors)).length > 0,
-    knownRanges: blocks.flatMap(({ cidr, except = [] }) => [cidr, ...except]),
+    hasValidSelector: passes(labelSelector, podSelector),
+    ranges: peers.flatMap(({ ipBlock }) => (ipBlock ? [ipBlock.cidr, ...(ipBlock.except ?? [])] : [])),
   };
 }
+
+const selector: Check<LabelSelector, Stored> = cases((_, { context }) => context.hasValidSelector, {
+  true: labelSelector,
+  false: lenientLabelSelector,
+});
+const cidr: Check<string, Stored> = when((text, { context }) => !context.ranges.includes(text), legacyCidr);
+
+function sticksOut(text: string, outer: string): boolean {
+  const inner = parseCidr(text);
+  return inner !== undefined && !cidrContains(outer, inner.network, inner.prefix - 1);
+}
+
+const ipBlock: Rules<IPBlock, Stored> = {
+  cidr: required(cidr),
+  except: provided(
+    ({ parent }) => parseCidr(parent.cidr),
+    each(
+      cidr,
+      must((text, { parent }) => !sticksOut(text, parent.cidr), 'must be a strict subset of `cidr`'),
+    ),
+  ),
+};
+
+const peers: Check<readonly NetworkPolicyPeer[], Stored> = each(
+  { podSelector: selector, namespaceSelector: selector, ipBlock },
+  cases((peer) => !peer.podSelector && !peer.namespaceSelector, {
+    true: when((peer) => !peer.ipBlock, missing('must specify a peer')),
+    false: when((peer) => peer.ipBlock, forbidden('may not specify both ipBlock and another peer')),
+  }),
+);
+
+const ports: Check<readonly NetworkPolicyPort[]> = each(
+  { protocol: oneOf(['TCP', 'UDP', 'SCTP']) },
+  cases(({ port }) => typeof port, {
+    undefined: { endPort: invalid('may not be specified when `port` is not specified') },
+    string: { endPort: invalid('may not be specified when `port` is non-numeric'), port: format((name) => portName(String(name))) },
+    number: {
+      port: format((number) => portNumber(Number(number))),
+      endPort: [
+        must(
+          (end, { parent }) => end >= Number(parent.port),
+          'must be greater than or equal to `port`',
+          (_, { parent }) => parent.port,
+        ),
+        format(portNumber),
+      ],
+    },
+  }),
+);
+
+const spec: Rules<NetworkPolicySpec, Stored> = {
+  podSelector: selector,
+  ingress: each({ ports, from: peers }),
+  egress: each({ ports, to: peers }),
+  policyTypes: first(
+    must((types) => types.length <= 2, 'may not specify more than two policyTypes'),
+    each(oneOf(['Ingress', 'Egress'])),
+  ),
+};
+
+const policy: Rules<NetworkPolicy> = { spec: using((_, { old }) => storedIn(old), spec) };
+const update: UpdateRules<NetworkPolicy> = [metadataChange, policy];
+
+const peerAdvice: Check<readonly NetworkPolicyPeer[]> = each({ ipBlock: { cidr: cidrAdvice, except: each(cidrAdvice) } });
+const advice: Rules<NetworkPolicy> = { spec: { ingress: each({ from: peerAdvice }), egress: each({ to: peerAdvice }) } };
+
+export const validateNetworkPolicy = (...args: Create<NetworkPolicy>): void => validateCreate(policy, ...args);
+export const validateNetworkPolicyUpdate = (...args: Update<NetworkPolicy>): void => validateUpdate(update, ...args);
+export const networkPolicyWarnings = (object: NetworkPolicy): readonly string[] => warningsOf(advice, object);

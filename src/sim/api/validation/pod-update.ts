@@ -1,7 +1,7 @@
 // The rules for changing a stored pod, directly or through its ephemeralcontainers subresource.
-import { unifiedDiff } from '../../../base/unified-diff.ts';
 import type { Affinity, Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../generated/types.ts';
-import { indentedInternal, internalForm } from '../internal-form.ts';
+import { internalDiff } from '../internal-diff.ts';
+import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { tolerations } from './affinity.ts';
 import { trimmedImage } from './containers.ts';
@@ -28,9 +28,6 @@ import {
 } from './rules.ts';
 import type { Update, UpdateRules } from './updates.ts';
 import { metadataAsOnCreate, metadataChange, validateUpdate } from './updates.ts';
-
-const diff = (old: unknown, next: unknown, type: string): string =>
-  unifiedDiff(indentedInternal(old, type), indentedInternal(next, type), 'longest-run');
 
 /** How one field of the spec may change. */
 interface Allowance<T> {
@@ -150,7 +147,7 @@ const nothingElse: Check<PodSpec> = (spec, at) => {
     at.path,
     'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,' +
       '`spec.tolerations` (only additions to existing tolerations),' +
-      `\`spec.terminationGracePeriodSeconds\` (allow it to be set to 1 if it was previously negative)\n${diff(old, rest, 'core.PodSpec')}`,
+      `\`spec.terminationGracePeriodSeconds\` (allow it to be set to 1 if it was previously negative)\n${internalDiff(old, rest, 'core.PodSpec')}`,
   );
 };
 
@@ -173,7 +170,7 @@ export const isMirror = (pod: Pod | undefined): boolean => pod?.metadata.annotat
 const keptEphemeral: Check<readonly Container[]> = absentAs([], (list, at) => {
   for (const old of at.old ?? []) {
     const next = list.findLast(({ name }) => name === old.name);
-    const fault = next ? `changed\n${diff(old, next, 'core.EphemeralContainer')}` : 'removed\n';
+    const fault = next ? `changed\n${internalDiff(old, next, 'core.EphemeralContainer')}` : 'removed\n';
     if (!jsonEqual(next, old)) at.errors.forbidden(at.path, `existing ephemeral containers "${old.name}" may not be ${fault}`);
   }
 });

@@ -68,7 +68,7 @@ const claim: Rules<PersistentVolumeClaimSpec> = { resources: fields(['requests',
 
 const nodeLabel = warnOf((name: string) => [deprecatedNodeLabel(name) && `${name} is ${deprecatedNodeLabel(name)}`]);
 const impossibleValue = warnOf((value: string) => labelValue(value).map((message) => `${value} is invalid, ${message}`));
-const requiredTerm: Rules<NodeSelectorTerm> = { matchExpressions: each({ key: nodeLabel }) };
+export const requiredTerm: Rules<NodeSelectorTerm> = { matchExpressions: each({ key: nodeLabel }) };
 const preferredTerm: Rules<NodeSelectorTerm> = { matchExpressions: each({ key: nodeLabel, values: each(impossibleValue) }) };
 
 const labelSelector: Check<LabelSelector> = ifAbsent(warn('a null labelSelector results in matching no pod'));
@@ -78,7 +78,8 @@ const podTerms: Rules<PodAffinity> = {
   preferredDuringSchedulingIgnoredDuringExecution: each({ podAffinityTerm: { labelSelector } }),
 };
 
-const removed = (deprecated: number, gone: number): Check<unknown> => warn(`deprecated in v1.${deprecated}, non-functional in v1.${gone}+`);
+export const removed = (deprecated: number, gone: number): Check<unknown> =>
+  warn(`deprecated in v1.${deprecated}, non-functional in v1.${gone}+`);
 
 const volume: Rules<Volume> = {
   photonPersistentDisk: removed(11, 16),
@@ -212,5 +213,3 @@ export const templateWarnings = (template: PodTemplateSpec | undefined, path: Pa
   warningsAbout(template ?? {}, path, true);
 export const claimWarnings = (claimSpec: PersistentVolumeClaimSpec, path: Path): readonly string[] =>
   warningsOf(claim, claimSpec, { path });
-export const nodeTermWarnings = (term: NodeSelectorTerm, checkValues: boolean, path: Path): readonly string[] =>
-  warningsOf(checkValues ? preferredTerm : requiredTerm, term, { path });

@@ -45,6 +45,11 @@ export function warn<T, C, P>(text: Text<T, C, P>): Check<T, C, P> {
   return (value, at) => at.findings.warnings.push(at.path.warning(textOf(text, value, at)));
 }
 
+/** A warning without a path. */
+export function warnPlainly(text: string): Check<unknown> {
+  return (_, at) => at.findings.warnings.push(text);
+}
+
 // Presence.
 
 /** An empty value is an error, and any other must meet the rules. A leading string is the error's detail. */
@@ -230,6 +235,11 @@ export function unique<T, C, P>({ by, among, repeat = duplicate() }: Uniqueness<
 export function changed<T, C, P>(...rules: Inner<T | null, C, P>[]): Check<T, C, P> {
   const check = compile<T | null, C, P>(rules);
   return evenIfAbsent((value, at) => jsonEqual(value, at.old) || check(value ?? null, at));
+}
+
+/** Inside `each`, whether the old list has this element, at any index. */
+export function wasInList(value: unknown, { above }: Place): boolean {
+  return Array.isArray(above?.old) && above.old.includes(value);
 }
 
 export function immutable<T, C, P>(detail = 'field is immutable', shown?: From<T | null, C, P, unknown>): Check<T, C, P> {

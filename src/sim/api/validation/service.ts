@@ -1,308 +1,218 @@
-// Validates Services (models validateService and related functions).
-import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
+// The rules and warnings for Services.
+import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { isIpv4, parseIp } from './ip-address.ts';
-import { validateEndpointIp, validateLegacyCidr, validateLegacyIp } from './ip.ts';
-import { fieldImmutable, validateLabels } from './metadata.ts';
+import { isExternallyAccessible, needsHealthCheck } from '../service-exposure.ts';
+import { portEntry } from './endpoints.ts';
+import type { Check, Rules } from './engine.ts';
+import { cidrAdvice, endpointIp, ipAdvice, keptOrLegacyIp, legacyCidr } from './ip.ts';
+import { labels } from './labels.ts';
+import { balancerAddresses } from './load-balancer.ts';
 import { dns1123Label, dns1123Subdomain, portName, portNumber, qualifiedName } from './names.ts';
+import {
+  absentAs,
+  cases,
+  changed,
+  derived,
+  duplicate,
+  each,
+  first,
+  forbidden,
+  format,
+  ifAbsent,
+  immutable,
+  invalid,
+  isEmpty,
+  missing,
+  must,
+  oneOf,
+  optional,
+  provided,
+  range,
+  reportAt,
+  required,
+  unique,
+  using,
+  warn,
+  warnPlainly,
+  wasInList,
+  when,
+} from './rules.ts';
+import { addressChanges, addresses, isHeadless, ONCE } from './service-addresses.ts';
+import type { UpdateRules } from './updates.ts';
+import { metadataChange } from './updates.ts';
 
-const specPath = new Path('spec');
-const portsPath = specPath.child('ports');
-const annotationsPath = new Path('metadata').child('annotations');
-const topologyHints = 'service.kubernetes.io/topology-aware-hints';
-const topologyMode = 'service.kubernetes.io/topology-mode';
-const sourceRanges = 'service.beta.kubernetes.io/load-balancer-source-ranges';
-const emptySpec: ServiceSpec = {};
+const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode';
+const TOPOLOGY_HINTS = 'service.kubernetes.io/topology-aware-hints';
+const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 
-const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
-const protocols = ['SCTP', 'TCP', 'UDP'];
-const affinities = ['ClientIP', 'None'];
-const trafficPolicies = ['Cluster', 'Local'];
-const distributions = ['PreferClose', 'PreferSameZone', 'PreferSameNode'];
-const families = ['IPv4', 'IPv6'];
-const familyPolicies = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
-const maxAffinitySeconds = 86_400;
+const isBalancer = (spec: ServiceSpec | undefined): boolean => spec?.type === 'LoadBalancer';
+const notBalanced: Check<unknown> = forbidden("may only be used when `type` is 'LoadBalancer'");
+const onlyBalancer: Check<unknown, unknown, ServiceSpec> = provided(({ parent }) => !isBalancer(parent), notBalanced);
 
-export function isHeadless(spec: ServiceSpec): boolean {
-  return spec.clusterIPs?.length === 1 && spec.clusterIPs[0] === 'None';
-}
+const annotation = (name: string, rules: Rules<string, Service>): Check<Service> =>
+  using(
+    (service: Service) => service,
+    derived(({ metadata }: Service) => metadata.annotations?.[name], reportAt(['metadata', 'annotations', { key: name }], rules)),
+  );
 
-export function isExternallyAccessible({ type, externalIPs = [] }: ServiceSpec): boolean {
-  return type === 'LoadBalancer' || type === 'NodePort' || (type === 'ClusterIP' && externalIPs.length > 0);
-}
+const port: Rules<ServicePort, unknown, ServiceSpec> = [
+  when(({ name }, { parent }) => !name && (parent.ports?.length ?? 0) > 1, { name: missing() }),
+  {
+    name: optional(format(dns1123Label), unique()),
+    port: portEntry.port,
+    protocol: portEntry.protocol,
+    targetPort: absentAs(
+      0,
+      format((target) => (typeof target === 'string' ? portName(target) : portNumber(target))),
+    ),
+    appProtocol: portEntry.appProtocol,
+  },
+];
 
-export function needsHealthCheck(spec: ServiceSpec): boolean {
-  return spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
-}
+const noAddress: Check<unknown> = forbidden('may not be set for ExternalName services');
 
-export function validateService(service: Service, old: Service | undefined, errors: Errors): void {
-  const spec = service.spec ?? emptySpec;
-  const { ports = [] } = spec;
-  const mode = service.metadata.annotations?.[topologyMode];
-  const hints = service.metadata.annotations?.[topologyHints];
-  if (mode !== undefined && hints !== undefined && mode !== hints)
-    errors.invalid(annotationsPath.key(topologyMode), mode, `must match annotations[${topologyHints}] when both are specified`);
-  if (ports.length === 0 && !isHeadless(spec) && spec.type !== 'ExternalName') errors.required(portsPath);
-  validateType(spec, errors);
-  const names = new Set<string>();
-  ports.forEach((port, i) => validatePort(port, ports.length > 1, names, portsPath.index(i), errors));
-  if (spec.selector !== undefined) validateLabels(spec.selector, specPath.child('selector'), errors);
-  validateAffinity(spec, errors);
-  validateClusterIps(spec, old?.spec?.clusterIPs ?? [], errors);
-  spec.externalIPs?.forEach((ip, i) => {
-    const count = errors.length;
-    const at = specPath.child('externalIPs').index(i);
-    validateLegacyIp(ip, at, errors, old?.spec?.externalIPs ?? []);
-    if (errors.length === count) validateEndpointIp(ip, at, errors);
-  });
-  if (!spec.type) errors.required(specPath.child('type'));
-  else if (!types.includes(spec.type)) errors.notSupported(specPath.child('type'), spec.type, types);
-  validatePortNumbers(spec, errors);
-  validateSourceRanges(service, old, errors);
-  validateLoadBalancerFields(spec, errors);
-  validateTraffic(spec, errors);
-}
+const byType: Rules<ServiceSpec> = [
+  when((spec) => !isHeadless(spec) && spec.type !== 'ExternalName', { ports: required() }),
+  when((spec) => isHeadless(spec) && (isBalancer(spec) || spec.type === 'NodePort'), {
+    clusterIPs: each(invalid((_, { parent }) => `may not be set to 'None' for ${parent.type} services`)),
+  }),
+  when(({ type }) => type === 'ExternalName', {
+    clusterIPs: noAddress,
+    ipFamilies: noAddress,
+    ipFamilyPolicy: noAddress,
+    externalName: absentAs(
+      '',
+      derived((name) => name.replace(/\.$/, ''), required(format(dns1123Subdomain))),
+    ),
+  }),
+];
 
-function validateType(spec: ServiceSpec, errors: Errors): void {
-  if ((spec.type === 'LoadBalancer' || spec.type === 'NodePort') && isHeadless(spec)) {
-    errors.invalid(specPath.child('clusterIPs').index(0), 'None', `may not be set to 'None' for ${spec.type} services`);
-  }
-  if (spec.type !== 'ExternalName') return;
-  const never = 'may not be set for ExternalName services';
-  if ((spec.clusterIPs ?? []).length > 0) errors.forbidden(specPath.child('clusterIPs'), never);
-  if ((spec.ipFamilies ?? []).length > 0) errors.forbidden(specPath.child('ipFamilies'), never);
-  if (spec.ipFamilyPolicy !== undefined) errors.forbidden(specPath.child('ipFamilyPolicy'), never);
-  const name = (spec.externalName ?? '').replace(/\.$/, '');
-  if (name === '') errors.required(specPath.child('externalName'));
-  else errors.invalidAll(specPath.child('externalName'), name, dns1123Subdomain(name));
-}
+const routing: Rules<ServiceSpec> = [
+  { ports: each(port), selector: labels, sessionAffinity: oneOf(['ClientIP', 'None']) },
+  when(({ sessionAffinity }) => sessionAffinity === 'ClientIP', {
+    sessionAffinityConfig: { clientIP: { timeoutSeconds: range(1, 86400, 'must be greater than 0 and less than 86400') } },
+  }),
+  when(({ type }) => type !== 'ExternalName', addresses),
+  { externalIPs: each(first(keptOrLegacyIp, endpointIp)), type: oneOf(['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']) },
+  when(({ type }) => type === 'ClusterIP', {
+    ports: each({ nodePort: when(Boolean, forbidden("may not be used when `type` is 'ClusterIP'")) }),
+  }),
+  {
+    ports: [
+      each({ nodePort: when(Boolean, unique({ by: (number, { parent }) => `${number}/${parent.protocol}` })) }),
+      each(
+        unique({
+          by: (entry) => `${entry.port}/${entry.protocol}`,
+          repeat: duplicate((entry) => internalForm({ protocol: entry.protocol, port: entry.port }, 'core.ServicePort')),
+        }),
+      ),
+    ],
+    loadBalancerSourceRanges: reportAt(
+      ['..', 'LoadBalancerSourceRanges'],
+      onlyBalancer,
+      derived((list): readonly string[] => list.map((text) => text.trim()), each(when((text, at) => !wasInList(text, at), legacyCidr))),
+    ),
+  },
+];
 
-function validatePort(port: ServicePort, needsName: boolean, names: Set<string>, path: Path, errors: Errors): void {
-  const { name = '', protocol } = port;
-  if (name === '') {
-    if (needsName) errors.required(path.child('name'));
-  } else {
-    errors.invalidAll(path.child('name'), name, dns1123Label(name));
-    if (names.has(name)) errors.duplicate(path.child('name'), name);
-    names.add(name);
-  }
-  errors.invalidAll(path.child('port'), port.port, portNumber(port.port));
-  if (!protocol) errors.required(path.child('protocol'));
-  else if (!protocols.includes(protocol)) errors.notSupported(path.child('protocol'), protocol, protocols);
-  const target = port.targetPort ?? 0;
-  errors.invalidAll(path.child('targetPort'), target, typeof target === 'number' ? portNumber(target) : portName(target));
-  if (port.appProtocol !== undefined) errors.invalidAll(path.child('appProtocol'), port.appProtocol, qualifiedName(port.appProtocol));
-}
+const annotatedRanges: Rules<string, Service> = [
+  provided(({ context }) => !isBalancer(context.spec), notBalanced),
+  when(
+    (text, { old }) => text !== old && text.trim() !== '',
+    derived((text): readonly string[] => text.split(',').map((part) => part.trim()), each(reportAt('..', legacyCidr))),
+  ),
+];
 
-function validateAffinity(spec: ServiceSpec, errors: Errors): void {
-  const path = specPath.child('sessionAffinityConfig');
-  const config = spec.sessionAffinityConfig;
-  const affinity = spec.sessionAffinity ?? '';
-  if (affinity === '') errors.required(specPath.child('sessionAffinity'));
-  else if (!affinities.includes(affinity)) errors.notSupported(specPath.child('sessionAffinity'), affinity, affinities);
-  if (affinity === 'None' && config !== undefined) errors.forbidden(path, 'must not be set when session affinity is None');
-  if (affinity !== 'ClientIP') return;
-  const needed = 'when session affinity type is ClientIP';
-  const seconds = config?.clientIP?.timeoutSeconds;
-  if (config === undefined) errors.required(path, needed);
-  else if (config.clientIP === undefined) errors.required(path.child('clientIP'), needed);
-  else if (seconds === undefined) errors.required(path.child('clientIP').child('timeoutSeconds'), needed);
-  else if (seconds <= 0 || seconds > maxAffinitySeconds)
-    errors.invalid(path.child('clientIP').child('timeoutSeconds'), seconds, `must be greater than 0 and less than ${maxAffinitySeconds}`);
-}
+const balancerClass: Rules<ServiceSpec> = { loadBalancerClass: first(onlyBalancer, format(qualifiedName)) };
+const trafficPolicy = oneOf(['Cluster', 'Local']);
 
-function isIpv6Text(text: string): boolean {
-  const ip = parseIp(text);
-  return ip !== undefined && !isIpv4(ip);
-}
+const exposure: Rules<ServiceSpec> = [
+  { allocateLoadBalancerNodePorts: onlyBalancer },
+  balancerClass,
+  cases(isExternallyAccessible, {
+    true: { externalTrafficPolicy: required(trafficPolicy) },
+    false: { externalTrafficPolicy: optional(invalid('may only be set for externally-accessible services')) },
+  }),
+  cases(needsHealthCheck, {
+    true: {
+      healthCheckNodePort: absentAs(
+        0,
+        first(
+          when((number) => number === 0, missing()),
+          format(portNumber),
+        ),
+      ),
+    },
+    false: { healthCheckNodePort: range(0, 0, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'") },
+  }),
+  { internalTrafficPolicy: trafficPolicy, trafficDistribution: oneOf(['PreferClose', 'PreferSameZone', 'PreferSameNode']) },
+];
 
-/** Validates clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy (models ValidateServiceClusterIPsRelatedFields). */
-export function validateClusterIps(spec: ServiceSpec, before: readonly string[], errors: Errors): void {
-  if (spec.type === 'ExternalName') return;
-  const ips = spec.clusterIPs ?? [];
-  const path = specPath.child('clusterIPs');
-  const shown = spec.clusterIPs ?? null;
-  if (spec.clusterIP) {
-    if (ips.length === 0) errors.required(path);
-    else if (ips[0] !== spec.clusterIP) errors.invalid(path, shown, 'first value must match `clusterIP`');
-  } else if (ips.length > 0) {
-    errors.invalid(path, shown, 'must be empty when `clusterIP` is not specified');
-  }
-  spec.ipFamilies?.forEach((family, i, all) => {
-    if (!families.includes(family)) errors.notSupported(specPath.child('ipFamilies').index(i), family, families);
-    if (all.indexOf(family) < i) errors.duplicate(specPath.child('ipFamilies').index(i), family);
-  });
-  const policy = spec.ipFamilyPolicy;
-  if (policy !== undefined && !familyPolicies.includes(policy))
-    errors.notSupported(specPath.child('ipFamilyPolicy'), policy, familyPolicies);
-  const count = errors.length;
-  ips.forEach((ip, i) => {
-    if (i > 0 || ip !== 'None') validateLegacyIp(ip, path.index(i), errors, before);
-    else if (ips.length > 1) errors.invalid(path, shown, "'None' must be the first and only value");
-  });
-  const hasInvalid = errors.length > count;
-  if (ips.length > 2) errors.invalid(path, shown, 'may only hold up to 2 values');
-  if (hasInvalid) return;
-  if (ips.length > 1 && new Set(ips.map(isIpv6Text)).size < 2)
-    errors.invalid(path, shown, 'may specify no more than one IP for each IP family');
-  if (isHeadless(spec)) return;
-  ips.forEach((ip, i) => {
-    const family = spec.ipFamilies?.[i];
-    if (family === 'IPv4' && isIpv6Text(ip))
-      errors.invalid(path.index(i), ip, `expected an IPv4 value as indicated by \`ipFamilies[${i}]\``);
-    if (family === 'IPv6' && !isIpv6Text(ip))
-      errors.invalid(path.index(i), ip, `expected an IPv6 value as indicated by \`ipFamilies[${i}]\``);
-  });
-}
+export const serviceRules: Rules<Service> = [
+  annotation(
+    TOPOLOGY_MODE,
+    must(
+      (mode, { context }) => mode === (context.metadata.annotations?.[TOPOLOGY_HINTS] ?? mode),
+      `must match annotations[${TOPOLOGY_HINTS}] when both are specified`,
+    ),
+  ),
+  { spec: [byType, routing] },
+  when(({ spec }) => isEmpty(spec?.loadBalancerSourceRanges), annotation(SOURCE_RANGES, annotatedRanges)),
+  { spec: exposure },
+];
 
-function validatePortNumbers({ type, ports = [] }: ServiceSpec, errors: Errors): void {
-  if (type === 'ClusterIP') {
-    ports.forEach(({ nodePort }, i) => {
-      if (nodePort) errors.forbidden(portsPath.index(i).child('nodePort'), "may not be used when `type` is 'ClusterIP'");
-    });
-  }
-  const nodePorts = new Set<string>();
-  ports.forEach(({ nodePort, protocol }, i) => {
-    if (!nodePort) return;
-    const key = `${protocol ?? ''} ${nodePort}`;
-    if (nodePorts.has(key)) errors.duplicate(portsPath.index(i).child('nodePort'), nodePort);
-    nodePorts.add(key);
-  });
-  const numbers = new Set<string>();
-  ports.forEach(({ port, protocol = 'TCP' }, i) => {
-    const key = `${protocol} ${port}`;
-    if (numbers.has(key)) errors.duplicate(portsPath.index(i), internalForm({ protocol, port }, 'core.ServicePort'));
-    numbers.add(key);
-  });
-}
+export const serviceUpdate: UpdateRules<Service> = [
+  metadataChange,
+  {
+    spec: [
+      addressChanges,
+      when((next, { old }) => isBalancer(next) && isBalancer(old), { loadBalancerClass: immutable(ONCE) }),
+      balancerClass,
+      when((next, { old }) => needsHealthCheck(next) && needsHealthCheck(old), {
+        healthCheckNodePort: absentAs(0, changed(forbidden('field is immutable'))),
+      }),
+    ],
+  },
+  serviceRules,
+];
 
-function validateSourceRanges(service: Service, old: Service | undefined, errors: Errors): void {
-  const spec = service.spec ?? emptySpec;
-  const ranges = spec.loadBalancerSourceRanges ?? [];
-  const onlyLoadBalancers = "may only be used when `type` is 'LoadBalancer'";
-  if (ranges.length > 0) {
-    const path = specPath.child('LoadBalancerSourceRanges');
-    if (spec.type !== 'LoadBalancer') errors.forbidden(path, onlyLoadBalancers);
-    const before = (old?.spec?.loadBalancerSourceRanges ?? []).map((range) => range.trim());
-    ranges.forEach((range, i) => validateLegacyCidr(range.trim(), path.index(i), errors, before));
-    return;
-  }
-  const text = service.metadata.annotations?.[sourceRanges];
-  if (text === undefined) return;
-  const path = annotationsPath.key(sourceRanges);
-  if (spec.type !== 'LoadBalancer') errors.forbidden(path, onlyLoadBalancers);
-  if (old?.metadata.annotations?.[sourceRanges] === text || text.trim() === '') return;
-  for (const range of text.trim().split(',')) validateLegacyCidr(range.trim(), path, errors);
-}
+const ipMode: Rules<LoadBalancerIngress> = cases(({ ip }) => !ip, {
+  true: { ipMode: forbidden('may not be specified when `ip` is not set') },
+  false: { ipMode: [ifAbsent(missing('must be specified when `ip` is set')), oneOf(['Proxy', 'VIP'])] },
+});
 
-function validateLoadBalancerFields(spec: ServiceSpec, errors: Errors): void {
-  const isLoadBalancer = spec.type === 'LoadBalancer';
-  const onlyLoadBalancers = "may only be used when `type` is 'LoadBalancer'";
-  if (spec.allocateLoadBalancerNodePorts !== undefined && !isLoadBalancer)
-    errors.forbidden(specPath.child('allocateLoadBalancerNodePorts'), onlyLoadBalancers);
-  if (spec.allocateLoadBalancerNodePorts === undefined && isLoadBalancer) errors.required('allocateLoadBalancerNodePorts');
-  validateClass(spec, errors);
-}
+export const serviceStatus: UpdateRules<Service> = [
+  metadataChange,
+  cases(({ spec }) => isBalancer(spec), {
+    true: { status: { loadBalancer: { ingress: balancerAddresses<LoadBalancerIngress>(ipMode) } } },
+    false: { status: { loadBalancer: { ingress: optional(forbidden("may only be used when `spec.type` is 'LoadBalancer'")) } } },
+  }),
+];
 
-function validateClass(spec: ServiceSpec, errors: Errors): void {
-  if (spec.loadBalancerClass === undefined) return;
-  const path = specPath.child('loadBalancerClass');
-  if (spec.type === 'LoadBalancer') errors.invalidAll(path, spec.loadBalancerClass, qualifiedName(spec.loadBalancerClass));
-  else errors.forbidden(path, "may only be used when `type` is 'LoadBalancer'");
-}
+const isBare = ({ type, clusterIP }: ServiceSpec): boolean => type === 'ClusterIP' && clusterIP === 'None';
+const isAlias = ({ type }: ServiceSpec): boolean => type === 'ExternalName';
+const ignoredIfBare = (name: string): Check<unknown> => warnPlainly(`spec.${name} is ignored for headless services`);
 
-function validateTraffic(spec: ServiceSpec, errors: Errors): void {
-  const external = spec.externalTrafficPolicy ?? '';
-  const path = specPath.child('externalTrafficPolicy');
-  if (!isExternallyAccessible(spec)) {
-    if (external !== '') errors.invalid(path, external, 'may only be set for externally-accessible services');
-  } else if (external === '') {
-    errors.required(path);
-  } else if (!trafficPolicies.includes(external)) {
-    errors.notSupported(path, external, trafficPolicies);
-  }
-  const port = spec.healthCheckNodePort ?? 0;
-  const portPath = specPath.child('healthCheckNodePort');
-  if (needsHealthCheck(spec)) {
-    if (port === 0) errors.required(portPath);
-    else errors.invalidAll(portPath, port, portNumber(port));
-  } else if (port !== 0) {
-    errors.invalid(portPath, port, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'");
-  }
-  const internal = spec.internalTrafficPolicy;
-  const internalPath = specPath.child('internalTrafficPolicy');
-  if (internal === undefined) {
-    if (spec.type === 'NodePort' || spec.type === 'LoadBalancer' || spec.type === 'ClusterIP') errors.required(internalPath);
-  } else if (!trafficPolicies.includes(internal)) {
-    errors.notSupported(internalPath, internal, trafficPolicies);
-  }
-  const distribution = spec.trafficDistribution;
-  if (distribution !== undefined && !distributions.includes(distribution))
-    errors.notSupported(specPath.child('trafficDistribution'), distribution, distributions);
-}
-
-/** Rejects changes to a Service's immutable fields. */
-export function validateServiceChanges(after: ServiceSpec, before: ServiceSpec, errors: Errors): void {
-  const isExternal = after.type === 'ExternalName' || before.type === 'ExternalName';
-  if (!isExternal) {
-    validateIpChanges(after, before, errors);
-    validateFamilyChanges(after, before, errors);
-  }
-  const classPath = specPath.child('loadBalancerClass');
-  const bothBalancers = after.type === 'LoadBalancer' && before.type === 'LoadBalancer';
-  if (bothBalancers && after.loadBalancerClass !== before.loadBalancerClass)
-    errors.invalid(classPath, after.loadBalancerClass ?? null, 'may not change once set');
-  validateClass(after, errors);
-  if (needsHealthCheck(before) && needsHealthCheck(after) && (after.healthCheckNodePort ?? 0) !== (before.healthCheckNodePort ?? 0)) {
-    errors.forbidden(specPath.child('healthCheckNodePort'), fieldImmutable);
-  }
-}
-
-function validateIpChanges(after: ServiceSpec, before: ServiceSpec, errors: Errors): void {
-  if (isHeadless(after) && isHeadless(before)) return;
-  const path = specPath.child('clusterIPs');
-  const ips = after.clusterIPs ?? [];
-  const old = before.clusterIPs ?? [];
-  const shown = after.clusterIPs ?? null;
-  if (old.length === ips.length) {
-    old.forEach((ip, i) => {
-      if (ip !== ips[i]) errors.invalid(path.index(i), shown, 'may not change once set');
-    });
-    return;
-  }
-  if (ips.length === 0) errors.invalid(path.index(0), shown, 'primary clusterIP can not be unset');
-  else if (old.length > 0 && ips[0] !== old[0]) errors.invalid(path.index(0), shown, 'may not change once set');
-  if (old.length > ips.length && ips.length === 1 && after.ipFamilyPolicy !== 'SingleStack') {
-    errors.invalid(
-      specPath.child('ipFamilyPolicy'),
-      after.ipFamilyPolicy ?? null,
-      "must be set to 'SingleStack' when releasing the secondary clusterIP",
-    );
-  }
-}
-
-function validateFamilyChanges(after: ServiceSpec, before: ServiceSpec, errors: Errors): void {
-  if (isHeadless(after) || isHeadless(before)) return;
-  const path = specPath.child('ipFamilies').index(0);
-  const list = after.ipFamilies ?? [];
-  const old = before.ipFamilies ?? [];
-  if (old.length === list.length) {
-    old.forEach((family, i) => {
-      if (family !== list[i]) errors.invalid(path, after.ipFamilies ?? null, 'may not change once set');
-    });
-    return;
-  }
-  const released = old.length > list.length;
-  if (released && (after.clusterIPs ?? []).length === 0)
-    errors.invalid(path, after.ipFamilies ?? null, 'primary ipFamily can not be unset');
-  if (list.length > 0 && old.length > 0 && list[0] !== old[0]) errors.invalid(path, after.clusterIPs ?? null, 'may not change once set');
-  if (released && list.length === 1 && after.ipFamilyPolicy !== 'SingleStack') {
-    errors.invalid(
-      specPath.child('ipFamilyPolicy'),
-      after.ipFamilyPolicy ?? null,
-      "must be set to 'SingleStack' when releasing the secondary ipFamily",
-    );
-  }
-}
+export const serviceAdvice: Rules<Service> = [
+  annotation(TOPOLOGY_HINTS, warnPlainly(`annotation ${TOPOLOGY_HINTS} is deprecated, please use ${TOPOLOGY_MODE} instead`)),
+  {
+    spec: [
+      when(({ clusterIP }) => clusterIP && clusterIP !== 'None', { clusterIPs: each(ipAdvice) }),
+      when(isBare, {
+        loadBalancerIP: ignoredIfBare('loadBalancerIP'),
+        externalIPs: ignoredIfBare('externalIPs'),
+        sessionAffinity: when((affinity) => affinity !== 'None', ignoredIfBare('SessionAffinity')),
+      }),
+      { externalIPs: each(ipAdvice) },
+      when((spec) => !isBare(spec) && !isAlias(spec), {
+        externalIPs: warnPlainly('spec.externalIPs is deprecated and may no longer be implemented in some clusters'),
+      }),
+      { loadBalancerIP: ipAdvice, loadBalancerSourceRanges: each(cidrAdvice) },
+      cases(isAlias, {
+        true: { externalIPs: warnPlainly('spec.externalIPs is ignored when spec.type is "ExternalName"') },
+        false: { externalName: warnPlainly('spec.externalName is ignored when spec.type is not "ExternalName"') },
+      }),
+      { trafficDistribution: when((choice) => choice === 'PreferClose', warn('"PreferClose" is deprecated; use "PreferSameZone"')) },
+    ],
+  },
+];

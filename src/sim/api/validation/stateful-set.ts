@@ -2,7 +2,7 @@
 import type { PodTemplateSpec, StatefulSet, StatefulSetSpec, StatefulSetUpdateStrategy } from '../generated/types.ts';
 import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
-import { validateClaimSpec } from './claims.ts';
+import { checkClaimSpec } from './claims.ts';
 import type { Check, Rules } from './engine.ts';
 import { validate } from './engine.ts';
 import { annotations, labels, labelSelector, orderedSelector } from './labels.ts';
@@ -73,10 +73,7 @@ const spec: Rules<StatefulSetSpec, { readonly isNew?: boolean; readonly skipsPod
     podManagementPolicy: must((policy) => policy === 'OrderedReady' || policy === 'Parallel', "must be 'OrderedReady' or 'Parallel'"),
     updateStrategy,
     persistentVolumeClaimRetentionPolicy: fields(['whenDeleted', 'whenScaled'], oneOf(['Retain', 'Delete'])),
-    volumeClaimTemplates: provided(
-      ({ context }) => context.isNew,
-      each({ spec: (claim, at) => validateClaimSpec(claim, at.path, at.errors) }),
-    ),
+    volumeClaimTemplates: provided(({ context }) => context.isNew, each({ spec: checkClaimSpec })),
     replicas: count,
     minReadySeconds: count,
     ordinals: { start: count },

@@ -33,6 +33,11 @@ import {
 const path: Check<string> = required(format(projectedPath));
 const mode = range(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive');
 
+export const tokenLifetime: Rules<number> = [
+  atLeast(600, 'may not specify a duration less than 10 minutes'),
+  range(-Infinity, 2 ** 32, 'may not specify a duration larger than 2^32 seconds'),
+];
+
 const keyFile: Rules<KeyToPath> = { key: required(), path, mode };
 
 const downwardFile: Rules<DownwardAPIVolumeFile> = [
@@ -90,16 +95,7 @@ const projection: Rules<VolumeProjection, InProjection> = [
         ownPath((name) => name),
       ),
     },
-    serviceAccountToken: [
-      {
-        expirationSeconds: absentAs(
-          0,
-          atLeast(600, 'may not specify a duration less than 10 minutes'),
-          range(-Infinity, 2 ** 32, 'may not specify a duration larger than 2^32 seconds'),
-        ),
-      },
-      reportAt(['..', '..', '..'], { path }),
-    ],
+    serviceAccountToken: [{ expirationSeconds: absentAs(0, tokenLifetime) }, reportAt(['..', '..', '..'], { path })],
     clusterTrustBundle: [trustBundle, ownPath((name) => name)],
   },
   when((source) => Object.values(source).filter(Boolean).length > 1, forbidden('may not specify more than 1 volume type per source')),

@@ -1,6 +1,6 @@
 // The rules for storage that a pod's volume can name directly. PersistentVolumes share most of them.
 import type { Volume } from '../generated/types.ts';
-import type { Check, Rules, Table } from './engine.ts';
+import type { Check, Rules } from './engine.ts';
 import { byteLength } from './field.ts';
 import { descendingPath, dns1123Label, rangeMessage, relativePath } from './names.ts';
 import {
@@ -43,6 +43,9 @@ export const iscsiName = (unknownPrefix: string): Check<string> =>
     ),
     invalid(unknownPrefix),
   );
+
+export const INITIATOR_TOO_LONG =
+  'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.';
 
 const podIscsiName = iscsiName('must be valid format starting with iqn, eui, or naa');
 
@@ -140,4 +143,4 @@ export const storageSources = {
   scaleIO: { gateway: required(), system: required(), volumeName: required() },
   storageos: { volumeName: required(format(dns1123Label)), volumeNamespace: optional(format(dns1123Label)), secretRef },
   vsphereVolume: { volumePath: required() },
-} satisfies Table<Volume>;
+} satisfies { readonly [K in keyof Volume]?: Rules<NonNullable<Volume[K]>> };

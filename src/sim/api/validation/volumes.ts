@@ -1,8 +1,8 @@
 // The rules for a pod's volumes.
 import type { Volume } from '../generated/types.ts';
 import { parseQuantity } from '../quantity.ts';
-import { validateClaimTemplate } from './claims.ts';
-import { validateDriverName } from './drivers.ts';
+import { checkClaimTemplate } from './claims.ts';
+import { driverName } from './drivers.ts';
 import type { Check, Rules, Table } from './engine.ts';
 import { byteLength } from './field.ts';
 import { dns1123Label, dns1123Subdomain } from './names.ts';
@@ -25,7 +25,7 @@ import {
   when,
 } from './rules.ts';
 import { fileSources } from './volume-files.ts';
-import { storageSources } from './volume-sources.ts';
+import { INITIATOR_TOO_LONG, storageSources } from './volume-sources.ts';
 
 export const pullPolicy: Check<string> = required(oneOf(['Always', 'IfNotPresent', 'Never']));
 
@@ -40,7 +40,7 @@ const volumeName = (rules: Rules<string, InPod, Volume>): Check<unknown, InPod, 
 const fitsInitiator = volumeName(
   must(
     (name, { parent: { iscsi } }) => iscsi?.initiatorName === undefined || byteLength(`${name}:${iscsi.targetPortal}`) <= 64,
-    'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.',
+    INITIATOR_TOO_LONG,
   ),
 );
 
@@ -54,12 +54,9 @@ const fitsClaimName = volumeName(
 const sources: Table<Volume, InPod> = {
   ...fileSources,
   ...storageSources,
-  csi: {
-    driver: (name, at) => validateDriverName(name, at.path, at.errors),
-    nodePublishSecretRef: { name: required(reportAt(['..', '..', 'name'], format(dns1123Subdomain))) },
-  },
+  csi: { driver: driverName, nodePublishSecretRef: { name: required(reportAt(['..', '..', 'name'], format(dns1123Subdomain))) } },
   emptyDir: { sizeLimit: when((size) => parseQuantity(size).nano < 0n, forbidden('SizeLimit field must be a valid resource quantity')) },
-  ephemeral: [{ volumeClaimTemplate: required((template, at) => validateClaimTemplate(template, at.path, at.errors)) }, fitsClaimName],
+  ephemeral: [{ volumeClaimTemplate: required(checkClaimTemplate) }, fitsClaimName],
   gcePersistentDisk: reportAt(['..', 'persistentDisk'], storageSources.gcePersistentDisk),
   image: { reference: provided(({ context }) => !context.isTemplate, required()), pullPolicy },
   iscsi: [storageSources.iscsi, fitsInitiator],

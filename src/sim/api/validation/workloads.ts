@@ -4,10 +4,9 @@ import type { LabelSelector, PodTemplateSpec } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';
 import { formatSelector, matchesLabelSelector, selectorOf } from '../selectors.ts';
 import type { Check, Rules } from './engine.ts';
-import { validate } from './engine.ts';
 import type { Path } from './field.ts';
 import { isEmptySelector, labelSelector, lenientLabelSelector, orderedSelector } from './labels.ts';
-import { collect } from './metadata.ts';
+import { passes } from './metadata.ts';
 import { dns1123Label, percent } from './names.ts';
 import { templateWarnings } from './pod-warnings.ts';
 import {
@@ -27,8 +26,7 @@ import {
   when,
 } from './rules.ts';
 
-export const isUsableSelector = (selector: LabelSelector | undefined): boolean =>
-  collect((errors) => validate(labelSelector, selector ?? undefined, errors)).length === 0;
+export const isUsableSelector = (selector: LabelSelector | undefined): boolean => passes(labelSelector, selector);
 
 export const selectorText = (selector: LabelSelector | undefined): string => formatSelector(selectorOf(selector ?? undefined));
 

@@ -12,7 +12,8 @@ import { withFamilies } from './families.ts';
 import type { ServiceRange } from '../../net/service-range.ts';
 import { addressAt, offsetOf } from '../../net/service-range.ts';
 import { StatusError, internalError, invalid } from '../../api/status.ts';
-import { needsNodePorts, withSpec, withPorts, needsHealthCheck } from './spec.ts';
+import { needsHealthCheck } from '../../api/service-exposure.ts';
+import { needsNodePorts, withSpec, withPorts } from './spec.ts';
 import { keepAllocated, withNodePorts } from './node-ports.ts';
 import type { PortAllocator } from './node-ports.ts';
 
@@ -252,7 +253,7 @@ function allocatePorts(allocator: ServiceAllocator, service: Service, old: Servi
 }
 
 function withHealthCheck(service: Service, old: Service | undefined, take: PortAllocator): Service {
-  if (!needsHealthCheck(service) || (old && needsHealthCheck(old))) return service;
+  if (!needsHealthCheck(service.spec) || (old && needsHealthCheck(old.spec))) return service;
   const wanted = service.spec?.healthCheckNodePort ?? 0;
   const refuse = (why: string): never => {
     throw new StatusError(internalError(`failed to allocate requested HealthCheck NodePort ${wanted}: ${why}`));

@@ -1,44 +1,52 @@
-// The IP families of a Service, in a cluster that has only IPv4.
+// Chooses a Service's IP families. The cluster has only IPv4.
 import type { Service, ServiceSpec } from '../../api/generated/types.ts';
-import { StatusError, invalid } from '../../api/status.ts';
-import { Errors } from '../../api/validation/field.ts';
-import { isIpv4, parseIp } from '../../api/validation/ip-address.ts';
-import { validateClusterIps } from '../../api/validation/service.ts';
+import { invalid as invalidStatus, StatusError } from '../../api/status.ts';
+import type { Rules } from '../../api/validation/engine.ts';
+import { validate } from '../../api/validation/engine.ts';
+import { collect } from '../../api/validation/metadata.ts';
+import { each, first, invalid, must, when } from '../../api/validation/rules.ts';
+import { addresses, familyOf } from '../../api/validation/service-addresses.ts';
 import { withSpec } from './spec.ts';
 
-const POLICY = 'spec.ipFamilyPolicy';
+/** A headless Service without a selector gets no addresses from the cluster, so it may have any family. */
+const isFree = ({ clusterIP, selector = {} }: ServiceSpec): boolean => clusterIP === 'None' && Object.keys(selector).length === 0;
 
-/** Fills in `ipFamilyPolicy` and `ipFamilies`. Throws StatusError (422) if the cluster cannot give what the Service asks for. */
+const singleStackHasOne = (list: 'clusterIPs' | 'ipFamilies', noun: string): Rules<ServiceSpec> =>
+  when((spec) => spec.ipFamilyPolicy === 'SingleStack' && spec[list]?.length === 2, {
+    ipFamilyPolicy: invalid(`must be 'RequireDualStack' or 'PreferDualStack' when multiple ${noun} are specified`),
+  });
+
+const servable: Rules<Service> = {
+  spec: first(
+    addresses,
+    [
+      singleStackHasOne('clusterIPs', 'cluster IPs'),
+      singleStackHasOne('ipFamilies', 'IP families'),
+      {
+        clusterIPs: each(
+          must(
+            (address, { parent, index }) => familyOf(address) === 'IPv4' || parent.ipFamilies?.[index] !== undefined,
+            'IPv6 is not configured on this cluster',
+            (_, { parent }) => parent.clusterIPs,
+          ),
+        ),
+      },
+    ],
+    when((spec) => !isFree(spec), {
+      ipFamilyPolicy: must((policy) => policy !== 'RequireDualStack', 'this cluster is not configured for dual-stack services'),
+      ipFamilies: each(must((family) => family === 'IPv4', 'not configured on this cluster')),
+    }),
+  ),
+};
+
+/** Fills in the policy and the families. Throws StatusError if the cluster cannot serve them. */
 export function withFamilies(service: Service, old: Service | undefined): Service {
   const { spec = {} } = service;
   if (spec.type === 'ExternalName') return service;
-  // A headless Service without a selector gets no address from the cluster, so it may have any family.
-  const isFree = spec.clusterIP === 'None' && Object.keys(spec.selector ?? {}).length === 0;
-  const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (isFree ? 'RequireDualStack' : 'SingleStack');
-  const asked = { ...spec, ipFamilyPolicy };
-  const errors = new Errors();
-  validateClusterIps(asked, old?.spec?.clusterIPs ?? [], errors);
-  if (errors.length === 0) checkAddresses(asked, errors);
-  if (errors.length === 0 && !isFree) checkIpv4Only(asked, errors);
-  if (errors.length > 0) throw new StatusError(invalid('', 'Service', service.metadata.name ?? '', errors.list));
-  const [first = 'IPv4', ...others] = spec.ipFamilies ?? [];
-  if (isFree && ipFamilyPolicy !== 'SingleStack' && others.length === 0) others.push(first === 'IPv4' ? 'IPv6' : 'IPv4');
-  return withSpec(service, { ipFamilyPolicy, ipFamilies: [first, ...others] });
-}
-
-function checkAddresses({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] }: ServiceSpec, errors: Errors): void {
-  for (const [what, list] of Object.entries({ 'cluster IPs': clusterIPs, 'IP families': ipFamilies }))
-    if (ipFamilyPolicy === 'SingleStack' && list.length === 2)
-      errors.invalid(POLICY, ipFamilyPolicy, `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${what} are specified`);
-  clusterIPs.map(parseIp).forEach((ip, i) => {
-    if (ip && !isIpv4(ip) && i >= ipFamilies.length)
-      errors.invalid(`spec.clusterIPs[${i}]`, clusterIPs, 'IPv6 is not configured on this cluster');
-  });
-}
-
-function checkIpv4Only({ ipFamilyPolicy, ipFamilies = [] }: ServiceSpec, errors: Errors): void {
-  if (ipFamilyPolicy === 'RequireDualStack')
-    errors.invalid(POLICY, ipFamilyPolicy, 'this cluster is not configured for dual-stack services');
-  for (const [i, family] of ipFamilies.entries())
-    if (family !== 'IPv4') errors.invalid(`spec.ipFamilies[${i}]`, family, 'not configured on this cluster');
+  const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (isFree(spec) ? 'RequireDualStack' : 'SingleStack');
+  const errors = collect((found) => validate(servable, withSpec(service, { ipFamilyPolicy }), found, { old }));
+  if (errors.length > 0) throw new StatusError(invalidStatus('', 'Service', service.metadata.name ?? '', errors));
+  const given = spec.ipFamilies?.length ? spec.ipFamilies : (['IPv4'] as const);
+  const hasBoth = isFree(spec) && ipFamilyPolicy !== 'SingleStack';
+  return withSpec(service, { ipFamilyPolicy, ipFamilies: hasBoth ? [...new Set([...given, 'IPv4', 'IPv6'] as const)] : given });
 }

@@ -2,7 +2,8 @@
 import type { Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
 import { StatusError, invalid } from '../../api/status.ts';
 import { Errors } from '../../api/validation/field.ts';
-import { needsHealthCheck, needsNodePorts, withPorts, withSpec } from './spec.ts';
+import { needsHealthCheck } from '../../api/service-exposure.ts';
+import { needsNodePorts, withPorts, withSpec } from './spec.ts';
 
 /** Reserves a port, or any free one for 0. */
 export type PortAllocator = (port: number, refuse: (why: string) => never) => number;
@@ -16,7 +17,7 @@ export function keepAllocated(next: Service, old: Service): Service {
     clusterIPs: hasAddress && !now.clusterIPs?.length,
     ipFamilies: hasAddress && !now.ipFamilies,
     ipFamilyPolicy: hasAddress && !now.ipFamilyPolicy,
-    healthCheckNodePort: hasNodePorts && needsHealthCheck(next) && !now.healthCheckNodePort,
+    healthCheckNodePort: hasNodePorts && needsHealthCheck(next.spec) && !now.healthCheckNodePort,
   };
   const fields = (Object.keys(isOmitted) as (keyof typeof isOmitted)[]).filter((field) => isOmitted[field] && before[field]);
   const kept =

@@ -13,7 +13,3 @@ export function withSpec(service: Service, spec: Partial<ServiceSpec>): Service 
 export function withPorts(service: Service, each: (port: ServicePort, index: number) => ServicePort): Service {
   return service.spec?.ports?.length ? withSpec(service, { ports: service.spec.ports.map(each) }) : service;
 }
-
-export function needsHealthCheck({ spec }: Service): boolean {
-  return spec?.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
-}

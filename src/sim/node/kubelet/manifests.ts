@@ -7,7 +7,7 @@ import type { Pod, Toleration } from '../../api/generated/types.ts';
 import { plainJson } from '../../../go/json.ts';
 import { canonicalJson } from '../../api/hash.ts';
 import { podKind } from '../../api/kinds/pod.ts';
-import { apiReferenceOf } from '../../api/static-pod-references.ts';
+import { apiReferenceOf } from '../../api/pod-references.ts';
 import { isRegistered, schemeOf } from '../../api/scheme.ts';
 import { schemaOf } from '../../api/schema.ts';
 import { readYaml } from '../../api/yaml.ts';
