@@ -46,7 +46,7 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
     dashboard: 'Open the Dashboard tab above the view.',
     service: 'A browser cannot reach this cluster: use curl with this URL.',
     tunnel: 'No tunnel is needed: Services of type LoadBalancer get an external IP that curl can reach.',
-    addon: 'Use “Add-ons” in the top bar. It installs and removes them by applying their manifests, as on any cluster.',
+    addon: 'Use “Add-ons” in the top bar’s ⋯ menu. It installs and removes them by applying their manifests, as on any cluster.',
     end: 'This cluster runs for as long as the page is open. Use “Reset” to start over.',
     other: 'minikube: Only ip, status, service, ssh and kubectl are supported here. This cluster does not need the other commands.',
   },

@@ -44,7 +44,7 @@ Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L �
     dashboard: '请打开视图上方的“仪表板”标签页。',
     service: '浏览器无法进入这个集群，请用 curl 访问这个地址。',
     tunnel: '不需要隧道：LoadBalancer 类型的 Service 在这里会得到一个 curl 能访问的地址。',
-    addon: '请使用顶栏的“附加组件”。和在任何集群上一样，它通过应用清单来安装和移除。',
+    addon: '请使用顶栏 ⋯ 菜单里的“附加组件”。和在任何集群上一样，它通过应用清单来安装和移除。',
     end: '关闭页面，集群就结束了。“重置”会让它从头开始。',
     other: 'minikube：这里只有 ip、status、service、ssh 和 kubectl。这个页面的集群用不到其他命令。',
   },

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { kindOf } from '../../base/actor-id.ts';
 import { Button } from '../kit/Button.tsx';
@@ -13,162 +13,99 @@ import { notify, reasonOf } from '../kit/notices.ts';
 
 /** Limits the targets in the menu, because longer lists are easier to browse on the stage. */
 const MAX_TARGETS = 12;
-const ETCD_DELAYS_MS = [50, 250, 1_000] as const;
+const ETCD_DELAYS_MS = [0, 50, 250, 1_000] as const;
 
-interface TargetItem {
-  readonly key: string;
-  readonly words: string;
-  readonly fault: Fault;
+function FaultItem({ fault, ...item }: { readonly fault: Fault } & Omit<ComponentProps<typeof MenuItem>, 'onSelect'>): React.JSX.Element {
+  const inject = useInject();
+  return <MenuItem {...item} onSelect={() => inject?.(fault)} />;
 }
 
-function Targets({
-  label,
-  empty,
-  items,
-  testId,
-  onPick,
-}: {
+interface TargetsProps {
   readonly label: string;
   readonly empty: string;
-  readonly items: readonly TargetItem[];
   readonly testId: string;
-  readonly onPick: (fault: Fault) => void;
-}): React.JSX.Element {
+  readonly children: readonly ReactNode[];
+}
+
+function Targets({ label, empty, testId, children }: TargetsProps): React.JSX.Element {
   const { t } = useTranslation('faults');
   return (
     <SubMenu label={label} testId={testId}>
-      {items.length === 0 && <MenuHeading>{empty}</MenuHeading>}
-      {items.slice(0, MAX_TARGETS).map((item) => (
-        <MenuItem key={item.key} onSelect={() => onPick(item.fault)}>
-          {item.words}
-        </MenuItem>
-      ))}
-      {items.length > MAX_TARGETS && <MenuHeading>{t('moreThanShown', { count: items.length - MAX_TARGETS })}</MenuHeading>}
+      {children.length === 0 && <MenuHeading>{empty}</MenuHeading>}
+      {children.slice(0, MAX_TARGETS)}
+      {children.length > MAX_TARGETS && <MenuHeading>{t('moreThanShown', { count: children.length - MAX_TARGETS })}</MenuHeading>}
     </SubMenu>
   );
 }
 
+const target = (words: string, fault: Fault): ReactNode => (
+  <FaultItem key={words} fault={fault}>
+    {words}
+  </FaultItem>
+);
+
 /** The containers of one pod, fetched when the menu shows them. */
-function PodContainers({
-  port,
-  pod,
-  onPick,
-}: {
-  readonly port: FramePort;
-  readonly pod: FaultTargets['pods'][number];
-  readonly onPick: (fault: Fault) => void;
-}): React.JSX.Element {
+function PodContainers({ port, pod }: { readonly port: FramePort; readonly pod: FaultTargets['pods'][number] }): ReactNode {
   const { namespace, name } = pod;
   const [containers, setContainers] = useState<readonly string[]>([]);
-  useEffect(() => {
-    let current = true;
-    port.containersOf(namespace, name).then(
-      (names) => {
-        if (current) setContainers(names);
-      },
-      () => undefined,
-    );
-    return () => {
-      current = false;
-    };
-  }, [port, namespace, name]);
-  return (
-    <>
-      {containers.map((container) => (
-        <MenuItem
-          key={container}
-          onSelect={() => onPick({ type: 'containerKill', namespace, pod: name, container })}
-        >{`${name} · ${container}`}</MenuItem>
-      ))}
-    </>
-  );
+  useEffect(() => void port.containersOf(namespace, name).then(setContainers, () => undefined), [port, namespace, name]);
+  return containers.map((container) => target(`${name} · ${container}`, { type: 'containerKill', namespace, pod: name, container }));
 }
 
+const NODE_FAULTS = [
+  ['nodeStop', 'stopNode', 'noNodes', 'fault-stop-node'],
+  ['nodeStart', 'startNode', 'noStopped', 'fault-start-node'],
+  ['kubeletStop', 'stopKubelet', 'noKubelets', 'fault-stop-kubelet'],
+  ['kubeletStart', 'startKubelet', 'noStoppedKubelet', 'fault-start-kubelet'],
+] as const;
+
 /** The fault actions for machines and their kubelets. */
-function NodeItems({
-  nodes,
-  onPick,
-}: {
-  readonly nodes: FaultTargets['nodes'];
-  readonly onPick: (fault: Fault) => void;
-}): React.JSX.Element {
+function NodeItems({ nodes }: Pick<FaultTargets, 'nodes'>): ReactNode {
   const { t } = useTranslation('faults');
-  const node =
-    (type: 'nodeStop' | 'nodeStart' | 'kubeletStop' | 'kubeletStart') =>
-    ({ name }: { name: string }): TargetItem => ({ key: name, words: name, fault: { type, node: name } });
-  return (
-    <>
-      <Targets
-        label={t('stopNode')}
-        empty={t('noNodes')}
-        testId="fault-stop-node"
-        items={nodes.filter((n) => !n.stopped).map(node('nodeStop'))}
-        onPick={onPick}
-      />
-      <Targets
-        label={t('startNode')}
-        empty={t('noStopped')}
-        testId="fault-start-node"
-        items={nodes.filter((n) => n.stopped).map(node('nodeStart'))}
-        onPick={onPick}
-      />
-      <Targets
-        label={t('stopKubelet')}
-        empty={t('noKubelets')}
-        testId="fault-stop-kubelet"
-        items={nodes.filter((n) => !n.stopped && n.hasKubelet).map(node('kubeletStop'))}
-        onPick={onPick}
-      />
-      <Targets
-        label={t('startKubelet')}
-        empty={t('noStoppedKubelet')}
-        testId="fault-start-kubelet"
-        items={nodes.filter((n) => !n.stopped && !n.hasKubelet).map(node('kubeletStart'))}
-        onPick={onPick}
-      />
-    </>
-  );
+  const running = nodes.filter(({ stopped }) => !stopped);
+  const targets = {
+    nodeStop: running,
+    nodeStart: nodes.filter(({ stopped }) => stopped),
+    kubeletStop: running.filter(({ hasKubelet }) => hasKubelet),
+    kubeletStart: running.filter(({ hasKubelet }) => !hasKubelet),
+  };
+  return NODE_FAULTS.map(([type, label, empty, testId]) => (
+    <Targets key={type} label={t(label)} empty={t(empty)} testId={testId}>
+      {targets[type].map(({ name }) => target(name, { type, node: name }))}
+    </Targets>
+  ));
 }
 
 /** The fault actions for the control plane components and each node's kube-proxy. */
-function ComponentItems({
-  parts,
-  onPick,
-}: {
-  readonly parts: FaultTargets['parts'];
-  readonly onPick: (fault: Fault) => void;
-}): React.JSX.Element {
+function ComponentItems({ parts }: Pick<FaultTargets, 'parts'>): React.JSX.Element {
   const { t } = useTranslation('faults');
   const machines = parts.filter(({ id }) => kindOf(id) === MACHINE);
   const components = parts.filter(
     ({ id }) => kindOf(id) !== MACHINE && !machines.some((each) => each.stopped && each.id === machineOf(id)),
   );
-  const itemsFor = (type: 'componentStop' | 'componentStart'): readonly TargetItem[] =>
+  const itemsFor = (type: 'componentStop' | 'componentStart'): readonly ReactNode[] =>
     components
       .filter(({ stopped }) => stopped === (type === 'componentStart'))
-      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? partName(id) : id, fault: { type, component: id } }));
-  const switches = machines.map(({ id, stopped }): TargetItem => ({
-    key: id,
-    words: t(stopped ? 'machineOn' : 'machineOff', { name: partName(id) }),
-    fault: { type: stopped ? 'componentStart' : 'componentStop', component: id },
-  }));
+      .map(({ id }) => target(kindOf(id) === 'etcd' ? partName(id) : id, { type, component: id }));
+  const switches = machines.map(({ id, stopped }) =>
+    target(t(stopped ? 'machineOn' : 'machineOff', { name: partName(id) }), {
+      type: stopped ? 'componentStart' : 'componentStop',
+      component: id,
+    }),
+  );
   return (
     <>
-      {switches.length > 0 && <Targets label={t('machinePower')} empty="" testId="fault-machine-power" items={switches} onPick={onPick} />}
-      <Targets
-        label={t('stopComponent')}
-        empty={t('noComponents')}
-        testId="fault-stop-component"
-        items={itemsFor('componentStop')}
-        onPick={onPick}
-      />
-      <Targets
-        label={t('startComponent')}
-        empty={t('noStoppedComponent')}
-        testId="fault-start-component"
-        items={itemsFor('componentStart')}
-        onPick={onPick}
-      />
+      {switches.length > 0 && (
+        <Targets label={t('machinePower')} empty="" testId="fault-machine-power">
+          {switches}
+        </Targets>
+      )}
+      <Targets label={t('stopComponent')} empty={t('noComponents')} testId="fault-stop-component">
+        {itemsFor('componentStop')}
+      </Targets>
+      <Targets label={t('startComponent')} empty={t('noStoppedComponent')} testId="fault-start-component">
+        {itemsFor('componentStart')}
+      </Targets>
     </>
   );
 }
@@ -192,51 +129,32 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const { nodes, parts, pods, links, etcdDelayMs } = useLive(port.faults);
   const inject = useInject();
-  const pick = (fault: Fault): void => inject?.(fault);
-  const link =
-    (cut: boolean) =>
-    ({ from, to }: { from: string; to: string }): TargetItem => ({
-      key: `${from} ${to}`,
-      words: t('link', { from, to }),
-      fault: linkFault(from, to, cut),
-    });
+  const linkItems = (cut: boolean): readonly ReactNode[] =>
+    links.filter((link) => link.cut !== cut).map(({ from, to }) => target(t('link', { from, to }), linkFault(from, to, cut)));
   return (
     <>
-      <NodeItems nodes={nodes} onPick={pick} />
-      <ComponentItems parts={parts} onPick={pick} />
-      <SubMenu label={t('killContainer')} testId="fault-kill-container">
-        {pods.length === 0 && <MenuHeading>{t('noContainers')}</MenuHeading>}
-        {pods.slice(0, MAX_TARGETS).map((pod) => (
-          <PodContainers key={`${pod.namespace}/${pod.name}`} port={port} pod={pod} onPick={pick} />
+      <NodeItems nodes={nodes} />
+      <ComponentItems parts={parts} />
+      <Targets label={t('killContainer')} empty={t('noContainers')} testId="fault-kill-container">
+        {pods.map((pod) => (
+          <PodContainers key={`${pod.namespace}/${pod.name}`} port={port} pod={pod} />
         ))}
-        {pods.length > MAX_TARGETS && <MenuHeading>{t('moreThanShown', { count: pods.length - MAX_TARGETS })}</MenuHeading>}
-      </SubMenu>
-      <Targets
-        label={t('cutLink')}
-        empty={t('noLinks')}
-        testId="fault-cut-link"
-        items={links.filter((l) => !l.cut).map(link(true))}
-        onPick={pick}
-      />
-      <Targets
-        label={t('mendLink')}
-        empty={t('allLinksWhole')}
-        testId="fault-mend-link"
-        items={links.filter((l) => l.cut).map(link(false))}
-        onPick={pick}
-      />
+      </Targets>
+      <Targets label={t('cutLink')} empty={t('noLinks')} testId="fault-cut-link">
+        {linkItems(true)}
+      </Targets>
+      <Targets label={t('mendLink')} empty={t('allLinksWhole')} testId="fault-mend-link">
+        {linkItems(false)}
+      </Targets>
       <SubMenu label={t('slowEtcd')} testId="fault-slow-etcd">
-        <MenuItem icon={etcdDelayMs === 0 ? 'check' : undefined} onSelect={() => pick(etcdDelay(0))}>
-          {t('etcdNormal')}
-        </MenuItem>
         {ETCD_DELAYS_MS.map((delayMs) => (
-          <MenuItem key={delayMs} icon={etcdDelayMs === delayMs ? 'check' : undefined} onSelect={() => pick(etcdDelay(delayMs))}>
-            {t('slowEtcdBy', { ms: delayMs })}
-          </MenuItem>
+          <FaultItem key={delayMs} icon={etcdDelayMs === delayMs ? 'check' : undefined} fault={etcdDelay(delayMs)}>
+            {delayMs === 0 ? t('etcdNormal') : t('slowEtcdBy', { ms: delayMs })}
+          </FaultItem>
         ))}
       </SubMenu>
       <MenuLine />
-      <MenuItem icon="add" testId="fault-add-node" onSelect={() => pick(anotherNode())}>
+      <MenuItem icon="add" testId="fault-add-node" onSelect={() => inject?.(anotherNode())}>
         {t('addNode')}
       </MenuItem>
       <ChaosSwitch />

@@ -10,13 +10,36 @@ import { Button } from '../kit/Button.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
-import { FederationChoice } from './FederationChoice.tsx';
 import styles from './ResetDialog.module.css';
 
-const CHOICES = [
-  [1, 'one'],
-  [3, 'three'],
-] as const;
+const COUNTS = [1, 3] as const;
+const WORDS = { 1: 'one', 3: 'three' } as const;
+const SHAPES = ['single', 'federation'] as const;
+
+interface ChoicesProps<T> {
+  readonly legend: string;
+  readonly name: string;
+  readonly options: readonly T[];
+  /** Returns an option's label and its hint. */
+  readonly describe: (option: T) => readonly [string, string];
+  readonly value: T;
+  readonly onChoose: (option: T) => void;
+}
+
+function Choices<T extends string | number>({ legend, name, options, describe, value, onChoose }: ChoicesProps<T>): React.JSX.Element {
+  return (
+    <fieldset className={styles['choices']}>
+      <legend>{legend}</legend>
+      {options.map((option) => (
+        <label key={option} className={styles['choice']}>
+          <input type="radio" name={name} data-testid={`${name}-${option}`} checked={value === option} onChange={() => onChoose(option)} />
+          <strong>{describe(option)[0]}</strong>
+          <small>{describe(option)[1]}</small>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
 
 /** Confirms a reset and asks for the control plane's topology and the pod network, which a lesson sets itself. */
 export function ResetDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
@@ -26,7 +49,9 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
   const [machines, setMachines] = useState(controlPlanesOf(world.config));
   const [network, setNetwork] = useState(podNetworkOf(world.config.options));
   const [memberClusters, setMemberClusters] = useState(memberCountOf(world.config.options));
-  const canReplicate = memberClusters === 0 && !hasBareMachines(world.config.options);
+  // Bare machines have no control plane that could be replicated or join a federation.
+  const isBare = hasBareMachines(world.config.options);
+  const canReplicate = memberClusters === 0 && !isBare;
   const isReplicated = canReplicate && machines === 3;
   const reset = (): void => {
     onClose();
@@ -35,6 +60,10 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
   };
+  const counts = (of: 'machines' | 'members'): Pick<ChoicesProps<1 | 3>, 'options' | 'describe'> => ({
+    options: COUNTS,
+    describe: (count) => [t(`reset.members.${WORDS[count]}`), t(`reset.${of}Hint.${WORDS[count]}`)],
+  });
   return (
     <Dialog
       open
@@ -51,50 +80,32 @@ export function ResetDialog({ port, onClose }: { readonly port: FramePort; reado
         </>
       }
     >
-      {!isLesson && <FederationChoice members={memberClusters} onChoose={setMemberClusters} />}
-      {!isLesson && canReplicate && <OneOrThree of="machines" name="control-planes" value={machines} onChoose={setMachines} />}
-      {!isLesson && !isReplicated && <OneOrThree of="members" name="etcd-members" value={chosen} onChoose={choose} />}
+      {!isLesson && !isBare && (
+        <Choices
+          legend={t('reset.clusters')}
+          name="clusters"
+          options={SHAPES}
+          describe={(shape) => [t(`reset.shapes.${shape}`), t(`reset.shapesHint.${shape}`)]}
+          value={memberClusters > 0 ? 'federation' : 'single'}
+          onChoose={(shape) => setMemberClusters(shape === 'single' ? 0 : 3)}
+        />
+      )}
+      {!isLesson && canReplicate && (
+        <Choices legend={t('reset.machines')} name="control-planes" {...counts('machines')} value={machines} onChoose={setMachines} />
+      )}
+      {!isLesson && !isReplicated && (
+        <Choices legend={t('reset.etcd')} name="etcd-members" {...counts('members')} value={chosen} onChoose={choose} />
+      )}
       {!isLesson && (
-        <fieldset className={styles['choices']}>
-          <legend>{t('reset.podNetwork')}</legend>
-          {POD_NETWORKS.map((each) => (
-            <label key={each} className={styles['choice']}>
-              <input
-                type="radio"
-                name="pod-network"
-                data-testid={`pod-network-${each}`}
-                checked={network === each}
-                onChange={() => setNetwork(each)}
-              />
-              <strong>{t(`reset.networks.${each}`)}</strong>
-              <small>{t(`reset.networksHint.${each}`)}</small>
-            </label>
-          ))}
-        </fieldset>
+        <Choices
+          legend={t('reset.podNetwork')}
+          name="pod-network"
+          options={POD_NETWORKS}
+          describe={(each) => [t(`reset.networks.${each}`), t(`reset.networksHint.${each}`)]}
+          value={network}
+          onChoose={setNetwork}
+        />
       )}
     </Dialog>
-  );
-}
-
-interface OneOrThreeProps {
-  readonly of: 'machines' | 'members';
-  readonly name: string;
-  readonly value: 1 | 3;
-  readonly onChoose: (count: 1 | 3) => void;
-}
-
-function OneOrThree({ of, name, value, onChoose }: OneOrThreeProps): React.JSX.Element {
-  const { t } = useTranslation('shell');
-  return (
-    <fieldset className={styles['choices']}>
-      <legend>{t(of === 'machines' ? 'reset.machines' : 'reset.etcd')}</legend>
-      {CHOICES.map(([count, word]) => (
-        <label key={count} className={styles['choice']}>
-          <input type="radio" name={name} data-testid={`${name}-${count}`} checked={value === count} onChange={() => onChoose(count)} />
-          <strong>{t(`reset.members.${word}`)}</strong>
-          <small>{t(`reset.${of}Hint.${word}`)}</small>
-        </label>
-      ))}
-    </fieldset>
   );
 }

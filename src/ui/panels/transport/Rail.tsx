@@ -61,7 +61,7 @@ function Stage({ stage, frame }: { readonly stage: RailStage; readonly frame: St
         {NUMBERS[stage] && <b>{NUMBERS[stage]}</b>}
         <span className={styles['name']}>{t(`stage.${stage}`)}</span>
         {reason && <span className={styles['reason']}>✕ {worded ? t(`failure.${worded}`) : reason}</span>}
-        <span className={styles['hidden']}>{t(`state.${state}`)}</span>
+        <span className="sr-only">{t(`state.${state}`)}</span>
       </button>
     </Tooltip>
   );

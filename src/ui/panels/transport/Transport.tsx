@@ -155,7 +155,7 @@ function Speed(): React.JSX.Element {
   const { mode, speed } = useWorld((state) => state.pace);
   return (
     <label className={styles['field']}>
-      <span className={styles['hidden']}>{t('speed')}</span>
+      <span className="sr-only">{t('speed')}</span>
       <select
         value={`${mode} ${speed}`}
         title={t('speed')}

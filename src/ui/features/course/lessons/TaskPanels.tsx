@@ -53,7 +53,6 @@ function AnswerBox(): React.JSX.Element {
       }}
     >
       <input
-        className={styles['field']}
         aria-label={t('yourAnswer')}
         placeholder={t('yourAnswer')}
         maxLength={500}
