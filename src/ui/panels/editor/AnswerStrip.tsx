@@ -106,7 +106,7 @@ export function AnswerStrip({ answer }: { readonly answer: ShownAnswer }): React
   return (
     <div className={styles['strip']} data-testid="answer">
       <div className={styles['head']}>
-        <h2 className={styles['title']}>
+        <h2 className={answer.dryRun ? styles['title'] : 'sr-only'}>
           {t('outcome.heading')}
           {answer.dryRun && ` · ${t('outcome.dryRunSuffix')}`}
         </h2>
