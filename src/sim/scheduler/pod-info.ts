@@ -3,22 +3,13 @@ import { sidecarsOf } from '../../base/sidecars.ts';
 import { WeakCache } from '../../base/weak-cache.ts';
 import { extend } from '../../base/extend.ts';
 import { parseTime } from '../../base/time.ts';
-import type { Container, Pod, PodAffinityTerm, PodSpec, Volume, WeightedPodAffinityTerm } from '../api/generated/types.ts';
+import type { Container, Pod, PodSpec, Volume } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
-import type { Labels, Selector } from '../api/selectors.ts';
-import { matchesSelector, selectorOf } from '../api/selectors.ts';
+import type { Labels } from '../api/selectors.ts';
 import type { Resources } from '../api/resource-requests.ts';
 import { nonZeroRequests, podRequests, requestsFollowSpec } from '../api/resource-requests.ts';
-
-/** An affinity term with its selectors parsed (framework.AffinityTerm). */
-export interface AffinityTerm {
-  readonly namespaces: ReadonlySet<string>;
-  readonly namespaceSelector: Selector;
-  readonly selector: Selector;
-  readonly topologyKey: string;
-  /** 0 for required terms. */
-  readonly weight: number;
-}
+import type { AffinityTerm } from './affinity-terms.ts';
+import { preferredTerms, requiredTerms } from './affinity-terms.ts';
 
 export interface HostPort {
   readonly protocol: string;
@@ -55,51 +46,8 @@ export interface PodInfo {
 }
 
 const NO_LABELS: Labels = {};
-const NO_TERMS: readonly AffinityTerm[] = [];
 const NO_PORTS: readonly HostPort[] = [];
 const NO_CLAIMS: readonly string[] = [];
-
-function termNamespaces(term: PodAffinityTerm, podNamespace: string): ReadonlySet<string> {
-  const named = term.namespaces ?? [];
-  if (named.length === 0 && term.namespaceSelector === undefined) return new Set([podNamespace]);
-  return new Set(named);
-}
-
-function parseTerm(term: PodAffinityTerm, podNamespace: string, weight: number): AffinityTerm {
-  return {
-    namespaces: termNamespaces(term, podNamespace),
-    namespaceSelector: selectorOf(term.namespaceSelector),
-    selector: selectorOf(term.labelSelector),
-    topologyKey: term.topologyKey,
-    weight,
-  };
-}
-
-function requiredTerms(terms: readonly PodAffinityTerm[] | undefined, podNamespace: string): readonly AffinityTerm[] {
-  return terms === undefined ? NO_TERMS : terms.map((term) => parseTerm(term, podNamespace, 0));
-}
-
-function preferredTerms(terms: readonly WeightedPodAffinityTerm[] | undefined, podNamespace: string): readonly AffinityTerm[] {
-  return terms === undefined ? NO_TERMS : terms.map((term) => parseTerm(term.podAffinityTerm, podNamespace, term.weight));
-}
-
-/**
- * Whether `term` is about pods of this namespace with these labels. `namespaceLabels` gives a namespace's labels.
- * Models AffinityTerm.Matches.
- */
-export function termMatches(
-  term: AffinityTerm,
-  namespace: string,
-  labels: Labels,
-  namespaceLabels: (name: string) => Labels | undefined,
-): boolean {
-  if (!term.namespaces.has(namespace)) {
-    const { namespaceSelector } = term;
-    if (namespaceSelector.nothing) return false;
-    if (namespaceSelector.requirements.length > 0 && !matchesSelector(namespaceSelector, namespaceLabels(namespace))) return false;
-  }
-  return matchesSelector(term.selector, labels);
-}
 
 function portsOf(containers: readonly Container[] | undefined, into: HostPort[]): void {
   for (const container of containers ?? []) {

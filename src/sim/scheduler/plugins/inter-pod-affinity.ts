@@ -10,8 +10,10 @@ import type { Listers } from '../listers.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { InterPodAffinityArgs } from '../plugin-args.ts';
 import type { PodGroup } from '../pod-groups.ts';
-import type { AffinityTerm, PodInfo } from '../pod-info.ts';
-import { podInfoOf, termMatches } from '../pod-info.ts';
+import type { AffinityTerm } from '../affinity-terms.ts';
+import { termMatches } from '../affinity-terms.ts';
+import type { PodInfo } from '../pod-info.ts';
+import { podInfoOf } from '../pod-info.ts';
 import { TermCounts } from '../term-counts.ts';
 
 const NAME = 'InterPodAffinity';
