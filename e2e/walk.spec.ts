@@ -2,7 +2,7 @@ import { expect, test } from './support.ts';
 import { walk } from './walk/course.ts';
 import { findIllegibleText } from './walk/legibility.ts';
 import { installProbe } from './walk/probe.ts';
-import { problemsOf } from './walk/record.ts';
+import { illegibleOf, problemsOf } from './walk/record.ts';
 
 // The lessons play at their normal speed, so each test mostly waits.
 test.describe.configure({ mode: 'parallel', timeout: 600_000 });
@@ -18,7 +18,7 @@ for (const { id, language, uses } of WALKS) {
   test(`a student finishes ${id} in ${language}, with ${uses}`, async ({ page }, { outputDir }) => {
     await installProbe(page);
     const report = await walk(page, id, language, outputDir);
-    expect(problemsOf(report)).toEqual([]);
+    expect([...problemsOf(report), ...illegibleOf(report)]).toEqual([]);
     expect(report.tasks[0]?.captions.filter(({ code }) => code !== '')).not.toEqual([]);
   });
 }

@@ -9,7 +9,7 @@ import { clearStorage } from '../support.ts';
 import { WALK_IDS, walk } from './course.ts';
 import { type Options, USAGE, parseOptions } from './options.ts';
 import { installProbe } from './probe.ts';
-import { problemsOf } from './record.ts';
+import { illegibleOf, problemsOf } from './record.ts';
 import { writeReport, writeSheet } from './sheet.ts';
 
 /** A limit for a click or a page load that hangs, not for one that is slow. */
@@ -48,7 +48,7 @@ async function runJob(context: BrowserContext, queue: string[], options: Options
     writeReport(folderOf(options), report);
     writeSheet(folderOf(options), WALK_IDS, options.language);
     const problems = problemsOf(report);
-    console.log([`${problems.length > 0 ? '✗' : '✓'} ${id} (${report.seconds} s)`, ...problems].join('\n    '));
+    console.log([`${problems.length > 0 ? '✗' : '✓'} ${id} (${report.seconds} s)`, ...problems, ...illegibleOf(report)].join('\n    '));
     if (problems.length > 0) failed.push(id);
   }
   await context.close();

@@ -28,6 +28,10 @@ export interface Report {
 export const problemsOf = ({ tasks }: Report): readonly string[] =>
   tasks.flatMap(({ problems }, index) => problems.map((problem) => `task ${index + 1}: ${problem}`));
 
+/** Lists the illegible text in the subject of each task. */
+export const illegibleOf = ({ tasks }: Report): readonly string[] =>
+  tasks.flatMap(({ looks }, index) => findingLines(looks, true).map((line) => `task ${index + 1}: illegible at ${line}`));
+
 const emptyTask = (): { text: string; steps: string[]; problems: string[] } => ({ text: '', steps: [], problems: [] });
 
 export class Recorder {
@@ -55,8 +59,7 @@ export class Recorder {
     const terminal = entries.filter((entry, index) => entry !== this.entries[index]).map((entry) => entry.replaceAll(/\n+/g, '\n').trim());
     const learned = await page.locator('[data-testid=lesson-learned] > p, [data-testid=demo-answer]').allInnerTexts();
     const looks = await lookOnScreens(page, this.otherScreens, this.folder, this.tasks.length + 1);
-    const problems = [...this.current.problems, ...findingLines(looks, true)];
-    this.tasks.push({ ...this.current, problems, captions, terminal, learned: learned.join(' '), looks });
+    this.tasks.push({ ...this.current, captions, terminal, learned: learned.join(' '), looks });
     this.entries = entries;
     this.current = emptyTask();
   }

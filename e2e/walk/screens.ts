@@ -55,7 +55,7 @@ export async function lookOnScreens(page: Page, others: readonly Screen[], folde
   return looks;
 }
 
-/** Describes the findings in the subject, which fail the walk, or the others. Each line is one fault on one screen. */
+/** Describes the findings in the subject, or the others. Each line is one fault on one screen. */
 export function findingLines(looks: readonly Look[], inSubject: boolean): readonly string[] {
   return looks.flatMap(({ screen, findings }) => {
     const chosen = findings.filter(({ isSubject }) => isSubject === inSubject);

@@ -13,6 +13,7 @@ function taskText({ text, steps, captions, terminal, learned, looks, problems }:
   return [
     `## ${index + 1}. ${text}`,
     ...problems.map((problem) => `PROBLEM: ${problem}`),
+    ...findingLines(looks, true).map((line) => `ILLEGIBLE: ${line}`),
     ...steps.map((step) => `Step: ${step}`),
     ...captions.map((caption) => `Caption: ${captionLine(caption)}`),
     ...terminal.map((entry) => entry.replaceAll(/^/gm, '    ')),
@@ -38,7 +39,7 @@ function taskHtml(id: string, { text, steps, captions, terminal, learned, looks,
   });
   return `<article>
 <div>${images.join('')}</div>
-<div>${elements('h3', 'task', [`${index + 1}. ${text}`])}${elements('p', 'problem', problems)}${elements('p', 'step', [...steps, ...findingLines(looks, false)])}
+<div>${elements('h3', 'task', [`${index + 1}. ${text}`])}${elements('p', 'problem', [...problems, ...findingLines(looks, true)])}${elements('p', 'step', [...steps, ...findingLines(looks, false)])}
 <ol>${elements('li', 'caption', captions.map(captionLine))}</ol>${elements('p', 'learned', [learned])}${elements('pre', 'terminal', terminal)}</div>
 </article>`;
 }

@@ -10,7 +10,7 @@ export default {
   machine_readNamespaces: 'Done: lsns only listed Linux namespaces on {{node}}, and changed nothing.',
   machine_readLog: 'This only reads a log on {{node}}, and changes nothing.',
   machine_readRules: 'Done: you only read the forwarding rules in the kernel of {{node}}.',
-  machine_readImages: 'Done: you only listed images on {{node}}. Docker and containerd each keep their own.',
+  machine_readImages: 'Done: you only looked at the images on {{node}}. Docker and containerd each keep their own.',
   machine_readRuntime: 'Done: crictl only asked the container runtime of {{node}}, and changed nothing.',
   machine_readDocker: 'Done: you only listed Docker’s containers. Running on {{node}}: {{running}} of {{total}}.',
   machine_watches: 'watch repeats the command on {{node}} until you press q.',
