@@ -17,6 +17,7 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   'sim/api/quota': ['evaluators', 'pod-resources', 'resource-list'],
   'sim/api/validation': [
     'admission-policies',
+    'autoscaler',
     'claims',
     'conditions',
     'deprecated-labels',
@@ -26,7 +27,6 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
     'ingress',
     'job',
     'job-status',
-    'metrics',
     'network-policy',
     'persistent-volume',
     'pod-resize',

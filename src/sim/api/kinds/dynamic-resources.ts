@@ -15,16 +15,16 @@ import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 import {
-  validateDeviceClassCreate,
+  validateDeviceClass,
   validateDeviceClassUpdate,
-  validateResourceClaimCreate,
+  validateResourceClaim,
   validateResourceClaimUpdate,
   validateResourceClaimStatusWrite,
-  validateResourceClaimTemplateCreate,
+  validateResourceClaimTemplate,
   validateResourceClaimTemplateUpdate,
-  validateResourceSliceCreate,
+  validateResourceSlice,
   validateResourceSliceUpdate,
-} from '../validation/dynamic-resources-checks.ts';
+} from '../validation/devices.ts';
 
 const group = 'resource.k8s.io';
 
@@ -59,7 +59,7 @@ export const deviceClassKind = defineKind<DeviceClass>({
   schema: schemaName('resource.v1', 'DeviceClass'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: validateDeviceClassCreate,
+  validate: validateDeviceClass,
   validateUpdate: validateDeviceClassUpdate,
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
@@ -82,7 +82,7 @@ export const resourceClaimKind = defineKind<ResourceResourceClaim>({
   defaults: (claim) => change(claim, 'spec', defaultClaim),
   prepareForCreate: (claim) => ({ ...claim, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateResourceClaimCreate,
+  validate: validateResourceClaim,
   validateUpdate: validateResourceClaimUpdate,
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
@@ -100,7 +100,7 @@ export const resourceClaimTemplateKind = defineKind<ResourceClaimTemplate>({
   schema: schemaName('resource.v1', 'ResourceClaimTemplate'),
   nameRule: subdomainName,
   defaults: (template) => change(template, 'spec', (spec) => change(spec, 'spec', defaultClaim)),
-  validate: validateResourceClaimTemplateCreate,
+  validate: validateResourceClaimTemplate,
   validateUpdate: validateResourceClaimTemplateUpdate,
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
@@ -114,7 +114,7 @@ export const resourceSliceKind = defineKind<ResourceSlice>({
   schema: schemaName('resource.v1', 'ResourceSlice'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: validateResourceSliceCreate,
+  validate: validateResourceSlice,
   validateUpdate: validateResourceSliceUpdate,
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec.nodeName ?? '', 'spec.driver': spec.driver }),
   row: ({ metadata, spec }, nowMs) => [

@@ -1,18 +1,23 @@
-// Validation shared by FlowSchemas and PriorityLevelConfigurations (pkg/registry/flowcontrol).
+// What FlowSchemas and PriorityLevelConfigurations have in common.
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/types.ts';
 import { schemaName } from '../schema.ts';
-import type { Errors } from '../validation/field.ts';
+import type { Rules } from '../validation/engine.ts';
+import { compile } from '../validation/engine.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import type { KindDescription, KindOf } from './define.ts';
-import { validateFlowConditions } from '../validation/flow-control-checks.ts';
+import { flowConditions } from '../validation/flow-control.ts';
+import { metadataChange, onCreate, onUpdate } from '../validation/updates.ts';
 
 type Description<T extends FlowSchema | PriorityLevelConfiguration> = Pick<
   KindDescription<T>,
   'kind' | 'plural' | 'defaults' | 'row' | 'rowOrder'
-> & { validate(object: T, errors: Errors): void };
+> & { readonly rules: Rules<T> };
 
-export function defineFlowControlKind<T extends FlowSchema | PriorityLevelConfiguration>(description: Description<T>): KindOf<T> {
+export function defineFlowControlKind<T extends FlowSchema | PriorityLevelConfiguration>({
+  rules,
+  ...description
+}: Description<T>): KindOf<T> {
   return defineKind<T>({
     group: 'flowcontrol.apiserver.k8s.io',
     version: 'v1',
@@ -25,13 +30,8 @@ export function defineFlowControlKind<T extends FlowSchema | PriorityLevelConfig
     ...description,
     prepareForCreate: (object) => ({ ...object, status: {} }),
     prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-    validateUpdate: (next, _old, errors, checks) => {
-      checks.metadata();
-      description.validate(next, errors);
-    },
-    status: {
-      prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
-      validateUpdate: ({ status }, _old, errors) => validateFlowConditions(status?.conditions ?? [], errors),
-    },
+    validate: onCreate(rules),
+    validateUpdate: onUpdate([metadataChange, compile<T, unknown, unknown>(rules)]),
+    status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: onUpdate(flowConditions) },
   });
 }

@@ -5,7 +5,7 @@ import type { FlowSchema } from '../generated/types.ts';
 import { change } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { defineFlowControlKind } from './flow-control.ts';
-import { validate } from '../validation/flow-schema-checks.ts';
+import { flowSchemaRules } from '../validation/flow-control.ts';
 
 const DEFAULT_PRECEDENCE = 1000;
 
@@ -14,7 +14,7 @@ export const flowSchemaKind = defineFlowControlKind<FlowSchema>({
   plural: 'flowschemas',
   defaults: (schema) =>
     change(schema, 'spec', (spec) => (spec.matchingPrecedence ? spec : { ...spec, matchingPrecedence: DEFAULT_PRECEDENCE })),
-  validate,
+  rules: flowSchemaRules,
   // Rows are sorted by matchingPrecedence, then by name.
   rowOrder: (a, b) =>
     (a.spec?.matchingPrecedence ?? 0) - (b.spec?.matchingPrecedence ?? 0) || compare(a.metadata.name ?? '', b.metadata.name ?? ''),

@@ -15,10 +15,10 @@ import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import {
-  validateHorizontalPodAutoscalerCreate,
+  validateHorizontalPodAutoscaler,
   validateHorizontalPodAutoscalerUpdate,
   validateHorizontalPodAutoscalerStatusWrite,
-} from '../validation/horizontal-pod-autoscaler-checks.ts';
+} from '../validation/autoscaler.ts';
 
 export const roundTripPrefix = 'autoscaling.alpha.kubernetes.io/';
 /** v1 uses these to round-trip the fields it lacks. No version stores them as ordinary annotations. */
@@ -132,7 +132,7 @@ export const horizontalPodAutoscalerKind = defineKind<HorizontalPodAutoscaler>({
     status: { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>,
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateHorizontalPodAutoscalerCreate,
+  validate: validateHorizontalPodAutoscaler,
   validateUpdate: validateHorizontalPodAutoscalerUpdate,
   status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateHorizontalPodAutoscalerStatusWrite },
   row: ({ metadata, spec, status }, nowMs) => [

@@ -3,7 +3,12 @@ import { change, fill } from '../defaults/fill.ts';
 import type { MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding } from '../generated/types.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { validateMutatingBinding, validateMutatingPolicy } from '../validation/admission-policies.ts';
+import {
+  validateMutatingBinding,
+  validateMutatingBindingUpdate,
+  validateMutatingPolicy,
+  validateMutatingPolicyUpdate,
+} from '../validation/admission-policies.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
 import { defaultMatch, paramKindText, paramText } from './validating-admission-policy.ts';
@@ -28,11 +33,8 @@ export const mutatingAdmissionPolicyKind = defineKind<MutatingAdmissionPolicy>({
     change({ ...policy, spec: policy.spec ?? {} }, 'spec', (spec) =>
       change(fill(spec, { failurePolicy: 'Fail' }), 'matchConstraints', defaultMatch),
     ),
-  validate: ({ spec = {} }, errors) => validateMutatingPolicy(spec, undefined, errors),
-  validateUpdate: ({ spec = {} }, old, errors, checks) => {
-    checks.names();
-    validateMutatingPolicy(spec, old.spec, errors);
-  },
+  validate: validateMutatingPolicy,
+  validateUpdate: validateMutatingPolicyUpdate,
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     (spec?.mutations ?? []).length,
@@ -47,11 +49,8 @@ export const mutatingAdmissionPolicyBindingKind = defineKind<MutatingAdmissionPo
   plural: 'mutatingadmissionpolicybindings',
   schema: schemaName('admissionregistration.v1', 'MutatingAdmissionPolicyBinding'),
   defaults: (binding) => change(binding, 'spec', (spec) => change(spec, 'matchResources', defaultMatch)),
-  validate: ({ spec = {} }, errors) => validateMutatingBinding(spec, errors),
-  validateUpdate: ({ spec = {} }, _old, errors, checks) => {
-    checks.names();
-    validateMutatingBinding(spec, errors);
-  },
+  validate: validateMutatingBinding,
+  validateUpdate: validateMutatingBindingUpdate,
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     spec?.policyName ?? '',

@@ -3,7 +3,7 @@ import type { PriorityLevelConfiguration, PriorityLevelConfigurationSpec } from 
 import { change, fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { defineFlowControlKind } from './flow-control.ts';
-import { validate } from '../validation/priority-level-configuration-checks.ts';
+import { priorityLevelRules } from '../validation/flow-control.ts';
 
 function withDefaults(spec: PriorityLevelConfigurationSpec): PriorityLevelConfigurationSpec {
   const exempt = spec.type === 'Exempt' && !spec.exempt ? { ...spec, exempt: {} } : spec;
@@ -27,7 +27,7 @@ export const priorityLevelConfigurationKind = defineFlowControlKind<PriorityLeve
   kind: 'PriorityLevelConfiguration',
   plural: 'prioritylevelconfigurations',
   defaults: (level) => (level.spec ? { ...level, spec: withDefaults(level.spec) } : level),
-  validate,
+  rules: priorityLevelRules,
   row: ({ metadata, spec }, nowMs) => {
     const { limited } = spec ?? {};
     const queuing = limited?.limitResponse?.queuing;

@@ -7,15 +7,15 @@ import { schemaName } from '../schema.ts';
 import { pathSegmentName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
 import {
-  validateRoleCreate,
-  validateRoleUpdate,
-  validateClusterRoleCreate,
-  validateClusterRoleUpdate,
-  validateRoleBindingCreate,
-  validateRoleBindingUpdate,
-  validateClusterRoleBindingCreate,
-  validateClusterRoleBindingUpdate,
-} from '../validation/rbac-checks.ts';
+  bindingUpdate,
+  clusterRoleBindingRules,
+  clusterRoleRules,
+  clusterRoleUpdate,
+  roleBindingRules,
+  roleRules,
+  roleUpdate,
+} from '../validation/rbac.ts';
+import { onCreate, onUpdate } from '../validation/updates.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
@@ -53,8 +53,8 @@ export const roleKind = defineKind<Role>({
   schema: schemaName('rbac.v1', 'Role'),
   createOnUpdate: true,
   nameRule: pathSegmentName,
-  validate: validateRoleCreate,
-  validateUpdate: validateRoleUpdate,
+  validate: onCreate(roleRules),
+  validateUpdate: onUpdate(roleUpdate),
 });
 
 export const clusterRoleKind = defineKind<ClusterRole>({
@@ -66,8 +66,8 @@ export const clusterRoleKind = defineKind<ClusterRole>({
   schema: schemaName('rbac.v1', 'ClusterRole'),
   createOnUpdate: true,
   nameRule: pathSegmentName,
-  validate: validateClusterRoleCreate,
-  validateUpdate: validateClusterRoleUpdate,
+  validate: onCreate(clusterRoleRules),
+  validateUpdate: onUpdate(clusterRoleUpdate),
 });
 
 export const roleBindingKind = defineKind<RoleBinding>({
@@ -80,8 +80,8 @@ export const roleBindingKind = defineKind<RoleBinding>({
   createOnUpdate: true,
   nameRule: pathSegmentName,
   defaults: defaultBinding,
-  validate: validateRoleBindingCreate,
-  validateUpdate: validateRoleBindingUpdate,
+  validate: onCreate(roleBindingRules),
+  validateUpdate: onUpdate(bindingUpdate),
   row: bindingRow,
 });
 
@@ -95,7 +95,7 @@ export const clusterRoleBindingKind = defineKind<ClusterRoleBinding>({
   createOnUpdate: true,
   nameRule: pathSegmentName,
   defaults: defaultBinding,
-  validate: validateClusterRoleBindingCreate,
-  validateUpdate: validateClusterRoleBindingUpdate,
+  validate: onCreate(clusterRoleBindingRules),
+  validateUpdate: onUpdate(bindingUpdate),
   row: bindingRow,
 });

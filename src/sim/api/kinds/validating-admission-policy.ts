@@ -11,14 +11,17 @@ import type {
 } from '../generated/types.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { validateBinding, validatePolicy } from '../validation/admission-policies.ts';
-import { validateConditions } from '../validation/conditions.ts';
-import { Path } from '../validation/field.ts';
+import {
+  validateBinding,
+  validateBindingUpdate,
+  validatePolicy,
+  validatePolicyStatusWrite,
+  validatePolicyUpdate,
+} from '../validation/admission-policies.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const group = 'admissionregistration.k8s.io';
-const statusPath = new Path('status');
 
 export function defaultMatch(match: MatchResources): MatchResources {
   const rules = (all: readonly NamedRuleWithOperations[]): readonly NamedRuleWithOperations[] =>
@@ -62,21 +65,11 @@ export const validatingAdmissionPolicyKind = defineKind<ValidatingAdmissionPolic
   },
   prepareForCreate: (policy) => ({ ...policy, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: ({ metadata, spec = {} }, errors) => validatePolicy(metadata.name ?? '', spec, undefined, errors),
-  validateUpdate: ({ metadata, spec = {} }, old, errors, checks) => {
-    checks.names();
-    validatePolicy(metadata.name ?? '', spec, old.spec, errors);
-  },
+  validate: validatePolicy,
+  validateUpdate: validatePolicyUpdate,
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: ({ status }, _old, errors) => {
-      status?.typeChecking?.expressionWarnings?.forEach(({ fieldRef, warning }, i) => {
-        const at = statusPath.child('typeChecking').child('expressionWarnings').index(i);
-        if (!warning) errors.required(at.child('warning'));
-        if (!fieldRef) errors.required(at.child('fieldRef'));
-      });
-      validateConditions(status?.conditions ?? [], statusPath.child('conditions'), errors);
-    },
+    validateUpdate: validatePolicyStatusWrite,
   },
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
@@ -105,11 +98,8 @@ export const validatingAdmissionPolicyBindingKind = defineKind<ValidatingAdmissi
   nameRule: subdomainName,
   anyFinalizers: true,
   defaults: (binding) => change(binding, 'spec', (spec) => change(spec, 'matchResources', defaultMatch)),
-  validate: ({ spec }, errors) => validateBinding(spec, errors),
-  validateUpdate: ({ spec }, _old, errors, checks) => {
-    checks.names();
-    validateBinding(spec, errors);
-  },
+  validate: validateBinding,
+  validateUpdate: validateBindingUpdate,
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     spec.policyName,

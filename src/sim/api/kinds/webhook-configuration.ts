@@ -9,7 +9,7 @@ import type {
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
-import { validateWebhooks } from '../validation/webhook-configurations.ts';
+import { validateWebhooks, validateWebhooksUpdate } from '../validation/webhook-configurations.ts';
 import { defineKind } from './define.ts';
 import type { KindOf } from './define.ts';
 
@@ -47,11 +47,8 @@ function kindOf<T extends Configuration>(
       change(configuration as MutatingWebhookConfiguration, 'webhooks', (webhooks) =>
         mapItems(webhooks, (webhook) => defaultOwn(defaultWebhook(webhook))),
       ),
-    validate: ({ webhooks = [] }, errors) => validateWebhooks(webhooks, undefined, errors),
-    validateUpdate: ({ webhooks = [] }, old, errors, checks) => {
-      checks.names();
-      validateWebhooks(webhooks, old.webhooks ?? [], errors);
-    },
+    validate: validateWebhooks,
+    validateUpdate: validateWebhooksUpdate,
     row: ({ metadata, webhooks = [] }, nowMs) => [metadata.name ?? '', webhooks.length, age(metadata.creationTimestamp, nowMs)],
   });
 }

@@ -1,6 +1,5 @@
 // The rule for the names of drivers.
 import type { Check } from './engine.ts';
-import { asFunction } from './engine.ts';
 import { dns1123Subdomain } from './names.ts';
 import { format, maxBytes, required } from './rules.ts';
 
@@ -9,5 +8,3 @@ export const driverName: Check<string> = required(
   maxBytes(63),
   format((name) => dns1123Subdomain(name.toLowerCase())),
 );
-
-export const validateDriverName = asFunction<string>(driverName);

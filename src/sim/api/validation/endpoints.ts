@@ -12,6 +12,7 @@ import {
   each,
   first,
   format,
+  formatAsOne,
   immutable,
   invalid,
   isEmpty,
@@ -63,19 +64,13 @@ export const endpointsUpdate: UpdateRules<Endpoints> = [metadataChange, metadata
 const ofFamily = (family: string, syntax: Check<string>): Check<string> =>
   first(syntax, [when((text) => familyOf(text) !== family, reportAt('..', invalid(`must be an ${family} address`))), endpointIp]);
 
-const joined = (rule: TextRule): Check<string> =>
-  must(
-    (text) => rule(text).length === 0,
-    (text) => rule(text).join(','),
-  );
-
 const domainName: Check<string> = required(
   derived(
     (name) => name.replace(/\.$/, ''),
     first(
-      joined(dns1123Subdomain),
+      formatAsOne(dns1123Subdomain),
       must((name) => name.includes('.'), 'should be a domain with at least two segments separated by dots'),
-      derived((name) => name.split('.').find((part) => dns1123Label(part).length > 0), joined(dns1123Label)),
+      derived((name) => name.split('.').find((part) => dns1123Label(part).length > 0), formatAsOne(dns1123Label)),
     ),
   ),
 );

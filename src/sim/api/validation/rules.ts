@@ -109,6 +109,15 @@ export function format<T, C, P>(problems: (value: NoInfer<T>) => readonly string
   };
 }
 
+/** Reports the messages as one error. */
+export function formatAsOne(problems: (text: string) => readonly string[]): Check<string> {
+  return format((text) => (problems(text).length > 0 ? [problems(text).join(',')] : []));
+}
+
+export function loneWildcard(noun: string): Check<readonly string[]> {
+  return must((list) => list.length === 1 || !list.includes('*'), `if '*' is present, must not specify other ${noun}`);
+}
+
 export function maxBytes(max: number): Check<string> {
   return (value, at) => byteLength(value) <= max || at.errors.tooLong(at.path, max);
 }

@@ -1,97 +1,88 @@
-// Validates admission webhook configurations (models pkg/apis/admissionregistration/validation).
-import { cel } from '../lazy-modules.ts';
-import type { MutatingWebhook, WebhookClientConfig } from '../generated/types.ts';
+// The rules for mutating and validating webhook configurations.
+import type { MutatingWebhook, ServiceReference, WebhookClientConfig } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import { failurePolicies, matchPolicies, reinvocationPolicies, validateMatchConditions, validateRule } from './admission-policies.ts';
-import type { Errors } from './field.ts';
-import { Path } from './field.ts';
-import { validateLabelSelector } from './metadata.ts';
+import { cel } from '../lazy-modules.ts';
+import { failurePolicy, matchConditions, matchPolicy, reinvocationPolicy, requestRule } from './admission-matching.ts';
+import type { Rules } from './engine.ts';
+import { labelSelector } from './labels.ts';
 import { dns1035Label, dns1123Subdomain } from './names.ts';
-import { validateWebhookService, validateWebhookUrl } from './webhooks.ts';
+import {
+  cases,
+  derived,
+  each,
+  first,
+  format,
+  formatAsOne,
+  ifAbsent,
+  invalid,
+  missing,
+  must,
+  oneOf,
+  optional,
+  provided,
+  range,
+  required,
+  unique,
+  unsupported,
+  using,
+} from './rules.ts';
+import type { Create, Update, UpdateRules } from './updates.ts';
+import { metadataAsOnCreate, validateCreate, validateUpdate } from './updates.ts';
+import { webhookService, webhookUrl } from './webhooks.ts';
 
-const reviewVersions = ['v1', 'v1beta1'];
-/** The allowed classes, which have no side effects on a dry run. */
-const sideEffectClasses = ['None', 'NoneOnDryRun'];
-const MAX_TIMEOUT_SECONDS = 30;
-const webhooksPath = new Path('webhooks');
-
-type Webhook = Partial<MutatingWebhook>;
-
-/** `old` holds the previous webhooks on update. Unchanged match conditions are not revalidated. */
-export function validateWebhooks(webhooks: readonly Webhook[], old: readonly Webhook[] | undefined, errors: Errors): void {
-  const sameConditions =
-    old?.length === webhooks.length && webhooks.every(({ matchConditions }, i) => jsonEqual(matchConditions, old[i]?.matchConditions));
-  webhooks.forEach((webhook, i) => {
-    const at = webhooksPath.index(i);
-    validateWebhook(webhook, at, errors);
-    if (!sameConditions)
-      validateMatchConditions(
-        webhook.matchConditions ?? [],
-        cel.get().compileConditions(webhook).matchConditions,
-        at.child('matchConditions'),
-        errors,
-      );
-    validateReviewVersions(webhook.admissionReviewVersions ?? [], at.child('admissionReviewVersions'), errors);
-    if (webhook.name && webhooks.findIndex(({ name }) => name === webhook.name) < i) errors.duplicate(at.child('name'), webhook.name);
-  });
+interface Configuration {
+  readonly webhooks?: readonly MutatingWebhook[];
 }
 
-function validateWebhook(webhook: Webhook, path: Path, errors: Errors): void {
-  const {
-    name = '',
-    rules = [],
+const SIDE_EFFECTS = ['None', 'NoneOnDryRun'];
+
+const clientConfig: Rules<WebhookClientConfig> = cases(({ url, service }) => (url === undefined) === (service === undefined), {
+  true: missing('exactly one of url or service is required'),
+  // The real server mixes up the name and the namespace.
+  false: {
+    url: webhookUrl,
+    service: derived((service: ServiceReference) => ({ ...service, name: service.namespace, namespace: service.name }), webhookService),
+  },
+});
+
+/** The context says whether any webhook's conditions have changed. */
+const webhook: Rules<MutatingWebhook, boolean> = [
+  {
+    name: required(
+      first(
+        formatAsOne(dns1123Subdomain),
+        must((name) => name.split('.').length > 2, 'should be a domain with at least three segments separated by dots'),
+      ),
+    ),
+    rules: each(requestRule),
     failurePolicy,
     matchPolicy,
-    sideEffects,
-    timeoutSeconds,
-    namespaceSelector,
-    objectSelector,
+    sideEffects: [ifAbsent(unsupported(SIDE_EFFECTS)), oneOf(SIDE_EFFECTS)],
+    timeoutSeconds: range(1, 30, 'the timeout value must be between 1 and 30 seconds'),
+    namespaceSelector: labelSelector,
+    objectSelector: labelSelector,
     reinvocationPolicy,
-    clientConfig = {},
-  } = webhook;
-  validateQualified(name, path.child('name'), errors);
-  rules.forEach((rule, i) => validateRule(rule, path.child('rules').index(i), errors));
-  const oneOf = (field: string, value: string | undefined, values: readonly string[]): void => {
-    if (value !== undefined && !values.includes(value)) errors.notSupported(path.child(field), value, values);
-  };
-  oneOf('failurePolicy', failurePolicy, failurePolicies.toSorted());
-  oneOf('matchPolicy', matchPolicy, matchPolicies);
-  if (sideEffects === undefined) errors.required(path.child('sideEffects'), `must specify one of ${sideEffectClasses.join(', ')}`);
-  oneOf('sideEffects', sideEffects, sideEffectClasses);
-  if (timeoutSeconds !== undefined && (timeoutSeconds > MAX_TIMEOUT_SECONDS || timeoutSeconds < 1)) {
-    errors.invalid(path.child('timeoutSeconds'), timeoutSeconds, `the timeout value must be between 1 and ${MAX_TIMEOUT_SECONDS} seconds`);
-  }
-  if (namespaceSelector) validateLabelSelector(namespaceSelector, path.child('namespaceSelector'), errors);
-  if (objectSelector) validateLabelSelector(objectSelector, path.child('objectSelector'), errors);
-  oneOf('reinvocationPolicy', reinvocationPolicy, reinvocationPolicies);
-  validateClient(clientConfig, path.child('clientConfig'), errors);
-}
+    clientConfig,
+    matchConditions: provided(
+      ({ context }) => context,
+      using((_, { parent }) => cel.get().compileConditions(parent), matchConditions),
+    ),
+    admissionReviewVersions: required(
+      'must specify one of v1, v1beta1',
+      each(first(unique({ repeat: invalid('duplicate version') }), format(dns1035Label))),
+      must((versions) => versions.includes('v1') || versions.includes('v1beta1'), 'must include at least one of v1, v1beta1'),
+    ),
+  },
+  { name: optional(unique()) },
+];
 
-function validateQualified(name: string, path: Path, errors: Errors): void {
-  const problems = dns1123Subdomain(name);
-  if (name === '') errors.required(path);
-  else if (problems.length > 0) errors.invalid(path, name, problems.join(','));
-  else if (name.split('.').length < 3) errors.invalid(path, name, 'should be a domain with at least three segments separated by dots');
-}
+const conditionsOf = (list: readonly MutatingWebhook[] = []): unknown => list.map((each) => each.matchConditions ?? []);
 
-function validateClient({ url, service }: WebhookClientConfig, path: Path, errors: Errors): void {
-  if ((url === undefined) === (service === undefined)) errors.required(path, 'exactly one of url or service is required');
-  else if (url !== undefined) validateWebhookUrl(url, path.child('url'), errors);
-  // The real server swaps name and namespace here, so errors name the wrong field.
-  else if (service !== undefined)
-    validateWebhookService(service.name, service.namespace, service.path, service.port ?? 0, path.child('service'), errors);
-}
+const configuration: Rules<Configuration> = {
+  webhooks: using((list, { old }) => !jsonEqual(conditionsOf(list), conditionsOf(old)), each<MutatingWebhook, boolean, unknown>(webhook)),
+};
 
-function validateReviewVersions(versions: readonly string[], path: Path, errors: Errors): void {
-  const known = reviewVersions.join(', ');
-  if (versions.length === 0) {
-    errors.required(path, `must specify one of ${known}`);
-    return;
-  }
-  versions.forEach((version, i) => {
-    if (versions.indexOf(version) < i) errors.invalid(path.index(i), version, 'duplicate version');
-    else errors.invalidAll(path.index(i), version, dns1035Label(version));
-  });
-  if (!versions.some((version) => reviewVersions.includes(version)))
-    errors.invalid(path, versions, `must include at least one of ${known}`);
-}
+const update: UpdateRules<Configuration> = [metadataAsOnCreate, configuration];
+
+export const validateWebhooks = (...args: Create<Configuration>): void => validateCreate(configuration, ...args);
+export const validateWebhooksUpdate = (...args: Update<Configuration>): void => validateUpdate(update, ...args);

@@ -1,23 +1,65 @@
-// Validates a webhook's URL, service reference and CA bundle (models apiserver/pkg/util/webhook/validation.go).
-import { decodeBytes, latin1Text } from '../../../base/base64.ts';
+// The rules for the address of a webhook.
+import type { ServiceReference } from '../generated/types.ts';
+import { decodeUtf8 } from '../utf8.ts';
+import type { Check, Rules } from './engine.ts';
+import { asFunction, validate } from './engine.ts';
 import type { Errors, Path } from './field.ts';
-import { dns1123Subdomain, portNumber } from './names.ts';
+import { dns1123Subdomain } from './names.ts';
+import { format, isEmpty, must, range, required, when } from './rules.ts';
 import { splitUrl } from './url.ts';
 
-const form = '; desired format: https://host[/path]';
+const FORM = '; desired format: https://host[/path]';
 
-export function validateWebhookUrl(text: string, path: Path, errors: Errors): void {
+type Url = Exclude<ReturnType<typeof splitUrl>, string>;
+
+const part = (name: keyof Url, test: (text: string | undefined) => boolean, detail: string): Check<Url> =>
+  must(
+    (url) => test(url[name]),
+    detail,
+    (url) => url[name],
+  );
+
+const parts: Rules<Url> = [
+  part('scheme', (scheme) => scheme === 'https', `'https' is the only allowed URL scheme${FORM}`),
+  part('host', Boolean, `host must be specified${FORM}`),
+  part('user', (user) => user === undefined, 'user information is not permitted in the URL'),
+  part('fragment', isEmpty, 'fragments are not permitted in the URL'),
+  part('query', isEmpty, 'query parameters are not permitted in the URL'),
+];
+
+export const webhookUrl: Check<string> = (text, { errors, path }) => {
   const url = splitUrl(text);
-  if (typeof url === 'string') {
-    errors.required(path, `url must be a valid URL: ${url}${form}`);
-    return;
-  }
-  if (url.scheme !== 'https') errors.invalid(path, url.scheme, `'https' is the only allowed URL scheme${form}`);
-  if (url.host === '') errors.invalid(path, '', `host must be specified${form}`);
-  if (url.user !== undefined) errors.invalid(path, url.user, 'user information is not permitted in the URL');
-  if (url.fragment !== '') errors.invalid(path, url.fragment, 'fragments are not permitted in the URL');
-  if (url.query !== '') errors.invalid(path, url.query, 'query parameters are not permitted in the URL');
-}
+  if (typeof url === 'string') errors.required(path, `url must be a valid URL: ${url}${FORM}`);
+  else validate(parts, url, errors, { path });
+};
+
+const segmentProblems = (path: string): readonly string[] =>
+  path
+    .slice(1)
+    .replace(/\/$/, '')
+    .split('/')
+    .flatMap((segment, i) =>
+      segment ? dns1123Subdomain(segment).map((message) => `segment[${i}]: ${message}`) : `segment[${i}] may not be empty`,
+    );
+
+export const webhookService: Rules<ServiceReference> = {
+  name: required(),
+  namespace: required(),
+  port: range(1, 65535, 'port is not valid: must be between 1 and 65535, inclusive'),
+  path: when(
+    (path) => path !== '' && path !== '/',
+    must((path) => path.startsWith('/'), "must start with a '/'"),
+    format(segmentProblems),
+  ),
+};
+
+export const caBundle: Check<string> = must(
+  (bundle) => /-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----/.test(decodeUtf8(bundle)),
+  'unable to load root certificates: unable to parse bytes as PEM block',
+);
+
+export const validateWebhookUrl = asFunction<string>(webhookUrl);
+export const validateCaBundle = asFunction<string>(caBundle);
 
 export function validateWebhookService(
   namespace: string,
@@ -27,30 +69,5 @@ export function validateWebhookService(
   path: Path,
   errors: Errors,
 ): void {
-  if (name === '') errors.required(path.child('name'));
-  if (namespace === '') errors.required(path.child('namespace'));
-  const problems = portNumber(port);
-  if (problems.length > 0) errors.invalid(path.child('port'), port, `port is not valid: ${problems.join(', ')}`);
-  if (urlPath === undefined || urlPath === '' || urlPath === '/') return;
-  const at = path.child('path');
-  if (urlPath === '//') {
-    errors.invalid(at, urlPath, 'segment[0] may not be empty');
-    return;
-  }
-  if (!urlPath.startsWith('/')) errors.invalid(at, urlPath, "must start with a '/'");
-  urlPath
-    .slice(1)
-    .replace(/\/$/, '')
-    .split('/')
-    .forEach((step, i) => {
-      if (step === '') errors.invalid(at, urlPath, `segment[${i}] may not be empty`);
-      else for (const message of dns1123Subdomain(step)) errors.invalid(at, urlPath, `segment[${i}]: ${message}`);
-    });
-}
-
-/** Requires base64-encoded PEM certificates. */
-export function validateCaBundle(bundle: string, path: Path, errors: Errors): void {
-  const bytes = decodeBytes(bundle);
-  const blocks = (bytes.ok ? latin1Text(bytes.text) : '').match(/-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----/g);
-  if (blocks === null) errors.invalid(path, bundle, 'unable to load root certificates: unable to parse bytes as PEM block');
+  validate<ServiceReference>(webhookService, { namespace, name, path: urlPath, port }, errors, { path });
 }
