@@ -7,7 +7,8 @@ import { fileItems, hasFiles, problemsOf } from './files.ts';
 import type { ReadOptions } from './files.ts';
 import { requireKnown } from './mapping.ts';
 import type { Task } from './program.ts';
-import { getObject, labelSelectorFlag, liveItems, targets } from './resources.ts';
+import { getObject, labelSelectorFlag, liveItems } from './resources.ts';
+import { targets } from './targets.ts';
 import type { Item, Target } from './resources.ts';
 import type { Shell } from './shell.ts';
 

@@ -1,17 +1,12 @@
 // kubectl describe (models kubectl's pkg/cmd/describe).
-import type { ApiObject } from '../../sim/api/meta.ts';
-import { getRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { describerOf } from '../describe/index.ts';
-import { eventLines, eventsAbout, referenceTo } from '../describe/events.ts';
-import { pageText } from '../describe/page.ts';
+import { pageOf } from '../describe/object.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, fileItems, hasFiles } from '../files.ts';
 import { flag } from '../flags.ts';
 import type { Task } from '../program.ts';
-import { ALL_NAMESPACES, LABEL_SELECTOR, liveItems, targets } from '../resources.ts';
-import type { Target } from '../resources.ts';
-import { fetch } from '../shell.ts';
+import { ALL_NAMESPACES, LABEL_SELECTOR, liveItems } from '../resources.ts';
+import { targets } from '../targets.ts';
 import type { Shell } from '../shell.ts';
 
 export const describe: Command = {
@@ -56,27 +51,4 @@ function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boo
   const matching = (yield* liveItems(shell, all)).filter(({ name }) => name.startsWith(prefix));
   if (matching.length === 0 && shell.errors.length === 0) throw notFound;
   for (const item of matching) shell.print(yield* pageOf(shell, item, withEvents));
-}
-
-/** Returns '' if the object cannot be described. The error is reported once, at the end. */
-function* pageOf(shell: Shell, target: Target, withEvents: boolean): Task<string> {
-  try {
-    return yield* describeOne(shell, target, withEvents);
-  } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
-    if (!shell.errors.some(({ message }) => message === error.message)) shell.errors.push(error);
-    return '';
-  }
-}
-
-function* describeOne(shell: Shell, { kind, namespace, name }: Target, withEvents: boolean): Task<string> {
-  const describer = describerOf(kind);
-  const version = describer.kind === '' ? kind.version : (describer.version ?? 'v1');
-  const stored = yield* fetch<ApiObject>(shell, getRequest({ group: kind.group, version, resource: kind.plural }, namespace, name));
-  const more = describer.more ? yield* describer.more(shell, stored) : undefined;
-  const references = withEvents ? (describer.events?.(stored) ?? [referenceTo(stored)]) : [];
-  const events = [];
-  for (const reference of references) events.push(...(yield* eventsAbout(shell, reference)));
-  const nowMs = shell.unixUs / 1000;
-  return pageText([...describer.lines(stored, more, nowMs), ...(references.length > 0 ? eventLines(events, nowMs) : [])]);
 }
