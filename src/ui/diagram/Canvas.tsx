@@ -6,7 +6,7 @@ import { useTouch } from '../kit/screen.ts';
 import { useSize } from '../kit/useSize.ts';
 import styles from './Canvas.module.css';
 import { Fitter } from './fitter.ts';
-import { ZoomControls } from './ViewHeader.tsx';
+import { ViewHeader, ZoomControls } from './ViewHeader.tsx';
 import { watchLayout } from './watch-layout.ts';
 
 /** The smallest scale in presenter mode, at which 12 px of the scene are 18 px on screen. */
@@ -73,7 +73,11 @@ export function Canvas({ label, growth = 1.75, isSecondary, className, children,
   }, [viewport, scene, floor, growth, width, height]);
   return (
     <div ref={frame} className={styles['canvas']}>
-      {!isSecondary && !isTouch && <ZoomControls zoomBy={(factor) => fitter.current?.zoomBy(factor)} fit={() => fitter.current?.reset()} />}
+      {!isSecondary && !isTouch && (
+        <ViewHeader>
+          <ZoomControls zoomBy={(factor) => fitter.current?.zoomBy(factor)} fit={() => fitter.current?.reset()} />
+        </ViewHeader>
+      )}
       <div ref={viewport} className={styles['viewport']} role="group" aria-label={label} data-canvas onPointerMove={pan}>
         <div className={styles['extent']}>
           <div {...rest} ref={scene} className={cx(styles['scene'], className)} data-diagram>

@@ -47,15 +47,14 @@ interface ZoomControlsProps {
   readonly fit: () => void;
 }
 
+/** Zooms in, out, and back to the fitted scene. It belongs in a `ViewHeader`. */
 export function ZoomControls({ zoomBy, fit }: ZoomControlsProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   return (
-    <ViewHeader>
-      <div className={styles['zoom']} role="group" aria-label={t('controls.label')}>
-        <IconButton small icon="add" label={t('controls.in')} onClick={() => zoomBy(ZOOM_STEP)} data-testid="zoom-in" />
-        <IconButton small icon="minus" label={t('controls.out')} onClick={() => zoomBy(1 / ZOOM_STEP)} data-testid="zoom-out" />
-        <IconButton small icon="fit" label={t('controls.fit')} onClick={fit} data-testid="zoom-fit" />
-      </div>
-    </ViewHeader>
+    <div className={styles['zoom']} role="group" aria-label={t('controls.label')}>
+      <IconButton small icon="add" label={t('controls.in')} onClick={() => zoomBy(ZOOM_STEP)} data-testid="zoom-in" />
+      <IconButton small icon="minus" label={t('controls.out')} onClick={() => zoomBy(1 / ZOOM_STEP)} data-testid="zoom-out" />
+      <IconButton small icon="fit" label={t('controls.fit')} onClick={fit} data-testid="zoom-fit" />
+    </div>
   );
 }

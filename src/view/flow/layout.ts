@@ -6,7 +6,7 @@ import type { Box } from '../diagram/curve.ts';
 
 /**
  * `wide`: the client on the left, and the control plane in three rows. `narrow`: the client above the control plane. `low`: the API server
- * above one row of the other components.
+ * above one row of the other components, with the client above it if the space is also narrow.
  */
 export type Variant = 'wide' | 'narrow' | 'low';
 
@@ -39,6 +39,7 @@ const VARIANTS = [
   { variant: 'wide', width: 820, height: 440 },
   { variant: 'narrow', width: 590, height: 450 },
   { variant: 'low', width: 590, height: 196 },
+  { variant: 'low', width: 520, height: 230 },
 ] as const;
 /** A space larger than this is filled by zooming in. */
 const DEFAULT_SIZE = { width: 1010, height: 620 } as const;
@@ -148,9 +149,10 @@ function lowLayout({ width, height }: Frame, share: number): Layout {
   const isRoomy = height >= 280 && width >= 720;
   const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
   const clientWidth = width < 900 ? 60 : 84;
-  const left = edge + clientWidth + 14;
+  const isClientAbove = width < 590;
+  const [left, top] = isClientAbove ? [edge, edge + 32] : [edge + clientWidth + 14, edge];
   const zones = zonesIn(
-    { x: left, y: edge, width: width - edge - left, height: height - 2 * edge },
+    { x: left, y: top, width: width - edge - left, height: height - edge - top },
     clamp(Math.round((width - 400) / 14), 18, 44),
     share,
   );
@@ -158,8 +160,8 @@ function lowLayout({ width, height }: Frame, share: number): Layout {
   const api = { ...inner, height: isRoomy ? 54 : 48 };
   const row = { y: api.y + api.height + gap, height: inner.height - api.height - gap };
   const controlWidth = Math.max(160, Math.round(inner.width * 0.49));
-  const client = { ...api, x: edge, width: clientWidth };
-  const chip = { y: edge + 1, height: 17 };
+  const client = isClientAbove ? { x: inner.x + 100, y: edge, width: 70, height: 26 } : { ...api, x: edge, width: clientWidth };
+  const chip = { y: top + 1, height: 17 };
   return {
     ...zones,
     nodeArea: inside(zones.workers, padding, titleHeight),
@@ -172,7 +174,7 @@ function lowLayout({ width, height }: Frame, share: number): Layout {
       store: { ...row, x: inner.x + controlWidth + padding, width: inner.width - controlWidth - padding },
       addon: { ...chip, x: inner.x + inner.width - CHIP.width, width: CHIP.width },
       occasional: { ...chip, x: inner.x + inner.width - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
-      external: { ...client, y: row.y, height: 36 },
+      external: isClientAbove ? { ...client, x: client.x + 90, width: 92 } : { ...client, y: row.y, height: 36 },
     },
   };
 }

@@ -61,7 +61,7 @@ function placeMachine(name: string, box: Box, { head, part, gap, indent }: Sizes
 }
 
 /** Returns the machines, and the slots that differ from those of a single control plane. */
-export function withMachines(layout: Layout, { isStacked, variant }: Frame): Layout & { readonly plane: MachinesLayout } {
+export function withMachines(layout: Layout, { isStacked }: Frame): Layout & { readonly plane: MachinesLayout } {
   const { controlPlane: zone, titleHeight, slots } = layout;
   const sizes = sizesFor(zone.height - titleHeight, zone.width);
   const row = { x: zone.x + sizes.padding, width: zone.width - 2 * sizes.padding };
@@ -80,7 +80,7 @@ export function withMachines(layout: Layout, { isStacked, variant }: Frame): Lay
   const api = { ...row, y: balancer.y + balancer.height - LANE, height: LANE };
   const chip = { y: zone.y + (titleHeight - 17) / 2 - 1, height: 17 };
   const addon = { ...slots.addon, ...chip, x: row.x + row.width - slots.addon.width };
-  const isBeside = variant !== 'narrow';
+  const isBeside = slots.client.x < zone.x;
   const client = isBeside ? { ...slots.client, y: centreOf(api).y - slots.client.height / 2 } : slots.client;
   return {
     ...layout,

@@ -29,6 +29,7 @@ const SCREENS = [
   ['a projector', frameFor(1344, 700, true), 18],
   ['a small projector beside the editor', frameFor(895, 425, true), 18],
   ['a small projector with a lesson', frameFor(1220, 330, true), 18],
+  ['a small projector beside a lesson', frameFor(800, 470, true), 18],
   ['a phone', portraitFrameFor(390, 530), 12],
   ['a tablet in portrait', portraitFrameFor(820, 890), 15],
 ] as const;

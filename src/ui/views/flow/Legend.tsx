@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { IconButton } from '../../kit/Button.tsx';
 import { PHASES } from '../../kit/phases.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
@@ -13,7 +12,7 @@ listShortcuts([{ group: 'page', keys: ['L'], text: 'legend' }]);
 const KINDS = ['write', 'watch', 'read', 'node'] as const;
 
 /** Explains the symbols. L toggles the legend and Esc closes it. */
-export function Legend(): React.JSX.Element {
+export function Legend({ Place }: { readonly Place: React.ComponentType<{ readonly children: React.ReactNode }> }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { t: tp } = useTranslation('phases');
   const [open, setOpen] = useState(false);
@@ -28,7 +27,7 @@ export function Legend(): React.JSX.Element {
   }, []);
   return (
     <>
-      <ViewHeader>
+      <Place>
         <IconButton
           small
           icon="help"
@@ -38,7 +37,7 @@ export function Legend(): React.JSX.Element {
           onClick={() => setOpen(!open)}
           data-testid="legend-toggle"
         />
-      </ViewHeader>
+      </Place>
       {open && (
         <div className={styles['body']} data-no-export>
           <ul aria-label={t('legend.heading.messages')}>

@@ -3,7 +3,7 @@ import type { Edge, NodeTypes } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ZoomControls } from '../../diagram/ViewHeader.tsx';
+import { ViewHeader, ZoomControls } from '../../diagram/ViewHeader.tsx';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
@@ -47,6 +47,15 @@ function clickCard({ target, currentTarget }: React.MouseEvent): void {
   if (currentTarget.contains(element) && !element.closest('[data-shape], button, canvas')) currentTarget.querySelector('button')?.click();
 }
 
+/** Holds a button in the stacked layout's empty corner, because a phone has no height to spare for a header. */
+function Corner({ children }: { readonly children: React.ReactNode }): React.JSX.Element {
+  return (
+    <div className={styles['corner']} data-no-export>
+      {children}
+    </div>
+  );
+}
+
 function Flow(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const wrapper = useRef<HTMLDivElement>(null);
@@ -55,6 +64,7 @@ function Flow(): React.JSX.Element {
   const isFocused = useFocus(({ actors }) => actors.size > 0);
   const { zoomTo, getZoom } = useReactFlow();
   const { zoom } = view;
+  const Place = scene.isStacked ? Corner : ViewHeader;
   return (
     <div
       ref={wrapper}
@@ -103,8 +113,10 @@ function Flow(): React.JSX.Element {
         </ViewportPortal>
         <MessageLayer scene={scene} />
       </ReactFlow>
-      {!isWatching && <Legend />}
-      <ZoomControls zoomBy={(factor) => void zoomTo(getZoom() * factor, { duration: 200 })} fit={fit} />
+      {!isWatching && <Legend Place={Place} />}
+      <Place>
+        <ZoomControls zoomBy={(factor) => void zoomTo(getZoom() * factor, { duration: 200 })} fit={fit} />
+      </Place>
     </div>
   );
 }

@@ -39,11 +39,15 @@ function Copies({
   readonly has: (layer: FollowedLayer) => boolean;
 }): React.ReactNode {
   const { t } = useTranslation('node');
-  return layers.map((layer) => (
-    <Row key={layer.id} tone={has(layer) ? 'identity' : undefined} data-missing={!has(layer) || undefined}>
-      <code>{labelOf(layer)}</code> <span>{has(layer) ? '✓' : t('images.missing')}</span>
-    </Row>
-  ));
+  return (
+    <div className={styles['line']}>
+      {layers.map((layer) => (
+        <Chip key={layer.id} tone="identity" title={has(layer) ? undefined : t('images.missing')} data-missing={!has(layer) || undefined}>
+          {labelOf(layer)} {has(layer) ? '✓' : '–'}
+        </Chip>
+      ))}
+    </div>
+  );
 }
 
 function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readonly string[], isPortrait: boolean): readonly Link[] {
@@ -56,10 +60,9 @@ function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readon
     })),
     ...(isPortrait ? [step('Dockerfile', 'image', true)] : []),
     { ...step('image', 'registry', isInRegistry), label: 'push' },
-    ...nodes.map((node, i): Link => ({
+    ...(isPortrait ? nodes.slice(0, 1) : nodes).map((node, i) => ({
       ...step('registry', `nodes//${node}`, onNodes.includes(node)),
-      route: 'down',
-      label: i === 1 || nodes.length === 1 ? 'pull' : undefined,
+      label: i === 0 ? 'pull' : undefined,
     })),
   ];
 }
@@ -90,46 +93,50 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   );
   return (
     <Canvas label={t('section.images')} className={styles['images']} data-testid="image-path" data-identity={0}>
-      <div className={styles['build']}>
-        {build && (
-          <ObjectCard name="Dockerfile" anchor="Dockerfile" className={styles['dockerfile']}>
-            <code data-anchor="line FROM">FROM {build.base}</code>
-            {image.layers.map(
-              ({ id, createdBy, isBase, hasFiles }) =>
-                !isBase && (
-                  <code
-                    key={id}
-                    data-anchor={`line ${id}`}
-                    data-setting={!hasFiles || undefined}
-                    title={hasFiles ? undefined : t('images.noLayer')}
-                  >
-                    {createdBy}
-                  </code>
-                ),
-            )}
-          </ObjectCard>
-        )}
-        <ObjectCard anchor="image" kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')} name={name}>
-          {layers.map((layer) => (
-            <Layer key={layer.id} layer={layer} />
-          ))}
-          {picker}
+      {build && (
+        <ObjectCard name="Dockerfile" anchor="Dockerfile" className={styles['dockerfile']}>
+          <code data-anchor="line FROM">FROM {build.base}</code>
+          {image.layers.map(
+            ({ id, createdBy, isBase, hasFiles }) =>
+              !isBase && (
+                <code
+                  key={id}
+                  data-anchor={`line ${id}`}
+                  data-setting={!hasFiles || undefined}
+                  title={hasFiles ? undefined : t('images.noLayer')}
+                >
+                  {createdBy}
+                </code>
+              ),
+          )}
         </ObjectCard>
-        <ObjectCard
-          anchor="registry"
-          kind={t(isInRegistry ? 'images.inRegistry' : 'images.notPushed')}
-          name={t('images.registry')}
-          isAbsent={!isInRegistry}
-          data-testid="image-registry"
-        >
-          <Copies layers={layers} has={(layer) => layer.isInRegistry} />
-        </ObjectCard>
-      </div>
+      )}
+      <ObjectCard
+        anchor="image"
+        kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')}
+        name={picker || name}
+        style={{ gridArea: 'image' }}
+      >
+        {layers.map((layer) => (
+          <Layer key={layer.id} layer={layer} />
+        ))}
+      </ObjectCard>
+      <ObjectCard
+        anchor="registry"
+        style={{ gridArea: 'registry', alignSelf: 'center' }}
+        kind={t(isInRegistry ? 'images.inRegistry' : 'images.notPushed')}
+        name={t('images.registry')}
+        isAbsent={!isInRegistry}
+        data-testid="image-registry"
+      >
+        <Copies layers={layers} has={(layer) => layer.isInRegistry} />
+      </ObjectCard>
       <div className={styles['pullers']}>
         {nodes.map((each) => (
           <NodeFrame
             key={each}
             name={each}
+            size="tile"
             data-testid={`image-node-${each}`}
             aside={
               <Note tone={onNodes.includes(each) ? 'good' : undefined}>

@@ -9,12 +9,15 @@ import { formatBytes } from '../../../view/node/units.ts';
 import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Button } from '../../kit/Button.tsx';
+import type { Room } from '../../diagram/Canvas.tsx';
 import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
 import { WorkloadCard, WorkloadBox } from './WorkloadBox.tsx';
 
 /** The usual height of an unfolded pod, and of everything else in the picture, in scene px. */
 const HEIGHT = { workload: 140, rest: 180 } as const;
+/** The least width of a container, of the host's processes, and of the frames around them. */
+const WIDTH = { container: 165, host: 180, frames: 60 } as const;
 
 function GroupBox({ group }: { readonly group: NamespaceGroup }): React.JSX.Element {
   const { t } = useTranslation('node');
@@ -75,19 +78,21 @@ interface MachineProps {
   readonly scene: NodeScene;
   readonly answer: NodeInternalsAnswer;
   readonly selected: string;
-  readonly height: number;
+  readonly room: Room;
 }
 
 /** Shows the host's processes, and beside them the processes that have their own namespaces. */
-export function Machine({ scene: { host, groups, workloads, folded }, answer, selected, height }: MachineProps): React.JSX.Element {
+export function Machine({ scene: { host, groups, workloads, folded }, answer, selected, room }: MachineProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const [recent, open] = useRecent(workloads, selected);
-  const shown = unfoldedWorkloads(workloads, recent, Math.max(1, Math.floor((height - HEIGHT.rest) / HEIGHT.workload)));
+  const shown = unfoldedWorkloads(workloads, recent, Math.max(1, Math.floor((room.height - HEIGHT.rest) / HEIGHT.workload)));
   const links = shown.flatMap(({ id, network }): readonly Link[] =>
     network ? [{ from: network.bridge, to: `eth0 ${id}`, route: 'across', state: 'selected' }] : [],
   );
+  const columns = Math.max(1, ...shown.map(({ kind, containers }) => containers.length + Number(kind === 'pod')));
+  const spare = room.width - WIDTH.frames - columns * WIDTH.container;
   return (
-    <div className={styles['processes']}>
+    <div className={styles['processes']} data-stacked={spare < WIDTH.host || undefined} data-wrapped={spare < 0 || undefined}>
       <Zone className={styles['zone']} label={t('host')} data-testid="host-namespaces">
         <Processes rows={host} />
         <ImageCache answer={answer} workloads={workloads} />

@@ -9,7 +9,7 @@ import { nodeScene } from '../../../view/node/scene.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
-import { Canvas } from '../../diagram/Canvas.tsx';
+import { Canvas, type Room } from '../../diagram/Canvas.tsx';
 import { Note } from '../../diagram/Card.tsx';
 import { NodeFrame } from '../../diagram/NodeFrame.tsx';
 import { Segments, ViewHeader } from '../../diagram/ViewHeader.tsx';
@@ -51,11 +51,10 @@ function NodePicker({ node }: { readonly node: string }): React.JSX.Element {
 interface ContentsProps {
   readonly answer: NodeInternalsAnswer;
   readonly linux: LinuxSnapshot;
-  /** The height of the view, in scene px. */
-  readonly height: number;
+  readonly room: Room;
 }
 
-function Contents({ answer, linux, height }: ContentsProps): React.JSX.Element {
+function Contents({ answer, linux, room }: ContentsProps): React.JSX.Element {
   const { workloads, images } = answer;
   const { showSystem, nodeSection } = useViews();
   const selected = useSelection(({ selection }) =>
@@ -65,7 +64,7 @@ function Contents({ answer, linux, height }: ContentsProps): React.JSX.Element {
   if (nodeSection === 'virtual-machines') return <VirtualMachines linux={linux} workloads={scene.workloads} images={images} />;
   return (
     <>
-      <Machine scene={scene} answer={answer} selected={selected} height={height} />
+      <Machine scene={scene} answer={answer} selected={selected} room={room} />
       <Cgroups linux={linux} workloads={scene.workloads} />
     </>
   );
@@ -79,17 +78,17 @@ function Inside({ node, isComparing }: { readonly node: string; readonly isCompa
   if (!answer) return null;
   return (
     <Canvas key={`${isComparing}`} label={t('label')} growth={1.5}>
-      {({ width, height }) => (
+      {(room) => (
         <NodeFrame
           name={node}
           objectKey={undefined}
           state={summary ? nodeState(summary) : 'bare'}
           className={styles['machine']}
-          aside={summary?.up && width > 1.5 * BARS_WIDTH && <NodeBars summary={summary} width={BARS_WIDTH} />}
+          aside={summary?.up && room.width > 1.5 * BARS_WIDTH && <NodeBars summary={summary} width={BARS_WIDTH} />}
           controls={<NodePicker node={node} />}
         >
-          {height > IDEA_FROM_HEIGHT && <Note>{t(isComparing ? 'machines.idea' : 'idea')}</Note>}
-          {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} height={height} /> : <p>{t('off', { node })}</p>}
+          {room.height > IDEA_FROM_HEIGHT && <Note>{t(isComparing ? 'machines.idea' : 'idea')}</Note>}
+          {answer.linux ? <Contents key={answer.node} answer={answer} linux={answer.linux} room={room} /> : <p>{t('off', { node })}</p>}
         </NodeFrame>
       )}
     </Canvas>
