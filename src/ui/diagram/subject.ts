@@ -29,3 +29,6 @@ export function useObjectHighlight(key: string | undefined): 'now' | 'selected' 
 export function highlightAttributes(highlight: Highlight | undefined): Readonly<Record<string, string | undefined>> {
   return { 'data-highlight': highlight, 'data-subject': highlight === 'faint' ? undefined : highlight };
 }
+
+/** The tones of the outcomes of a request's stages. */
+export const OUTCOME_TONES: Readonly<Record<string, Tone>> = { passed: 'now', changed: 'now', refused: 'bad', waiting: 'warn' };

@@ -26,7 +26,7 @@ export function DashboardView(): React.JSX.Element {
         <Segments label={t('sections')} options={options} value={section} onChange={showSection} />
       </ViewHeader>
       {section !== 'logs' && <ScopePickers />}
-      <div className={styles['content']}>
+      <div className={styles['content']} data-section={section} tabIndex={-1}>
         <Section />
       </div>
     </div>

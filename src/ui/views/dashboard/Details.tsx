@@ -143,7 +143,7 @@ function Facts({
 
 function goBack({ currentTarget, detail }: React.MouseEvent): void {
   // The button is about to disappear, so give the keyboard a place nearby.
-  if (detail === 0) currentTarget.closest<HTMLElement>('[role=tabpanel]')?.focus();
+  if (detail === 0) currentTarget.closest<HTMLElement>('[data-section]')?.focus();
   useDashboard.setState({ opened: undefined });
 }
 

@@ -14,6 +14,7 @@ import { Card } from './Card.tsx';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
+import { OUTCOME_TONES } from '../../diagram/subject.ts';
 
 interface Request {
   readonly messageId: number;
@@ -85,6 +86,7 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
           <li
             key={phase}
             data-outcome={outcomeOf(phase, stages)}
+            data-tone={OUTCOME_TONES[outcomeOf(phase, stages) ?? '']}
             data-testid={`api-stage-${phase}`}
             style={{ '--order': order } as CSSProperties}
           >

@@ -11,6 +11,7 @@ import { Section } from '../../../diagram/explanation/links.tsx';
 import { StagesView } from '../../../diagram/explanation/StagesView.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
+import { OUTCOME_TONES } from '../../../diagram/subject.ts';
 import styles from './Explorers.module.css';
 import { Code, MarkedJson } from './MarkedJson.tsx';
 
@@ -64,7 +65,13 @@ function Phases({ stages }: Pick<ApiExchangeAnswer, 'stages'>): React.JSX.Elemen
         {PHASES.map((phase) => {
           const outcome = outcomeOf(phase, stages);
           return (
-            <li key={phase} data-outcome={outcome} data-testid={`api-phase-${phase}`} title={ts(`apiserver.phase.${phase}`)}>
+            <li
+              key={phase}
+              data-outcome={outcome}
+              data-tone={OUTCOME_TONES[outcome ?? '']}
+              data-testid={`api-phase-${phase}`}
+              title={ts(`apiserver.phase.${phase}`)}
+            >
               {outcome && (
                 <span role="img" aria-label={ts(`apiserver.outcome.${outcome}`)}>
                   <Icon name={outcome === 'refused' ? 'close' : outcome === 'waiting' ? 'more' : 'check'} size={14} />

@@ -6,6 +6,8 @@ import { useExplorers } from '../../../../state/explorers.ts';
 import { Section } from '../../../diagram/explanation/links.tsx';
 import { useAnswer } from '../../../actions/useAnswer.ts';
 import { Icon } from '../../../kit/Icon.tsx';
+import { Note, ObjectCard } from '../../../diagram/Card.tsx';
+import { Edges } from '../../../diagram/Edge.tsx';
 import styles from './Explorers.module.css';
 import { MarkedJson } from './MarkedJson.tsx';
 
@@ -102,27 +104,37 @@ function Watchers({
   return (
     <Section title={title}>
       <div className={styles['fanOut']} data-testid="key-watchers">
-        <b>etcd</b>
-        <ul>
+        <ObjectCard size="line" name="etcd" anchor="etcd" />
+        <div data-anchor="servers">
           {etcdWatches.map(({ client, prefixes }) => (
-            <li key={client} title={prefixes.join('\n')}>
-              <b>{client}</b>
-              {prefixes.length > 1 && <small>{t('etcd.prefixes', { number: prefixes.length })}</small>}
-            </li>
+            <ObjectCard key={client} size="line" name={client} title={prefixes.join('\n')}>
+              {prefixes.length > 1 && <Note>{t('etcd.prefixes', { number: prefixes.length })}</Note>}
+            </ObjectCard>
           ))}
-        </ul>
-        <ul>
-          {watchers.map(({ client, count, resources, selector }) => (
-            <li key={client} title={resources.join(', ')}>
-              <b>{count > 1 ? `${client} ×${count}` : client}</b>
-              <small>
+        </div>
+        <div>
+          {watchers.map(({ client, count, resources, selector }, index) => (
+            <ObjectCard
+              key={client}
+              size="line"
+              anchor={`${index}`}
+              name={count > 1 ? `${client} ×${count}` : client}
+              title={[client, ...resources].join('\n')}
+            >
+              <Note>
                 {selector ||
                   (resources.length > RESOURCES_NAMED ? t('etcd.resources', { number: resources.length }) : resources.join(', '))}
-              </small>
-            </li>
+              </Note>
+            </ObjectCard>
           ))}
-          {watchers.length === 0 && <li>{t('etcd.noClients')}</li>}
-        </ul>
+          {watchers.length === 0 && <Note>{t('etcd.noClients')}</Note>}
+        </div>
+        <Edges
+          links={[
+            { from: 'etcd', to: 'servers', state: 'now' },
+            ...watchers.map((_, index) => ({ from: 'servers', to: `${index}`, state: 'now' }) as const),
+          ]}
+        />
       </div>
       <p className={styles['note']}>{t('etcd.onlyServer')}</p>
     </Section>

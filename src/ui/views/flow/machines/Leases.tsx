@@ -3,6 +3,7 @@ import type { LeaseFacts } from '../../../../protocol/index.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { Countdown, CountdownRing } from '../../../diagram/Countdown.tsx';
 import { useWait } from '../focus.ts';
+import { Note, ObjectCard } from '../../../diagram/Card.tsx';
 import { inspectObject } from '../../../actions/inspect.ts';
 import styles from './Machines.module.css';
 import { TITLES } from './MachinePart.tsx';
@@ -23,23 +24,27 @@ function LeaseCard({ lease }: { readonly lease: LeaseFacts }): React.JSX.Element
   const { t } = useTranslation('machines');
   const { kind, holder, isHeld } = lease;
   return (
-    <button
-      type="button"
+    <ObjectCard
+      size="line"
+      kind={
+        <>
+          {TITLES[kind]} <span>Lease</span>
+        </>
+      }
+      name={
+        <>
+          <span>{holder && t('lease.heldBy')}</span> {holder || t('lease.none')}
+        </>
+      }
+      aside={holder && <TimeLeft lease={lease} />}
+      isAbsent={!isHeld}
       className={styles['lease']}
       title={t('lease.hint')}
       data-holder={holder}
       data-held={isHeld || undefined}
       data-testid={`lease-${kind}`}
-      onClick={() => inspectObject(`leases.coordination.k8s.io/kube-system/${kind}`)}
-    >
-      <span className={styles['leaseName']}>
-        <span>{TITLES[kind]}</span> <span>Lease</span>
-      </span>
-      <span className={styles['holder']}>
-        <span>{holder && t('lease.heldBy')}</span> <b>{holder || t('lease.none')}</b>
-      </span>
-      {holder && <TimeLeft lease={lease} />}
-    </button>
+      onSelect={() => inspectObject(`leases.coordination.k8s.io/kube-system/${kind}`)}
+    />
   );
 }
 
@@ -49,6 +54,6 @@ function TimeLeft({ lease: { isHeld, expiresUs, durationUs } }: { readonly lease
   const shown = useWait();
   // A story step shows the state at the end of its wait, so the ring replays the wait instead.
   if (shown?.step.wait?.reason === 'lease' && !isHeld) return <Countdown shown={shown} />;
-  if (leftUs === 0) return <span className={styles['expired']}>{t('lease.expired')}</span>;
+  if (leftUs === 0) return <Note tone="bad">{t('lease.expired')}</Note>;
   return <CountdownRing left={leftUs / durationUs} seconds={Math.ceil(leftUs / 1e6)} title={t('lease.left')} reason="lease" />;
 }

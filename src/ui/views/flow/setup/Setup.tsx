@@ -65,6 +65,7 @@ function Setting({ machine: { name, ports, selinux, revertsOnBoot }, setting, st
         type="button"
         className={styles['setting']}
         data-state={state}
+        data-tone={isBlamed ? 'bad' : state === 'on' ? 'warn' : 'soft'}
         data-blamed={isBlamed || undefined}
         data-reverts={reverts || undefined}
         data-testid={`${setting}-${name}`}
