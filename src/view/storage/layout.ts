@@ -29,7 +29,7 @@ const NODES_MAX = 8;
 const CHAIN_PX = 240;
 const NODE_PX = 160;
 
-/** Returns how many node columns fit in a width. In portrait, the claim and the volume are above the columns. */
-export function nodesThatFit(widthPx: number, isPortrait: boolean): number {
-  return Math.min(NODES_MAX, Math.max(NODES_MIN, Math.floor((widthPx - (isPortrait ? 0 : CHAIN_PX)) / NODE_PX)));
+/** Returns how many node columns fit in a width. If stacked, the claim and the volume are above the columns. */
+export function nodesThatFit(widthPx: number, isStacked: boolean): number {
+  return Math.min(NODES_MAX, Math.max(NODES_MIN, Math.floor((widthPx - (isStacked ? 0 : CHAIN_PX)) / NODE_PX)));
 }

@@ -6,7 +6,6 @@ import { deleteArgs } from '../../../view/storage/commands.ts';
 import { diskSpan, freeSpan } from '../../../view/storage/layout.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { runKubectl } from '../../actions/objects.ts';
-import { usePortrait } from '../../kit/portrait.ts';
 import { Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Disk } from './Disk.tsx';
@@ -67,8 +66,14 @@ const EDGE_STATES: Readonly<Partial<Record<StorageLink['state'], Link['state']>>
   blocked: 'refused',
 };
 
+interface ClaimRowProps {
+  readonly row: StorageRow;
+  readonly nodes: readonly string[];
+  readonly isStacked: boolean;
+}
+
 /** One claim: the pods that use it above, and its volume and disk below. */
-export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly nodes: readonly string[] }): React.JSX.Element {
+export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.Element {
   const { t } = useTranslation('storage');
   const { claim, volume, pods, links, morePods, problem } = row;
   const workload = useWorld(({ model }) => model.pods.get(pods[0]?.key ?? '')?.workload);
@@ -77,11 +82,10 @@ export function ClaimRow({ row, nodes }: { readonly row: StorageRow; readonly no
   const span = (volume && diskSpan(nodes, volume.reach)) ?? everyNode;
   const unscheduled = pods.filter(({ node }) => node === '');
   const used = links.map(({ node }) => nodes.indexOf(node));
-  const isPortrait = usePortrait();
-  const beside = isPortrait ? undefined : freeSpan(span, used, nodes.length);
+  const beside = isStacked ? undefined : freeSpan(span, used, nodes.length);
   const edges: readonly Link[] = [
     { from: 'pvc', to: 'pv', end: 'arrow' },
-    ...(isPortrait ? [] : [{ from: 'pv', to: 'disk', end: 'arrow' } as const]),
+    ...(isStacked ? [] : [{ from: 'pv', to: 'disk', end: 'arrow' } as const]),
     ...links.map(({ node, state }): Link => ({ from: `pods ${node}`, to: 'disk', route: 'down', state: EDGE_STATES[state], workload })),
   ];
   return (

@@ -9,7 +9,6 @@ import { useAnswer } from '../../actions/useAnswer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { runKubectl } from '../../actions/objects.ts';
-import { usePortrait } from '../../kit/portrait.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Note } from '../../diagram/Card.tsx';
 import { ClaimRow } from './ClaimRow.tsx';
@@ -20,6 +19,8 @@ import './texts.ts';
 
 /** Running programs write files without sending a message, so the view also refreshes at this interval of virtual time. */
 const REFRESH_US = 1_000_000;
+/** In a narrower view, the claim and the volume go above the nodes' columns. */
+const STACKED_BELOW_PX = 680;
 
 function NoVolumes(): React.JSX.Element {
   const { t } = useTranslation('storage');
@@ -31,13 +32,23 @@ function NoVolumes(): React.JSX.Element {
   return <EmptyState title={t('empty.title')} text={t('empty.text')} action={action} />;
 }
 
-function Claims({ answer: { nodes, rows, moreRows } }: { readonly answer: StorageAnswer }): React.JSX.Element {
+function Claims({
+  answer: { nodes, rows, moreRows },
+  isStacked,
+}: {
+  readonly answer: StorageAnswer;
+  readonly isStacked: boolean;
+}): React.JSX.Element {
   const { t } = useTranslation('storage');
   return (
-    <div className={styles['table']} style={{ '--nodes': Math.max(1, nodes.length) } as React.CSSProperties}>
+    <div
+      className={styles['table']}
+      data-stacked={isStacked || undefined}
+      style={{ '--nodes': Math.max(1, nodes.length) } as React.CSSProperties}
+    >
       <NodeHeader nodes={nodes} />
       {rows.map((row) => (
-        <ClaimRow key={row.key} row={row} nodes={nodes} />
+        <ClaimRow key={row.key} row={row} nodes={nodes} isStacked={isStacked} />
       ))}
       {moreRows > 0 && <Note>{t('moreRows', { count: moreRows })}</Note>}
     </div>
@@ -45,7 +56,8 @@ function Claims({ answer: { nodes, rows, moreRows } }: { readonly answer: Storag
 }
 
 function Scene({ width }: { readonly width: number }): React.ReactNode {
-  const maxNodes = nodesThatFit(width, usePortrait());
+  const isStacked = width < STACKED_BELOW_PX;
+  const maxNodes = nodesThatFit(width, isStacked);
   const showSystem = useViews((state) => state.showSystem);
   const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
   const answer = useAnswer({ type: 'storage', showSystem, maxNodes }, true, tick);
@@ -54,7 +66,7 @@ function Scene({ width }: { readonly width: number }): React.ReactNode {
       {answer?.inlineProblems.map((problem) => (
         <ProblemNote key={problem.pod} problem={problem} />
       ))}
-      {answer && answer.rows.length > 0 && <Claims answer={answer} />}
+      {answer && answer.rows.length > 0 && <Claims answer={answer} isStacked={isStacked} />}
       {answer?.rows.length === 0 && answer.inlineProblems.length === 0 && <NoVolumes />}
     </>
   );

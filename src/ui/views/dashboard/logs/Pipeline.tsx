@@ -9,6 +9,7 @@ import { Edges, type Link } from '../../../diagram/Edge.tsx';
 import { Gauge } from '../../../diagram/Gauge.tsx';
 import { NodeFrame } from '../../../diagram/NodeFrame.tsx';
 import { PodCard } from '../../../diagram/PodCard.tsx';
+import { usePortrait } from '../../../kit/portrait.ts';
 import styles from './Pipeline.module.css';
 
 function Level({ label, value, max }: { readonly label: string; readonly value: number; readonly max: number }): React.JSX.Element {
@@ -131,6 +132,9 @@ const STAGES = ['pods', 'files', 'fluentd', 'elasticsearch'] as const;
 export function Pipeline({ pipeline }: { readonly pipeline: LogPipelineAnswer }): React.JSX.Element {
   const { t } = useTranslation('logging');
   const { nodes, moreNodes, store, replicas } = pipeline;
+  const isPortrait = usePortrait();
+  // In portrait, the other nodes' edges to the store would cross the nodes below them.
+  const links = nodes.flatMap((node) => linksOf(node, store !== undefined).slice(0, isPortrait && node !== nodes.at(-1) ? -1 : undefined));
   return (
     <Canvas label={t('pipeline')} growth={1.3} className={styles['pipeline']} data-testid="logs-pipeline">
       <ol className={styles['stages']}>
@@ -149,7 +153,7 @@ export function Pipeline({ pipeline }: { readonly pipeline: LogPipelineAnswer })
         {moreNodes > 0 && <Note>{t('moreNodes', { count: moreNodes })}</Note>}
       </div>
       <Store store={store} replicas={replicas} />
-      <Edges links={nodes.flatMap((node) => linksOf(node, store !== undefined))} />
+      <Edges links={links} />
     </Canvas>
   );
 }
