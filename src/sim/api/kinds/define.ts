@@ -19,8 +19,6 @@ import {
 } from '../validation/metadata.ts';
 import type { UpdateChecks } from '../validation/updates.ts';
 
-export type { UpdateChecks };
-
 /** The strategy of a subresource that writes the object. */
 export interface WriteStrategy<T extends ApiObject> {
   /** Selects the parts of `next` that this subresource may write. */

@@ -11,8 +11,6 @@ import type {
   TopologySpreadConstraint,
 } from '../generated/types.ts';
 import type { Check, Rules } from './engine.ts';
-import { asFunction, validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
 import { expression, labelSelector } from './labels.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from './names.ts';
 import {
@@ -189,9 +187,3 @@ export const tolerations: Check<readonly Toleration[]> = each(
   { key: optional(format(qualifiedName)), operator: operatorForKey, effect: effectForSeconds },
   { operator: operatorForValue, effect: optional(oneOf(taintEffects)) },
 );
-
-export const validateTolerations = asFunction<readonly Toleration[]>(tolerations);
-
-export function validateNodeSelector(selector: NodeSelector, path: Path, errors: Errors, checkValues = true): void {
-  validate(checkValues ? nodeSelector : lenientNodeSelector, selector, errors, { path });
-}

@@ -1,7 +1,7 @@
 // Rules for IP addresses and ranges. A text has at most one flaw that matters, and each use of it has a table from flaws to messages.
-import type { Check, Rules } from './engine.ts';
-import { asFunction, validate, warningsOf } from './engine.ts';
-import type { Errors, Path } from './field.ts';
+import type { Check } from './engine.ts';
+import { asFunction, warningsOf } from './engine.ts';
+import type { Path } from './field.ts';
 import { formatCidr, formatIp, isIpv4, parseCidr, parseIp } from './ip-address.ts';
 import { format, wasInList, when } from './rules.ts';
 
@@ -108,16 +108,6 @@ export const endpointIp: Check<string> = format((text) => {
   return reservedRanges.filter(([range]) => range.test(reading.canonical)).map(([, message]) => message(text));
 });
 
-const unlessStored =
-  (rules: Rules<string>) =>
-  (text: string, path: Path, errors: Errors, before: readonly string[] = []): void => {
-    if (!before.includes(text)) validate<string>(rules, text, errors, { path });
-  };
-
-export const validateLegacyIp = unlessStored(legacyIp);
-export const validateLegacyCidr = unlessStored(legacyCidr);
 export const validateIp = asFunction<string>(canonicalIp);
-export const validateCidr = asFunction<string>(canonicalCidr);
-export const validateEndpointIp = asFunction<string>(endpointIp);
 export const ipWarnings = (text: string, path: Path): readonly string[] => warningsOf(ipAdvice, text, { path });
 export const cidrWarnings = (text: string, path: Path): readonly string[] => warningsOf(cidrAdvice, text, { path });

@@ -1,12 +1,12 @@
 // The rules for the metadata of every object.
 import { goQuote } from '../../../go/format.ts';
-import type { LabelSelector, ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../generated/types.ts';
+import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { FieldError } from '../meta.ts';
 import type { Check, Rules } from './engine.ts';
 import { asFunction, validate } from './engine.ts';
 import { Errors, Path } from './field.ts';
-import { annotations, labels, labelSelector, lenientLabelSelector } from './labels.ts';
+import { annotations, labels } from './labels.ts';
 import type { NameRule } from './names.ts';
 import { dns1123Label, domainPrefixedPathProblems, pathSegmentName, qualifiedName } from './names.ts';
 import {
@@ -26,10 +26,8 @@ import {
   when,
 } from './rules.ts';
 
-export { isEmptySelector, orderedSelector } from './labels.ts';
-
 export const metadataPath = new Path('metadata');
-export const fieldImmutable = 'field is immutable';
+const fieldImmutable = 'field is immutable';
 
 export function collect(run: (errors: Errors) => void): readonly FieldError[] {
   const errors = new Errors();
@@ -138,7 +136,7 @@ const added = ({ finalizers }: ObjectMeta, old: ObjectMeta | undefined): readonl
 const fixed: Check<unknown> = changed(invalid(fieldImmutable));
 const fixedText: Check<string> = absentAs('', fixed);
 
-export const updatedMetadata: Rules<ObjectMeta> = [
+const updatedMetadata: Rules<ObjectMeta> = [
   when(
     (meta, { old }) => old?.deletionTimestamp !== undefined && added(meta, old).length > 0,
     reportAt(
@@ -205,21 +203,9 @@ export function validateCommonUpdate(next: ObjectMeta, old: ObjectMeta, namespac
   validate<ObjectMeta, Naming>(anyUpdate, next, errors, { path: metadataPath, old, context: { namespaced, nameRule: pathSegmentName } });
 }
 
-export const validateLabels = asFunction<Readonly<Record<string, string>>>(labels);
-export const validateAnnotations = asFunction<Readonly<Record<string, string>>>(annotations);
 export const validateStandardFinalizer = asFunction<string>(standardFinalizer);
 export const nonNegative = asFunction<number>(atLeast(0));
-export const positive = asFunction<number>(atLeast(1, 'must be greater than zero'));
 
 export function immutable(next: unknown, old: unknown, path: Path, errors: Errors, shown: unknown = next): void {
   if (!jsonEqual(next, old)) errors.invalid(path, shown, fieldImmutable);
-}
-
-export function validateLabelSelector(
-  selector: LabelSelector | undefined,
-  path: Path,
-  errors: Errors,
-  { allowInvalidValues }: { readonly allowInvalidValues?: boolean } = {},
-): void {
-  validate(allowInvalidValues ? lenientLabelSelector : labelSelector, selector, errors, { path });
 }

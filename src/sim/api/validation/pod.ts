@@ -3,7 +3,7 @@ import type { ObjectMeta, Pod, PodSpec, PodTemplateSpec } from '../generated/typ
 import { trimmedImage } from './containers.ts';
 import type { Check, Rules } from './engine.ts';
 import { asFunction, compile, validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
+import type { Errors } from './field.ts';
 import { annotations, labels } from './labels.ts';
 import { podAnnotations, profilesAgree } from './pod-annotations.ts';
 import type { InPod } from './pod-context.ts';
@@ -63,7 +63,3 @@ export function validatePod(pod: Pod, errors: Errors): void {
 }
 
 export const validatePodTemplateSpec = asFunction<PodTemplateSpec>(absentAs({}, podTemplate));
-
-export function validatePodAnnotations(map: ObjectMeta['annotations'], spec: PodSpec, path: Path, errors: Errors): void {
-  validate(podAnnotations, map, errors, { path, context: { spec } });
-}

@@ -2,8 +2,6 @@
 import type { QuantityText } from '../quantity.ts';
 import { parseQuantity } from '../quantity.ts';
 import type { Check } from './engine.ts';
-import { asFunction, validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
 import { qualifiedName } from './names.ts';
 import { first, format, must, when } from './rules.ts';
 
@@ -42,15 +40,3 @@ export function amountProblems(name: string, amount: QuantityText): readonly str
 export const resourceAmount: Check<QuantityText> = (amount, at) => {
   for (const message of amountProblems(at.key, amount)) at.errors.invalid(at.path, amount, message);
 };
-
-export function validateResourceName(name: string, path: Path, errors: Errors): boolean {
-  const before = errors.length;
-  validate(resourceName, name, errors, { path });
-  return errors.length === before;
-}
-
-export const validateContainerResourceName = asFunction<string>(containerResourceName);
-
-export function validateResourceAmount(name: string, amount: QuantityText, path: Path, errors: Errors): void {
-  errors.invalidAll(path, amount, amountProblems(name, amount));
-}
