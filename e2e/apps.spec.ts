@@ -72,3 +72,26 @@ test('the partition can be dragged, broken links are explained, and selection fo
   await expect(page.getByTestId('list-Deployment-worker')).toContainText('uses ConfigMap absent (broken)');
   await expectAccessible(page, '[data-testid=apps]');
 });
+
+test("a Secret's values are masked until they are revealed, and a changed key makes its variable out of date", async ({ page }) => {
+  const secret = (password: string): string => `{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: ${password}}}`;
+  const user = deployment('web', 1).replace('name: nginx,', 'name: nginx, envFrom: [{secretRef: {name: db}}],');
+  await applyInAppsView(page, `${secret('tulip')}\n---\n${user}`);
+  await page.getByTestId('apps-picture').selectOption('settings');
+  const copy = page.getByTestId('copy-password');
+  await expect(copy).toHaveAttribute('data-state', 'current', SLOW);
+  await expect(page.getByTestId('apps')).not.toContainText('tulip');
+
+  await writeFile(page, secret('orchid'));
+  await page.getByTestId('apply').click();
+  await expect(copy).toContainText('out of date', SLOW);
+  await page.getByTestId('reveal-secrets').click();
+  await expect(copy).toContainText('tulip');
+  await expect(page.getByTestId('key-password')).toContainText('orchid');
+  await expectAccessible(page, '[data-testid=apps]');
+
+  await page.getByTestId('apps-picture').selectOption('labels');
+  await expect(runningPods(page)).toContainText('✓ app=web');
+  await expect(runningPods(page)).not.toContainText('pod-template-hash');
+  await expectAccessible(page, '[data-testid=apps]');
+});

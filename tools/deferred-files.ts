@@ -92,7 +92,7 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   worker: ['input-references', 'inputs'],
   'worker/presenters': ['api-captions'],
   'worker/story/outcomes': ['index'],
-  'worker/queries': ['dry-run'],
+  'worker/queries': ['apps-labels', 'apps-roles', 'apps-settings', 'dry-run'],
   'worker/story': ['episode', 'message-milestones', 'object-milestones', 'progress', 'phases', 'rail', 'scan'],
 };
 

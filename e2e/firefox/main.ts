@@ -90,7 +90,7 @@ const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'the Apps view and the inspector show it': async (page) => {
     await click(page, 'view-tab-apps');
     await expectCount(page, '[data-testid^="object-Pod-"]', 4);
-    await clickOn(page, `${byId('object-Deployment-web')} > button`);
+    await clickOn(page, `${byId('object-Deployment-web')} [data-heading]`);
     await expectText(page, 'inspector', 'Deployment');
     await page.keyboard.press('Escape');
     await click(page, 'view-tab-flow');

@@ -70,9 +70,15 @@ export interface Controller {
   readonly ordinals?: { readonly start: number; readonly partition: number | undefined; readonly claimTemplates: readonly string[] };
   /** Every node, and whether the DaemonSet wants a pod there. */
   readonly nodes?: readonly { readonly name: string; readonly eligible: boolean }[];
-  readonly job?: { readonly completions: number; readonly succeeded: number; readonly active: number };
-  /** `nextRunUs` is virtual time. */
-  readonly cron?: { readonly nextRunUs: number | undefined; readonly suspended: boolean };
+  /** Times are virtual. `isManual`: the user started it from a CronJob. */
+  readonly job?: {
+    readonly completions: number;
+    readonly succeeded: number;
+    readonly active: number;
+    readonly createdUs: number;
+    readonly isManual: boolean;
+  };
+  readonly cron?: { readonly schedule: string; readonly comingUs: readonly number[]; readonly suspended: boolean };
 }
 
 export interface AppObject {
@@ -87,6 +93,8 @@ export interface AppObject {
   /** The etcd revision that created it. */
   readonly order: number;
   readonly facts: readonly Phrase[];
+  /** Further facts, for a scene that has room for them. */
+  readonly details?: readonly Phrase[];
   readonly problem?: Phrase;
   /** The object is referenced but does not exist. */
   readonly missing?: boolean;
@@ -97,8 +105,6 @@ export interface AppObject {
   readonly isReadOnly?: boolean;
   /** The node that a pod runs on or is meant for. */
   readonly node?: string;
-  /** The labels of a pod that is selected by labels of the user's own, as `key=value`. */
-  readonly labels?: readonly string[];
   /** The selector of a Service, or of a ReplicaSet or ReplicationController that the user wrote, one requirement each. */
   readonly selector?: readonly string[];
   /** The pod port of a Service's first port. */

@@ -6,6 +6,7 @@ export type { HttpResponse } from '../sim/rest/present.ts';
 export type { HttpRequest } from '../sim/rest/request.ts';
 export type { ClientData } from '../sim/wire/streams.ts';
 
+export type * from './app-topics.ts';
 export type * from './apps.ts';
 export type * from './causes.ts';
 export type * from './commands.ts';

@@ -3,6 +3,7 @@ import type { ProxyMode as KubeProxyMode } from '../sim/wire/proxy.ts';
 import type { CommandLine, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
+import type { AppTopicAnswer, AppTopicQuery } from './app-topics.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboard.ts';
@@ -54,6 +55,7 @@ export type Query =
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode | undefined }
   /** The user's objects and the links between them. */
   | { readonly type: 'apps'; readonly showSystem: boolean }
+  | AppTopicQuery
   | TrafficQuery
   /** A Deployment's pods by revision over time. */
   | { readonly type: 'rollout'; readonly key: string }
@@ -236,6 +238,7 @@ export type Answer =
   | ProxyRulesAnswer
   | NetworkAnswer
   | AppsAnswer
+  | AppTopicAnswer
   | RolloutAnswer
   | TrafficAnswer
   | FuturesAnswer

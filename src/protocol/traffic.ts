@@ -112,6 +112,8 @@ export interface AutoscalerFacts {
     /** `tolerance`: the metric is close enough to the target. `cautious`: pods without metrics were assumed to dampen the change. */
     readonly rule: 'ratio' | 'tolerance' | 'cautious';
   };
+  /** The CPU use that it aims for, as a share of a pod's request. */
+  readonly cpuTarget?: number;
   /** Set if minReplicas or maxReplicas overrides the result. */
   readonly bound?: { readonly kind: 'min' | 'max'; readonly replicas: number };
   /** The virtual time until which earlier, higher recommendations hold back a scale-down. */

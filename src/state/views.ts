@@ -12,7 +12,11 @@ export type SectionId = (typeof SECTION_IDS)[number];
 
 export const NODE_SECTIONS = ['processes', 'images', 'virtual-machines'] as const;
 
+export const APP_PICTURES = ['objects', 'settings', 'labels', 'roles', 'schedules'] as const;
+export type AppPicture = (typeof APP_PICTURES)[number];
+
 interface ViewState {
+  readonly appPicture: AppPicture;
   readonly section: SectionId;
   /** The view that is shown while the Scheduling view is closed. */
   readonly main: Exclude<ViewId, 'scheduling'>;
@@ -23,7 +27,13 @@ interface ViewState {
   readonly spotlight?: string | undefined;
 }
 
-export const useViews = create<ViewState>(() => ({ main: 'flow', section: 'resources', showSystem: false, nodeSection: 'processes' }));
+export const useViews = create<ViewState>(() => ({
+  appPicture: 'objects',
+  main: 'flow',
+  section: 'resources',
+  showSystem: false,
+  nodeSection: 'processes',
+}));
 
 export function useCurrentView(): ViewId {
   const main = useViews((state) => state.main);

@@ -7,8 +7,7 @@ export default {
     rate: '{{rate}} requests/s',
     remove: 'Remove the visitors of {{name}}',
     sampled: 'At most 10 requests a second are simulated. Each stands for its share of the rest.',
-    answered: 'All answered',
-    latency: 'in {{latency}}',
+    answered: 'All OK · {{latency}}',
     failing: '{{percent}}% fail',
   },
   failure: { refused: 'refused', timeout: 'timed out', unresolved: 'unknown name', noAddress: 'no address yet' },
@@ -34,7 +33,7 @@ export default {
     answered: '{{amount}} answered',
     failed: '{{amount}} failed',
     latency: 'latency',
-    summary: 'Requests to {{name}}: {{answered}} answered and {{failed}} failed.',
+    summary: 'Requests to {{name}} from {{from}} to {{until}}: {{answered}} answered and {{failed}} failed.',
   },
   futures: {
     open: 'Compare two futures',

@@ -7,8 +7,7 @@ export default {
     rate: '每秒 {{rate}} 个请求',
     remove: '移除 {{name}} 的访客',
     sampled: '每秒最多模拟 10 个请求，其余请求由这些样本按比例代表。',
-    answered: '全部得到响应',
-    latency: '耗时 {{latency}}',
+    answered: '全部成功 · {{latency}}',
     failing: '{{percent}}% 失败',
   },
   failure: { refused: '连接被拒绝', timeout: '连接超时', unresolved: '域名不存在', noAddress: '还没有地址' },
@@ -34,7 +33,7 @@ export default {
     answered: '{{amount}} 个成功',
     failed: '{{amount}} 个失败',
     latency: '延迟',
-    summary: '发往 {{name}} 的请求：{{answered}} 个成功，{{failed}} 个失败。',
+    summary: '{{from}} 到 {{until}} 发往 {{name}} 的请求：{{answered}} 个成功，{{failed}} 个失败。',
   },
   futures: {
     open: '对比两种未来',

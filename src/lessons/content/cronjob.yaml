@@ -7,7 +7,9 @@ about:
   zh-CN: 每到计划的时间，CronJob 就创建一个 Job。
 cluster:
   nodes: 1
-view: apps
+view:
+  name: apps
+  section: schedules
 
 files:
   - name: backup.yaml

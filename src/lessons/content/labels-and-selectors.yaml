@@ -7,7 +7,9 @@ about:
   zh-CN: 控制器只数符合它的选择算符的 Pod，不管是谁创建的。
 cluster:
   nodes: 2
-view: apps
+view:
+  name: apps
+  section: labels
 
 files:
   - name: pods.yaml

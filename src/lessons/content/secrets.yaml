@@ -7,7 +7,9 @@ about:
   zh-CN: 把密码以文件和环境变量两种方式交给 Pod，再看看还有谁能读到它。
 cluster:
   nodes: 1
-view: apps
+view:
+  name: apps
+  section: settings
 
 files:
   - name: app.yaml

@@ -7,7 +7,9 @@ about:
   zh-CN: Pod 如何获得 ServiceAccount，以及 Role 什么时候不够用。
 cluster:
   nodes: 2
-view: apps
+view:
+  name: apps
+  section: roles
 
 files:
   - name: monitor.yaml

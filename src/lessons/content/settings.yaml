@@ -7,7 +7,9 @@ about:
   zh-CN: ConfigMap 有两种方式传入容器，只有一种会跟着变化。
 cluster:
   nodes: 2
-view: apps
+view:
+  name: apps
+  section: settings
 
 files:
   - name: painter.yaml

@@ -7,7 +7,9 @@ about:
   zh-CN: 给一个服务账号刚好够用的权限。
 cluster:
   nodes: 1
-view: apps
+view:
+  name: apps
+  section: roles
 
 setup:
   - run: kubectl create deployment web --image=nginx:1.27

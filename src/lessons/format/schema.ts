@@ -44,9 +44,9 @@ const view = z
       request: requestSchema.optional().describe('Opens the API explorer with this request in its form.'),
       level: z.enum(LEVELS).optional(),
       section: z
-        .enum(['resources', 'monitoring', 'logs', 'images', 'virtual-machines'])
+        .enum(['resources', 'monitoring', 'logs', 'images', 'virtual-machines', 'objects', 'settings', 'labels', 'roles', 'schedules'])
         .optional()
-        .describe('A section of the Dashboard or the Node view.'),
+        .describe('A section of the Dashboard, the Node view or the Apps view.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
     }),
   ])

@@ -1,7 +1,7 @@
 // Holds a real cluster's objects in the etcd store of a world that never runs, so that the views' own queries can read them.
 import { by } from '../../base/order.ts';
 import type { Problem } from '../../protocol/diagnosis.ts';
-import type { Answer, AppsAnswer, PictureChange, Query } from '../../protocol/index.ts';
+import type { Answer, AppsAnswer, Named, SettingsAnswer, PictureChange, Query } from '../../protocol/index.ts';
 import { type ApiObject, withMeta } from '../../sim/api/meta.ts';
 import type { EtcdState } from '../../sim/etcd/state.ts';
 import { Session } from '../../sim/session.ts';
@@ -97,12 +97,17 @@ export class ClusterMirror {
 
   /** Answers the queries that need only objects. `unknownKinds` could not be listed, so a reference to one is not reported as broken. */
   answer(query: Query, unknownKinds: ReadonlySet<string>): Answer | undefined {
-    if (!['object', 'diagnosis', 'apps', 'rollout', 'traffic'].includes(query.type)) return undefined;
+    if (!['object', 'diagnosis', 'apps', 'appSettings', 'appLabels', 'appRoles', 'rollout', 'traffic'].includes(query.type))
+      return undefined;
     const nowUs = Date.now() * 1000;
     if (query.type === 'traffic') return { type: 'traffic', nowUs, visitors: [], sources: [], pods: [] };
     this.session.kernel.nowUs = nowUs;
-    const found = answer(this.session, this.picture, query as Parameters<typeof answer>[2]);
+    const asked = query.type === 'appSettings' ? { ...query, reveal: false } : query;
+    const found = answer(this.session, this.picture, asked as Parameters<typeof answer>[2]);
+    const unsure = <T extends Named>(named: T): T => (unknownKinds.has(named.kind) ? { ...named, missing: false } : named);
     if (found.type === 'apps') return readOnlyGraph(found, unknownKinds);
+    if (found.type === 'appSettings') return withoutUnknownSources(found, unknownKinds);
+    if (found.type === 'appRoles') return { ...found, subjects: found.subjects.map(unsure), roles: found.roles.map(unsure) };
     if (found.type === 'diagnosis') return { ...found, images: [], problems: found.problems.map(withoutCatalogue) };
     if (found.type !== 'object' || !found.object) return found;
     const resourceVersion = this.versions.get(this.picture.etcdKeyOf(found.key) ?? '');
@@ -132,4 +137,16 @@ function readOnlyGraph(graph: AppsAnswer, unknownKinds: ReadonlySet<string>): Ap
       .map((object) => (object.role === 'pod' ? object : { ...object, acceptsVisitors: false, isReadOnly: true })),
     links: graph.links.filter(({ to }) => !dropped.has(to)),
   };
+}
+
+function withoutUnknownSources(settings: SettingsAnswer, unknownKinds: ReadonlySet<string>): SettingsAnswer {
+  const sources = settings.sources.filter(({ missing, kind }) => !missing || !unknownKinds.has(kind));
+  const kept = new Set(sources.map(({ key }) => key));
+  const pods = settings.pods.map((pod) => ({
+    ...pod,
+    groups: pod.groups
+      .map((group) => ({ ...group, copies: group.copies.filter(({ source }) => kept.has(source)) }))
+      .filter(({ copies }) => copies.length > 0),
+  }));
+  return { ...settings, sources, pods: pods.filter(({ groups }) => groups.length > 0) };
 }

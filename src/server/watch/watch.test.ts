@@ -148,6 +148,9 @@ describe('watching a cluster', () => {
       await expect
         .poll(() => ask({ type: 'object', key: `secrets/default/${name}` }), WAIT)
         .toMatchObject({ object: { data: { password: '(hidden)' } } });
+    const settings = await ask({ type: 'appSettings', showSystem: false, reveal: true });
+    expect(settings).toMatchObject({ sources: [{ entries: [{ name: 'password' }] }, { name: 'watched' }] });
+    expect(JSON.stringify(settings)).not.toContain('"value"');
     const { body } = await request('/snapshot.json');
     expect(body).toContain('watched');
     expect(received.join() + body).not.toContain('CANARY');

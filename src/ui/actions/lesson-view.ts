@@ -3,7 +3,7 @@ import { editDraft, useExplorers } from '../../state/explorers.ts';
 import { openScheduling } from '../../state/scheduling.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
-import { NODE_SECTIONS, SECTION_IDS, showSection, showSystemNamespaces, showView, useViews } from '../../state/views.ts';
+import { APP_PICTURES, NODE_SECTIONS, SECTION_IDS, showSection, showSystemNamespaces, showView, useViews } from '../../state/views.ts';
 import { openExplorer } from './open-explorer.ts';
 import { openInspector } from './layout.ts';
 
@@ -14,6 +14,7 @@ const isObjectKey = (id: string): boolean => id.split('/').length > 2;
 export function showLessonView({ name, select: selected, tab, level, section, system, explorer, request }: LessonView): void {
   showView(name);
   useViews.setState({ nodeSection: NODE_SECTIONS.find((id) => id === section) ?? 'processes' });
+  useViews.setState({ appPicture: APP_PICTURES.find((id) => id === section) ?? 'objects' });
   const sectionId = SECTION_IDS.find((id) => id === section);
   if (sectionId) showSection(sectionId);
   if (level && level !== useWorld.getState().level) world.setLevel(level);

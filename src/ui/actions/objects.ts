@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { AppObject } from '../../protocol/index.ts';
 import { clearSelection, select } from '../../state/selection.ts';
+import { world } from '../../state/store.ts';
 import { closeInspector, openInspector, showTerminalBeside } from './layout.ts';
 import { notify, reasonOf } from '../kit/notices.ts';
 import { quote } from '../../shell/tokens.ts';
@@ -26,6 +27,13 @@ export function runCommandLine(line: string): void {
 export function inspect(key: string): void {
   select({ type: 'object', key });
   openInspector();
+}
+
+const FIRST_RATE = 10;
+
+/** Attaches visitors to a Service or an Ingress. */
+export function sendVisitors({ kind, namespace, name }: AppObject): void {
+  void world.input({ type: 'visitors', kind: kind === 'Ingress' ? kind : 'Service', namespace, name, rate: FIRST_RATE });
 }
 
 export function deselect(): void {

@@ -1,5 +1,5 @@
 // The one family of arrows.
-import { type ComponentProps, useLayoutEffect, useRef, useState } from 'react';
+import { type ComponentProps, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { identityOf } from '../../state/identity.ts';
 import { type Box, type Curve, endAngle, endOf, pointAt, svgPath } from '../../view/diagram/curve.ts';
 import { type Route, connect } from '../../view/diagram/edges.ts';
@@ -96,8 +96,14 @@ function measureAnchors(layer: Element, parent: HTMLElement, wanted: ReadonlySet
   return boxes;
 }
 
+interface EdgesProps {
+  readonly links: readonly Link[];
+  /** Draws things along the edges. `pathOf` returns the SVG path of the link between two anchors. */
+  readonly children?: (pathOf: (from: string, to: string) => string | undefined) => ReactNode;
+}
+
 /** Connects the cards of a CSS layout. Its parent must be positioned and contain both ends; a link with a missing end is left out. */
-export function Edges({ links }: { readonly links: readonly Link[] }): React.JSX.Element {
+export function Edges({ links, children }: EdgesProps): React.JSX.Element {
   const layer = useRef<SVGSVGElement>(null);
   const [boxes, setBoxes] = useState<Readonly<Record<string, Box>>>({});
   const anchors = links.flatMap(({ from, to }) => [from, to]).join('\n');
@@ -112,12 +118,19 @@ export function Edges({ links }: { readonly links: readonly Link[] }): React.JSX
     measure();
     return watchLayout(parent, measure);
   }, [anchors]);
+  const pathOf = (from: string, to: string): string | undefined => {
+    const [link, start, end] = [links.find((each) => each.from === from && each.to === to), boxes[from], boxes[to]];
+    return link && start && end && svgPath(connect(start, end, link.route));
+  };
   return (
-    <EdgeLayer ref={layer}>
-      {links.map(({ from, to, route, ...look }) => {
-        const [start, end] = [boxes[from], boxes[to]];
-        return start && end && <Edge key={`${from} ${to} ${look.label}`} {...look} curve={connect(start, end, route)} />;
-      })}
-    </EdgeLayer>
+    <>
+      <EdgeLayer ref={layer}>
+        {links.map(({ from, to, route, ...look }) => {
+          const [start, end] = [boxes[from], boxes[to]];
+          return start && end && <Edge key={`${from} ${to} ${look.label}`} {...look} curve={connect(start, end, route)} />;
+        })}
+      </EdgeLayer>
+      {children?.(pathOf)}
+    </>
   );
 }

@@ -3,6 +3,7 @@ const PATHS = {
   add: 'M8 3.5v9M3.5 8h9',
   addon: 'M2.5 2.5h4.5v4.5H2.5zM2.5 9h4.5v4.5H2.5zM9 9h4.5v4.5H9zM11.3 2.5v4.5M9 4.7h4.5',
   alert: 'M8 2.5 14 13H2L8 2.5ZM8 6.5v3M8 11.2v.1',
+  chart: 'M3.5 13V8M8 13V3M12.5 13V6',
   check: 'm3 8.5 3.2 3.2L13 5',
   chevronDown: 'm4.5 6.5 3.5 3.5 3.5-3.5',
   chevronLeft: 'M9.5 4.5 6 8l3.5 3.5',

@@ -1,6 +1,7 @@
 // The geometry of the chart of pods by revision.
-import type { AppObject, RolloutSample } from '../../protocol/index.ts';
-import type { Box } from './geometry.ts';
+import type { AppObject, ObjectSummary, RolloutAnswer, RolloutSample } from '../../protocol/index.ts';
+import type { Box } from '../diagram/curve.ts';
+import { revisionsOf } from '../diagram/revisions.ts';
 
 interface Block {
   readonly id: string;
@@ -56,6 +57,29 @@ export function chartOf(
   const maxY = Math.min(yOf(last?.maxPods ?? 0), height - TOP - LABEL_HEIGHT);
   const minY = Math.min(height - TOP, Math.max(maxY + LABEL_HEIGHT, yOf(last?.minAvailable ?? 0)));
   return { blocks, max: { path: pathOf('maxPods'), labelY: maxY }, min: { path: pathOf('minAvailable'), labelY: minY } };
+}
+
+/** Returns the latest counts of pods, and the bounds of a rollout. */
+export function totalsOf(samples: readonly RolloutSample[]): Readonly<Record<'ready' | 'total' | 'min' | 'max', number>> {
+  const { ready = [], starting = [], minAvailable = 0, maxPods = 0 } = samples.at(-1) ?? {};
+  const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
+  return { ready: sum(ready), total: sum(ready) + sum(starting), min: minAvailable, max: maxPods };
+}
+
+const MAX_LEGEND = 3;
+
+/** Labels the newest revisions with the badges of their pods. */
+export function legendOf(
+  { workload }: AppObject,
+  revisions: RolloutAnswer['revisions'],
+  objects: ReadonlyMap<string, ObjectSummary>,
+): readonly { readonly label: string; readonly age: number }[] {
+  const own = [...objects.values()].filter((each) => each.workload === workload && each.kind === 'ReplicaSet');
+  return revisions.slice(-MAX_LEGEND).map(({ number, version }, index, shown) => {
+    const replicaSet = own.find(({ revision }) => revision === number);
+    const badge = replicaSet && revisionsOf(objects).get(`${replicaSet.namespace}/${replicaSet.name}`)?.badge;
+    return { label: badge ?? version, age: shown.length - 1 - index };
+  });
 }
 
 /** Picks the Deployment to chart: the selected application's, else one that is updating, else the one with the newest ReplicaSet. */

@@ -1,136 +1,115 @@
-// Routes the links between cards. Lines run in the gutters between columns and in the lanes between bands, never behind a card.
+// Decides which cards the links between objects join.
 import type { AppLink } from '../../protocol/index.ts';
-import type { BandLayout } from './band-layout.ts';
+import type { Route } from '../diagram/edges.ts';
 import type { LinkIndex } from './bands.ts';
-import { type Box, COLUMN, GUTTER, SHORT_HEIGHT, bottomOf, rightOf } from './geometry.ts';
+import type { Row, Zone } from './rows.ts';
 
-export interface Edge extends Pick<AppLink, 'type' | 'state'> {
-  readonly id: string;
-  /** Keys of the objects at its ends. */
+export interface Edge {
+  readonly link: AppLink;
+  /** The anchors at its ends. */
   readonly from: string;
   readonly to: string;
-  /** An SVG path from `from` to `to`. */
-  readonly path: string;
-  readonly workload: string;
+  readonly route: Route | undefined;
+  /** The workload of the pod at its end, if that is a pod. */
+  readonly workload: string | undefined;
+  /** It would cross other rows on its way to a cluster-scoped object, so it is drawn only while it is lit. */
+  readonly isDistant: boolean;
 }
 
-interface Anchor {
-  readonly id: string;
-  readonly box: Box;
-  readonly layout: BandLayout;
-}
-
-type Point = readonly [x: number, y: number];
-
-/** The distance of a line from the side of a card, and from the top of a band. */
-const SIDE = 9;
-const LANE = 8;
-const RADIUS = 6;
 const STATE_RANK = { idle: 0, ok: 1, broken: 2 } as const;
 
-/** Lines attach near the top of a tall card, so that they stay put when it grows. */
-const portY = ({ y, height }: Box): number => y + Math.min(height / 2, SHORT_HEIGHT / 2 + 5);
+/** The anchor of the frame around a workload's pods. */
+export const frameAnchor = ({ key }: Row): string => `pods:${key}`;
 
-function curve([x1, y1]: Point, [x2, y2]: Point): string {
-  const middle = (x1 + x2) / 2;
-  return `M${x1} ${y1}C${middle} ${y1} ${middle} ${y2} ${x2} ${y2}`;
-}
-
-/** Joins points by horizontal and vertical lines with round corners. */
-function elbows(points: readonly Point[]): string {
-  const towards = ([x, y]: Point, [toX, toY]: Point): string => {
-    const radius = Math.min(RADIUS, (Math.abs(toX - x) + Math.abs(toY - y)) / 2);
-    return `${x + Math.sign(toX - x) * radius} ${y + Math.sign(toY - y) * radius}`;
-  };
-  return points
-    .map((point, i) => {
-      const [before, after] = [points[i - 1], points[i + 1]];
-      if (!before || !after) return `${before ? 'L' : 'M'}${point.join(' ')}`;
-      return `L${towards(point, before)}Q${point.join(' ')} ${towards(point, after)}`;
-    })
-    .join('');
-}
-
-function isBlocked({ cards }: BandLayout, left: number, right: number, top: number, bottom: number): boolean {
-  return cards.some(
-    ({ box, shape }) => shape !== 'partition' && box.x < right && rightOf(box) > left && box.y < bottom && bottomOf(box) > top,
-  );
-}
-
-/** Routes between cards of one column: straight if they are neighbours, else around one side. */
-function routeInColumn(from: Anchor, to: Anchor, type: AppLink['type']): string {
-  const [a, b] = [from.box, to.box];
-  const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
-  const [left, right] = [Math.max(a.x, b.x), Math.min(rightOf(a), rightOf(b))];
-  const isChain = type === 'uses' && a.x !== from.layout.span(COLUMN.pod).x;
-  if ((type !== 'uses' || isChain) && from.layout === to.layout && !isBlocked(from.layout, left, right, bottomOf(upper), lower.y)) {
-    const [fromY, toY] = a === upper ? [bottomOf(a), b.y] : [a.y, bottomOf(b)];
-    return `M${(left + right) / 2} ${fromY}V${toY}`;
-  }
-  const onLeft = type === 'uses' || type === 'routes' || type === 'calls';
-  const [fromX, toX] = onLeft ? [a.x, b.x] : [rightOf(a), rightOf(b)];
-  const x = onLeft ? Math.min(fromX, toX) - SIDE : Math.max(fromX, toX) + SIDE;
-  const fromY = type === 'uses' && a === upper ? bottomOf(a) - 12 : portY(a);
-  return elbows([
-    [fromX, fromY],
-    [x, fromY],
-    [x, portY(b)],
-    [toX, portY(b)],
-  ]);
-}
-
-function route(from: Anchor, to: Anchor, type: AppLink['type']): string {
-  const [a, b] = [from.box, to.box];
-  if (a.x < rightOf(b) && b.x < rightOf(a)) return routeInColumn(from, to, type);
-  const direction = a.x < b.x ? 1 : -1;
-  const start: Point = [direction > 0 ? rightOf(a) : a.x, portY(a)];
-  const end: Point = [direction > 0 ? b.x : rightOf(b), portY(b)];
-  const [left, right] = [Math.min(start[0], end[0]), Math.max(start[0], end[0])];
-  const [top, bottom] = [Math.min(start[1], end[1]), Math.max(start[1], end[1])];
-  const isClear = from.layout === to.layout && !isBlocked(from.layout, left + SIDE, right - SIDE, top - 1, bottom + 1);
-  if (right - left < 2 * GUTTER || isClear) return curve(start, end);
-  const [x1, x2, y] = [start[0] + direction * 2 * SIDE, end[0] - direction * 2 * SIDE, to.layout.top - LANE];
-  return elbows([start, [x1, start[1]], [x1, y], [x2, y], [x2, end[1]], end]);
-}
-
-function anchorsOf(layouts: readonly BandLayout[]): ReadonlyMap<string, Anchor> {
-  const anchors = new Map<string, Anchor>();
-  for (const layout of layouts)
-    for (const card of layout.cards) {
-      const anchor = { id: card.id, box: card.box, layout };
-      for (const key of card.shape === 'grid' ? card.pods.map((pod) => pod.key) : [card.id]) anchors.set(key, anchor);
+/** Returns the anchor of each drawn object: its own card, the frame around its dots, or the card of the workload that stands for it. */
+export function anchorsOf(zones: readonly Zone[]): ReadonlyMap<string, string> {
+  const anchors = new Map<string, string>();
+  for (const { rows, loose } of zones) {
+    const cards = rows.flatMap(({ entries, services, pods, unmatched, managers, owners, attachments }) =>
+      [
+        entries,
+        services,
+        unmatched,
+        managers,
+        owners,
+        attachments,
+        pods.slots.flatMap(({ pod, claims }) => claims.concat(pod ?? [])),
+      ].flat(),
+    );
+    for (const { key } of [...cards, ...loose]) anchors.set(key, key);
+    for (const row of rows) {
+      for (const { key } of row.pods.dots?.pods ?? []) anchors.set(key, frameAnchor(row));
+      for (const key of row.folded) anchors.set(key, row.key);
     }
+  }
   return anchors;
 }
 
-/** Returns the frame around a workload's pods, which anchors links that apply to all of them. */
-function frameOf(anchor: Anchor): Anchor {
-  const { frame, band } = anchor.layout;
-  return frame && band.root?.key === anchor.id ? { ...anchor, id: `frame:${anchor.id}`, box: frame } : anchor;
+/** Returns the two ends of a link, or undefined if the picture shows it in another way. */
+function endsOf({ from, to, type }: AppLink, rows: ReadonlyMap<string, Row>, index: LinkIndex): readonly [string, string] | undefined {
+  const [sourceRow, targetRow] = [rows.get(from), rows.get(to)];
+  const isOwnedPod = (key: string): boolean => index.get(key)?.role === 'pod' && !rows.has(key);
+  // A StatefulSet's claims are drawn below their pods.
+  if (type === 'uses' && isOwnedPod(from) && index.get(to)?.name.endsWith(`-${index.get(from)?.name}`)) return undefined;
+  if (type === 'uses' && sourceRow?.root?.controller) return [frameAnchor(sourceRow), to];
+  if (type === 'owns' && sourceRow?.pods.ordinalPitch && index.get(to)?.role === 'claim') return undefined;
+  if (type !== 'routes' || !targetRow?.root?.controller) return [from, to];
+  const hasPods = targetRow.pods.slots.some(({ pod }) => pod) || (targetRow.pods.dots?.pods.length ?? 0) > 0;
+  return hasPods ? undefined : [from, frameAnchor(targetRow)];
 }
 
-/** Returns the two ends of a link, or undefined if other links make it redundant. */
-function endsOf(link: AppLink, from: Anchor, to: Anchor, index: LinkIndex): readonly [Anchor, Anchor] | undefined {
-  const [source, target] = [index.get(link.from), index.get(link.to)];
-  if (link.type === 'uses' && source?.role !== 'entry') return [frameOf(from), to];
-  if (link.type === 'routes' && target?.role === 'owner')
-    return to.layout.band.members.some(({ role }) => role === 'pod') ? undefined : [from, frameOf(to)];
-  if (link.type === 'owns' && source?.controller?.ordinals) return target?.role === 'pod' ? [from, frameOf(from)] : undefined;
-  return [from, to];
-}
-
-export function edgesOf(links: readonly AppLink[], layouts: readonly BandLayout[], index: LinkIndex): readonly Edge[] {
-  const anchors = anchorsOf(layouts);
+export function edgesOf(
+  links: readonly AppLink[],
+  zones: readonly Zone[],
+  anchors: ReadonlyMap<string, string>,
+  index: LinkIndex,
+  isNarrow: boolean,
+): readonly Edge[] {
+  const rows = new Map(zones.flatMap((zone) => zone.rows.map((row) => [row.key, row])));
   const edges = new Map<string, Edge>();
   for (const link of links) {
-    const [source, target] = [anchors.get(link.from), anchors.get(link.to)];
-    const ends = source && target && endsOf(link, source, target, index);
-    if (!ends || ends[0].id === ends[1].id) continue;
-    const [from, to] = ends;
-    const id = `${from.id} ${to.id}`;
-    const known = edges.get(id);
-    if (known && STATE_RANK[known.state] >= STATE_RANK[link.state]) continue;
-    edges.set(id, { ...link, id, path: route(from, to, link.type), workload: to.layout.workload });
+    const ends = anchors.has(link.from) && anchors.has(link.to) ? endsOf(link, rows, index) : undefined;
+    const [from, to] = ends?.map((key) => anchors.get(key) ?? key) ?? [];
+    if (from === undefined || to === undefined || from === to) continue;
+    const known = edges.get(`${from} ${to}`);
+    if (known && STATE_RANK[known.link.state] >= STATE_RANK[link.state]) continue;
+    const role = index.get(link.from)?.role;
+    const isDown = link.type === 'uses' && (role === 'pod' || role === 'owner');
+    const route = isDown ? 'down' : isNarrow && (role === 'service' || index.get(link.to)?.controller?.revision) ? 'branch' : undefined;
+    const target = index.get(link.to);
+    const isDistant = rows.size > 1 && (target?.namespace === '') !== (index.get(link.from)?.namespace === '');
+    edges.set(`${from} ${to}`, { link, from, to, route, isDistant, workload: target?.role === 'pod' ? target.workload : undefined });
   }
   return [...edges.values()];
+}
+
+interface Look extends Pick<Edge, 'from' | 'to' | 'route' | 'workload'> {
+  readonly state: 'now' | 'selected' | 'refused' | 'faint' | undefined;
+  readonly end: 'arrow' | 'cross' | 'none';
+  readonly isDashed: boolean;
+  readonly testId: string;
+}
+
+const STATES = { ok: undefined, idle: 'faint', broken: 'refused' } as const;
+
+/** Decides how an edge is drawn during a story step with the given focus. Returns undefined if it is not drawn. */
+export function lookOf(
+  { link, isDistant, workload, ...ends }: Edge,
+  focus: readonly string[],
+  selected: string | undefined,
+): Look | undefined {
+  const { from, to, type, state } = link;
+  const isSelected = from === selected || to === selected;
+  const lit = focus.includes(from) && focus.includes(to) ? 'now' : isSelected ? 'selected' : undefined;
+  if (isDistant && !lit && state !== 'broken') return undefined;
+  const data = { 'data-from': from, 'data-to': to, 'data-type': type };
+  return {
+    ...ends,
+    ...data,
+    state: STATES[state] ?? lit,
+    workload: type === 'routes' ? workload : undefined,
+    end: state === 'broken' ? 'cross' : type === 'governs' ? 'arrow' : 'none',
+    isDashed: type === 'uses' || type === 'calls',
+    testId: 'link',
+  };
 }

@@ -1,99 +1,105 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { AppsAnswer, Phrase } from '../../protocol/index.ts';
+import type { AppsAnswer } from '../../protocol/index.ts';
 import { AppsCluster } from '../../testing/apps-cluster.ts';
-import { BATCH, BROKEN, STATEFUL, WEB, deployment, service } from '../../testing/apps-manifests.ts';
-import { type Box, bottomOf, rightOf } from './geometry.ts';
-import { type Scene, sceneOf } from './scene.ts';
+import { AUTOSCALED, BATCH, BROKEN, STATEFUL, WEB, deployment, service } from '../../testing/apps-manifests.ts';
+import { lookOf } from './edges.ts';
+import type { Row } from './rows.ts';
+import { type Scene, gridOf, sceneOf } from './scene.ts';
+import { formatRunTime, schedulesOf } from './schedule.ts';
 
-const DESKTOP = { width: 998, height: 660 };
-const PHONE = { width: 390, height: 520, isPortrait: true, isTouch: true };
-const VIEWPORTS = [
-  PHONE,
-  DESKTOP,
-  { width: 800, height: 250 },
-  { width: 590, height: 310 },
-  { width: 360, height: 500 },
-  { width: 1900, height: 1000 },
-];
+const LESSON = { width: 750, height: 570 };
+const PROJECTOR = { width: 853, height: 240 };
+const PHONE = { width: 390, height: 558 };
+const TALL = { width: 1100, height: 4000 };
 
-const format = ({ code, params }: Phrase): string => `${code} ${Object.values(params).join(' ')}`;
-const overlap = (a: Box, b: Box): boolean => a.x < rightOf(b) && b.x < rightOf(a) && a.y < bottomOf(b) && b.y < bottomOf(a);
-const contains = (a: Box, b: Box): boolean => a.x <= b.x && a.y <= b.y && rightOf(b) <= rightOf(a) && bottomOf(b) <= bottomOf(a);
+const rowsOf = ({ zones }: Scene): readonly Row[] => zones.flatMap(({ rows }) => rows);
+const rowNamed = (scene: Scene, name: string): Row | undefined => rowsOf(scene).find(({ root }) => root?.name === name);
 
-function overlaps({ cards }: Scene): readonly string[] {
-  return cards.flatMap((a, i) => cards.slice(i + 1).flatMap((b) => (overlap(a.box, b.box) ? [`${a.id} and ${b.id}`] : [])));
-}
-
-function moved(before: Scene, after: Scene): readonly string[] {
-  const boxes = new Map(after.cards.map(({ id, box }) => [id, box]));
-  return before.cards.filter(({ id, box }) => boxes.get(id)?.x !== box.x || boxes.get(id)?.y !== box.y).map(({ id }) => id);
+function graphOf(manifest: string): AppsAnswer {
+  const cluster = new AppsCluster();
+  cluster.apply(manifest);
+  return cluster.graph();
 }
 
 describe('a cluster with every kind', () => {
   let graph: AppsAnswer;
-  let withSystem: AppsAnswer;
   beforeAll(() => {
     const cluster = new AppsCluster();
-    cluster.apply(WEB + BROKEN + STATEFUL + BATCH + deployment('many', 30) + deployment('some', 9), 70);
+    cluster.apply(WEB + BROKEN + STATEFUL + BATCH + deployment('many', 30), 130);
     cluster.kubectl(['scale', 'statefulset/db', '--replicas=2'], 5);
-    cluster.kubectl(['set', 'image', 'deployment/web', 'nginx=nginx:1.28'], 1);
-    [graph, withSystem] = [cluster.graph(), cluster.graph(true)];
+    graph = cluster.graph();
   });
 
-  test.each(VIEWPORTS)('has no overlapping cards and none outside a group at $width×$height', (viewport) => {
-    for (const scene of [graph, withSystem].map((each) => sceneOf(each, viewport, format))) {
-      expect(overlaps(scene)).toEqual([]);
-      expect(scene.cards.filter(({ box }) => box.width < 120 || !scene.groups.some((group) => contains(group.box, box)))).toEqual([]);
-    }
+  test.each([TALL, LESSON, PROJECTOR, PHONE])('has a card for every object, or one that stands for it, at $width×$height', (room) => {
+    expect([...sceneOf(graph, room).anchors.keys()].toSorted()).toEqual(graph.objects.map(({ key }) => key).toSorted());
   });
 
-  test('draws every object once, and fits the width of a desktop', () => {
-    const { cards, width } = sceneOf(graph, DESKTOP, format);
-    const keys = cards.flatMap((card) => {
-      if (card.shape === 'grid') return card.pods.map(({ key }) => key);
-      return card.shape === 'vacancy' || card.shape === 'partition' ? [] : [card.id];
-    });
-    expect(keys.toSorted()).toEqual(graph.objects.map(({ key }) => key).toSorted());
-    expect(width).toBe(DESKTOP.width);
+  test.each([TALL, LESSON])('draws no cluster-scoped object in a namespace at $width×$height', (room) => {
+    const { zones } = sceneOf(graph, room);
+    for (const { namespace, rows, loose } of zones)
+      expect([...loose, ...rows.flatMap(({ attachments }) => attachments)].filter((each) => each.namespace !== namespace)).toEqual([]);
+    expect(new Set(zones.at(-1)?.loose.map(({ kind }) => kind))).toEqual(new Set(['ClusterRole', 'PersistentVolume']));
   });
 
-  test('fits the width of a phone, with cards tall enough for a finger', () => {
-    const { cards, width } = sceneOf(graph, PHONE, format);
-    expect(width).toBe(PHONE.width);
-    expect(cards.filter(({ shape, box }) => shape !== 'partition' && box.height < 44)).toEqual([]);
+  test('draws the long edge to a cluster-scoped object only while one of its ends is selected', () => {
+    const edges = sceneOf(graph, TALL).edges.filter(({ to }) => to.startsWith('clusterroles'));
+    expect(edges.map((edge) => [lookOf(edge, [], undefined), lookOf(edge, [], edge.to)?.state])).toEqual([[undefined, 'selected']]);
   });
 
-  test('groups many pods into one grid with one link to their owner', () => {
-    const { cards, edges } = sceneOf(graph, DESKTOP, format);
-    expect(cards.flatMap((card) => (card.shape === 'grid' ? [card.pods.length] : []))).toEqual([30]);
-    expect(edges.filter(({ to }) => to.startsWith('pods/default/many-'))).toHaveLength(1);
+  test('groups many pods into dots with one edge to their owner', () => {
+    const scene = sceneOf(graph, TALL);
+    expect(rowNamed(scene, 'many')?.pods.dots?.pods).toHaveLength(30);
+    expect(scene.edges.filter(({ link }) => link.to.startsWith('pods/default/many-'))).toHaveLength(1);
   });
 
-  test("keeps a row for a removed ordinal's claim, and a slot for a node without a DaemonSet's pod", () => {
-    const { cards } = sceneOf(graph, DESKTOP, format);
-    const vacancies = cards.filter((card) => card.shape === 'vacancy');
-    expect(vacancies.map(({ label, reason }) => `${label} ${reason}`)).toEqual(['db-2 scaledDown', 'node-2 excluded']);
-    const claim = cards.find(({ id }) => id === 'persistentvolumeclaims/default/data-db-2');
-    expect(Math.abs((claim?.box.y ?? 0) - (vacancies[0]?.box.y ?? Infinity))).toBeLessThan(10);
+  test("keeps a slot for a removed ordinal's claim, and for a node without a DaemonSet's pod", () => {
+    const vacant = rowsOf(sceneOf(graph, TALL)).flatMap(({ pods }) => pods.slots.filter(({ vacancy }) => vacancy));
+    expect(vacant.map(({ vacancy, claims }) => [vacancy?.label, vacancy?.reason, ...claims.map(({ name }) => name)])).toEqual([
+      ['db-2', 'scaledDown', 'data-db-2'],
+      ['node-2', 'excluded'],
+    ]);
+  });
+
+  test("puts a CronJob's past and coming runs a minute apart", () => {
+    const [schedule] = schedulesOf(graph);
+    const times = [...(schedule?.past.map(({ atUs }) => atUs) ?? []), ...(schedule?.comingUs ?? [])];
+    expect(schedule?.past.map(({ state, pods }) => [state, pods.length])).toContainEqual(['complete', 1]);
+    expect(schedule?.comingUs).toHaveLength(3);
+    expect(new Set(times.slice(1).map((atUs, index) => atUs - (times[index] ?? 0)))).toEqual(new Set([60e6]));
   });
 });
 
-test('new objects do not move the others', () => {
+test('a run on another day has its date', () => {
+  const noonUs = Date.UTC(2026, 0, 1, 12) * 1000;
+  expect([formatRunTime(noonUs + 60e6, noonUs), formatRunTime(noonUs + 14.5 * 3600e6, noonUs)]).toEqual(['12:01', '01-02 02:30']);
+});
+
+test('a scene shows more when it is small, then shrinks, then groups', () => {
+  const apps = (count: number): AppsAnswer =>
+    graphOf(Array.from({ length: count }, (_, i) => deployment(`app-${i}`, 1) + service(`app-${i}`, `app-${i}`)).join(''));
+  const scenes = [1, 3, 4, 12].map((count) => sceneOf(apps(count), LESSON));
+  expect(scenes.map(({ density }) => density)).toEqual(['large', 'card', 'line', 'tile']);
+  expect(scenes.map((scene) => rowsOf(scene).length)).toEqual([1, 3, 4, 12]);
+});
+
+test('on a projector, the autoscaler is beside its Deployment, which stands for its only ReplicaSet', () => {
+  const scene = sceneOf(graphOf(AUTOSCALED), PROJECTOR);
+  const row = rowNamed(scene, 'web');
+  expect(row?.owners.map(({ kind }) => kind)).toEqual(['Deployment', 'HorizontalPodAutoscaler']);
+  expect(row?.managers).toEqual([]);
+  expect(scene.edges.filter(({ link }) => link.type === 'owns').map(({ from }) => from)).toEqual(['deployments.apps/default/web']);
+});
+
+test('a rollout that adds a ReplicaSet and a pod leaves the grid and the other pods in place', () => {
   const cluster = new AppsCluster();
-  const draw = (): Scene => sceneOf(cluster.graph(), DESKTOP, format);
-  cluster.apply(deployment('web', 3) + deployment('api', 2));
-  const steps = [
-    () => cluster.apply(service('web', 'web')),
-    () => cluster.apply(WEB.split('---').find((document) => document.includes('kind: Ingress')) ?? ''),
-    () => cluster.apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: unused}}'),
-    // The image cannot be pulled, so the rollout stops after adding a ReplicaSet and a pod.
-    () => cluster.kubectl(['set', 'image', 'deployment/web', 'nginx=ngnix:1.28']),
-    () => cluster.apply(deployment('third', 2)),
-  ];
-  for (const step of steps) {
-    const before = draw();
-    step();
-    expect(draw().cards.length).toBeGreaterThan(before.cards.length);
-    expect(moved(before, draw())).toEqual([]);
-  }
+  const layout = (): readonly unknown[] => {
+    const scene = sceneOf(cluster.graph(), LESSON);
+    return rowsOf(scene).map((row) => [gridOf(scene, row), row.pods.height, row.pods.slots.slice(0, 3).map(({ id, top }) => [id, top])]);
+  };
+  cluster.apply(deployment('web', 3) + service('web', 'web'));
+  const before = layout();
+  // The image cannot be pulled, so the rollout stops after its first pod.
+  cluster.kubectl(['set', 'image', 'deployment/web', 'nginx=ngnix:1.28']);
+  expect(rowNamed(sceneOf(cluster.graph(), LESSON), 'web')?.pods.slots).toHaveLength(4);
+  expect(layout()).toEqual(before);
 });

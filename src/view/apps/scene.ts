@@ -1,171 +1,166 @@
-// Lays out the Apps view: one group for each namespace, one band for each workload, and five fixed columns.
-import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
-import { BandLayout, LINK_GAP, type LayoutContext } from './band-layout.ts';
-import { type Band, LinkIndex, bandsOf, operatesWorkload } from './bands.ts';
-import { type Edge, edgesOf } from './edges.ts';
-import {
-  type Box,
-  COLUMN,
-  type Card,
-  type Format,
-  GAP,
-  LINE_HEIGHT,
-  MARGIN,
-  PADDING,
-  SHORT_HEIGHT,
-  TWO_COLUMNS_BELOW,
-  cardHeight,
-  columnsFor,
-  twoColumnsFor,
-} from './geometry.ts';
+// Arranges the Apps view's objects: one zone for each namespace, and in it one row or tile for each workload. CSS places the cards.
+import type { AppObject, AppRole, AppsAnswer } from '../../protocol/index.ts';
+import { type Band, LinkIndex, bandsOf } from './bands.ts';
+import { type Edge, anchorsOf, edgesOf } from './edges.ts';
+import { PITCH } from './pod-slots.ts';
+import { ROW_ROLES, type Row, type Zone, inChainOrder, rowOf, tileOf } from './rows.ts';
 
-import { placePods } from './pod-layout.ts';
+/** From the most detail to the least. A `tile` groups a workload's objects into one card. */
+export type Density = 'large' | 'card' | 'line' | 'tile';
 
 export interface Scene {
-  readonly width: number;
-  readonly height: number;
-  /** The namespace is empty for cluster-wide objects. */
-  readonly groups: readonly { readonly namespace: string; readonly box: Box; readonly isEmpty: boolean }[];
-  /** The room for each workload's pods. */
-  readonly frames: readonly { readonly id: string; readonly box: Box; readonly workload: string; readonly isEmpty: boolean }[];
-  readonly cards: readonly Card[];
+  readonly density: Density;
+  /** `stacked` puts entries above their Services, and `narrow` also puts Services above their pods. */
+  readonly shape: 'wide' | 'stacked' | 'narrow';
+  /** The least widths of the columns for entries, Services, pods, managers and owners. An unused column has none. */
+  readonly columns: readonly number[];
+  readonly zones: readonly Zone[];
+  /** False if the view is too small for the frame of its only namespace, `default`. */
+  readonly isFramed: boolean;
+  /** The estimated height that is left over. */
+  readonly spareHeight: number;
+  /** The number of workloads and loose objects that only the list shows. */
+  readonly more: number;
   readonly edges: readonly Edge[];
+  /** The anchor of each object's card, or of the card that stands for it. */
+  readonly anchors: ReadonlyMap<string, string>;
 }
 
-interface Viewport {
+export interface Room {
   readonly width: number;
   readonly height: number;
-  readonly isPortrait?: boolean;
-  readonly isTouch?: boolean;
 }
 
-const GROUP_HEADER = { pointer: 30, touch: 52 } as const;
-const BAND_GAP = 16;
-/** The maximum number of empty ReplicaSets to draw. Older ones appear only in the list. */
-const MAX_RETIRED = 2;
-/** The height reserved for the namespace's title and the charts. */
-const OTHER_HEIGHT = 200;
+const GUTTER = 26;
+const NARROW_BELOW = 590;
+const LOW_BELOW = 400;
+const PADDING = { scene: 24, zoneWidth: 22, zoneHeight: 56 } as const;
+const MIN_TILES = 4;
+const MAX_ROWS = 48;
+const MAX_LOOSE = 36;
+/** The number of pod dots that the tiles share. */
+const DOT_BUDGET = 240;
 
-/** Places the ReplicaSets of a Deployment or the Jobs of a CronJob. */
-function placeManagers(layout: BandLayout): void {
-  const managers = layout
-    .remaining(({ role, missing }) => role === 'owner' && !missing)
-    .toSorted((a, b) => (a.controller?.revision?.number ?? 0) - (b.controller?.revision?.number ?? 0));
-  const retired = managers.filter(
-    (each) => each.outdated && each.controller?.plannedPods === 0 && layout.context.index.targets(each, 'owns').length === 0,
-  );
-  for (const manager of managers) {
-    if (retired.slice(0, -MAX_RETIRED).includes(manager)) layout.omit(manager);
-    else {
-      const y = Math.max(layout.top + 5, layout.nextY(COLUMN.manager));
-      const isLine = retired.includes(manager) && !layout.context.isTouch;
-      const box = { ...layout.span(COLUMN.manager), y, height: isLine ? LINE_HEIGHT : SHORT_HEIGHT };
-      layout.addObject(manager, isLine ? 'line' : 'short', box);
-    }
-  }
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
+
+interface Group {
+  readonly bands: Band[];
+  readonly loose: AppObject[];
 }
 
-function placeWide(layout: BandLayout, object: AppObject): void {
-  const span = layout.span(COLUMN.pod, COLUMN.owner);
-  const height = object.role === 'owner' ? SHORT_HEIGHT : cardHeight(object, span.width, layout.context);
-  layout.addObject(object, 'wide', { ...span, y: layout.nextY(COLUMN.pod, COLUMN.owner), height }, LINK_GAP);
-}
-
-function layOutBand(band: Band, context: LayoutContext, top: number): BandLayout {
-  const layout = new BandLayout(band, context, top);
-  const { root } = band;
-  for (const owner of layout.remaining((object) => operatesWorkload(object, context.index))) placeWide(layout, owner);
-  if (root?.controller?.ordinals) placeWide(layout, root);
-  else if (root?.role === 'owner') layout.stack(root, COLUMN.owner);
-  const placeServices = (): void => {
-    for (const object of layout.remaining(({ role }) => role === 'entry' || role === 'service'))
-      layout.stack(object, object.role === 'entry' ? COLUMN.entry : COLUMN.service);
-  };
-  // Where Services share the column of the pods, traffic comes from above.
-  if (layout.span(COLUMN.service).width > 0 && layout.span(COLUMN.service).x === layout.span(COLUMN.pod).x) placeServices();
-  if (root) placePods(layout, root);
-  placeManagers(layout);
-  const stackAll = (column: number, test: (object: AppObject) => boolean): void => {
-    for (const object of layout.remaining(test)) layout.stack(object, column);
-  };
-  placeServices();
-  stackAll(COLUMN.pod, ({ role }) => role === 'pod');
-  stackAll(COLUMN.owner, ({ role }) => role === 'owner');
-  const governed = layout.remaining(({ role }) => role === 'policy');
-  for (const policy of governed) layout.stack(policy, band.members.some(({ role }) => role === 'owner') ? COLUMN.owner : COLUMN.manager);
-  for (const quota of layout.remaining(({ role }) => role === 'quota')) placeWide(layout, quota);
-  // Chains start with the objects that no other object in the band uses.
-  const isStart = (object: AppObject): boolean =>
-    context.index.sources(object, 'uses').every((source) => layout.isPlaced(source) || !band.members.includes(source));
-  for (const object of [...layout.remaining(isStart), ...band.members]) if (!layout.isPlaced(object)) layout.stackChain(object, COLUMN.pod);
-  return layout;
-}
-
-const SINGLE_ROLES = new Set(['config', 'role', 'volume', 'other']);
-const SINGLE_COLUMNS = [COLUMN.pod, COLUMN.manager, COLUMN.owner];
-
-/** Returns the only object of a band if it may share its row with others. */
-function singleOf({ members }: Band): AppObject | undefined {
-  return members.length === 1 && SINGLE_ROLES.has(members[0]?.role ?? '') ? members[0] : undefined;
-}
-
-function layOutGroup(bands: readonly Band[], context: LayoutContext, top: number): readonly BandLayout[] {
-  const layouts: BandLayout[] = [];
+/** Sorts bands into namespaces, in the order in which the user began to use them. Cluster-scoped objects leave their bands, and come last. */
+function groupsOf({ namespaces }: AppsAnswer, bands: readonly Band[]): ReadonlyMap<string, Group> {
+  const used = bands.map(({ namespace, root, members }) => ({ name: namespace, order: (root ?? members[0])?.order ?? 0 }));
+  const names = [...namespaces, ...used].sort((a, b) => a.order - b.order).map(({ name }) => name);
+  const groups = new Map([...names.filter(Boolean), ''].map((name): [string, Group] => [name, { bands: [], loose: [] }]));
   for (const band of bands) {
-    const last = layouts.at(-1);
-    const single = singleOf(band);
-    const column = last && singleOf(last.band) && SINGLE_COLUMNS[last.cards.length];
-    if (single && column && last.nextY(column) === last.top) last.stack(single, column);
-    else layouts.push(layOutBand(band, context, last ? last.bottom + BAND_GAP : top));
+    const members = band.members.filter(({ namespace }) => namespace === band.namespace);
+    groups.get('')?.loose.push(...band.members.filter(({ namespace }) => namespace !== band.namespace));
+    const isAlone = members.length === 1 && band.root?.role === 'owner' && !band.root.controller;
+    if (!isAlone && members.some(({ role }) => ROW_ROLES.has(role))) groups.get(band.namespace)?.bands.push({ ...band, members });
+    else groups.get(band.namespace)?.loose.push(...members);
   }
-  return layouts;
+  if (groups.get('')?.bands.length === 0 && groups.get('')?.loose.length === 0) groups.delete('');
+  return groups;
 }
 
-/** Lists the namespaces in the order in which the user began to use them. Cluster-wide objects come last. */
-function namespacesOf({ namespaces }: AppsAnswer, bands: readonly Band[]): readonly string[] {
-  const used = bands.map(({ namespace, root, members }) => ({
-    name: namespace,
-    order: (members.find(({ role }) => role === 'owner') ?? root ?? members[0])?.order ?? 0,
-  }));
-  const names = new Set([...namespaces, ...used].sort((a, b) => a.order - b.order).map(({ name }) => name));
-  return names.delete('') ? [...names, ''] : [...names];
-}
-
-function framesOf({ frame, band, workload, cards }: BandLayout): Scene['frames'] {
-  const isEmpty = !band.members.some(({ role }) => role === 'pod') && !cards.some(({ shape }) => shape === 'vacancy' || shape === 'grid');
-  return frame && band.root ? [{ id: band.root.key, box: frame, workload, isEmpty }] : [];
-}
-
-/**
- * Lays out the graph for a viewport. The scene may be larger than the viewport; text is never shrunk to fit.
- * @param format words a phrase, to estimate how many lines it takes
- */
-export function sceneOf(graph: AppsAnswer, viewport: Viewport, format: Format): Scene {
-  const index = new LinkIndex(graph);
-  const bands = bandsOf(graph, index);
-  const hasServices = graph.objects.some(({ role }) => role === 'entry' || role === 'service');
-  const { isPortrait = false, isTouch = false } = viewport;
-  const header = GROUP_HEADER[isTouch ? 'touch' : 'pointer'];
-  const columns =
-    isPortrait && viewport.width < TWO_COLUMNS_BELOW ? twoColumnsFor(viewport.width) : columnsFor(viewport.width, hasServices);
-  const maxRows = Math.min(8, Math.max(4, Math.floor((viewport.height - OTHER_HEIGHT) / (SHORT_HEIGHT + GAP))));
-  const right = Math.max(viewport.width - MARGIN, ...columns.map(({ x, width }) => x + width + PADDING));
-  const layouts: BandLayout[] = [];
-  let y = MARGIN;
-  const groups = namespacesOf(graph, bands).map((namespace) => {
-    const own = bands.filter((band) => band.namespace === namespace);
-    const placed = layOutGroup(own, { index, columns, format, maxRows, isTouch }, y + header);
-    layouts.push(...placed);
-    const box = { x: MARGIN, y, width: right - MARGIN, height: (placed.at(-1)?.bottom ?? y + header) + PADDING - y };
-    y += box.height + MARGIN;
-    return { namespace, box, isEmpty: own.length === 0 };
-  });
-  return {
-    width: right + MARGIN,
-    height: y,
-    groups,
-    frames: layouts.flatMap(framesOf),
-    cards: layouts.flatMap(({ cards }) => cards),
-    edges: edgesOf(graph.links, layouts, index),
+function columnsOf({ objects }: AppsAnswer, foldsManager: boolean): readonly number[] {
+  const widthOf = (role: AppRole, least: number, perLetter: number, extra: number, among = objects): number => {
+    const lengths = among.filter((each) => each.role === role).map(({ name, controller }) => (controller?.revision ? 0 : name.length));
+    return lengths.length === 0 ? 0 : Math.min(240, Math.max(least, extra + perLetter * Math.max(...lengths)));
   };
+  const roots = objects.filter(({ kind, controller }) => controller && kind !== 'Job');
+  const hasPods = objects.some(({ role, controller }) => role === 'pod' || controller);
+  const hasManagers = roots.some(({ kind, controller }) => kind === 'CronJob' || (kind === 'Deployment' && controller?.rollout?.canUndo));
+  const least = objects.some(({ controller }) => controller?.ordinals) ? 215 : objects.some(({ visitors }) => visitors) ? 190 : 175;
+  const owner = Math.max(widthOf('owner', 165, 8.5, 30, roots), widthOf('policy', 165, 8.5, 30), widthOf('owner', 165, 0, 0));
+  return [
+    widthOf('entry', objects.some(({ role, visitors }) => role === 'entry' && !visitors) ? 150 : 120, 8.5, 30),
+    widthOf('service', 128, 8.5, 30),
+    hasPods ? Math.max(least, widthOf('owner', 0, 7, 95, roots)) : 0,
+    hasManagers || (!foldsManager && roots.some(({ kind }) => kind === 'Deployment')) ? 118 : 0,
+    objects.some(({ autoscaler }) => autoscaler) ? Math.max(owner, 235) : owner,
+  ];
+}
+
+/** The width of a row, with its gutters. */
+const widthOfColumns = (columns: readonly number[]): number => sum(columns.map((width) => width && width + GUTTER)) - GUTTER;
+
+const AREAS = {
+  wide: ['entries . services . pods . managers . owners', `${'attachments '.repeat(7)}. owners`],
+  stacked: ['. . entries . pods . managers . owners', '. . services . pods . managers . owners', `${'attachments '.repeat(7)}. owners`],
+  narrow: ['entries . owners', 'services . owners', 'pods . owners', 'pods . managers', 'attachments attachments attachments'],
+} as const;
+const ROW_HEIGHTS = { wide: 'auto 1fr', stacked: 'auto 1fr auto', narrow: 'auto auto auto 1fr auto' } as const;
+
+/** Returns the CSS of a row. Its columns share the width in proportion to their least widths, with a gutter between those in use. */
+export function gridOf({ shape, columns }: Scene, { pods, root }: Row): Readonly<Record<string, string | number>> {
+  const grid = { gridTemplateAreas: AREAS[shape].map((line) => `'${line}'`).join(' '), gridTemplateRows: ROW_HEIGHTS[shape] };
+  if (shape === 'narrow') return { ...grid, gridTemplateColumns: `minmax(0, 1fr) 14px minmax(0, ${columns.at(-1) ? 1 : 0}fr)` };
+  const tracks = columns.map((width, index) => {
+    const gutter = width > 0 && columns.slice(0, index).some(Boolean) ? GUTTER : 0;
+    return `${index > 0 ? `minmax(0, ${gutter}fr) ` : ''}minmax(0, ${width}fr)`;
+  });
+  // Cards are centred on the pods that the workload wants, so they keep their place while pods come and go.
+  const wanted = Math.min(pods.height, Math.max(1, root?.controller?.replicas ?? Infinity) * (pods.ordinalPitch ?? PITCH.card));
+  return { ...grid, gridTemplateColumns: tracks.join(' '), minWidth: widthOfColumns(columns), '--pods-height': `${wanted}px` };
+}
+
+function shapeOf(graph: AppsAnswer, { width, height }: Room): Pick<Scene, 'shape' | 'columns'> & { readonly foldsManager: boolean } {
+  const fits = (columns: readonly number[]): boolean =>
+    widthOfColumns(columns) + PADDING.scene + (height < LOW_BELOW ? 0 : PADDING.zoneWidth) <= width;
+  // Visitors alone fold nothing, because they often come just before a rollout, which needs the column.
+  const mayFold = graph.objects.some(({ role, visitors, autoscaler }) => autoscaler ?? (role === 'entry' && !visitors));
+  const foldsManager = mayFold && (height < LOW_BELOW || !fits(columnsOf(graph, false)));
+  const columns = columnsOf(graph, foldsManager);
+  if (width < NARROW_BELOW) return { shape: 'narrow', columns, foldsManager };
+  const [entry = 0, service = 0, ...rest] = columns;
+  if (entry === 0 || fits(columns)) return { shape: 'wide', columns, foldsManager };
+  return { shape: 'stacked', columns: [0, Math.max(entry, service), ...rest], foldsManager };
+}
+
+/** Estimates a row's height from what stays the same during a story. */
+function heightOf({ entries, services, pods, unmatched, owners, attachments }: Row, shape: Scene['shape'], isLine: boolean): number {
+  const [entry, service] = [entries.length * (isLine ? 100 : 120), services.length * (isLine ? 90 : 150)];
+  const owner = sum(owners.map(({ autoscaler, controller }) => (autoscaler ? 130 : controller ? 110 : 80)));
+  const column = pods.height + unmatched.length * 80;
+  const heights = { wide: [entry, service, column], stacked: [entry + service, column], narrow: [entry + service + column] };
+  return Math.max(owner, Math.max(...heights[shape]) + Math.ceil(attachments.length / 3) * (isLine ? 44 : 80)) + 10;
+}
+
+export function sceneOf(graph: AppsAnswer, room: Room): Scene {
+  const index = new LinkIndex(graph);
+  const groups = [...groupsOf(graph, bandsOf(graph, index))];
+  const bands = groups.flatMap(([, group]) => group.bands);
+  const { shape, columns, foldsManager } = shapeOf(graph, room);
+  const isFramed = (room.height >= LOW_BELOW && shape !== 'narrow') || groups.length > 1 || groups[0]?.[0] !== 'default';
+  const free = room.height - PADDING.scene - (isFramed ? groups.length * PADDING.zoneHeight : 0);
+  const kept = new Set(bands.slice(0, MAX_ROWS));
+  const zonesOf = (arrange: (band: Band) => Row): readonly Zone[] =>
+    groups.map(([namespace, group]) => ({
+      namespace,
+      rows: group.bands.filter((band) => kept.has(band)).map(arrange),
+      loose: inChainOrder(group.loose.slice(0, MAX_LOOSE)),
+    }));
+  const attempt = (density: Density, space: number): Pick<Scene, 'density' | 'zones' | 'spareHeight'> => {
+    const zones = zonesOf((band) => rowOf(band, { index, space, foldsManager }));
+    const isLine = density === 'line';
+    const heights = zones.flatMap(({ rows, loose }) => [
+      ...rows.map((row) => heightOf(row, shape, isLine)),
+      Math.ceil(loose.length / 4) * (isLine ? 36 : 80),
+    ]);
+    return { density, zones, spareHeight: free - sum(heights) };
+  };
+  const workloads = bands.filter(({ root }) => root).length;
+  let chosen = attempt('card', free);
+  if (chosen.spareHeight < 0) chosen = attempt('line', Math.max(4 * PITCH.line, free / Math.max(1, workloads)));
+  else if (chosen.spareHeight > room.height / 4) chosen = { ...chosen, density: 'large' };
+  if (chosen.spareHeight < 0 && workloads >= MIN_TILES) {
+    const capacity = Math.max(4, Math.min(16, Math.floor(DOT_BUDGET / kept.size)));
+    chosen = { density: 'tile', zones: zonesOf((band) => tileOf(band, capacity)), spareHeight: 0 };
+  }
+  const anchors = anchorsOf(chosen.zones);
+  const more = bands.length - kept.size + sum(groups.map(([, { loose }]) => Math.max(0, loose.length - MAX_LOOSE)));
+  const edges = chosen.density === 'tile' ? [] : edgesOf(graph.links, chosen.zones, anchors, index, shape === 'narrow');
+  return { ...chosen, shape, columns, isFramed, more, anchors, edges };
 }

@@ -68,11 +68,30 @@ interface Plot {
 /** The minimum height of a failure bar, so that a single failure is visible. */
 const MIN_FAILED_HEIGHT = 3;
 
-/** Returns SVG paths for the stacked bars and the latency line, and where that line ends. */
-export function plotOf(
-  columns: readonly Column[],
-  { from, span, scale, width, height }: Plot,
-): { readonly answered: string; readonly failed: string; readonly latency: string; readonly endY: number } {
+/** A latency is labelled as a peak once the latest one is lower by this factor. */
+const PEAK_FACTOR = 3;
+
+interface Paths {
+  readonly answered: string;
+  readonly failed: string;
+  readonly latency: string;
+  /** Where the latency line ends. */
+  readonly endY: number;
+  /** Where the latency last was about as high as its peak, if it has fallen well below that since. */
+  readonly peak?: { readonly x: number; readonly latencyMs: number };
+}
+
+function peakOf(columns: readonly Column[], { from, span, scale, width }: Plot): Pick<Paths, 'peak'> {
+  const high = columns.findLast(({ latencyMs = 0 }) => latencyMs > 0.8 * scale.latencyMs);
+  const latestMs = columns.findLast(({ latencyMs }) => latencyMs !== undefined)?.latencyMs ?? 0;
+  if (!high || latestMs * PEAK_FACTOR > scale.latencyMs) return {};
+  const x = ((high.fromSecond + high.seconds - from) / span) * width;
+  return x < width - 60 ? { peak: { x, latencyMs: scale.latencyMs } } : {};
+}
+
+/** Returns SVG paths for the stacked bars and the latency line. */
+export function plotOf(columns: readonly Column[], plot: Plot): Paths {
+  const { from, span, scale, width, height } = plot;
   const paths = { answered: '', failed: '', latency: '', endY: height };
   const round = (value: number): number => Math.round(value * 10) / 10;
   for (const [index, { fromSecond, seconds, answered, failed, latencyMs }] of columns.entries()) {
@@ -88,5 +107,5 @@ export function plotOf(
     paths.endY = round(height - (latencyMs / scale.latencyMs) * (height - 4) - 1);
     paths.latency += `${columns[index - 1]?.latencyMs === undefined ? 'M' : 'L'}${round(x + barWidth / 2)} ${paths.endY}`;
   }
-  return paths;
+  return { ...paths, ...peakOf(columns, plot) };
 }

@@ -1,6 +1,5 @@
 // Turns recent requests into dots that travel along the links of a picture.
 import type { AppLink, AppsAnswer, TracedRequest, TrafficSource } from '../../protocol/index.ts';
-import type { Scene } from '../apps/scene.ts';
 
 /** Returns the SVG path from one card to the next, by their keys. */
 export type Legs = (from: string, to: string) => string | undefined;
@@ -23,12 +22,6 @@ export function pathOf({ route }: TracedRequest, legs: Legs): string {
     path += leg;
   }
   return path;
-}
-
-export function legsOf({ cards, edges }: Scene): Legs {
-  const paths = new Map(edges.map(({ id, path }) => [id, path]));
-  const grids = new Map(cards.flatMap((card) => (card.shape === 'grid' ? card.pods.map(({ key }) => [key, card.id] as const) : [])));
-  return (from, to) => paths.get(`${grids.get(from) ?? from} ${grids.get(to) ?? to}`);
 }
 
 /** Lists the legs that requests have taken and that the graph has no link for, as `from to`, sorted. */

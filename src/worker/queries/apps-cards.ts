@@ -3,7 +3,7 @@ import { workloadOf } from '../../base/workload.ts';
 import type { AppObject, AppRole, Gauge, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
-import { type ApiObject, controllerOf } from '../../sim/api/meta.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
 import { milliValue } from '../../sim/api/quantity.ts';
 import { targetNode } from '../../sim/controllers/daemonset/template.ts';
 import { cellsOf } from '../picture-kinds.ts';
@@ -69,14 +69,14 @@ export function describeObject(stored: Stored, cluster: Cluster): AppObject {
 function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppObject> {
   switch (byKind(object.apiVersion, object.kind) ? object.kind : '') {
     case 'Pod':
-      return { node: targetNode(object as Api.Pod) ?? '', ...ownLabels(object) };
+      return { node: targetNode(object as Api.Pod) ?? '' };
     case 'Service':
       return describeService(object as Api.Service);
     case 'Ingress':
       return { facts: firstLines(ingressRules(object as Api.Ingress)) };
     case 'ConfigMap':
     case 'Secret':
-      return { facts: [phrase('keys', { count: dataKeys(object).length })] };
+      return { facts: [phrase('keys', { count: dataKeys(object).length })], details: firstLines(dataKeys(object)) };
     case 'PersistentVolumeClaim': {
       const { spec, status } = object as Api.PersistentVolumeClaim;
       return { facts: [text(status?.phase, spec?.resources?.requests?.['storage'])] };
@@ -88,7 +88,10 @@ function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppOb
     case 'HorizontalPodAutoscaler':
       return {
         facts: autoscalerFacts(object as Api.HorizontalPodAutoscaler),
-        autoscaler: autoscalerDecision(cluster.kernel, object as Api.HorizontalPodAutoscaler),
+        autoscaler: {
+          ...autoscalerDecision(cluster.kernel, object as Api.HorizontalPodAutoscaler),
+          ...cpuTarget(object as Api.HorizontalPodAutoscaler),
+        },
       };
     case 'PodDisruptionBudget':
       return { facts: [phrase('disruptions', { count: (object as Api.PodDisruptionBudget).status?.disruptionsAllowed ?? 0 })] };
@@ -106,15 +109,6 @@ function describeKind({ object, kind }: Stored, cluster: Cluster): Partial<AppOb
       return { facts: cells.slice(0, 2).map(({ name, value }) => text(`${name}: ${value}`)) };
     }
   }
-}
-
-/** Lists the labels of a pod that has no owner, or whose ReplicaSet or ReplicationController the user wrote. */
-function ownLabels(pod: ApiObject): Pick<AppObject, 'labels'> {
-  const { labels = {} } = pod.metadata;
-  const isGenerated = 'pod-template-hash' in labels || !(controllerOf(pod)?.kind.startsWith('Replica') ?? true);
-  // `kubectl run` labels a pod with its own name, which says nothing new.
-  const shown = Object.entries(labels).filter(([key, value]) => key !== 'run' || value !== pod.metadata.name);
-  return isGenerated || shown.length === 0 ? {} : { labels: shown.map(([key, value]) => `${key}=${value}`) };
 }
 
 export function dataKeys(object: ApiObject): readonly string[] {
@@ -169,6 +163,11 @@ function autoscalerFacts({ spec, status }: Api.HorizontalPodAutoscaler): readonl
     return [phrase('metric', { name: resource.name, current: format(current), target: format(resource.target) })];
   });
   return [phrase('autoscaleRange', { min: spec?.minReplicas ?? 1, max: spec?.maxReplicas ?? 1 }), ...metrics];
+}
+
+function cpuTarget({ spec }: Api.HorizontalPodAutoscaler): { readonly cpuTarget?: number } {
+  const percent = spec?.metrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.target.averageUtilization;
+  return percent === undefined ? {} : { cpuTarget: percent / 100 };
 }
 
 function quotaGauges({ spec, status }: Api.ResourceQuota): readonly Gauge[] {

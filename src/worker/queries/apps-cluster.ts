@@ -1,10 +1,14 @@
 // The stored objects at the playhead, indexed for the queries of the Apps view.
-import type { Phrase } from '../../protocol/index.ts';
+import { isSystemNamespace } from '../../base/workload.ts';
+import type { Named, Phrase } from '../../protocol/index.ts';
 import type { CronJob, Deployment, PodTemplateSpec } from '../../sim/api/generated/types.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
 import { type ApiObject, controllerOf } from '../../sim/api/meta.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { ApiRequest, ApiResponse } from '../../sim/wire/api.ts';
+import { findCausingRequest } from '../causing-request.ts';
+import { isBuiltIn } from '../object-summary.ts';
 import { type PictureKind, kindAt } from '../picture-kinds.ts';
 import type { Picture } from '../picture.ts';
 
@@ -68,6 +72,42 @@ function append(map: Map<string, Stored[]>, key: string, stored: Stored): void {
   const list = map.get(key);
   if (list) list.push(stored);
   else map.set(key, [stored]);
+}
+
+export function isSystem({ object }: Stored): boolean {
+  return isSystemNamespace(object.metadata.namespace ?? '') || isBuiltIn(object);
+}
+
+/** Lists the objects of some built-in kinds, oldest first. */
+export function userObjects(cluster: Cluster, showSystem: boolean, ...kinds: readonly string[]): readonly Stored[] {
+  return kinds
+    .flatMap((kind) => cluster.list(kind))
+    .filter((stored) => showSystem || !isSystem(stored))
+    .sort((a, b) => a.order - b.order);
+}
+
+/** Names an object, or the placeholder for one that does not exist. */
+export function namedOf(stored: Stored | undefined, kind = '', namespace = '', name = ''): Named {
+  if (!stored) return { key: `missing:${kind}/${namespace}/${name}`, kind, namespace, name, missing: true };
+  const { metadata } = stored.object;
+  return { key: stored.key, kind: stored.object.kind, namespace: metadata.namespace ?? '', name: metadata.name ?? '' };
+}
+
+/** How many messages before the playhead are searched for a request. */
+const REQUEST_WINDOW = 20_000;
+
+/** Returns what `read` makes of the latest answered API request that it accepts. */
+export function latestRequest<T>(
+  kernel: Kernel,
+  read: (request: ApiRequest, response: ApiResponse, client: string) => T | undefined,
+): T | undefined {
+  for (let id = kernel.lastId; id > Math.max(0, kernel.lastId - REQUEST_WINDOW); id--) {
+    const response = kernel.trace.bodyOf(id)?.type === 'api-response' ? kernel.trace.get(id) : undefined;
+    const request = response && findCausingRequest(kernel, response, 'api-request');
+    const found = request && read(request.body, response.body as ApiResponse, kernel.actorId(request.from));
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }
 
 const TEMPLATE_KINDS = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job']);

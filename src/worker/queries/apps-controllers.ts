@@ -1,4 +1,5 @@
 // Describes the desired state and progress of the built-in workload kinds for the Apps view.
+import { parseTime } from '../../base/time.ts';
 import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { formatSelector, selectorOf, selectorOfLabels } from '../../sim/api/selectors.ts';
@@ -12,9 +13,11 @@ import { type Cluster, type Stored, phrase, templateOf, text } from './apps-clus
 import { ClusterReader } from './diagnosis/cluster-reader.ts';
 import { creationProblem } from './diagnosis/object-problems.ts';
 
-type Description = Pick<AppObject, 'facts' | 'selector' | 'problem'> & { readonly controller: Controller };
+type Description = Pick<AppObject, 'facts' | 'details' | 'selector' | 'problem'> & { readonly controller: Controller };
 type Conditions = readonly { readonly type: string; readonly status: string; readonly message?: string }[] | undefined;
 
+const COMING_RUNS = 3;
+const MAX_IMAGES = 2;
 /** Puts `node-2` before `node-10`. */
 const NODE_ORDER = new Intl.Collator('en', { numeric: true });
 
@@ -27,7 +30,8 @@ export function describeController(stored: Stored, cluster: Cluster): Descriptio
   // Omit the containers, because a Job's template is immutable and a Deployment would undo changes to its ReplicaSets.
   if (object.kind === 'Job' || description.controller.revision) return description;
   const containers = spec.containers.map(({ name, image = '' }) => ({ name, image }));
-  return { ...description, controller: { ...description.controller, containers } };
+  const details = containers.slice(0, MAX_IMAGES).map(({ image }) => text(image.slice(image.lastIndexOf('/') + 1).split('@')[0]));
+  return { ...description, details, controller: { ...description.controller, containers } };
 }
 
 function describeKind(stored: Stored, cluster: Cluster): Description {
@@ -39,7 +43,7 @@ function describeKind(stored: Stored, cluster: Cluster): Description {
     case 'DaemonSet':
       return describeDaemonSet(stored, cluster);
     case 'Job':
-      return describeJob(stored.object as Api.Job);
+      return describeJob(stored.object as Api.Job, cluster);
     case 'CronJob':
       return describeCronJob(stored.object as Api.CronJob, cluster);
     default:
@@ -136,12 +140,17 @@ function describeDaemonSet(stored: Stored, cluster: Cluster): Description {
   };
 }
 
-function describeJob({ spec, status }: Api.Job): Description {
+function describeJob({ metadata, spec, status }: Api.Job, { kernel }: Cluster): Description {
   const completions = spec?.completions ?? 1;
   const { succeeded = 0, active = 0, failed = 0 } = status ?? {};
+  const createdUs = (parseTime(metadata.creationTimestamp ?? '') ?? 0) - kernel.config.epochUs;
+  const isManual = metadata.annotations?.['cronjob.kubernetes.io/instantiate'] === 'manual';
   return {
     facts: [phrase(spec?.suspend ? 'suspended' : failed > 0 ? 'jobFailed' : 'completions', { succeeded, completions, failed })],
-    controller: { plannedPods: Math.max(completions, spec?.parallelism ?? 1), job: { completions, succeeded, active } },
+    controller: {
+      plannedPods: Math.max(completions, spec?.parallelism ?? 1),
+      job: { completions, succeeded, active, createdUs, isManual },
+    },
     ...problemIn(status?.conditions, 'Failed', 'True'),
   };
 }
@@ -149,12 +158,17 @@ function describeJob({ spec, status }: Api.Job): Description {
 function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
   const { schedule, suspend = false, successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
   const timetable = timetableOf(cronJob);
-  const nextUnixUs = timetable && !suspend ? nextTime(timetable, cluster.unixUs) : undefined;
+  const comingUs: number[] = [];
+  for (let afterUs: number | undefined = cluster.unixUs; timetable && !suspend && comingUs.length < COMING_RUNS;) {
+    afterUs = nextTime(timetable, afterUs);
+    if (afterUs === undefined) break;
+    comingUs.push(afterUs - cluster.kernel.config.epochUs);
+  }
   return {
     facts: [text(schedule)],
     controller: {
       plannedPods: (successfulJobsHistoryLimit + 1) * (jobTemplate.spec?.completions ?? 1),
-      cron: { nextRunUs: nextUnixUs === undefined ? undefined : nextUnixUs - cluster.kernel.config.epochUs, suspended: suspend },
+      cron: { schedule, comingUs, suspended: suspend },
     },
   };
 }

@@ -7,7 +7,7 @@ import { isLoopbackOnly } from '../../sim/node/process/listeners.ts';
 import type { ContainerRecord, RuntimeState } from '../../sim/node/runtime/state.ts';
 import { phrase } from './apps-cluster.ts';
 
-function runningContainers(kernel: Kernel, pod: Pod): readonly ContainerRecord[] {
+export function runningContainers(kernel: Kernel, pod: Pod): readonly ContainerRecord[] {
   const runtime = kernel.stateOf(runtimeId(pod.spec?.nodeName ?? '')) as RuntimeState | undefined;
   return [...(runtime?.containers.values() ?? [])].filter(
     ({ container }) => container.podUid === pod.metadata.uid && container.state === 'CONTAINER_RUNNING',

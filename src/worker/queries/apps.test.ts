@@ -88,14 +88,14 @@ describe('the graph of a cluster with every kind', () => {
     expect(find(graph, 'DaemonSet', 'agent')?.controller?.nodes?.filter(({ eligible }) => !eligible)).toEqual([
       { name: 'node-2', eligible: false },
     ]);
-    expect(find(graph, 'Job', 'import')?.controller?.job).toEqual({ completions: 2, succeeded: 2, active: 0 });
+    expect(find(graph, 'Job', 'import')?.controller?.job).toMatchObject({ completions: 2, succeeded: 2, active: 0 });
     expect(find(graph, 'ResourceQuota', 'limits')?.gauges).toContainEqual({
       name: 'requests.cpu',
       used: '500m',
       limit: '2',
       fraction: 0.25,
     });
-    const untilNextRunUs = (find(graph, 'CronJob', 'report')?.controller?.cron?.nextRunUs ?? 0) - cluster.advance(0).nowUs;
+    const untilNextRunUs = (find(graph, 'CronJob', 'report')?.controller?.cron?.comingUs[0] ?? 0) - cluster.advance(0).nowUs;
     expect(untilNextRunUs).toBeGreaterThan(0);
     expect(untilNextRunUs).toBeLessThanOrEqual(60e6);
   });

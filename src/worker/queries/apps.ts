@@ -3,10 +3,9 @@ import { isSystemNamespace } from '../../base/workload.ts';
 import type { AppsAnswer } from '../../protocol/index.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { isBuiltIn } from '../object-summary.ts';
 import type { Picture } from '../picture.ts';
 import { roleOf } from './apps-cards.ts';
-import { Cluster, type Stored } from './apps-cluster.ts';
+import { Cluster, type Stored, isSystem } from './apps-cluster.ts';
 import { Graph } from './apps-graph.ts';
 import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './apps-references.ts';
 import { linkBudget, linkIngress, linkRoute, linkService } from './apps-traffic.ts';
@@ -34,10 +33,6 @@ const LINKERS: Readonly<Record<string, (graph: Graph, stored: Stored) => void>> 
   HorizontalPodAutoscaler: linkAutoscaler,
   PersistentVolumeClaim: linkClaim,
 };
-
-function isSystem({ object }: Stored): boolean {
-  return isSystemNamespace(object.metadata.namespace ?? '') || isBuiltIn(object);
-}
 
 function linkObject(graph: Graph, stored: Stored): void {
   const { object } = stored;

@@ -19,7 +19,11 @@ import { federationModule } from '../federation/lazy-modules.ts';
 import { inputLabel } from '../presenters/input-label.ts';
 import { describe, narrate } from '../presenters/index.ts';
 import { messageBeingHandled, findCausingRequest } from '../causing-request.ts';
+import { Cluster } from './apps-cluster.ts';
+import { labelsAnswer } from './apps-labels.ts';
+import { rolesAnswer } from './apps-roles.ts';
 import { rolloutAnswer } from './apps-rollout.ts';
+import { settingsAnswer } from './apps-settings.ts';
 import { appsAnswer } from './apps.ts';
 import { dashboardQueries } from './dashboard/lazy-modules.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
@@ -90,6 +94,12 @@ export function answer(
       return proxyRulesAnswer(session.kernel, query);
     case 'apps':
       return appsAnswer(session.kernel, picture, query.showSystem);
+    case 'appSettings':
+      return settingsAnswer(new Cluster(session.kernel, picture), query.showSystem, query.reveal);
+    case 'appLabels':
+      return labelsAnswer(new Cluster(session.kernel, picture), query.showSystem);
+    case 'appRoles':
+      return rolesAnswer(new Cluster(session.kernel, picture), query.showSystem);
     case 'traffic':
       return trafficAnswer(session.kernel);
     case 'futures':

@@ -1,18 +1,16 @@
-import { useStore } from '@xyflow/react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { partitionCommand } from '../../../view/apps/commands.ts';
-import type { Card } from '../../../view/apps/geometry.ts';
+import type { AppObject } from '../../../protocol/index.ts';
 import { runKubectl } from '../../actions/objects.ts';
-import styles from '../../diagram/Cards.module.css';
+import styles from './Apps.module.css';
 import { isWatching } from '../../../state/watch.ts';
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
 
 /** A StatefulSet's partition as a line between two ordinals. Moving it patches the StatefulSet. */
-export function Partition({ card: { object, step } }: { readonly card: Extract<Card, { shape: 'partition' }> }): React.JSX.Element {
+export function Partition({ object, step }: { readonly object: AppObject; readonly step: number }): React.JSX.Element {
   const { t } = useTranslation('apps');
-  const zoom = useStore((state) => state.transform[2]);
   const replicas = object.controller?.replicas ?? 0;
   const stored = object.controller?.ordinals?.partition ?? 0;
   const position = Math.min(stored, replicas);
@@ -29,7 +27,7 @@ export function Partition({ card: { object, step } }: { readonly card: Extract<C
     cancel();
   };
   return (
-    <div className={styles['partition']} inert={isWatching} style={{ translate: `0 ${(value - position) * step}px` }}>
+    <div className={styles['partition']} inert={isWatching} style={{ top: value * step }}>
       <div
         role="slider"
         tabIndex={0}
@@ -44,7 +42,8 @@ export function Partition({ card: { object, step } }: { readonly card: Extract<C
           event.currentTarget.setPointerCapture(event.pointerId);
           startY.current = event.clientY;
         }}
-        onPointerMove={({ clientY }) => {
+        onPointerMove={({ clientY, currentTarget }) => {
+          const zoom = currentTarget.getBoundingClientRect().width / currentTarget.offsetWidth;
           if (startY.current !== undefined) moveTo(position + Math.round((clientY - startY.current) / zoom / step));
         }}
         onPointerUp={commit}

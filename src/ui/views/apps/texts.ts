@@ -4,13 +4,13 @@ import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '../../../i18n/en/apps.ts';
 import traffic from '../../../i18n/en/traffic.ts';
-import type { Format } from '../../../view/apps/geometry.ts';
+import type { Phrase } from '../../../protocol/index.ts';
 
 i18next.addResourceBundle('en', 'apps', en);
 i18next.addResourceBundle('en', 'traffic', traffic);
 
 /** Returns a function that formats a phrase in the current language. */
-export function useFormat(): Format {
+export function useFormat(): (phrase: Phrase) => string {
   const { t } = useTranslation('apps');
   // Each code has its own parameters, which the typed `t` cannot express for a union of codes.
   return useCallback(({ code, params }) => t(`phrase.${code}` as 'phrase.missing', params), [t]);

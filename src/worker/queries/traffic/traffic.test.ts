@@ -6,7 +6,7 @@ import { AUTOSCALED, deployment, service } from '../../../testing/apps-manifests
 import { StoryPlayer, apply, captionText } from '../../../testing/story.ts';
 import { sceneOf } from '../../../view/apps/scene.ts';
 import { columnsOf } from '../../../view/traffic/chart.ts';
-import { legsOf, pathOf, unlinkedLegs, withCalls } from '../../../view/traffic/dots.ts';
+import { type Legs, pathOf, unlinkedLegs, withCalls } from '../../../view/traffic/dots.ts';
 import { experimentsFor } from '../../../view/traffic/experiments.ts';
 import { WorldHost } from '../../host.ts';
 
@@ -131,7 +131,8 @@ spec:
     expect(routeEnds(traffic)).toEqual(['pods false']);
 
     const graph = ask(cluster.host, { type: 'apps', showSystem: false });
-    const legs = legsOf(sceneOf(withCalls(graph, unlinkedLegs(graph, traffic.sources)), { width: 1100, height: 600 }, () => ''));
+    const { edges } = sceneOf(withCalls(graph, unlinkedLegs(graph, traffic.sources)), { width: 1100, height: 900 });
+    const legs: Legs = (from, to) => (edges.some((edge) => edge.from === from && edge.to === to) ? 'M' : undefined);
     for (const request of traffic.sources.flatMap(({ requests }) => requests))
       expect(pathOf(request, legs).match(/M/g)).toHaveLength(request.route.length - 1);
   });

@@ -1,9 +1,8 @@
 // Requests as dots. Each dot repeats its trip in CSS, and takes another recent request for each trip while playback runs.
-import { use, useMemo, useState } from 'react';
+import { use, useState } from 'react';
 import type { TracedRequest } from '../../../../protocol/index.ts';
 import { useWorld } from '../../../../state/store.ts';
-import type { Scene } from '../../../../view/apps/scene.ts';
-import { type Legs, dotCounts, legsOf, pathOf } from '../../../../view/traffic/dots.ts';
+import { type Legs, dotCounts, pathOf } from '../../../../view/traffic/dots.ts';
 import { TrafficContext } from './context.ts';
 import styles from './Traffic.module.css';
 
@@ -40,20 +39,20 @@ function Dot({ requests, count, legs, motion, index }: DotsProps & { readonly in
   );
 }
 
-export function Dots(props: DotsProps): React.JSX.Element {
-  return (
-    <div className={styles['dots']} aria-hidden="true">
-      {Array.from({ length: props.count }, (_, index) => (
-        <Dot key={`${props.count} ${index}`} {...props} index={index} />
-      ))}
-    </div>
-  );
+export function Dots(props: DotsProps): React.ReactNode {
+  return Array.from({ length: props.count }, (_, index) => <Dot key={`${props.count} ${index}`} {...props} index={index} />);
 }
 
-export function SceneDots({ scene }: { readonly scene: Scene }): React.JSX.Element {
+export function SceneDots({
+  anchors,
+  between,
+}: {
+  readonly anchors: ReadonlyMap<string, string>;
+  readonly between: Legs;
+}): React.JSX.Element {
   const { sources = [] } = use(TrafficContext) ?? {};
   const motion = useWorld(({ playing, held }): Motion => (playing ? 'playing' : held ? 'frozen' : 'resting'));
-  const legs = useMemo(() => legsOf(scene), [scene]);
+  const legs: Legs = (from, to) => between(anchors.get(from) ?? from, anchors.get(to) ?? to);
   const counts = dotCounts(sources);
   return (
     <>

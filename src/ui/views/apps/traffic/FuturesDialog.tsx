@@ -9,8 +9,7 @@ import { Dialog } from '../../../kit/Dialog.tsx';
 import styles from './Futures.module.css';
 import { FuturesPlayer } from './FuturesPlayer.tsx';
 import { type FuturesRequest, badLineOf, useFutures } from './useFutures.ts';
-import { usePortrait } from '../../../kit/portrait.ts';
-import { formatClock } from './format.ts';
+import { formatClock } from '../../../../view/traffic/format.ts';
 
 const LENGTHS_SECONDS = [30, 120, 600];
 
@@ -119,7 +118,6 @@ function Comparison({ target, experiments }: ComparisonProps): React.JSX.Element
 export function CompareButton({ graph, target }: { readonly graph: AppsAnswer; readonly target: string }): React.JSX.Element {
   const { t } = useTranslation('traffic');
   const [open, setOpen] = useState<ComparisonProps>();
-  const isPortrait = usePortrait();
   const compare = (): void => {
     const { playing, model } = useWorld.getState();
     if (playing) world.pause();
@@ -128,15 +126,8 @@ export function CompareButton({ graph, target }: { readonly graph: AppsAnswer; r
   };
   return (
     <>
-      <Button
-        small
-        look="outlined"
-        {...(isPortrait && { icon: 'fork' })}
-        aria-label={t('futures.open')}
-        data-testid="compare-futures"
-        onClick={compare}
-      >
-        {!isPortrait && t('futures.open')}
+      <Button small look="outlined" data-testid="compare-futures" data-control data-no-export onClick={compare}>
+        {t('futures.open')}
       </Button>
       <Dialog
         open={open !== undefined}

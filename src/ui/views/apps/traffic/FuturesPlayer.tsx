@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Future } from '../../../../protocol/index.ts';
 import { columnsOf, scaleOf } from '../../../../view/traffic/chart.ts';
 import { Button } from '../../../kit/Button.tsx';
-import { formatClock } from './format.ts';
+import { formatClock } from '../../../../view/traffic/format.ts';
 import { FuturePicture } from './FuturePicture.tsx';
 import styles from './Futures.module.css';
 import { RequestsPlot } from './RequestsChart.tsx';

@@ -3,34 +3,27 @@ import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject, VisitorsTraffic } from '../../../../protocol/index.ts';
 import { world } from '../../../../state/store.ts';
-import { Icon } from '../../../kit/Icon.tsx';
+import { sendVisitors } from '../../../actions/objects.ts';
+import { Note, ObjectCard } from '../../../diagram/Card.tsx';
+import { Control } from '../Controls.tsx';
 import { TrafficContext } from './context.ts';
-import { formatCount, formatLatency } from './format.ts';
+import { formatCount, formatLatency } from '../../../../view/traffic/format.ts';
 import styles from './Traffic.module.css';
 
 type Visitors = NonNullable<AppObject['visitors']>;
 
 const RATES = [0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
-const FIRST_RATE = 10;
 /** Debounces the slider, so that several arrow key presses become one input. */
 const SETTLE_MS = 350;
 const FAILURES = ['refused', 'timeout', 'unresolved', 'noAddress'] as const;
 
-export function SendVisitors({ object: { kind, namespace, name } }: { readonly object: AppObject }): React.JSX.Element {
+export function SendVisitors({ object }: { readonly object: AppObject }): React.JSX.Element {
   const { t } = useTranslation('traffic');
-  const send = (): void =>
-    void world.input({ type: 'visitors', kind: kind === 'Ingress' ? kind : 'Service', namespace, name, rate: FIRST_RATE });
+  const label = t('visitors.sendTo', { kind: object.kind, name: object.name });
   return (
-    <button
-      type="button"
-      className={styles['send']}
-      aria-label={t('visitors.sendTo', { kind, name })}
-      data-testid="send-visitors"
-      onClick={send}
-    >
-      <Icon name="play" />
+    <Control icon="play" label={label} testId="send-visitors" onClick={() => sendVisitors(object)}>
       {t('visitors.send')}
-    </button>
+    </Control>
   );
 }
 
@@ -66,11 +59,11 @@ function RateSlider({ name, rate, onChange }: SliderProps): React.JSX.Element {
   const label = t('visitors.rate', { rate: formatCount(shown) });
   return (
     <>
-      <span title={t('visitors.sampled')}>{label}</span>
+      <b title={t('visitors.sampled')}>{label}</b>
       <input
         ref={slider}
         type="range"
-        className="nodrag nopan"
+        className={styles['slider']}
         min={0}
         max={RATES.length - 1}
         value={RATES.findLastIndex((each) => each <= shown)}
@@ -88,11 +81,11 @@ function Result({ traffic: { failing, lastFailure, latencyMs } }: { readonly tra
   const failure = FAILURES.find((each) => each === lastFailure);
   if (failing === 0 && latencyMs === undefined) return undefined;
   return (
-    <span className={styles['result']} data-testid="visitors-result" data-failing={failing > 0 || undefined}>
-      <b>{failing > 0 ? t('visitors.failing', { percent: Math.max(1, Math.round(failing * 100)) }) : t('visitors.answered')}</b>
-      {failing > 0 && (failure ? t(`failure.${failure}`) : `HTTP ${lastFailure}`)}
-      {failing === 0 && t('visitors.latency', { latency: formatLatency(latencyMs ?? 0) })}
-    </span>
+    <Note tone={failing > 0 ? 'bad' : 'good'} data-testid="visitors-result" data-failing={failing > 0 || undefined}>
+      {failing > 0
+        ? `${t('visitors.failing', { percent: Math.max(1, Math.round(failing * 100)) })} · ${failure ? t(`failure.${failure}`) : `HTTP ${lastFailure}`}`
+        : t('visitors.answered', { latency: formatLatency(latencyMs ?? 0) })}
+    </Note>
   );
 }
 
@@ -102,20 +95,17 @@ export function VisitorsCard({ object, visitors }: { readonly object: AppObject;
   const { target, kind, rate } = visitors;
   const traffic = use(TrafficContext)?.visitors.find((each) => each.target === target);
   const input = { type: 'visitors', kind, namespace, name } as const;
+  const remove = (): void => void world.input({ ...input, rate: 0, remove: true });
   return (
-    <div className={styles['visitors']} data-testid={`visitors-${kind}-${name}`} data-rate={rate}>
-      <b>{t('visitors.title')}</b>
+    <ObjectCard
+      anchor={object.key}
+      name={t('visitors.title')}
+      controls={<Control look="quiet" icon="close" label={t('visitors.remove', { name })} testId="remove-visitors" onClick={remove} />}
+      data-testid={`visitors-${kind}-${name}`}
+      data-rate={rate}
+    >
       <RateSlider name={name} rate={rate} onChange={(next) => world.input({ ...input, rate: next })} />
       {traffic && rate > 0 && <Result traffic={traffic} />}
-      <button
-        type="button"
-        aria-label={t('visitors.remove', { name })}
-        title={t('visitors.remove', { name })}
-        data-testid="remove-visitors"
-        onClick={() => void world.input({ ...input, rate: 0, remove: true })}
-      >
-        <Icon name="close" />
-      </button>
-    </div>
+    </ObjectCard>
   );
 }

@@ -1,6 +1,7 @@
 // Gives the cards of the Apps view the traffic at the playhead.
 import { createContext, use, useMemo } from 'react';
 import type { AppsAnswer, PodTraffic, TrafficAnswer } from '../../../../protocol/index.ts';
+import { useViews } from '../../../../state/views.ts';
 import { unlinkedLegs, withCalls } from '../../../../view/traffic/dots.ts';
 import { useAnswer } from '../../../actions/useAnswer.ts';
 
@@ -11,10 +12,8 @@ export function usePodTraffic(key: string): PodTraffic | undefined {
 }
 
 /** Queries the objects and the traffic. The graph also gets a link for each call that a pod has made. */
-export function useGraphWithTraffic(showSystem: boolean): {
-  readonly graph: AppsAnswer | undefined;
-  readonly traffic: TrafficAnswer | undefined;
-} {
+export function useGraphWithTraffic(): { readonly graph: AppsAnswer | undefined; readonly traffic: TrafficAnswer | undefined } {
+  const showSystem = useViews((state) => state.showSystem);
   const objects = useAnswer({ type: 'apps', showSystem }, true);
   const traffic = useAnswer({ type: 'traffic' });
   // Join the calls into a string, so that the scene is laid out again only when they change.

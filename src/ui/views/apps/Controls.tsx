@@ -1,40 +1,25 @@
 // The controls on a card. Each runs a kubectl command in the terminal.
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AppObject } from '../../protocol/index.ts';
-import { deleteCommand, rolloutCommand, scaleCommand, suspendCommand } from '../../view/apps/commands.ts';
-import { Icon, type IconName } from '../kit/Icon.tsx';
-import { Menu, MenuItem, MenuLine } from '../kit/Menu.tsx';
-import { runKubectl, setEdit } from '../actions/objects.ts';
-import styles from './Cards.module.css';
-import { isWatching } from '../../state/watch.ts';
+import type { AppObject } from '../../../protocol/index.ts';
+import { deleteCommand, rolloutCommand, scaleCommand, suspendCommand } from '../../../view/apps/commands.ts';
+import { Button, type ButtonProps } from '../../kit/Button.tsx';
+import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
+import { runKubectl, sendVisitors, setEdit } from '../../actions/objects.ts';
+import styles from './Apps.module.css';
+import { isWatching } from '../../../state/watch.ts';
 
 interface Props {
   readonly object: AppObject;
 }
 
-interface ControlProps {
-  readonly icon: IconName;
+interface ControlProps extends ButtonProps {
   readonly label: string;
   readonly testId: string;
-  readonly disabled?: boolean;
-  readonly onClick: () => void;
 }
 
-function Control({ icon, label, testId, disabled, onClick }: ControlProps): React.JSX.Element {
-  return (
-    <button
-      type="button"
-      className={styles['control']}
-      aria-label={label}
-      title={label}
-      aria-disabled={disabled || undefined}
-      data-testid={testId}
-      onClick={disabled ? undefined : onClick}
-    >
-      <Icon name={icon} />
-    </button>
-  );
+export function Control({ label, testId, ...rest }: ControlProps): React.JSX.Element {
+  return <Button small look="outlined" aria-label={label} hint={label} data-testid={testId} data-control {...rest} />;
 }
 
 /** Clicks within this time build on the last requested count, which the view may not show yet. */
@@ -54,19 +39,19 @@ function Stepper({ object, replicas }: Props & { readonly replicas: number }): R
   };
   const { name } = object;
   return (
-    <span className={styles['stepper']}>
+    <>
       <Control
         icon="minus"
         label={t('action.scaleDown', { name })}
         testId="scale-down"
-        disabled={replicas === 0}
+        unavailable={replicas === 0}
         onClick={() => scaleBy(-1)}
       />
       <b title={t('replicas', { count: replicas })} data-testid="replicas">
         {replicas}
       </b>
       <Control icon="add" label={t('action.scaleUp', { name })} testId="scale-up" onClick={() => scaleBy(1)} />
-    </span>
+    </>
   );
 }
 
@@ -90,7 +75,7 @@ export function Controls({ object }: Props): React.JSX.Element {
           icon="undo"
           label={t(rollout.canUndo ? 'action.undo' : 'action.noUndo')}
           testId="rollout-undo"
-          disabled={!rollout.canUndo}
+          unavailable={!rollout.canUndo}
           onClick={() => runKubectl(rolloutCommand(object, 'undo'))}
         />
       )}
@@ -99,18 +84,20 @@ export function Controls({ object }: Props): React.JSX.Element {
 }
 
 export function ActionMenu({ object }: Props): React.JSX.Element | null {
-  const { t } = useTranslation('apps');
+  const { t } = useTranslation(['apps', 'traffic']);
   if (isWatching) return null;
   const { kind, name, controller } = object;
-  const { rollout, containers } = controller ?? {};
+  const { rollout, containers, replicas } = controller ?? {};
   const toggle = rollout?.paused ? 'resume' : 'pause';
-  const trigger = (
-    <button type="button" className={styles['menu']} aria-label={t('action.menu', { kind, name })} data-testid="card-menu">
-      <Icon name="more" />
-    </button>
-  );
+  const label = t('action.menu', { kind, name });
+  const trigger = <Button small icon="more" className={styles['menu']} aria-label={label} data-testid="card-menu" data-control />;
   return (
     <Menu trigger={trigger} align="end">
+      {replicas !== undefined && (
+        <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas + 1))}>{t('action.scaleUp', { name })}</MenuItem>
+      )}
+      {!!replicas && <MenuItem onSelect={() => runKubectl(scaleCommand(object, replicas - 1))}>{t('action.scaleDown', { name })}</MenuItem>}
+      {object.acceptsVisitors && <MenuItem onSelect={() => sendVisitors(object)}>{t('traffic:visitors.send')}</MenuItem>}
       {containers && <MenuItem onSelect={() => setEdit({ field: 'image', object })}>{t('action.image')}</MenuItem>}
       {rollout && (
         <>

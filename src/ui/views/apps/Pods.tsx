@@ -1,0 +1,130 @@
+// A workload's pods. Their phases come straight from the model, so they change with each update.
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppObject, PodSummary } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
+import { frameAnchor } from '../../../view/apps/edges.ts';
+import { type Slot, dotsOf } from '../../../view/apps/pod-slots.ts';
+import type { Row } from '../../../view/apps/rows.ts';
+import type { Density } from '../../../view/apps/scene.ts';
+import { Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
+import { PodCard } from '../../diagram/PodCard.tsx';
+import styles from './Apps.module.css';
+import { ActionMenu } from './Controls.tsx';
+import { Partition } from './Partition.tsx';
+import { cardProps, usePod, useSelectedKey } from './parts.tsx';
+import { useFormat } from './texts.ts';
+import { usePodTraffic } from './traffic/context.ts';
+import { Cpu, Share } from './traffic/PodLoad.tsx';
+
+interface PodProps {
+  readonly object: AppObject;
+  readonly size?: Slot['size'];
+  readonly hasAddress?: boolean;
+  /** Shows the CPU use as a gauge, with the autoscaler's target as a share of the request. */
+  readonly cpuTarget?: number | undefined;
+}
+
+export function Pod({ object, size = 'card', hasAddress, cpuTarget }: PodProps): React.ReactNode {
+  const pod = usePod(object.key);
+  const traffic = usePodTraffic(object.key);
+  const isSelected = useSelectedKey() === object.key;
+  if (!pod) return undefined;
+  const isRunning = pod.phase === 'Running';
+  const place = [pod.node, pod.restarts > 0 ? `↻${pod.restarts}` : hasAddress && !traffic && pod.ip].filter(Boolean).join(' · ');
+  const cpu = traffic && isRunning && <Cpu traffic={traffic} target={size === 'card' ? cpuTarget : undefined} />;
+  const isGauge = cpu && cpuTarget !== undefined;
+  return (
+    <PodCard
+      pod={pod}
+      size={size}
+      detail={
+        isGauge ? (
+          cpu
+        ) : (
+          <>
+            {place} {cpu}
+          </>
+        )
+      }
+      hasBadge={!isGauge || object.outdated === true}
+      aside={size === 'card' ? undefined : pod.phase === 'Failed' ? pod.status : isGauge ? cpu : undefined}
+      controls={
+        <>
+          {traffic && (isRunning || traffic.share > 0) && <Share traffic={traffic} />}
+          <ActionMenu object={object} />
+        </>
+      }
+      data-testid={`object-Pod-${pod.name}`}
+      data-selected={isSelected || undefined}
+    />
+  );
+}
+
+/** Keyboard users reach these pods through the list, because a hundred tab stops would hide the other cards. */
+const Dot = memo(function Dot({ pod }: { readonly pod: PodSummary }): React.JSX.Element {
+  return <PodCard pod={pod} size="dot" tabIndex={-1} data-testid={`object-Pod-${pod.name}`} />;
+});
+
+export function Dots({ row, hasCount }: { readonly row: Row; readonly hasCount?: boolean }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const summaries = useWorld(({ model }) => model.pods);
+  const { shown, ready, total, failure } = dotsOf(row.pods.dots, summaries);
+  return (
+    <div className={styles['dots']} data-testid="pod-grid">
+      {hasCount && <b>{t('podsReady', { ready, total })}</b>}
+      {shown.map((pod) => (
+        <Dot key={pod.key} pod={pod} />
+      ))}
+      {total > shown.length && <Note>{`+${total - shown.length}`}</Note>}
+      {failure && <Note tone="bad">{failure}</Note>}
+    </div>
+  );
+}
+
+export function Pods({ row, density }: { readonly row: Row; readonly density: Density }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const format = useFormat();
+  const { root, pods, unmatched, owners } = row;
+  const cpuTarget = owners.find(({ autoscaler }) => autoscaler)?.autoscaler?.cpuTarget;
+  return (
+    <div data-area="pods" style={{ gridArea: 'pods' }}>
+      {root && pods.height > 0 && (
+        <Zone className={styles['pods']} anchor={frameAnchor(row)} workload={root.workload} style={{ minHeight: pods.height + 4 }}>
+          {pods.dots ? <Dots row={row} hasCount /> : pods.slots.length === 0 && <Note>{t('noPods')}</Note>}
+          {pods.slots.map(({ id, top, size, pod, vacancy, claims }) => (
+            <div key={id} className={styles['slot']} style={{ top }}>
+              {pod && <Pod object={pod} size={size} hasAddress={density === 'large'} cpuTarget={cpuTarget} />}
+              {vacancy && (
+                <ObjectCard
+                  size="line"
+                  isAbsent
+                  name={vacancy.label}
+                  aside={t(`vacancy.${vacancy.reason}`)}
+                  data-testid={`vacancy-${vacancy.label}`}
+                />
+              )}
+              {claims.map((claim) => (
+                <ObjectCard
+                  key={claim.key}
+                  {...cardProps(claim)}
+                  size="line"
+                  kind="PVC"
+                  aside={claim.facts.map(format)}
+                  controls={<ActionMenu object={claim} />}
+                />
+              ))}
+            </div>
+          ))}
+          {pods.ordinalPitch && root.controller?.ordinals?.partition !== undefined && <Partition object={root} step={pods.ordinalPitch} />}
+        </Zone>
+      )}
+      {unmatched.map((object) => (
+        <ObjectCard key={object.key} {...cardProps(object)}>
+          {object.problem && <Note tone="bad">{format(object.problem)}</Note>}
+          <Note>{object.facts.map(format)}</Note>
+        </ObjectCard>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+// The namespaces, each with a row or a tile for every workload.
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppObject } from '../../../protocol/index.ts';
+import type { Row } from '../../../view/apps/rows.ts';
+import { type Density, type Scene, gridOf } from '../../../view/apps/scene.ts';
+import { inspectObject } from '../../actions/inspect.ts';
+import { Note, Zone } from '../../diagram/Card.tsx';
+import styles from './Apps.module.css';
+import { AppCard, ManagerCard, Tile } from './Cards.tsx';
+import { Pods } from './Pods.tsx';
+
+function Cards({
+  area,
+  objects,
+  density,
+}: {
+  readonly area: string;
+  readonly objects: readonly AppObject[];
+  readonly density: Density;
+}): React.ReactNode {
+  return (
+    objects.length > 0 && (
+      <div data-area={area} style={{ gridArea: area }}>
+        {objects.map((object) => (
+          <AppCard key={object.key} object={object} density={density} />
+        ))}
+      </div>
+    )
+  );
+}
+
+function WorkloadRow({ row, scene }: { readonly row: Row; readonly scene: Scene }): React.JSX.Element {
+  const { density } = scene;
+  return (
+    <div className={styles['row']} style={gridOf(scene, row)}>
+      <Cards area="entries" objects={row.entries} density={density} />
+      <Cards area="services" objects={row.services} density={density} />
+      <Pods row={row} density={density} />
+      <div data-area="managers" style={{ gridArea: 'managers' }}>
+        {row.managers.map((object) => (
+          <ManagerCard key={object.key} object={object} />
+        ))}
+      </div>
+      <Cards area="owners" objects={row.owners} density={density} />
+      <Cards area="attachments" objects={row.attachments} density={density} />
+    </div>
+  );
+}
+
+export const Zones = memo(function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const { zones, density, shape, isFramed } = scene;
+  const labelOf = (namespace: string): React.ReactNode =>
+    namespace === '' ? (
+      t('clusterWide')
+    ) : (
+      <button type="button" data-testid={`object-Namespace-${namespace}`} onClick={() => inspectObject(`namespaces//${namespace}`)}>
+        {t('namespace')} <b>{namespace}</b>
+      </button>
+    );
+  const Item = density === 'tile' ? Tile : WorkloadRow;
+  return (
+    <div className={styles['zones']} data-density={density} data-layout={shape} data-framed={isFramed}>
+      {zones.map(({ namespace, rows, loose }) => (
+        <Zone key={namespace} label={isFramed && labelOf(namespace)} data-testid={`zone-${namespace}`}>
+          {rows.length > 0 && (
+            <div className={styles['rows']}>
+              {rows.map((row) => (
+                <Item key={row.key} row={row} scene={scene} />
+              ))}
+            </div>
+          )}
+          <Cards area="loose" objects={loose} density={density} />
+          {rows.length + loose.length === 0 && <Note>{t('emptyNamespace')}</Note>}
+        </Zone>
+      ))}
+    </div>
+  );
+});

@@ -1,0 +1,33 @@
+// What the pictures of the Apps view share.
+import { useTranslation } from 'react-i18next';
+import type { Named, PodSummary } from '../../../protocol/index.ts';
+import { useSelection } from '../../../state/selection.ts';
+import { useWorld } from '../../../state/store.ts';
+import type { AppPicture } from '../../../state/views.ts';
+import { type CardProps, Note } from '../../diagram/Card.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+
+export function useSelectedKey(): string | undefined {
+  return useSelection(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
+}
+
+export function usePod(key: string): PodSummary | undefined {
+  return useWorld(({ model }) => model.pods.get(key.slice('pods/'.length)));
+}
+
+/** Returns the props that tie a card to an object. */
+export function cardProps({ key, kind, namespace, name, missing }: Named): Pick<Named, 'kind' | 'name'> & CardProps {
+  const testId = missing ? `missing-${kind}${name && `-${name}`}` : `object-${kind}-${name}`;
+  const data = { 'data-testid': testId, 'data-namespace': namespace };
+  return { kind, name, anchor: key, objectKey: missing ? undefined : key, isAbsent: missing, ...data };
+}
+
+export function Empty({ picture }: { readonly picture: AppPicture }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  return <EmptyState title={t(`${picture}.empty`)} text={t(`${picture}.hint`)} />;
+}
+
+export function More({ count }: { readonly count: number }): React.ReactNode {
+  const { t } = useTranslation('apps');
+  return count > 0 && <Note>{t('more', { count })}</Note>;
+}

@@ -1,0 +1,79 @@
+// The keys of ConfigMaps and Secrets, and their copies in variables and files.
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { CopyGroup } from '../../../../protocol/index.ts';
+import { world } from '../../../../state/store.ts';
+import { useViews } from '../../../../state/views.ts';
+import { isWatching } from '../../../../state/watch.ts';
+import { copyAnchor, settingLinks } from '../../../../view/apps/topics.ts';
+import { useAnswer } from '../../../actions/useAnswer.ts';
+import { Note, ObjectCard, Row } from '../../../diagram/Card.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { Empty, cardProps } from '../parts.tsx';
+import { Topic, TopicPod } from './Topic.tsx';
+
+const MASK = '••••••';
+const TONES = { current: undefined, unknown: undefined, updated: 'now', stale: 'warn', missing: 'bad' } as const;
+
+function Copies({ pod, group }: { readonly pod: string; readonly group: CopyGroup }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const { form, container, path, copies } = group;
+  return (
+    <ObjectCard size="line" kind={container} name={t(`settings.${form}`, { path })} data-part="copies">
+      <Note>{t(`settings.${form}Rule`)}</Note>
+      {copies.map((copy) => {
+        const { name, source, value, state } = copy;
+        const isMasked = source.startsWith('secrets/') && state !== 'missing' && state !== 'unknown';
+        return (
+          <Row key={name} anchor={copyAnchor(pod, group, copy)} tone={TONES[state]} data-testid={`copy-${name}`} data-state={state}>
+            <code>{name}</code>
+            <b>{value ?? (isMasked && MASK)}</b>
+            <span>{state !== 'current' && state !== 'unknown' && t(`settings.${state}`)}</span>
+          </Row>
+        );
+      })}
+    </ObjectCard>
+  );
+}
+
+export function Settings(): React.ReactNode {
+  const { t } = useTranslation('apps');
+  const [isRevealed, setRevealed] = useState(false);
+  const canReveal = !isWatching && !world.config.snapshot;
+  const reveal = isRevealed && canReveal;
+  const answer = useAnswer({ type: 'appSettings', showSystem: useViews((state) => state.showSystem), reveal }, true);
+  if (!answer?.sources.length) return answer && <Empty picture="settings" />;
+  return (
+    <Topic picture="settings" links={settingLinks(answer)} more={answer.more}>
+      <div>
+        {answer.sources.map((source) => (
+          <ObjectCard key={source.key} {...cardProps(source)}>
+            {source.missing && <Note tone="bad">{t('phrase.missing')}</Note>}
+            {source.entries.map(({ name, value }) => (
+              <Row key={name} anchor={`${source.key} ${name}`} data-testid={`key-${name}`}>
+                <code>{name}</code>
+                <b>{value ?? MASK}</b>
+              </Row>
+            ))}
+            {source.moreEntries > 0 && <Note>{`+${source.moreEntries}`}</Note>}
+            {canReveal && source.kind === 'Secret' && !source.missing && (
+              <Button small look="outlined" data-testid="reveal-secrets" data-control data-no-export onClick={() => setRevealed(!reveal)}>
+                {t(reveal ? 'settings.mask' : 'settings.reveal')}
+              </Button>
+            )}
+          </ObjectCard>
+        ))}
+      </div>
+      <div>
+        {answer.pods.map(({ key, count, groups }) => (
+          <TopicPod key={key} podKey={key} count={count} size="large">
+            {groups.map((group) => (
+              <Copies key={group.container + group.path} pod={key} group={group} />
+            ))}
+          </TopicPod>
+        ))}
+        {answer.pods.length === 0 && <Note>{t('settings.unused')}</Note>}
+      </div>
+    </Topic>
+  );
+}
