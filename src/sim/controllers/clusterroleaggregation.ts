@@ -1,61 +1,46 @@
-// Fills in the rules of aggregated ClusterRoles (models pkg/controller/clusterroleaggregation).
+// Keeps the rules of an aggregated ClusterRole equal to those of the roles that it selects.
 import { by } from '../../base/order.ts';
 import type { ClusterRole } from '../api/generated/types.ts';
 import { canonicalJson } from '../api/hash.ts';
+import { keyOf } from '../api/meta.ts';
 import { CLUSTER_ROLES } from '../api/resources.ts';
 import { matchesLabelSelector } from '../api/selectors.ts';
 import { patchRequest } from '../client/requests.ts';
-import type { Controller, Round, Scope } from './controller.ts';
-import { END, endAfter, write } from './writes.ts';
+import type { Scope } from './controller.ts';
+import { judging } from './verdicts.ts';
+import type { JudgingController, Verdict } from './verdicts.ts';
+import { END, write } from './writes.ts';
 
 const NAME = 'clusterrole-aggregation-controller';
+const rolesIn = (scope: Scope): ClusterRole[] => [...scope.informer('clusterroles').objects.values()] as ClusterRole[];
 
-type Rules = NonNullable<ClusterRole['rules']>;
-
-export const clusterRoleAggregationController: Controller<undefined, 'apply'> = {
-  name: NAME,
-  watches: ['clusterroles'],
-  workers: 5,
-  // Any role may be aggregated into any other, so requeue all aggregated roles.
-  onChange(_change, _state, scope, enqueue) {
-    for (const [name, role] of scope.informer('clusterroles').objects) if ((role as ClusterRole).aggregationRule) enqueue(name);
-  },
-  reconcile(name, _state, scope) {
-    const role = scope.informer('clusterroles').get(name) as ClusterRole | undefined;
-    return role?.aggregationRule ? aggregate(role, scope) : END;
-  },
-  proceed: (_name, _progress, results) => endAfter(results),
-};
-
-function aggregate(role: ClusterRole, scope: Scope): Round<'apply'> {
-  const { name = '' } = role.metadata;
-  const rules = rulesFor(role, scope);
-  if (canonicalJson(rules) === canonicalJson(role.rules ?? [])) return END;
-  const applied = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules };
-  const spec = { ...patchRequest(CLUSTER_ROLES, '', name, 'apply', applied), options: { fieldManager: NAME, force: true } };
+function verdict(role: ClusterRole, scope: Scope): Verdict {
+  const { aggregationRule, rules: own = [] } = role;
+  if (!aggregationRule) return END;
+  const name = keyOf(role);
+  const others = rolesIn(scope)
+    .filter((other) => other !== role)
+    .sort(by(keyOf));
+  const selected = (aggregationRule.clusterRoleSelectors ?? [])
+    .flatMap((selector) => others.filter(({ metadata }) => matchesLabelSelector(selector, metadata.labels)))
+    .flatMap((other) => other.rules ?? []);
+  const texts = selected.map(canonicalJson);
+  const rules = selected.filter((_, at) => texts.indexOf(texts[at] as string) === at);
+  if (canonicalJson(rules) === canonicalJson(own)) return END;
+  const patch = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules };
+  const actions = [{ code: 'aggregateRules', params: { name, count: rules.length } }];
   return {
-    writes: [write('applyRules', spec)],
-    progress: 'apply',
-    explanation: {
-      about: 'plan',
-      controller: NAME,
-      key: name,
-      observed: { rules: role.rules?.length ?? 0 },
-      desired: { rules: rules.length },
-      actions: [{ code: 'aggregateRules', params: { name, count: rules.length } }],
-    },
+    send: write('applyRules', { ...patchRequest(CLUSTER_ROLES, '', name, 'apply', patch), options: { fieldManager: NAME, force: true } }),
+    explanation: { about: 'plan', controller: NAME, key: name, observed: { rules: own.length }, desired: { rules: rules.length }, actions },
   };
 }
 
-/** Returns the deduplicated rules of all selected roles, ordered by role name. */
-function rulesFor({ aggregationRule, metadata }: ClusterRole, scope: Scope): Rules {
-  const rules = new Map<string, Rules[number]>();
-  const others = ([...scope.informer('clusterroles').objects.values()] as ClusterRole[]).sort(by((role) => role.metadata.name ?? ''));
-  for (const selector of aggregationRule?.clusterRoleSelectors ?? []) {
-    for (const other of others) {
-      if (other.metadata.name === metadata.name || !matchesLabelSelector(selector, other.metadata.labels)) continue;
-      for (const rule of other.rules ?? []) rules.set(canonicalJson(rule), rules.get(canonicalJson(rule)) ?? rule);
-    }
-  }
-  return [...rules.values()];
-}
+export const clusterRoleAggregationController: JudgingController = {
+  name: NAME,
+  watches: ['clusterroles'],
+  workers: 5,
+  onChange(_change, _state, scope, enqueue) {
+    for (const role of rolesIn(scope)) if (role.aggregationRule) enqueue(keyOf(role));
+  },
+  ...judging({ of: 'clusterroles', verdict }),
+};

@@ -1,83 +1,58 @@
-// Creates the PVCs of generic ephemeral volumes (models volume/ephemeral).
+// Creates the PersistentVolumeClaim of each generic ephemeral volume of a pod.
 import type { PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import { keyFor, keyOf } from '../api/meta.ts';
+import type { ApiObject } from '../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS } from '../api/resources.ts';
 import { claimOwnerError } from '../api/volumes.ts';
 import { createRequest } from '../client/requests.ts';
-import { errorText, isSuccess } from './api-errors.ts';
-import type { Controller, Round, Scope } from './controller.ts';
+import { errorText } from './api-errors.ts';
+import type { Round, Scope, WriteResult } from './controller.ts';
 import { controllerRef } from './owners.ts';
-import { END, onlyResult, write } from './writes.ts';
+import { judging } from './verdicts.ts';
+import type { JudgingController, Verdict } from './verdicts.ts';
+import { END, write } from './writes.ts';
 
-/** The volume whose claim is being created, and the volumes still to process. */
-interface Progress {
-  readonly pod: Pod;
-  readonly volume: string;
-  readonly rest: readonly Volume[];
+const ephemeralVolumes = (pod: Pod): readonly Volume[] => pod.spec?.volumes?.filter(({ ephemeral }) => ephemeral) ?? [];
+const claimPrefix = (pod: Pod): string => `${pod.metadata.name}-`;
+/** The name of the volume whose claim was requested. */
+const volumeOf = (pod: Pod, { write: { spec } }: WriteResult): string =>
+  (spec.body as ApiObject).metadata.name?.slice(claimPrefix(pod).length) ?? '';
+
+function complaint(pod: Pod, volume: string, problem: string): Round<never> {
+  const message = `ephemeral volume ${volume}: ${problem}`;
+  return { events: [{ about: pod, type: 'Warning', reason: 'FailedBinding', message }], error: `pod ${keyOf(pod)}, ${message}` };
 }
 
-export const ephemeralVolumeController: Controller<undefined, Progress> = {
+function verdictOnVolume(pod: Pod, volume: Volume, scope: Scope): Verdict | undefined {
+  const [name, namespace] = [claimPrefix(pod) + volume.name, pod.metadata.namespace ?? ''];
+  const cached = scope.informer('persistentvolumeclaims').get(keyFor(namespace, name));
+  const problem = cached && claimOwnerError(pod, cached as PersistentVolumeClaim);
+  if (cached) return problem ? complaint(pod, volume.name, problem) : undefined;
+  const { metadata: { annotations, labels } = {}, spec } = volume.ephemeral?.volumeClaimTemplate ?? {};
+  const metadata = { name, ...(annotations && { annotations }), ...(labels && { labels }), ownerReferences: [controllerRef(pod)] };
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec };
+  return { ask: write('createClaim', createRequest(PERSISTENT_VOLUME_CLAIMS, claim, namespace)) };
+}
+
+export const ephemeralVolumeController: JudgingController = {
   name: 'ephemeral-volume-controller',
   eventSource: 'ephemeral_volume',
   watches: ['pods', 'persistentvolumeclaims'],
   workers: 5,
   workersOption: 'concurrent-ephemeralvolume-syncs',
-  onChange({ type, informer, object }, _state, scope, enqueue) {
-    if (informer === 'pods') {
-      if (type === 'added' && (object as Pod).spec?.volumes?.some(({ ephemeral }) => ephemeral !== undefined)) enqueue(keyOf(object));
-    } else if (type === 'deleted') for (const pod of scope.informer('pods').byIndex('claim', keyOf(object))) enqueue(keyOf(pod));
+  onChange({ informer, type, object }, _state, scope, enqueue) {
+    if (informer === 'pods' && type === 'added' && ephemeralVolumes(object as Pod).length > 0) enqueue(keyOf(object));
+    if (informer !== 'pods' && type === 'deleted')
+      for (const pod of scope.informer('pods').byIndex('claim', keyOf(object))) enqueue(keyOf(pod));
   },
-  reconcile(key, _state, scope) {
-    const pod = scope.informer('pods').get(key) as Pod | undefined;
-    return pod && pod.metadata.deletionTimestamp === undefined ? createNext(pod, pod.spec?.volumes ?? [], scope) : END;
-  },
-  proceed(_key, { pod, volume, rest }, results, _state, scope) {
-    const result = onlyResult(results);
-    return isSuccess(result)
-      ? createNext(pod, rest, scope)
-      : failBinding(pod, volume, `create PVC ${claimName(pod, volume)}: ${errorText(result)}`);
-  },
-};
-
-/** Creates the first claim that is missing. */
-function createNext(pod: Pod, volumes: readonly Volume[], scope: Scope): Round<Progress> {
-  const { namespace = '' } = pod.metadata;
-  for (const [at, volume] of volumes.entries()) {
-    if (!volume.ephemeral) continue;
-    const existing = scope.informer('persistentvolumeclaims').get(keyFor(namespace, claimName(pod, volume.name))) as
-      | PersistentVolumeClaim
-      | undefined;
-    if (!existing) {
-      const progress = { pod, volume: volume.name, rest: volumes.slice(at + 1) };
-      return { writes: [write('createClaim', createRequest(PERSISTENT_VOLUME_CLAIMS, claimOf(pod, volume), namespace))], progress };
-    }
-    const problem = claimOwnerError(pod, existing);
-    if (problem !== undefined) return failBinding(pod, volume.name, problem);
-  }
-  return END;
-}
-
-function failBinding(pod: Pod, volume: string, problem: string): Round<Progress> {
-  const message = `ephemeral volume ${volume}: ${problem}`;
-  return { events: [{ about: pod, type: 'Warning', reason: 'FailedBinding', message }], error: `pod ${keyOf(pod)}, ${message}` };
-}
-
-function claimName(pod: Pod, volume: string): string {
-  return `${pod.metadata.name ?? ''}-${volume}`;
-}
-
-function claimOf(pod: Pod, { name, ephemeral }: Volume): PersistentVolumeClaim {
-  const template = ephemeral?.volumeClaimTemplate;
-  const { annotations, labels } = template?.metadata ?? {};
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: {
-      name: claimName(pod, name),
-      ...(annotations ? { annotations } : {}),
-      ...(labels ? { labels } : {}),
-      ownerReferences: [controllerRef(pod)],
+  ...judging<Pod>({
+    of: 'pods',
+    verdict(pod, scope, answer) {
+      const volumes = pod.metadata.deletionTimestamp === undefined ? ephemeralVolumes(pod) : [];
+      const open = volumes.slice(volumes.findIndex(({ name }) => answer && name === volumeOf(pod, answer)) + 1);
+      return open.map((volume) => verdictOnVolume(pod, volume, scope)).find(Boolean) ?? END;
     },
-    spec: template?.spec,
-  };
-}
+    failure: (pod, answer) =>
+      complaint(pod, volumeOf(pod, answer), `create PVC ${claimPrefix(pod)}${volumeOf(pod, answer)}: ${errorText(answer)}`),
+  }),
+};

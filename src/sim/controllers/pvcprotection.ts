@@ -1,70 +1,56 @@
-// Blocks the deletion of a PVC while a scheduled pod uses it (models volume/pvcprotection).
+// Blocks the deletion of a PersistentVolumeClaim while a pod uses it.
 import type { PersistentVolumeClaim, Pod } from '../api/generated/types.ts';
-import { keyOf } from '../api/meta.ts';
-import type { ApiObject } from '../api/meta.ts';
+import { keyFor, keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS, PODS } from '../api/resources.ts';
-import { claimsOfPod, claimOwnerError } from '../api/volumes.ts';
-import { listRequest, NO_OPTIONS, updateRequest } from '../client/requests.ts';
-import { errorText, isNotFound, isSuccess } from './api-errors.ts';
-import type { Controller, Round } from './controller.ts';
+import { claimOwnerError, claimsOfPod } from '../api/volumes.ts';
+import { NO_OPTIONS, listRequest, updateRequest } from '../client/requests.ts';
+import type { Scope, WriteResult } from './controller.ts';
 import { addedFinalizer, isHeld, removedFinalizer } from './finalizers.ts';
 import { isTerminal } from './pods.ts';
-import { END, endAfter, onlyResult, write } from './writes.ts';
+import { judging } from './verdicts.ts';
+import type { JudgingController, Verdict } from './verdicts.ts';
+import { END, write } from './writes.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
-export type Progress = { readonly step: 'pods'; readonly claim: PersistentVolumeClaim } | { readonly step: 'update' };
+const CLAIMS = 'persistentvolumeclaims';
 
-export const pvcProtectionController: Controller<undefined, Progress> = {
-  name: 'persistentvolumeclaim-protection-controller',
-  serviceAccount: 'pvc-protection-controller',
-  watches: ['persistentvolumeclaims', 'pods'],
-  workers: 1,
-  onChange({ type, informer, object }, _state, scope, enqueue) {
-    if (informer === 'persistentvolumeclaims') {
-      if (type !== 'deleted' && (isHeld(object, FINALIZER) || addedFinalizer(object, FINALIZER) !== undefined)) enqueue(keyOf(object));
-      return;
-    }
-    // A running pod cannot unblock a claim's deletion.
-    const pod = object as Pod;
-    if (type !== 'deleted' && !isTerminal(pod) && (pod.spec?.nodeName ?? '') !== '') return;
-    if ((pod.spec?.volumes ?? []).length === 0) return;
-    for (const { name } of claimsOfPod(pod)) {
-      const claim = scope.informer('persistentvolumeclaims').get(`${pod.metadata.namespace ?? ''}/${name}`);
-      if (claim && isHeld(claim, FINALIZER)) enqueue(keyOf(claim));
-    }
-  },
-  reconcile(key, _state, scope) {
-    const claim = scope.informer('persistentvolumeclaims').get(key) as PersistentVolumeClaim | undefined;
-    if (!claim) return END;
-    if (!isHeld(claim, FINALIZER))
-      return update(claim.metadata.deletionTimestamp === undefined ? addedFinalizer(claim, FINALIZER) : undefined);
-    for (const pod of scope.informer('pods').byIndex('claim', key)) if (podUsesClaim(pod as Pod, claim)) return END;
-    // The cache may be missing a new pod, so list pods from the API server before removing the finalizer.
-    return {
-      writes: [write('listPods', listRequest(PODS, claim.metadata.namespace ?? '', NO_OPTIONS))],
-      progress: { step: 'pods', claim },
-    };
-  },
-  proceed(_key, progress, results) {
-    if (progress.step === 'update') return endAfter(results, isNotFound);
-    const result = onlyResult(results);
-    if (!isSuccess(result)) return { error: errorText(result) };
-    const { items = [] } = result.body as ApiObject & { readonly items?: readonly Pod[] };
-    const { claim } = progress;
-    return items.some((pod) => podUsesClaim(pod, claim)) ? END : update(removedFinalizer(claim, FINALIZER));
-  },
-};
-
-/** Whether a scheduled pod uses the claim. A pod that its kubelet has shut down no longer uses its ephemeral volume claims. */
-function podUsesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
-  if ((pod.spec?.nodeName ?? '') === '') return false;
-  const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
-  const shutDown = deletionTimestamp !== undefined && deletionGracePeriodSeconds === 0;
-  return claimsOfPod(pod).some(
-    ({ name, ephemeral }) => name === claim.metadata.name && !(ephemeral && (shutDown || claimOwnerError(pod, claim) !== undefined)),
+/** A pod that has been shut down no longer holds its own ephemeral claim, which would otherwise hold the pod in turn. */
+function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  const isShutDown = pod.metadata.deletionTimestamp !== undefined && pod.metadata.deletionGracePeriodSeconds === 0;
+  const holdsEphemeral = !isShutDown && !claimOwnerError(pod, claim);
+  return (
+    Boolean(pod.spec?.nodeName) &&
+    claimsOfPod(pod).some(({ name, ephemeral }) => name === claim.metadata.name && (!ephemeral || holdsEphemeral))
   );
 }
 
-function update(claim: PersistentVolumeClaim | undefined): Round<Progress> {
-  return claim ? { writes: [write('setFinalizer', updateRequest(PERSISTENT_VOLUME_CLAIMS, claim))], progress: { step: 'update' } } : END;
+const saving = (claim: PersistentVolumeClaim | undefined): Verdict =>
+  claim ? { send: write('setFinalizer', updateRequest(PERSISTENT_VOLUME_CLAIMS, claim)) } : END;
+
+/** The cache may not show a pod that has just been scheduled, so the server's list has the last word before a release. */
+function verdict(claim: PersistentVolumeClaim, scope: Scope, answer?: WriteResult): Verdict {
+  const { deletionTimestamp, namespace = '' } = claim.metadata;
+  if (deletionTimestamp === undefined) return saving(addedFinalizer(claim, FINALIZER));
+  const pods = answer ? (answer.body as { readonly items?: readonly Pod[] }).items : scope.informer('pods').byIndex('claim', keyOf(claim));
+  if (!isHeld(claim, FINALIZER) || [...(pods ?? [])].some((pod) => uses(pod as Pod, claim))) return END;
+  return answer ? saving(removedFinalizer(claim, FINALIZER)) : { ask: write('listPods', listRequest(PODS, namespace, NO_OPTIONS)) };
 }
+
+export const pvcProtectionController: JudgingController = {
+  name: 'persistentvolumeclaim-protection-controller',
+  serviceAccount: 'pvc-protection-controller',
+  watches: [CLAIMS, 'pods'],
+  workers: 1,
+  onChange({ informer, type, object }, _state, scope, enqueue) {
+    const pod = object as Pod;
+    if (informer === CLAIMS) {
+      if (type !== 'deleted' && (isHeld(object, FINALIZER) || addedFinalizer(object, FINALIZER))) enqueue(keyOf(object));
+    } else if (type === 'deleted' || isTerminal(pod) || !pod.spec?.nodeName) {
+      for (const { name } of claimsOfPod(pod)) {
+        const claim = scope.informer(CLAIMS).get(keyFor(pod.metadata.namespace, name));
+        if (claim && isHeld(claim, FINALIZER)) enqueue(keyOf(claim));
+      }
+    }
+  },
+  ...judging({ of: CLAIMS, verdict, mayBeGone: 'setFinalizer' }),
+};

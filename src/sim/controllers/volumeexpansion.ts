@@ -1,54 +1,42 @@
-// Reports that a resized PVC is waiting for an external resizer (models volume/expand). The controller manager cannot expand any simulated
-// volume itself.
+// Notes on a claim that asks for more space that it waits for a CSI resizer. No volume is resized here.
 import type { PersistentVolume, PersistentVolumeClaim } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
-import { PERSISTENT_VOLUMES } from '../api/resources.ts';
 import { compareQuantities } from '../api/quantity.ts';
+import { PERSISTENT_VOLUMES } from '../api/resources.ts';
 import { storageOf } from '../api/volumes.ts';
 import { getRequest } from '../client/requests.ts';
-import { errorText, isSuccess } from './api-errors.ts';
-import type { Controller } from './controller.ts';
-import { END, onlyResult, write } from './writes.ts';
+import { errorText } from './api-errors.ts';
+import { judging } from './verdicts.ts';
+import type { JudgingController } from './verdicts.ts';
+import { END, write } from './writes.ts';
 
-function requestedStorage({ spec }: PersistentVolumeClaim) {
-  return storageOf(spec?.resources?.requests);
-}
+type Amounts = Parameters<typeof storageOf>[0];
+const exceeds = (a: Amounts, b: Amounts): boolean => compareQuantities(storageOf(a), storageOf(b)) > 0;
+const requested = ({ spec }: PersistentVolumeClaim): Amounts => spec?.resources?.requests;
 
-function grown(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): boolean {
-  return (
-    compareQuantities(requestedStorage(claim), requestedStorage(old)) > 0 ||
-    compareQuantities(storageOf(claim.status?.capacity), storageOf(old.status?.capacity)) > 0
-  );
-}
-
-export const volumeExpansionController: Controller<undefined, PersistentVolumeClaim> = {
+export const volumeExpansionController: JudgingController = {
   name: 'persistentvolume-expander-controller',
   serviceAccount: 'expand-controller',
   eventSource: 'volume_expand',
   watches: ['persistentvolumeclaims'],
   workers: 10,
-  onChange({ type, object, old }, _state, _scope, enqueue) {
-    const claim = object as PersistentVolumeClaim;
-    if (claim.status?.phase !== 'Bound' || type === 'deleted') return;
-    if (type === 'added' || (old && grown(claim, old as PersistentVolumeClaim))) enqueue(keyOf(claim));
+  onChange({ type, object, old = object }, _state, _scope, enqueue) {
+    const [claim, before] = [object, old] as [PersistentVolumeClaim, PersistentVolumeClaim];
+    const hasGrown = exceeds(requested(claim), requested(before)) || exceeds(claim.status?.capacity, before.status?.capacity);
+    if (claim.status?.phase === 'Bound' && (type === 'added' || (type === 'updated' && hasGrown))) enqueue(keyOf(claim));
   },
-  reconcile(key, _state, scope) {
-    const claim = scope.informer('persistentvolumeclaims').get(key) as PersistentVolumeClaim | undefined;
-    return claim
-      ? { writes: [write('getVolume', getRequest(PERSISTENT_VOLUMES, '', claim.spec?.volumeName ?? ''))], progress: claim }
-      : END;
-  },
-  proceed(key, claim, results) {
-    const result = onlyResult(results);
-    if (!isSuccess(result)) return { error: `failed to get PV ${JSON.stringify(claim.spec?.volumeName ?? '')}: ${errorText(result)}` };
-    const bound = (result.body as PersistentVolume).spec?.claimRef;
-    if (bound?.namespace !== claim.metadata.namespace || bound?.uid !== claim.metadata.uid)
-      return { error: `persistent Volume is not bound to PVC being updated : ${key}` };
-    if (compareQuantities(requestedStorage(claim), storageOf(claim.status?.capacity)) <= 0) return END;
-    return {
-      events: [
-        { about: claim, type: 'Normal', reason: 'ExternalExpanding', message: 'waiting for an external controller to expand this PVC' },
-      ],
-    };
-  },
+  ...judging<PersistentVolumeClaim>({
+    of: 'persistentvolumeclaims',
+    verdict(claim, _scope, answer) {
+      if (!answer) return { ask: write('getVolume', getRequest(PERSISTENT_VOLUMES, '', claim.spec?.volumeName ?? '')) };
+      const holder = (answer.body as PersistentVolume).spec?.claimRef;
+      if (holder?.namespace !== claim.metadata.namespace || holder?.uid !== claim.metadata.uid)
+        return { error: `persistent Volume is not bound to PVC being updated : ${keyOf(claim)}` };
+      const message = 'waiting for an external controller to expand this PVC';
+      return exceeds(requested(claim), claim.status?.capacity)
+        ? { events: [{ about: claim, type: 'Normal', reason: 'ExternalExpanding', message }] }
+        : END;
+    },
+    failure: (claim, answer) => ({ error: `failed to get PV "${claim.spec?.volumeName ?? ''}": ${errorText(answer)}` }),
+  }),
 };

@@ -1,71 +1,96 @@
-// Checks an eviction against a PodDisruptionBudget, and deducts it from the budget.
-import { findCondition } from '../../api/conditions.ts';
+// What a PodDisruptionBudget says to the eviction of a pod.
+import { findCondition, isPodReady } from '../../api/conditions.ts';
 import type { Pod, PodDisruptionBudget } from '../../api/generated/types.ts';
-import { StatusError, forbidden, tooManyRequests } from '../../api/status.ts';
-import type { Status, StatusDetails } from '../../api/status.ts';
+import { forbidden, tooManyRequests } from '../../api/status.ts';
+import type { Status } from '../../api/status.ts';
 
 const CONDITION = 'DisruptionAllowed';
-const MAX_UNCONFIRMED_EVICTIONS = 2000;
+const MAX_DISRUPTED_PODS = 2000;
 
-function statusOf({ status }: PodDisruptionBudget): Required<NonNullable<PodDisruptionBudget['status']>> {
-  const counts = { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0, observedGeneration: 0 };
-  return { ...counts, conditions: [], disruptedPods: {}, ...status };
+/** The pod goes without or with a charge to the budget, or is refused with this Status. */
+type Verdict = 'free' | 'charged' | Status;
+
+interface Facts {
+  readonly isCurrent: boolean;
+  readonly allowed: number;
+  readonly healthy: number;
+  readonly desired: number;
+  readonly disrupted: number;
+  /** The controller's explanation, if it allows no disruption. */
+  readonly why: { readonly reason?: string; readonly message?: string } | undefined;
 }
 
-/** Whether a pod that is not ready may go without using up the budget. */
-export function toleratesUnready(budget: PodDisruptionBudget): boolean {
-  const { currentHealthy, desiredHealthy } = statusOf(budget);
-  return budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
+/** A `broken` budget is refused for good. The client of an `outdated` or `spent` one should try again. */
+type Refusal = readonly [state: 'outdated' | 'broken' | 'spent', text: (facts: Facts) => string | false];
+
+const NO_EVICTIONS = 'does not allow evicting pods currently';
+/** The first row that has a text applies. */
+const REFUSALS: readonly Refusal[] = [
+  ['outdated', ({ isCurrent }) => !isCurrent && 'is still being processed by the server.'],
+  ['broken', ({ allowed }) => allowed < 0 && 'pdb disruptions allowed is negative'],
+  [
+    'broken',
+    ({ disrupted }) => disrupted > MAX_DISRUPTED_PODS && 'DisruptedPods map too big - too many evictions not confirmed by PDB controller',
+  ],
+  [
+    'spent',
+    ({ allowed, why }) => allowed === 0 && why?.reason === 'SyncFailed' && `${NO_EVICTIONS} because it failed sync: ${why.message}`,
+  ],
+  [
+    'spent',
+    ({ allowed, healthy, desired }) => allowed === 0 && healthy <= desired && `needs ${desired} healthy pods and has ${healthy} currently`,
+  ],
+  ['spent', ({ allowed, why }) => allowed === 0 && NO_EVICTIONS + (why ? ` (${why.reason}): ${why.message}` : '')],
+];
+
+function statusFor(name: string, state: Refusal[0], text: string): Status {
+  if (state === 'broken') return forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, text);
+  return tooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", {
+    causes: [{ reason: 'DisruptionBudget', message: `The disruption budget ${name} ${text}` }],
+    ...(state === 'outdated' && { retryAfterSeconds: 10 }),
+  });
 }
 
-/** Throws StatusError (429 or 403) unless the budget allows a disruption. */
-export function checkBudget(budget: PodDisruptionBudget): void {
-  const { name = '', generation = 0 } = budget.metadata;
-  const { observedGeneration, disruptionsAllowed, disruptedPods } = statusOf(budget);
-  const never = (text: string): Status => forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, text);
-  const notNow = (text: string, details?: StatusDetails): Status =>
-    tooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", {
-      causes: [{ reason: 'DisruptionBudget', message: `The disruption budget ${name} ${text}` }],
-      ...details,
-    });
-  const refusal = [
-    observedGeneration < generation && notNow('is still being processed by the server.', { retryAfterSeconds: 10 }),
-    disruptionsAllowed < 0 && never('pdb disruptions allowed is negative'),
-    Object.keys(disruptedPods).length > MAX_UNCONFIRMED_EVICTIONS &&
-      never('DisruptedPods map too big - too many evictions not confirmed by PDB controller'),
-    disruptionsAllowed === 0 && notNow(whyExhausted(budget)),
-  ].find(Boolean);
-  if (refusal) throw new StatusError(refusal);
+function factsOf({ metadata, status }: PodDisruptionBudget): Facts {
+  const condition = findCondition(status?.conditions, CONDITION);
+  return {
+    isCurrent: (status?.observedGeneration ?? 0) >= (metadata.generation ?? 0),
+    allowed: status?.disruptionsAllowed ?? 0,
+    healthy: status?.currentHealthy ?? 0,
+    desired: status?.desiredHealthy ?? 0,
+    disrupted: Object.keys(status?.disruptedPods ?? {}).length,
+    why: condition?.status === 'False' && condition.message ? condition : undefined,
+  };
 }
 
-function whyExhausted(budget: PodDisruptionBudget): string {
-  const { conditions, currentHealthy, desiredHealthy } = statusOf(budget);
-  const condition = findCondition(conditions, CONDITION);
-  const { reason, message } = condition?.status === 'False' && condition.message ? condition : { reason: '', message: '' };
-  if (reason === 'SyncFailed') return `does not allow evicting pods currently because it failed sync: ${message}`;
-  if (currentHealthy <= desiredHealthy) return `needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently`;
-  return `does not allow evicting pods currently${message && ` (${reason}): ${message}`}`;
-}
-
-/** The budget after it has allowed the eviction of a pod. */
-export function decrementBudget(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
-  const { disruptionsAllowed, disruptedPods, conditions } = statusOf(budget);
-  const old = findCondition(conditions, CONDITION);
-  const exhausted = {
+/** The budget with one more disruption on its account. */
+export function charged(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
+  const { disruptionsAllowed = 0, disruptedPods, conditions = [] } = budget.status ?? {};
+  const before = findCondition(conditions, CONDITION);
+  const spent = {
     type: CONDITION,
     status: 'False',
     reason: 'InsufficientPods',
     message: '',
-    observedGeneration: budget.metadata.generation ?? 0,
-    lastTransitionTime: old?.status === 'False' ? old.lastTransitionTime : now,
+    observedGeneration: budget.metadata.generation,
+    lastTransitionTime: before?.status === 'False' ? before.lastTransitionTime : now,
   };
   const status = {
     ...budget.status,
     disruptionsAllowed: disruptionsAllowed - 1,
     disruptedPods: { ...disruptedPods, [pod.metadata.name ?? '']: now },
     ...(disruptionsAllowed === 1 && {
-      conditions: old ? conditions.map((each) => (each === old ? exhausted : each)) : [...conditions, exhausted],
+      conditions: before ? conditions.map((each) => (each === before ? spent : each)) : [...conditions, spent],
     }),
   };
   return { ...budget, status } as PodDisruptionBudget;
+}
+
+/** A pod that is not ready serves nobody, so it is free to go unless the budget is short of healthy pods. */
+export function verdictOf(budget: PodDisruptionBudget, pod: Pod): Verdict {
+  const facts = factsOf(budget);
+  const isLenient = budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (facts.desired > 0 && facts.healthy >= facts.desired);
+  if (isLenient && !isPodReady(pod)) return 'free';
+  const [state, text] = REFUSALS.map(([each, textOf]) => [each, textOf(facts)] as const).find(([, found]) => found) ?? [];
+  return state && text ? statusFor(budget.metadata.name ?? '', state, text) : 'charged';
 }

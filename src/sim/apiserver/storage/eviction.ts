@@ -1,6 +1,6 @@
 // POST pods/x/eviction: checks the PodDisruptionBudget, then deletes the pod (models core/pod/storage/eviction.go).
 import { formatTime } from '../../../base/time.ts';
-import { findCondition, isPodReady } from '../../api/conditions.ts';
+import { findCondition } from '../../api/conditions.ts';
 import { parseGoJson } from '../../../go/json.ts';
 import type { JsonObject, Pod, PodDisruptionBudget } from '../../api/generated/types.ts';
 import { matchesLabelSelector } from '../../api/selectors.ts';
@@ -25,7 +25,7 @@ import { inNamespace } from './create.ts';
 import { remove } from './delete.ts';
 import { get } from './read.ts';
 import { update } from './update.ts';
-import { toleratesUnready, checkBudget, decrementBudget } from './budget.ts';
+import { charged, verdictOf } from './budget.ts';
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction', schema: 'io.k8s.api.policy.v1.Eviction' };
 /** Clients older than 1.22 still send v1beta1, which has the same fields. */
@@ -75,7 +75,7 @@ function sendPhaseRequest(server: Server, pending: EvictionPending, ctx: Context
       const cache = cacheNamed(server, 'poddisruptionbudgets.policy');
       const budget = cache && budgetsOf(server, pod as Pod)[0];
       if (!cache || !budget) throw new Error('an eviction asks a budget that is not there');
-      const body = decrementBudget(budget, pod as Pod, formatTime(ctx.unixUs));
+      const body = charged(budget, pod as Pod, formatTime(ctx.unixUs));
       const { group, resource, kind } = cache.resource;
       const writing = loopbackCall(
         { verb: 'update', group, version: kind.version, resource, subresource: 'status', name: budget.metadata.name ?? '', body },
@@ -140,9 +140,10 @@ function consultBudget(server: Server, pending: EvictionPending, pod: Pod, ctx: 
   if (budgets.length > 1)
     throw new StatusError(unclassified('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'));
   if (!budget) return addDisruptionTarget(server, pending, pod, ctx);
-  if (!isPodReady(pod) && toleratesUnready(budget))
+  const verdict = verdictOf(budget, pod);
+  if (verdict === 'free')
     return addDisruptionTarget(server, { ...pending, options: withVersionPrecondition(pending.options, pod) }, pod, ctx);
-  checkBudget(budget);
+  if (verdict !== 'charged') throw new StatusError(verdict);
   if ((pending.options.dryRun ?? []).length > 0) return addDisruptionTarget(server, pending, pod, ctx);
   sendPhaseRequest(server, { ...pending, phase: 'budget' }, ctx, pod);
 }

@@ -1,48 +1,110 @@
-// The image manager: pull policy, serialized pulls (serializeImagePulls) and back-off for failed pulls (models pkg/kubelet/images
-// image_manager.go).
-import type { Container } from '../../api/generated/types.ts';
-import type { Context } from '../../kernel/actor.ts';
+// Gets a container's image onto the node. What is known of the image picks a step, which is data, and one function takes any step.
 import { parseImage } from '../../../catalog/images/reference.ts';
+import { formatDuration } from '../../../go/duration.ts';
+import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { nextBackoff } from './backoff.ts';
-import { formatDuration } from '../../../go/duration.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
 import { setView, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, PullJob } from './state.ts';
 
-/** Result of an image step: the image is present, a response is pending, or the container cannot start. */
 export type ImageOutcome =
   | { readonly kind: 'present' }
   | { readonly kind: 'waiting'; readonly step: 'inspectingImage' | 'pullingImage' }
   | { readonly kind: 'failed'; readonly reason: string; readonly message: string };
-const PRESENT: ImageOutcome = { kind: 'present' };
-const INSPECTING: ImageOutcome = { kind: 'waiting', step: 'inspectingImage' };
-const PULLING: ImageOutcome = { kind: 'waiting', step: 'pullingImage' };
-const failed = (reason: string, message: string): ImageOutcome => ({ kind: 'failed', reason, message });
 
-/** Returns the pull policy, falling back to the API server's default for pods that were never defaulted. */
-function pullPolicy(spec: Container): 'Always' | 'IfNotPresent' | 'Never' {
-  if (spec.imagePullPolicy) return spec.imagePullPolicy;
-  const reference = parseImage(spec.image ?? '');
-  return typeof reference !== 'string' && reference.tag === 'latest' ? 'Always' : 'IfNotPresent';
+/** The latest news about an image. */
+type News =
+  | { readonly type: 'none' | 'absent' | 'present' }
+  | { readonly type: 'inspectionFailed' | 'pullFailed'; readonly problem: string; readonly image?: string }
+  | { readonly type: 'pulled'; readonly summary: string };
+
+interface Step {
+  readonly event?: readonly [type: 'Normal' | 'Warning', reason: string, message: string];
+  readonly outcome: ImageOutcome;
+  readonly view?: Partial<ContainerView>;
 }
 
-/** Checks whether the image is present, or pulls it immediately if the policy is Always. */
-export function ensureImage(state: KubeletState, worker: PodWorker, index: number, ctx: Context): ImageOutcome {
-  const view = worker.containers[index] as ContainerView;
-  const spec = specOf(worker.pod, view);
-  const image = spec.image ?? '';
-  const reference = parseImage(image);
-  if (typeof reference === 'string') {
-    const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${reference}`;
-    containerEvent(state, ctx, worker.pod, view, 'Warning', 'InspectFailed', message);
-    return failed('InvalidImageName', message);
+const PRESENT: ImageOutcome = { kind: 'present' };
+const INSPECT: Step = { outcome: { kind: 'waiting', step: 'inspectingImage' } };
+
+const failure = (eventReason: string, reason: string, message: string, detail = message): Step => ({
+  event: ['Warning', eventReason, message],
+  outcome: { kind: 'failed', reason, message: detail },
+});
+
+function pullStep(image: string, { pullBackoff, pullError }: ContainerView, unixUs: number): Step {
+  if (!pullBackoff || unixUs - pullBackoff.updatedUs >= pullBackoff.backoffUs)
+    return { event: ['Normal', 'Pulling', `Pulling image "${image}"`], outcome: { kind: 'waiting', step: 'pullingImage' } };
+  const text = `Back-off pulling image "${image}"`;
+  return {
+    event: ['Normal', 'BackOff', text],
+    outcome: { kind: 'failed', reason: 'ImagePullBackOff', message: pullError ? `${text}: ${pullError}` : text },
+  };
+}
+
+function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: number): Step {
+  const { image = '', imagePullPolicy } = specOf(worker.pod, view);
+  switch (news.type) {
+    case 'none': {
+      const parsed = parseImage(image);
+      if (typeof parsed === 'string')
+        return failure(
+          'InspectFailed',
+          'InvalidImageName',
+          `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${parsed}`,
+        );
+      return (imagePullPolicy ? imagePullPolicy === 'Always' : parsed.tag === 'latest') ? pullStep(image, view, unixUs) : INSPECT;
+    }
+    case 'absent':
+      return imagePullPolicy === 'Never'
+        ? failure('ErrImageNeverPull', 'ErrImageNeverPull', `Container image "${image}" is not present with pull policy of Never`)
+        : pullStep(image, view, unixUs);
+    case 'present':
+      return {
+        event: ['Normal', 'Pulled', `Container image "${image}" already present on machine and can be accessed by the pod`],
+        outcome: PRESENT,
+      };
+    case 'inspectionFailed':
+      return failure('InspectFailed', 'ImageInspectError', `Failed to inspect image "": ${news.problem}`);
+    case 'pullFailed':
+      return {
+        ...failure('Failed', 'ErrImagePull', `Failed to pull image "${news.image}": ${news.problem}`, news.problem),
+        view: { pullBackoff: nextBackoff(view.pullBackoff, unixUs, unixUs), pullError: `ErrImagePull: ${news.problem}` },
+      };
+    case 'pulled':
+      return { event: ['Normal', 'Pulled', `Successfully pulled image ${news.summary}`], outcome: PRESENT, view: { pullError: '' } };
   }
-  if (pullPolicy(spec) === 'Always') return pull(state, worker, index, ctx);
-  toRuntime(state, ctx, { type: 'cri-image-status', requestId: newCall(state, ctx, 'image-status', worker.uid, index), image });
-  return INSPECTING;
+}
+
+/** Only the first job of the queue is with the runtime. Its request counts as caused by whatever queued it. */
+function setPulls(state: KubeletState, pulls: readonly PullJob[], ctx: Context): void {
+  const [[previous], [job]] = [state.pulls, pulls];
+  state.pulls = pulls;
+  if (!job || job === previous) return;
+  const { cause } = ctx;
+  ctx.cause = job.cause;
+  toRuntime(state, ctx, { type: 'cri-pull-image', requestId: newCall(state, ctx, 'pull', job.uid, job.view), image: job.image });
+  ctx.cause = cause;
+}
+
+function advance(state: KubeletState, worker: PodWorker, index: number, news: News, ctx: Context): ImageOutcome {
+  const view = worker.containers[index] as ContainerView;
+  const { event, outcome, view: change } = stepFor(news, worker, view, ctx.unixUs);
+  if (event) containerEvent(state, ctx, worker.pod, view, ...event);
+  if (change) setView(worker, index, change);
+  if (outcome.kind !== 'waiting') return outcome;
+  const [{ uid }, { image = '' }] = [worker, specOf(worker.pod, view)];
+  if (outcome.step === 'pullingImage')
+    setPulls(state, [...state.pulls, { uid, view: index, image, cause: ctx.cause, queuedUs: ctx.nowUs }], ctx);
+  else toRuntime(state, ctx, { type: 'cri-image-status', requestId: newCall(state, ctx, 'image-status', uid, index), image });
+  return outcome;
+}
+
+export function ensureImage(state: KubeletState, worker: PodWorker, index: number, ctx: Context): ImageOutcome {
+  return advance(state, worker, index, { type: 'none' }, ctx);
 }
 
 export function onImageStatus(
@@ -53,59 +115,8 @@ export function onImageStatus(
   error: RpcError | undefined,
   ctx: Context,
 ): ImageOutcome {
-  const view = worker.containers[call.view] as ContainerView;
-  const spec = specOf(worker.pod, view);
-  if (error) {
-    const message = `Failed to inspect image "": ${errorText(error)}`;
-    containerEvent(state, ctx, worker.pod, view, 'Warning', 'InspectFailed', message);
-    return failed('ImageInspectError', message);
-  }
-  if (image) {
-    containerEvent(
-      state,
-      ctx,
-      worker.pod,
-      view,
-      'Normal',
-      'Pulled',
-      `Container image "${spec.image}" already present on machine and can be accessed by the pod`,
-    );
-    return PRESENT;
-  }
-  if (pullPolicy(spec) !== 'Never') return pull(state, worker, call.view, ctx);
-  const message = `Container image "${spec.image}" is not present with pull policy of Never`;
-  containerEvent(state, ctx, worker.pod, view, 'Warning', 'ErrImageNeverPull', message);
-  return failed('ErrImageNeverPull', message);
-}
-
-function pull(state: KubeletState, worker: PodWorker, index: number, ctx: Context): ImageOutcome {
-  const view = worker.containers[index] as ContainerView;
-  const image = specOf(worker.pod, view).image ?? '';
-  if (view.pullBackoff && ctx.unixUs - view.pullBackoff.updatedUs < view.pullBackoff.backoffUs) {
-    const message = `Back-off pulling image "${image}"`;
-    containerEvent(state, ctx, worker.pod, view, 'Normal', 'BackOff', message);
-    return failed('ImagePullBackOff', view.pullError === '' ? message : `${message}: ${view.pullError}`);
-  }
-  containerEvent(state, ctx, worker.pod, view, 'Normal', 'Pulling', `Pulling image "${image}"`);
-  const job: PullJob = { uid: worker.uid, view: index, image, cause: ctx.cause, queuedUs: ctx.nowUs };
-  state.pulls = [...state.pulls, job];
-  if (state.pulls.length === 1) sendPull(state, job, ctx);
-  return PULLING;
-}
-
-function sendPull(state: KubeletState, job: PullJob, ctx: Context): void {
-  const before = ctx.cause;
-  ctx.cause = job.cause;
-  toRuntime(state, ctx, { type: 'cri-pull-image', requestId: newCall(state, ctx, 'pull', job.uid, job.view), image: job.image });
-  ctx.cause = before;
-}
-
-/** Returns the finished pull job and starts the next one in the queue. */
-export function nextPull(state: KubeletState, ctx: Context): PullJob | undefined {
-  const [done, next] = state.pulls;
-  state.pulls = state.pulls.slice(1);
-  if (next) sendPull(state, next, ctx);
-  return done;
+  const news: News = error ? { type: 'inspectionFailed', problem: errorText(error) } : { type: image ? 'present' : 'absent' };
+  return advance(state, worker, call.view, news, ctx);
 }
 
 export function onPulled(
@@ -117,16 +128,16 @@ export function onPulled(
   error: RpcError | undefined,
   ctx: Context,
 ): ImageOutcome {
-  const view = worker.containers[call.view] as ContainerView;
-  if (image) {
-    const message = `Successfully pulled image "${job.image}" in ${formatDuration(ctx.nowUs - call.sentUs)} (${formatDuration(ctx.nowUs - job.queuedUs)} including waiting). Image size: ${image.sizeBytes} bytes.`;
-    containerEvent(state, ctx, worker.pod, view, 'Normal', 'Pulled', message);
-    if (view.pullError !== '') setView(worker, call.view, { pullError: '' });
-    return PRESENT;
-  }
-  // Omit the uninformative code Unknown.
-  const text = error === undefined ? '' : error.code === 'Unknown' ? error.message : errorText(error);
-  containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Failed to pull image "${job.image}": ${text}`);
-  setView(worker, call.view, { pullBackoff: nextBackoff(view.pullBackoff, ctx.unixUs, ctx.unixUs), pullError: `ErrImagePull: ${text}` });
-  return failed('ErrImagePull', text);
+  const [pullTime, totalTime] = [call.sentUs, job.queuedUs].map((sinceUs) => formatDuration(ctx.nowUs - sinceUs));
+  const news: News = image
+    ? { type: 'pulled', summary: `"${job.image}" in ${pullTime} (${totalTime} including waiting). Image size: ${image.sizeBytes} bytes.` }
+    : { type: 'pullFailed', image: job.image, problem: error && error.code !== 'Unknown' ? errorText(error) : (error?.message ?? '') };
+  return advance(state, worker, call.view, news, ctx);
+}
+
+/** Takes the finished job off the queue, and returns it. */
+export function nextPull(state: KubeletState, ctx: Context): PullJob | undefined {
+  const [finished, ...waiting] = state.pulls;
+  setPulls(state, waiting, ctx);
+  return finished;
 }

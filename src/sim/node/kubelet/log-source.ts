@@ -1,28 +1,29 @@
+// Which run of a container a log request gets: the newest one that it may use and that has a log.
 import type { ContainerStatus } from '../../api/generated/types.ts';
 
-/**
- * Selects the container instance whose log to read (models validateContainerLogStatus). A container waiting to restart serves the log of
- * its last run.
- */
-export function logOf(status: ContainerStatus | undefined, names: string, ofPrevious: boolean): { id: string } | { problem: string } {
-  if (!status) return { problem: `${names} is not available` };
-  const { state, lastState, containerID } = status;
-  const last = lastState?.terminated;
-  if (ofPrevious) return last?.containerID ? { id: last.containerID } : { problem: `previous terminated ${names} not found` };
-  if (state?.running) return { id: containerID ?? '' };
-  const ended = state?.terminated?.containerID ? state.terminated : last;
-  if (ended?.containerID) return { id: ended.containerID };
-  if (state?.terminated || last) return { problem: `${names} is terminated` };
-  return { problem: `${names} is waiting to start: ${waitingMessage(state?.waiting?.reason ?? '')}` };
-}
+const WAITING_TEXTS = new Map([
+  ['ErrImagePull', "image can't be pulled"],
+  ['ImagePullBackOff', 'trying and failing to pull image'],
+]);
 
-function waitingMessage(reason: string): string {
-  switch (reason) {
-    case 'ErrImagePull':
-      return "image can't be pulled";
-    case 'ImagePullBackOff':
-      return 'trying and failing to pull image';
-    default:
-      return reason;
-  }
+/** `names` is the container and its pod, as the problem is to name them. */
+export function logOf(
+  status: ContainerStatus | undefined,
+  names: string,
+  ofPrevious: boolean,
+): { readonly id: string } | { readonly problem: string } {
+  const { state: { running, terminated, waiting } = {}, lastState, containerID = '' } = status ?? {};
+  const runs = [ofPrevious ? undefined : running ? { containerID, isRunning: true } : terminated, lastState?.terminated].filter(
+    (run) => run !== undefined,
+  );
+  const source = runs.find((run) => 'isRunning' in run || run.containerID);
+  if (source) return { id: source.containerID ?? '' };
+  const reason = waiting?.reason ?? '';
+  const problems = {
+    unknown: `${names} is not available`,
+    previous: `previous terminated ${names} not found`,
+    ended: `${names} is terminated`,
+    new: `${names} is waiting to start: ${WAITING_TEXTS.get(reason) ?? reason}`,
+  };
+  return { problem: problems[!status ? 'unknown' : ofPrevious ? 'previous' : runs.length > 0 ? 'ended' : 'new'] };
 }

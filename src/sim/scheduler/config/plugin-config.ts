@@ -1,276 +1,172 @@
-// The arguments of plugins in a KubeSchedulerConfiguration: defaulted and validated as the real scheduler does.
-import type { NodeAffinity, TopologySpreadConstraint } from '../../api/generated/types.ts';
-import { qualifiedName } from '../../api/validation/names.ts';
-import type {
-  InterPodAffinityArgs,
-  NodeAffinityArgs,
-  NodeResourcesBalancedAllocationArgs,
-  NodeResourcesFitArgs,
-  PluginArgs,
-  PodTopologySpreadArgs,
-  DefaultPreemptionArgs,
-  ResourceSpec,
-  ScoringStrategy,
-  ScoringStrategyType,
-  UtilizationShapePoint,
-} from '../plugin-args.ts';
-import { DEFAULT_PLUGIN_ARGS } from '../plugin-args.ts';
+// The `pluginConfig` of a profile: the shape of each plugin's arguments.
 import { parseInt64 } from '../../api/selectors.ts';
+import { qualifiedName } from '../../api/validation/names.ts';
+import { DEFAULT_PLUGIN_ARGS } from '../plugin-args.ts';
+import type { PluginArgs, ResourceSpec, UtilizationShapePoint } from '../plugin-args.ts';
 import type { Field } from './reader.ts';
+import { eachItem, ignored, integer, list, mapped, must, object, oneOf, text } from './shapes.ts';
+import type { Rule, Shape } from './shapes.ts';
 
-const STRATEGIES: readonly ScoringStrategyType[] = ['LeastAllocated', 'MostAllocated', 'RequestedToCapacityRatio'];
-const MAX_CUSTOM_SCORE = 10;
+const { NodeResourcesFit: FIT, InterPodAffinity: AFFINITY, DefaultPreemption: PREEMPTION } = DEFAULT_PLUGIN_ARGS;
+const RATIO = 'RequestedToCapacityRatio';
+const ACTIONS = ['DoNotSchedule', 'ScheduleAnyway'];
 
-function range(field: Field, value: number, min: number, max: number, text: string): number {
-  if (value < min || value > max) field.invalid(`not in valid range ${text}`);
-  return value;
-}
+const upTo = (max: number): Rule<number> =>
+  must((n) => n >= 0 && n <= max, `not in valid range [0, ${max === Infinity ? 'inf)' : `${max}]`}`);
+const labelKey: Rule<string> = (key, field) => qualifiedName(key).forEach((problem) => field.invalid(problem));
+const filled = (...rules: Rule<string>[]): Shape<string> =>
+  text('', (value, field) => (value === '' ? field.required('can not be empty') : rules.forEach((rule) => rule(value, field))));
 
-function label(field: Field): string {
-  const name = field.string('');
-  for (const problem of qualifiedName(name)) field.invalid(problem);
-  return name;
-}
-
-function resources(field: Field): readonly ResourceSpec[] {
-  const specs = field.items().map((item) => {
-    item.allow('name', 'weight');
-    return { name: item.child('name').string(''), weight: item.child('weight').integer(0) || 1 };
-  });
-  return specs.length === 0 ? DEFAULT_PLUGIN_ARGS.NodeResourcesFit.scoringStrategy.resources : specs;
-}
-
-function shape(field: Field): readonly UtilizationShapePoint[] {
-  const items = field.items();
-  if (items.length === 0) field.required('at least one point must be specified');
-  const points = items.map((item) => {
-    item.allow('utilization', 'score');
-    return { utilization: item.child('utilization').integer(0), score: item.child('score').integer(0) };
-  });
-  const unsorted = points.findIndex((point, i) => point.utilization <= (points[i - 1]?.utilization ?? -Infinity));
-  if (unsorted > 0) items[unsorted]?.child('utilization').invalid('values must be sorted in increasing order');
-  for (const [i, point] of points.entries()) {
-    const item = items[i];
-    if (item === undefined) continue;
-    range(item.child('utilization'), point.utilization, 0, 100, '[0, 100]');
-    range(item.child('score'), point.score, 0, MAX_CUSTOM_SCORE, `[0, ${MAX_CUSTOM_SCORE}]`);
-  }
-  return points;
-}
-
-function scoringStrategy(field: Field): ScoringStrategy {
-  if (!field.isSet) return DEFAULT_PLUGIN_ARGS.NodeResourcesFit.scoringStrategy;
-  field.allow('type', 'resources', 'requestedToCapacityRatio');
-  const name = field.child('type').string('');
-  const type = STRATEGIES.find((known) => known === name);
-  if (type === undefined) field.child('type').notSupported(STRATEGIES);
-  const specs = resources(field.child('resources'));
-  for (const [i, item] of field.child('resources').items().entries()) {
-    const { name: resource, weight } = specs[i] ?? { name: '', weight: 1 };
-    if (weight <= 0 || weight > 100) item.child('weight').invalid(`resource weight of ${resource} not in valid range (0, 100]`);
-  }
-  const ratio = field.child('requestedToCapacityRatio');
-  if (type !== 'RequestedToCapacityRatio') {
-    if (ratio.isSet) ratio.forbidden('must be nil when type is not RequestedToCapacityRatio');
-    return { type: type ?? 'LeastAllocated', resources: specs };
-  }
-  if (!ratio.isSet) {
-    ratio.required('must be specified when type is RequestedToCapacityRatio');
-    return { type, resources: specs };
-  }
-  ratio.allow('shape');
-  return { type, resources: specs, requestedToCapacityRatio: { shape: shape(ratio.child('shape')) } };
-}
-
-function nodeResourcesFit(args: Field): NodeResourcesFitArgs {
-  args.allow('apiVersion', 'kind', 'ignoredResources', 'ignoredResourceGroups', 'scoringStrategy');
-  const ignoredResourceGroups = args
-    .child('ignoredResourceGroups')
-    .items()
-    .map((item) => {
-      if (item.string('').includes('/')) item.invalid("resource group name can't contain '/'");
-      return label(item);
-    });
-  return {
-    ignoredResources: args.child('ignoredResources').items().map(label),
-    ignoredResourceGroups,
-    scoringStrategy: scoringStrategy(args.child('scoringStrategy')),
-  };
-}
-
-function balancedAllocation(args: Field): NodeResourcesBalancedAllocationArgs {
-  args.allow('apiVersion', 'kind', 'resources');
-  const specs = resources(args.child('resources'));
-  const seen = new Set<string>();
-  for (const [i, item] of args.child('resources').items().entries()) {
-    const { name, weight } = specs[i] ?? { name: '', weight: 1 };
-    if (seen.has(name)) item.child('name').duplicate(name);
-    seen.add(name);
-    if (weight !== 1) item.child('weight').invalid('must be 1');
-  }
-  return { resources: specs };
-}
-
-function defaultConstraint(item: Field): TopologySpreadConstraint {
-  item.allow(
-    'maxSkew',
-    'topologyKey',
-    'whenUnsatisfiable',
-    'labelSelector',
-    'minDomains',
-    'nodeAffinityPolicy',
-    'nodeTaintsPolicy',
-    'matchLabelKeys',
+const resources = (rule: Parameters<typeof eachItem<ResourceSpec>>[0]): Shape<readonly ResourceSpec[]> =>
+  mapped(list(object({ name: text(''), weight: mapped(integer(0), (weight) => weight || 1) }), eachItem(rule)), (all) =>
+    all.length > 0 ? all : FIT.scoringStrategy.resources,
   );
-  const maxSkew = item.child('maxSkew').integer(0);
-  if (maxSkew <= 0) item.child('maxSkew').invalid('not in valid range (0, inf)', maxSkew);
-  const key = item.child('topologyKey');
-  if (key.string('') === '') key.required('can not be empty');
-  const action = item.child('whenUnsatisfiable');
-  const whenUnsatisfiable = action.string('');
-  if (whenUnsatisfiable === '') action.required('can not be empty');
-  else if (whenUnsatisfiable !== 'DoNotSchedule' && whenUnsatisfiable !== 'ScheduleAnyway')
-    action.notSupported(['DoNotSchedule', 'ScheduleAnyway']);
-  if (item.child('labelSelector').isSet)
-    item.child('labelSelector').forbidden('constraint must not define a selector, as they deduced for each pod');
-  return {
-    maxSkew,
-    topologyKey: key.string('') === '' ? '' : label(key),
-    whenUnsatisfiable: whenUnsatisfiable === 'DoNotSchedule' ? 'DoNotSchedule' : 'ScheduleAnyway',
-  };
-}
 
-function podTopologySpread(args: Field): PodTopologySpreadArgs {
-  args.allow('apiVersion', 'kind', 'defaultConstraints', 'defaultingType');
-  const list = args.child('defaultConstraints');
-  const constraints = list.items().map(defaultConstraint);
-  const type = args.child('defaultingType');
-  const defaultingType = type.string('System');
-  if (defaultingType !== 'System' && defaultingType !== 'List') type.notSupported(['System', 'List']);
-  else if (defaultingType === 'System' && constraints.length > 0) type.invalid('when .defaultConstraints are not empty', defaultingType);
-  const seen = new Set<string>();
-  for (const [i, { topologyKey, whenUnsatisfiable }] of constraints.entries()) {
-    const name = `{${topologyKey}, ${whenUnsatisfiable}}`;
-    if (seen.has(name)) list.items()[i]?.duplicate(name);
-    seen.add(name);
-  }
-  return { defaultConstraints: constraints, defaultingType: defaultingType === 'List' ? 'List' : 'System' };
-}
+const points: Shape<readonly UtilizationShapePoint[]> = list(
+  object({ utilization: integer(0), score: integer(0) }),
+  (all, field) => all.length > 0 || field.required('at least one point must be specified'),
+  (all, field) => {
+    const at = all.findIndex(({ utilization }, index) => utilization <= (all[index - 1]?.utilization ?? -Infinity));
+    if (at > 0) field.items()[at]?.child('utilization').invalid('values must be sorted in increasing order');
+  },
+  eachItem(({ utilization, score }, field) => [upTo(100)(utilization, field.child('utilization')), upTo(10)(score, field.child('score'))]),
+);
 
-function interPodAffinity(args: Field): InterPodAffinityArgs {
-  args.allow('apiVersion', 'kind', 'hardPodAffinityWeight', 'ignorePreferredTermsOfExistingPods');
-  const weight = args.child('hardPodAffinityWeight');
-  return {
-    hardPodAffinityWeight: range(weight, weight.integer(DEFAULT_PLUGIN_ARGS.InterPodAffinity.hardPodAffinityWeight), 0, 100, '[0, 100]'),
-    ignorePreferredTermsOfExistingPods: args.child('ignorePreferredTermsOfExistingPods').boolean(false),
-  };
-}
+const scoringStrategy = object({
+  type: text('', oneOf('LeastAllocated', 'MostAllocated', RATIO)),
+  resources: resources(
+    ({ name, weight }, field) =>
+      (weight > 0 && weight <= 100) || field.child('weight').invalid(`resource weight of ${name} not in valid range (0, 100]`),
+  ),
+  requestedToCapacityRatio(field, { type }) {
+    if (type !== RATIO) return field.isSet ? field.forbidden(`must be nil when type is not ${RATIO}`) : undefined;
+    return field.isSet ? object({ shape: points })(field, {}) : field.required(`must be specified when type is ${RATIO}`);
+  },
+});
 
-const FIELD_OPERATORS = ['In', 'NotIn'] as const;
-const NODE_OPERATORS = [...FIELD_OPERATORS, 'Exists', 'DoesNotExist', 'Gt', 'Lt'] as const;
+const hasValues = must<readonly string[]>((all) => all.length > 0, "for 'in', 'notin' operators, values set can't be empty");
+const hasNoValues = must<readonly string[]>((all) => all.length === 0, 'values set must be empty for exists and does not exist');
+const isOneInteger: readonly Rule<readonly string[]>[] = [
+  must((all) => all.length === 1, "for 'Gt', 'Lt' operators, exactly one value is required"),
+  eachItem(must((value) => parseInt64(value) !== undefined, "for 'Gt', 'Lt' operators, the value must be an integer")),
+];
+const VALUE_RULES = new Map<unknown, readonly Rule<readonly string[]>[]>(
+  Object.entries({
+    In: [hasValues],
+    NotIn: [hasValues],
+    Exists: [hasNoValues],
+    DoesNotExist: [hasNoValues],
+    Gt: isOneInteger,
+    Lt: isOneInteger,
+  }),
+);
 
-/** Checks only the structure that the matching code relies on. The values follow the same rules as a pod's node affinity. */
-function checkTerm(term: Field): void {
-  term.allow('matchExpressions', 'matchFields');
-  for (const requirement of term.child('matchExpressions').items()) {
-    checkRequirement(requirement, NODE_OPERATORS);
-    checkValues(requirement);
-    label(requirement.child('key'));
-  }
-  for (const requirement of term.child('matchFields').items()) {
-    checkRequirement(requirement, FIELD_OPERATORS);
-    if (requirement.child('values').items().length !== 1) requirement.child('values').invalid('must have one element');
-  }
-}
+const nodeTerm = object({
+  matchExpressions: list(
+    object({
+      operator: text('', oneOf(...(VALUE_RULES.keys() as Iterable<string>))),
+      values: (field, { operator }) => list(text(''), ...(VALUE_RULES.get(operator) ?? []))(field, {}),
+      key: text('', labelKey),
+    }),
+  ),
+  matchFields: list(
+    object({
+      operator: text('', oneOf('In', 'NotIn')),
+      values: list(
+        text(''),
+        must((all) => all.length === 1, 'must have one element'),
+      ),
+      key: text(''),
+    }),
+  ),
+});
 
-function checkRequirement(requirement: Field, operators: readonly string[]): void {
-  requirement.allow('key', 'operator', 'values');
-  const operator = requirement.child('operator');
-  if (!operators.includes(operator.string(''))) operator.notSupported(operators);
-  for (const value of requirement.child('values').items()) value.string('');
-}
+const nodeAffinity = object({
+  requiredDuringSchedulingIgnoredDuringExecution: object({ nodeSelectorTerms: list(nodeTerm) }),
+  preferredDuringSchedulingIgnoredDuringExecution: list(
+    object({ weight: integer(0), preference: (field, { weight }) => weight !== 0 && nodeTerm(field, {}) }),
+  ),
+});
 
-/** Checks the number of values for the operator, and that numeric values parse (labels.NewRequirement). */
-function checkValues(requirement: Field): void {
-  const values = requirement.child('values');
-  const items = values.items();
-  switch (requirement.child('operator').string('')) {
-    case 'In':
-    case 'NotIn':
-      if (items.length === 0) values.invalid("for 'in', 'notin' operators, values set can't be empty");
-      break;
-    case 'Exists':
-    case 'DoesNotExist':
-      if (items.length > 0) values.invalid('values set must be empty for exists and does not exist');
-      break;
-    case 'Gt':
-    case 'Lt':
-      if (items.length !== 1) values.invalid("for 'Gt', 'Lt' operators, exactly one value is required");
-      for (const item of items)
-        if (parseInt64(item.string('')) === undefined) item.invalid("for 'Gt', 'Lt' operators, the value must be an integer");
-  }
-}
+const constraint = object(
+  {
+    maxSkew: integer(0, (skew, field) => skew > 0 || field.invalid('not in valid range (0, inf)', skew)),
+    topologyKey: filled(),
+    whenUnsatisfiable: mapped(filled(oneOf(...ACTIONS)), (action) => (ACTIONS.includes(action) ? action : 'ScheduleAnyway')),
+    labelSelector: (field) =>
+      field.isSet ? field.forbidden('constraint must not define a selector, as they deduced for each pod') : undefined,
+    minDomains: ignored,
+    nodeAffinityPolicy: ignored,
+    nodeTaintsPolicy: ignored,
+    matchLabelKeys: ignored,
+  },
+  ({ topologyKey }, field) => topologyKey === '' || labelKey(topologyKey, field.child('topologyKey')),
+);
+type Constraint = ReturnType<typeof constraint>;
+const pairOf = ({ topologyKey, whenUnsatisfiable }: Constraint): string => `{${topologyKey}, ${whenUnsatisfiable}}`;
+const distinctPairs = eachItem<Constraint>(
+  (item, field, before) => before.map(pairOf).includes(pairOf(item)) && field.duplicate(pairOf(item)),
+);
 
-function nodeAffinity(args: Field): NodeAffinityArgs {
-  args.allow('apiVersion', 'kind', 'addedAffinity');
-  const added = args.child('addedAffinity');
-  if (!added.isSet) return {};
-  added.allow('requiredDuringSchedulingIgnoredDuringExecution', 'preferredDuringSchedulingIgnoredDuringExecution');
-  const required = added.child('requiredDuringSchedulingIgnoredDuringExecution');
-  required.allow('nodeSelectorTerms');
-  for (const term of required.child('nodeSelectorTerms').items()) checkTerm(term);
-  for (const term of added.child('preferredDuringSchedulingIgnoredDuringExecution').items()) {
-    term.allow('weight', 'preference');
-    // Terms with weight 0 are ignored, so they are not validated.
-    if (term.child('weight').integer(0) !== 0) checkTerm(term.child('preference'));
-  }
-  return { addedAffinity: added.value as NodeAffinity };
-}
+const TYPE = { apiVersion: ignored, kind: ignored };
+const [PERCENTAGE, ABSOLUTE] = ['minCandidateNodesPercentage', 'minCandidateNodesAbsolute'] as const;
 
-function defaultPreemption(args: Field): DefaultPreemptionArgs {
-  args.allow('apiVersion', 'kind', 'minCandidateNodesPercentage', 'minCandidateNodesAbsolute');
-  const percentage = args.child('minCandidateNodesPercentage');
-  const absolute = args.child('minCandidateNodesAbsolute');
-  const result = {
-    minCandidateNodesPercentage: range(percentage, percentage.integer(10), 0, 100, '[0, 100]'),
-    minCandidateNodesAbsolute: range(absolute, absolute.integer(100), 0, Infinity, '[0, inf)'),
-  };
-  if (result.minCandidateNodesPercentage === 0 && result.minCandidateNodesAbsolute === 0) {
-    percentage.invalid('cannot be zero at the same time as minCandidateNodesAbsolute');
-    absolute.invalid('cannot be zero at the same time as minCandidateNodesPercentage');
-  }
-  return result;
-}
-
-const READERS: { readonly [P in keyof PluginArgs]: (args: Field) => PluginArgs[P] } = {
-  NodeResourcesFit: nodeResourcesFit,
-  NodeResourcesBalancedAllocation: balancedAllocation,
-  PodTopologySpread: podTopologySpread,
-  InterPodAffinity: interPodAffinity,
-  NodeAffinity: nodeAffinity,
-  DefaultPreemption: defaultPreemption,
+const PLUGINS: Readonly<Record<keyof PluginArgs, Shape<unknown>>> = {
+  NodeResourcesFit: object({
+    ...TYPE,
+    ignoredResourceGroups: list(
+      text(
+        '',
+        must((group) => !group.includes('/'), "resource group name can't contain '/'"),
+        labelKey,
+      ),
+    ),
+    ignoredResources: list(text('', labelKey)),
+    scoringStrategy: (field) => (field.isSet ? scoringStrategy(field, {}) : FIT.scoringStrategy),
+  }),
+  NodeResourcesBalancedAllocation: object({
+    ...TYPE,
+    resources: resources(({ name, weight }, field, before) => [
+      before.some((other) => other.name === name) && field.child('name').duplicate(name),
+      weight === 1 || field.child('weight').invalid('must be 1'),
+    ]),
+  }),
+  PodTopologySpread: object(
+    { ...TYPE, defaultConstraints: list(constraint), defaultingType: text('System', oneOf('System', 'List')) },
+    ({ defaultingType, defaultConstraints }, field) =>
+      defaultingType === 'System' &&
+      defaultConstraints.length > 0 &&
+      field.child('defaultingType').invalid('when .defaultConstraints are not empty', 'System'),
+    ({ defaultConstraints }, field) => distinctPairs(defaultConstraints, field.child('defaultConstraints')),
+  ),
+  InterPodAffinity: object({
+    ...TYPE,
+    hardPodAffinityWeight: integer(AFFINITY.hardPodAffinityWeight, upTo(100)),
+    ignorePreferredTermsOfExistingPods: (field) => field.boolean(false),
+  }),
+  NodeAffinity: object({ ...TYPE, addedAffinity: mapped(nodeAffinity, (_, field) => field.value ?? undefined) }),
+  DefaultPreemption: object(
+    { ...TYPE, [PERCENTAGE]: integer(PREEMPTION[PERCENTAGE], upTo(100)), [ABSOLUTE]: integer(PREEMPTION[ABSOLUTE], upTo(Infinity)) },
+    (args, field) => {
+      if (args[PERCENTAGE] !== 0 || args[ABSOLUTE] !== 0) return;
+      field.child(PERCENTAGE).invalid(`cannot be zero at the same time as ${ABSOLUTE}`);
+      field.child(ABSOLUTE).invalid(`cannot be zero at the same time as ${PERCENTAGE}`);
+    },
+  ),
 };
 
-function isConfigurable(name: string): name is keyof PluginArgs {
-  return Object.hasOwn(READERS, name);
-}
+const argsOfPlugin: Shape<unknown> = (field, { name }) => {
+  if (typeof name !== 'string' || !Object.hasOwn(PLUGINS, name)) return undefined;
+  if ((field.child('kind').value ?? `${name}Args`) !== `${name}Args`) field.invalid('has to match plugin args');
+  return PLUGINS[name as keyof PluginArgs](field, {});
+};
 
-/** Reads `pluginConfig` of a profile; plugins that are not named there have their default arguments. */
 export function readPluginArgs(pluginConfig: Field): PluginArgs {
-  let args = DEFAULT_PLUGIN_ARGS;
   const seen = new Set<string>();
-  for (const item of pluginConfig.items()) {
-    item.allow('name', 'args');
-    const name = item.child('name').string('');
-    if (seen.has(name)) item.duplicate(name);
-    seen.add(name);
-    if (!isConfigurable(name)) {
-      item.child('name').notSupported(Object.keys(READERS));
-      continue;
-    }
-    const kind = item.child('args').child('kind');
-    if (kind.isSet && kind.value !== `${name}Args`) item.child('args').invalid('has to match plugin args');
-    args = { ...args, [name]: READERS[name](item.child('args')) };
-  }
-  return args;
+  const entry: Shape<{ readonly name: string; readonly args: unknown }> = (field) => {
+    const once: Rule<string> = (name) => (seen.has(name) ? field.duplicate(name) : seen.add(name));
+    return object({ name: text('', once, oneOf(...Object.keys(PLUGINS))), args: argsOfPlugin })(field, {});
+  };
+  const entries = list(entry)(pluginConfig, {}).filter(({ args }) => args !== undefined);
+  return { ...DEFAULT_PLUGIN_ARGS, ...Object.fromEntries(entries.map(({ name, args }) => [name, args])) };
 }
