@@ -11,7 +11,7 @@ const FILES_BY_FOLDER: Readonly<Record<string, readonly string[]>> = {
   'sim/addons/metrics-server': ['api'],
   'sim/addons/nginx-gateway': ['nginx'],
   'sim/api': ['all-schemas', 'cron', 'decode-body', 'embedded-structs', 'internal-form', 'scheme', 'selector-parser', 'yaml'],
-  'sim/api/custom': ['columns', 'definition', 'definition-parts', 'formats', 'internal', 'kind'],
+  'sim/api/custom': ['columns', 'definition-rules', 'formats', 'internal', 'kind'],
   'sim/api/kinds': ['horizontal-pod-autoscaler-conversion'],
   'sim/api/patch': ['diff', 'json'],
   'sim/api/quota': ['evaluators', 'pod-resources', 'resource-list'],

@@ -1,12 +1,14 @@
 // The internal form of a CustomResourceDefinition's spec: fields that are equal in all versions move to the top level.
 import type {
   CustomResourceColumnDefinition,
+  CustomResourceDefinition,
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
   CustomResourceSubresources,
   CustomResourceValidation,
   SelectableField,
 } from '../generated/types.ts';
+import { isConditionTrue } from '../conditions.ts';
 import { omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Props } from './props.ts';
@@ -50,4 +52,8 @@ export function schemasOf(spec: CustomResourceDefinitionSpec): readonly Props[] 
 
 export function anySchemaHas(spec: CustomResourceDefinitionSpec, is: (props: Props) => boolean): boolean {
   return schemasOf(spec).some((schema) => schemaHas(schema, is));
+}
+
+export function isEstablished({ status }: CustomResourceDefinition): boolean {
+  return isConditionTrue(status?.conditions, 'Established');
 }

@@ -1,61 +1,56 @@
-// Validates numeric limits in custom resources (models kube-openapi's numberValidator).
-import type { Props } from './props.ts';
-import type { ValueProblem } from './problems.ts';
+// The keywords that limit a number, as one table.
 import { problemAt } from './problems.ts';
+import type { ValueProblem } from './problems.ts';
+import type { Props } from './props.ts';
 
-const int32Max = 2_147_483_647;
-/** The largest int64, which rounds up to 2^63 as a double. */
-const int64Max = 2 ** 63;
-const float32Max = 3.402_823_466_385_288_6e38;
+const MAX_FLOAT = 3.4028234663852886e38;
 
-/** Returns Go's error if a number does not fit the declared type. `what` names the value or one of its limits. */
-function rangeProblem(value: number, type: string, format: string, what: string, path: string): ValueProblem | undefined {
-  if (fitsType(value, type, format)) return undefined;
-  return { text: `${what} value must be of type ${type}${format === '' ? ' (default format)' : ` with format ${format}`} in ${path}` };
+interface Keyword {
+  readonly name: 'multipleOf' | 'minimum' | 'maximum';
+  /** Names the limit if it does not fit the type itself. */
+  readonly title: string;
+  /** What the value should be, if it is not. */
+  readonly demand: (value: number, limit: number, props: Props) => string | false;
 }
 
-function fitsType(value: number, type: string, format: string): boolean {
-  if (type !== 'integer') return type !== 'number' || format !== 'float' || Math.abs(value) <= float32Max;
-  const max = format === 'int32' ? int32Max : int64Max;
-  return Number.isInteger(value) && value <= max && value >= -max - 1;
+const bound =
+  (side: string, sign: number, isExclusive: (props: Props) => boolean | undefined): Keyword['demand'] =>
+  (value, limit, props) =>
+    isExclusive(props) ? sign * value <= sign * limit && `${side} than` : sign * value < sign * limit && `${side} than or equal to`;
+
+const KEYWORDS: readonly Keyword[] = [
+  {
+    name: 'multipleOf',
+    title: 'MultipleOf',
+    // A real server multiplies by the reciprocal of a fraction, and users see its rounding.
+    demand: (value, factor) => !Number.isInteger(factor < 1 ? (1 / factor) * value : value / factor) && 'a multiple of',
+  },
+  { name: 'minimum', title: 'Minimum boundary', demand: bound('greater', 1, (props) => props.exclusiveMinimum) },
+  { name: 'maximum', title: 'Maximum boundary', demand: bound('less', -1, (props) => props.exclusiveMaximum) },
+];
+
+function fits(n: number, type: string, format: string): boolean {
+  const max = format === 'int32' ? 2 ** 31 - 1 : 2 ** 63;
+  if (type === 'integer') return Number.isInteger(n) && n >= -max - 1 && n <= max;
+  return type !== 'number' || format !== 'float' || Math.abs(n) <= MAX_FLOAT;
 }
 
-/** Formats a float64 like Go's %v. */
-function goFloat(value: number): string {
-  const text = String(value);
-  if (!text.includes('e') && (value === 0 || Math.abs(value) >= 1e-4)) return text;
-  return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
-}
+const goNumber = (n: number): string => (n !== 0 && Math.abs(n) < 1e-4 ? n.toExponential() : String(n)).replace(/(?<=e[+-])\d$/, '0$&');
 
-/**
- * Validates a number's type, then multipleOf, minimum and maximum. `type` is empty if the schema allows several. A limit that does not
- * itself fit the type is reported, and then checked as a float.
- */
 export function numberProblems(value: number, props: Props, type: string, format: string, path: string): readonly ValueProblem[] {
-  const numericType = type === 'integer' || type === 'number' ? type : '';
-  const found = [rangeProblem(value, numericType, format, 'Checked', path)];
-  const check = (limit: number | undefined, what: string, complain: (limit: number) => ValueProblem | undefined): void => {
-    if (limit === undefined) return;
-    const bad = rangeProblem(limit, numericType, format, what, path);
-    found.push(bad, complain(bad === undefined && Number.isInteger(value) ? Math.trunc(limit) : limit));
+  const formatText = format === '' ? '(default format)' : `with format ${format}`;
+  const misfits = (n: number, title: string): readonly ValueProblem[] =>
+    fits(n, type, format) ? [] : [{ text: `${title} value must be of type ${type} ${formatText} in ${path}` }];
+  const problemsWith = ({ name, title, demand }: Keyword): readonly ValueProblem[] => {
+    const written = props[name];
+    if (written === undefined) return [];
+    const limit = Number.isInteger(value) && fits(written, type, format) ? Math.trunc(written) : written;
+    const wanted = demand(value, limit, props);
+    const problem =
+      name === 'multipleOf' && limit <= 0
+        ? { name: path, text: `factor MultipleOf declared for ${path} must be positive: ${goNumber(limit)}`, value: limit }
+        : wanted && problemAt(path, `should be ${wanted} ${goNumber(limit)}`, value);
+    return [...misfits(written, title), ...(problem ? [problem] : [])];
   };
-  check(props.multipleOf, 'MultipleOf', (factor) => multipleProblem(value, factor, path));
-  check(props.minimum, 'Minimum boundary', (min) => {
-    const exclusive = props.exclusiveMinimum === true;
-    if (exclusive ? value > min : value >= min) return undefined;
-    return problemAt(path, `should be greater than ${exclusive ? '' : 'or equal to '}${goFloat(min)}`, value);
-  });
-  check(props.maximum, 'Maximum boundary', (max) => {
-    const exclusive = props.exclusiveMaximum === true;
-    if (exclusive ? value < max : value <= max) return undefined;
-    return problemAt(path, `should be less than ${exclusive ? '' : 'or equal to '}${goFloat(max)}`, value);
-  });
-  return found.filter((item) => item !== undefined);
-}
-
-function multipleProblem(value: number, factor: number, path: string): ValueProblem | undefined {
-  if (factor <= 0)
-    return { name: path, text: `factor MultipleOf declared for ${path} must be positive: ${goFloat(factor)}`, value: factor };
-  const times = factor < 1 ? (1 / factor) * value : value / factor;
-  return Number.isInteger(times) ? undefined : problemAt(path, `should be a multiple of ${goFloat(factor)}`, value);
+  return [...misfits(value, 'Checked'), ...KEYWORDS.flatMap(problemsWith)];
 }

@@ -1,11 +1,9 @@
 // CustomResourceDefinitions (models apiextensions-apiserver's pkg/registry/customresourcedefinition).
 import { unrecognizedFormats } from '../custom/formats.ts';
-import { validateDefinition, validateDefinitionUpdate } from '../custom/definition.ts';
-import { validateNames } from '../custom/definition-parts.ts';
+import { validateDefinition, validateDefinitionStatus } from '../custom/definition-rules.ts';
 import { internalSpec } from '../custom/internal.ts';
 import { change, fill } from '../defaults/fill.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionSpec, CustomResourceDefinitionStatus } from '../generated/types.ts';
-import { Path } from '../validation/field.ts';
 import { metadataPath, validateObjectMeta } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
@@ -84,13 +82,13 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
   },
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
-    validateDefinitionUpdate(next, old, errors);
+    validateDefinition(next, errors, old);
   },
   status: {
     prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
-      validateNames(next.status?.acceptedNames, new Path('status').child('acceptedNames'), errors);
+      validateDefinitionStatus(next, errors);
     },
   },
   warnings: ({ spec }, old) => {

@@ -1,6 +1,6 @@
 // The status conditions of a CustomResourceDefinition (models apiextensions-apiserver's naming and establishing controllers).
 import { findCondition, isConditionTrue } from '../../api/conditions.ts';
-import { isEstablished } from '../../api/custom/definition.ts';
+import { isEstablished } from '../../api/custom/internal.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionCondition } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 

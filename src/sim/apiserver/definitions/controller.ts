@@ -1,7 +1,7 @@
 // The CRD controllers that run inside the real API server: naming, establishing and finalizing.
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
-import { isEstablished } from '../../api/custom/definition.ts';
+import { isEstablished } from '../../api/custom/internal.ts';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';

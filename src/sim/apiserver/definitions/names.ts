@@ -1,5 +1,5 @@
 // Decides which of its names a CustomResourceDefinition gets. A name belongs to the first definition of its group that was given it.
-import { isEstablished } from '../../api/custom/definition.ts';
+import { isEstablished } from '../../api/custom/internal.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../api/generated/types.ts';
 import { INITIAL_NAMES, withCondition } from './conditions.ts';
 

@@ -1,5 +1,5 @@
 // Updates caches, routes and discovery so that custom resources are served while their CRDs are established.
-import { isEstablished } from '../../api/custom/definition.ts';
+import { isEstablished } from '../../api/custom/internal.ts';
 import { customKinds } from '../../api/custom/kind.ts';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
