@@ -76,7 +76,7 @@ const nodeTerm = object({
         text(''),
         must((all) => all.length === 1, 'must have one element'),
       ),
-      key: text(''),
+      key: ignored,
     }),
   ),
 });
