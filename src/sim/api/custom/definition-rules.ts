@@ -8,7 +8,7 @@ import type {
   WebhookClientConfig,
 } from '../generated/types.ts';
 import { internalText } from '../internal-form.ts';
-import { evenIfAbsent, validate } from '../validation/engine.ts';
+import { compile, evenIfAbsent, validate } from '../validation/engine.ts';
 import type { Rules } from '../validation/engine.ts';
 import { Preformatted, byteLength } from '../validation/field.ts';
 import type { Errors } from '../validation/field.ts';
@@ -106,13 +106,13 @@ const version: Rules<Version, Context> = [
       before: old?.spec.versions.find(({ name }) => name === own.name),
       hasStatus: hasStatus(own, now.spec),
     }),
-    content,
+    compile(content),
   ),
 ];
 
 const topContent: Rules<Spec, Context> = using<Spec, Context, unknown, Level>(
   (spec, { context: { old } }) => ({ isTop: true, old: old?.spec.spec, before: old?.spec, hasStatus: hasStatus(spec, ...spec.versions) }),
-  content,
+  compile(content),
 );
 
 /** A definition that had a version without a schema only needs schemas where fields would otherwise be lost. */

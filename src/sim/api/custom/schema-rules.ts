@@ -42,7 +42,7 @@ function stopsBelow({ node, path, standing }: Stop, isRoot: boolean): readonly S
   return BRANCHES.flatMap((keyword) => {
     const held: unknown = node[keyword];
     const isSeveral = BY_NAME.includes(keyword) || Array.isArray(held);
-    return Object.entries<unknown>(isSeveral ? (held ?? {}) : { '': held })
+    return Object.entries(isSeveral ? (held ?? {}) : { '': held })
       .filter(([, child]) => isObject(child))
       .map(([name, child]) => ({
         node: child as Props,

@@ -1,51 +1,42 @@
-import type { Node, Pod } from '../../api/generated/types.ts';
-import { milliValue, quantityValue, parseQuantity, value } from '../../api/quantity.ts';
-import type { Quantity } from '../../api/quantity.ts';
+// Refuses a resize that the pod's node could never carry out.
+import type { Node, Pod, PodSpec } from '../../api/generated/types.ts';
+import { ZERO_QUANTITY, compareQuantities, formatQuantity, milliValue, parseQuantity, value } from '../../api/quantity.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
 import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
-import { podAmounts } from '../../api/quota/pod-resources.ts';
 
-const OS = 'kubernetes.io/os';
-const NANO_PER_MILLI = 1_000_000n;
+/** The resources that can be resized, each with the unit in which it is reported. */
+const UNITS = { cpu: milliValue, memory: value };
 
-/** Models PodResizeValidator: a running pod cannot grow beyond what its node has. */
+/** By the cause that a refusal names, strongest first. */
+const LIMITS: Readonly<Record<string, (node: Node, spec: PodSpec) => string | false>> = {
+  UnsupportedPlatform({ metadata: { name, labels } }) {
+    const os = labels?.['kubernetes.io/os'] ?? 'linux';
+    return os !== 'linux' && `pod resize is only supported on linux nodes, node ${JSON.stringify(name)} is ${JSON.stringify(os)}`;
+  },
+  NodeCapacity({ status }, spec) {
+    const requests = podAmounts(spec, 'requests');
+    const shortages = Object.entries(UNITS).flatMap(([name, inUnits]) => {
+      const [wanted = ZERO_QUANTITY, there = 0] = [requests.get(name), status?.allocatable?.[name]];
+      const isShort = compareQuantities(wanted, parseQuantity(there)) > 0;
+      return isShort ? `${name}, requested: ${inUnits(formatQuantity(wanted))}, allocatable: ${inUnits(there)}` : [];
+    });
+    return shortages.length > 0 && `node didn't have enough allocatable resources: ${shortages.join('; ')}`;
+  },
+};
+
 export const podResizeValidator: AdmissionPlugin = {
   name: 'PodResizeValidator',
   resources: ['pods/resize'],
   operations: ['UPDATE'],
   validate(object, attributes) {
-    const pod = object as Pod;
-    const nodeName = pod.spec?.nodeName ?? '';
-    if (nodeName === '' || attributes.old?.metadata.generation === pod.metadata.generation) return;
-    const node = getCached(attributes, 'nodes', '', nodeName) as Node | undefined;
-    if (!node) return forbid(attributes, pod, `node ${JSON.stringify(nodeName)} not found`);
-    const system = node.metadata.labels?.[OS] ?? 'linux';
-    if (system !== 'linux')
-      forbid(
-        attributes,
-        pod,
-        `pod resize is only supported on linux nodes, node ${JSON.stringify(nodeName)} is ${JSON.stringify(system)}`,
-        [{ reason: 'UnsupportedPlatform', message: '' }],
-      );
-    const lacking = shortageMessage(pod, node);
-    if (lacking !== '')
-      forbid(attributes, pod, `node didn't have enough allocatable resources: ${lacking}`, [{ reason: 'NodeCapacity', message: '' }]);
+    const { spec, metadata } = object as Pod;
+    if (!spec?.nodeName || metadata.generation === attributes.old?.metadata.generation) return;
+    const node =
+      getCached(attributes, 'nodes', '', spec.nodeName) ?? forbid(attributes, object, `node ${JSON.stringify(spec.nodeName)} not found`);
+    for (const [reason, limit] of Object.entries(LIMITS)) {
+      const why = limit(node as Node, spec);
+      if (why) forbid(attributes, object, why, [{ reason, message: '' }]);
+    }
   },
 };
-
-/** Describes the resources that the node lacks: CPU in millicores, memory in bytes. */
-function shortageMessage({ spec }: Pod, { status }: Node): string {
-  const requests = spec ? podAmounts(spec, 'requests') : new Map<string, Quantity>();
-  const { cpu = '0', memory = '0' } = status?.allocatable ?? {};
-  const cores = requests.get('cpu');
-  const bytes = requests.get('memory');
-  const texts: string[] = [];
-  if (cores && cores.nano > parseQuantity(cpu).nano) texts.push(`cpu, requested: ${milliOf(cores)}, allocatable: ${milliValue(cpu)}`);
-  if (bytes && bytes.nano > parseQuantity(memory).nano)
-    texts.push(`memory, requested: ${quantityValue(bytes)}, allocatable: ${value(memory)}`);
-  return texts.join('; ');
-}
-
-function milliOf({ nano }: Quantity): bigint {
-  return (nano + NANO_PER_MILLI - 1n) / NANO_PER_MILLI;
-}

@@ -18,8 +18,7 @@ import type { AdmissionPlugin, Attributes } from './plugin.ts';
 import { forbid, getCached, listCached } from './plugin.ts';
 import { meetsConditions } from './policies/evaluation.ts';
 import { inputOf } from './policies/input.ts';
-import { mayApply } from './policies/invocations.ts';
-import { REGISTRATION } from './policies/lookup.ts';
+import { REGISTRATION, mayApply } from './policies/lookup.ts';
 import { matchedResource, subjectOf } from './policies/matching.ts';
 
 type Webhook = Omit<MutatingWebhook, 'reinvocationPolicy'>;

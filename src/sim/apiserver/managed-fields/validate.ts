@@ -1,132 +1,97 @@
-// Validates an apply configuration against its schema (models structured-merge-diff's validation of typed values).
-import type { Json } from '../../api/generated/types.ts';
+// Checks a value against its schema before it is merged. One walk lists the value's parts, and the questions are filters of that list.
+import { isObject } from '../../../base/is-object.ts';
 import { goSyntax, goValue } from '../../../go/format.ts';
+import type { Json } from '../../api/generated/types.ts';
 import type { SchemaType } from '../../api/schema.ts';
 import { elementText, fieldElement } from './field-set.ts';
-import { itemElement, memberType, membersOf, shapeOf, typeOf } from './typed.ts';
+import { itemElement, itemType, itemsOf, memberType, membersOf, shapeOf } from './typed.ts';
 import type { TypeRef } from './typed.ts';
 
+interface Part {
+  readonly value: Json;
+  readonly type: TypeRef;
+  /** Names a list item by its key, if it has one. */
+  readonly path: string;
+  /** Names every list item by its index. */
+  readonly indexPath: string;
+}
+
+/** `endsContainer` leaves the later members or items unread. */
 interface Problem {
   readonly path: string;
-  readonly message: string;
+  readonly text: string;
+  readonly endsContainer?: boolean;
 }
 
-/** All schema errors as one message; undefined if the value is valid. */
-export function schemaErrorMessage(value: Json, type: TypeRef): string | undefined {
-  const problems: Problem[] = [];
-  check(value, type, '', problems);
-  const texts = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
-  if (texts.length === 0) return undefined;
-  return texts.length === 1 ? texts[0] : ['errors:', ...texts.map((text) => `  ${text}`)].join('\n');
+type Expectation = readonly [fits: (value: Json) => boolean, complaint: (value: Json) => string];
+
+const pointer =
+  (wanted: string) =>
+  (value: Json): string =>
+    `${wanted}, got &{${goValue(value)}}`;
+const goType = (value: Json): string =>
+  Array.isArray(value) ? '[]interface {}' : isObject(value) ? 'map[string]interface {}' : typeof value === 'boolean' ? 'bool' : 'string';
+
+const STRING: Expectation = [
+  (value) => typeof value === 'string',
+  (value) => `string, got &value.valueUnstructured{Value:${goSyntax(value)}}`,
+];
+const NUMBER: Expectation = [(value) => typeof value === 'number', (value) => `numeric (int or float), got ${goType(value)}`];
+const SCALAR: Expectation = [(value) => typeof value !== 'object', pointer('any scalar')];
+const OBJECT: Expectation = [isObject, pointer('map')];
+/** All other types are written as strings. */
+const EXPECTATIONS: Partial<Record<SchemaType, Expectation>> = {
+  array: [Array.isArray, pointer('list')],
+  bool: [(value) => typeof value === 'boolean', pointer('boolean')],
+  float64: NUMBER,
+  int32: NUMBER,
+  int64: NUMBER,
+  intOrString: SCALAR,
+  quantity: SCALAR,
+  map: OBJECT,
+  struct: OBJECT,
+};
+
+function membersIn({ value: object, type: outer, path: base, indexPath }: Part): readonly (Part | Problem)[] {
+  return Object.entries(membersOf(object)).map(([name, value = null]) => {
+    const [type, path] = [memberType(outer, name), base + elementText(fieldElement(name))];
+    return type
+      ? { value, type, path, indexPath: `${indexPath}.${name}` }
+      : { path, text: 'field not declared in schema', endsContainer: true };
+  });
 }
 
-/** The paths of the atomic lists and maps in a value. */
-export function atomicsIn(value: Json, type: TypeRef, path = ''): readonly string[] {
-  if (typeof value !== 'object' || value === null) return [];
-  const own = type.schema.type !== 'any' && shapeOf(type, value) === 'atomic' ? [path] : [];
-  if (Array.isArray(value))
-    return [
-      ...own,
-      ...(value as readonly Json[]).flatMap((item, i) =>
-        type.schema.items ? atomicsIn(item, typeOf(type.schema.items), `${path}[${i}]`) : [],
-      ),
-    ];
-  return [
-    ...own,
-    ...Object.entries(membersOf(value)).flatMap(([name, member]) => {
-      const inside = memberType(type, name);
-      return inside && member !== undefined ? atomicsIn(member, inside, `${path}.${name}`) : [];
-    }),
-  ];
-}
-
-function check(value: Json, type: TypeRef, path: string, problems: Problem[]): void {
-  if (value === null) return;
-  switch (type.schema.type) {
-    case 'struct':
-    case 'map':
-      return checkMap(value, type, path, problems);
-    case 'array':
-      return checkList(value, type, path, problems);
-    case 'any':
-      return;
-    default:
-      return checkScalar(value, type.schema.type, path, problems);
-  }
-}
-
-function checkMap(value: Json, type: TypeRef, path: string, problems: Problem[]): void {
-  if (typeof value !== 'object' || Array.isArray(value)) {
-    problems.push({ path, message: `expected map, got ${formatGoPointer(value)}` });
-    return;
-  }
-  const members = membersOf(value);
-  for (const name of Object.keys(members)) {
-    const at = path + elementText(fieldElement(name));
-    const member = memberType(type, name);
-    if (!member) {
-      problems.push({ path: at, message: 'field not declared in schema' });
-      return;
-    }
-    check(members[name] ?? null, member, at, problems);
-  }
-}
-
-function checkList(value: Json, type: TypeRef, path: string, problems: Problem[]): void {
-  if (!Array.isArray(value)) {
-    problems.push({ path, message: `expected list, got ${formatGoPointer(value)}` });
-    return;
-  }
-  const keyed = shapeOf(type, value) === 'list';
+function itemsIn({ value: list, type, path, indexPath }: Part): readonly (Part | Problem)[] {
   const seen = new Set<string>();
-  for (const [i, item] of (value as readonly Json[]).entries()) {
-    const element = keyed ? itemElement(type, item) : `i:${i}`;
-    if (typeof element !== 'string') {
-      problems.push({ path, message: `element ${i}: ${element.error}` });
-      return;
-    }
-    const text = elementText(element);
-    if (seen.has(element)) problems.push({ path, message: `duplicate entries for key ${text}` });
+  return itemsOf(list).flatMap((value, at): readonly (Part | Problem)[] => {
+    const element = shapeOf(type, list) === 'list' ? itemElement(type, value) : `i:${at}`;
+    if (typeof element !== 'string') return [{ path, text: `element ${at}: ${element.error}`, endsContainer: true }];
+    const repeats = seen.has(element) ? [{ path, text: `duplicate entries for key ${elementText(element)}` }] : [];
     seen.add(element);
-    if (type.schema.items) check(item, typeOf(type.schema.items), path + text, problems);
-  }
+    return [...repeats, { value, type: itemType(type), path: path + elementText(element), indexPath: `${indexPath}[${at}]` }];
+  });
 }
 
-function checkScalar(value: Json, type: SchemaType, path: string, problems: Problem[]): void {
-  const found = typeof value;
-  switch (type) {
-    case 'int32':
-    case 'int64':
-    case 'float64':
-      if (found !== 'number') problems.push({ path, message: `expected numeric (int or float), got ${goTypeOf(value)}` });
-      return;
-    case 'bool':
-      if (found !== 'boolean') problems.push({ path, message: `expected boolean, got ${formatGoPointer(value)}` });
-      return;
-    case 'quantity':
-    case 'intOrString':
-      if (found === 'object') problems.push({ path, message: `expected any scalar, got ${formatGoPointer(value)}` });
-      return;
-    default:
-      if (found !== 'string') problems.push({ path, message: `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}` });
-  }
+/** Lists a part and all that is in it, parents first. What does not fit its type is a problem, and is not entered. */
+function walk(part: Part): readonly (Part | Problem)[] {
+  const { value, type, path } = part;
+  if (value === null || type.schema.type === 'any') return [];
+  const [fits, complaint] = EXPECTATIONS[type.schema.type] ?? STRING;
+  if (!fits(value)) return [{ path, text: `expected ${complaint(value)}` }];
+  const inside = [...membersIn(part), ...itemsIn(part)];
+  const lastAt = inside.findIndex((each) => 'text' in each && each.endsContainer);
+  return [part, ...inside.slice(0, lastAt + 1 || undefined).flatMap((each) => ('text' in each ? each : walk(each)))];
 }
 
-/** Formats a value as Go's %v prints a pointer to its wrapper struct. */
-function formatGoPointer(value: Json): string {
-  return `&{${goValue(value)}}`;
+const partsOf = (value: Json, type: TypeRef): readonly (Part | Problem)[] => walk({ value, type, path: '', indexPath: '' });
+
+/** Undefined if the value fits. */
+export function schemaErrorMessage(value: Json, type: TypeRef): string | undefined {
+  const lines = partsOf(value, type).flatMap((each) => ('text' in each ? (each.path && `${each.path}: `) + each.text : []));
+  return lines.length > 1 ? ['errors:', ...lines].join('\n  ') : lines[0];
 }
 
-function goTypeOf(value: Json): string {
-  if (Array.isArray(value)) return '[]interface {}';
-  switch (typeof value) {
-    case 'string':
-      return 'string';
-    case 'boolean':
-      return 'bool';
-    case 'number':
-      return 'float64';
-    default:
-      return 'map[string]interface {}';
-  }
+/** The paths of the objects and lists that can only be replaced as a whole. */
+export function atomicsIn(value: Json, type: TypeRef): readonly string[] {
+  return partsOf(value, type).flatMap((each) => ('type' in each && shapeOf(each.type, each.value) === 'atomic' ? each.indexPath : []));
 }

@@ -20,7 +20,7 @@ import { inNamespace } from './create.ts';
 import { checkSameObject } from './preconditions.ts';
 import { currentScale, scalePath, scaleOf, scaleRulesOf } from './scale.ts';
 import type { Kind } from '../../api/kind.ts';
-import { checkBinding, checkBindable, withNode } from './binding.ts';
+import { boundPod, checkBinding } from './binding.ts';
 
 export const bindingKind = { group: '', version: 'v1', kind: 'Binding', schema: 'io.k8s.api.core.v1.Binding' };
 export const scaleKind = {
@@ -40,8 +40,7 @@ export function applyBinding(server: Server, call: Call, key: string, existing: 
   checkBinding(binding);
   validatingAdmission(binding, attributes);
   checkSameObject(call, key, binding, existing, true);
-  checkBindable(existing as Pod);
-  return withNode(existing as Pod, binding, formatTime(ctx.unixUs));
+  return boundPod(existing as Pod, binding, formatTime(ctx.unixUs));
 }
 
 /** Applies the replica count of a PUT, PATCH or apply on the Scale to the parent object. Throws StatusError. */

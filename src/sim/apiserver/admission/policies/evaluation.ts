@@ -1,90 +1,72 @@
-// Evaluates a validating policy against a request (models admission/plugin/policy/validating.validator).
-import { cel } from '../../../api/lazy-modules.ts';
+// Evaluates the expressions of a policy. Each gives a value or a fault, and the verdict is read off those.
 import type { AdmissionInput, CompiledCommon } from '../../../api/cel/admission.ts';
 import type { CelCompilation, CelOutcome } from '../../../api/cel/expression.ts';
-import type { Validation, ValidatingAdmissionPolicySpec } from '../../../api/generated/types.ts';
+import type { MatchCondition, ValidatingAdmissionPolicySpec, Validation } from '../../../api/generated/types.ts';
+import { cel } from '../../../api/lazy-modules.ts';
 
-/** A failed validation. */
-interface ValidationFailure {
-  readonly message: string;
-  readonly reason: string;
-}
-
-interface AuditNote {
-  readonly key: string;
-  readonly value: string;
-}
-
-interface PolicyEvaluation {
-  readonly findings: readonly ValidationFailure[];
-  /** Errors in audit annotations. They deny the request regardless of the binding's actions. */
-  readonly errors: readonly string[];
-  readonly notes: readonly AuditNote[];
-}
-
-const EMPTY_EVALUATION: PolicyEvaluation = { findings: [], errors: [], notes: [] };
-const MAX_MESSAGE_BYTES = 5 * 1024;
+const MAX_MESSAGE_CHARS = 5120;
 
 export type Activation = Readonly<Record<string, unknown>>;
 
-/** Evaluates an expression; returns its value or the error message to report. */
-export function run(compiled: CelCompilation, expression: string, activation: Activation): CelOutcome {
+/** `text` is the expression as a fault is to quote it. */
+export function run(compiled: CelCompilation, text: string, activation: Activation): CelOutcome {
   if (!compiled.ok) return { ok: false, message: `compilation error: ${compiled.message}` };
   const outcome = compiled.program.run(activation);
-  return outcome.ok ? outcome : { ok: false, message: `expression '${expression}' resulted in error: ${outcome.message}` };
+  return outcome.ok ? outcome : { ok: false, message: `expression '${text}' resulted in error: ${outcome.message}` };
 }
 
-/** Evaluates the policy's matchConditions to a match result or an error. A false condition takes precedence over errors. */
+const faultsIn = (outcomes: readonly CelOutcome[]): readonly string[] =>
+  outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.message]));
+const textIn = (outcome: CelOutcome | undefined): string => (outcome?.ok && typeof outcome.value === 'string' ? outcome.value.trim() : '');
+
+/** A string is the fault. One false condition outweighs the faults of the others. */
 export function meetsConditions(
-  { matchConditions = [] }: Pick<ValidatingAdmissionPolicySpec, 'matchConditions'>,
+  { matchConditions = [] }: { readonly matchConditions?: readonly MatchCondition[] },
   compiled: CompiledCommon,
   activation: Activation,
 ): boolean | string {
-  const outcomes = matchConditions.map(({ expression }, i) =>
-    run(compiled.matchConditions[i] as CelCompilation, expression.trim(), activation),
-  );
+  const outcomes = compiled.matchConditions.map((each, at) => run(each, matchConditions[at]?.expression.trim() ?? '', activation));
+  const faults = faultsIn(outcomes);
   if (outcomes.some((outcome) => outcome.ok && outcome.value === false)) return false;
-  const faults = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.message]));
-  return faults.length === 0 || (faults.length === 1 ? (faults[0] ?? '') : `[${faults.join(', ')}]`);
+  return faults.length > 1 ? `[${faults.join(', ')}]` : (faults[0] ?? true);
 }
 
-/** Evaluates a policy. Evaluation errors count as violations unless failurePolicy is Ignore. */
-export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): PolicyEvaluation {
+interface Finding {
+  readonly message: string;
+  /** '' for a fault. */
+  readonly reason: string;
+}
+
+interface Verdict {
+  readonly findings: readonly Finding[];
+  readonly errors: readonly string[];
+  readonly notes: readonly { readonly key: string; readonly value: string }[];
+}
+
+function violation({ expression, message = '', reason = 'Invalid' }: Validation, computed: string): Finding {
+  const isUsable = computed.length <= MAX_MESSAGE_CHARS && !computed.includes('\n');
+  return { message: (isUsable && computed) || message.trim() || `failed expression: ${expression.trim()}`, reason };
+}
+
+export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): Verdict {
   const compiled = cel.get().compilePolicy(spec);
   const activation = cel.get().activationOf(compiled.variables, input);
-  const ignores = spec.failurePolicy === 'Ignore';
-  const failuresFor = (message: string): readonly ValidationFailure[] => (ignores ? [] : [{ message, reason: '' }]);
   const answer = meetsConditions(spec, compiled, activation);
-  if (answer === false) return EMPTY_EVALUATION;
-  if (answer !== true) return { ...EMPTY_EVALUATION, findings: failuresFor(answer) };
-  const findings = (spec.validations ?? []).flatMap((validation, index) => {
-    const { expression, message } = compiled.validations[index] as (typeof compiled.validations)[number];
+  const { validations = [], auditAnnotations = [] } = answer === true ? spec : {};
+  const countsFaults = spec.failurePolicy !== 'Ignore';
+  const faulty = (message: string): readonly Finding[] => (countsFaults ? [{ message, reason: '' }] : []);
+  const findings = validations.flatMap((validation, at) => {
+    const { expression, message } = compiled.validations[at] as (typeof compiled.validations)[number];
     const outcome = run(expression, validation.expression, activation);
-    if (!outcome.ok) return failuresFor(outcome.message);
-    return outcome.value === true ? [] : [{ message: messageOf(validation, message, activation), reason: validation.reason ?? 'Invalid' }];
+    if (!outcome.ok) return faulty(outcome.message);
+    return outcome.value === true ? [] : [violation(validation, textIn(message && run(message, '', activation)))];
   });
-  return { findings, ...evaluateAuditAnnotations(spec, compiled.auditAnnotations, activation) };
-}
-
-/** Returns the result of messageExpression if it is usable, else the message, else a text based on the expression. */
-function messageOf({ expression, message = '' }: Validation, compiled: CelCompilation | undefined, activation: Activation): string {
-  const outcome = compiled?.ok ? compiled.program.run(activation) : undefined;
-  const made = outcome?.ok && typeof outcome.value === 'string' ? outcome.value.trim() : '';
-  if (made !== '' && made.length <= MAX_MESSAGE_BYTES && !made.includes('\n')) return made;
-  return message.trim() || `failed expression: ${expression.trim()}`;
-}
-
-function evaluateAuditAnnotations(
-  { auditAnnotations = [], failurePolicy }: ValidatingAdmissionPolicySpec,
-  compiled: readonly CelCompilation[],
-  activation: Activation,
-): Pick<PolicyEvaluation, 'errors' | 'notes'> {
-  const errors: string[] = [];
-  const notes: AuditNote[] = [];
-  auditAnnotations.forEach(({ key, valueExpression }, i) => {
-    const outcome = run(compiled[i] as CelCompilation, valueExpression.trim(), activation);
-    if (!outcome.ok) errors.push(...(failurePolicy === 'Ignore' ? [] : [outcome.message]));
-    else if (typeof outcome.value === 'string' && outcome.value.trim() !== '') notes.push({ key, value: outcome.value.trim() });
-  });
-  return { errors, notes };
+  const values = auditAnnotations.map((each, at) =>
+    run(compiled.auditAnnotations[at] as CelCompilation, each.valueExpression.trim(), activation),
+  );
+  return {
+    findings: typeof answer === 'string' ? faulty(answer) : findings,
+    errors: countsFaults ? faultsIn(values) : [],
+    notes: auditAnnotations.map(({ key }, at) => ({ key, value: textIn(values[at]) })).filter(({ value }) => value !== ''),
+  };
 }

@@ -5,11 +5,11 @@ import { StatusError, forbidden } from '../../../api/status.ts';
 import type { AdmissionPlugin } from '../plugin.ts';
 import { evaluate } from './evaluation.ts';
 import { inputOf } from './input.ts';
-import { forEachInvocation, mayApply } from './invocations.ts';
-import type { Invocation } from './invocations.ts';
-import { VALIDATING } from './lookup.ts';
+import { VALIDATING, mayApply } from './lookup.ts';
 import { subjectOf } from './matching.ts';
 import type { AdmissionSubject } from './matching.ts';
+import { planFor } from './plan.ts';
+import type { Invocation } from './plan.ts';
 
 const CODES: Readonly<Record<string, number | undefined>> = { Forbidden: 403, RequestEntityTooLarge: 413 };
 
@@ -38,11 +38,16 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
     if (!mayApply(attributes, VALIDATING.policies)) return;
     const subject = subjectOf(object, attributes);
     const hearing: PolicyResults = { denials: [], outcomes: [] };
-    forEachInvocation<Policy, ValidatingAdmissionPolicyBinding>(VALIDATING, subject, {
-      invoke: (invocation) => applyBinding(invocation, subject, hearing),
-      onConfigError: (policy, binding, message) =>
-        hearing.denials.push({ policy: policy.metadata.name ?? '', binding: binding?.metadata.name, message, reason: '' }),
-    });
+    for (const entry of planFor<Policy, ValidatingAdmissionPolicyBinding>(VALIDATING, subject)) {
+      if (!('fault' in entry)) applyBinding(entry, subject, hearing);
+      else
+        hearing.denials.push({
+          policy: entry.policy.metadata.name ?? '',
+          binding: entry.binding?.metadata.name,
+          message: entry.fault,
+          reason: '',
+        });
+    }
     const [first] = hearing.denials;
     if (first) denyRequest(first, subject);
     for (const outcome of hearing.outcomes) record(attributes.call, outcome);

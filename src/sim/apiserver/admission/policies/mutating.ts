@@ -18,11 +18,11 @@ import type { AdmissionPlugin } from '../plugin.ts';
 import { meetsConditions, run } from './evaluation.ts';
 import type { Activation } from './evaluation.ts';
 import { inputOf } from './input.ts';
-import { forEachInvocation, mayApply } from './invocations.ts';
-import type { Invocation } from './invocations.ts';
-import { MUTATING } from './lookup.ts';
+import { MUTATING, mayApply } from './lookup.ts';
 import { subjectOf } from './matching.ts';
 import type { AdmissionSubject } from './matching.ts';
+import { planFor } from './plan.ts';
+import type { Invocation } from './plan.ts';
 
 type Policy = MutatingAdmissionPolicy & { readonly spec: NonNullable<MutatingAdmissionPolicy['spec']> };
 type Binding = MutatingAdmissionPolicyBinding & { readonly spec: NonNullable<MutatingAdmissionPolicyBinding['spec']> };
@@ -47,7 +47,10 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
           : `policy "${metadata.name ?? ''}" denied request: ${message}`,
       );
     };
-    forEachInvocation<Policy, Binding>(MUTATING, subject, { invoke: (invocation) => invocations.push(invocation), onConfigError: fail });
+    for (const entry of planFor<Policy, Binding>(MUTATING, subject)) {
+      if ('fault' in entry) fail(entry.policy, entry.binding, entry.fault);
+      else invocations.push(entry);
+    }
     let changed = object;
     for (const invocation of invocations) {
       const { policy, binding } = invocation;
