@@ -1,14 +1,11 @@
 // A DaemonSet's ControllerRevisions. Each invariant lists the repairs that would make it true, and one loop carries them out.
 import type { ControllerRevision, DaemonSet, Pod } from '../../api/generated/types.ts';
-import { computeHash } from '../../api/hash.ts';
-import { CONTROLLER_REVISIONS, DAEMON_SETS, PODS } from '../../api/resources.ts';
-import { createRequest, getRequest, patchRequest, updateRequest } from '../../client/requests.ts';
-import { isAlreadyExists, isSuccess } from '../api-errors.ts';
+import { CONTROLLER_REVISIONS, PODS } from '../../api/resources.ts';
+import { patchRequest, updateRequest } from '../../client/requests.ts';
 import { claim } from '../claim.ts';
 import { deleteRevision, renumberRevision, revisionData, sameRevision } from '../history.ts';
-import { controllerRef } from '../owners.ts';
-import { SyncError, toSyncError } from '../steps.ts';
 import { write } from '../writes.ts';
+import { createRevision } from './create-revision.ts';
 import { HASH_LABEL, targetNode } from './template.ts';
 import { lookAtPods, ownership } from './work.ts';
 import type { Work } from './work.ts';
@@ -82,31 +79,6 @@ function historyOf(set: DaemonSet, revisions: readonly ControllerRevision[]): Hi
   return { entries, current, isRecorded: newest !== undefined, number };
 }
 
-/** If the name is taken by another template, the sync fails after raising the collision count, which gives the retry another name. */
-function create({ steps, set }: Work, draft: ControllerRevision): ControllerRevision {
-  const { name: setName = '', namespace = '', annotations } = set.metadata;
-  const { template = {} } = set.spec ?? {};
-  const ours = set.status?.collisionCount;
-  const hash = computeHash(template, ours);
-  const [name, labels] = [`${setName}-${hash}`, { ...template.metadata?.labels, [HASH_LABEL]: hash }];
-  const metadata = { name, namespace, labels, ...(annotations && { annotations }), ownerReferences: [controllerRef(set)] };
-  steps.action('createRevision', { revision: draft.revision });
-  const answer = steps.attempt(write('createRevision', createRequest(CONTROLLER_REVISIONS, { ...draft, metadata }, namespace)));
-  if (isSuccess(answer)) return answer.body as ControllerRevision;
-  if (!isAlreadyExists(answer)) throw toSyncError(answer);
-  const holder = steps.write(write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name))).body as ControllerRevision;
-  if (sameRevision(holder, draft)) return holder;
-  const fresh = steps.write(write('refetch', getRequest(DAEMON_SETS, namespace, setName))).body as DaemonSet;
-  const theirs = fresh.status?.collisionCount;
-  if (theirs !== ours)
-    throw new SyncError(
-      `found a stale collision count (${ours}, expected ${theirs}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
-    );
-  const counted = { ...fresh, status: { ...fresh.status, collisionCount: (ours ?? 0) + 1 } };
-  steps.write(write('countCollision', updateRequest(DAEMON_SETS, counted, 'status')));
-  throw toSyncError(answer);
-}
-
 function carryOut(work: Work, { current, number }: History, repair: Repair): void {
   const { steps } = work;
   if (repair.type === 'labelPod') {
@@ -125,7 +97,7 @@ function carryOut(work: Work, { current, number }: History, repair: Repair): voi
       break;
     }
     case 'create':
-      entry.revision = create(work, revision);
+      entry.revision = createRevision(work, revision);
       break;
     case 'renumber':
       entry.revision = renumberRevision(steps, revision, number);
