@@ -31,20 +31,30 @@ test(
       await setSpeed(page, 'realtime 10');
       await page.getByTestId('network-example').click();
       await expect(page.getByTestId('network-verdict')).toContainText(/Answered by demo-.* 200 OK/, SLOW);
+      await expect(page.getByTestId('network-service-demo')).toContainText(/:80 → :8080.*selects app=demo/);
+      await expect(page.getByTestId('network-service-demo')).toHaveAttribute('data-highlight', 'now');
+      await expectAccessible(page, '[data-testid="network"]');
       const translation = page.locator('[data-testid="packet-hop"][data-code="dnat"]');
       await expect(translation).toHaveAttribute('data-destination-before', /^10\.\d+\.\d+\.\d+:80$/);
       await expect(translation).toHaveAttribute('data-destination-after', /^10\.244\.\d\.\d+:8080$/);
       await page.locator('[data-code="ruleRandom"]').click();
       await expect(page.getByTestId('hop-detail')).toContainText('-j DNAT --to-destination');
+      await expect(page.getByTestId('narrator')).toContainText('picks an endpoint at random');
+      await page.getByTestId('step').click();
+      await expect(translation).toHaveAttribute('aria-current', 'step');
       await expectAccessible(page, '[data-testid="network"]');
     },
 
     'a NetworkPolicy drops it in front of the pod': async (page) => {
       const policy = '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"closed"},"spec":{"podSelector":{}}}';
       await run(page, `echo '${policy}' | kubectl apply -f - && sleep 1`, 'closed created');
+      await expect(page.getByTestId('network-verdict')).toContainText('Old request');
       await send(page, 'failed');
       await expect(lastHop(page)).toContainText('Blocked by NetworkPolicy closed');
       await expect(page.getByTestId('terminal-entry').last()).toContainText('download timed out', SLOW);
+      await page.getByTestId('network-picture-overview').click();
+      await expect(page.locator('[data-testid="network-wall"][data-highlight="refused"]')).toContainText('lets nothing in');
+      await page.getByTestId('network-picture-path').click();
       await run(page, 'kubectl delete networkpolicy closed', 'deleted');
     },
 
@@ -72,6 +82,12 @@ test(
       await page.getByTestId('network-to').fill('demo');
       await page.keyboard.press('Enter');
       await expect(page.getByTestId('network').getByRole('alert')).toContainText('Cluster names resolve only in pods');
+    },
+
+    'a node’s rules are drawn beside the pods that they choose': async (page) => {
+      await page.getByTestId('network-picture-kube-proxy').click();
+      await expect(page.getByTestId('network-rule')).toHaveText([/^turn 1/, /^turn 2/]);
+      await expectAccessible(page, '[data-testid="network"]');
     },
   }),
 );

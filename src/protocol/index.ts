@@ -15,6 +15,7 @@ export * from './game.ts';
 export * from './inputs.ts';
 export type * from './logging.ts';
 export * from './marks.ts';
+export type * from './network-map.ts';
 export type * from './network.ts';
 export type * from './storage.ts';
 export type * from './node-internals.ts';

@@ -1,11 +1,16 @@
 // The Network view: recent requests, and the hops of one of them.
 import type { PodNetwork } from '../base/pod-network.ts';
 import type { ProxyMode } from '../sim/wire/proxy.ts';
+import type { NetworkMap, PortRules } from './network-map.ts';
 
 /** `request` is the id of a listed request. Defaults to the newest request that a user sent, or else the newest of all. */
 export interface NetworkQuery {
   readonly type: 'network';
   readonly request?: number | undefined;
+  /** Asks for the overview. */
+  readonly map?: { readonly showSystem: boolean } | undefined;
+  /** Asks for a node's rules for a Service port. '' leaves the choice to the worker. */
+  readonly rules?: { readonly node: string; readonly port: string } | undefined;
 }
 
 /** A place in the drawing. `pod` is `namespace/name`. */
@@ -115,6 +120,8 @@ export interface RequestSummary {
   /** A pod's name; '' for a client outside the cluster. */
   readonly from: string;
   readonly to: string;
+  /** The pod that the first connection was sent to, as `namespace/name`; '' if there is none. */
+  readonly server: string;
   readonly result: 'answered' | 'failed' | 'pending';
   /** Sent by a container's own program, not by a user. */
   readonly isBackground: boolean;
@@ -123,6 +130,10 @@ export interface RequestSummary {
 export interface RequestPath extends RequestSummary {
   readonly hops: readonly PacketHop[];
   readonly pods: readonly PathPod[];
+  /** The keys of the Services that the request named or passed. */
+  readonly services: readonly string[];
+  /** A Service, its endpoints, a route or a NetworkPolicy has been written since. */
+  readonly isOutdated: boolean;
 }
 
 export interface NetworkNode {
@@ -166,4 +177,6 @@ export interface NetworkAnswer {
   /** Newest first. */
   readonly requests: readonly RequestSummary[];
   readonly path: RequestPath | undefined;
+  readonly map: NetworkMap | undefined;
+  readonly rules: PortRules | undefined;
 }

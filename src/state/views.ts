@@ -15,7 +15,11 @@ export const NODE_SECTIONS = ['processes', 'images', 'virtual-machines'] as cons
 export const APP_PICTURES = ['objects', 'settings', 'labels', 'roles', 'schedules'] as const;
 export type AppPicture = (typeof APP_PICTURES)[number];
 
+export const NETWORK_PICTURES = ['overview', 'path', 'kube-proxy'] as const;
+export type NetworkPicture = (typeof NETWORK_PICTURES)[number];
+
 interface ViewState {
+  readonly networkPicture: NetworkPicture;
   readonly appPicture: AppPicture;
   readonly section: SectionId;
   /** The view that is shown while the Scheduling view is closed. */
@@ -30,6 +34,7 @@ interface ViewState {
 export const useViews = create<ViewState>(() => ({
   appPicture: 'objects',
   main: 'flow',
+  networkPicture: 'overview',
   section: 'resources',
   showSystem: false,
   nodeSection: 'processes',

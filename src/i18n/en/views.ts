@@ -13,7 +13,7 @@ export default {
     flow: 'Which component does what',
     apps: 'Your objects and how they are connected',
     scheduling: 'How the scheduler chooses a node',
-    network: 'The path of one request, hop by hop',
+    network: 'Services, policies and the path of a request',
     node: 'The processes, namespaces and cgroups on one node',
     storage: 'Claims, volumes and disks, and the nodes that can use them',
     dashboard: 'Tables of all objects, and their CPU and memory use',

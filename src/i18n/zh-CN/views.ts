@@ -5,7 +5,7 @@ export default {
     flow: '各个组件分别做了什么',
     apps: '你的对象以及它们之间的关系',
     scheduling: '调度器如何选择节点',
-    network: '一个请求逐跳经过的路径',
+    network: 'Service、网络策略和请求经过的路径',
     node: '一个节点上的进程、namespace 和 cgroup',
     storage: '存储声明、卷和磁盘，以及能使用它们的节点',
     dashboard: '所有对象的列表，以及它们的 CPU 和内存用量',

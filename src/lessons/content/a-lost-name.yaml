@@ -8,7 +8,7 @@ about:
 cluster:
   nodes: 3
   addons: [metrics-server, cloud-controller-manager, kube-proxy]
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: shop.yaml
@@ -275,6 +275,7 @@ tasks:
   - ask:
       en: 'Which DNS server does the customer use? `kubectl exec customer -- cat /etc/resolv.conf` shows 10.96.0.10. What has that IP address? Check: `kubectl get services -A`'
       zh-CN: 顾客用的是哪个 DNS 服务器？`kubectl exec customer -- cat /etc/resolv.conf` 里写着 10.96.0.10。这是谁的地址？查一查：`kubectl get services -A`
+    view: {name: network, section: overview, system: true}
     options:
       - text:
           en: The nodes’ DNS server, outside the cluster
@@ -303,7 +304,7 @@ tasks:
   - ask:
       en: 'This Service has no ready endpoints: `kubectl describe service kube-dns -n kube-system`. Find out why its pods are not running, fix `coredns.yaml` and apply it.'
       zh-CN: 这个 Service 没有就绪的端点：`kubectl describe service kube-dns -n kube-system`。查明它的 Pod 为什么起不来，改好 `coredns.yaml` 并应用。
-    view: { name: flow, system: true }
+    view: {name: network, section: overview, system: true}
     hint:
       en: '`kubectl get pods -n kube-system` shows them. A program that crashes usually says why in its log: `kubectl logs -n kube-system -l k8s-app=kube-dns`'
       zh-CN: '`kubectl get pods -n kube-system` 会列出它们。程序退出之前通常会在日志里说明原因：`kubectl logs -n kube-system -l k8s-app=kube-dns`'
@@ -323,7 +324,7 @@ tasks:
   - ask:
       en: 'After each crash the kubelet waits longer before the next restart. Replace the pods now: `kubectl rollout restart deployment coredns -n kube-system`. When they are ready, try: `kubectl exec customer -- wget -qO- http://shop`'
       zh-CN: 每崩溃一次，Pod 都要等更久才重试。直接换一批新的 Pod：`kubectl rollout restart deployment coredns -n kube-system`。等它们就绪后，再用名字访问：`kubectl exec customer -- wget -qO- http://shop`
-    view: { name: network, system: false }
+    view: {name: network, section: path, system: false}
     goal:
       output:
         of: kubectl logs customer --tail=2

@@ -7,7 +7,7 @@ about:
   zh-CN: Service 是什么：Pod 来来去去，名字不变。
 cluster:
   nodes: 3
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: shop.yaml
@@ -54,7 +54,6 @@ tasks:
   - ask:
       en: '`shop.yaml` has a Service, three pods behind it, and a pod that plays the customer. Apply it.'
       zh-CN: '`shop.yaml` 里有一个 Service、它背后的三个 Pod，还有一个扮演顾客的 Pod。应用它。'
-    view: apps
     goal:
       output:
         of: kubectl get pods,endpointslices -o 'jsonpath={.items[*].status.phase}/{.items[*].endpoints[*].conditions.ready}'
@@ -68,7 +67,6 @@ tasks:
   - ask:
       en: 'Act as the customer and connect to the shop by name: `kubectl exec customer -- wget -qO- http://shop`'
       zh-CN: 扮演顾客，用名字访问商店：`kubectl exec customer -- wget -qO- http://shop`
-    view: network
     goal:
       output:
         of: kubectl logs -l app=shop --tail=-1
@@ -76,13 +74,12 @@ tasks:
     solution:
       run: kubectl exec customer -- wget -qO- http://shop
     learned:
-      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. Select a hop to see the rule that it used.
-      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。选中某一跳，就能看到它用到的规则。
+      en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. Packet path shows each hop, with the rule that it used.
+      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。数据包路径会画出每一跳，以及它用到的规则。
 
   - ask:
       en: 'Close the shop for the night: `kubectl scale deployment shop --replicas=0`'
       zh-CN: 今晚打烊：`kubectl scale deployment shop --replicas=0`
-    view: apps
     goal:
       output:
         of: kubectl get endpointslices -l kubernetes.io/service-name=shop -o 'jsonpath={.items[*].endpoints[*].conditions.ready}'
@@ -96,7 +93,6 @@ tasks:
   - ask:
       en: The shop reopens with new pods at new IP addresses. What must the customer change?
       zh-CN: 商店重新开门，Pod 是新的，地址也是新的。顾客需要改什么？
-    view: apps
     options:
       - text:
           en: The address it connects to

@@ -7,7 +7,7 @@ about:
   zh-CN: Gateway API：一个入口、入口后的路由，以及只接收部分流量的新版本。
 cluster:
   nodes: 3
-view: apps
+view: {name: network, section: overview}
 
 files:
   - name: gateway.yaml

@@ -8,7 +8,7 @@ about:
 cluster:
   options:
     network.plugin: calico
-view: network
+view: {name: network, section: path}
 
 files:
   - name: pods.yaml

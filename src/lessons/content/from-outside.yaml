@@ -7,7 +7,7 @@ about:
   zh-CN: Service 的三种类型，可访问的范围依次扩大：ClusterIP、NodePort、LoadBalancer。
 cluster:
   nodes: 3
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: shop.yaml
@@ -73,7 +73,6 @@ tasks:
   - ask:
       en: 'Open a port on the nodes. In `shop.yaml`, set the type to `NodePort`, add the line `nodePort: 30080` under `port: 80`, and apply it.'
       zh-CN: '在节点上开一个端口。在 `shop.yaml` 中把类型改为 `NodePort`，在 `port: 80` 下面加一行 `nodePort: 30080`，然后应用。'
-    view: apps
     hint:
       en: Align the new line with the p of `port`, without a dash.
       zh-CN: 新的一行与 `port` 的 p 对齐，前面不加短横线。
@@ -101,7 +100,6 @@ tasks:
   - ask:
       en: 'Connect to the first node and watch the path the connection takes: `curl http://172.18.0.2:30080`'
       zh-CN: 访问第一个节点，看看连接怎么走：`curl http://172.18.0.2:30080`
-    view: network
     goal:
       output:
         of: kubectl logs -l app=shop --tail=-1

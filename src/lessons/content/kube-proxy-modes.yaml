@@ -7,7 +7,7 @@ about:
   zh-CN: 看看 iptables、IPVS 和 nftables 如何把同样的流量分给同一组 Pod。
 cluster:
   nodes: 3
-view: apps
+view: {name: network, section: kube-proxy}
 
 files:
   - name: shop.yaml
@@ -79,8 +79,8 @@ tasks:
         replace: [{from: 'mode: iptables', to: 'mode: ipvs'}]
       - run: kubectl -n kube-system rollout restart daemonset/kube-proxy
     learned:
-      en: 'IPVS takes the pods in turn, so each gets a quarter: `ssh node-1 sudo ipvsadm -Ln`. **Compare two futures** plays both modes side by side. This mode is deprecated since 1.35, in favour of nftables.'
-      zh-CN: IPVS 轮流选择 Pod，所以各分到四分之一：`ssh node-1 sudo ipvsadm -Ln`。**对比两种未来**可以并排播放两种模式。IPVS 模式从 1.35 起已弃用，由 nftables 接替。
+      en: 'IPVS takes the pods in turn, so each gets a quarter: `ssh node-1 sudo ipvsadm -Ln`. In the Apps view, **Compare two futures** plays both modes side by side. This mode is deprecated since 1.35, in favour of nftables.'
+      zh-CN: IPVS 轮流选择 Pod，所以各分到四分之一：`ssh node-1 sudo ipvsadm -Ln`。应用视图中的**对比两种未来**可以并排播放两种模式。IPVS 模式从 1.35 起已弃用，由 nftables 接替。
 
   - ask:
       en: Now switch to `nftables` in the same way, and watch the shares again.

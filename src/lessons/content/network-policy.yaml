@@ -5,7 +5,7 @@ title:
 about:
   en: Close a pod to everyone, then let chosen clients in.
   zh-CN: 先让 Pod 拒绝所有入站连接，再放行指定的客户端。
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: deny.yaml

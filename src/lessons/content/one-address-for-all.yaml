@@ -7,7 +7,7 @@ about:
   zh-CN: Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。
 cluster:
   nodes: 3
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: ingress.yaml
@@ -95,7 +95,6 @@ tasks:
   - ask:
       en: A shop and a blog run in the cluster. `ingress.yaml` says that requests for example.com go to the shop. Apply it.
       zh-CN: 集群里有一个商店和一个博客。`ingress.yaml` 规定：发给 example.com 的请求都转到商店。应用它。
-    view: apps
     goal:
       output:
         of: kubectl get ingresses -o name
@@ -109,7 +108,6 @@ tasks:
   - ask:
       en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.
       zh-CN: 安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。
-    view: apps
     goal:
       output:
         of: kubectl get ingress web -o jsonpath={.status.loadBalancer.ingress[0].ip}
@@ -123,7 +121,6 @@ tasks:
   - ask:
       en: 'No DNS record points example.com here, so set the Host header yourself: `curl -H Host:example.com http://203.0.113.2/`'
       zh-CN: 没有 DNS 记录把 example.com 指到这里，所以手动指定 Host 请求头：`curl -H Host:example.com http://203.0.113.2/`
-    view: network
     goal:
       output:
         of: kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1

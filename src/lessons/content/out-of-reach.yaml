@@ -7,7 +7,7 @@ about:
   zh-CN: 被拒绝，还是超时？从连接失败的样子看出原因。
 cluster:
   nodes: 3
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: ferry.yaml

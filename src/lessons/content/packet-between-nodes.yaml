@@ -8,7 +8,7 @@ about:
 cluster:
   options:
     network.plugin: flannel
-view: network
+view: {name: network, section: path}
 
 files:
   - name: pods.yaml

@@ -5,7 +5,7 @@ title:
 about:
   en: The selector says which pods a Service reaches, and targetPort says on which port.
   zh-CN: 选择算符决定 Service 通向哪些 Pod，targetPort 决定通向哪个端口。
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: service.yaml
@@ -115,8 +115,8 @@ tasks:
         - from: 'targetPort: 80'
           to: 'targetPort: http'
     learned:
-      en: 'Look at the hop that rewrites the destination: port 80 becomes 8080. With a named targetPort, each pod may use a different number.'
-      zh-CN: 看改写目的地址的那一跳：端口 80 变成了 8080。targetPort 使用名字时，每个 Pod 可以使用不同的端口号。
+      en: 'The Service now turns its port 80 into the pods’ port `http`, which is 8080. With a named targetPort, each pod may use a different number.'
+      zh-CN: Service 现在把自己的端口 80 转到 Pod 的 `http` 端口，也就是 8080。targetPort 使用名字时，每个 Pod 可以使用不同的端口号。
 
   - ask:
       en: What happens to a request for `web:8080`?

@@ -5,7 +5,7 @@ title:
 about:
   en: 'Two ways for a pod to learn a Service’s address: environment variables and DNS.'
   zh-CN: Pod 获知 Service 地址的两种方式：环境变量和 DNS。
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: late.yaml
@@ -115,6 +115,7 @@ tasks:
   - ask:
       en: 'DNS is asked at each request, so the order does not matter. Try it from the early pod: `kubectl exec early -- wget -qO- -T 3 web`'
       zh-CN: DNS 在每次请求时才查询，所以与先后顺序无关。从先启动的 Pod 试试：`kubectl exec early -- wget -qO- -T 3 web`
+    view: {name: network, section: path}
     goal:
       ran:
         command: early.*wget
@@ -129,6 +130,7 @@ tasks:
   - ask:
       en: The pod `guest` is in the namespace `team`. `kubectl exec guest -n team -- wget -qO- -T 3 web` fails. Find a name that works from there.
       zh-CN: Pod `guest` 位于命名空间 `team`。`kubectl exec guest -n team -- wget -qO- -T 3 web` 会失败。找一个在那里也能用的名字。
+    view: {name: network, section: path}
     hint:
       en: The first hop lists the names that were tried. Add the Service’s namespace after a dot.
       zh-CN: 第一跳列出了尝试过的名字。在名字后面加一个点，再写上 Service 的命名空间。

@@ -5,7 +5,7 @@ title:
 about:
   en: 'Three Services that each leave out one part: the cluster IP, the selector, or both.'
   zh-CN: 三种 Service 各省去一部分：集群 IP、选择算符，或者两者都省去。
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: services.yaml
@@ -98,8 +98,8 @@ setup:
 
 tasks:
   - ask:
-      en: '`peers` is headless: it has `clusterIP: None`. Call it, and read the first hop: `kubectl exec client -- wget -qO- -T 3 peers:8080`'
-      zh-CN: '`peers` 是 Headless Service：它写着 `clusterIP: None`。访问它，并阅读第一跳：`kubectl exec client -- wget -qO- -T 3 peers:8080`'
+      en: '`peers` is headless: it has `clusterIP: None`. Call it: `kubectl exec client -- wget -qO- -T 3 peers:8080`'
+      zh-CN: '`peers` 是 Headless Service：它写着 `clusterIP: None`。访问它：`kubectl exec client -- wget -qO- -T 3 peers:8080`'
     goal:
       ran:
         command: wget.*peers

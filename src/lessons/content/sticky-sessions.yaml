@@ -5,7 +5,7 @@ title:
 about:
   en: Choose a Service’s cluster IP yourself, and keep each client on one pod.
   zh-CN: 自己指定 Service 的集群 IP，并让每个客户端始终访问同一个 Pod。
-view: network
+view: {name: network, section: overview}
 
 files:
   - name: service.yaml
@@ -43,7 +43,6 @@ tasks:
   - ask:
       en: An old program has the address 10.96.0.80 built in. `service.yaml` asks for exactly that cluster IP. Apply it.
       zh-CN: 有个旧程序把地址 10.96.0.80 写死了。`service.yaml` 指定的正是这个集群 IP。应用它。
-    view: apps
     goal:
       objects:
         kind: service
@@ -59,7 +58,6 @@ tasks:
   - ask:
       en: 'Send six requests, and note which pods answer: `kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
       zh-CN: 发六次请求，注意是哪些 Pod 应答的：`kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
-    view: network
     goal:
       ran:
         command: wget

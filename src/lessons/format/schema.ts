@@ -44,9 +44,23 @@ const view = z
       request: requestSchema.optional().describe('Opens the API explorer with this request in its form.'),
       level: z.enum(LEVELS).optional(),
       section: z
-        .enum(['resources', 'monitoring', 'logs', 'images', 'virtual-machines', 'objects', 'settings', 'labels', 'roles', 'schedules'])
+        .enum([
+          'resources',
+          'monitoring',
+          'logs',
+          'images',
+          'virtual-machines',
+          'objects',
+          'settings',
+          'labels',
+          'roles',
+          'schedules',
+          'overview',
+          'path',
+          'kube-proxy',
+        ])
         .optional()
-        .describe('A section of the Dashboard, the Node view or the Apps view.'),
+        .describe('A section or picture of the view.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
     }),
   ])

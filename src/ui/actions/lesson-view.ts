@@ -3,7 +3,16 @@ import { editDraft, useExplorers } from '../../state/explorers.ts';
 import { openScheduling } from '../../state/scheduling.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
-import { APP_PICTURES, NODE_SECTIONS, SECTION_IDS, showSection, showSystemNamespaces, showView, useViews } from '../../state/views.ts';
+import {
+  APP_PICTURES,
+  NETWORK_PICTURES,
+  NODE_SECTIONS,
+  SECTION_IDS,
+  showSection,
+  showSystemNamespaces,
+  showView,
+  useViews,
+} from '../../state/views.ts';
 import { openExplorer } from './open-explorer.ts';
 import { openInspector } from './layout.ts';
 
@@ -15,6 +24,8 @@ export function showLessonView({ name, select: selected, tab, level, section, sy
   showView(name);
   useViews.setState({ nodeSection: NODE_SECTIONS.find((id) => id === section) ?? 'processes' });
   useViews.setState({ appPicture: APP_PICTURES.find((id) => id === section) ?? 'objects' });
+  // A lesson that names no picture may ask about hops, so it gets the packet path.
+  if (name === 'network') useViews.setState({ networkPicture: NETWORK_PICTURES.find((id) => id === section) ?? 'path' });
   const sectionId = SECTION_IDS.find((id) => id === section);
   if (sectionId) showSection(sectionId);
   if (level && level !== useWorld.getState().level) world.setLevel(level);

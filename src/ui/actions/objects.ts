@@ -32,7 +32,7 @@ export function inspect(key: string): void {
 const FIRST_RATE = 10;
 
 /** Attaches visitors to a Service or an Ingress. */
-export function sendVisitors({ kind, namespace, name }: AppObject): void {
+export function sendVisitors({ kind, namespace, name }: Pick<AppObject, 'kind' | 'namespace' | 'name'>): void {
   void world.input({ type: 'visitors', kind: kind === 'Ingress' ? kind : 'Service', namespace, name, rate: FIRST_RATE });
 }
 

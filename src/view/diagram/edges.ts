@@ -1,10 +1,14 @@
 // The curves of edges between two boxes.
-import { type Box, type Curve, sideways, vertical } from './curve.ts';
+import { type Box, type Curve, sideways, through, vertical } from './curve.ts';
 
-/** `across` joins the left and right sides, `down` the top and bottom, and `branch` hangs a child below and to the right of its parent. */
-export type Route = 'across' | 'down' | 'branch';
+/**
+ * `across` joins the left and right sides, `down` the top and bottom, and `branch` hangs a child below and to the right of its parent.
+ * `around` joins both left sides, past whatever lies between.
+ */
+export type Route = 'across' | 'down' | 'branch' | 'around';
 
 const BRANCH_INSET = 10;
+const DETOUR = 20;
 const middleOf = ({ y, height }: Box): number => y + height / 2;
 
 /** Connects two boxes. Without a route it goes across, unless one is above the other. */
@@ -12,6 +16,10 @@ export function connect(a: Box, b: Box, route?: Route): Curve {
   if (route === 'branch') {
     const corner = { x: a.x + BRANCH_INSET, y: middleOf(b) };
     return { pieces: [{ start: { x: corner.x, y: a.y + a.height }, control1: corner, control2: corner, end: { x: b.x, y: corner.y } }] };
+  }
+  if (route === 'around') {
+    const [x, from, to] = [Math.min(a.x, b.x) - DETOUR, middleOf(a), middleOf(b)];
+    return through({ x: a.x, y: from }, { x, y: from }, { x, y: to }, { x: b.x, y: to });
   }
   const sharesColumn = Math.min(a.x + a.width, b.x + b.width) > Math.max(a.x, b.x);
   if (route === 'down' || (route === undefined && sharesColumn)) return vertical(a, b);

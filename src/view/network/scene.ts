@@ -1,15 +1,10 @@
 // Lays out the Network view: a column for each node, with its pods above its bridge, rules and network card.
 import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { NetworkNode, PathPod, PodSummary, RequestPath, Station } from '../../protocol/index.ts';
+import type { Box } from '../diagram/curve.ts';
+import { shortPodName } from '../diagram/pods.ts';
 
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface PodCard extends Box, Omit<PathPod, 'role'> {
+export interface PlacedPod extends Box, Omit<PathPod, 'role'> {
   /** Undefined for a pod that the request has nothing to do with. */
   readonly role: PathPod['role'] | undefined;
   /** Undefined if the pod does not exist at the playhead. */
@@ -18,7 +13,7 @@ export interface PodCard extends Box, Omit<PathPod, 'role'> {
 
 export interface NodeColumn extends Box {
   readonly node: NetworkNode;
-  readonly pods: readonly PodCard[];
+  readonly pods: readonly PlacedPod[];
   readonly hiddenPods: number;
   readonly bridge: Box;
   readonly rules: Box;
@@ -51,22 +46,22 @@ export interface SceneInput {
   readonly height: number;
 }
 
-export const TOP = 12;
-const COLUMN_MIN = 160;
-const COLUMN_MAX = 280;
+export const TOP = 8;
+const COLUMN_MIN = 164;
+const COLUMN_MAX = 200;
+/** The width of a letter, and of everything beside a pod's name in its column. */
+const LETTER = 6.8;
+const BESIDE_NAME = 76;
 const COLUMN_GAP = 10;
-const HEADER = 30;
-const ROW = 46;
-const CARD = 36;
+const HEADER = 32;
+const ROW = 48;
+const CARD = 43;
 const ROWS_MAX = 4;
 const BRIDGE = 24;
-const RULES = 38;
-const UPLINK = 38;
-const EXTERNAL = 28;
-const WIRE_LABEL = 22;
-
-/** Omits the template hash from a pod's name, so that its unique suffix fits on a card. */
-export const shortName = (pod: string): string => pod.replace(/-[b-df-hj-np-tv-z2-9]{6,10}(-[a-z\d]{5})$/, '-…$1');
+const RULES = 42;
+const UPLINK = 40;
+const EXTERNAL = 24;
+const WIRE_LABEL = 24;
 
 export function sceneOf(input: SceneInput): NetworkScene {
   const { nodes, path, width, height } = input;
@@ -77,40 +72,57 @@ export function sceneOf(input: SceneInput): NetworkScene {
   const needed = Math.max(1, ...lists.map((pods) => pods.filter(({ role }) => role === 'client' || role === 'server').length));
   const fitting = Math.min(ROWS_MAX, Math.floor((height - fixed - 20) / ROW), Math.max(...lists.map((pods) => pods.length)));
   const rows = Math.max(needed, fitting);
-  const gap = Math.max(6, Math.min(40, Math.floor((height - fixed - rows * ROW) / 5)));
-  const columnWidth = Math.min(COLUMN_MAX, (width - COLUMN_GAP * (shown.length - 1)) / Math.max(1, shown.length));
-  const left = (width - shown.length * (columnWidth + COLUMN_GAP) + COLUMN_GAP) / 2;
+  const gap = Math.max(4, Math.min(24, Math.floor((height - fixed - rows * ROW) / 5)));
+  const widths = lists.map((pods) => widthFor(pods.slice(0, rows)));
+  const spare = Math.max(0, (width - spanOf(widths)) / Math.max(1, shown.length));
+  const grown = widths.map((each) => Math.max(each, Math.min(COLUMN_MAX, Math.floor(each + spare))));
   const columns = shown.map((node, i) =>
-    columnOf(node, lists[i] ?? [], { x: left + i * (columnWidth + COLUMN_GAP), width: columnWidth, rows, gap }),
+    columnOf(node, lists[i] ?? [], { x: spanOf([...grown.slice(0, i), 0]), width: grown[i] ?? 0, rows, gap }),
   );
   const wireY = TOP + (columns[0]?.height ?? 0) + gap + 4;
-  const externalWidth = Math.min(150, width / 2 - 24);
+  const externalWidth = 104;
   const externals = kinds.map((kind, i) => ({
     kind,
-    x: left + i * (externalWidth + 40),
-    y: wireY + 16,
+    x: i * (externalWidth + 32),
+    y: wireY + WIRE_LABEL,
     width: externalWidth,
     height: EXTERNAL,
   }));
   const bottom = wireY + WIRE_LABEL + (kinds.length > 0 ? EXTERNAL : 0);
-  return { width, height: bottom, columns, hiddenNodes: nodes.length - shown.length, wireY, externals };
+  return {
+    width: Math.max(2 * COLUMN_MIN, spanOf(grown)),
+    height: bottom,
+    columns,
+    hiddenNodes: nodes.length - shown.length,
+    wireY,
+    externals,
+  };
 }
+
+const spanOf = (widths: readonly number[]): number => widths.reduce((sum, each) => sum + each + COLUMN_GAP, -COLUMN_GAP);
+const widthFor = (pods: readonly ListedPod[]): number =>
+  Math.max(COLUMN_MIN, ...pods.map(({ name, share }) => Math.ceil(BESIDE_NAME + LETTER * (shortPodName(name).length + (share ? 5 : 0)))));
 
 const nodeOf = (station: Station): readonly string[] => ('node' in station ? [station.node] : []);
 
 /** Chooses every node that the packet passes, then as many others as fit, starting with those involved in the request. */
-function chooseNodes({ nodes, path, width }: SceneInput): readonly NetworkNode[] {
-  const passed = new Set(path?.hops.flatMap(({ stations }) => stations.flatMap(nodeOf)));
+function chooseNodes(input: SceneInput): readonly NetworkNode[] {
+  const { nodes, path, width } = input;
+  const wanted = [...new Set(path?.hops.flatMap(({ stations }) => stations.flatMap(nodeOf)))];
   const involved = (path?.pods ?? []).toSorted((a, b) => ROLES.indexOf(a.role) - ROLES.indexOf(b.role)).map(({ node }) => node);
-  const room = Math.max(passed.size, 1, Math.floor((width + COLUMN_GAP) / (COLUMN_MIN + COLUMN_GAP)));
-  const wanted = [...new Set([...passed, ...involved.filter(Boolean), ...nodes.slice(0, room).map(({ name }) => name)])].slice(0, room);
+  const widthOf = (node: string): number => widthFor(podsOn(node, input).slice(0, ROWS_MAX));
+  for (const node of new Set([...involved, ...nodes.map(({ name }) => name)])) {
+    if (node === '' || wanted.includes(node)) continue;
+    if (wanted.length > 0 && spanOf([...wanted, node].map(widthOf)) > width) break;
+    wanted.push(node);
+  }
   return nodes.filter(({ name }) => wanted.includes(name));
 }
 
 /** Roles in order of priority, for when the pods do not all fit. */
 const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'candidate', 'dns', undefined];
 
-type ListedPod = Omit<PodCard, keyof Box>;
+type ListedPod = Omit<PlacedPod, keyof Box>;
 
 function podsOn(node: string, { path, podsByNode, showSystem }: SceneInput): readonly ListedPod[] {
   const present = podsByNode.get(node) ?? [];
@@ -135,13 +147,13 @@ interface ColumnSpace {
 }
 
 function columnOf(node: NetworkNode, listed: readonly ListedPod[], { x, width, rows, gap }: ColumnSpace): NodeColumn {
-  const inset = width < COLUMN_MIN + 20 ? 4 : 8;
+  const inset = 6;
   const lanes = { down: x + inset + 9, up: x + inset + 19 };
   const bridgeY = TOP + HEADER + rows * ROW + gap - (ROW - CARD) + 2;
   const box = (y: number, height: number): Box => ({ x: x + inset, y, width: width - 2 * inset, height });
   const rules = box(bridgeY + BRIDGE + gap, RULES);
   const uplink = box(rules.y + RULES + gap, UPLINK);
-  const cardX = lanes.up + 12;
+  const cardX = lanes.up + 11;
   // Sorted by name, so that a pod does not move when its role changes.
   const pods = listed
     .slice(0, rows)

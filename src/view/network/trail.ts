@@ -1,22 +1,15 @@
 // Traces a request's hops through the scene, as one line for each hop.
 import type { PacketHop, Station } from '../../protocol/index.ts';
+import { type Box, type Curve, type Point, through } from '../diagram/curve.ts';
 import { TOP } from './scene.ts';
-import type { Box, NetworkScene, NodeColumn } from './scene.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { NetworkScene, NodeColumn } from './scene.ts';
 
 export interface TrailSegment {
-  /** SVG path data. */
-  readonly line: string;
-  readonly end: Point;
+  readonly curve: Curve;
   readonly kind: 'lookup' | 'request' | 'reply';
 }
 
 const middleOf = ({ y, height }: Box): number => y + height / 2;
-const lineOf = (points: readonly Point[]): string => points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join('');
 
 /** Identifies the box in which a station is drawn. A policy is drawn at its pod. */
 export function boxKeyOf(station: Station): string {
@@ -38,8 +31,8 @@ export function trailOf(hops: readonly PacketHop[], scene: NetworkScene): readon
       }
       travelled.push(...points);
     }
-    const end = points.at(-1) ?? { x: 0, y: 0 };
-    return { kind, end, line: lineOf([...points, end]) };
+    const [first = { x: 0, y: 0 }, ...rest] = points;
+    return { kind, curve: through(first, ...rest) };
   });
 }
 
@@ -89,6 +82,18 @@ function lookupPoints(client: Station | undefined, scene: NetworkScene): Point[]
   const server = scene.columns.flatMap(({ pods }) => pods).find(({ role }) => role === 'dns');
   if (!server) return [from];
   const to = edgeOf(server);
-  const over = from.x === to.x ? [] : [from, to].map(({ x }) => ({ x: x + 4, y: TOP / 2 }));
+  const over = from.x === to.x ? [] : [from, to].map(({ x }) => ({ x: x + 4, y: TOP / 4 }));
   return [from, { ...from, x: from.x + 4 }, ...over, { ...to, x: to.x + 4 }, to];
+}
+
+/** Returns the connections that exist without a request: pods to their bridge, each node's parts, and the network between the nodes. */
+export function cablesOf({ columns, externals, wireY, width }: NetworkScene): readonly Curve[] {
+  const inside = columns.flatMap(({ lanes, pods, bridge, rules, uplink }) => {
+    const x = (lanes.down + lanes.up) / 2;
+    const below = ({ y, height }: Box, to: number): Curve => through({ x, y: y + height }, { x, y: to });
+    const plugs = pods.map((pod) => through({ x: pod.x, y: middleOf(pod) }, { x, y: middleOf(pod) }, { x, y: bridge.y }));
+    return [...plugs, below(bridge, rules.y), below(rules, uplink.y), below(uplink, wireY)];
+  });
+  const outside = externals.map((box) => through({ x: box.x + box.width / 2, y: box.y }, { x: box.x + box.width / 2, y: wireY }));
+  return [...inside, ...outside, through({ x: 0, y: wireY }, { x: width, y: wireY })];
 }

@@ -1,64 +1,63 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PacketHeader, PacketHop, RequestSummary } from '../../../protocol/index.ts';
-import { formatVirtualTime } from '../../kit/virtualTime.ts';
+import type { PacketHeader, PacketHop } from '../../../protocol/index.ts';
+import { useToldSequence } from '../../../state/sequence.ts';
 import styles from './Network.module.css';
 import { useHopText } from './texts.ts';
+import type { HopCursor } from './useHops.ts';
 
-interface HopListProps {
-  readonly hops: readonly PacketHop[];
-  readonly active: number;
-  /** Keeps the active hop in sight. */
-  readonly follows: boolean;
-  readonly onSelect: (index: number) => void;
+interface HopButtonProps extends React.ComponentProps<'button'> {
+  readonly hop: PacketHop;
+  readonly index: number;
 }
 
-export function HopList({ hops, active, follows, onSelect }: HopListProps): React.JSX.Element {
+export function HopButton({ hop: { code, failed, before, after }, index, children, ...rest }: HopButtonProps): React.JSX.Element {
+  return (
+    <button
+      type="button"
+      {...rest}
+      className={styles['hop']}
+      data-testid="packet-hop"
+      data-code={code}
+      data-failed={failed || undefined}
+      data-source-before={before.source}
+      data-destination-before={before.destination}
+      data-source-after={after.source}
+      data-destination-after={after.destination}
+    >
+      <span className={styles['number']}>{index + 1}</span>
+      {children}
+    </button>
+  );
+}
+
+export function HopList({ hops, active, select }: HopCursor & { readonly hops: readonly PacketHop[] }): React.JSX.Element {
   const { t } = useTranslation('network');
   const text = useHopText();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    if (follows) list.current?.children[active]?.scrollIntoView({ block: 'nearest' });
-  }, [active, follows]);
+    // Scrolls only the list, because below the drawing it would otherwise push the drawing out of sight.
+    const row = list.current?.children[active];
+    if (row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop + row.offsetHeight / 2 - list.current.clientHeight / 2 });
+  }, [active]);
   return (
     <ol ref={list} className={styles['hops']} aria-label={t('hops')}>
       {hops.map((hop, index) => {
-        const { code, before, after, failed, params } = hop;
+        const { code, before, after, params } = hop;
         const isTunnel = code === 'tunnel';
         const isChanged = before.source !== after.source || before.destination !== after.destination;
         return (
           <li key={`${index} ${code}`}>
-            <button
-              type="button"
-              className={styles['hop']}
-              aria-current={index === active ? 'step' : undefined}
-              data-testid="packet-hop"
-              data-code={code}
-              data-failed={failed || undefined}
-              data-source-before={before.source}
-              data-destination-before={before.destination}
-              data-source-after={after.source}
-              data-destination-after={after.destination}
-              onClick={() => onSelect(index)}
-            >
-              <HopNumber index={index} hop={hop} />
+            <HopButton hop={hop} index={index} aria-current={index === active ? 'step' : undefined} onClick={() => select(index)}>
               <strong>{text(hop, 'title')}</strong>
               {isTunnel && <AddressRow label={t('outer')}>{params['outer']}</AddressRow>}
               <Header header={before} other={after} label={isTunnel ? t('inner') : isChanged ? t('before') : undefined} />
               {isChanged && <Header header={after} other={before} label={t('after')} />}
-            </button>
+            </HopButton>
           </li>
         );
       })}
     </ol>
-  );
-}
-
-export function HopNumber({ index, hop }: { readonly index: number; readonly hop: PacketHop }): React.JSX.Element {
-  return (
-    <span className={styles['number']} data-failed={hop.failed || undefined}>
-      {index + 1}
-    </span>
   );
 }
 
@@ -87,10 +86,11 @@ function AddressRow({ label, children }: React.PropsWithChildren<Pick<HeaderProp
   );
 }
 
-/** Explains a hop, and quotes the rules or routes that applied. */
-export function HopDetail({ index, hop }: { readonly index: number; readonly hop: PacketHop }): React.JSX.Element {
+/** Quotes the rules or routes that applied at a hop, and explains it unless the caption does. */
+export function HopDetail({ hop }: { readonly hop: PacketHop }): React.JSX.Element {
   const { t } = useTranslation('network');
   const text = useHopText();
+  const isTold = useToldSequence() !== undefined;
   const { command = '', lines = [] } = hop.evidence ?? {};
   return (
     // The keyboard must be able to scroll a long listing.
@@ -102,41 +102,12 @@ export function HopDetail({ index, hop }: { readonly index: number; readonly hop
       aria-label={t('detail')}
       tabIndex={0}
     >
-      <HopNumber index={index} hop={hop} />
-      <p>{text(hop, 'text')}</p>
-      {lines.length > 0 && (
-        <pre>
-          {command !== '' && <b>{`$ ${command}\n`}</b>}
-          {lines.join('\n')}
-        </pre>
-      )}
+      <p className={isTold ? 'sr-only' : undefined}>{text(hop, 'text')}</p>
+      {isTold && lines.length === 0 && <b>{text(hop, 'title')}</b>}
+      <pre>
+        {command !== '' && <b>{`$ ${command}\n`}</b>}
+        {lines.length > 0 ? lines.join('\n') : `${hop.after.source} → ${hop.after.destination}`}
+      </pre>
     </div>
-  );
-}
-
-interface RequestPickerProps {
-  readonly requests: readonly RequestSummary[];
-  readonly shown: number;
-  readonly onPick: (id: number) => void;
-}
-
-const MARKS = { answered: '✓', failed: '✕', pending: '…' } as const;
-
-export function RequestPicker({ requests, shown, onPick }: RequestPickerProps): React.JSX.Element {
-  const { t } = useTranslation('network');
-  return (
-    <select
-      className={styles['picker']}
-      value={shown}
-      aria-label={t('recent')}
-      data-testid="network-request"
-      onChange={({ target }) => onPick(Number(target.value))}
-    >
-      {requests.map(({ id, from, to, result, atUs }) => (
-        <option key={id} value={id}>
-          {`${MARKS[result]} ${from || t('box.outside')} → ${to} · ${t('sentAt', { time: formatVirtualTime(atUs).replace(/\.\d+$/, '') })}`}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -1,11 +1,16 @@
 // The actions behind the controls of the Network view.
 import { useWorld, world } from '../../../state/store.ts';
+import { type NetworkPicture, useViews } from '../../../state/views.ts';
 import { requestCommand } from '../../../view/network/commands.ts';
 import { showTerminalBeside } from '../../actions/layout.ts';
 import { editorPort } from '../../actions/session/commands.ts';
 import { notify, reasonOf } from '../../kit/notices.ts';
 
 const report = (error: unknown): void => notify(reasonOf(error), { kind: 'problem' });
+
+export function showPicture(networkPicture: NetworkPicture): void {
+  useViews.setState({ networkPicture });
+}
 
 /** Types a line into the terminal and runs it. */
 export function runLine(line: string): void {

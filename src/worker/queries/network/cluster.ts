@@ -48,5 +48,7 @@ export class NetworkState {
   }
 }
 
+export const keyOf = (resource: string, { metadata }: ApiObject): string => `${resource}/${metadata.namespace}/${metadata.name}`;
+
 export const addressOf = (node: Node | undefined): string =>
   node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';

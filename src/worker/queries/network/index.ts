@@ -8,13 +8,13 @@ import type { NetDial } from '../../../sim/wire/network.ts';
 import { sendersOf, targetsOf } from './choices.ts';
 import { NetworkState, addressOf } from './cluster.ts';
 import type { Connection } from './cluster.ts';
-import { pathOf, summaryOf } from './request.ts';
+import { mapOf } from './map.ts';
+import { portRulesOf } from './port-rules.ts';
+import { TRACE_WINDOW, pathOf, summaryOf } from './request.ts';
 import type { UnroutedRequest } from './request.ts';
 
 const TYPED_MAX = 20;
 const BACKGROUND_MAX = 5;
-/** The number of recent trace messages to search for requests that reached no node. */
-const TRACE_WINDOW = 50_000;
 /** A load balancer's health check takes less than this. */
 const BALANCING_US = 500_000;
 
@@ -28,6 +28,7 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
     ...all.filter(({ request }) => !request.isTyped).slice(0, BACKGROUND_MAX),
   ];
   const shown = listed.find(({ id }) => id === query.request) ?? listed[0];
+  const path = shown && pathOf(shown, state);
   return {
     type: 'network',
     podNetwork,
@@ -43,7 +44,9 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
     senders: sendersOf(state),
     targets: targetsOf(state),
     requests: listed.map(summaryOf),
-    path: shown && pathOf(shown, state),
+    path,
+    map: query.map && mapOf(state, query.map.showSystem, path && !path.isBackground ? path.services : []),
+    rules: query.rules && portRulesOf(state, query.rules),
   };
 }
 

@@ -3,10 +3,12 @@ import { POD_NETWORK_OPTION } from '../../../base/pod-network.ts';
 import { Prng } from '../../../base/prng.ts';
 import { ingressNginx } from '../../../catalog/addons/ingress-nginx.ts';
 import { nginxGateway } from '../../../catalog/addons/nginx-gateway.ts';
-import type { PacketHop, RequestPath, RequestSender } from '../../../protocol/index.ts';
+import type { NetworkMap, PacketHop, RequestPath, RequestSender } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { PageCluster, pod, service } from '../../../testing/page-cluster.ts';
 import { PROXY_CHOICES, proxyChoiceOf, proxyModeCommand, requestCommand } from '../../../view/network/commands.ts';
+import { wiringOf } from '../../../view/network/overview-links.ts';
+import { overviewOf } from '../../../view/network/overview.ts';
 
 const CLIENT: RequestSender = { namespace: 'default', name: 'client', hasClient: true };
 const server = (name: string, nodeName: string, labels: object = {}) => ({
@@ -36,6 +38,13 @@ function send(cluster: PageCluster, sender: RequestSender | undefined, address: 
   const { hops, pods } = cluster.query({ type: 'network' }).path as RequestPath;
   const hop = (pattern: RegExp) => hops.find(({ code }) => pattern.test(code)) as PacketHop;
   return { output, hops, pods, hop, codes: hops.map(({ code }) => code).join(' ') };
+}
+
+/** Returns what the overview lights up for the last request, without the prefixes of the anchors. */
+function litUp(cluster: PageCluster): string {
+  const { map, path } = cluster.query({ type: 'network', map: { showSystem: false } });
+  const { marks } = wiringOf(overviewOf(map as NetworkMap, ''), 'card', path);
+  return [...marks].map(([anchor, mark]) => anchor.replaceAll(/\S*\//g, '') + (mark === 'refused' ? '!' : '')).join(' > ');
 }
 
 const addressOf = (cluster: PageCluster, name: string) => cluster.kubectl(`get pod ${name} -o jsonpath={.status.podIP}`);
@@ -210,7 +219,9 @@ describe('a request', () => {
     expect(codes).toMatch(/^balancer.* proxyRule proxyForward .* replyProxied$/);
     expect(hop(/^proxyRule/).params['rule']).toBe('shop.example/cart');
     expect(hop(/^reply/).params['pod']).toBe('a');
+    expect(litUp(cluster)).toMatch(/^door ingress-nginx-controller > shop > shop 0 0 > web > behind \S+ a$/);
     expect(send(cluster, undefined, address, { host: 'other.example' }).codes).toMatch(/ proxyNoRule$/);
+    expect(litUp(cluster)).toBe('door ingress-nginx-controller > shop!');
   });
 
   it('passes the rule of an HTTPRoute, with the weight of its backend', () => {
@@ -236,6 +247,7 @@ describe('a request', () => {
     const { hop, output } = send(cluster, undefined, address, { host });
     expect(output).toContain('Hostname: a');
     expect(hop(/^proxyWeighted/).params).toMatchObject({ rule: 'api.example/api', percent: 50 });
+    expect(litUp(cluster)).toMatch(/^door nginx-nginx > nginx > nginx > nginx 0 (?:0 > web|1 > local) > behind \S+ a$/);
   });
 
   it('lets an init container wait for a status line', () => {
@@ -250,5 +262,45 @@ describe('a request', () => {
     cluster.apply([policy('quiet', { podSelector: { matchLabels: { app: 'client' } }, policyTypes: ['Egress'] })], 2);
     expect(send(cluster, CLIENT, `${addressOf(cluster, 'a')}:8080`).codes).toBe('leavePod egressDenied');
     expect(send(cluster, CLIENT, 'web', { seconds: 15 }).codes).toBe('dnsBlocked');
+  });
+});
+
+describe('the pictures of the cluster at rest', () => {
+  const cluster = clusterWith('bridge');
+  const isOutdated = () => cluster.query({ type: 'network' }).path?.isOutdated;
+
+  it('lights the way from a client to a pod, until a policy makes the request old', () => {
+    send(cluster, CLIENT, 'web');
+    expect(litUp(cluster)).toBe('others client > web > behind web a');
+    type(cluster, 'kubectl exec client -- ip route', 60);
+    expect(isOutdated()).toBe(false);
+    cluster.apply([policy('closed', { podSelector: { matchLabels: { app: 'web' } } })], 2);
+    expect(isOutdated()).toBe(true);
+  });
+
+  it('stops a request at the wall, and lets it through an opening', () => {
+    send(cluster, CLIENT, 'web');
+    expect(litUp(cluster)).toBe('others client > web > behind web wall closed!');
+    const ingress = [{ from: [{ podSelector: { matchLabels: { app: 'client' } } }], ports: [{ port: 8080 }] }];
+    cluster.apply([policy('closed', { podSelector: { matchLabels: { app: 'web' } }, ingress })], 2);
+    send(cluster, CLIENT, 'web');
+    expect(litUp(cluster)).toBe('others client > web > behind web wall closed gate closed > behind web a');
+    const { map } = cluster.query({ type: 'network', map: { showSystem: false } });
+    expect(map?.policies[0]?.ingress).toEqual([{ peers: [{ pods: 'app=client' }], ports: [':8080'] }]);
+  });
+
+  it('follows an ExternalName Service to its name', () => {
+    cluster.apply([serviceWith('zeta', { type: 'ExternalName', externalName: 'example.com' })], 3);
+    send(cluster, CLIENT, 'zeta');
+    expect(litUp(cluster)).toBe('others client > zeta > behind zeta example.com');
+  });
+
+  it('keeps the rules of a stopped kube-proxy, while the overview shows that the pod is gone', () => {
+    cluster.input({ type: 'componentStop', component: 'kube-proxy/node-1' });
+    type(cluster, 'kubectl delete pod a', 40);
+    const targetsOn = (node: string) => cluster.query({ type: 'network', rules: { node, port: '' } }).rules?.port?.targets;
+    expect(targetsOn('node-1')).toMatchObject([{ pod: 'default/a' }]);
+    expect(targetsOn('node-2')).toEqual([]);
+    expect(cluster.query({ type: 'network', map: { showSystem: false } }).map?.services[0]).toMatchObject({ name: 'web', endpoints: [] });
   });
 });

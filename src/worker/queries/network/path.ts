@@ -11,6 +11,7 @@ interface HopDetails {
 export class Path {
   readonly hops: PacketHop[] = [];
   readonly pods = new Map<string, PathPod>();
+  readonly services: string[] = [];
   /** The header of the packet as it is now. */
   header: PacketHeader = { source: '', destination: '' };
 

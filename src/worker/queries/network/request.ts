@@ -1,11 +1,13 @@
 // Turns a logged connection, and those that a proxy opened for it, into the hops of one request.
 import type { PacketHeader, RequestPath, RequestSummary, Station } from '../../../protocol/index.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { headerOf } from '../../../sim/net/http-text.ts';
 import type { ProxyExplanation } from '../../../sim/net/proxy-program.ts';
 import { POD_NETWORK_STYLES } from '../../../sim/node/network/pod-networks.ts';
 import { LOAD_BALANCER } from '../../../sim/wire/actors.ts';
+import type { Message } from '../../../sim/wire/message.ts';
 import type { NetDial } from '../../../sim/wire/network.ts';
-import type { Connection, NetworkState } from './cluster.ts';
+import { type Connection, type NetworkState, keyOf } from './cluster.ts';
 import { addDeliveryHops } from './delivery-hops.ts';
 import { addLookup } from './name-hops.ts';
 import { Path } from './path.ts';
@@ -19,17 +21,21 @@ export interface UnroutedRequest {
 }
 
 const HTTP = 80;
+/** The number of recent trace messages that the view searches. */
+export const TRACE_WINDOW = 50_000;
 
 export function summaryOf(connection: Connection | UnroutedRequest): RequestSummary {
   const { id, atUs, request } = connection;
   const { host, port, asked, protocol } = request.dial;
   const address = host.replace(/\.$/, '') + (port === HTTP || port === 0 ? '' : `:${port}`);
   const to = asked ? `${headerOf(asked, 'host') || address}${asked.path === '/' ? '' : asked.path}` : `${address} (${protocol})`;
+  const server = 'route' in connection ? connection.route.facts?.server?.end : undefined;
   return {
     id,
     atUs,
     from: request.pod,
     to,
+    server: server?.name ? `${server.namespace}/${server.name}` : '',
     result: 'route' in connection ? resultOf(connection) : 'failed',
     isBackground: !request.isTyped,
   };
@@ -50,7 +56,25 @@ export function pathOf(connection: Connection | UnroutedRequest, state: NetworkS
     path.header = { source: client, destination: `${dial.host}:${dial.port}` };
     path.fail('balancerMissing', [{ kind: 'outside' }], { params: { address: path.header.destination } });
   }
-  return { ...summaryOf(connection), hops: path.hops, pods: [...path.pods.values()] };
+  return {
+    ...summaryOf(connection),
+    hops: path.hops,
+    pods: [...path.pods.values()],
+    services: path.services,
+    isOutdated: hasChangedSince(connection.id, state.kernel),
+  };
+}
+
+const NETWORK_KEY = /^\/registry\/(?:services\/specs|endpointslices|networkpolicies|ingress|gateway\.networking\.k8s\.io)\//;
+
+/** Whether an object that decides a request's path has been written after a message. Beyond the window, it counts as changed. */
+function hasChangedSince(messageId: number, { trace, lastId }: Kernel): boolean {
+  if (lastId - messageId > TRACE_WINDOW) return true;
+  for (let id = lastId; id > messageId; id--) {
+    const body = trace.bodyOf(id) as Message | undefined;
+    if (body?.type === 'etcd-txn' && body.success.some(({ op, key }) => op !== 'range' && NETWORK_KEY.test(key))) return true;
+  }
+  return false;
 }
 
 /** The server that received the packet, and the header that it saw. */
@@ -68,7 +92,11 @@ const destinationOf = ({ request: { dial }, route }: Connection): string => `${r
 
 /** Returns undefined unless a server answered. */
 function addConnection(path: Path, connection: Connection, state: NetworkState): Arrival | undefined {
-  const { node, request, connectId } = connection;
+  const { node, request, route, connectId } = connection;
+  const service = route.facts?.match?.service ?? route.facts?.resolved?.service;
+  const [, alias, namespace] = /^([^.]+)\.([^.]+)\.svc\./.exec(route.aliases?.[0] ?? '') ?? [];
+  if (alias) path.services.push(`services/${namespace}/${alias}`);
+  if (service) path.services.push(keyOf('services', service));
   const client = clientOf(connection);
   if (client.kind === 'pod') path.involve({ key: client.pod, name: request.pod, node, address: request.client, role: 'client' });
   if (!addLookup(path, connection, client, state)) return undefined;

@@ -36,10 +36,11 @@ export function addServiceHops(path: Path, connection: Connection, state: Networ
   if (!match?.chosen) return true;
 
   const { service, targets, chosen, slices } = match;
-  for (const target of targets)
-    path.involve({ ...podAt(slices, target.address), node: target.node, role: 'candidate', share: 1 / targets.length });
   const isSticky = service.spec?.sessionAffinity === 'ClientIP';
   const method = own.find(({ code }) => code === 'endpointChosen')?.params['method'] ?? (isSticky ? 'affinity' : 'random');
+  // With a remembered choice, the other pods had no chance.
+  const share = method === 'affinity' ? {} : { share: 1 / targets.length };
+  for (const target of targets) path.involve({ ...podAt(slices, target.address), node: target.node, role: 'candidate', ...share });
   const params = {
     service: service.metadata.name ?? '',
     node,

@@ -1,0 +1,118 @@
+// Chooses the largest cards with which the overview fits its room. Sizes are estimates in scene px.
+import { shortPodName } from '../diagram/pods.ts';
+import type { Enclosure, Member, Overview, ServiceRow } from './overview.ts';
+
+export type PodSize = 'card' | 'line' | 'dot';
+
+export interface Density {
+  /** A `brief` has the ports and the selector, and a `line` only the name and the first port. */
+  readonly service: 'card' | 'brief' | 'line';
+  readonly pod: PodSize;
+  /** The size of the pods that are behind no Service. */
+  readonly other: PodSize;
+  /** The number of Service rows side by side. */
+  readonly columns: number;
+  /** Whether there is room for what only gives context, such as an Outside zone without a way in. */
+  readonly hasSpareRoom: boolean;
+}
+
+interface Room {
+  readonly width: number;
+  readonly height: number;
+}
+
+const POD_SIZES: readonly PodSize[] = ['card', 'line', 'dot'];
+/** The most pods that one group draws at each size. */
+const PODS_MAX = { card: 6, line: 10, dot: 24 } as const;
+const POD_HEIGHT = { card: 50, line: 26, dot: 4 } as const;
+const LETTER = 7;
+/** The sizes that go with each size of a Service: its own, the gap beside it, and the columns of doors and routers. */
+const SIZES = {
+  card: { height: 104, row: 20, name: 150, letter: 8.5, gap: 36, door: 146, router: 140 },
+  brief: { height: 48, row: 20, name: 115, letter: LETTER, gap: 24, door: 116, router: 130 },
+  line: { height: 26, row: 0, name: 0, letter: LETTER, gap: 24, door: 116, router: 130 },
+} as const;
+const NODE_PORT_WIDTH = 100;
+const DOTS_WIDTH = 147;
+const PADDING = 38;
+/** The height of the zones' labels, which a lower room does without. */
+const LABELS = { height: 64, from: 380 } as const;
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** Returns the given size, or a smaller one for a group that has too many pods. */
+export const podSizeOf = ({ members }: Enclosure, size: PodSize): PodSize =>
+  POD_SIZES.slice(POD_SIZES.indexOf(size)).find((each) => members.length <= PODS_MAX[each]) ?? 'dot';
+
+/** Returns the members to draw. Of a large group, those that `isWanted` come first. */
+export function drawnMembers({ members }: Enclosure, isWanted: (member: Member) => boolean): readonly Member[] {
+  return members.length <= PODS_MAX.dot ? members : [...new Set([...members.filter(isWanted), ...members])].slice(0, PODS_MAX.dot);
+}
+
+function heightOf(enclosure: Enclosure, wanted: PodSize): number {
+  const { members, policies } = enclosure;
+  const pods = Math.max(24, Math.min(members.length, PODS_MAX.dot) * POD_HEIGHT[podSizeOf(enclosure, wanted)]);
+  const wall = sum(policies.map(({ ingress = [], egress = [] }) => 22 + 28 * (ingress.length + egress.length)));
+  return pods + (wall && wall + 44);
+}
+
+function widthOf(enclosure: Enclosure, wanted: PodSize): number {
+  const size = podSizeOf(enclosure, wanted);
+  const names = size === 'dot' ? [] : enclosure.members.map(({ id }) => 34 + LETTER * shortPodName(id.replace(/.*\//, '')).length);
+  const pods = Math.max(size === 'card' ? 135 : size === 'dot' ? Math.min(DOTS_WIDTH, 24 * enclosure.members.length) : 0, ...names);
+  return enclosure.policies.length > 0 ? Math.max(170, pods + 28) : pods;
+}
+
+type Level = Pick<Density, 'service' | 'pod'>;
+
+function sizeOfRows(rows: readonly ServiceRow[], { service, pod }: Level): Room {
+  const { height, row, name, letter, gap } = SIZES[service];
+  const heights = rows.map(({ services, enclosures }) => {
+    const cards = sum(services.map(({ ports, isSticky }) => height + row * (ports.length + Number(isSticky))));
+    return Math.max(cards, sum(enclosures.map((each) => heightOf(each, pod))));
+  });
+  const names = rows.flatMap(({ services }) =>
+    services.map((each) => Math.max(name, (service === 'card' ? 24 : 56) + letter * each.name.length)),
+  );
+  const pods = rows.flatMap(({ enclosures }) => (enclosures.length > 0 ? enclosures.map((each) => widthOf(each, pod)) : 100));
+  return { width: Math.max(0, ...names) + gap + Math.max(0, ...pods), height: sum(heights) };
+}
+
+const SMALLEST: Level = { service: 'line', pod: 'dot' };
+const LEVELS: readonly Level[] = [
+  { service: 'card', pod: 'card' },
+  { service: 'card', pod: 'line' },
+  { service: 'brief', pod: 'card' },
+  { service: 'brief', pod: 'line' },
+  { service: 'card', pod: 'dot' },
+  { service: 'brief', pod: 'dot' },
+  { service: 'line', pod: 'line' },
+];
+
+export function densityOf({ doors, nodePorts, routers, others, rows }: Overview, room: Room, isPortrait: boolean): Density {
+  const hasSpareRoom = room.height >= LABELS.from;
+  const free = room.height - PADDING - (hasSpareRoom ? LABELS.height : 0);
+  const entries = 64 * nodePorts.length + sum(routers.map(({ rules }) => 70 + 46 * rules.flatMap(({ backends }) => backends).length));
+  const othersHeight = (size: PodSize): number => sum(others.map((each) => heightOf(each, size)));
+  const othersWidth = (size: PodSize): number => Math.max(0, ...others.map((each) => widthOf(each, size)));
+  const othersMax = rows.length > 0 ? room.width / (isPortrait ? 2 : 3.5) : room.width / 2;
+  const other = POD_SIZES.find((size) => entries + othersHeight(size) < free - 20 && othersWidth(size) <= othersMax) ?? 'dot';
+  const widthLeft = ({ service }: Level): number => {
+    const { gap, door, router } = SIZES[service];
+    const middle = Math.max(
+      routers.length && router,
+      nodePorts.length && NODE_PORT_WIDTH,
+      others.length && Math.max(100, othersWidth(other)),
+    );
+    return room.width - PADDING - (isPortrait ? 10 : (doors.length && door) + (middle && middle + gap));
+  };
+  const heightLeft = isPortrait ? Math.max(free / 2, free - entries - othersHeight(other) - (doors.length && 60)) : free;
+  const fitting = LEVELS.find((level) => {
+    const size = sizeOfRows(rows, level);
+    return size.width <= widthLeft(level) && size.height <= heightLeft;
+  });
+  if (fitting) return { ...fitting, other, columns: 1, hasSpareRoom };
+  const size = sizeOfRows(rows, SMALLEST);
+  const columns = Math.min(Math.ceil(size.height / heightLeft), Math.floor(widthLeft(SMALLEST) / size.width));
+  return { ...SMALLEST, other, columns: Math.max(1, columns), hasSpareRoom };
+}

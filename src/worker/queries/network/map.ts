@@ -1,0 +1,125 @@
+// Reads the Services, pods and NetworkPolicies that the Network view's overview draws.
+import { isSystemNamespace, workloadOf } from '../../../base/workload.ts';
+import type { MapEndpoint, MapPod, MapPolicy, MapService, NetworkMap, Opening } from '../../../protocol/index.ts';
+import type {
+  EndpointSlice,
+  LabelSelector,
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+  Pod,
+  Service,
+} from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { formatSelector, hasLabels, matchesSelector, selectorOf, selectorOfLabels } from '../../../sim/api/selectors.ts';
+import { SERVICE_NAME } from '../../../sim/client/service-slices.ts';
+import { POD_NETWORK_STYLES } from '../../../sim/node/network/pod-networks.ts';
+import { type NetworkState, keyOf } from './cluster.ts';
+import { routersOf } from './routers.ts';
+
+const SERVICES_MAX = 60;
+/** Labels that Kubernetes adds to pods. */
+const GENERATED_LABEL = /-hash$|-generation$|controller-uid$|^(?:batch|apps|statefulset|topology)\.kubernetes\.io\//;
+
+const podKeyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;
+const selectorText = (selector: LabelSelector | undefined): string => formatSelector(selectorOf(selector ?? {}));
+
+/** `wanted` has the keys of Services that are included even in a system namespace or a long list. */
+export function mapOf(state: NetworkState, showSystem: boolean, wanted: readonly string[]): NetworkMap {
+  const isShown = ({ metadata: { namespace = '' } }: ApiObject): boolean => showSystem || !isSystemNamespace(namespace);
+  const isWanted = (service: Service): boolean => wanted.includes(keyOf('services', service));
+  const all = state.list<Service>('services/specs');
+  const listed = all.filter((each) => isWanted(each) || showSystem || (isShown(each) && !isApiServer(each)));
+  const shown = listed.filter((each, index) => index < SERVICES_MAX || isWanted(each));
+  const live = state.list<Pod>('pods').filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
+  const slices = state.list<EndpointSlice>('endpointslices');
+  const services = shown.map((each) => serviceOf(each, live, slices));
+  const behind = new Set(services.flatMap(({ endpoints }) => endpoints.map(({ id }) => id)));
+  // With a shortened list of Services, a pod that is behind none of them may still have one.
+  const pods = live.filter((pod) => behind.has(podKeyOf(pod)) || (isShown(pod) && shown.length === listed.length));
+  const policies = state.list<NetworkPolicy>('networkpolicies').filter(isShown);
+  return {
+    services,
+    hiddenServices: listed.length - shown.length,
+    routers: routersOf(state, new Set(all.map((each) => keyOf('services', each)))),
+    policies: policies.map(policyOf),
+    enforcesPolicy: POD_NETWORK_STYLES[state.podNetwork].enforcesPolicy,
+    pods: podsOf(pods, policies),
+  };
+}
+
+const isApiServer = ({ metadata }: Service): boolean => metadata.namespace === 'default' && metadata.name === 'kubernetes';
+
+function serviceOf(service: Service, pods: readonly Pod[], slices: readonly EndpointSlice[]): MapService {
+  const { metadata, spec = {}, status } = service;
+  const { type = 'ClusterIP', clusterIP = '', ports = [] } = spec;
+  return {
+    key: keyOf('services', service),
+    namespace: metadata.namespace ?? '',
+    name: metadata.name ?? '',
+    type: clusterIP === 'None' ? 'Headless' : type,
+    clusterIp: clusterIP === 'None' ? '' : clusterIP,
+    ports: ports.map(({ port, targetPort = port, nodePort }) => ({ port, target: targetPort, nodePort })),
+    selector: formatSelector(selectorOfLabels(spec.selector)),
+    isSticky: spec.sessionAffinity === 'ClientIP',
+    balancer: type === 'LoadBalancer' ? (status?.loadBalancer?.ingress?.[0]?.ip ?? '') : undefined,
+    endpoints: endpointsOf(service, pods, slices),
+  };
+}
+
+function endpointsOf(
+  { metadata: { namespace, name }, spec }: Service,
+  pods: readonly Pod[],
+  slices: readonly EndpointSlice[],
+): MapEndpoint[] {
+  if (spec?.type === 'ExternalName') return [{ id: spec.externalName ?? '', isPod: false, isReady: true }];
+  const found = new Map<string, MapEndpoint>();
+  const selector = spec?.selector ?? {};
+  for (const pod of Object.keys(selector).length > 0 ? pods : [])
+    if (pod.metadata.namespace === namespace && hasLabels(pod.metadata.labels ?? {}, selector))
+      found.set(podKeyOf(pod), { id: podKeyOf(pod), isPod: true, isReady: false });
+  const own = slices.filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME] === name);
+  for (const { targetRef, addresses, conditions } of own.flatMap(({ endpoints }) => endpoints ?? [])) {
+    const isPod = targetRef?.kind === 'Pod';
+    const id = isPod ? `${targetRef.namespace ?? namespace}/${targetRef.name}` : (addresses[0] ?? '');
+    found.set(id, { id, isPod, isReady: conditions?.ready !== false });
+  }
+  return [...found.values()];
+}
+
+function podsOf(pods: readonly Pod[], policies: readonly NetworkPolicy[]): readonly MapPod[] {
+  const selectors = policies.map((policy) => ({ policy, selector: selectorOf(policy.spec?.podSelector ?? {}) }));
+  return pods.map((pod) => {
+    const { namespace, labels = {} } = pod.metadata;
+    return {
+      key: podKeyOf(pod),
+      workload: workloadOf(pod),
+      labels: Object.entries(labels).flatMap(([key, value]) => (GENERATED_LABEL.test(key) ? [] : `${key}=${value}`)),
+      policies: selectors
+        .filter(({ policy, selector }) => policy.metadata.namespace === namespace && matchesSelector(selector, labels))
+        .map(({ policy }) => keyOf('networkpolicies.networking.k8s.io', policy)),
+    };
+  });
+}
+
+function policyOf(policy: NetworkPolicy): MapPolicy {
+  const { podSelector, policyTypes = ['Ingress'], ingress = [], egress = [] } = policy.spec ?? {};
+  return {
+    key: keyOf('networkpolicies.networking.k8s.io', policy),
+    name: policy.metadata.name ?? '',
+    selector: selectorText(podSelector),
+    ingress: policyTypes.includes('Ingress') ? ingress.map(({ from, ports }) => openingOf(from, ports)) : undefined,
+    egress: policyTypes.includes('Egress') ? egress.map(({ to, ports }) => openingOf(to, ports)) : undefined,
+  };
+}
+
+function openingOf(peers: readonly NetworkPolicyPeer[] = [], ports: readonly NetworkPolicyPort[] = []): Opening {
+  return {
+    peers: peers.map(({ ipBlock, podSelector, namespaceSelector }) =>
+      ipBlock ? ipBlock : { pods: selectorText(podSelector), ...(namespaceSelector && { namespaces: selectorText(namespaceSelector) }) },
+    ),
+    ports: ports.map(({ port, endPort, protocol = 'TCP' }) =>
+      port === undefined ? protocol : `:${port}${endPort ? `–${endPort}` : ''}${protocol === 'TCP' ? '' : `/${protocol}`}`,
+    ),
+  };
+}
