@@ -1,63 +1,46 @@
-// Tables of custom resources (models apiextensions-apiserver's tableconvertor).
+// The table columns of a custom resource.
 import { parseTime } from '../../../base/time.ts';
-import type { CustomResourceColumnDefinition, Json } from '../generated/types.ts';
 import { goJson, goValue } from '../../../go/format.ts';
-import type { JsonPath } from '../json-path.ts';
+import type { CustomResourceColumnDefinition, Json } from '../generated/types.ts';
 import { parseJsonPath } from '../json-path.ts';
 import type { Cell, Column, Kind } from '../kind.ts';
 import { age, columnsOf } from '../printing.ts';
+import { jsonOf } from './version.ts';
 
-const [nameColumn] = columnsOf('');
+/** How a column of each type shows a value. A value of another type gives an empty cell. */
+const CELLS: ReadonlyMap<string, (value: Json, nowMs: number) => Cell> = new Map<string, (value: Json, nowMs: number) => Cell>([
+  ['boolean', (value) => (typeof value === 'boolean' ? value : null)],
+  ['number', (value) => (typeof value === 'number' ? value : null)],
+  ['integer', (value) => (typeof value === 'number' ? Math.trunc(value) : null)],
+  ['date', (value, nowMs) => (typeof value !== 'string' ? null : parseTime(value) === undefined ? '<invalid>' : age(value, nowMs))],
+  ['string', (value) => (typeof value === 'object' && value !== null ? goJson(value) : goValue(value))],
+]);
 
-/** The default columns of a definition that declares none. */
-const ageOnly: readonly CustomResourceColumnDefinition[] = [
-  { name: 'Age', type: 'date', description: '', jsonPath: '.metadata.creationTimestamp' },
-];
+const AGE: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
 
-interface Printer {
-  readonly column: Column;
-  readonly find: JsonPath;
-}
-
-/** Builds the columns and row printer. Like the real server, drops all columns from the first invalid JSONPath on. */
-export function tableOfKind(defined: readonly CustomResourceColumnDefinition[] | undefined): Pick<Kind, 'columns' | 'row'> {
-  const printers: Printer[] = [];
-  for (const column of defined === undefined || defined.length === 0 ? ageOnly : defined) {
-    const find = parseJsonPath(column.jsonPath);
-    if (find === undefined) break;
-    printers.push({ column: columnOf(column), find });
-  }
-  return {
-    columns: [...(nameColumn === undefined ? [] : [nameColumn]), ...printers.map(({ column }) => column)],
-    row: (object, nowMs) => [
-      object.metadata.name ?? '',
-      ...printers.map(({ column, find }) => cell(column.type, find(object as unknown as Json)[0], nowMs)),
-    ],
-  };
-}
-
-function columnOf({ name, type, format, description = '', priority = 0, jsonPath }: CustomResourceColumnDefinition): Column {
+function columnOf({ name, type, format, priority = 0, description, jsonPath }: CustomResourceColumnDefinition): Column {
   return {
     name,
     type: type as Column['type'],
-    ...(format === undefined ? {} : { format }),
+    ...(format !== undefined && { format }),
     priority,
-    description: description === '' ? `Custom resource definition column (in JSONPath format): ${jsonPath}` : description,
+    description: description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
   };
 }
 
-function cell(type: Column['type'], value: Json | undefined, nowMs: number): Cell {
-  if (value === undefined) return null;
-  switch (type) {
-    case 'string':
-      return typeof value === 'object' && value !== null ? goJson(value) : goValue(value);
-    case 'integer':
-      return typeof value === 'number' ? Math.trunc(value) : null;
-    case 'number':
-      return typeof value === 'number' ? value : null;
-    case 'boolean':
-      return typeof value === 'boolean' ? value : null;
-    case 'date':
-      return typeof value !== 'string' ? null : parseTime(value) === undefined ? '<invalid>' : age(value, nowMs);
-  }
+/** The columns end before the first whose path does not parse. */
+export function tableOfKind(defined: readonly CustomResourceColumnDefinition[] | undefined): Pick<Kind, 'columns' | 'row'> {
+  const all = (defined?.length ? defined : [AGE]).map((definition) => ({ definition, find: parseJsonPath(definition.jsonPath) }));
+  const broken = all.findIndex(({ find }) => !find);
+  const shown = broken < 0 ? all : all.slice(0, broken);
+  return {
+    columns: [...columnsOf('').slice(0, 1), ...shown.map(({ definition }) => columnOf(definition))],
+    row: (object, nowMs) => [
+      object.metadata.name ?? '',
+      ...shown.map(({ definition, find }) => {
+        const value = find?.(jsonOf(object))[0];
+        return value === undefined ? null : (CELLS.get(definition.type)?.(value, nowMs) ?? null);
+      }),
+    ],
+  };
 }

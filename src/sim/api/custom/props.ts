@@ -51,3 +51,10 @@ function childrenOf(props: Props): readonly Props[] {
 export function schemaHas(props: Props | undefined, is: (props: Props) => boolean): boolean {
   return props !== undefined && (is(props) || childrenOf(props).some((child) => schemaHas(child, is)));
 }
+
+/** Whether a schema, or one that it has for members or items, has CEL rules. */
+export function hasRules(props: Props | undefined): boolean {
+  if (props === undefined) return false;
+  const inner = [...Object.values(props.properties ?? noProps), itemsOf(props), additionalOf(props)];
+  return (props['x-kubernetes-validations']?.length ?? 0) > 0 || inner.some(hasRules);
+}

@@ -1,171 +1,119 @@
-// Runs the CEL validation rules of a schema on a custom resource.
+// Runs a schema's CEL rules on a value. The value is first laid out as a list of sites, and each rule at a site may give a finding.
 import { Optional } from '@marcbachmann/cel-js';
 import { isObject } from '../../../base/is-object.ts';
-import type { CelCompilation } from '../cel/expression.ts';
 import { celValue } from '../cel/schema-types.ts';
-import type { Json, ValidationRule } from '../generated/types.ts';
+import type { Json } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import { Errors } from '../validation/field.ts';
+import { isList, memberOf } from '../patch/members.ts';
+import type { Errors } from '../validation/field.ts';
 import { fieldPath } from './field-path.ts';
 import { isEmbedded, memberPath } from './objects.ts';
+import { propertyOf } from './places.ts';
 import type { Props } from './props.ts';
-import { additionalOf, itemsOf, noProps } from './props.ts';
+import { additionalOf, itemsOf } from './props.ts';
 import type { CompiledRule } from './rules.ts';
 import { compile, usesOldSelf } from './rules.ts';
 
-const maxMessageBytes = 5 * 1024;
-
-/** The value that a rule is evaluated against. */
-interface RuleInput {
-  readonly value: Json;
-  readonly props: Props;
+/** A value with its schema and its old value. */
+interface Site {
+  readonly value: Json | undefined;
   readonly old: Json | undefined;
-  /** Whether the value, or its nearest ancestor with an old value, is unchanged. Its errors are then ratcheted. */
-  readonly unchanged: boolean;
-  /** The value's field path. Empty at the root. */
+  readonly props: Props | undefined;
   readonly path: string;
 }
 
-/** Collects rule violations. Those in unchanged values become warnings. */
-interface RuleViolations {
-  readonly errors: Errors;
-  readonly unchanged: Errors;
+interface RuleSite extends Site {
+  readonly value: Json;
+  readonly props: Props;
+  readonly isResource: boolean;
+  readonly isUnchanged: boolean;
 }
 
-/** Runs the rules on a resource. `old` is the previous value on update. */
-export function runRules(value: Json, props: Props, old: Json | undefined, errors: Errors, unchanged: Errors = new Errors()): void {
-  runAt({ value, props, old, unchanged: old !== undefined && jsonEqual(old, value), path: '' }, true, { errors, unchanged });
+function sitesInside({ value, old, props, path }: RuleSite): readonly Site[] {
+  if (isList(value)) {
+    const keys = props['x-kubernetes-list-map-keys'] ?? [];
+    const stored = props['x-kubernetes-list-type'] === 'map' && isList(old) ? old : [];
+    const counterpart = (item: Json): Json | undefined =>
+      stored.find((each) => keys.every((key) => jsonEqual(memberOf(each, key), memberOf(item, key))));
+    return value.map((item, i) => ({ value: item, old: counterpart(item), props: itemsOf(props), path: `${path}[${i}]` }));
+  }
+  return Object.keys(isObject(value) ? value : {}).map((name) => {
+    const declared = propertyOf(props, name);
+    const place = declared ? memberPath(path, name) : `${path}[${name}]`;
+    return { value: memberOf(value, name), old: memberOf(old, name), props: declared ?? additionalOf(props), path: place };
+  });
 }
 
-/** Runs the rules on a default twice: as an unchanged value and as a new one. */
-export function runRulesOnDefault(value: Json, props: Props, isResource: boolean, path: string, errors: Errors): void {
-  const before = errors.length;
-  for (const old of [value, undefined])
-    if (errors.length === before) runAt({ value, props, old, unchanged: false, path }, isResource, { errors, unchanged: errors });
+/** Lists a site and all below it. One without an old value is unchanged if the one around it is. */
+function sitesOf({ value, old, props, path }: Site, isResource: boolean, isInUnchanged: boolean): readonly RuleSite[] {
+  if (value === undefined || value === null || !props) return [];
+  const isUnchanged = old === undefined ? isInUnchanged : jsonEqual(value, old);
+  const site: RuleSite = { value, old: old ?? undefined, props, path, isResource, isUnchanged };
+  return [site, ...sitesInside(site).flatMap((inner) => sitesOf(inner, isEmbedded(inner.props), isUnchanged))];
 }
 
-/** Whether a schema has rules anywhere. */
-export function hasRules(props: Props): boolean {
-  if (props['x-kubernetes-validations'] !== undefined) return true;
-  const items = itemsOf(props);
-  const additional = additionalOf(props);
+/** Adds the error of a broken rule. */
+type Finding = (errors: Errors) => void;
+
+const shownPath = (path: string): string => path || '<nil>';
+
+function refusal({ rule }: CompiledRule, { value, props, path }: RuleSite, detail: string): Finding {
+  const target = rule.fieldPath ? fieldPath(rule.fieldPath, props, true) : undefined;
+  const at = shownPath(target?.ok ? memberPath(path, target.path) : path);
+  const shown = props.type === 'object' || props.type === 'array' ? undefined : value;
+  const byReason: Readonly<Record<string, Finding>> = {
+    FieldValueDuplicate: (errors) => errors.duplicate(at, shown),
+    FieldValueForbidden: (errors) => errors.forbidden(at, detail),
+    FieldValueRequired: (errors) => errors.required(at, detail),
+  };
   return (
-    (items !== undefined && hasRules(items)) ||
-    (additional !== undefined && hasRules(additional)) ||
-    Object.values(props.properties ?? noProps).some(hasRules)
+    byReason[rule.reason ?? ''] ?? ((errors) => (shown === undefined ? errors.invalidPart(at, detail) : errors.invalid(at, shown, detail)))
   );
 }
 
-function runAt(subject: RuleInput, isResource: boolean, found: RuleViolations): void {
-  const { value, props, old } = subject;
-  if (value === null) return;
-  if (props['x-kubernetes-validations'] !== undefined) {
-    const self = celValue(value, props, isResource);
-    const oldSelf = old === undefined || old === null ? undefined : celValue(old, props, isResource);
-    for (const rule of compile(props, isResource)) runRule(rule, self, oldSelf, subject, found);
-  }
-  const checkChild = (child: Props, item: Json, before: Json | undefined, path: string): void => {
-    if (hasRules(child))
-      runAt(
-        { value: item, props: child, old: before, unchanged: before === undefined ? subject.unchanged : jsonEqual(before, item), path },
-        isEmbedded(child),
-        found,
-      );
-  };
-  if (Array.isArray(value)) {
-    const items = itemsOf(props);
-    const keys = props['x-kubernetes-list-type'] === 'map' ? props['x-kubernetes-list-map-keys'] : undefined;
-    if (items !== undefined)
-      (value as readonly Json[]).forEach((item, i) => checkChild(items, item, oldItem(item, old, keys), `${subject.path}[${i}]`));
-  } else if (isObject(value)) {
-    const additional = additionalOf(props);
-    for (const [name, member] of Object.entries(value)) {
-      const property = props.properties?.[name];
-      const child = property ?? additional;
-      if (child === undefined || member === undefined) continue;
-      const path = property === undefined ? `${subject.path}[${name}]` : memberPath(subject.path, name);
-      checkChild(child, member, isObject(old) ? old[name] : undefined, path);
-    }
-  }
+function computedMessage({ message }: CompiledRule, variables: Readonly<Record<string, unknown>>): string | undefined {
+  const outcome = message?.ok ? message.program.run(variables) : undefined;
+  const text = outcome?.ok && typeof outcome.value === 'string' ? outcome.value.trim() : '';
+  return /^[^\n\r]{1,5120}$/.test(text) ? text : undefined;
 }
 
-function oldItem(item: Json, old: Json | undefined, keys: readonly string[] | undefined): Json | undefined {
-  if (keys === undefined || !Array.isArray(old) || !isObject(item)) return undefined;
-  return (old as readonly Json[]).find((other) => isObject(other) && keys.every((key) => jsonEqual(other[key], item[key])));
+function findingOf(each: CompiledRule, site: RuleSite): Finding | undefined {
+  const { rule, compiled } = each;
+  const { value, old, props, isResource, path } = site;
+  const malfunction =
+    (detail: string): Finding =>
+    (errors) =>
+      errors.invalid(shownPath(path), props.type ?? '', detail);
+  if (!compiled.ok) return malfunction(`rule compile error: ${compiled.message}`);
+  if (usesOldSelf(each) && old === undefined && !rule.optionalOldSelf) return undefined;
+  const variables = { self: celValue(value, props, isResource), oldSelf: old === undefined ? undefined : celValue(old, props, isResource) };
+  const optional = old === undefined ? Optional.none() : Optional.of(variables.oldSelf);
+  const outcome = compiled.program.run(rule.optionalOldSelf ? { ...variables, oldSelf: optional } : variables);
+  const text = (rule.message || rule.rule).trim();
+  if (outcome.ok)
+    return outcome.value === true
+      ? undefined
+      : refusal(each, site, computedMessage(each, variables) ?? (rule.message ? text : `failed rule: ${text}`));
+  return malfunction(
+    outcome.message === 'no such overload'
+      ? `'no such overload': call arguments did not match a supported operator, function or macro signature for rule: ${text}`
+      : `${outcome.message} evaluating rule: ${text}`,
+  );
 }
 
-function runRule(compiled: CompiledRule, self: unknown, oldSelf: unknown, subject: RuleInput, found: RuleViolations): void {
-  const { rule } = compiled;
-  const at = subject.path === '' ? '<nil>' : subject.path;
-  const type = subject.props.type ?? '';
-  const isTransition = usesOldSelf(compiled);
-  const errors = isTransition || !subject.unchanged ? found.errors : found.unchanged;
-  const isOptional = rule.optionalOldSelf === true;
-  if (!compiled.compiled.ok) {
-    errors.invalid(at, type, `rule compile error: ${compiled.compiled.message}`);
-    return;
-  }
-  // Transition rules are skipped when there is no old value.
-  if (isTransition && oldSelf === undefined && !isOptional) return;
-  const variables = { self, oldSelf: isOptional ? optional(oldSelf) : oldSelf };
-  const outcome = compiled.compiled.program.run(variables);
-  const text = ruleText(rule);
-  if (!outcome.ok) {
-    errors.invalid(
-      at,
-      type,
-      outcome.message === 'no such overload'
-        ? `'${outcome.message}': call arguments did not match a supported operator, function or macro signature for rule: ${text}`
-        : `${outcome.message} evaluating rule: ${text}`,
-    );
-  } else if (outcome.value !== true) {
-    report(compiled, { self, oldSelf }, subject, errors);
-  }
+function report(root: Site, isResource: boolean, errors: Errors, forgiven: Errors): void {
+  for (const site of sitesOf(root, isResource, false).filter(({ props }) => props['x-kubernetes-validations']))
+    for (const rule of compile(site.props, site.isResource))
+      findingOf(rule, site)?.(site.isUnchanged && !usesOldSelf(rule) ? forgiven : errors);
 }
 
-function optional(value: unknown): Optional {
-  return value === undefined ? Optional.none() : Optional.of(value);
+/** An update is not refused for a value that it leaves unchanged. Such errors go to `forgiven`. */
+export function runRules(value: Json, old: Json | undefined, props: Props, errors: Errors, forgiven: Errors): void {
+  report({ value, old, props, path: '' }, true, errors, forgiven);
 }
 
-function ruleText({ rule, message = '' }: ValidationRule): string {
-  return (message === '' ? rule : message).trim();
-}
-
-function report(
-  { rule, message }: CompiledRule,
-  variables: Readonly<Record<string, unknown>>,
-  { value, props, path }: RuleInput,
-  errors: Errors,
-): void {
-  const target = (rule.fieldPath ?? '') === '' ? undefined : fieldPath(rule.fieldPath ?? '', props, true);
-  const place = target?.ok === true ? memberPath(path, target.path) : path;
-  const at = place === '' ? '<nil>' : place;
-  const detail = evaluateMessage(message, variables) ?? ((rule.message ?? '') === '' ? `failed rule: ${ruleText(rule)}` : ruleText(rule));
-  switch (rule.reason) {
-    case 'FieldValueForbidden':
-      errors.forbidden(at, detail);
-      break;
-    case 'FieldValueRequired':
-      errors.required(at, detail);
-      break;
-    case 'FieldValueDuplicate':
-      errors.duplicate(at, isComposite(props) ? undefined : value);
-      break;
-    case 'FieldValueInvalid':
-    case undefined:
-      if (isComposite(props)) errors.invalidPart(at, detail);
-      else errors.invalid(at, value, detail);
-  }
-}
-
-function isComposite({ type }: Props): boolean {
-  return type === 'object' || type === 'array';
-}
-
-/** Evaluates the messageExpression; undefined if it fails or its result is unusable. */
-function evaluateMessage(message: CelCompilation | undefined, variables: Readonly<Record<string, unknown>>): string | undefined {
-  const made = message?.ok === true ? message.program.run(variables) : undefined;
-  if (made?.ok !== true || typeof made.value !== 'string') return undefined;
-  const text = made.value.trim();
-  return text === '' || text.length > maxMessageBytes || /[\n\r]/.test(text) ? undefined : text;
+/** A default must pass both as an unchanged value and as a new one. */
+export function runRulesOnDefault(value: Json, props: Props, isResource: boolean, path: string, errors: Errors): void {
+  const before = errors.length;
+  for (const old of [value, undefined]) if (errors.length === before) report({ value, old, props, path }, isResource, errors, errors);
 }

@@ -1,108 +1,67 @@
-// The scale subresource of custom resources (models apiextensions-apiserver's ScaleREST and the checks of its validator).
+// The scale subresource of a custom resource, whose definition says where its three fields are.
 import { isObject } from '../../../base/is-object.ts';
-import { setMember } from '../../../go/set-member.ts';
-import type { CustomResourceSubresourceScale, Json, JsonObject } from '../generated/types.ts';
 import { goValue } from '../../../go/format.ts';
+import { setMember } from '../../../go/set-member.ts';
+import type { CustomResourceSubresourceScale, Json } from '../generated/types.ts';
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../meta.ts';
+import { isList, memberOf } from '../patch/members.ts';
 import type { Errors } from '../validation/field.ts';
+import { jsonOf } from './version.ts';
 
-const maxReplicas = 2_147_483_647;
-
-type FieldLookup<T> = { readonly ok: true; readonly value: T | undefined } | { readonly ok: false; readonly message: string };
-
-/** Splits a path such as `.spec.replicas` into field names. */
-function stepsOf(path: string): readonly string[] {
-  return path.replace(/^\./, '').split('.');
-}
-
-function jsonOf(object: ApiObject): JsonObject {
-  return object as unknown as JsonObject;
-}
+const MAP = 'map[string]interface {}';
 
 function goTypeOf(value: Json): string {
-  switch (typeof value) {
-    case 'boolean':
-      return 'bool';
-    case 'number':
-      return Number.isInteger(value) ? 'int64' : 'float64';
-    case 'string':
-      return 'string';
-    default:
-      return value === null ? '<nil>' : Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
-  }
+  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
+  if (typeof value === 'object') return value === null ? '<nil>' : isList(value) ? '[]interface {}' : MAP;
+  return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-/** Models unstructured.NestedInt64 and NestedString. */
-function nestedField<T extends Json>(root: JsonObject, path: string, wanted: 'int64' | 'string'): FieldLookup<T> {
+const stepsOf = (path: string): readonly string[] => path.replace(/^\./, '').split('.');
+
+/** Gives the value at a path, or why it cannot be read. Neither is there if the field is absent. */
+function read(object: ApiObject, path: string | undefined, wanted: 'int64' | 'string'): { readonly value?: Json; readonly fault?: string } {
+  if (!path) return {};
   const steps = stepsOf(path);
-  let value: Json = root;
-  for (const [i, step] of steps.entries()) {
-    if (!isObject(value)) return wrongType(steps.slice(0, i + 1), value, 'map[string]interface{}');
-    const member: Json | undefined = value[step];
-    if (member === undefined) return { ok: true, value: undefined };
-    if (member === null && i < steps.length - 1) return { ok: true, value: undefined };
-    value = member;
-  }
-  return goTypeOf(value) === wanted ? { ok: true, value: value as T } : wrongType(steps, value, wanted);
-}
-
-function wrongType<T>(steps: readonly string[], value: Json, wanted: string): FieldLookup<T> {
+  const trail = steps.reduce<(Json | undefined)[]>((values, step) => [...values, memberOf(values.at(-1), step)], [jsonOf(object)]);
+  const depth = trail.findIndex((value, i) => i === steps.length || value === undefined || goTypeOf(value) !== MAP);
+  const [value, isLast] = [trail[depth], depth === steps.length];
+  if (value === undefined || (value === null && !isLast)) return {};
+  if (isLast && goTypeOf(value) === wanted) return { value };
+  const expected = isLast ? wanted : 'map[string]interface{}';
   return {
-    ok: false,
-    message: `.${steps.join('.')} accessor error: ${goValue(value)} is of the type ${goTypeOf(value)}, expected ${wanted}`,
+    fault: `.${steps.slice(0, depth + 1).join('.')} accessor error: ${goValue(value)} is of the type ${goTypeOf(value)}, expected ${expected}`,
   };
 }
 
-function valueOr<T>(found: FieldLookup<T>, otherwise: T): T {
-  return found.ok ? (found.value ?? otherwise) : otherwise;
+const MAX_REPLICAS = 2 ** 31 - 1;
+
+export function validateReplicas(object: ApiObject, path: string | undefined, errors: Errors): void {
+  const { value = 0, fault } = read(object, path, 'int64');
+  const excess = Number(value) > MAX_REPLICAS && `should be less than or equal to ${MAX_REPLICAS}`;
+  const detail = fault ?? (Number(value) < 0 ? 'should be a non-negative integer' : excess);
+  if (path && detail) errors.invalid(path, value, detail);
 }
 
-/** Builds the kind's scale subresource. */
-export function scaleOfKind({
-  specReplicasPath,
-  statusReplicasPath,
-  labelSelectorPath = '',
-}: CustomResourceSubresourceScale): NonNullable<Kind['scale']> {
+export function validateSelector(object: ApiObject, path: string | undefined, errors: Errors): void {
+  const { fault } = read(object, path, 'string');
+  if (path && fault) errors.invalid(path, '', fault);
+}
+
+function written(target: Json | undefined, [step, ...rest]: readonly string[], value: Json): Json {
+  if (step === undefined) return value;
+  const copy: Record<string, Json | undefined> = isObject(target) && !isList(target) ? { ...target } : {};
+  setMember(copy, step, written(memberOf(copy, step), rest, value));
+  return copy;
+}
+
+export function scaleOfKind({ specReplicasPath, statusReplicasPath, labelSelectorPath }: CustomResourceSubresourceScale): Kind['scale'] {
   const path = stepsOf(specReplicasPath);
   return {
     path,
-    replicas: (object) => {
-      const found = nestedField<number>(jsonOf(object), specReplicasPath, 'int64');
-      return found.ok ? found.value : undefined;
-    },
-    statusReplicas: (object) => valueOr(nestedField<number>(jsonOf(object), statusReplicasPath, 'int64'), 0),
-    selector: (object) => (labelSelectorPath === '' ? '' : valueOr(nestedField<string>(jsonOf(object), labelSelectorPath, 'string'), '')),
-    withReplicas: (object, replicas) => withMember(jsonOf(object), path, replicas) as unknown as ApiObject,
+    replicas: (object) => read(object, specReplicasPath, 'int64').value as number | undefined,
+    statusReplicas: (object) => (read(object, statusReplicasPath, 'int64').value ?? 0) as number,
+    selector: (object) => (read(object, labelSelectorPath, 'string').value ?? '') as string,
+    withReplicas: (object, replicas) => written(jsonOf(object), path, replicas) as unknown as ApiObject,
   };
-}
-
-function withMember(object: JsonObject, [name = '', ...rest]: readonly string[], value: Json): JsonObject {
-  const out = { ...object } as Record<string, Json>;
-  const member = object[name];
-  setMember(out, name, rest.length === 0 ? value : withMember(isObject(member) ? member : {}, rest, value));
-  return out;
-}
-
-export function validateScaleSpec(object: ApiObject, { specReplicasPath }: CustomResourceSubresourceScale, errors: Errors): void {
-  validateReplicas(object, specReplicasPath, errors);
-}
-
-export function validateScaleStatus(
-  object: ApiObject,
-  { statusReplicasPath, labelSelectorPath = '' }: CustomResourceSubresourceScale,
-  errors: Errors,
-): void {
-  validateReplicas(object, statusReplicasPath, errors);
-  if (labelSelectorPath === '') return;
-  const found = nestedField<string>(jsonOf(object), labelSelectorPath, 'string');
-  if (!found.ok) errors.invalid(labelSelectorPath, '', found.message);
-}
-
-function validateReplicas(object: ApiObject, path: string, errors: Errors): void {
-  const found = nestedField<number>(jsonOf(object), path, 'int64');
-  const replicas = valueOr(found, 0);
-  if (!found.ok) errors.invalid(path, replicas, found.message);
-  else if (replicas < 0) errors.invalid(path, replicas, 'should be a non-negative integer');
-  else if (replicas > maxReplicas) errors.invalid(path, replicas, `should be less than or equal to ${maxReplicas}`);
 }

@@ -1,142 +1,119 @@
-// Prepares and validates writes of custom resources.
-import type { Json, JsonObject } from '../generated/types.ts';
+// What is stored of a custom resource, and a table of the checks that each way of writing it must pass.
 import { goQuote } from '../../../go/format.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Kind } from '../kind.ts';
 import { restoreFields, withGeneration } from '../kinds/define.ts';
+import { cel } from '../lazy-modules.ts';
 import type { ApiObject, FieldError } from '../meta.ts';
 import { withMeta } from '../meta.ts';
+import { memberOf } from '../patch/members.ts';
 import { Errors } from '../validation/field.ts';
-import { collect, metadataPath, validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
+import { collect, metadataPath, passes, standardFinalizer, validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
 import { qualifiedName, subdomainName } from '../validation/names.ts';
 import { validateEmbedded } from './embedded.ts';
-import { validateListTypes } from './walks.ts';
-import { cel } from '../lazy-modules.ts';
-import { validateScaleSpec, validateScaleStatus } from './scale.ts';
+import { hasRules } from './props.ts';
+import { validateReplicas, validateSelector } from './scale.ts';
 import { validateValue } from './values.ts';
 import type { Version } from './version.ts';
 import { jsonOf } from './version.ts';
+import { validateListTypes } from './walks.ts';
 
-function statusOf(object: ApiObject): Json | undefined {
-  return (jsonOf(object) as JsonObject)['status'];
+type Way = 'create' | 'update' | 'status';
+type Custom = ApiObject & { readonly status?: unknown };
+
+interface Write extends Version {
+  readonly object: ApiObject;
+  /** The object itself on create. */
+  readonly old: ApiObject;
+  readonly way: Way;
 }
 
-function withStatus(object: ApiObject, status: Json | undefined): ApiObject {
-  return restoreFields(object as ApiObject & { status?: Json }, { ...object, status } as ApiObject & { status?: Json }, 'status');
+/** After these errors, rules might read values that do not have their declared types. */
+const BLOCKING = /^FieldValue(NotSupported|Required|TooLong|TooMany|TypeInvalid)$/;
+const NOT_CHECKED =
+  'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation';
+
+function checkStatus({ object, old, props }: Write, errors: Errors): void {
+  const [status, stored] = [object, old].map((each) => memberOf(jsonOf(each), 'status'));
+  const schema = props.properties?.['status'];
+  if (status !== undefined && schema) validateValue(status, schema, 'status', errors, stored === undefined ? undefined : { value: stored });
 }
 
-export function strategyOf(version: Version): Pick<Kind, 'prepareForCreate' | 'prepareForUpdate' | 'validate' | 'validateUpdate'> {
-  return {
-    prepareForCreate: (object) => withGeneration(version.hasStatus ? withStatus(object, undefined) : object, 1),
-    prepareForUpdate: (next, old) => {
-      const kept = version.hasStatus ? withStatus(next, statusOf(old)) : next;
-      const { generation } = old.metadata;
-      const changed = !jsonEqual({ ...kept, metadata: undefined }, { ...old, metadata: undefined });
-      return withGeneration(kept, changed ? (generation ?? 0) + 1 : generation);
-    },
-    validate: (object) =>
-      validateCustomObject(object, undefined, version, (errors) => {
-        validateObjectMeta(object.metadata, version.namespaced, subdomainName, metadataPath, errors);
-        validateValue(jsonOf(object), version.props, undefined, errors);
-        validateScale(object, version, errors);
-        validateEmbedded(jsonOf(object), version.props, false, '', errors);
-      }),
-    validateUpdate: (next, old) =>
-      validateCustomObject(next, old, version, (errors) => {
-        validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
-        validateValue(jsonOf(next), version.props, undefined, errors, { value: jsonOf(old) });
-        validateScale(next, version, errors);
-        validateEmbedded(jsonOf(next), version.props, false, '', errors);
-      }),
-  };
+function checkRules({ object, old, props, way }: Write, errors: Errors): void {
+  if (!hasRules(props)) return;
+  if (errors.list.some(({ type }) => BLOCKING.test(type))) errors.invalid('<nil>', null, NOT_CHECKED);
+  else cel.get().runRules(jsonOf(object), way === 'create' ? undefined : jsonOf(old), props, errors, new Errors());
 }
 
-function validateScale(object: ApiObject, { definition }: Version, errors: Errors): void {
-  const scale = definition.subresources?.scale;
-  if (scale === undefined) return;
-  validateScaleSpec(object, scale, errors);
-  validateScaleStatus(object, scale, errors);
-}
+const listErrors = (object: ApiObject, { props }: Version): readonly FieldError[] =>
+  collect((errors) => validateListTypes(jsonOf(object), props, '', errors));
 
-export function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
-  const statusProps = version.props.properties?.['status'];
-  return {
-    prepareForUpdate: (next, old) => {
-      const { managedFields } = next.metadata;
-      return withStatus(
-        jsonEqual(managedFields, old.metadata.managedFields) ? old : withMeta(old, { managedFields: managedFields ?? [] }),
-        statusOf(next),
-      );
-    },
-    validateUpdate: (next, old) =>
-      validateCustomObject(next, old, version, (errors) => {
-        validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
-        const status = statusOf(next);
-        const before = statusOf(old);
-        if (status !== undefined && statusProps !== undefined)
-          validateValue(status, statusProps, 'status', errors, before === undefined ? undefined : { value: before });
-        const scale = version.definition.subresources?.scale;
-        if (scale !== undefined) validateScaleStatus(next, scale, errors);
-      }),
-  };
-}
+const ALL: readonly Way[] = ['create', 'update', 'status'];
 
-/** Validates kind and version first, then the write's own checks, then list types and CEL rules. */
-function validateCustomObject(
-  object: ApiObject,
-  old: ApiObject | undefined,
-  version: Version,
-  validate: (errors: Errors) => void,
-): readonly FieldError[] {
+const CHECKS: readonly (readonly [ways: readonly Way[], check: (write: Write, errors: Errors) => unknown])[] = [
+  [['create'], (w, errors) => validateObjectMeta(w.object.metadata, w.namespaced, subdomainName, metadataPath, errors)],
+  [['update', 'status'], (w, errors) => validateObjectMetaUpdate(w.object.metadata, w.old.metadata, metadataPath, errors)],
+  [['create'], (w, errors) => validateValue(jsonOf(w.object), w.props, undefined, errors)],
+  [['update'], (w, errors) => validateValue(jsonOf(w.object), w.props, undefined, errors, { value: jsonOf(w.old) })],
+  [['status'], checkStatus],
+  [['create', 'update'], (w, errors) => validateReplicas(w.object, w.definition.subresources?.scale?.specReplicasPath, errors)],
+  [ALL, (w, errors) => validateReplicas(w.object, w.definition.subresources?.scale?.statusReplicasPath, errors)],
+  [ALL, (w, errors) => validateSelector(w.object, w.definition.subresources?.scale?.labelSelectorPath, errors)],
+  [['create', 'update'], (w, errors) => validateEmbedded(jsonOf(w.object), w.props, false, '', errors)],
+  // An object that was stored with repeats in a list may keep them.
+  [ALL, (w, errors) => (w.way === 'create' || listErrors(w.old, w).length === 0) && errors.list.push(...listErrors(w.object, w))],
+  [ALL, checkRules],
+];
+
+function errorsOf(version: Version, way: Way, object: ApiObject, old = object): readonly FieldError[] {
   return collect((errors) => {
-    if (object.kind !== version.kind) errors.invalid('kind', object.kind, `must be ${version.kind}`);
-    if (object.apiVersion !== version.apiVersion) errors.invalid('apiVersion', object.apiVersion, `must be ${version.apiVersion}`);
+    for (const field of ['kind', 'apiVersion'] as const)
+      if (object[field] !== version[field]) errors.invalid(field, object[field], `must be ${version[field]}`);
     if (errors.length > 0) return;
-    validate(errors);
-    const wasSound = old === undefined || collect((before) => validateListTypes(jsonOf(old), version.props, '', before)).length === 0;
-    if (wasSound) validateListTypes(jsonOf(object), version.props, '', errors);
-    if (!cel.get().hasRules(version.props)) return;
-    if (errors.list.some(({ type }) => blockingErrorTypes.has(type))) {
-      errors.invalid(
-        '<nil>',
-        null,
-        'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
-      );
-    } else {
-      cel.get().runRules(jsonOf(object), version.props, old && jsonOf(old), errors);
-    }
+    for (const [ways, check] of CHECKS) if (ways.includes(way)) check({ ...version, object, old, way }, errors);
   });
 }
 
-/** If one of these errors occurs, the CEL rules are skipped, since they would only repeat it or fail. */
-const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
-  'FieldValueNotSupported',
-  'FieldValueRequired',
-  'FieldValueTooLong',
-  'FieldValueTooMany',
-  'FieldValueTypeInvalid',
-]);
+const withStatusOf = (object: Custom, source: Custom): ApiObject => restoreFields(object, source, 'status');
 
-/** Returns rule violations in unchanged fields as warnings (ratcheting). */
-export function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { props }: Version): readonly string[] {
-  if (old === undefined || !cel.get().hasRules(props)) return [];
-  const unchanged = new Errors();
-  cel.get().runRules(jsonOf(object), props, jsonOf(old), new Errors(), unchanged);
-  return unchanged.list.map(({ path, message }) => `${path}: ${message}`);
+export function strategyOf(version: Version): Pick<Kind, 'prepareForCreate' | 'prepareForUpdate' | 'validate' | 'validateUpdate'> {
+  const guarded = (object: ApiObject, source: Custom): ApiObject => (version.hasStatus ? withStatusOf(object, source) : object);
+  return {
+    prepareForCreate: (object) => withGeneration(guarded(object, { ...object, status: undefined }), 1),
+    prepareForUpdate: (sent, old) => {
+      const next = guarded(sent, old);
+      const { generation } = old.metadata;
+      return withGeneration(next, jsonEqual({ ...next, metadata: old.metadata }, old) ? generation : (generation ?? 0) + 1);
+    },
+    validate: (object) => errorsOf(version, 'create', object),
+    validateUpdate: (next, old) => errorsOf(version, 'update', next, old),
+  };
 }
 
-const standardFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion'];
+export function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
+  return {
+    prepareForUpdate: (sent, old) => {
+      const { managedFields } = sent.metadata;
+      return withStatusOf(managedFields === old.metadata.managedFields ? old : withMeta(old, { managedFields: managedFields ?? [] }), sent);
+    },
+    validateUpdate: (next, old) => errorsOf(version, 'status', next, old),
+  };
+}
+
+/** The rules that an update breaks in values that it leaves unchanged. */
+export function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { props }: Version): readonly string[] {
+  if (!old || !hasRules(props)) return [];
+  const forgiven = collect((found) => cel.get().runRules(jsonOf(object), jsonOf(old), props, new Errors(), found));
+  return forgiven.map(({ path, message }) => `${path}: ${message}`);
+}
 
 export function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined): readonly string[] {
-  const before = old?.metadata.finalizers ?? [];
-  const added = [...new Set(metadata.finalizers)].filter((name) => !before.includes(name)).sort();
+  const added = [...new Set(metadata.finalizers)].filter((name) => !old?.metadata.finalizers?.includes(name)).sort();
   return added.flatMap((name) => {
-    const at = `metadata.finalizers: ${goQuote(name)}`;
-    const problems = qualifiedName(name).map((message) => `${at}: ${message}`);
-    if (name.includes('/') || standardFinalizers.includes(name)) return problems;
-    return [
-      ...problems,
-      `${at}: prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''} to avoid accidental conflicts with other finalizer writers`,
-    ];
+    const withPath = name.includes('.') ? ' including a path (/)' : '';
+    const advice = `prefer a domain-qualified finalizer name${withPath} to avoid accidental conflicts with other finalizer writers`;
+    return [...qualifiedName(name), ...(passes(standardFinalizer, name) ? [] : [advice])].map(
+      (text) => `metadata.finalizers: ${goQuote(name)}: ${text}`,
+    );
   });
 }

@@ -1,434 +1,297 @@
-// The checks of the Pod Security Standards, by version (models pod-security-admission/policy).
-import type { Container, ObjectMeta, PodSpec, Volume } from '../../../api/generated/types.ts';
-import { levelText } from './policy.ts';
+// The Pod Security Standards as a table. A control says which values of a pod or its containers offend, and how to word that.
+import type { Container, ObjectMeta, PodSecurityContext, PodSpec, SecurityContext, Volume } from '../../../api/generated/types.ts';
+import { appArmorPrefix, seccompContainerPrefix, seccompPodAnnotation } from '../../../api/validation/pod-annotations.ts';
+import { allContainers } from '../../../api/validation/pod-context.ts';
 import type { LevelVersion } from './policy.ts';
 
-/** A failed check: the forbidden setting and where the pod uses it. */
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
 }
-export type CheckPod = (metadata: ObjectMeta, spec: PodSpec) => Violation | undefined;
 
-interface VersionedCheck {
-  /** The first minor version that uses this variant of the check. */
-  readonly from: number;
-  readonly run: CheckPod;
-  /** The baseline checks that this check replaces. */
-  readonly overrides?: readonly string[];
+interface Subject {
+  readonly spec: PodSpec;
+  readonly annotations: Readonly<Record<string, string>>;
+  /** The minor version of the standard. */
+  readonly version: number;
 }
 
-export interface Check {
-  readonly id: string;
-  readonly level: 'baseline' | 'restricted';
-  readonly versions: readonly VersionedCheck[];
+/** The sentence about a pod's offence, or '' if there is none. */
+type Finding = (pod: Subject) => string;
+/** The values that offend. False and undefined stand for none. */
+type Values = readonly (string | boolean | undefined)[];
+
+interface Offence {
+  /** `pod`, `container "a"`, or both. */
+  readonly who: string;
+  readonly names: readonly string[];
+  readonly values: readonly string[];
 }
 
-type Security = NonNullable<Container['securityContext']>;
+const plural = (noun: string, list: readonly unknown[]): string => (list.length > 1 ? `${noun}s` : noun);
+const uses = (list: readonly unknown[]): string => (list.length > 1 ? 'use' : 'uses');
+const quoted = (list: readonly string[]): string => list.map((text) => `"${text}"`).join(', ');
+const counted = (noun: string, list: readonly string[]): string => `${plural(noun, list)} ${quoted(list)}`;
+const distinct = (list: readonly string[]): readonly string[] => [...new Set(list)].sort();
+const joined = (separator: string, ...parts: Values): string => parts.filter(Boolean).join(separator);
+const kept = (values: Values): readonly string[] => values.filter((value) => value !== undefined && value !== false).map(String);
 
-function containersOf({ initContainers = [], containers, ephemeralContainers = [] }: PodSpec): readonly Container[] {
-  return [...initContainers, ...containers, ...ephemeralContainers];
+function offenceOf({ spec }: Subject, ofContainer: (container: Container) => Values, ofPod: Values = []): Offence {
+  const found = allContainers(spec).map((each) => ({ name: each.name, values: kept(ofContainer(each)) }));
+  const names = found.filter(({ values }) => values.length > 0).map(({ name }) => name);
+  return {
+    who: joined(' and ', kept(ofPod).length > 0 && 'pod', names.length > 0 && counted('container', names)),
+    names,
+    values: distinct([...kept(ofPod), ...found.flatMap(({ values }) => values)]),
+  };
 }
 
-function quoteList(items: readonly string[]): string {
-  return items.map((item) => `"${item}"`).join(', ');
-}
+type Shared = SecurityContext & PodSecurityContext;
+type Read = (security: Shared, pod: Subject) => Values;
 
-function plural(word: string, count: number): string {
-  return count === 1 ? word : `${word}s`;
-}
+const sentence = (offence: Offence, say: (offence: Offence) => string): string => offence.who && say(offence);
+const sharedOffence = (pod: Subject, read: Read): Offence =>
+  offenceOf(pod, ({ securityContext = {} }) => read(securityContext, pod), read(pod.spec.securityContext ?? {}, pod));
 
-function sortedUnique(items: Iterable<string>): readonly string[] {
-  return [...new Set(items)].sort();
-}
-
-function describeContainers(containers: readonly string[]): string {
-  return `${plural('container', containers.length)} ${quoteList(containers)}`;
-}
-
-/** Names the places that set a value, as in `pod and container "a"`. */
-function setters(pod: boolean, containers: readonly string[]): readonly string[] {
-  return [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [describeContainers(containers)] : [])];
-}
-
-function badContainers(spec: PodSpec, isBad: (security: Security | undefined, container: Container) => boolean): readonly string[] {
-  return containersOf(spec)
-    .filter((container) => isBad(container.securityContext, container))
-    .map(({ name }) => name);
-}
-
-function onLinux(check: CheckPod): CheckPod {
-  return (metadata, spec) => (spec.os?.name === 'windows' ? undefined : check(metadata, spec));
-}
-
-/** Skips a check for pods in a user namespace, where root has no privileges on the host. */
-function skipInUserNamespace(check: CheckPod): CheckPod {
-  return (metadata, spec) => (spec.hostUsers === false ? undefined : check(metadata, spec));
-}
-
-const allowPrivilegeEscalation: CheckPod = (_, spec) => {
-  const bad = badContainers(spec, (security) => security?.allowPrivilegeEscalation !== false);
-  return bad.length === 0
-    ? undefined
-    : {
-        reason: 'allowPrivilegeEscalation != false',
-        detail: `${describeContainers(bad)} must set securityContext.allowPrivilegeEscalation=false`,
-      };
-};
-
-const APPARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/';
-
-const appArmorProfile: CheckPod = ({ annotations = {} }, spec) => {
-  const isBad = (type: string | undefined): boolean => type !== undefined && type !== 'RuntimeDefault' && type !== 'Localhost';
-  const ofPod = spec.securityContext?.appArmorProfile?.type;
-  const bad = badContainers(spec, (security) => isBad(security?.appArmorProfile?.type));
-  const values = [ofPod, ...containersOf(spec).map(({ securityContext }) => securityContext?.appArmorProfile?.type)].flatMap((type) =>
-    type !== undefined && isBad(type) ? [type] : [],
-  );
-  const forbidden = Object.entries(annotations)
-    .filter(
-      ([name, value]) =>
-        name.startsWith(APPARMOR_ANNOTATION) && value !== '' && value !== 'runtime/default' && !value.startsWith('localhost/'),
-    )
-    .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
-    .sort();
-  const who = [...setters(isBad(ofPod), bad), ...(forbidden.length > 0 ? [plural('annotation', forbidden.length)] : [])];
-  const all = [...sortedUnique(values), ...forbidden];
-  return who.length === 0
-    ? undefined
-    : {
-        reason: plural('forbidden AppArmor profile', all.length),
-        detail: `${who.join(' and ')} must not set AppArmor profile type to ${quoteList(all)}`,
-      };
-};
-
-const DEFAULT_CAPABILITIES: readonly string[] = [
-  'AUDIT_WRITE',
-  'CHOWN',
-  'DAC_OVERRIDE',
-  'FOWNER',
-  'FSETID',
-  'KILL',
-  'MKNOD',
-  'NET_BIND_SERVICE',
-  'SETFCAP',
-  'SETGID',
-  'SETPCAP',
-  'SETUID',
-  'SYS_CHROOT',
-];
-
-const capabilitiesBaseline: CheckPod = (_, spec) => {
-  const added = addedBeyond(spec, DEFAULT_CAPABILITIES);
-  return added === undefined ? undefined : { reason: 'non-default capabilities', detail: added };
-};
-
-const capabilitiesRestricted: CheckPod = (_, spec) => {
-  const missing = badContainers(spec, (security) => !security?.capabilities?.drop?.includes('ALL'));
-  const added = addedBeyond(spec, ['NET_BIND_SERVICE']);
-  const details = [
-    ...(missing.length > 0 ? [`${describeContainers(missing)} must set securityContext.capabilities.drop=["ALL"]`] : []),
-    ...(added === undefined ? [] : [added]),
-  ];
-  return details.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: details.join('; ') };
-};
-
-function addedBeyond(spec: PodSpec, allowed: readonly string[]): string | undefined {
-  const added = (security: Security | undefined): readonly string[] =>
-    (security?.capabilities?.add ?? []).filter((name) => !allowed.includes(name));
-  const bad = badContainers(spec, (security) => added(security).length > 0);
-  const names = sortedUnique(containersOf(spec).flatMap(({ securityContext }) => added(securityContext)));
-  return bad.length === 0
-    ? undefined
-    : `${describeContainers(bad)} must not include ${quoteList(names)} in securityContext.capabilities.add`;
-}
-
-const hostNamespaces: CheckPod = (_, { hostNetwork, hostPID, hostIPC }) => {
-  const used = [...(hostNetwork ? ['hostNetwork=true'] : []), ...(hostPID ? ['hostPID=true'] : []), ...(hostIPC ? ['hostIPC=true'] : [])];
-  return used.length === 0 ? undefined : { reason: 'host namespaces', detail: used.join(', ') };
-};
-
-const hostPathVolumes: CheckPod = (_, { volumes = [] }) => {
-  const bad = volumes.filter(({ hostPath }) => hostPath).map(({ name }) => name);
-  return bad.length === 0 ? undefined : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoteList(bad)}` };
-};
-
-const hostPorts: CheckPod = (_, spec) => {
-  const portsOf = ({ ports = [] }: Container): readonly string[] => ports.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : []));
-  const bad = badContainers(spec, (_security, container) => portsOf(container).length > 0);
-  const ports = sortedUnique(containersOf(spec).flatMap(portsOf));
-  return bad.length === 0
-    ? undefined
-    : {
-        reason: 'hostPort',
-        detail: `${describeContainers(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('hostPort', ports.length)} ${ports.join(', ')}`,
-      };
-};
-
-const hostProbes: CheckPod = (_, spec) => {
-  const hostsOf = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] =>
-    [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
-      .flatMap((handler) => [handler?.httpGet?.host, handler?.tcpSocket?.host])
-      .filter((host) => host !== undefined && host !== '') as readonly string[];
-  const bad = sortedUnique(badContainers(spec, (_security, container) => hostsOf(container).length > 0));
-  const hosts = sortedUnique(containersOf(spec).flatMap(hostsOf));
-  return bad.length === 0
-    ? undefined
-    : {
-        reason: 'probe or lifecycle host',
-        detail: `${describeContainers(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('probe or lifecycle host', hosts.length)} ${quoteList(hosts)}`,
-      };
-};
-
-const privileged: CheckPod = (_, spec) => {
-  const bad = badContainers(spec, (security) => security?.privileged === true);
-  return bad.length === 0
-    ? undefined
-    : { reason: 'privileged', detail: `${describeContainers(bad)} must not set securityContext.privileged=true` };
-};
-
-const procMount: CheckPod = (_, spec) => {
-  const typeOf = ({ securityContext }: Container): readonly string[] =>
-    securityContext?.procMount && securityContext.procMount !== 'Default' ? [securityContext.procMount] : [];
-  const bad = badContainers(spec, (_security, container) => typeOf(container).length > 0);
-  const types = sortedUnique(containersOf(spec).flatMap(typeOf));
-  return bad.length === 0
-    ? undefined
-    : { reason: 'procMount', detail: `${describeContainers(bad)} must not set securityContext.procMount to ${quoteList(types)}` };
-};
-
-const PLAIN_VOLUMES: readonly (keyof Volume)[] = [
-  'configMap',
-  'csi',
-  'downwardAPI',
-  'emptyDir',
-  'ephemeral',
-  'image',
-  'persistentVolumeClaim',
-  'projected',
-  'secret',
-];
-const OTHER_VOLUMES: readonly (keyof Volume)[] = [
-  'hostPath',
-  'gcePersistentDisk',
-  'awsElasticBlockStore',
-  'gitRepo',
-  'nfs',
-  'iscsi',
-  'glusterfs',
-  'rbd',
-  'flexVolume',
-  'cinder',
-  'cephfs',
-  'flocker',
-  'fc',
-  'azureFile',
-  'vsphereVolume',
-  'quobyte',
-  'azureDisk',
-  'photonPersistentDisk',
-  'portworxVolume',
-  'scaleIO',
-  'storageos',
-];
-
-const restrictedVolumes: CheckPod = (_, { volumes = [] }) => {
-  const bad = volumes.filter((volume) => !PLAIN_VOLUMES.some((type) => volume[type]));
-  const types = sortedUnique(bad.map((volume) => OTHER_VOLUMES.find((type) => volume[type]) ?? 'unknown'));
-  const names = bad.map(({ name }) => name);
-  return bad.length === 0
-    ? undefined
-    : {
-        reason: 'restricted volume types',
-        detail: `${plural('volume', bad.length)} ${quoteList(names)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('restricted volume type', types.length)} ${quoteList(types)}`,
-      };
-};
-
-const runAsNonRoot: CheckPod = (_, spec) => {
-  const ofPod = spec.securityContext?.runAsNonRoot;
-  const who = setters(
-    ofPod === false,
-    badContainers(spec, (security) => security?.runAsNonRoot === false),
-  );
-  if (who.length > 0)
-    return { reason: 'runAsNonRoot != true', detail: `${who.join(' and ')} must not set securityContext.runAsNonRoot=false` };
-  const silent = ofPod === true ? [] : badContainers(spec, (security) => security?.runAsNonRoot === undefined);
-  return silent.length === 0
-    ? undefined
-    : { reason: 'runAsNonRoot != true', detail: `pod or ${describeContainers(silent)} must set securityContext.runAsNonRoot=true` };
-};
-
-const runAsUser: CheckPod = (_, spec) => {
-  const who = setters(
-    spec.securityContext?.runAsUser === 0,
-    badContainers(spec, (security) => security?.runAsUser === 0),
-  );
-  return who.length === 0 ? undefined : { reason: 'runAsUser=0', detail: `${who.join(' and ')} must not set runAsUser=0` };
-};
-
-function seLinuxOptions(allowed: readonly string[]): CheckPod {
-  return (_, spec) => {
-    const all = [spec.securityContext?.seLinuxOptions, ...containersOf(spec).map(({ securityContext }) => securityContext?.seLinuxOptions)];
-    const isBad = (options: Security['seLinuxOptions']): boolean =>
-      options !== undefined && (!allowed.includes(options.type ?? '') || !!options.user || !!options.role);
-    const who = setters(
-      isBad(spec.securityContext?.seLinuxOptions),
-      badContainers(spec, (security) => isBad(security?.seLinuxOptions)),
+const inContainers =
+  (read: Read, say: (offence: Offence) => string): Finding =>
+  (pod) =>
+    sentence(
+      offenceOf(pod, ({ securityContext = {} }) => read(securityContext, pod)),
+      say,
     );
-    const types = sortedUnique(all.flatMap((options) => (options?.type && !allowed.includes(options.type) ? [options.type] : [])));
-    const data = [
-      ...(types.length > 0 ? [`${plural('type', types.length)} ${quoteList(types)}`] : []),
-      ...(all.some((options) => options?.user) ? ['user may not be set'] : []),
-      ...(all.some((options) => options?.role) ? ['role may not be set'] : []),
-    ];
-    return who.length === 0
-      ? undefined
-      : { reason: 'seLinuxOptions', detail: `${who.join(' and ')} set forbidden securityContext.seLinuxOptions: ${data.join('; ')}` };
-  };
+const anywhere =
+  (read: Read, say: (offence: Offence) => string): Finding =>
+  (pod) =>
+    sentence(sharedOffence(pod, read), say);
+
+const isAllowedProfile = (text: string): boolean => text === 'runtime/default' || text.startsWith('localhost/');
+const badProfile = (profile: { readonly type: string } | undefined): Values => [
+  profile && !/^(RuntimeDefault|Localhost)$/.test(profile.type) && profile.type,
+];
+const shownAnnotation = ([name, value]: readonly [string, string]): string => `${name}=${JSON.stringify(value)}`;
+
+function appArmor(pod: Subject): Offence {
+  const { who, names, values } = sharedOffence(pod, ({ appArmorProfile }) => badProfile(appArmorProfile));
+  const notes = Object.entries(pod.annotations)
+    .filter(([name, value]) => name.startsWith(appArmorPrefix) && value !== '' && !isAllowedProfile(value))
+    .map(shownAnnotation)
+    .sort();
+  return { who: joined(' and ', who, notes.length > 0 && plural('annotation', notes)), names, values: [...values, ...notes] };
 }
 
-const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
-const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
-
-/** Checks the seccomp annotations, which predate the seccompProfile field. */
-const seccompAnnotations: CheckPod = ({ annotations = {} }, spec) => {
-  const names = [SECCOMP_POD, ...containersOf(spec).map(({ name }) => SECCOMP_CONTAINER + name)];
-  const isBad = (value: string | undefined): boolean =>
-    value !== undefined && value !== 'runtime/default' && value !== 'docker/default' && !value.startsWith('localhost/');
-  const bad = sortedUnique(names.filter((name) => isBad(annotations[name])).map((name) => `${name}=${JSON.stringify(annotations[name])}`));
-  return bad.length === 0
-    ? undefined
-    : { reason: 'seccompProfile', detail: `forbidden ${plural('annotation', bad.length)} ${bad.join(', ')}` };
-};
-
-function isBadSeccomp(profile: Security['seccompProfile']): boolean {
-  return profile !== undefined && profile.type !== 'RuntimeDefault' && profile.type !== 'Localhost';
-}
-
-const seccompBaseline: CheckPod = (_, spec) => {
-  const ofPod = spec.securityContext?.seccompProfile;
-  const who = setters(
-    isBadSeccomp(ofPod),
-    badContainers(spec, (security) => isBadSeccomp(security?.seccompProfile)),
+const addedCapabilities = (allowed: RegExp): Finding =>
+  inContainers(
+    ({ capabilities }) => capabilities?.add?.filter((name) => !allowed.test(name)) ?? [],
+    ({ who, values }) => `${who} must not include ${quoted(values)} in securityContext.capabilities.add`,
   );
-  const profiles = [ofPod, ...containersOf(spec).map(({ securityContext }) => securityContext?.seccompProfile)];
-  const values = sortedUnique(profiles.flatMap((profile) => (profile && isBadSeccomp(profile) ? [profile.type] : [])));
-  return who.length === 0
-    ? undefined
-    : { reason: 'seccompProfile', detail: `${who.join(' and ')} must not set securityContext.seccompProfile.type to ${quoteList(values)}` };
-};
 
-const seccompRestricted: CheckPod = (metadata, spec) => {
-  const explicit = seccompBaseline(metadata, spec);
-  if (explicit || spec.securityContext?.seccompProfile) return explicit;
-  const silent = badContainers(spec, (security) => !security?.seccompProfile);
-  return silent.length === 0
-    ? undefined
-    : {
-        reason: 'seccompProfile',
-        detail: `pod or ${describeContainers(silent)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
-      };
-};
+const keptCapabilities = inContainers(
+  ({ capabilities }) => [!capabilities?.drop?.includes('ALL')],
+  ({ who }) => `${who} must set securityContext.capabilities.drop=["ALL"]`,
+);
 
-const SYSCTLS: readonly string[] = [
-  'kernel.shm_rmid_forced',
-  'net.ipv4.ip_local_port_range',
-  'net.ipv4.tcp_syncookies',
-  'net.ipv4.ping_group_range',
-  'net.ipv4.ip_unprivileged_port_start',
-];
-const SYSCTLS_27 = [...SYSCTLS, 'net.ipv4.ip_local_reserved_ports'];
-const SYSCTLS_29 = [
-  ...SYSCTLS_27,
-  'net.ipv4.tcp_keepalive_time',
-  'net.ipv4.tcp_fin_timeout',
-  'net.ipv4.tcp_keepalive_intvl',
-  'net.ipv4.tcp_keepalive_probes',
-];
-const SYSCTLS_32 = [...SYSCTLS_29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem'];
-
-function sysctls(allowed: readonly string[]): CheckPod {
-  return (_, spec) => {
-    const bad = (spec.securityContext?.sysctls ?? []).map(({ name }) => name).filter((name) => !allowed.includes(name));
-    return bad.length === 0 ? undefined : { reason: 'forbidden sysctls', detail: bad.join(', ') };
-  };
-}
-
-const windowsHostProcess: CheckPod = (_, spec) => {
-  const who = setters(
-    spec.securityContext?.windowsOptions?.hostProcess === true,
-    badContainers(spec, (security) => security?.windowsOptions?.hostProcess === true),
+const hostPorts: Finding = (pod) =>
+  sentence(
+    offenceOf(pod, ({ ports = [] }) => ports.map(({ hostPort }) => Boolean(hostPort) && String(hostPort))),
+    ({ who, names, values }) => `${who} ${uses(names)} ${plural('hostPort', values)} ${values.join(', ')}`,
   );
-  return who.length === 0
-    ? undefined
-    : { reason: 'hostProcess', detail: `${who.join(' and ')} must not set securityContext.windowsOptions.hostProcess=true` };
+
+const probeHosts: Finding = (pod) =>
+  sentence(
+    offenceOf(pod, ({ livenessProbe, readinessProbe, startupProbe, lifecycle }) =>
+      [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].flatMap((each) => [
+        each?.httpGet?.host || undefined,
+        each?.tcpSocket?.host || undefined,
+      ]),
+    ),
+    ({ names, values }) =>
+      `${counted('container', distinct(names))} ${uses(distinct(names))} ${counted('probe or lifecycle host', values)}`,
+  );
+
+const procMounts = inContainers(
+  ({ procMount }) => [Boolean(procMount) && procMount !== 'Default' && procMount],
+  ({ who, values }) => `${who} must not set securityContext.procMount to ${quoted(values)}`,
+);
+
+const seLinux: Finding = (pod) => {
+  const badType: Read = ({ seLinuxOptions: { type } = {} }) => [
+    Boolean(type) && !/^container_(init_|kvm_)?t$/.test(type ?? '') && (type !== 'container_engine_t' || pod.version < 31) && type,
+  ];
+  const has =
+    (field: 'user' | 'role'): Read =>
+    ({ seLinuxOptions }) => [Boolean(seLinuxOptions?.[field])];
+  const { values: types } = sharedOffence(pod, badType);
+  const others = (['user', 'role'] as const).map((field) => sharedOffence(pod, has(field)).who && `${field} may not be set`);
+  return anywhere(
+    (security) => [badType, has('user'), has('role')].flatMap((read) => read(security, pod)),
+    ({ who }) =>
+      `${who} set forbidden securityContext.seLinuxOptions: ${joined('; ', types.length > 0 && counted('type', types), ...others)}`,
+  )(pod);
 };
 
-const SELINUX_TYPES: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t'];
+const seccompAnnotations: Finding = ({ spec, annotations }) => {
+  const names = [seccompPodAnnotation, ...allContainers(spec).map(({ name }) => seccompContainerPrefix + name)];
+  const bad = Object.entries(annotations).filter(
+    ([name, value]) => names.includes(name) && value !== 'docker/default' && !isAllowedProfile(value),
+  );
+  return bad.length > 0 ? `forbidden ${plural('annotation', bad)} ${distinct(bad.map(shownAnnotation)).join(', ')}` : '';
+};
 
-function baseline(id: string, ...versions: readonly VersionedCheck[]): Check {
-  return { id, level: 'baseline', versions };
-}
+const seccompTypes = anywhere(
+  ({ seccompProfile }) => badProfile(seccompProfile),
+  ({ who, values }) => `${who} must not set securityContext.seccompProfile.type to ${quoted(values)}`,
+);
 
-function restricted(id: string, ...versions: readonly VersionedCheck[]): Check {
-  return { id, level: 'restricted', versions };
-}
+/** A setting that the pod must make for all containers, or each container for itself. A wrong value is reported first. */
+const demanded =
+  (field: 'runAsNonRoot' | 'seccompProfile', wrong: Finding, wanted: string): Finding =>
+  (pod) =>
+    wrong(pod) ||
+    inContainers(
+      (security) => [(security[field] ?? pod.spec.securityContext?.[field]) === undefined],
+      ({ who }) => `pod or ${who} must set securityContext.${field}${wanted}`,
+    )(pod);
 
-/** In reporting order: by level, then by id. */
-const CHECKS: readonly Check[] = [
-  baseline('appArmorProfile', { from: 0, run: appArmorProfile }),
-  baseline('capabilities_baseline', { from: 0, run: capabilitiesBaseline }),
-  baseline('hostNamespaces', { from: 0, run: hostNamespaces }),
-  baseline('hostPathVolumes', { from: 0, run: hostPathVolumes }),
-  baseline('hostPorts', { from: 0, run: hostPorts }),
-  baseline('hostProbesAndHostLifecycle', { from: 34, run: hostProbes }),
-  baseline('privileged', { from: 0, run: privileged }),
-  baseline('procMount', { from: 0, run: procMount }, { from: 35, run: skipInUserNamespace(procMount) }),
-  baseline(
-    'seLinuxOptions',
-    { from: 0, run: seLinuxOptions(SELINUX_TYPES) },
-    { from: 31, run: seLinuxOptions([...SELINUX_TYPES, 'container_engine_t']) },
-  ),
-  baseline('seccompProfile_baseline', { from: 0, run: seccompAnnotations }, { from: 19, run: seccompBaseline }),
-  baseline(
-    'sysctls',
-    { from: 0, run: sysctls(SYSCTLS) },
-    { from: 27, run: sysctls(SYSCTLS_27) },
-    { from: 29, run: sysctls(SYSCTLS_29) },
-    { from: 32, run: sysctls(SYSCTLS_32) },
-  ),
-  baseline('windowsHostProcess', { from: 0, run: windowsHostProcess }),
-  restricted('allowPrivilegeEscalation', { from: 8, run: allowPrivilegeEscalation }, { from: 25, run: onLinux(allowPrivilegeEscalation) }),
-  restricted(
-    'capabilities_restricted',
-    { from: 22, run: capabilitiesRestricted, overrides: ['capabilities_baseline'] },
-    { from: 25, run: onLinux(capabilitiesRestricted), overrides: ['capabilities_baseline'] },
-  ),
-  restricted('procMount_restricted', { from: 35, run: procMount, overrides: ['procMount'] }),
-  restricted('restrictedVolumes', { from: 0, run: restrictedVolumes, overrides: ['hostPathVolumes'] }),
-  restricted('runAsNonRoot', { from: 0, run: runAsNonRoot }, { from: 35, run: skipInUserNamespace(runAsNonRoot) }),
-  restricted('runAsUser', { from: 23, run: runAsUser }, { from: 35, run: skipInUserNamespace(runAsUser) }),
-  restricted(
-    'seccompProfile_restricted',
-    { from: 19, run: seccompRestricted, overrides: ['seccompProfile_baseline'] },
-    { from: 25, run: onLinux(seccompRestricted), overrides: ['seccompProfile_baseline'] },
-  ),
+/** The safe sysctls, by the version that allowed them. */
+const SAFE_SYSCTLS: readonly (readonly [number, RegExp])[] = [
+  [0, /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_port_range|tcp_syncookies|ping_group_range|ip_unprivileged_port_start))$/],
+  [27, /^net\.ipv4\.ip_local_reserved_ports$/],
+  [29, /^net\.ipv4\.tcp_(keepalive_(time|intvl|probes)|fin_timeout)$/],
+  [32, /^net\.ipv4\.tcp_[rw]mem$/],
 ];
 
-/** The newest version that changes any check. Later versions behave the same. */
-const NEWEST = Math.max(...CHECKS.flatMap(({ versions }) => versions.map(({ from }) => from)));
-const chosen = new Map<string, readonly CheckPod[]>();
+const sysctls: Finding = ({ spec, version }) =>
+  (spec.securityContext?.sysctls ?? [])
+    .map(({ name }) => name)
+    .filter((name) => !SAFE_SYSCTLS.some(([since, names]) => version >= since && names.test(name)))
+    .join(', ');
 
-export function checksFor(at: LevelVersion): readonly CheckPod[] {
-  const key = levelText(at);
-  let checks = chosen.get(key);
-  if (checks) return checks;
-  const minor = at.version === 'latest' ? NEWEST : Math.min(at.version, NEWEST);
-  const current = CHECKS.filter(({ level }) => level === 'baseline' || at.level === 'restricted').map(({ id, versions }) => ({
-    id,
-    version: versions.findLast(({ from }) => from <= minor),
-  }));
-  const overridden = new Set(current.flatMap(({ version }) => version?.overrides ?? []));
-  chosen.set(key, (checks = current.flatMap(({ id, version }) => (version && !overridden.has(id) ? [version.run] : []))));
-  return checks;
+const sourcesIn = (text: string): readonly (keyof Volume)[] => text.split(/\s+/) as (keyof Volume)[];
+const SAFE_SOURCES = sourcesIn('configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret');
+const OTHER_SOURCES =
+  sourcesIn(`hostPath gcePersistentDisk awsElasticBlockStore gitRepo nfs iscsi glusterfs rbd flexVolume cinder cephfs flocker
+  fc azureFile vsphereVolume quobyte azureDisk photonPersistentDisk portworxVolume scaleIO storageos`);
+
+const volumes =
+  (offends: (volume: Volume) => unknown, more: (list: readonly Volume[]) => string = () => ''): Finding =>
+  ({ spec }) => {
+    const list = spec.volumes?.filter(offends) ?? [];
+    return list.length > 0
+      ? counted(
+          'volume',
+          list.map(({ name }) => name),
+        ) + more(list)
+      : '';
+  };
+
+const volumeTypes = volumes(
+  (volume) => !SAFE_SOURCES.some((source) => volume[source]),
+  (list) =>
+    ` ${uses(list)} ${counted('restricted volume type', distinct(list.map((volume) => OTHER_SOURCES.find((source) => volume[source]) ?? 'unknown')))}`,
+);
+
+/** Whether a control applies to a pod, at the restricted level or else the baseline. */
+type Scope = (isRestricted: boolean, pod: Subject) => boolean;
+
+const always: Scope = () => true;
+const notOnWindows = ({ spec, version }: Subject): boolean => version < 25 || spec.os?.name !== 'windows';
+const usesHostUsers = ({ spec, version }: Subject): boolean => version < 35 || spec.hostUsers !== false;
+const restricted =
+  (since: number, applies: (pod: Subject) => boolean = () => true): Scope =>
+  (isRestricted, pod) =>
+    isRestricted && pod.version >= since && applies(pod);
+/** A baseline control that a restricted one replaces from a version on. */
+const replacedFrom =
+  (since: number): Scope =>
+  (isRestricted, { version }) =>
+    !isRestricted || version < since;
+
+const CONTROLS: readonly (readonly [reason: string | Finding, scope: Scope, find: Finding])[] = [
+  [
+    (pod) => plural('forbidden AppArmor profile', appArmor(pod).values),
+    always,
+    (pod) => sentence(appArmor(pod), ({ who, values }) => `${who} must not set AppArmor profile type to ${quoted(values)}`),
+  ],
+  [
+    'non-default capabilities',
+    replacedFrom(22),
+    addedCapabilities(
+      /^(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT)$/,
+    ),
+  ],
+  [
+    'host namespaces',
+    always,
+    ({ spec }) => joined(', ', ...(['hostNetwork', 'hostPID', 'hostIPC'] as const).map((name) => spec[name] && `${name}=true`)),
+  ],
+  ['hostPath volumes', replacedFrom(0), volumes(({ hostPath }) => hostPath)],
+  ['hostPort', always, hostPorts],
+  ['probe or lifecycle host', (_, { version }) => version >= 34, probeHosts],
+  [
+    'privileged',
+    always,
+    inContainers(
+      ({ privileged }) => [privileged],
+      ({ who }) => `${who} must not set securityContext.privileged=true`,
+    ),
+  ],
+  ['procMount', (level, pod) => replacedFrom(35)(level, pod) && usesHostUsers(pod), procMounts],
+  ['seLinuxOptions', always, seLinux],
+  ['seccompProfile', (_, { version }) => version < 19, seccompAnnotations],
+  ['seccompProfile', (isRestricted, { version }) => !isRestricted && version >= 19, seccompTypes],
+  ['forbidden sysctls', always, sysctls],
+  [
+    'hostProcess',
+    always,
+    anywhere(
+      ({ windowsOptions }) => [windowsOptions?.hostProcess],
+      ({ who }) => `${who} must not set securityContext.windowsOptions.hostProcess=true`,
+    ),
+  ],
+  [
+    'allowPrivilegeEscalation != false',
+    restricted(8, notOnWindows),
+    inContainers(
+      (security) => [security.allowPrivilegeEscalation !== false],
+      ({ who }) => `${who} must set securityContext.allowPrivilegeEscalation=false`,
+    ),
+  ],
+  [
+    'unrestricted capabilities',
+    restricted(22, notOnWindows),
+    (pod) => joined('; ', keptCapabilities(pod), addedCapabilities(/^NET_BIND_SERVICE$/)(pod)),
+  ],
+  ['procMount', restricted(35), procMounts],
+  ['restricted volume types', restricted(0), volumeTypes],
+  [
+    'runAsNonRoot != true',
+    restricted(0, usesHostUsers),
+    demanded(
+      'runAsNonRoot',
+      anywhere(
+        ({ runAsNonRoot }) => [runAsNonRoot === false],
+        ({ who }) => `${who} must not set securityContext.runAsNonRoot=false`,
+      ),
+      '=true',
+    ),
+  ],
+  [
+    'runAsUser=0',
+    restricted(23, usesHostUsers),
+    anywhere(
+      ({ runAsUser }) => [runAsUser === 0],
+      ({ who }) => `${who} must not set runAsUser=0`,
+    ),
+  ],
+  ['seccompProfile', restricted(19, notOnWindows), demanded('seccompProfile', seccompTypes, '.type to "RuntimeDefault" or "Localhost"')],
+];
+
+/** `level` is baseline or restricted. */
+export function failedControls({ level, version }: LevelVersion, { annotations = {} }: ObjectMeta, spec: PodSpec): readonly Violation[] {
+  const pod: Subject = { spec, annotations, version: version === 'latest' ? Infinity : version };
+  return CONTROLS.flatMap(([reason, applies, find]) => {
+    const detail = applies(level === 'restricted', pod) && find(pod);
+    return detail ? { reason: typeof reason === 'string' ? reason : reason(pod), detail } : [];
+  });
 }

@@ -2,9 +2,9 @@
 import type { ObjectMeta, PodSpec } from '../../../api/generated/types.ts';
 import type { Violation } from './checks.ts';
 import type { LevelVersion } from './policy.ts';
-import { checksFor } from './checks.ts';
+import { failedControls } from './checks.ts';
 
 export function violationsOf(at: LevelVersion, metadata: ObjectMeta, spec: PodSpec): readonly Violation[] {
   if (at.level === 'privileged') return [];
-  return checksFor(at).flatMap((check) => check(metadata, spec) ?? []);
+  return failedControls(at, metadata, spec);
 }
