@@ -17,14 +17,8 @@ interface PartProps extends HTMLAttributes<HTMLElement> {
 }
 
 function partAttributes({ anchor, highlight, workload, ...rest }: PartProps, className: string | undefined): HTMLAttributes<HTMLElement> {
-  const identity = workload ? { 'data-identity': identityOf(workload) } : {};
-  return {
-    ...{ 'data-anchor': anchor },
-    ...identity,
-    ...highlightAttributes(highlight),
-    ...rest,
-    className: cx(className, rest.className),
-  };
+  const data = { 'data-anchor': anchor, 'data-identity': workload ? identityOf(workload) : undefined };
+  return { ...data, ...highlightAttributes(highlight), ...rest, className: cx(className, rest.className) };
 }
 
 export interface CardProps extends Omit<PartProps, 'onSelect'> {

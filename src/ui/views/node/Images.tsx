@@ -50,6 +50,28 @@ function Copies({
   );
 }
 
+function Dockerfile({ base, layers }: { readonly base: string; readonly layers: readonly FollowedLayer[] }): React.JSX.Element {
+  const { t } = useTranslation('node');
+  return (
+    <ObjectCard name="Dockerfile" anchor="Dockerfile" className={styles['dockerfile']}>
+      <code data-anchor="line FROM">FROM {base}</code>
+      {layers.map(
+        ({ id, createdBy, isBase, hasFiles }) =>
+          !isBase && (
+            <code
+              key={id}
+              data-anchor={`line ${id}`}
+              data-setting={!hasFiles || undefined}
+              title={hasFiles ? undefined : t('images.noLayer')}
+            >
+              {createdBy}
+            </code>
+          ),
+      )}
+    </ObjectCard>
+  );
+}
+
 function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readonly string[], isPortrait: boolean): readonly Link[] {
   const step = (from: string, to: string, isDone: boolean): Link => ({ from, to, end: 'arrow', state: isDone ? 'selected' : 'faint' });
   return [
@@ -93,24 +115,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   );
   return (
     <Canvas label={t('section.images')} className={styles['images']} data-testid="image-path" data-identity={0}>
-      {build && (
-        <ObjectCard name="Dockerfile" anchor="Dockerfile" className={styles['dockerfile']}>
-          <code data-anchor="line FROM">FROM {build.base}</code>
-          {image.layers.map(
-            ({ id, createdBy, isBase, hasFiles }) =>
-              !isBase && (
-                <code
-                  key={id}
-                  data-anchor={`line ${id}`}
-                  data-setting={!hasFiles || undefined}
-                  title={hasFiles ? undefined : t('images.noLayer')}
-                >
-                  {createdBy}
-                </code>
-              ),
-          )}
-        </ObjectCard>
-      )}
+      {build && <Dockerfile base={build.base} layers={image.layers} />}
       <ObjectCard
         anchor="image"
         kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')}

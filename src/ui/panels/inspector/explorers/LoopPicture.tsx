@@ -14,14 +14,13 @@ const CACHES_SHOWN = 3;
 const ACTIONS_SHOWN = 3;
 const PIPS_MAX = 10;
 
-/** Draws a controller's five steps as a ring that starts and ends at the API server. */
-export function LoopPicture({
-  loop,
-  pass,
-}: {
+interface LoopPictureProps {
   readonly loop: ControllerLoopAnswer;
   readonly pass: LoopPass | undefined;
-}): React.JSX.Element {
+}
+
+/** Draws a controller's five steps as a ring that starts and ends at the API server. */
+export function LoopPicture({ loop, pass }: LoopPictureProps): React.JSX.Element {
   const { t } = useTranslation('explorers');
   const { caches, queue } = loop;
   const event = pass?.event;
