@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage } from './support.ts';
-import { setSpeed } from './world.ts';
+import { pause, setSpeed } from './world.ts';
 
 const SLOW = { timeout: 60_000 };
 
@@ -37,6 +37,7 @@ test(
       const translation = page.locator('[data-testid="packet-hop"][data-code="dnat"]');
       await expect(translation).toHaveAttribute('data-destination-before', /^10\.\d+\.\d+\.\d+:80$/);
       await expect(translation).toHaveAttribute('data-destination-after', /^10\.244\.\d\.\d+:8080$/);
+      await pause(page);
       await page.locator('[data-code="ruleRandom"]').click();
       await expect(page.getByTestId('hop-detail')).toContainText('-j DNAT --to-destination');
       await expect(page.getByTestId('narrator')).toContainText('picks an endpoint at random');
