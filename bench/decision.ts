@@ -66,9 +66,9 @@ export function steppingFrameMs(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await openDecision(browser, url, 1000);
     const picture = page.getByTestId('decision');
-    const moves = (await picture.getByRole('navigation').getByRole('button').count()) - 1;
+    const moves = (await page.getByTestId('sequence-step').count()) - 1;
     if (moves < 3) throw new Error('the decision lacks a filter or score step');
-    await picture.focus();
+    await picture.press('Home');
     const frames = frameTimes(page, STEPPING_MS);
     for (let move = 0, endMs = performance.now() + STEPPING_MS; performance.now() < endMs; move++)
       await page.keyboard.press(Math.floor(move / moves) % 2 === 0 ? 'ArrowRight' : 'ArrowLeft', { delay: STEP_MS });

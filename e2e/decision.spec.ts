@@ -28,7 +28,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await page.getByTestId('decision-node-node-1').getByRole('button', { name: 'taint gpu' }).click();
   await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', /feasible|chosen/);
   await page.getByTestId('decision-request-cpu').fill('4500');
-  await expect(page.getByTestId('decision-node-node-3')).toContainText('0.5 CPU short');
+  await expect(page.getByTestId('decision-node-node-3')).toContainText('500m CPU short');
   await expectAccessible(page, '[data-testid=scheduling]');
   // Dragging the block to the bottom of the window lowers the request to nothing.
   await page.getByTestId('decision-node-node-3').locator('[data-incoming=cpu]').hover();
@@ -41,7 +41,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
   await expect(page.getByText('pod/web replaced').first()).toBeAttached({ timeout: 30_000 });
   await page.getByTestId('scheduling-newer').getByRole('button').click();
-  await expect(page.getByTestId('decision-pod')).toContainText('0.5 CPU');
+  await expect(page.getByTestId('decision-pod')).toContainText('500m CPU');
 });
 
 test('in a large cluster, the transport plays a Deployment pod after pod, and a link keeps the step', async ({ page }) => {
@@ -61,6 +61,7 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
   await page.getByTestId('decision-predict').click();
   await page.locator('[data-tile][data-verdict]').last().click();
   await expect(page.getByTestId('decision')).toContainText('Your guess');
+  await page.getByTestId('decision-predict').click();
   await page.getByTestId('play').click();
   await expect(queue).toContainText('Pod 3 of 3');
   await expect(page.getByTestId('play')).toHaveText('Play');
@@ -68,8 +69,23 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
   await page.getByTestId('step-back').click();
   await expect(page.locator('[data-verdict=chosen]')).toHaveCount(0);
   await page.getByTestId('share').click();
-  await expect(page.getByTestId('share-address')).toHaveValue(/tab=picture&step=2/);
+  await expect(page.getByTestId('share-address')).toHaveValue(/tab=picture&step=4/);
   const link = await page.getByTestId('share-address').inputValue();
   await page.goto(link);
-  await expect(page.getByTestId('decision').locator('[aria-current=step]')).toHaveText('Score');
+  await expect(page.getByTestId('sequence-steps').locator('[aria-current=step]')).toHaveText('Spread');
+});
+
+test('the view follows each action, and a pending pod is placed by one of its remedies', async ({ page }) => {
+  await openMessages(page, '?view=scheduling');
+  await setSpeed(page, 'beats 256');
+  await apply(page, [pod('first', '100m')], 'pod/first created');
+  await expect(page.getByTestId('decision-magnified')).toContainText('100m CPU');
+  await apply(page, [pod('picky', '1', { nodeSelector: { roof: 'open' } })], 'pod/picky created');
+  await expect(page.getByTestId('decision-pod')).toContainText('picky');
+  await pause(page);
+  await page.getByTestId('sequence-step').last().click();
+  await expect(page.getByTestId('remedy')).toContainText(['nodeSelector', '+ labels: roof=open', '+ node-4, 4 CPU, roof=open']);
+  await expectAccessible(page, '[data-testid=scheduling]');
+  await page.getByTestId('add-node').click();
+  await expect(page.getByTestId('decision-node-node-4')).toContainText('roof=open', { timeout: 60_000 });
 });

@@ -15,7 +15,7 @@ const VERDICTS = {
   pending: ['rejected', 'rejected', 'rejected'],
   'bin-packing': ['feasible', 'chosen', 'feasible'],
 };
-const MAX_STEPS = 6;
+const MAX_STEPS = 8;
 
 async function stepThrough(page: Page, verdicts: readonly string[]): Promise<void> {
   await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 export interface Caption {
   /** The virtual time at which it appeared. */
   readonly clock: string;
-  /** The story's caption code, or `decision` for a step of the Scheduling view. Other captions have none. */
+  /** The story's caption code, or `sequence` for one of a view's own steps. Other captions have none. */
   readonly code: string;
   readonly text: string;
 }
@@ -91,7 +91,6 @@ function createProbe(isBusy: () => boolean, isShown: (name: string) => boolean, 
   const unseen = (): readonly string[] => (names = names.filter((name) => !isShown(name)));
   new MutationObserver(() => {
     readCaption('narrator', '');
-    if (!find('narrator')) readCaption('decision-caption', 'decision');
   }).observe(document, { subtree: true, childList: true, characterData: true });
   new PerformanceObserver(() => void (counts.restTicks = 0)).observe({ type: 'resource' });
   setInterval(() => {

@@ -169,12 +169,10 @@ async function check(isPlaying: boolean): Promise<void> {
 }
 
 function showSolved(solvedAt: Moment | undefined): void {
-  const { lesson, at, solved, prediction } = useLesson.getState();
+  const { solved, prediction } = useLesson.getState();
   if (!solvedAt || solved || prediction) return;
   record({ solvedAt });
   useLesson.setState({ solved: true });
-  // The Scheduling view finds the first task's decision by itself and then stays on it.
-  if (at > 0 && lesson?.view.name === 'scheduling' && useScheduling.getState().open) openScheduling();
 }
 
 /** The cluster changes with every message, so checks are throttled. */

@@ -46,14 +46,15 @@ export interface NodeResourceUsage {
   readonly free: number;
   readonly all: number;
 }
+/** Why a pod matters to the one being scheduled: required or preferred affinity or anti-affinity, or spreading. */
+export type PodRelation = 'near' | 'away' | 'ratherNear' | 'ratherAway' | 'spread';
 interface ResidentPod {
   readonly key: string;
   readonly workload: string;
   readonly cpu: number;
   readonly memory: number;
   readonly priority?: number;
-  /** Whether the pod being scheduled has affinity or anti-affinity to this pod, or counts it for its first spread constraint. */
-  readonly relations?: readonly ('near' | 'away' | 'spread')[];
+  readonly relations?: readonly PodRelation[];
 }
 /**
  * A node just before the attempt. Taints use kubectl's notation. Only the labels that the pod refers to are included, as empty if the node
@@ -71,6 +72,8 @@ export interface AttemptNode {
   readonly ports?: readonly number[];
   /** The pod's claims whose volumes are tied to some nodes, including this one. */
   readonly claims?: readonly string[];
+  /** The summed weights of the pod's preferred node affinity terms that this node matches. */
+  readonly preference?: number | undefined;
   readonly cpu: NodeResourceUsage;
   readonly memory: NodeResourceUsage;
   readonly taints: readonly string[];

@@ -1,8 +1,10 @@
 import { create } from 'zustand';
+import { useSequencePlayer } from './sequence.ts';
+import { useWorld } from './store.ts';
 
 /**
  * Selects the attempt in the scheduling view, by message id or by the pod's attempt number. Defaults to the pod's latest attempt or,
- * without a pod, the latest overall.
+ * without a pod, the first attempt after the latest action.
  */
 export interface SchedulingPlace {
   readonly pod: string;
@@ -19,6 +21,13 @@ interface SchedulingState {
   readonly place: SchedulingPlace;
   /** The attempt's current or initial step; -1 for the step at which the decision is known. */
   readonly step: number;
+  /** The step at which the next picture opens. A share link or a demo sets it. */
+  readonly firstStep: number;
+  readonly mode: 'watch' | 'predict' | 'whatIf';
+  /** The position of the latest action that the view has followed. Undefined until the attempt that was asked for is found. */
+  readonly followed: number | undefined;
+  /** The picture is playing because of a new action, and stops at its result. */
+  readonly isFollowing: boolean;
 }
 
 export const useScheduling = create<SchedulingState>(() => ({
@@ -26,6 +35,10 @@ export const useScheduling = create<SchedulingState>(() => ({
   beside: false,
   place: { pod: '', messageId: 0, number: 0, tab: 'picture' },
   step: -1,
+  firstStep: 0,
+  mode: 'watch',
+  followed: undefined,
+  isFollowing: false,
 }));
 
 /** Returns the tab to open: the picture, unless the user is already in Details. */
@@ -36,7 +49,7 @@ function defaultTab(): SchedulingTab {
 
 /** Opens the view on a pod (`namespace/name`) and one of its attempts. */
 export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defaultTab() }: Partial<SchedulingPlace> = {}): void {
-  useScheduling.setState({ open: true, place: { pod, messageId, number, tab } });
+  useScheduling.setState({ open: true, place: { pod, messageId, number, tab }, mode: 'watch', followed: undefined, isFollowing: false });
 }
 
 export function closeScheduling(): void {
@@ -49,4 +62,13 @@ export function showBeside(beside: boolean): void {
 
 export function showSchedulingTab(tab: SchedulingTab): void {
   useScheduling.setState(({ place }) => ({ place: { ...place, tab } }));
+}
+
+/** Whether the picture is open and has yet to reach the result of its decision, which a lesson must not give away. */
+export function useIsDecisionAhead(): boolean {
+  const isShown = useScheduling(({ open, beside, place }) => open && !beside && place.tab === 'picture');
+  const hasSteps = useSequencePlayer(({ sequence, playing }) => (sequence ? sequence.step < sequence.names.length - 1 : playing));
+  // While the cluster plays, the view may be about to follow the action to a new decision.
+  const isPlaying = useWorld(({ playing }) => playing);
+  return isShown && (hasSteps || isPlaying);
 }

@@ -13,6 +13,8 @@ export interface Sequence {
   readonly result?: 'done' | 'problem' | undefined;
   /** The test id of the sentence. */
   readonly testId?: string;
+  /** Gives the transport's buttons a second test id each, such as `walk-forward` for `walk`. */
+  readonly movesTestId?: string;
   /** Opens the sequence that follows the last step. */
   readonly onward?: (() => void) | undefined;
 }

@@ -10,6 +10,7 @@ export default {
   noHint: 'No hint fits the cluster’s state right now.',
   afterAnswer: '. ',
   done: 'Done.',
+  decisionAhead: 'The explanation follows once the decision has reached its result.',
   wrongOption: 'That is not it. Try another.',
   yourAnswer: 'Your answer',
   checkAnswer: 'Check',

@@ -10,6 +10,7 @@ export default {
   noHint: '集群当前的状态下没有合适的提示。',
   afterAnswer: '。',
   done: '完成。',
+  decisionAhead: '调度决策走到结果后，这里会给出解释。',
   wrongOption: '不对，换一个试试。',
   yourAnswer: '你的答案',
   checkAnswer: '检查',

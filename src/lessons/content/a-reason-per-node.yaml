@@ -7,7 +7,7 @@ about:
   zh-CN: 一个 Pod 在等待，每个节点各有各的理由。读懂消息，选最省事的办法。
 cluster:
   nodes: 3
-view: flow
+view: scheduling
 
 files:
   - name: telescope.yaml
@@ -71,7 +71,6 @@ tasks:
   - ask:
       en: How many of the three problems do you need to fix?
       zh-CN: 三条理由要消除几条？
-    view: scheduling
     options:
       - text:
           en: All three
@@ -95,7 +94,6 @@ tasks:
   - ask:
       en: The cleaning of node-2 finished long ago, but the taint was left behind. Remove it.
       zh-CN: node-2 早就打扫完了，只是有人忘了去掉污点。把它去掉。
-    view: flow
     hint:
       en: 'A trailing minus removes a taint: `kubectl taint nodes node-2 cleaning-`'
       zh-CN: 末尾加减号表示删除：`kubectl taint nodes node-2 cleaning-`

@@ -88,8 +88,8 @@ setup:
 
 tasks:
   - ask:
-      en: Two web pods are running. The third must not share a node with them. Apply `anti-affinity.yaml`, then step through the decision.
-      zh-CN: 已有两个 web Pod 在运行，第三个不能和它们共用节点。应用 `anti-affinity.yaml`，然后逐步查看这次决策。
+      en: Two web pods are running. The third must not share a node with them. Apply `anti-affinity.yaml`, then follow the decision.
+      zh-CN: 已有两个 web Pod 在运行，第三个不能和它们共用节点。应用 `anti-affinity.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod web-3 -o jsonpath={.spec.nodeName}

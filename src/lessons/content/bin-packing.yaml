@@ -82,8 +82,8 @@ setup:
 
 tasks:
   - ask:
-      en: This scheduler scores with MostAllocated. node-1 is empty and node-2 is half full. Apply `bin-packing.yaml`, then step through the decision.
-      zh-CN: 这个 scheduler 按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后逐步查看这次决策。
+      en: This scheduler scores with MostAllocated. node-1 is empty and node-2 is half full. Apply `bin-packing.yaml`, then follow the decision.
+      zh-CN: 这个 scheduler 按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod web -o jsonpath={.spec.nodeName}

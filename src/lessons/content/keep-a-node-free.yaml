@@ -67,6 +67,7 @@ tasks:
   - ask:
       en: Apply the six web servers in `servers.yaml`. Where do they go?
       zh-CN: 应用 `servers.yaml` 里的六个 Web 服务器。它们会去哪里？
+    view: scheduling
     goal:
       objects:
         kind: deployment
@@ -116,8 +117,8 @@ tasks:
       en: Apply `database.yaml` and find out why the pod is Pending.
       zh-CN: 应用 `database.yaml`，弄清 Pod 为什么在等待。
     hint:
-      en: 'Click the ring in the scheduler’s box, or run: `kubectl describe pod database`'
-      zh-CN: 点击 scheduler 方框里的小圆环，或者查询：`kubectl describe pod database`
+      en: 'Follow the decision to its result, or run: `kubectl describe pod database`'
+      zh-CN: 把调度决策看到最后一步，或者运行：`kubectl describe pod database`
     goal:
       objects:
         kind: pod

@@ -49,8 +49,8 @@ setup:
 
 tasks:
   - ask:
-      en: The pod requires `disk=ssd` and prefers `network=fast`. Apply `node-affinity.yaml`, then step through the decision.
-      zh-CN: 这个 Pod 必须要 `disk=ssd`，并且偏好 `network=fast`。应用 `node-affinity.yaml`，然后逐步查看这次决策。
+      en: The pod requires `disk=ssd` and prefers `network=fast`. Apply `node-affinity.yaml`, then follow the decision.
+      zh-CN: 这个 Pod 必须要 `disk=ssd`，并且偏好 `network=fast`。应用 `node-affinity.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod web -o jsonpath={.spec.nodeName}

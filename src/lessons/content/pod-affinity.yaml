@@ -72,8 +72,8 @@ setup:
 
 tasks:
   - ask:
-      en: The pod must share a node with a pod labelled `app=cache`. Apply `pod-affinity.yaml`, then step through the decision.
-      zh-CN: 这个 Pod 必须和带 `app=cache` 标签的 Pod 在同一个节点。应用 `pod-affinity.yaml`，然后逐步查看这次决策。
+      en: The pod must share a node with a pod labelled `app=cache`. Apply `pod-affinity.yaml`, then follow the decision.
+      zh-CN: 这个 Pod 必须和带 `app=cache` 标签的 Pod 在同一个节点。应用 `pod-affinity.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod web -o jsonpath={.spec.nodeName}

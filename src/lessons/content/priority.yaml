@@ -97,8 +97,8 @@ setup:
 
 tasks:
   - ask:
-      en: No node has 2 CPUs free, but `shop` has a high priority. Apply `preemption.yaml`, then step through the decision.
-      zh-CN: 没有节点还剩 2 个 CPU，但 `shop` 的优先级很高。应用 `preemption.yaml`，然后逐步查看这次决策。
+      en: No node has 2 CPUs free, but `shop` has a high priority. Apply `preemption.yaml`, then follow the decision.
+      zh-CN: 没有节点还剩 2 个 CPU，但 `shop` 的优先级很高。应用 `preemption.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod shop -o jsonpath={.spec.nodeName}

@@ -120,8 +120,8 @@ setup:
 
 tasks:
   - ask:
-      en: The three zones run 2, 2 and 1 web pods, and `maxSkew` is 1. Apply `spread.yaml`, then step through the decision.
-      zh-CN: 三个可用区分别有 2、2、1 个 web Pod，`maxSkew` 是 1。应用 `spread.yaml`，然后逐步查看这次决策。
+      en: The three zones run 2, 2 and 1 web pods, and `maxSkew` is 1. Apply `spread.yaml`, then follow the decision.
+      zh-CN: 三个可用区分别有 2、2、1 个 web Pod，`maxSkew` 是 1。应用 `spread.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod web-6 -o jsonpath={.spec.nodeName}

@@ -1,7 +1,6 @@
 // The regions that every layout of the page is made of.
 import { type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { useIsHidden } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
@@ -111,9 +110,6 @@ export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: 
 }
 
 export function NarratorRegion(): ReactNode {
-  // A decision that has its own player also has its own caption.
-  const silent = useDecisionPlayer((state) => state.controls !== undefined);
-  if (silent) return null;
   return (
     <Region panel="narrator" className={styles['narrator']}>
       <Narrator />

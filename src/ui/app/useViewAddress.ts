@@ -1,8 +1,8 @@
 // Keeps `?view=` in sync with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
-import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { openScheduling, useScheduling } from '../../state/scheduling.ts';
 import type { SchedulingTab } from '../../state/scheduling.ts';
+import { useSequencePlayer } from '../../state/sequence.ts';
 import { showView, useViews } from '../../state/views.ts';
 import { VIEW_NAMES } from '../../protocol/index.ts';
 
@@ -14,7 +14,7 @@ export function addStepParameters({ searchParams }: URL): void {
   const { open, place, step } = useScheduling.getState();
   if (!open) return;
   searchParams.set('tab', place.tab);
-  const shown = place.tab === 'picture' ? (useDecisionPlayer.getState().controls?.step ?? 0) : step;
+  const shown = place.tab === 'picture' ? (useSequencePlayer.getState().sequence?.step ?? 0) : step;
   searchParams.set('step', String(shown + 1));
 }
 
@@ -45,7 +45,7 @@ export function useViewAddress(): void {
     if (view === VIEW) {
       const step = Number(searchParams.get('step') ?? 0) - 1;
       if (searchParams.get('tab') !== 'picture') useScheduling.setState({ step });
-      else if (Number.isInteger(step) && step > 0) useDecisionPlayer.setState({ firstStep: step });
+      else if (Number.isInteger(step) && step > 0) useScheduling.setState({ firstStep: step });
       openScheduling({
         pod: searchParams.get('pod') ?? '',
         tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? (searchParams.has('step') ? 'steps' : 'picture'),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Json, Pod } from '../../sim/api/generated/types.ts';
 import { readConfiguration } from '../../sim/scheduler/config/configuration.ts';
-import { manifestWithRequests, requestCommand, withWeights } from './apply.ts';
+import { manifestOf, podCommand, podWithRequests, withWeights } from './apply.ts';
 import { TEMPLATES } from './configuration.ts';
 
 const requests = { cpu: 500, memory: 2 ** 30 };
@@ -20,12 +20,12 @@ test.each([
   [podOf('StatefulSet'), 'kubectl set resources statefulset/web -n shop -c main --requests=cpu=2 --limits=cpu=2'],
   [podOf('Job'), undefined],
 ])('a changed request is applied through the owner of the pod (%#)', (pod, command) => {
-  expect(requestCommand({ pod, requests }, { ...requests, cpu: 2000 }, 'pod.yaml')).toBe(command);
+  expect(podCommand(pod, podWithRequests({ pod, requests }, { ...requests, cpu: 2000 }), 'pod.yaml')).toBe(command);
 });
 
 test('a limit rises only when the request exceeds it', () => {
   const edited = (cpu: number): unknown =>
-    parse(manifestWithRequests({ pod: podOf(), requests }, { ...requests, cpu }) ?? '', { version: '1.1' });
+    parse(manifestOf(podWithRequests({ pod: podOf(), requests }, { ...requests, cpu })), { version: '1.1' });
   const expected = (request: string, limit: string): object => ({
     metadata: { labels: { canary: 'yes' } },
     spec: { containers: [{ resources: { requests: { cpu: request, memory: '1Gi' }, limits: { cpu: limit } } }] },

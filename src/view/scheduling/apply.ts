@@ -1,72 +1,80 @@
-// Turns the requests and weights of a what-if into changes of the real cluster.
+// Turns a changed pod, and the weights of a what-if, into changes of the real cluster.
 import { isSeq, parseDocument } from 'yaml';
 import { workloadOf } from '../../base/workload.ts';
 import type { FoundAttempt } from '../../protocol/index.ts';
-import type { Pod } from '../../sim/api/generated/types.ts';
+import type { Container, Pod, Toleration } from '../../sim/api/generated/types.ts';
 import { yamlText } from '../yaml-text.ts';
 import { editablePod } from './fixes.ts';
-import { amountOf, quantity } from './requests.ts';
+import { RESOURCES, withLargerRequest, withRequest } from './requests.ts';
 
-type Requests = FoundAttempt['requests'];
-type Original = Pick<FoundAttempt, 'pod' | 'requests'>;
-type Quantities = Readonly<Record<string, string>>;
-
-/** Whether the pod's total request is a single field. It is not if there are several containers or pod-level resources. */
-export function hasSingleRequest({ spec }: Pod): boolean {
-  return spec?.containers.length === 1 && !spec.initContainers && !spec.overhead && !spec.resources;
+/** Returns the pod with other effective requests, or the same object if they are unchanged. */
+export function podWithRequests({ pod, requests }: Pick<FoundAttempt, 'pod' | 'requests'>, wanted: FoundAttempt['requests']): Pod {
+  return RESOURCES.reduce((changed, resource) => {
+    const [{ spec }, extra] = [changed, wanted[resource] - requests[resource]];
+    if (!spec || extra === 0) return changed;
+    return { ...changed, spec: extra > 0 ? withLargerRequest(spec, resource, extra) : withRequest(spec, resource, wanted[resource]) };
+  }, pod);
 }
 
-/** The changed requests, and the limits that must rise with them for the pod to stay valid. */
-function changedResources({ pod, requests: before }: Original, after: Requests): Readonly<Record<'requests' | 'limits', Quantities>> {
-  const limits = pod.spec?.containers[0]?.resources?.limits;
-  const changed = (['cpu', 'memory'] as const).filter((resource) => after[resource] !== before[resource]);
-  const exceeded = changed.filter((resource) => limits?.[resource] !== undefined && amountOf(resource, limits[resource]) < after[resource]);
-  const quantities = (resources: typeof changed): Quantities =>
-    Object.fromEntries(resources.map((resource) => [resource, quantity(resource, after[resource])]));
-  return { requests: quantities(changed), limits: quantities(exceeded) };
-}
-
-/** The pod's manifest with other requests; undefined if they are unchanged. */
-export function manifestWithRequests(original: Original, wanted: Requests): string | undefined {
-  const { metadata, spec, ...type } = editablePod(original.pod);
-  const { requests, limits } = changedResources(original, wanted);
-  if (!spec || Object.keys(requests).length === 0) return undefined;
-  const containers = spec.containers.map(({ resources, ...container }) => ({
-    ...container,
-    resources: {
-      ...resources,
-      requests: { ...resources?.requests, ...requests },
-      ...(resources?.limits && { limits: { ...resources.limits, ...limits } }),
-    },
-  }));
-  const annotations = Object.entries(original.pod.metadata.annotations ?? {}).filter(
-    ([key]) => !key.endsWith('/last-applied-configuration'),
-  );
+/** The manifest that creates the pod anew. */
+export function manifestOf(pod: Pod): string {
+  const editable = editablePod(pod);
+  const annotations = Object.entries(pod.metadata.annotations ?? {}).filter(([key]) => !key.endsWith('/last-applied-configuration'));
   return yamlText({
-    ...type,
-    metadata: { ...metadata, ...(annotations.length > 0 && { annotations: Object.fromEntries(annotations) }) },
-    spec: { ...spec, containers },
+    ...editable,
+    metadata: { ...editable.metadata, ...(annotations.length > 0 && { annotations: Object.fromEntries(annotations) }) },
   });
+}
+
+interface Operation {
+  readonly op: 'add' | 'remove';
+  readonly path: string;
+  readonly value?: unknown;
+}
+
+const isTree = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
+const isFromAdmission = ({ key, tolerationSeconds }: Toleration): boolean =>
+  tolerationSeconds === 300 && !!key?.startsWith('node.kubernetes.io/');
+
+/** Returns a JSON patch. Resources and tolerations are written whole, because a template may lack what admission added to its pod. */
+function patchOf(before: unknown, after: unknown, path: string): readonly Operation[] {
+  if (JSON.stringify(before) === JSON.stringify(after)) return [];
+  if (after === undefined) return [{ op: 'remove', path }];
+  if (path.endsWith('/tolerations')) return [{ op: 'add', path, value: (after as Toleration[]).filter((each) => !isFromAdmission(each)) }];
+  if (!isTree(before) || !isTree(after) || before['length'] !== after['length'] || path.endsWith('/resources'))
+    return [{ op: 'add', path, value: after }];
+  return Object.keys({ ...before, ...after }).flatMap((key) => patchOf(before[key], after[key], `${path}/${key.replaceAll('/', '~1')}`));
+}
+
+function resourceFlags(before: Container | undefined, after: Container | undefined): string {
+  const flags = (['requests', 'limits'] as const).flatMap((flag) => {
+    const changed = Object.entries(after?.resources?.[flag] ?? {}).filter(([name, value]) => before?.resources?.[flag]?.[name] !== value);
+    return changed.length > 0 ? `--${flag}=${changed.map((pair) => pair.join('=')).join(',')}` : [];
+  });
+  return `-c ${after?.name} ${flags.join(' ')}`;
 }
 
 const TEMPLATE_OWNERS: ReadonlySet<string> = new Set(['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController']);
 
+export const ownerOf = ({ metadata }: Pod): { readonly kind: string; readonly name: string } | undefined =>
+  metadata.ownerReferences?.find(({ controller }) => controller);
+
 /**
- * Returns the command that changes the pod's requests by editing the owner's template, or by recreating a bare pod from `file`. Returns
- * undefined if the template is immutable, as in a Job.
+ * Returns the command that changes a pod by editing its owner's template, or by recreating a bare pod from `file`. Returns undefined if
+ * the owner does not allow the change: a Job's template is immutable, and so are the labels that a selector needs.
  */
-export function requestCommand(original: Original, wanted: Requests, file: string): string | undefined {
-  const { metadata, spec } = original.pod;
-  const owner = metadata.ownerReferences?.find(({ controller }) => controller);
+export function podCommand(before: Pod, after: Pod, file: string): string | undefined {
+  const owner = ownerOf(before);
   if (!owner) return `kubectl replace --force -f ${file}`;
-  if (!TEMPLATE_OWNERS.has(owner.kind)) return undefined;
-  const [namespace, name] = workloadOf(original.pod).split('/');
-  const kind = name === owner.name ? owner.kind.toLowerCase() : 'deployment';
-  const flags = Object.entries(changedResources(original, wanted)).flatMap(([flag, quantities]) => {
-    const pairs = Object.entries(quantities).map((pair) => pair.join('='));
-    return pairs.length > 0 ? `--${flag}=${pairs.join(',')}` : [];
-  });
-  return `kubectl set resources ${kind}/${name} -n ${namespace} -c ${spec?.containers[0]?.name} ${flags.join(' ')}`;
+  const patch = patchOf(before.spec, after.spec, '/spec/template/spec');
+  // A DaemonSet writes the node affinity of its pods itself.
+  const isOverwritten = owner.kind === 'DaemonSet' && patch.some(({ path }) => path.includes('/nodeAffinity'));
+  if (!TEMPLATE_OWNERS.has(owner.kind) || isOverwritten || (before.metadata.labels && !after.metadata.labels)) return undefined;
+  const [namespace, name] = workloadOf(before).split('/');
+  const target = `${name === owner.name ? owner.kind.toLowerCase() : 'deployment'}/${name} -n ${namespace}`;
+  const index = Number(/\/containers\/(\d+)\/resources$/.exec(patch[0]?.path ?? '')?.[1]);
+  if (patch.length > 1 || Number.isNaN(index)) return `kubectl patch ${target} --type=json -p '${JSON.stringify(patch)}'`;
+  return `kubectl set resources ${target} ${resourceFlags(before.spec?.containers[index], after.spec?.containers[index])}`;
 }
 
 interface PluginEntry {

@@ -66,23 +66,16 @@ export function fixesFor(collision: FilterConflict, node: string): readonly Fix[
 
 const relaxed = ({ pod: path = '' }: FilterConflict): Fix => ({ kind: 'relax', index: Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0) });
 
+/** Returns a label value that meets a requirement with this operator and first value. Undefined if the label must be absent. */
+export function matchingValue(operator: string, value: string): string | undefined {
+  return { In: value, Exists: 'true', Gt: String(Number(value) + 1), Lt: String(Number(value) - 1) }[operator];
+}
+
 /** The label change that satisfies one requirement; none if the requirement is on the node name. */
 function relabelled(collision: FilterConflict, node: string): readonly Fix[] {
-  const [key, value] = [text(collision, 'key'), text(collision, 'values').split(', ')[0] ?? ''];
-  const label = (wanted: string): readonly Fix[] => [{ kind: 'label', node, key, value: wanted }];
+  const [key, value] = [text(collision, 'key'), matchingValue(text(collision, 'operator'), text(collision, 'values').split(', ')[0] ?? '')];
   if (collision.node === 'metadata.name') return [];
-  switch (text(collision, 'operator')) {
-    case 'In':
-      return label(value);
-    case 'Exists':
-      return label('true');
-    case 'Gt':
-      return label(String(Number(value) + 1));
-    case 'Lt':
-      return label(String(Number(value) - 1));
-    default:
-      return [{ kind: 'unlabel', node, key }];
-  }
+  return [value === undefined ? { kind: 'unlabel', node, key } : { kind: 'label', node, key, value }];
 }
 
 const dropped = ({ pod: path }: FilterConflict, field: string): readonly Fix[] =>

@@ -4,7 +4,7 @@ import type { FoundAttempt } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 
 /** Chooses the name, zone and size of a new node: large enough for the pod, in the zone with the fewest nodes. */
-export function nodeToAdd({ nodes: known, inputs }: Pick<Model, 'nodes' | 'inputs'>, found: FoundAttempt | undefined): MachineSpec {
+export function nodeToAdd({ nodes: known, inputs }: Pick<Model, 'nodes' | 'inputs'>, found?: Pick<FoundAttempt, 'requests'>): MachineSpec {
   // A node that was added but has not registered yet still reserves its name.
   const coming = inputs.flatMap(({ input }) => (input.type === 'nodeAdd' && !known.has(input.node.name) ? [input.node] : []));
   const nodes = [...known.values(), ...coming];
@@ -13,15 +13,8 @@ export function nodeToAdd({ nodes: known, inputs }: Pick<Model, 'nodes' | 'input
   const zones = new Map<string, number>();
   for (const { zone } of nodes) zones.set(zone, (zones.get(zone) ?? 0) + 1);
   const zone = [...zones].sort((a, b) => a[1] - b[1] || byKey(a, b))[0]?.[0] ?? 'zone-a';
-  const wanted = (resource: string): number =>
-    Math.max(
-      0,
-      ...(found?.attempt.detail?.filter ?? [])
-        .flatMap((row) => Object.values(row.why ?? {}).flat())
-        .filter(({ params }) => params['resource'] === resource)
-        .map(({ params }) => Number(params['wanted'] ?? 0)),
-    );
-  const cores = Math.max(4, 2 ** Math.ceil(Math.log2((wanted('cpu') + 500) / 1000)));
-  const gibi = Math.max(8, 2 ** Math.ceil(Math.log2((wanted('memory') + 2 ** 29) / 2 ** 30)));
+  const { cpu = 0, memory = 0 } = found?.requests ?? {};
+  const cores = Math.max(4, 2 ** Math.ceil(Math.log2((cpu + 500) / 1000)));
+  const gibi = Math.max(8, 2 ** Math.ceil(Math.log2((memory + 2 ** 29) / 2 ** 30)));
   return { name: `node-${number}`, zone, cpu: String(cores), memory: `${gibi}Gi`, pods: 110 };
 }

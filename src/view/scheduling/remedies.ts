@@ -1,11 +1,13 @@
 // Finds remedies for a pending pod: sets of changes that together let it be scheduled on a node.
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
+import type { MachineSpec } from '../../sim/wire/machine.ts';
 import type { WhatIfEdits } from '../../protocol/index.ts';
 import { yamlText } from '../yaml-text.ts';
-import { changesPod, editableNode, editablePod, fixedNode, fixedPod } from './fixes.ts';
+import { changesPod, editableNode, editablePod, fixedNode, fixedPod, matchingValue } from './fixes.ts';
 import type { Fix } from './fixes.ts';
 import type { PendingGroup } from './pending.ts';
 import { isBytes, MEBI } from './requests.ts';
+import { labelRequirements } from './tags.ts';
 
 /** Changes to the pod and to one node. */
 export type Remedy = readonly Fix[];
@@ -58,4 +60,30 @@ export function remediesOf(groups: readonly PendingGroup[], trial: Trial): Promi
     return works && !larger.includes(true) ? [remedy] : [];
   };
   return Promise.all(groups.map(async (group) => (await Promise.all(candidatesOf(group).map(verified))).flat()));
+}
+
+const ZONE = 'topology.kubernetes.io/zone';
+/** The labels that every simulated machine has, whatever a pod asks for. */
+const machineLabels = (name: string): Readonly<Record<string, string>> => ({
+  'kubernetes.io/hostname': name,
+  'kubernetes.io/os': 'linux',
+  'kubernetes.io/arch': 'amd64',
+});
+
+/** Gives a new machine the labels that the pod needs, and a zone in which the scheduler places the pod. Undefined if it would not help. */
+export async function helpfulMachine(machine: MachineSpec, zones: readonly string[], trial: Trial): Promise<MachineSpec | undefined> {
+  const { name, cpu, memory, pods } = machine;
+  const given = machineLabels(name);
+  const needed = labelRequirements(trial.pod).needed.flatMap(({ key, operator, values = [] }) => {
+    const value = matchingValue(operator, values[0] ?? '');
+    return value === undefined || key in given ? [] : [[key, value] as const];
+  });
+  const { [ZONE]: neededZone, ...labels } = Object.fromEntries(needed);
+  for (const zone of new Set([neededZone ?? machine.zone, ...zones])) {
+    const metadata = { name, labels: { ...labels, ...given, [ZONE]: zone } };
+    const text = yamlText({ apiVersion: 'v1', kind: 'Node', metadata, status: { allocatable: { cpu, memory, pods: String(pods) } } });
+    if (await trial.schedules({ ...(await remedyEdits([], trial)), nodes: [{ name, text }] }))
+      return { ...machine, zone, ...(Object.keys(labels).length > 0 && { labels }) };
+  }
+  return undefined;
 }

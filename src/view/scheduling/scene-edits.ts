@@ -19,7 +19,8 @@ const slotOf = (text: string): string => text.replace(/=[^:]*/, '');
 
 export function toggled(node: AttemptNode, tag: Tag, text: string): AttemptNode {
   const had = tagsOn(node, tag).includes(text);
-  if (tag === 'labels') return { ...node, labels: { ...node.labels, [slotOf(text)]: had ? '' : text.slice(text.indexOf('=') + 1) } };
+  if (tag === 'labels')
+    return { ...node, preference: undefined, labels: { ...node.labels, [slotOf(text)]: had ? '' : text.slice(text.indexOf('=') + 1) } };
   return { ...node, taints: [...node.taints.filter((taint) => slotOf(taint) !== slotOf(text)), ...(had ? [] : [text])] };
 }
 

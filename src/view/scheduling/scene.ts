@@ -1,35 +1,37 @@
 // The picture of a scheduling attempt, as a pure function of the attempt and a step.
-import type { AttemptNode, AttemptSummary } from '../../protocol/index.ts';
+import { mainSpreadConstraint } from '../../base/spread.ts';
+import type { AttemptNode, AttemptSummary, FoundAttempt } from '../../protocol/index.ts';
 import type { Attempt, FilterConflict } from '../../sim/scheduler/framework/attempt.ts';
+import { decidingScores, type Tally, talliesOf } from './scores.ts';
 
 export interface SceneStep {
   readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'retry' | 'result';
+  /** Empty in a filter step that every node passes, and in a score step that gives all nodes the same points. */
   readonly plugin: string;
 }
 export interface SceneNode {
   readonly node: AttemptNode;
   readonly verdict: 'pending' | 'rejected' | 'feasible' | 'chosen';
-  readonly rejection: { readonly plugin: string; readonly reason: string; readonly collision: FilterConflict | undefined } | undefined;
-  readonly scores: readonly { readonly plugin: string; readonly points: number; readonly max: number }[];
+  readonly rejection?: { readonly plugin: string; readonly reason: string; readonly collision: FilterConflict | undefined } | undefined;
+  readonly tally?: Tally | undefined;
   readonly victims: readonly string[];
 }
 
-/** The score plugins that do not give all nodes the same points. */
-export function decidingScores({ detail }: Attempt): readonly { readonly plugin: string; readonly weight: number }[] {
-  return (detail?.columns ?? []).filter(({ plugin }) => new Set(detail?.score?.map((row) => row.plugins[plugin]?.[2])).size > 1);
+function rejectingPlugins({ detail }: Attempt): readonly string[] {
+  return [...new Set(detail?.filter ? detail.filter.flatMap(({ first }) => first?.plugin ?? []) : [detail?.preFilter.plugin ?? ''])];
 }
 
-/** Lists the steps that change the outcome. `filters` is the profile's order of Filter plugins. */
+/** Lists a step for each plugin that changes the outcome, and at least one for filtering. `filters` is the profile's order of plugins. */
 export function sceneSteps(attempt: Attempt, filters: readonly string[]): readonly SceneStep[] {
-  const { detail, preemption } = attempt;
-  const rejecting = new Set(detail?.filter ? detail.filter.flatMap(({ first }) => first?.plugin ?? []) : [detail?.preFilter.plugin ?? '']);
-  const plugins = [...rejecting].sort((a, b) => filters.indexOf(a) - filters.indexOf(b));
+  const stepsOf = (kind: SceneStep['kind'], plugins: readonly string[] = []): readonly SceneStep[] =>
+    (plugins.length > 0 ? plugins : ['']).map((plugin) => ({ kind, plugin }));
+  const rejecting = rejectingPlugins(attempt).toSorted((a, b) => filters.indexOf(a) - filters.indexOf(b));
   return [
-    { kind: 'start', plugin: '' },
-    ...plugins.map((plugin): SceneStep => ({ kind: 'filter', plugin })),
-    ...(decidingScores(attempt).length > 0 ? [{ kind: 'score', plugin: '' } as const] : []),
-    ...(preemption?.nominated ? [{ kind: 'preempt', plugin: '' } as const] : []),
-    { kind: 'result', plugin: '' },
+    ...stepsOf('start'),
+    ...stepsOf('filter', rejecting),
+    ...(attempt.detail?.score ? stepsOf('score', decidingScores(attempt)) : []),
+    ...(attempt.preemption?.nominated ? stepsOf('preempt') : []),
+    ...stepsOf('result'),
   ];
 }
 
@@ -37,29 +39,62 @@ export function sceneSteps(attempt: Attempt, filters: readonly string[]): readon
 export function sceneOf(attempt: Attempt, nodes: readonly AttemptNode[], done: readonly SceneStep[]): readonly SceneNode[] {
   const { detail, preemption } = attempt;
   const kinds = new Set(done.map(({ kind }) => kind));
-  const applied = new Set(done.filter(({ kind }) => kind === 'filter').map(({ plugin }) => plugin));
+  const pluginsOf = (wanted: SceneStep['kind']): readonly string[] =>
+    done.filter(({ kind }) => kind === wanted).map(({ plugin }) => plugin);
+  const applied = pluginsOf('filter');
+  const isFiltered = kinds.has('filter') && rejectingPlugins(attempt).every((plugin) => applied.includes(plugin));
   const rows = new Map(detail?.filter?.map((row) => [row.node, row]));
-  const scoreRows = new Map(detail?.score?.map((row) => [row.node, row]));
-  const columns = kinds.has('score') ? decidingScores(attempt) : [];
-  const max = 100 * Math.max(1, ...columns.map(({ weight }) => weight));
+  const tallies = kinds.has('score') ? talliesOf(attempt, pluginsOf('score')) : undefined;
   const rejectedPod = detail?.filter ? undefined : { plugin: detail?.preFilter.plugin ?? '', reasons: [detail?.preFilter.message ?? ''] };
   return nodes.map((node): SceneNode => {
-    const [row, scored] = [rows.get(node.name), scoreRows.get(node.name)];
+    const row = rows.get(node.name);
     const first = row?.first ?? rejectedPod;
     const rejection =
-      first && applied.has(first.plugin)
+      first && applied.includes(first.plugin)
         ? { plugin: first.plugin, reason: first.reasons.join(', '), collision: row?.why?.[first.plugin]?.[0] }
         : undefined;
-    const feasible = row && !row.first && (kinds.has('score') || kinds.has('result'));
     const chosen = kinds.has('result') && attempt.node === node.name;
     return {
       node,
-      verdict: chosen ? 'chosen' : rejection ? 'rejected' : feasible ? 'feasible' : 'pending',
+      verdict: chosen ? 'chosen' : rejection ? 'rejected' : row && isFiltered ? 'feasible' : 'pending',
       rejection,
-      scores: scored ? columns.map(({ plugin }) => ({ plugin, points: scored.plugins[plugin]?.[2] ?? 0, max })) : [],
+      tally: tallies?.get(node.name),
       victims: kinds.has('preempt') && preemption?.nominated?.node === node.name ? preemption.nominated.pods.map(({ key }) => key) : [],
     };
   });
+}
+
+/** The steps of an attempt. `landing` is the attempt that binds the pod after a preemption. */
+export function decisionSteps({ attempt, filters }: FoundAttempt, landing: FoundAttempt | undefined): readonly SceneStep[] {
+  const steps = sceneSteps(attempt, filters);
+  return landing ? steps.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : steps;
+}
+
+export interface DecisionFrame {
+  readonly found: FoundAttempt;
+  readonly step: SceneStep;
+  /** In the order of the nodes' names. */
+  readonly scene: readonly SceneNode[];
+  /** The pods that the decision's preemption evicts. */
+  readonly evicted: NonNullable<Attempt['preemption']>['nominated'];
+}
+
+const collator = new Intl.Collator('en', { numeric: true });
+const sorted = new WeakMap<readonly AttemptNode[], readonly AttemptNode[]>();
+
+/** Sorts a list of nodes once, because every step of a decision needs them in order. */
+export function byName(nodes: readonly AttemptNode[]): readonly AttemptNode[] {
+  const ordered = sorted.get(nodes) ?? nodes.toSorted((a, b) => collator.compare(a.name, b.name));
+  sorted.set(nodes, ordered);
+  return ordered;
+}
+
+/** Returns the picture after the given steps. After a preemption, the last two steps draw the attempt that binds the pod. */
+export function frameOf(first: FoundAttempt, landing: FoundAttempt | undefined, done: readonly SceneStep[]): DecisionFrame {
+  const step = done.at(-1) ?? { kind: 'start', plugin: '' };
+  const found = landing && done.some(({ kind }) => kind === 'retry') ? landing : first;
+  const steps = found === first ? done : sceneSteps(found.attempt, found.filters).slice(0, step.kind === 'retry' ? -1 : undefined);
+  return { found, step, scene: sceneOf(found.attempt, byName(found.nodes), steps), evicted: first.attempt.preemption?.nominated };
 }
 
 /**
@@ -83,29 +118,28 @@ export interface Region {
   /** Empty for nodes outside every region. */
   readonly name: string;
   readonly nodes: readonly SceneNode[];
-  /** The pods that the first spread constraint counts here, and the skew if the pod joined them. */
-  readonly count: number;
-  readonly skew: number;
+  /** The pods that spreading counts here. Undefined if the pod has no spread constraint. */
+  readonly count: number | undefined;
+  /** The skew if the pod joined them, and its limit. Undefined for a soft constraint, which has no limit to violate. */
+  readonly limit: { readonly skew: number; readonly max: number } | undefined;
 }
 
 /** Groups nodes by region. Where the scheduler reports its own counts, which leave out ineligible nodes, those are used. */
-export function regionsOf(attempt: Attempt, scene: readonly SceneNode[]): readonly Region[] {
+export function regionsOf({ attempt, pod }: Pick<FoundAttempt, 'attempt' | 'pod'>, scene: readonly SceneNode[]): readonly Region[] {
+  const constraint = mainSpreadConstraint(pod.spec?.topologySpreadConstraints);
   const reported = (attempt.detail?.filter ?? [])
     .flatMap(({ why }) => why?.['PodTopologySpread'] ?? [])
-    .filter(({ code, pod }) => code === 'skew' && pod?.includes('[0]'))
+    .filter(({ code, params }) => code === 'skew' && params['topologyKey'] === constraint?.topologyKey)
     .map(({ params }) => params);
-  const regions = [...new Set(scene.map(({ node }) => node.region ?? ''))].sort().map((name) => {
+  const regions = [...new Set(scene.map(({ node }) => node.region ?? ''))].sort(collator.compare).map((name) => {
     const nodes = scene.filter(({ node }) => (node.region ?? '') === name);
     const counted = nodes.flatMap(({ node }) => node.residents).filter(({ relations }) => relations?.includes('spread'));
     return { name, nodes, count: Number(reported.find(({ domain }) => domain === name)?.['count'] ?? counted.length) };
   });
   const least = Number(reported[0]?.['least'] ?? Math.min(...regions.filter(({ name }) => name !== '').map(({ count }) => count)));
-  return regions.map((region) => ({ ...region, skew: Math.max(0, region.count + Number(reported[0]?.['self'] ?? 1) - least) }));
-}
-
-/** The score plugin that put the winner furthest ahead of the runner-up. */
-export function winningPlugin(attempt: Attempt): string {
-  const [winner, second] = [attempt.node, attempt.runnerUp?.node].map((name) => attempt.detail?.score?.find(({ node }) => node === name));
-  const lead = (plugin: string): number => (winner?.plugins[plugin]?.[2] ?? 0) - (second?.plugins[plugin]?.[2] ?? 0);
-  return decidingScores(attempt).toSorted((a, b) => lead(b.plugin) - lead(a.plugin))[0]?.plugin ?? '';
+  return regions.map(({ name, nodes, count }) => {
+    if (!constraint || name === '') return { name, nodes, count: undefined, limit: undefined };
+    const limit = { skew: Math.max(0, count + Number(reported[0]?.['self'] ?? 1) - least), max: constraint.maxSkew };
+    return { name, nodes, count, limit: constraint.whenUnsatisfiable === 'DoNotSchedule' ? limit : undefined };
+  });
 }

@@ -310,28 +310,7 @@ describe('why pending', () => {
       name: 'node-5',
       zone: 'x',
     });
-    const big = { ...cpu, params: { ...cpu.params, wanted: 6000 } };
-    const waiting = unplaced([{ ...full('a'), why: { NodeResourcesFit: [big] } }]);
-    const pod: Pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } };
-    expect(
-      nodeToAdd(
-        { nodes: new Map(), inputs: [] },
-        {
-          atUs: 0,
-          pod,
-          attempt: waiting,
-          attempts: 1,
-          wokenBy: '',
-          backoff: 'none',
-          requests: { cpu: 6000, memory: 0 },
-          asks: [],
-          nodes: [],
-          profile: '',
-          filters: [],
-          weights: {},
-        },
-      ),
-    ).toMatchObject({ name: 'node-1', cpu: '8' });
+    expect(nodeToAdd({ nodes: new Map(), inputs: [] }, { requests: { cpu: 6000, memory: 0 } })).toMatchObject({ name: 'node-1', cpu: '8' });
   });
 });
 

@@ -1,19 +1,30 @@
 // The pod's constraints and each node's resources at the start of a scheduling attempt, before any plugin has run.
+import { mainSpreadConstraint } from '../../base/spread.ts';
 import { isBuiltInWorkload, workloadOf } from '../../base/workload.ts';
 import type {
   LabelSelector,
+  Node,
   NodeSelectorTerm,
   Pod,
+  PodAffinity,
   PodAffinityTerm,
   Taint,
   Toleration,
   WeightedPodAffinityTerm,
 } from '../../sim/api/generated/types.ts';
-import { formatLabelSelector, formatSelector, matchesLabelSelector, matchesNodeSelector, selectorOf } from '../../sim/api/selectors.ts';
+import {
+  formatLabelSelector,
+  formatSelector,
+  matchesLabelSelector,
+  matchesNodeSelector,
+  matchesSelector,
+  selectorOf,
+} from '../../sim/api/selectors.ts';
+import { defaultSelector } from '../../sim/scheduler/default-selector.ts';
 import type { NodeInfo } from '../../sim/scheduler/node-info.ts';
 import { type PodInfo, podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import type { SchedulerState } from '../../sim/scheduler/state.ts';
-import type { AttemptNode, PodConstraint } from '../../protocol/index.ts';
+import type { AttemptNode, PodConstraint, PodRelation } from '../../protocol/index.ts';
 
 /** A taint or toleration as kubectl writes taints: `team=a:NoSchedule`. */
 function taintText({ key, value, effect }: Taint | Toleration): string {
@@ -95,26 +106,41 @@ const HOSTNAME = 'kubernetes.io/hostname';
 function regionKeyOf(info: PodInfo): string | undefined {
   const terms = [...info.requiredAffinity, ...info.requiredAntiAffinity, ...info.preferredAffinity, ...info.preferredAntiAffinity];
   return (
-    info.pod.spec?.topologySpreadConstraints?.[0]?.topologyKey ??
+    mainSpreadConstraint(info.pod.spec?.topologySpreadConstraints)?.topologyKey ??
     terms.find(({ topologyKey }) => topologyKey !== HOSTNAME)?.topologyKey ??
     (info.claimKeys.length > 0 || labelKeysOf(info.pod).includes(ZONE) ? ZONE : undefined)
   );
 }
 
-function relationsOf({ metadata, spec }: Pod, other: PodInfo): readonly ('near' | 'away' | 'spread')[] {
-  const matches = ({ labelSelector, namespaces, namespaceSelector }: Omit<PodAffinityTerm, 'topologyKey'>): boolean =>
+/** Returns a test for the pods that spreading counts. Without a constraint, those are the pods of the same controller and Services. */
+function siblingTest(pod: Pod, listers: SchedulerState['listers'] | undefined): (other: PodInfo) => boolean {
+  const constraint = mainSpreadConstraint(pod.spec?.topologySpreadConstraints);
+  const selector = constraint ? selectorOf(constraint.labelSelector) : listers && defaultSelector(pod, listers);
+  if (!selector || selector.requirements.length === 0) return () => false;
+  return ({ namespace, terminating, labels }) => namespace === pod.metadata.namespace && !terminating && matchesSelector(selector, labels);
+}
+
+function affinitiesOf({ metadata, spec }: Pod, other: PodInfo): readonly PodRelation[] {
+  const matches = ({ labelSelector, namespaces, namespaceSelector }: PodAffinityTerm): boolean =>
     (namespaceSelector && !namespaces
       ? Object.keys(namespaceSelector).length === 0
       : (namespaces ?? [metadata.namespace]).includes(other.namespace)) && matchesLabelSelector(labelSelector, other.labels);
-  const [near, away] = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].map((each) =>
-    [
-      ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-      ...(each?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) => podAffinityTerm),
-    ].some(matches),
-  );
-  const constraint = spec?.topologySpreadConstraints?.[0];
-  const holds = { near, away, spread: constraint && !other.terminating && matches(constraint) };
-  return (['near', 'away', 'spread'] as const).filter((relation) => holds[relation]);
+  const relation = (rules: PodAffinity | undefined, required: PodRelation, preferred: PodRelation): readonly PodRelation[] => {
+    if (rules?.requiredDuringSchedulingIgnoredDuringExecution?.some(matches)) return [required];
+    return rules?.preferredDuringSchedulingIgnoredDuringExecution?.some(({ podAffinityTerm }) => matches(podAffinityTerm))
+      ? [preferred]
+      : [];
+  };
+  return [
+    ...relation(spec?.affinity?.podAffinity, 'near', 'ratherNear'),
+    ...relation(spec?.affinity?.podAntiAffinity, 'away', 'ratherAway'),
+  ];
+}
+
+function preferenceFor({ spec }: Pod, node: Node): number {
+  return (spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
+    .filter(({ preference }) => matchesNodeSelector({ nodeSelectorTerms: [preference] }, node))
+    .reduce((sum, { weight }) => sum + weight, 0);
 }
 
 function resourceUsageOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
@@ -131,6 +157,7 @@ export function nodesOf(
   const waiting = podInfoOf(pod);
   const regionKey = regionKeyOf(waiting);
   const selectors = [...spreadSelectors(pod)];
+  const isSibling = siblingTest(pod, listers);
   const volumes = waiting.claimKeys.flatMap((key) => {
     const claim = listers?.get('persistentvolumeclaims', key);
     const selector = listers?.get('persistentvolumes', claim?.spec?.volumeName ?? '')?.spec?.nodeAffinity?.required;
@@ -159,9 +186,10 @@ export function nodesOf(
           cpu: resident.requests.get('cpu'),
           memory: resident.requests.get('memory'),
           priority: resident.priority,
-          relations: relationsOf(pod, resident),
+          relations: [...affinitiesOf(pod, resident), ...(isSibling(resident) ? (['spread'] as const) : [])],
         }))
         .filter(({ workload, cpu, memory, relations }) => !isBuiltInWorkload(workload) || cpu + memory + relations.length > 0),
+      preference: node && preferenceFor(pod, node),
       cpu: resourceUsageOn(info, 'cpu'),
       memory: resourceUsageOn(info, 'memory'),
       taints: (node?.spec?.taints ?? []).map(taintText),

@@ -111,7 +111,7 @@ export function answer(
     case 'tryOut':
       return { type: 'tryOut', ...dryRunCommand(session.kernel, query.args, query.files, query) };
     case 'attempts':
-      return attemptsAnswer(session, query.pod, query.limit);
+      return attemptsAnswer(session, query.pod, query.limit, query.afterUs);
     case 'attempt':
       return attemptAnswer(session, query.messageId);
     case 'nodeObject':

@@ -37,8 +37,8 @@ import { activeInstance } from '../../sim/control-plane.ts';
 
 // ---------------------------------------------------------------- attempt list
 
-/** Lists a pod's attempts, newest first. An empty `pod` selects all pods. */
-export function attemptsAnswer(session: Session, pod: string, limit: number): AttemptsAnswer {
+/** Lists a pod's attempts, newest first. An empty `pod` selects all pods. With `afterUs`, the list starts at the first attempt since then. */
+export function attemptsAnswer(session: Session, pod: string, limit: number, afterUs?: number): AttemptsAnswer {
   const found: { readonly id: MessageId; readonly explanation: AttemptExplanation }[] = [];
   const { trace } = session.kernel;
   // Stop at the session's end, because the trace also holds attempts from the story's lookahead.
@@ -50,7 +50,9 @@ export function attemptsAnswer(session: Session, pod: string, limit: number): At
         found.push({ id, explanation: each as AttemptExplanation });
     }
   });
-  const newest = found.sort((a, b) => b.id - a.id).slice(0, limit);
+  found.sort((a, b) => b.id - a.id);
+  const start = afterUs === undefined ? -1 : found.findLastIndex(({ id }) => (trace.get(id)?.deliverUs ?? 0) > afterUs);
+  const newest = found.slice(Math.max(0, start)).slice(0, limit);
   return {
     type: 'attempts',
     pod,

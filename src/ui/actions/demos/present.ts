@@ -1,9 +1,8 @@
 // Moves through a demo from stop to stop.
 import { useCluster } from '../../../state/clusters/current.ts';
 import { saveCluster } from '../../../state/clusters/open.ts';
-import { useDecisionPlayer } from '../../../state/decision-player.ts';
 import { changeDemo, useDemo } from '../../../state/demo.ts';
-import { openScheduling } from '../../../state/scheduling.ts';
+import { openScheduling, useScheduling } from '../../../state/scheduling.ts';
 import { clearSelection, select } from '../../../state/selection.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { showView } from '../../../state/views.ts';
@@ -38,7 +37,7 @@ const hasEnded = (chapters: readonly Chapter[], index: number): boolean => isAtE
 
 /** Opens a scheduling decision at its last step, because a remote cannot step through it. */
 function showDecision(pod: string): void {
-  useDecisionPlayer.setState({ firstStep: Number.MAX_SAFE_INTEGER });
+  useScheduling.setState({ firstStep: Number.MAX_SAFE_INTEGER });
   openScheduling({ pod, tab: 'picture' });
 }
 

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../../state/player.ts';
-import { useToldSequence } from '../../../state/sequence.ts';
+import { useSequencePlayer, useToldSequence } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import type { Granularity } from '../../../protocol/index.ts';
 import { usePreferences, useUiScale } from '../../kit/preferences.ts';
@@ -60,6 +60,18 @@ const moveProps = (testId: string, onClick: (() => void) | undefined): object =>
   'data-moves': '',
 });
 
+/** Returns a function that wraps a button in its second test id, if the sequence asks for one. */
+function namer(prefix: string | undefined): (move: string, button: React.JSX.Element) => React.JSX.Element {
+  return (move, button) =>
+    prefix ? (
+      <span style={{ display: 'flex' }} data-testid={`${prefix}-${move}`}>
+        {button}
+      </span>
+    ) : (
+      button
+    );
+}
+
 /** The playback controls of every view: play and step, the chapters or a view's own steps, the speed, the clock and the level. */
 export function Transport({ asList, onList }: TransportProps): React.JSX.Element {
   const { t } = useTranslation('timeline');
@@ -79,6 +91,7 @@ export function Transport({ asList, onList }: TransportProps): React.JSX.Element
     onList(list);
     foldTimeline(false);
   };
+  const named = namer(useSequencePlayer((state) => state.sequence?.movesTestId));
   const label = playing ? t('pause') : t('play');
   const play = {
     look: 'primary',
@@ -88,18 +101,21 @@ export function Transport({ asList, onList }: TransportProps): React.JSX.Element
   } as const;
   return (
     <div ref={bar} className={styles['transport']} role="toolbar" aria-label={t('transport')}>
-      <IconButton icon="stepBack" label={t('stepBack')} {...moveProps('step-back', back)} />
-      {tight ? (
-        <IconButton {...play} label={label} />
-      ) : (
-        <Button {...play} className={styles['play']}>
-          {label}
-        </Button>
+      {named('back', <IconButton icon="stepBack" label={t('stepBack')} {...moveProps('step-back', back)} />)}
+      {named(
+        'play',
+        tight ? (
+          <IconButton {...play} label={label} />
+        ) : (
+          <Button {...play} className={styles['play']}>
+            {label}
+          </Button>
+        ),
       )}
-      <IconButton icon="step" label={t('step')} {...moveProps('step', next)} />
-      {hasEnds && <IconButton icon="toStart" label={t('start')} {...moveProps('to-start', toStart)} />}
+      {named('forward', <IconButton icon="step" label={t('step')} {...moveProps('step', next)} />)}
+      {hasEnds && named('start', <IconButton icon="toStart" label={t('start')} {...moveProps('to-start', toStart)} />)}
       {hasBar && (sequence ? <SequenceBar sequence={sequence} /> : <ChapterBar />)}
-      {hasEnds && <IconButton icon="toEnd" label={t('end')} {...moveProps('to-end', toEnd)} />}
+      {hasEnds && named('end', <IconButton icon="toEnd" label={t('end')} {...moveProps('to-end', toEnd)} />)}
       {roomy && !isStory && <StepBy />}
       {roomy && <Speed />}
       {told && <Clock brief={hasBar || !roomy} />}

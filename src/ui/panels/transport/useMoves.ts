@@ -1,6 +1,4 @@
 import { useEffect } from 'react';
-import { playDecision, useDecisionPlayer } from '../../../state/decision-player.ts';
-import { useScheduling } from '../../../state/scheduling.ts';
 import { advanceSequence, goToStep, hasNextStep, playSequence, useSequencePlayer } from '../../../state/sequence.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { readingMs } from '../../../view/story/caption.ts';
@@ -51,22 +49,8 @@ export function sequenceMoves(): Moves | undefined {
   };
 }
 
-function useDecisionMoves(cluster: Moves): Moves {
-  const { controls, playing } = useDecisionPlayer();
-  const beside = useScheduling((state) => state.beside);
-  if (!playing && (beside || !controls)) return cluster;
-  const { step = 0, last = 0, hasNext = false } = controls ?? {};
-  const goTo = (target: number): (() => void) | undefined => (target === step ? undefined : () => controls?.goTo(target));
-  const toggle = (): void => {
-    if (cluster.playing || (!playing && !hasNext)) cluster.toggle?.();
-    playDecision(!playing && !cluster.playing && hasNext);
-  };
-  const next = hasNext ? controls?.next : undefined;
-  return { playing: playing || cluster.playing, toStart: goTo(0), back: goTo(Math.max(0, step - 1)), toggle, next, toEnd: goTo(last) };
-}
-
 export function useMoves(): Moves {
-  const cluster = useDecisionMoves(useClusterMoves());
+  const cluster = useClusterMoves();
   useSequencePlayer();
   return sequenceMoves() ?? cluster;
 }

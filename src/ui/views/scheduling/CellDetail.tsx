@@ -10,8 +10,8 @@ import type { FoundAttempt } from '../../../protocol/index.ts';
 import { useNodeObject } from './data.ts';
 import { Fixes } from './Fixes.tsx';
 import { Offers } from './Situation.tsx';
-import { useWalk } from './walk.ts';
-import type { Cell } from './walk.ts';
+import { useWalk } from '../../../state/decision-details.ts';
+import type { Cell } from '../../../state/decision-details.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 

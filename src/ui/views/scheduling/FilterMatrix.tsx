@@ -8,7 +8,7 @@ import type { FoundAttempt } from '../../../protocol/index.ts';
 import { Groups, HiddenRow, PluginName, useInSight, useRows } from './RowTools.tsx';
 import { cellButton, useRowKeys } from './rowKeys.ts';
 import type { RowKeys } from './rowKeys.ts';
-import { goToCell, useWalk } from './walk.ts';
+import { goToCell, useWalk } from '../../../state/decision-details.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 

@@ -1,14 +1,16 @@
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { closeScheduling, openScheduling, showBeside, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
+import { playSequence } from '../../../state/sequence.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary } from '../../../protocol/index.ts';
+import { shortPodName } from '../../../view/diagram/pods.ts';
 import { preemptionStory } from '../../../view/scheduling/scene.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../actions/layout.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
-import { isTold, useWalk } from './walk.ts';
+import { isTold, useWalk } from '../../../state/decision-details.ts';
 import styles from './Scheduling.module.css';
 
 const PODS_SHOWN = 200;
@@ -29,6 +31,32 @@ function usePodKeys(pod: string): readonly string[] {
 function useOutcome(): (summary: AttemptSummary) => string {
   const { t } = useTranslation('scheduling');
   return ({ outcome, node }) => t(`outcome.${outcome}`, { node });
+}
+
+function choosePod(pod: string): void {
+  playSequence(false);
+  openScheduling({ pod });
+}
+
+function Modes(): React.ReactNode {
+  const { t } = useTranslation('scheduling');
+  const current = useScheduling((state) => state.mode);
+  const toggle = (mode: typeof current): void => {
+    playSequence(false);
+    useScheduling.setState({ mode: mode === current ? 'watch' : mode });
+  };
+  return (['predict', 'whatIf'] as const).map((mode) => (
+    <Button
+      key={mode}
+      small
+      look="outlined"
+      aria-pressed={mode === current}
+      data-testid={mode === 'predict' ? 'decision-predict' : 'decision-what-if'}
+      onClick={() => toggle(mode)}
+    >
+      {t(`picture.${mode}`)}
+    </Button>
+  ));
 }
 
 interface HeaderProps {
@@ -53,21 +81,19 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
     t(each.later ? 'attemptLater' : 'attemptName', { number: each.attempts, time: formatVirtualTime(each.atUs) });
   return (
     <header className={styles['head']}>
-      <h2 className={styles['title']} data-picture={!details || undefined}>
-        {t('title')}
-      </h2>
+      <h2 className="sr-only">{t('title')}</h2>
       {keys.length > 0 && (
         <select
           className={styles['select']}
           aria-label={t('pod')}
           value={pod}
           data-testid="scheduling-pod"
-          onChange={(event) => openScheduling({ pod: event.target.value })}
+          onChange={(event) => choosePod(event.target.value)}
         >
           {pod === '' && <option value="">{t('title')}</option>}
           {keys.map((key) => (
             <option key={key} value={key}>
-              {key}
+              {shortPodName(key.replace(/^default\//, ''))}
             </option>
           ))}
         </select>
@@ -102,6 +128,7 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
         </p>
       )}
       <span className={styles['spring']} />
+      {shown && !details && <Modes />}
       {children}
       <PaneButtons />
     </header>
@@ -146,7 +173,8 @@ function PaneButtons(): React.JSX.Element {
         {t('picture.details')}
       </Button>
       <IconButton
-        icon="fit"
+        small
+        icon="wide"
         label={t(roomy ? 'lessRoom' : 'room')}
         aria-pressed={roomy}
         data-testid="scheduling-room"
@@ -154,6 +182,7 @@ function PaneButtons(): React.JSX.Element {
         onClick={room}
       />
       <IconButton
+        small
         icon={beside ? 'unfoldLeft' : 'foldLeft'}
         label={t(beside ? 'inPlace' : 'beside')}
         {...(!possible && { hint: t('besideNoRoom') })}
@@ -163,7 +192,7 @@ function PaneButtons(): React.JSX.Element {
         data-panel-control
         onClick={toggle}
       />
-      <IconButton icon="close" label={t('close')} data-testid="scheduling-close" onClick={close} />
+      <IconButton small icon="close" label={t('close')} data-testid="scheduling-close" onClick={close} />
     </>
   );
 }

@@ -1,39 +1,18 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pendingOf } from '../../../view/scheduling/pending.ts';
 import type { Obstacle, Pending, PendingGroup } from '../../../view/scheduling/pending.ts';
-import { remediesOf } from '../../../view/scheduling/remedies.ts';
-import type { Remedy } from '../../../view/scheduling/remedies.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary, FoundAttempt } from '../../../protocol/index.ts';
 import { formatVirtualTime } from '../../kit/virtualTime.ts';
 import { AddNode } from './AddNode.tsx';
 import { useAttempts } from './data.ts';
-import { trialOf } from './edits.ts';
+import { useRemedies } from './edits.ts';
 import { Remedies } from './Fixes.tsx';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
 const NODES_NAMED = 6;
-
-type GroupRemedies = readonly (readonly Remedy[])[];
-
-/** The remedies of each group; undefined until the scheduler has tried them. */
-function useRemedies(pending: Pending | undefined, found: FoundAttempt, messageId: number): GroupRemedies | undefined {
-  const [tried, setTried] = useState<{ readonly pending: Pending; readonly remedies: GroupRemedies }>();
-  useEffect(() => {
-    if (!pending) return undefined;
-    let current = true;
-    remediesOf(pending.groups, trialOf(messageId, found)).then(
-      (remedies) => current && setTried({ pending, remedies }),
-      () => undefined,
-    );
-    return () => {
-      current = false;
-    };
-  }, [pending, found, messageId]);
-  return tried?.pending === pending ? tried?.remedies : undefined;
-}
 
 /** Explains why the pod is pending, with the obstacles and remedies of each group of nodes. */
 export function PendingTab({
@@ -47,7 +26,7 @@ export function PendingTab({
 }): React.JSX.Element | null {
   const { t } = useTranslation('scheduling');
   const pending = useMemo(() => pendingOf(found.attempt), [found.attempt]);
-  const remedies = useRemedies(pending, found, messageId);
+  const remedies = useRemedies(found, messageId);
   const nominated = found.attempt.preemption?.nominated;
   if (!pending) return null;
   return (
@@ -60,9 +39,9 @@ export function PendingTab({
       <p className={styles['event']} title={t('pending.event')}>
         <q>{pending.message}</q>
       </p>
-      {pending.kind !== 'whole' && (
+      {remedies?.machine && (
         <p>
-          <AddNode found={found} />
+          <AddNode node={remedies.machine} />
         </p>
       )}
       {pending.refusal && <Whole {...pending.refusal} />}
@@ -70,7 +49,7 @@ export function PendingTab({
       <ul className={styles['obstacles']}>
         {pending.groups.map((group, i) => (
           <Group key={group.example} group={group}>
-            {remedies && <Remedies remedies={remedies[i] ?? []} found={found} messageId={messageId} />}
+            {remedies && <Remedies remedies={remedies.groups[i] ?? []} found={found} messageId={messageId} />}
           </Group>
         ))}
       </ul>

@@ -5,7 +5,7 @@ import type { FoundAttempt } from '../../../protocol/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Candidates } from './PreemptionPanel.tsx';
 import { Situation } from './Situation.tsx';
-import { answerQuestion, leaveQuestion, resetTally, setPredicting, useWalk } from './walk.ts';
+import { answerQuestion, leaveQuestion, resetTally, setPredicting, useWalk } from '../../../state/decision-details.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { STATIONS, skippedStations } from '../../../view/scheduling/steps.ts';
 import type { Station } from '../../../view/scheduling/steps.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
-import { goToStation, isTold, useWalk } from './walk.ts';
+import { goToStation, isTold, useWalk } from '../../../state/decision-details.ts';
 import styles from './Scheduling.module.css';
 
 /** The result of a completed stage. */

@@ -2,17 +2,19 @@ import './texts.ts';
 import { useEffect, useState } from 'react';
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
-import { playDecision } from '../../../state/decision-player.ts';
 import { openScheduling, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
 import type { SchedulingTab } from '../../../state/scheduling.ts';
+import { playSequence } from '../../../state/sequence.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary, FoundAttempt, QueuePlace } from '../../../protocol/index.ts';
+import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { AddNode } from './AddNode.tsx';
 import { ConfigurationTab } from './ConfigurationTab.tsx';
 import { useAttempt, useAttempts } from './data.ts';
+import { Follow } from './Follow.tsx';
 import { Game, GameButton } from './game/Game.tsx';
 import { Header } from './Header.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
@@ -21,8 +23,8 @@ import { Picture } from './picture/Picture.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
 import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
-import { StepsTab } from './StepsTab.tsx';
-import { isTold, takeUp, useWalk } from './walk.ts';
+import { NodeSteps, StepsTab } from './StepsTab.tsx';
+import { isTold, takeUp, useWalk } from '../../../state/decision-details.ts';
 import { WhatIfTab } from './WhatIfTab.tsx';
 import styles from './Scheduling.module.css';
 
@@ -36,13 +38,9 @@ export function SchedulingView(): React.JSX.Element {
     // Pin the attempt once it is found, so that later attempts do not replace it.
     const { place } = useScheduling.getState();
     // The user may have selected another pod since this render.
-    if (place.messageId === 0 && place.pod === pod && newest) openScheduling({ ...place, pod: newest.pod, messageId: newest.messageId });
+    if (place.messageId === 0 && place.pod === pod && pod !== '' && newest) openScheduling({ ...place, messageId: newest.messageId });
   }, [pod, messageId, newest]);
   const shown = answer?.attempts.find((each) => each.messageId === messageId);
-  useEffect(makeRoom, []);
-  const presenter = usePreferences((state) => state.presenter);
-  // Presenter mode's larger text needs more room.
-  useEffect(makeRoomAcross, [presenter]);
   const [game, setGame] = useState<'closed' | 'open' | 'left'>('closed');
   if (game === 'open')
     return (
@@ -55,6 +53,7 @@ export function SchedulingView(): React.JSX.Element {
       <Header pod={pod} attempts={pod === '' ? [] : (answer?.attempts ?? [])} shown={shown}>
         <GameButton focused={game === 'left'} onClick={() => setGame('open')} />
       </Header>
+      <Follow isLoaded={pod !== '' && answer !== undefined} />
       {answer && answer.attempts.length === 0 ? (
         <NoAttempts pod={pod} place={answer.place} />
       ) : (
@@ -69,7 +68,13 @@ function NoAttempts({ pod, place }: { readonly pod: string; readonly place: Queu
   const nodes = useWorld((state) => state.model.nodes.size);
   const node = useWorld((state) => state.model.pods.get(pod)?.node ?? '');
   if (nodes === 0)
-    return <EmptyState title={t('pending.noNodes')} text={t('pending.noNodesText')} action={<AddNode found={undefined} />} />;
+    return (
+      <EmptyState
+        title={t('pending.noNodes')}
+        text={t('pending.noNodesText')}
+        action={<AddNode node={nodeToAdd(useWorld.getState().model)} />}
+      />
+    );
   if (pod === '') return <ScenarioPicker />;
   const why =
     node !== ''
@@ -80,15 +85,12 @@ function NoAttempts({ pod, place }: { readonly pod: string; readonly place: Queu
   return <EmptyState title={t('untried', { pod })} text={why} />;
 }
 
-function Decision({
-  pod,
-  messageId,
-  attempts,
-}: {
-  readonly pod: string;
+interface AttemptsProps {
   readonly messageId: number;
   readonly attempts: readonly AttemptSummary[];
-}): React.JSX.Element {
+}
+
+function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: string }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const found = useAttempt(messageId);
   const picture = useScheduling((state) => state.place.tab === 'picture');
@@ -97,7 +99,7 @@ function Decision({
   }, [messageId, found]);
   // Playback continues from one pod's picture to the next, but stops when the view closes.
   const gone = found === 'gone';
-  useEffect(() => () => playDecision(false), [picture, gone]);
+  useEffect(() => () => playSequence(false), [picture, gone]);
   if (gone) {
     return (
       <EmptyState
@@ -121,16 +123,14 @@ function Decision({
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }
 
-interface DecisionProps {
-  readonly found: FoundAttempt;
-  readonly messageId: number;
-  readonly attempts: readonly AttemptSummary[];
-}
-
-function DecisionTabs({ found, messageId, attempts }: DecisionProps): React.JSX.Element {
+function DecisionTabs({ found, messageId, attempts }: AttemptsProps & { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const wanted = useScheduling((state) => state.place.tab);
   const told = useWalk(isTold);
+  const presenter = usePreferences((state) => state.presenter);
+  useEffect(makeRoom, []);
+  // Presenter mode's larger text needs more room.
+  useEffect(makeRoomAcross, [presenter]);
   const pending = found.attempt.outcome !== 'scheduled';
   const tabs: readonly Exclude<SchedulingTab, 'picture'>[] =
     pending && told ? ['steps', 'pending', 'whatIf', 'history', 'configuration'] : ['steps', 'whatIf', 'history', 'configuration'];
@@ -152,6 +152,7 @@ function DecisionTabs({ found, messageId, attempts }: DecisionProps): React.JSX.
             </Tabs.Trigger>
           ))}
         </Tabs.List>
+        {tab === 'steps' && <NodeSteps />}
         <PredictSwitch />
       </div>
       <Tabs.Content className={styles['steps']} value="steps" tabIndex={-1}>

@@ -3,10 +3,11 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { startTranslations } from '../../../i18n/index.ts';
+import { useSequencePlayer } from '../../../state/sequence.ts';
 import { WorldHost } from '../../../worker/host.ts';
 import { TooltipProvider } from '../../kit/Tooltip.tsx';
 import { StepsTab } from './StepsTab.tsx';
-import { goTo, takeUp, useWalk } from './walk.ts';
+import { goTo, takeUp, useWalk } from '../../../state/decision-details.ts';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 startTranslations();
@@ -42,7 +43,12 @@ test('every step of a decision can be shown, and the choice explains what made t
   const textOf = (part: string): string => place.querySelector(`[data-testid=${part}]`)?.textContent ?? '';
   const shown = steps.map((step, index) => {
     act(() => goTo(index));
-    return { station: step.station, part: step.part, says: textOf('walk-says'), detail: textOf('cell-detail') };
+    return {
+      station: step.station,
+      part: step.part,
+      says: useSequencePlayer.getState().sequence?.caption ?? '',
+      detail: textOf('cell-detail'),
+    };
   });
   expect(shown.filter(({ says }) => !/\w{4}/.test(says))).toEqual([]);
   for (const { detail } of shown.filter(({ part }) => part === 'choose'))

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../protocol/index.ts';
+import { IconButton } from '../../kit/Button.tsx';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { CellDetail } from './CellDetail.tsx';
 import { FilterMatrix } from './FilterMatrix.tsx';
@@ -9,13 +10,10 @@ import { QuestionCard } from './Predict.tsx';
 import { QueuePanel, RecordPanel, ResultPanel } from './StationPanels.tsx';
 import { Road } from './Road.tsx';
 import { ScoreMatrix } from './ScoreMatrix.tsx';
-import { StepBar } from './StepBar.tsx';
-import { goTo, setPlaying, stepBy, useWalk } from './walk.ts';
+import { useSaying } from './saying.ts';
+import { Steps } from './Steps.tsx';
+import { goTo, stepBy, useWalk } from '../../../state/decision-details.ts';
 import styles from './Scheduling.module.css';
-
-const STEP_MS = 420;
-/** The target duration of a walkthrough. Attempts with many steps play faster to fit. */
-const WALK_MS = 35_000;
 
 listShortcuts([
   { group: 'decision', keys: ['Left', 'Right'], text: 'walk' },
@@ -29,17 +27,31 @@ listShortcuts([
 export function StepsTab({ found, messageId }: { readonly found: FoundAttempt; readonly messageId: number }): React.JSX.Element | null {
   const pane = useRef<HTMLDivElement>(null);
   const ready = useWalk((state) => state.found === found);
-  useStepKeys();
-  usePlaying();
+  useEffect(() => {
+    // The capture phase runs before the page's playback shortcuts.
+    addEventListener('keydown', onKeyDown, { capture: true });
+    return () => removeEventListener('keydown', onKeyDown, { capture: true });
+  }, []);
+  const { t } = useTranslation('scheduling');
+  const { steps, index } = useWalk();
+  const saying = useSaying(found);
+  const step = steps[index];
   useEffect(() => {
     if (ready) pane.current?.focus({ preventScroll: true });
   }, [messageId, ready]);
-  if (!ready) return null;
+  if (!ready || !step) return null;
   return (
     <div ref={pane} className={styles['walk']} tabIndex={-1} data-testid="scheduling-steps">
       <Road found={found} />
-      <StepBar found={found} />
       <Scene found={found} messageId={messageId} />
+      <Steps
+        names={steps.map(({ station }) => t(`road.station.${station}`))}
+        step={index}
+        goTo={goTo}
+        caption={saying(step)}
+        testId="walk-says"
+        movesTestId="walk"
+      />
     </div>
   );
 }
@@ -88,55 +100,29 @@ function Scene({ found, messageId }: { readonly found: FoundAttempt; readonly me
   );
 }
 
-/** The arrow keys step through the attempt instead of the session. */
-function useStepKeys(): void {
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || isElsewhere(event)) return;
-      if (act(event)) event.preventDefault();
-    };
-    // The capture phase runs before the page's playback shortcuts.
-    addEventListener('keydown', onKeyDown, { capture: true });
-    return () => removeEventListener('keydown', onKeyDown, { capture: true });
-  }, []);
+/** Moves by a whole node, which the transport does not offer. */
+export function NodeSteps(): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const { steps, index } = useWalk();
+  return (
+    <div className={styles['predict']} title={t('step.keys')}>
+      <IconButton small icon="chevronLeft" label={t('step.backNode')} data-testid="walk-back-node" onClick={() => stepBy(-1, 'node')} />
+      <span className={styles['quiet']} data-testid="walk-progress">{`${index + 1} / ${steps.length}`}</span>
+      <IconButton
+        small
+        icon="chevronRight"
+        label={t('step.forwardNode')}
+        data-testid="walk-forward-node"
+        onClick={() => stepBy(1, 'node')}
+      />
+    </div>
+  );
 }
 
-export function isElsewhere({ target, key }: KeyboardEvent): boolean {
-  if (!(target instanceof HTMLElement) || isTyping(target)) return true;
-  if (target.closest('[role=menu],[role=dialog],[role=listbox],[role=tablist],[role=separator],[role=slider]')) return true;
-  const here = target === document.body || target.closest('[data-testid=scheduling],#panel-stage') !== null;
-  return !here || (key === ' ' && target.closest('button,a,summary') !== null);
-}
-
-function act({ key, shiftKey, altKey }: KeyboardEvent): boolean {
-  const by = altKey ? 'station' : shiftKey ? 'node' : 'step';
-  switch (key) {
-    case 'ArrowRight':
-      stepBy(1, by);
-      return true;
-    case 'ArrowLeft':
-      stepBy(-1, by);
-      return true;
-    case 'Home':
-      goTo(0);
-      return true;
-    case 'End':
-      goTo(useWalk.getState().steps.length - 1);
-      return true;
-    case ' ':
-      setPlaying(!useWalk.getState().playing);
-      return true;
-    default:
-      return false;
-  }
-}
-
-function usePlaying(): void {
-  const playing = useWalk((state) => state.playing);
-  const count = useWalk((state) => state.steps.length);
-  useEffect(() => {
-    if (!playing) return undefined;
-    const timer = setInterval(() => stepBy(1), Math.max(40, Math.min(STEP_MS, WALK_MS / count)));
-    return () => clearInterval(timer);
-  }, [playing, count]);
+/** With Shift or Alt, the arrow keys move by a node or a stage instead of stepping the session. */
+function onKeyDown(event: KeyboardEvent): void {
+  const { target, key, shiftKey, altKey, ctrlKey, metaKey } = event;
+  if (!/^Arrow(Left|Right)$/.test(key) || !(shiftKey || altKey) || ctrlKey || metaKey || isTyping(target)) return;
+  event.preventDefault();
+  stepBy(key === 'ArrowRight' ? 1 : -1, altKey ? 'station' : 'node');
 }

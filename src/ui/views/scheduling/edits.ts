@@ -1,11 +1,18 @@
 // The what-if edits of the current attempt. They last while the view is open.
+import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import { editableNode, editablePod } from '../../../view/scheduling/fixes.ts';
-import { remedyEdits } from '../../../view/scheduling/remedies.ts';
+import { nodeToAdd } from '../../../view/scheduling/node-to-add.ts';
+import { pendingOf } from '../../../view/scheduling/pending.ts';
+import type { Plan } from '../../../view/scheduling/plans.ts';
+import { helpfulMachine, remediesOf, remedyEdits } from '../../../view/scheduling/remedies.ts';
 import type { Remedy, Trial } from '../../../view/scheduling/remedies.ts';
-import { world } from '../../../state/store.ts';
+import { useWorld, world } from '../../../state/store.ts';
 import { yamlText } from '../../../view/yaml-text.ts';
 import type { FoundAttempt, WhatIfEdits } from '../../../protocol/index.ts';
+import type { MachineSpec } from '../../../sim/wire/machine.ts';
+import { activeFile, flushEdits, showFile, useFiles } from '../../actions/files/files.ts';
+import { showTerminalBeside } from '../../actions/layout.ts';
 
 export interface EditState {
   readonly messageId: number;
@@ -57,7 +64,7 @@ export async function nodeText(messageId: number, node: string): Promise<string>
 }
 
 /** Returns the interface for trying remedies against the scheduler's state at that attempt. */
-export function trialOf(messageId: number, { pod }: FoundAttempt): Trial {
+function trialOf(messageId: number, { pod }: FoundAttempt): Trial {
   return {
     pod,
     node: async (node) => (await world.query({ type: 'nodeObject', messageId, node })).object,
@@ -69,4 +76,44 @@ export function trialOf(messageId: number, { pod }: FoundAttempt): Trial {
 export async function tryRemedy(messageId: number, found: FoundAttempt, remedy: Remedy): Promise<void> {
   const edits = await remedyEdits(remedy, trialOf(messageId, found));
   useEdits.setState({ messageId, edits, node: edits.nodes[0]?.name ?? '' });
+}
+
+interface Offers {
+  /** The remedies of each group of `pendingOf`. */
+  readonly groups: readonly (readonly Remedy[])[];
+  /** A new node on which the pod would be placed. */
+  readonly machine: MachineSpec | undefined;
+}
+
+/** Returns the changes that let the scheduler place a pending pod; undefined until it has tried them. */
+export function useRemedies(found: FoundAttempt, messageId: number): Offers | undefined {
+  const [offers, setOffers] = useState<Offers & { readonly messageId: number }>();
+  useEffect(() => {
+    const trial = trialOf(messageId, found);
+    const zones = found.nodes.map(({ zone }) => zone);
+    Promise.all([
+      remediesOf(pendingOf(found.attempt)?.groups ?? [], trial),
+      helpfulMachine(nodeToAdd(useWorld.getState().model, found), zones, trial),
+    ]).then(
+      ([groups, machine]) => setOffers({ messageId, groups, machine }),
+      () => undefined,
+    );
+  }, [found, messageId]);
+  return offers?.messageId === messageId ? offers : undefined;
+}
+
+export const planFileOf = ({ pod }: FoundAttempt): string => `${pod.metadata.name}-what-if.yaml`;
+
+/** Runs a plan's commands in the terminal. The manifest that recreates a bare pod opens in the editor. */
+export async function runPlan(found: FoundAttempt, { manifest, commands }: Plan): Promise<void> {
+  const text = manifest();
+  if (text !== undefined) {
+    flushEdits();
+    showFile(planFileOf(found), text);
+  }
+  // The file's name is numbered if the usual one is taken.
+  const line = commands(activeFile(useFiles.getState())?.name ?? '').join('; ');
+  if (line === '') return;
+  showTerminalBeside();
+  (await import('../../actions/terminal/session.ts')).start(line);
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { goToCell, point } from './walk.ts';
-import type { Cell } from './walk.ts';
+import { goToCell, point } from '../../../state/decision-details.ts';
+import type { Cell } from '../../../state/decision-details.ts';
 
 /** Moves the focus to the cell above or below, skipping summary rows. */
 function moveRow(event: KeyboardEvent): boolean {

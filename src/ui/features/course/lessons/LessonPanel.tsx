@@ -6,7 +6,7 @@ import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { toolsOf } from '../../../../lessons/tools.ts';
-import { useScheduling } from '../../../../state/scheduling.ts';
+import { useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
 import { HandInButton } from '../homework/HandInButton.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
@@ -45,6 +45,7 @@ const SENTENCE_END = /[.?!。？！]\s*$/;
 function Learned({ task, chosen }: { readonly task: Task; readonly chosen: number | undefined }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
+  const isAhead = useIsDecisionAhead() && task.kind === 'deed';
   const option = task.kind === 'question' ? task.options[chosen ?? -1] : undefined;
   return (
     <div className={styles['learned']} data-testid="lesson-learned">
@@ -57,7 +58,7 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
           </strong>
         )}
         {option?.because && <Words text={option.because} />}
-        {task.learned ? <Words text={task.learned} /> : !option && t('done')}
+        {isAhead ? t('decisionAhead') : task.learned ? <Words text={task.learned} /> : !option && t('done')}
       </p>
       <Button look="primary" data-testid="lesson-next" onClick={goOn}>
         {t('next')}

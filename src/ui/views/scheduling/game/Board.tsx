@@ -1,7 +1,7 @@
 import { workloadOf } from '../../../../base/workload.ts';
 import type { AttemptNode, GameTurn } from '../../../../protocol/index.ts';
 import { NodeCard } from '../picture/NodeCard.tsx';
-import styles from './Game.module.css';
+import styles from '../picture/Picture.module.css';
 
 interface Props {
   readonly nodes: readonly AttemptNode[];
@@ -17,12 +17,12 @@ const NO_GHOST = { workload: '', cpu: 0, memory: 0 };
 export function Board({ nodes, turn, tried, overlay }: Props): React.JSX.Element {
   const ghost = turn ? { ...turn.requests, workload: workloadOf(turn.pod) } : NO_GHOST;
   return (
-    <div className={styles['board']}>
+    <div className={styles['nodes']} style={{ '--cards': nodes.length } as React.CSSProperties}>
       {nodes.map((node) => {
         const rejection = tried?.includes(node.name) ? turn?.objections[node.name]?.[0] : undefined;
         const verdict = rejection ? 'rejected' : 'pending';
         return (
-          <NodeCard key={node.name} ghost={ghost} scene={{ node, verdict, rejection, scores: [], victims: [] }}>
+          <NodeCard key={node.name} ghost={ghost} scene={{ node, verdict, rejection, victims: [] }}>
             {overlay?.(node.name)}
           </NodeCard>
         );

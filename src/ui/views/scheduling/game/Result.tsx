@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { GameBoard } from '../../../../protocol/index.ts';
+import { Canvas } from '../../../diagram/Canvas.tsx';
 import { Board } from './Board.tsx';
 import { useMoveText } from './texts.ts';
 import styles from './Game.module.css';
@@ -36,19 +37,19 @@ export function Result({ student, scheduler, children }: Props): React.JSX.Eleme
   const lead = pendingPods(scheduler).length - pendingPods(student).length;
   return (
     <>
-      <div className={styles['stage']}>
+      <Canvas label={t('title')} className={styles['stage']} growth={1.3}>
         <div className={styles['sides']}>
           <Side player="student" board={student} />
           <Side player="scheduler" board={scheduler} />
         </div>
-        <ul className={styles['moves']}>
+        <ul>
           {student.moves
             .filter(({ node, behind }) => node === '' || behind > 0)
             .map((move) => (
               <li key={move.pod}>{moveText(move)}</li>
             ))}
         </ul>
-      </div>
+      </Canvas>
       <div className={styles['caption']}>
         <p ref={focusOnMount} tabIndex={-1} data-testid="game-result">
           {t(`result.${lead > 0 ? 'more' : lead < 0 ? 'fewer' : 'same'}`)}

@@ -2,10 +2,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { GameAnswer, GameTurn } from '../../../../protocol/index.ts';
-import { identityOf } from '../../../../state/identity.ts';
+import { amountText } from '../../../../view/scheduling/requests.ts';
+import { Canvas } from '../../../diagram/Canvas.tsx';
+import { PodCard } from '../../../diagram/PodCard.tsx';
 import { Button } from '../../../kit/Button.tsx';
-import { amountText } from '../picture/labels.ts';
-import { PodCard } from '../picture/PodCard.tsx';
+import { WaitingPod } from '../picture/Tags.tsx';
 import { useWords } from '../words.ts';
 import { Board } from './Board.tsx';
 import { useMoveText } from './texts.ts';
@@ -23,23 +24,15 @@ function Queue({ game, turn }: Omit<Props, 'onMoves'>): React.JSX.Element {
   const { t } = useTranslation('game');
   return (
     <div className={styles['queue']}>
-      <div
-        className={styles['hand']}
-        draggable
-        data-testid="game-pod"
-        onDragStart={(event) => event.dataTransfer.setData(DRAG_TYPE, 'pod')}
-      >
-        <PodCard pod={turn.pod} requests={turn.requests} asks={turn.asks} />
+      <div draggable data-no-pan data-testid="game-pod" onDragStart={(event) => event.dataTransfer.setData(DRAG_TYPE, 'pod')}>
+        <WaitingPod found={turn} highlight="now" style={{ margin: 0 }} />
       </div>
-      <div className={styles['upcoming']}>
-        {game.queue.length > 1 && <span>{t('next')}</span>}
-        {game.queue.slice(1).map(({ pod, requests }) => (
-          <span key={pod.metadata.name} className={styles['waiting']} data-identity={identityOf(workloadOf(pod))}>
-            <strong>{pod.metadata.name}</strong>
-            {amountText('cpu', requests.cpu)} · {amountText('memory', requests.memory)}
-          </span>
-        ))}
-      </div>
+      {game.queue.length > 1 && t('next')}
+      {game.queue.slice(1).map(({ pod, requests: { cpu, memory } }) => {
+        const status = `${amountText('cpu', cpu)} · ${amountText('memory', memory)}`;
+        const { name = '' } = pod.metadata;
+        return <PodCard key={name} pod={{ name, workload: workloadOf(pod), phase: 'Pending', status }} onDoubleClick={undefined} />;
+      })}
     </div>
   );
 }
@@ -107,7 +100,7 @@ export function Turn({ game, turn, onMoves }: Props): React.JSX.Element {
   const pod = turn.pod.metadata.name ?? '';
   return (
     <>
-      <div className={styles['stage']}>
+      <Canvas label={t('title')} className={styles['stage']} growth={1.3}>
         <Queue game={game} turn={turn} />
         <Board
           nodes={game.student.nodes}
@@ -115,7 +108,7 @@ export function Turn({ game, turn, onMoves }: Props): React.JSX.Element {
           tried={tried}
           overlay={(node) => <Target label={t('place', { pod, node })} onPlace={() => place(node)} />}
         />
-      </div>
+      </Canvas>
       <div className={styles['caption']}>
         <p aria-live="polite" data-testid="game-feedback">
           <Feedback game={game} turn={turn} refused={tried.at(-1)} />

@@ -17,6 +17,6 @@ export function useMoveText(): (move: GameMove) => string {
       behind,
       plugin,
       best: best.join(' / '),
-      score: label('score', plugin) ?? plugin,
+      score: label('score', plugin),
     });
 }

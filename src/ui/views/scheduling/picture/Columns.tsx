@@ -1,17 +1,18 @@
 // A node's CPU and memory as columns filled with its pods.
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../../state/identity.ts';
-import { type Block, blocksOf } from '../../../../view/scheduling/blocks.ts';
+import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
+import { amountText, capacityText, type Resource, shortQuantity } from '../../../../view/scheduling/requests.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { amountText, type Resource } from './labels.ts';
 import styles from './Picture.module.css';
 
-/** The pod to be placed. */
-export interface Ghost {
+/** The pod to be placed, and how the columns of all nodes are drawn. */
+export interface Ghost extends Readonly<Record<Resource, number>> {
   readonly workload: string;
-  readonly cpu: number;
-  readonly memory: number;
-  readonly priority?: number;
+  readonly priority?: number | undefined;
+  /** The amounts at the top of magnified columns. */
+  readonly tops?: Readonly<Record<Resource, number | undefined>>;
+  readonly letters?: number;
   /** Makes the block draggable. */
   readonly onResize?: ((resource: Resource, amount: number) => void) | undefined;
 }
@@ -19,13 +20,12 @@ export interface Ghost {
 interface Props {
   readonly scene: SceneNode;
   readonly ghost: Ghost;
+  readonly resource: Resource;
 }
-
-const nameOf = ({ workload, pods }: Pick<Block, 'workload' | 'pods'>): string => `${workload.split('/')[1]}${pods > 1 ? ` ×${pods}` : ''}`;
 
 /** Reports how far the pointer has moved up, as a fraction of the column. Listens on the window, because the block may unmount mid-drag. */
 function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) => void): void {
-  const height = start.currentTarget.parentElement?.clientHeight ?? 1;
+  const height = start.currentTarget.parentElement?.getBoundingClientRect().height ?? 1;
   const control = new AbortController();
   const { signal } = control;
   start.preventDefault();
@@ -33,87 +33,51 @@ function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) =>
   for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => control.abort(), { signal });
 }
 
-function Column({ scene, ghost, resource }: Props & { readonly resource: Resource }): React.JSX.Element {
+export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { all, free } = scene.node[resource];
-  const { rejection, verdict } = scene;
-  const { onResize, [resource]: request } = ghost;
-  const heightOf = (amount: number): React.CSSProperties => ({ height: `${Math.min(120, (100 * amount) / (all || 1))}%` });
-  const priorityOf = (priority: number): React.ReactNode =>
-    !!ghost.priority && resource === 'cpu' && <small>{t('picture.priority', { priority })}</small>;
-  const lacksRoom = rejection?.plugin === 'NodeResourcesFit';
+  const { onResize, letters = 7, [resource]: request } = ghost;
+  const top = ghost.tops?.[resource] ?? all;
+  const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
+  const block = (pods: Parameters<typeof blockName>[0] & Pick<Ghost, 'priority'>, amount: number): React.ComponentProps<'span'> => ({
+    className: styles['block'],
+    title: t('picture.requests', { name: blockName(pods), amount: amountText(resource, amount) }),
+    style: { height: `${Math.min(120, (100 * amount) / (top || 1))}%` },
+    children: (
+      <>
+        <span>{blockName(pods, letters)}</span>
+        <small>{(amount % 1000 === 0 ? amountText : shortQuantity)(resource, amount)}</small>
+        {!!ghost.priority && resource === 'cpu' && letters > 10 && <i>{t('picture.tag.priority', { text: pods.priority ?? 0 })}</i>}
+      </>
+    ),
+  });
   return (
     <div className={styles['column']}>
-      <div className={styles['clip']}>
-        <div className={styles['tank']}>
-          {blocksOf(scene, resource).map((block) => (
+      <div>
+        <div className={styles['tank']} data-top={top === all ? undefined : shortQuantity(resource, top)}>
+          {blocksOf(scene, resource, top).map((each) => (
             <span
-              key={block.key}
-              className={styles['block']}
-              title={t('picture.requests', { name: nameOf(block), amount: amountText(resource, block.amount) })}
-              data-state={block.victim ? 'victim' : 'placed'}
-              data-identity={identityOf(block.workload)}
-              style={heightOf(block.amount)}
-            >
-              <span>{nameOf(block)}</span>
-              {priorityOf(block.priority)}
-            </span>
+              key={each.key}
+              {...block(each, each.amount)}
+              data-state={each.victim ? 'victim' : 'placed'}
+              data-identity={identityOf(each.workload)}
+              data-tone={each.victim ? 'bad' : 'identity'}
+            />
           ))}
-          {(!rejection || lacksRoom) && (request > 0 || onResize) && (
+          {(!scene.rejection || lacksRoom) && (request > 0 || onResize) && (
             <span
-              className={styles['block']}
-              data-state={lacksRoom && request > free ? 'overflow' : verdict === 'chosen' ? 'placed' : 'ghost'}
+              {...block({ ...ghost, pods: 1 }, request)}
+              data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'}
               data-incoming={resource}
-              data-draggable={onResize && ''}
+              data-no-pan={onResize && ''}
               data-identity={identityOf(ghost.workload)}
-              style={heightOf(request)}
-              onPointerDown={onResize && ((event) => drag(event, (share) => onResize(resource, request + share * all)))}
-            >
-              <span>{nameOf({ ...ghost, pods: 1 })}</span>
-              {priorityOf(ghost.priority ?? 0)}
-            </span>
+              data-tone={lacksRoom && request > free ? 'bad' : 'identity'}
+              onPointerDown={onResize && ((event) => drag(event, (share) => onResize(resource, request + share * top)))}
+            />
           )}
         </div>
       </div>
-      {amountText(resource, all)}
-    </div>
-  );
-}
-
-/** Pods without requests take no room in the columns, so they sit in a row below them. */
-function Unmetered({ scene, ghost }: Props): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const blocks = blocksOf(scene, 'none');
-  const incoming = ghost.cpu + ghost.memory === 0 && !scene.rejection;
-  return (
-    <p className={styles['unmetered']} data-testid="decision-unmetered">
-      {incoming && (
-        <span data-incoming="none" data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'} data-identity={identityOf(ghost.workload)}>
-          {nameOf({ ...ghost, pods: 1 })}
-        </span>
-      )}
-      {blocks.map((block) => (
-        <span
-          key={block.key}
-          title={nameOf(block)}
-          data-state={block.victim ? 'victim' : 'placed'}
-          data-identity={identityOf(block.workload)}
-        >
-          {nameOf(block)}
-        </span>
-      ))}
-      {(incoming || blocks.length > 0) && <small>{t('picture.noRequests')}</small>}
-    </p>
-  );
-}
-
-/** `unmetered` adds the row for pods without requests. All cards have it or none, so that their columns stay comparable. */
-export function Columns({ scene, ghost, unmetered }: Props & { readonly unmetered: boolean }): React.JSX.Element {
-  return (
-    <div className={styles['columns']}>
-      <Column scene={scene} ghost={ghost} resource="cpu" />
-      <Column scene={scene} ghost={ghost} resource="memory" />
-      {unmetered && <Unmetered scene={scene} ghost={ghost} />}
+      {capacityText(resource, all)}
     </div>
   );
 }

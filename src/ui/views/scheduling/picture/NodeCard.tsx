@@ -1,98 +1,158 @@
+import { type ComponentProps, Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { openInNodeView } from '../../../actions/open-node.ts';
-import { Columns, type Ghost } from './Columns.tsx';
-import { amountText, taintText, useLabel } from './labels.ts';
+import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
+import { amountText } from '../../../../view/scheduling/requests.ts';
+import type { SceneNode, SceneStep } from '../../../../view/scheduling/scene.ts';
+import { factsOf, type Tally } from '../../../../view/scheduling/scores.ts';
+import { countedPods, nodeTags } from '../../../../view/scheduling/tags.ts';
+import { Chip, Note, Row } from '../../../diagram/Card.tsx';
+import { Gauge } from '../../../diagram/Gauge.tsx';
+import { NodeFrame } from '../../../diagram/NodeFrame.tsx';
+import { PodCard } from '../../../diagram/PodCard.tsx';
+import { Column, type Ghost } from './Columns.tsx';
+import { useLabel } from './labels.ts';
+import { Tags } from './Tags.tsx';
 import styles from './Picture.module.css';
 
 interface Props {
   readonly scene: SceneNode;
   readonly ghost: Ghost;
+  readonly step?: SceneStep | undefined;
 }
 
 const MAX_NAMED = 2;
 
-function Tags({ scene: { node, rejection } }: Pick<Props, 'scene'>): React.ReactNode {
+/** The pods that affinity and spreading count, and those that take no room in the columns because they request nothing. */
+function Residents({ scene, ghost, step }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { plugin, collision } = rejection ?? {};
-  const tags = [
-    ...node.taints.map((taint, i) => ({ text: taintText(taint), blamed: collision?.node === `spec.taints[${i}]` })),
-    ...Object.entries(node.labels)
-      .filter(([, value]) => value !== '')
-      .map(([key, value]) => ({
-        text: `${key.split('/').at(-1)}=${value}`,
-        blamed: plugin === 'NodeAffinity' && !!collision?.node?.includes(`"${key}"`),
-      })),
-    ...(node.claims ?? []).map((claim) => ({ text: t('picture.hasVolume', { claim }), blamed: false })),
-    ...(node.ports ?? []).map((port) => ({ text: t('picture.portTaken', { port }), blamed: plugin === 'NodePorts' })),
-  ];
-  return tags.map(({ text, blamed }) => (
-    <code key={text} data-blamed={blamed || undefined}>
-      {text}
-    </code>
-  ));
+  const unmetered = blocksOf(scene, 'none');
+  const isPlaced = ghost.cpu + ghost.memory === 0 && scene.verdict === 'chosen';
+  return (
+    <>
+      {countedPods(scene, step).map(({ relation, pods, highlight }) => (
+        <Fragment key={relation}>
+          <Note tone={highlight && (highlight === 'now' ? 'now' : 'bad')}>{t(`picture.related.${relation}`)}</Note>
+          {pods.slice(0, MAX_NAMED).map(({ key, workload }) => (
+            <PodCard
+              key={key}
+              size="line"
+              pod={{ name: key.split('/')[1] ?? '', workload, phase: 'Running' }}
+              highlight={highlight}
+              onDoubleClick={undefined}
+            />
+          ))}
+          {pods.length > MAX_NAMED && <Note>+{pods.length - MAX_NAMED}</Note>}
+        </Fragment>
+      ))}
+      {(isPlaced || unmetered.length > 0) && (
+        <span className={styles['tags']} data-testid="decision-unmetered">
+          <Note>{t('picture.related.none')}</Note>
+          {unmetered.map((block) => (
+            <Chip key={block.key} workload={block.workload} tone={block.victim ? 'bad' : 'identity'}>
+              {blockName(block)}
+            </Chip>
+          ))}
+          {isPlaced && (
+            <Chip workload={ghost.workload} tone="identity" highlight="now" data-incoming="none">
+              {blockName({ ...ghost, pods: 1 })}
+            </Chip>
+          )}
+        </span>
+      )}
+    </>
+  );
 }
 
-/** Shows the pods on this node that the pending pod has affinity to, or a barrier for those that it has anti-affinity to. */
-function Related({ scene, relation }: Pick<Props, 'scene'> & { readonly relation: 'near' | 'away' }): React.ReactNode {
-  const { t } = useTranslation('scheduling');
-  const names = scene.node.residents.filter(({ relations }) => relations?.includes(relation)).map(({ key }) => key.split('/')[1]);
-  const pods = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
-  return names.length > 0 && <code data-relation={relation}>{t(`picture.related.${relation}`, { pods })}</code>;
-}
-
-interface CardProps extends Props {
-  /** Replaces the taints and labels. */
-  readonly tags?: React.ReactNode;
-  readonly unmetered?: boolean;
-  /** A double click opens the node in the Node view. */
-  readonly canOpen?: boolean;
-  readonly children?: React.ReactNode;
-}
-
-export function NodeCard({ scene, ghost, tags, unmetered = false, canOpen, children }: CardProps): React.JSX.Element {
+function Stamp({ scene: { rejection }, step }: Omit<Props, 'ghost'>): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
-  const { node, verdict, rejection, scores } = scene;
-  const { resource, wanted, used = 0, capacity } = rejection?.collision?.params ?? {};
-  const shortage =
-    (resource === 'cpu' || resource === 'memory') &&
-    t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
+  const { code = '', params: { resource, wanted, key, used = 0, capacity } = {} } = rejection?.collision ?? {};
+  const reason = (): string => {
+    if (code === 'nodeSelector') return t('picture.needs', { text: `${key}=${wanted}`.replace(/^[^=]*\//, '') });
+    if (resource !== 'cpu' && resource !== 'memory') return label('reason', code, rejection?.reason);
+    return t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
+  };
+  const isNow = step?.kind === 'filter' && (!rejection || rejection.plugin === step.plugin);
   return (
-    <div
+    <Row className={styles['stamp']} tone={rejection ? 'bad' : 'good'} data-subject={isNow ? 'now' : undefined}>
+      <b>{rejection ? `✕ ${reason()}` : `✓ ${t('picture.passes')}`}</b>
+      {rejection?.plugin}
+    </Row>
+  );
+}
+
+/** The parts of a total, each with the facts from which it follows. */
+function Parts({ tally: { common, parts }, step }: { readonly tally: Tally } & Pick<Props, 'step'>): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const label = useLabel();
+  return (
+    <>
+      <Note className={styles['common']}>
+        {t('picture.common')} <span>{common}</span>
+      </Note>
+      {parts.map((part) => (
+        <div key={part.plugin} title={part.plugin} data-subject={step?.plugin === part.plugin ? 'now' : undefined}>
+          <Gauge
+            className={styles['score']}
+            share={part.share}
+            tone={step?.plugin === part.plugin ? 'now' : 'soft'}
+            label={label('score', part.plugin)}
+          >
+            +{part.points}
+          </Gauge>
+          <Note>
+            {factsOf(part)
+              .map(({ code, params }) => t(`picture.fact.${code}`, { replace: params, defaultValue: code }))
+              .join(', ')}
+            {` →\u00a0${part.normalised}\u00a0×\u00a0${part.weight}`}
+          </Note>
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** `tags` replaces the taints and labels. */
+export function NodeCard({
+  scene,
+  ghost,
+  step,
+  tags,
+  children,
+  ...rest
+}: Props & Partial<ComponentProps<typeof NodeFrame>> & { readonly tags?: React.ReactNode }): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const { node, verdict, tally } = scene;
+  const isChosen = verdict === 'chosen';
+  const total = tally && (
+    <b className={styles['total']} title={t('matrix.total')}>
+      = {tally.total}
+    </b>
+  );
+  return (
+    <NodeFrame
+      name={node.name}
+      objectKey={undefined}
+      anchor={node.name}
       className={styles['node']}
+      highlight={isChosen || (step?.kind === 'preempt' && scene.victims.length > 0) ? 'now' : undefined}
+      aside={total}
       data-testid={`decision-node-${node.name}`}
       data-verdict={verdict}
-      role="presentation"
-      onDoubleClick={canOpen ? () => openInNodeView(`nodes//${node.name}`) : undefined}
+      {...rest}
     >
       <div className={styles['tags']}>
-        <strong>{node.name}</strong>
-        {tags ?? <Tags scene={scene} />}
-        <Related scene={scene} relation="near" />
-        <Related scene={scene} relation="away" />
-      </div>
-      <Columns scene={scene} ghost={ghost} unmetered={unmetered} />
-      <div className={styles['foot']}>
-        {rejection && (
-          <p className={styles['stamp']}>
-            <strong>✕ {shortage || (label('reason', rejection.collision?.code ?? '') ?? rejection.reason)}</strong>
-            {rejection.plugin}
-          </p>
-        )}
-        {scores.map(({ plugin, points, max }) => (
-          <p
-            key={plugin}
-            className={styles['score']}
-            title={plugin}
-            style={{ backgroundSize: `${(100 * points) / max}% 0.3rem, 100% 0.3rem` }}
-          >
-            {label('score', plugin) ?? plugin} <strong>+{points}</strong>
-          </p>
-        ))}
-        {verdict === 'chosen' && <strong className={styles['chosen']}>✓ {t('picture.verdict.chosen')}</strong>}
+        {tags ?? <Tags tags={nodeTags(scene)} />}
+        <Residents scene={scene} ghost={ghost} step={step} />
         {children}
       </div>
-    </div>
+      <div className={styles['columns']}>
+        <Column scene={scene} ghost={ghost} resource="cpu" />
+        <Column scene={scene} ghost={ghost} resource="memory" />
+      </div>
+      <div className={styles['foot']}>
+        {tally ? <Parts tally={tally} step={step} /> : verdict !== 'pending' && <Stamp scene={scene} step={step} />}
+      </div>
+    </NodeFrame>
   );
 }

@@ -1,112 +1,154 @@
-import { useCallback, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { regionsOf, type SceneNode, type SceneStep } from '../../../../view/scheduling/scene.ts';
-import type { Ghost } from './Columns.tsx';
+import { arrange } from '../../../../view/scheduling/arrangement.ts';
+import { magnifiedTop } from '../../../../view/scheduling/blocks.ts';
+import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
+import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
+import { decidingScores } from '../../../../view/scheduling/scores.ts';
+import { tileMarks } from '../../../../view/scheduling/tags.ts';
+import { openInNodeView } from '../../../actions/open-node.ts';
+import type { Room } from '../../../diagram/Canvas.tsx';
+import { Chip, Note, Zone } from '../../../diagram/Card.tsx';
+import { Edges } from '../../../diagram/Edge.tsx';
 import { NodeCard } from './NodeCard.tsx';
 import { Tiles } from './Tiles.tsx';
+import { Toggles } from './Toggles.tsx';
+import type { WhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
-const MAX_CARDS = 8;
-const ENLARGED = 3;
-const VERDICT_RANKS = { rejected: -2, pending: -1, feasible: 0 } as const;
-
-function rank({ verdict, victims, scores }: SceneNode): number {
-  if (verdict === 'chosen' || victims.length > 0) return Number.MAX_SAFE_INTEGER;
-  return scores.reduce<number>((sum, { points }) => sum + points, VERDICT_RANKS[verdict]);
-}
-
-/** Returns the nodes to enlarge: the best ones, plus the user's pick or else one that the current filter rejects. */
-function enlargedOf(scene: readonly SceneNode[], picked: string, plugin: string): readonly SceneNode[] {
-  const ranks = scene.map(rank);
-  const best = Array.from({ length: ENLARGED }).flatMap(() => {
-    const index = ranks.indexOf(Math.max(...ranks));
-    ranks[index] = -Infinity;
-    return scene[index] ?? [];
-  });
-  const extra = scene.find(({ node }) => node.name === picked) ?? scene.find(({ rejection }) => rejection?.plugin === plugin);
-  return extra && !best.includes(extra) ? best.with(-1, extra) : best;
-}
-
 interface Props {
-  readonly found: FoundAttempt;
-  readonly scene: readonly SceneNode[];
-  readonly step: SceneStep | undefined;
-  /** The names of the nodes never change, so the picker takes them from the actual attempt. */
-  readonly nodes: FoundAttempt['nodes'];
-  readonly guess: string | undefined;
+  readonly frame: DecisionFrame;
+  /** The attempt without the changes of a what-if. */
+  readonly actual: FoundAttempt;
+  readonly room: Room;
+  readonly whatIf: WhatIf | undefined;
+  readonly guess: string;
   /** Defined while the user is asked to predict the winner. */
   readonly onGuess: ((node: string) => void) | undefined;
-  readonly onResize: Ghost['onResize'];
-  /** Replaces a card's tags. `keep` keeps that node enlarged whatever its verdict becomes. */
-  readonly tags: (node: string, keep: () => void) => React.ReactNode;
+}
+
+function RegionLabel({ name, count, limit, isJudged }: Region & { readonly isJudged: boolean }): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  return (
+    <>
+      {name} {count !== undefined && t('picture.matching', { pods: count })}{' '}
+      {limit && (
+        <Chip
+          className={styles['tag']}
+          tone={limit.skew > limit.max ? 'bad' : 'soft'}
+          style={{ visibility: isJudged ? 'visible' : 'hidden' }}
+        >
+          {t('picture.skew', limit)}
+        </Chip>
+      )}
+    </>
+  );
 }
 
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
-export function Nodes({ found, scene, step, nodes: all, guess, onGuess, onResize, tags }: Props): React.JSX.Element {
+export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, guess, onGuess }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const [picked, setPicked] = useState('');
-  const guessTile = useCallback(
+  const pick = useCallback(
     (name: string) => {
       setPicked(name);
       onGuess?.(name);
     },
     [onGuess],
   );
-  const { spec } = found.pod;
-  const ghost = { ...found.requests, workload: workloadOf(found.pod), priority: spec?.priority ?? 0, onResize };
-  const shown = scene.length > MAX_CARDS ? enlargedOf(scene, picked, step?.plugin ?? '') : scene;
-  const unmetered = [ghost, ...shown.flatMap(({ node }) => node.residents)].some(({ cpu, memory }) => cpu + memory === 0);
+  const parts = decidingScores(found.attempt).length;
+  const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, picked);
+  const [cpu, memory] = RESOURCES.map((resource) =>
+    magnifiedTop(
+      cards.map(({ node }) => node),
+      found.requests,
+      resource,
+    ),
+  );
+  const tops = { cpu, memory };
+  const magnified = RESOURCES.flatMap((resource) => (tops[resource] ? amountText(resource, tops[resource]) : []));
+  const ghost = {
+    ...found.requests,
+    workload: workloadOf(found.pod),
+    priority: found.pod.spec?.priority,
+    tops,
+    letters,
+    onResize: whatIf?.resize,
+  };
+  const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
+  const regions = !tiles && scene.some(({ node }) => node.region) ? regionsOf(found, scene) : undefined;
   const card = (each: SceneNode): React.JSX.Element => {
     const { name } = each.node;
+    const tags = whatIf && <Toggles found={actual} name={name} whatIf={whatIf} onToggle={() => setPicked(name)} />;
     return (
-      <NodeCard key={name} scene={each} ghost={ghost} tags={tags(name, () => setPicked(name))} unmetered={unmetered} canOpen={!onGuess}>
-        {onGuess && <button type="button" className={styles['pick']} aria-label={name} onClick={() => guessTile(name)} />}
-        {guess === name && <em>{t('picture.guess')}</em>}
+      <NodeCard
+        key={name}
+        scene={each}
+        ghost={ghost}
+        step={step}
+        tags={tags}
+        onSelect={onGuess && (() => pick(name))}
+        onDoubleClick={() => openInNodeView(`nodes//${name}`)}
+      >
+        {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
       </NodeCard>
     );
   };
-  if (shown !== scene)
-    return (
-      <div className={styles['large']}>
-        <div className={styles['nodes']}>{shown.map(card)}</div>
-        <Tiles
-          scene={scene}
-          nodes={all}
-          enlarged={shown.map(({ node }) => node.name)}
-          label={t(onGuess ? 'picture.predict' : 'picture.enlarge')}
-          onPick={guessTile}
-        />
-      </div>
-    );
-  const few = scene.length <= ENLARGED || undefined;
-  const ordered = scene.toSorted((a, b) => a.node.name.localeCompare(b.node.name, 'en', { numeric: true }));
-  if (!scene.some(({ node }) => node.region))
-    return (
-      <div className={styles['nodes']} data-few={few}>
-        {ordered.map(card)}
-      </div>
-    );
-  const max = spec?.topologySpreadConstraints?.[0]?.maxSkew;
+  const links = cards.slice(0, cardsPerRow).flatMap(({ node, verdict }) => {
+    const isLinked = verdict === 'chosen' || (verdict === 'feasible' && step.kind !== 'result');
+    return isLinked
+      ? ({
+          from: 'pod',
+          to: regions ? `over ${node.name}` : node.name,
+          route: 'down',
+          state: verdict === 'chosen' ? 'now' : undefined,
+        } as const)
+      : [];
+  });
+  const sizes = {
+    '--cards': cardsPerRow,
+    '--card': `${cardPx}px`,
+    '--column': `${columnPx}px`,
+    '--parts': parts,
+  };
   return (
-    <div className={styles['nodes']} data-few={few} data-regions>
-      {regionsOf(found.attempt, ordered).map(({ name, nodes, count, skew }) => (
-        <div key={name} className={styles['region']} style={{ gridColumn: `span ${nodes.length}` }}>
-          <p>
-            <strong>{name}</strong>
-            {name !== '' && max !== undefined && (
-              <>
-                <strong>{t('picture.matching', { pods: count })}</strong>
-                <span data-blamed={skew > max || undefined} style={{ visibility: step?.kind === 'start' ? 'hidden' : 'visible' }}>
-                  {t('picture.skew', { skew, max })}
-                </span>
-              </>
-            )}
-          </p>
-          {nodes.map(card)}
+    <>
+      <div className={styles['cluster']} data-tiles={tiles} style={sizes as React.CSSProperties}>
+        <div
+          className={styles['nodes']}
+          data-wide={isWide || undefined}
+          data-regions={regions && ''}
+          data-terse={isTerse || undefined}
+        >
+          {regions?.map((region) => (
+            <Zone
+              key={region.name}
+              className={styles['region']}
+              style={{ gridColumn: `span ${region.nodes.length}` }}
+              label={<RegionLabel {...region} isJudged={step.kind !== 'start'} />}
+            >
+              {region.nodes.map(({ node }, i) => (
+                <i key={i} data-anchor={`over ${node.name}`} style={{ gridColumn: i + 1 }} />
+              ))}
+              {region.nodes.map(card)}
+            </Zone>
+          )) ?? cards.map(card)}
         </div>
-      ))}
-    </div>
+        {tiles && (
+          <Tiles
+            scene={scene}
+            cards={cards}
+            marks={marks}
+            nodes={byName(actual.nodes)}
+            label={t(onGuess ? 'picture.predict' : 'picture.enlarge')}
+            onPick={pick}
+          />
+        )}
+      </div>
+      {magnified.length > 0 && <Note data-testid="decision-magnified">{t('picture.magnified', { amounts: magnified.join(', ') })}</Note>}
+      <Edges links={links} />
+    </>
   );
 }

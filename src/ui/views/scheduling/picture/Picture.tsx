@@ -1,48 +1,30 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { playDecision, useDecisionPlayer } from '../../../../state/decision-player.ts';
 import { highlightFields } from '../../../../state/highlighted-fields.ts';
-import { preemptionStory, sceneOf, type SceneNode, type SceneStep, sceneSteps } from '../../../../view/scheduling/scene.ts';
-import { Button } from '../../../kit/Button.tsx';
-import { useAttempt, useAttempts } from '../data.ts';
-import { ApplyChanges } from './ApplyChanges.tsx';
-import { useCaption } from './caption.ts';
-import { useLabel } from './labels.ts';
-import { Nodes } from './Nodes.tsx';
-import { PodCard } from './PodCard.tsx';
-import { Queue, useQueue } from './Queue.tsx';
-import { Sliders } from './Sliders.tsx';
-import { Toggles } from './Toggles.tsx';
-import { usePlayback } from './usePlayback.ts';
-import { useWhatIf } from './useWhatIf.ts';
-import { Wires } from './Wires.tsx';
-import styles from './Picture.module.css';
+import { openScheduling, useScheduling } from '../../../../state/scheduling.ts';
+import { useSequencePlayer } from '../../../../state/sequence.ts';
+import { useWorld } from '../../../../state/store.ts';
+import { captionOf } from '../../../../view/scheduling/caption.ts';
+import { type DecisionFrame, decisionSteps, frameOf, preemptionStory } from '../../../../view/scheduling/scene.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
+import { Canvas } from '../../../diagram/Canvas.tsx';
+import { isTyping } from '../../../kit/shortcuts.ts';
+import { useAttempt, useAttempts } from '../data.ts';
+import { Steps } from '../Steps.tsx';
+import { useCaption, useLabel } from './labels.ts';
+import { Nodes } from './Nodes.tsx';
+import { Queue, useQueue } from './Queue.tsx';
+import { Remedies } from './Remedies.tsx';
+import { Sliders } from './Sliders.tsx';
+import { WaitingPod } from './Tags.tsx';
+import { useWhatIf } from './useWhatIf.ts';
+import styles from './Picture.module.css';
 
-interface RailProps {
-  readonly steps: readonly SceneStep[];
-  readonly index: number;
-  readonly goTo: (index: number) => void;
-}
-
-function Rail({ steps, index, goTo }: RailProps): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const label = useLabel();
-  return (
-    <nav className={styles['rail']} aria-label={t('picture.steps')}>
-      {steps.map(({ kind, plugin }, i) => (
-        <button key={kind + plugin} type="button" aria-current={i === index ? 'step' : undefined} onClick={() => goTo(i)}>
-          {kind === 'filter' ? (label('filter', plugin) ?? plugin) : t(`picture.step.${kind}`)}
-        </button>
-      ))}
-    </nav>
-  );
-}
-
-/** Takes the focus for the arrow keys, unless the queue is playing while the user does something else. */
+/** Takes the focus for the arrow keys, unless the picture is playing or the user is typing elsewhere. */
 function focusOnMount(element: HTMLElement | null): void {
-  if (!useDecisionPlayer.getState().playing || document.activeElement === document.body) element?.focus({ preventScroll: true });
+  const isBusy = isTyping(document.activeElement) && !element?.parentElement?.contains(document.activeElement);
+  if (!isBusy && !useSequencePlayer.getState().playing) element?.focus({ preventScroll: true });
 }
 
 interface Props {
@@ -51,132 +33,79 @@ interface Props {
 }
 
 /** Highlights, in the editor, the pod fields that made the current filter reject nodes. */
-function useBlame(pod: string, scene: readonly SceneNode[], step: SceneStep | undefined): void {
-  const paths = scene.flatMap(({ rejection }) => (rejection && rejection.plugin === step?.plugin ? (rejection.collision?.pod ?? []) : []));
+function useBlame({ found: { attempt }, scene, step }: DecisionFrame): void {
+  const paths = scene.flatMap(({ rejection }) =>
+    step.kind === 'filter' && rejection?.plugin === step.plugin ? (rejection.collision?.pod ?? []) : [],
+  );
   const joined = [...new Set(paths)].join('\n');
   useEffect(() => {
-    highlightFields(`pods/${pod}`, joined === '' ? [] : joined.split('\n'));
+    highlightFields(`pods/${attempt.pod}`, joined === '' ? [] : joined.split('\n'));
     return () => highlightFields('', []);
-  }, [pod, joined]);
-}
-
-/** After a preemption, the last two steps draw the attempt that binds the pod. */
-function frameOf(
-  found: FoundAttempt,
-  landing: FoundAttempt | undefined,
-  done: readonly SceneStep[],
-): { readonly shown: FoundAttempt; readonly scene: readonly SceneNode[] } {
-  if (!landing || !done.some(({ kind }) => kind === 'retry')) return { shown: found, scene: sceneOf(found.attempt, found.nodes, done) };
-  const steps = sceneSteps(landing.attempt, landing.filters);
-  return { shown: landing, scene: sceneOf(landing.attempt, landing.nodes, done.at(-1)?.kind === 'retry' ? steps.slice(0, -1) : steps) };
-}
-
-function stepsOf({ attempt, filters }: FoundAttempt, landing: FoundAttempt | undefined): readonly SceneStep[] {
-  const steps = sceneSteps(attempt, filters);
-  return landing ? steps.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : steps;
-}
-
-interface Prediction {
-  /** Undefined while not predicting, and empty until a node is picked. */
-  readonly guess: string | undefined;
-  readonly predict: (node: string | undefined) => void;
-}
-
-function usePrediction(goTo: (step: number) => void): Prediction {
-  const [guess, setGuess] = useState<string>();
-  const predict = useCallback(
-    (node: string | undefined) => {
-      setGuess(node);
-      goTo(node ? 1 : 0);
-    },
-    [goTo],
-  );
-  return { guess, predict };
-}
-
-function Modes({
-  whatIf,
-  onWhatIf,
-  guess,
-  predict,
-}: Prediction & { readonly whatIf: boolean; readonly onWhatIf: () => void }): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const toggleWhatIf = (): void => {
-    playDecision(false);
-    onWhatIf();
-  };
-  return (
-    <>
-      {!whatIf && (
-        <Button
-          look="outlined"
-          aria-pressed={guess !== undefined}
-          data-testid="decision-predict"
-          onClick={() => predict(guess === undefined ? '' : undefined)}
-        >
-          {t('picture.predict')}
-        </Button>
-      )}
-      <Button look="outlined" aria-pressed={whatIf} data-testid="decision-what-if" onClick={toggleWhatIf}>
-        {t('tabs.whatIf')}
-      </Button>
-    </>
-  );
+  }, [attempt.pod, joined]);
 }
 
 function Story({ found: actual, messageId, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const [whatIf, toggleWhatIf] = useWhatIf(actual, messageId);
+  const label = useLabel();
+  const { mode, beside, firstStep, isFollowing } = useScheduling();
+  const isPlaying = useSequencePlayer((state) => state.playing);
+  const whatIf = useWhatIf(actual, messageId, mode === 'whatIf');
   const [found, then] = whatIf ? [whatIf.result, undefined] : [actual, landing];
-  const steps = useMemo(() => stepsOf(found, then), [found, then]);
-  const last = steps.length - 1;
+  const steps = useMemo(() => decisionSteps(found, then), [found, then]);
+  const [wanted, goTo] = useState(firstStep);
+  useEffect(() => useScheduling.setState({ firstStep: 0 }), []);
+  const [guess, setGuess] = useState('');
+  if (guess !== '' && mode !== 'predict') setGuess('');
+  const onGuess = useCallback((node: string) => {
+    setGuess(node);
+    goTo(1);
+  }, []);
+  const isAsking = mode === 'predict' && guess === '';
+  const index = isAsking ? 0 : Math.min(whatIf || beside ? Infinity : wanted, steps.length - 1);
+  const frame = useMemo(() => frameOf(found, then, steps.slice(0, index + 1)), [found, then, steps, index]);
+  useBlame(frame);
+  const { pod, node, detail, preemption } = frame.found.attempt;
+  const isResult = frame.step.kind === 'result';
+  const verdict =
+    isResult && guess && (guess === node || detail?.best.includes(guess) ? t('picture.right') : t('picture.wrong', { node: guess }));
+  const caption = [useCaption(captionOf(frame)), verdict].filter(Boolean).join(' ');
+  const isPending = useWorld(({ model }) => model.pods.get(pod)?.node === '') && isResult && !node && !preemption?.nominated;
   const queue = useQueue(actual.pod);
-  const place = queue.indexOf(actual.attempt.pod);
-  const [step, goTo] = usePlayback({ last, nextPod: place === -1 ? undefined : queue[place + 1], enabled: !whatIf });
-  const index = whatIf ? last : step;
-  const { guess, predict } = usePrediction(goTo);
-  const asking = guess === '' && index === 0 && !whatIf;
-  const { shown, scene } = useMemo(() => frameOf(found, then, steps.slice(0, index + 1)), [found, then, steps, index]);
-  const caption = useCaption(shown, steps[index], scene, found.attempt.preemption?.nominated);
-  useBlame(actual.attempt.pod, scene, steps[index]);
-  const right = guess === shown.attempt.node || shown.attempt.detail?.best.includes(guess ?? '');
-  const toggles = (name: string, keep: () => void): React.ReactNode =>
-    whatIf && <Toggles found={actual} name={name} whatIf={whatIf} onToggle={keep} />;
+  const place = queue.indexOf(pod);
+  const nextPod = place === -1 || mode !== 'watch' || (isFollowing && isPlaying) ? undefined : queue[place + 1];
+  const names = steps.map(({ kind, plugin }) =>
+    plugin && (kind === 'filter' || kind === 'score') ? label(kind, plugin) : t(`picture.step.${kind}`),
+  );
+  const isStill = whatIf !== undefined || isAsking;
   return (
     <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision" data-what-if={whatIf && ''}>
-      {whatIf ? <Sliders found={actual} whatIf={whatIf} /> : <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
-      <div className={styles['stage']} role="region" aria-label={t('picture.stage')} tabIndex={0}>
-        <div className={styles['waiting']}>
-          <PodCard
-            pod={found.pod}
-            requests={found.requests}
-            asks={found.asks}
-            onDoubleClick={() => openInNodeView(`pods/${found.pod.metadata.namespace}/${found.pod.metadata.name}`)}
-          />
-          {!whatIf && <Queue pod={actual.pod} keys={queue} current={place} onRestart={() => goTo(0)} />}
-        </div>
-        <Nodes
-          found={shown}
-          scene={scene}
-          step={steps[index]}
-          nodes={actual.nodes}
-          guess={guess}
-          onGuess={asking ? predict : undefined}
-          onResize={whatIf?.resize}
-          tags={toggles}
-        />
-        <Wires pod={actual.pod} scene={scene} />
-      </div>
-      <div className={styles['caption']}>
-        <div>
-          <p aria-live="polite" data-testid="decision-caption">
-            {asking ? t('picture.ask') : caption}{' '}
-            {guess && !whatIf && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
-          </p>
-          {whatIf && <ApplyChanges found={actual} whatIf={whatIf} />}
-        </div>
-        <Modes whatIf={!!whatIf} onWhatIf={toggleWhatIf} guess={guess} predict={predict} />
-      </div>
+      {whatIf && <Sliders found={actual} whatIf={whatIf} />}
+      <Canvas label={t('picture.stage')} className={styles['scene']} growth={1.4} isSecondary={beside}>
+        {(room) => (
+          <>
+            <WaitingPod
+              found={found}
+              step={frame.step}
+              anchor="pod"
+              highlight={index === 0 ? 'now' : isResult && !node ? 'refused' : undefined}
+              onDoubleClick={() => openInNodeView(`pods/${pod}`)}
+            >
+              {!whatIf && <Queue keys={queue} current={place} onRestart={() => goTo(0)} />}
+            </WaitingPod>
+            <Nodes frame={frame} actual={actual} room={room} whatIf={whatIf} guess={guess} onGuess={isAsking ? onGuess : undefined} />
+            {isPending && !whatIf && <Remedies found={actual} messageId={messageId} hasLabel={room.height > 400} />}
+          </>
+        )}
+      </Canvas>
+      <Steps
+        names={isStill ? [t(whatIf ? 'picture.whatIf' : 'picture.predict')] : names}
+        step={isStill ? 0 : index}
+        goTo={goTo}
+        caption={isAsking ? t('picture.ask') : caption}
+        result={isResult ? (node ? 'done' : 'problem') : undefined}
+        testId="decision-caption"
+        onward={nextPod ? () => openScheduling({ pod: nextPod }) : undefined}
+      />
     </div>
   );
 }

@@ -1,12 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { playDecision } from '../../../../state/decision-player.ts';
-import { identityOf } from '../../../../state/identity.ts';
-import { openScheduling } from '../../../../state/scheduling.ts';
+import { openScheduling, useScheduling } from '../../../../state/scheduling.ts';
+import { playSequence } from '../../../../state/sequence.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { useAnswer } from '../../../actions/useAnswer.ts';
-import { Button } from '../../../kit/Button.tsx';
+import { Segments } from '../../../diagram/ViewHeader.tsx';
+import { IconButton } from '../../../kit/Button.tsx';
 import styles from './Picture.module.css';
 
 const MAX_ATTEMPTS = 200;
@@ -20,41 +20,28 @@ export function useQueue(pod: FoundAttempt['pod']): readonly string[] {
   return [...new Set(attempts.map((each) => each.pod).toReversed())].filter((key) => pods.get(key)?.workload === workload);
 }
 
-interface Props extends Pick<FoundAttempt, 'pod'> {
+interface Props {
   readonly keys: readonly string[];
   readonly current: number;
   readonly onRestart: () => void;
 }
 
-export function Queue({ pod, keys, current, onRestart }: Props): React.ReactNode {
+export function Queue({ keys, current, onRestart }: Props): React.ReactNode {
   const { t } = useTranslation('scheduling');
   if (keys.length < 2 || current === -1) return undefined;
-  const workload = workloadOf(pod);
   const playAll = (): void => {
     if (current === 0) onRestart();
     else openScheduling({ pod: keys[0] ?? '' });
-    playDecision(true);
+    useScheduling.setState({ isFollowing: false });
+    playSequence(true);
   };
   const start = Math.max(0, Math.min(current - MAX_SHOWN / 2, keys.length - MAX_SHOWN));
+  const options = keys.slice(start, start + MAX_SHOWN).map((id, i) => ({ id, label: String(start + i + 1), hint: id }));
   return (
-    <nav className={styles['queue']} aria-label={t('picture.queue')} data-identity={identityOf(workload)} data-testid="decision-queue">
+    <span className={styles['tags']} data-testid="decision-queue">
       {t('picture.queuePlace', { place: current + 1, pods: keys.length })}
-      {keys.slice(start, start + MAX_SHOWN).map((key, i) => (
-        <button
-          key={key}
-          type="button"
-          title={key}
-          className={styles['queued']}
-          aria-current={start + i === current || undefined}
-          data-done={start + i < current || undefined}
-          onClick={() => openScheduling({ pod: key })}
-        >
-          {start + i + 1}
-        </button>
-      ))}
-      <Button small look="outlined" data-testid="decision-play-queue" onClick={playAll}>
-        {t('picture.playQueue')}
-      </Button>
-    </nav>
+      <Segments label={t('picture.queue')} options={options} value={keys[current] ?? ''} onChange={(pod) => openScheduling({ pod })} />
+      <IconButton small icon="play" label={t('picture.playQueue')} data-testid="decision-play-queue" onClick={playAll} />
+    </span>
   );
 }

@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { decidingScores } from '../../../../view/scheduling/scene.ts';
-import { amountText, useLabel } from './labels.ts';
-import { maxRequest, REQUEST_STEPS, type WhatIf } from './useWhatIf.ts';
+import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
+import { decidingScores } from '../../../../view/scheduling/scores.ts';
+import { ApplyChanges } from './ApplyChanges.tsx';
+import { useLabel } from './labels.ts';
+import { maxRequest, requestStep, type WhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
 const MAX_WEIGHT = 10;
@@ -13,27 +15,26 @@ export function Sliders({ found, whatIf }: { readonly found: FoundAttempt; reado
   const label = useLabel();
   const { values, result, change, resize } = whatIf;
   const { requests, weights } = values;
-  const deciding = new Set([found, result].flatMap(({ attempt }) => decidingScores(attempt).map(({ plugin }) => plugin)));
+  const deciding = new Set([found, result].flatMap(({ attempt }) => decidingScores(attempt)));
   const plugins = Object.entries(found.weights).filter(([plugin, weight]) => deciding.has(plugin) || result.weights[plugin] !== weight);
   return (
     <fieldset className={styles['sliders']} aria-label={t('tabs.whatIf')}>
-      {resize &&
-        (['cpu', 'memory'] as const).map((resource) => (
-          <label key={resource}>
-            {t('picture.request', { amount: amountText(resource, requests[resource]) })}
-            <input
-              type="range"
-              data-testid={`decision-request-${resource}`}
-              step={REQUEST_STEPS[resource]}
-              max={maxRequest(found, resource)}
-              value={requests[resource]}
-              onChange={({ target }) => resize(resource, target.valueAsNumber)}
-            />
-          </label>
-        ))}
+      {RESOURCES.map((resource) => (
+        <label key={resource}>
+          {t('picture.request', { amount: amountText(resource, requests[resource]) })}
+          <input
+            type="range"
+            data-testid={`decision-request-${resource}`}
+            step={requestStep(found, resource)}
+            max={maxRequest(found, resource)}
+            value={requests[resource]}
+            onChange={({ target }) => resize(resource, target.valueAsNumber)}
+          />
+        </label>
+      ))}
       {plugins.map(([plugin, weight]) => (
         <label key={plugin} title={plugin}>
-          {label('score', plugin) ?? plugin} × {weights[plugin]}
+          {label('score', plugin)} × {weights[plugin]}
           <input
             type="range"
             data-testid={`decision-weight-${plugin}`}
@@ -43,6 +44,7 @@ export function Sliders({ found, whatIf }: { readonly found: FoundAttempt; reado
           />
         </label>
       ))}
+      <ApplyChanges found={found} whatIf={whatIf} />
     </fieldset>
   );
 }

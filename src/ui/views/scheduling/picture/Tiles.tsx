@@ -1,45 +1,20 @@
-// The nodes of a large cluster as tiles, grouped by verdict.
+// All nodes of a large cluster as tiles, in the order of their names.
 import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AttemptNode } from '../../../../protocol/index.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
+import type { TileMark } from '../../../../view/scheduling/tags.ts';
+import { legendOf, squareAt, squaresOf, VERDICT_TONES } from '../../../../view/scheduling/tiles.ts';
+import { openInNodeView } from '../../../actions/open-node.ts';
+import { Chip, Note, Zone } from '../../../diagram/Card.tsx';
+import { Button } from '../../../kit/Button.tsx';
 import { useSize } from '../../../kit/useSize.ts';
 import { useLabel } from './labels.ts';
-import { TileCanvas } from './TileCanvas.tsx';
+import { useTagText } from './Tags.tsx';
 import styles from './Picture.module.css';
-import { openInNodeView } from '../../../actions/open-node.ts';
 
 const MAX_NAMED = 30;
-const MAX_MEDIUM = 200;
-const VERDICTS = ['chosen', 'feasible', 'pending', 'rejected'] as const;
-
-interface TileProps extends Pick<SceneNode, 'node' | 'verdict'> {
-  readonly order: number;
-  readonly size: 'named' | 'medium';
-  /** The node also has a card, which carries its test id. */
-  readonly enlarged: boolean;
-  readonly onPick: (node: string) => void;
-}
-
-const Tile = memo(function Tile({ node, verdict, order, size, enlarged, onPick }: TileProps): React.JSX.Element {
-  const { all, free } = node.cpu;
-  return (
-    <button
-      type="button"
-      tabIndex={-1}
-      title={node.name}
-      aria-current={enlarged || undefined}
-      data-testid={enlarged ? undefined : `decision-node-${node.name}`}
-      data-tile={verdict}
-      data-verdict={enlarged ? undefined : verdict}
-      style={{ order, backgroundSize: `100% ${(100 * (all - free)) / (all || 1)}%` }}
-      onClick={() => onPick(node.name)}
-      onDoubleClick={() => openInNodeView(`nodes//${node.name}`)}
-    >
-      {size === 'named' && node.name}
-    </button>
-  );
-});
+const MAX_BUTTONS = 200;
 
 interface PickerProps {
   readonly nodes: readonly AttemptNode[];
@@ -49,85 +24,102 @@ interface PickerProps {
 
 /** Lets keyboard users pick a node without tabbing through a thousand tiles. */
 const NodePicker = memo(function NodePicker({ nodes, label, onPick }: PickerProps): React.JSX.Element {
-  const pick = (event: React.FormEvent<HTMLFormElement>): void => {
-    event.preventDefault();
-    const name = new FormData(event.currentTarget).get('node');
-    if (typeof name === 'string') onPick(name);
-  };
   const { t } = useTranslation('scheduling');
+  const select = useRef<HTMLSelectElement>(null);
   return (
-    <form className={styles['picker']} onSubmit={pick}>
-      <select name="node" aria-label={t('picture.node')} data-testid="decision-pick">
-        {nodes
-          .map(({ name }) => name)
-          .sort(new Intl.Collator('en', { numeric: true }).compare)
-          .map((name) => (
-            <option key={name}>{name}</option>
-          ))}
+    <span className={styles['tags']}>
+      <select ref={select} aria-label={t('picture.node')} data-testid="decision-pick">
+        {nodes.map(({ name }) => (
+          <option key={name}>{name}</option>
+        ))}
       </select>
-      <button type="submit" className={styles['toggle']}>
+      <Button small look="outlined" onClick={() => onPick(select.current?.value ?? '')}>
         {label}
-      </button>
-    </form>
+      </Button>
+    </span>
   );
 });
 
 interface Props extends PickerProps {
   readonly scene: readonly SceneNode[];
-  readonly enlarged: readonly string[];
+  readonly cards: readonly SceneNode[];
+  readonly marks: readonly TileMark[];
 }
 
-/** Tiles keep their place in the DOM and are grouped by CSS `order`, so a step only changes attributes. */
-export function Tiles({ scene, enlarged, ...picker }: Props): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const label = useLabel();
-  const plugins = [...new Set(scene.flatMap(({ rejection }) => rejection?.plugin ?? []))].sort();
-  const orderOf = ({ verdict, rejection }: SceneNode): number =>
-    VERDICTS.indexOf(verdict) + (rejection ? plugins.indexOf(rejection.plugin) : 0);
-  const groups = new Map<number, [SceneNode, ...SceneNode[]]>();
-  for (const each of scene) if (!groups.get(orderOf(each))?.push(each)) groups.set(orderOf(each), [each]);
-  const grid = useRef<HTMLDivElement>(null);
-  const { width } = useSize(grid);
-  const decided = scene.some(({ verdict }) => verdict === 'feasible' || verdict === 'chosen');
-  const size = scene.length <= MAX_NAMED ? 'named' : scene.length <= MAX_MEDIUM ? 'medium' : 'small';
+/** Draws one path for each verdict, because a thousand elements would take several frames to restyle. */
+function Squares({ scene, marks, onPick }: Pick<Props, 'scene' | 'marks' | 'onPick'>): React.JSX.Element {
+  const frame = useRef<HTMLDivElement>(null);
+  const { width } = useSize(frame);
+  const { height, paths } = squaresOf(scene, marks, width);
+  const nameAt = ({ nativeEvent }: React.PointerEvent): string =>
+    scene[squareAt(nativeEvent.offsetX, nativeEvent.offsetY, width)]?.node.name ?? '';
   return (
-    <section className={styles['overview']} aria-label={t('picture.allNodes')}>
-      <div ref={grid} className={styles['tiles']} data-size={size}>
-        {[...groups].map(
-          ([
-            order,
-            {
-              0: { verdict, rejection },
-              length: count,
-            },
-          ]) => (
-            <p key={order} style={{ order }} data-group={verdict}>
-              <strong>
-                {rejection && `✕ ${label('rulesOut', rejection.plugin) ?? t('picture.verdict.rejected')}`}
-                {!rejection && t(verdict === 'pending' && !decided ? 'picture.candidates' : `picture.verdict.${verdict}`)} × {count}
-              </strong>{' '}
-              {rejection?.plugin}
-            </p>
-          ),
-        )}
-        {size === 'small' &&
-          [...groups].map(([order, nodes]) => (
-            <TileCanvas key={order} nodes={nodes} verdict={nodes[0].verdict} width={width} order={order} onPick={picker.onPick} />
-          ))}
-        {size !== 'small' &&
-          scene.map((each) => (
-            <Tile
-              key={each.node.name}
-              node={each.node}
-              verdict={each.verdict}
-              order={orderOf(each)}
-              size={size}
-              enlarged={enlarged.includes(each.node.name)}
-              onPick={picker.onPick}
-            />
-          ))}
+    <div
+      ref={frame}
+      className={styles['squares']}
+      style={{ height }}
+      onPointerMove={(event) => (event.currentTarget.title = nameAt(event))}
+      onPointerUp={(event) => nameAt(event) && onPick(nameAt(event))}
+    >
+      <svg aria-hidden>
+        {paths.map(({ tone, d }) => (
+          <path key={tone ?? ''} d={d} data-tone={tone} />
+        ))}
+      </svg>
+    </div>
+  );
+}
+
+export function Tiles({ scene, cards, marks: all, ...picker }: Props): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const [label, tagText] = [useLabel(), useTagText()];
+  const isHuge = scene.length > MAX_BUTTONS;
+  // A square has room for the first label's sign and the first taint's.
+  const marks = isHuge ? all.filter(({ glyph }) => '●▲'.includes(glyph)) : all;
+  const tile = (each: SceneNode): React.JSX.Element => {
+    const {
+      node: { name },
+      verdict,
+    } = each;
+    // An enlarged node's card carries its test id.
+    const own = cards.includes(each) ? { 'aria-current': true } : { 'data-testid': `decision-node-${name}`, 'data-verdict': verdict };
+    return (
+      <button
+        key={name}
+        type="button"
+        tabIndex={-1}
+        title={name}
+        aria-label={name}
+        data-tile={verdict}
+        data-tone={VERDICT_TONES[verdict]}
+        {...own}
+        onClick={() => picker.onPick(name)}
+        onDoubleClick={() => openInNodeView(`nodes//${name}`)}
+      >
+        {(scene.length <= MAX_NAMED ? `${name} ` : '') + marks.map(({ glyph, nodes }) => (nodes.has(name) ? glyph : '')).join('')}
+      </button>
+    );
+  };
+  return (
+    <Zone className={styles['overview']} role="group" aria-label={t('picture.allNodes')}>
+      <div className={styles['tags']}>
+        {legendOf(scene).map(({ verdict, plugin, count }) => (
+          <Chip key={plugin || verdict} tone={VERDICT_TONES[verdict]} title={plugin}>
+            {plugin ? `✕ ${label('rulesOut', plugin)}` : t(`picture.verdict.${verdict}`)} × {count}
+          </Chip>
+        ))}
+        {marks.map(({ glyph, tag }) => (
+          <Note key={glyph}>{`${glyph} ${tagText(tag)}`}</Note>
+        ))}
+        <NodePicker {...picker} />
       </div>
-      <NodePicker {...picker} />
-    </section>
+      {isHuge ? (
+        <Squares scene={scene} marks={marks} onPick={picker.onPick} />
+      ) : (
+        <div className={styles['tiles']} style={{ '--signs': marks.length + (scene.length <= MAX_NAMED ? 4 : 0) } as React.CSSProperties}>
+          {scene.map(tile)}
+        </div>
+      )}
+    </Zone>
   );
 }

@@ -1,6 +1,7 @@
 import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { tagsOn, toggled } from '../../../../view/scheduling/scene-edits.ts';
-import { taintText } from './labels.ts';
+import { labelTag, taintTag } from '../../../../view/scheduling/tags.ts';
+import { useTagText } from './Tags.tsx';
 import type { WhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
@@ -17,6 +18,7 @@ interface Props {
 
 /** Switches for a node's own taints and labels, and for a few that other nodes have or the pod selects. */
 export function Toggles({ found, name, whatIf, onToggle }: Props): React.ReactNode {
+  const textOf = useTagText();
   const { nodes } = whatIf.values;
   const [original, node] = [found.nodes, nodes].map((list) => list.find((each) => each.name === name));
   if (!original || !node) return undefined;
@@ -36,7 +38,7 @@ export function Toggles({ found, name, whatIf, onToggle }: Props): React.ReactNo
           whatIf.change({ nodes: nodes.map((each) => (each === node ? toggled(node, tag, text) : each)) });
         }}
       >
-        {tag === 'taints' ? taintText(text) : text.split('/').at(-1)}
+        {textOf(tag === 'taints' ? taintTag(text) : labelTag(text))}
       </button>
     ));
   });

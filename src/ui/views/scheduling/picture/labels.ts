@@ -1,22 +1,17 @@
 import { useTranslation } from 'react-i18next';
-import { rounded, SIZES } from '../../../../view/scheduling/fixes.ts';
+import type { DecisionCaption } from '../../../../view/scheduling/caption.ts';
 
-export type Resource = keyof typeof SIZES;
+type Group = 'has' | 'rule' | 'filter' | 'reason' | 'rulesOut' | 'score';
 
-export function amountText(resource: Resource, amount: number): string {
-  return `${rounded(amount, SIZES[resource])} ${resource === 'cpu' ? 'CPU' : 'Gi'}`;
-}
-
-/** Formats a taint for a node's card, omitting the NoSchedule effect to save room. */
-export function taintText(taint: string): string {
-  return `taint ${taint.replace(/:NoSchedule$/, '').replace(':', ' ')}`;
-}
-
-/** Looks up the plain-language label for a plugin or a rejection code. Returns undefined if there is none. */
-export function useLabel(): (group: 'because' | 'filter' | 'reason' | 'rulesOut' | 'score', key: string) => string | undefined {
+/** Looks up the plain-language label for a plugin or a rejection code. By default, one without a label stands for itself. */
+export function useLabel(): (group: Group, key: string, fallback?: string) => string {
   const { t } = useTranslation('scheduling');
-  return (group, key) => {
-    const labels: Readonly<Record<string, string>> = t(`picture.${group}`, { returnObjects: true });
-    return labels[key];
-  };
+  return (group, key, fallback = key) => t(`picture.${group}.${key}`, { defaultValue: fallback });
+}
+
+export function useCaption({ code, params, terms: { reason = '', measure = '', ours = '', theirs = '' } = {} }: DecisionCaption): string {
+  const { t } = useTranslation('scheduling');
+  const label = useLabel();
+  const terms = { reason: label('rulesOut', reason), rule: label('rule', measure), ours: label('has', ours), theirs: label('has', theirs) };
+  return t(`picture.says.${code}`, { replace: { ...params, ...terms }, defaultValue: code });
 }

@@ -2,12 +2,12 @@
 import { useEffect, useRef, useState } from 'react';
 import type { FoundAttempt, WhatIfAnswer } from '../../../../protocol/index.ts';
 import { world } from '../../../../state/store.ts';
-import { hasSingleRequest, manifestWithRequests } from '../../../../view/scheduling/apply.ts';
+import { manifestOf, podWithRequests } from '../../../../view/scheduling/apply.ts';
 import { SIZES } from '../../../../view/scheduling/fixes.ts';
+import type { Resource } from '../../../../view/scheduling/requests.ts';
 import { changesOf, editedText } from '../../../../view/scheduling/scene-edits.ts';
 import { reasonOf } from '../../../kit/notices.ts';
 import { NO_EDITS, nodeText } from '../edits.ts';
-import type { Resource } from './labels.ts';
 
 export type Values = Pick<FoundAttempt, 'requests' | 'weights' | 'nodes'>;
 
@@ -17,18 +17,21 @@ export interface WhatIf {
   readonly result: FoundAttempt;
   readonly problem: string;
   readonly change: (values: Partial<Values>) => void;
-  /** Undefined if the pod's request is not a single field. */
-  readonly resize: ((resource: Resource, amount: number) => void) | undefined;
+  readonly resize: (resource: Resource, amount: number) => void;
 }
 
-export const REQUEST_STEPS = { cpu: 100, memory: SIZES.memory / 4 } as const;
+/** A small request moves in small steps. */
+export function requestStep({ requests }: FoundAttempt, resource: Resource): number {
+  const [fine, coarse] = resource === 'cpu' ? [10, 100] : [SIZES.memory / 64, SIZES.memory / 4];
+  return requests[resource] < 4 * coarse ? fine : coarse;
+}
 
 /** Returns the slider's maximum, slightly above the capacity of the largest node. */
 export function maxRequest({ requests, nodes }: FoundAttempt, resource: Resource): number {
   return Math.max(requests[resource], ...nodes.map((node) => node[resource].all)) + SIZES[resource];
 }
 
-async function decide(found: FoundAttempt, messageId: number, { requests, weights, nodes }: Values): Promise<WhatIfAnswer> {
+async function decide(found: FoundAttempt, messageId: number, { weights, nodes }: Values, pod: FoundAttempt['pod']): Promise<WhatIfAnswer> {
   const changes = changesOf(found.nodes, nodes);
   const edited = await Promise.all(
     [...new Set(changes.map(({ node }) => node))].map(async (name) => ({
@@ -42,15 +45,19 @@ async function decide(found: FoundAttempt, messageId: number, { requests, weight
   return world.query({
     type: 'whatIf',
     messageId,
-    edits: { ...NO_EDITS, pod: manifestWithRequests(found, requests), nodes: edited, weights },
+    edits: { ...NO_EDITS, pod: pod === found.pod ? undefined : manifestOf(pod), nodes: edited, weights },
   });
 }
 
-/** Returns the what-if, undefined while it is off, and a function that switches it on or off. */
-export function useWhatIf(found: FoundAttempt, messageId: number): readonly [WhatIf | undefined, () => void] {
+/** Returns the what-if while it is on. It starts afresh each time. */
+export function useWhatIf(found: FoundAttempt, messageId: number, isOn: boolean): WhatIf | undefined {
   const [values, setValues] = useState<Values>();
   const [result, setResult] = useState(found);
   const [problem, setProblem] = useState('');
+  if (isOn !== (values !== undefined)) {
+    setResult(found);
+    setValues(isOn ? { requests: found.requests, weights: found.weights, nodes: found.nodes } : undefined);
+  }
   const turn = useRef(Promise.resolve());
   useEffect(() => {
     if (!values) return undefined;
@@ -58,26 +65,23 @@ export function useWhatIf(found: FoundAttempt, messageId: number): readonly [Wha
     let current = true;
     const run = async (): Promise<void> => {
       if (!current) return;
-      const { attempt, problems } = await decide(found, messageId, values);
+      const pod = podWithRequests(found, values.requests);
+      const { attempt, problems } = await decide(found, messageId, values, pod);
       setProblem(problems.map(({ field, message }) => `${field}: ${message}`).join(' '));
-      if (attempt) setResult({ ...found, ...values, attempt });
+      if (attempt) setResult({ ...found, ...values, pod, attempt });
     };
     turn.current = turn.current.then(run).catch((error: unknown) => setProblem(reasonOf(error)));
     return () => {
       current = false;
     };
   }, [found, messageId, values]);
-  const toggle = (): void => {
-    setResult(found);
-    setValues(values ? undefined : { requests: found.requests, weights: found.weights, nodes: found.nodes });
-  };
   const change = (changed: Partial<Values>): void => setValues((before) => before && { ...before, ...changed });
   const resize = (resource: Resource, wanted: number): void => {
-    const step = REQUEST_STEPS[resource];
+    const step = requestStep(found, resource);
     const amount = Math.round(Math.max(0, Math.min(wanted, maxRequest(found, resource))) / step) * step;
     setValues((before) =>
       !before || before.requests[resource] === amount ? before : { ...before, requests: { ...before.requests, [resource]: amount } },
     );
   };
-  return [values && { values, result, problem, change, resize: hasSingleRequest(found.pod) ? resize : undefined }, toggle];
+  return values && { values, result, problem, change, resize };
 }

@@ -1,12 +1,13 @@
-// The state of Details: the current step, the user's predictions and their running score.
+// The state of the Scheduling view's Details: the current step, the user's predictions and their running score.
 import { create } from 'zustand';
-import { questionsOf, upTo } from '../../../view/scheduling/predict.ts';
-import type { Question } from '../../../view/scheduling/predict.ts';
-import { stepOf, stepsOf, toNode, toStation } from '../../../view/scheduling/steps.ts';
-import type { Station, Step } from '../../../view/scheduling/steps.ts';
-import type { FoundAttempt } from '../../../protocol/index.ts';
-import { useScheduling } from '../../../state/scheduling.ts';
-import { readStored, writeStored } from '../../../state/storage.ts';
+import { questionsOf, upTo } from '../view/scheduling/predict.ts';
+import type { Question } from '../view/scheduling/predict.ts';
+import { stepOf, stepsOf, toNode, toStation } from '../view/scheduling/steps.ts';
+import type { Station, Step } from '../view/scheduling/steps.ts';
+import type { FoundAttempt } from '../protocol/index.ts';
+import { useScheduling } from './scheduling.ts';
+import { playSequence } from './sequence.ts';
+import { readStored, writeStored } from './storage.ts';
 
 /** A hovered cell, which may differ from the current step's cell. */
 export interface Cell {
@@ -20,7 +21,6 @@ interface Walk {
   readonly found: FoundAttempt | undefined;
   readonly steps: readonly Step[];
   readonly index: number;
-  readonly playing: boolean;
   readonly predicting: boolean;
   readonly questions: readonly Question[];
   /** The chosen option for each question. Skipped questions have none. */
@@ -43,7 +43,6 @@ export const useWalk = create<Walk>(() => ({
   found: undefined,
   steps: [],
   index: 0,
-  playing: false,
   predicting: readStored('predict') === 'yes',
   questions: [],
   answered: NO_ANSWERS,
@@ -83,7 +82,6 @@ export function takeUp(messageId: number, found: FoundAttempt): void {
     found,
     steps,
     questions,
-    playing: false,
     pointed: undefined,
     pinned: undefined,
     ...(!same && { index: before.predicting ? 0 : begin, answered: NO_ANSWERS, question: undefined, wanted: 0 }),
@@ -94,19 +92,14 @@ export function goTo(wanted: number): void {
   const { steps, questions, answered, predicting } = useWalk.getState();
   const target = Math.min(steps.length - 1, Math.max(0, wanted));
   const { index, question } = predicting ? upTo(questions, answered, target) : { index: target, question: undefined };
-  useWalk.setState({
-    index,
-    question,
-    wanted: target,
-    pointed: undefined,
-    pinned: undefined,
-    ...((question || index === steps.length - 1) && { playing: false }),
-  });
+  useWalk.setState({ index, question, wanted: target, pointed: undefined, pinned: undefined });
+  if (question) playSequence(false);
 }
 
-export function stepBy(direction: 1 | -1, by: 'step' | 'node' | 'station' = 'step'): void {
+export function stepBy(direction: 1 | -1, by: 'node' | 'station'): void {
   const { steps, index } = useWalk.getState();
-  goTo(by === 'step' ? index + direction : by === 'node' ? toNode(steps, index, direction) : toStation(steps, index, direction));
+  playSequence(false);
+  goTo(by === 'node' ? toNode(steps, index, direction) : toStation(steps, index, direction));
 }
 
 export function goToStation(station: Station): void {
@@ -131,12 +124,6 @@ export function point(pointed: Cell | undefined): void {
   useWalk.setState({ pointed });
 }
 
-export function setPlaying(playing: boolean): void {
-  const { index, steps } = useWalk.getState();
-  if (playing && index >= steps.length - 1) goTo(0);
-  useWalk.setState({ playing });
-}
-
 function keepTally(right: number, asked: number): void {
   useWalk.setState({ right, asked });
   writeStored('predict.tally', `${right}/${asked}`);
@@ -144,15 +131,9 @@ function keepTally(right: number, asked: number): void {
 
 /** Toggles prediction mode. Predicting starts at the queue step, so that nothing is revealed. */
 export function setPredicting(predicting: boolean): void {
+  playSequence(false);
   writeStored('predict', predicting ? 'yes' : undefined);
-  useWalk.setState({
-    predicting,
-    question: undefined,
-    answered: NO_ANSWERS,
-    pointed: undefined,
-    playing: false,
-    ...(predicting && { index: 0 }),
-  });
+  useWalk.setState({ predicting, question: undefined, answered: NO_ANSWERS, pointed: undefined, ...(predicting && { index: 0 }) });
 }
 
 export function resetTally(): void {

@@ -1,0 +1,34 @@
+// Moves the view to the first decision that the user's latest action causes.
+import { useEffect } from 'react';
+import { isQuiet } from '../../../protocol/index.ts';
+import { openScheduling, useScheduling } from '../../../state/scheduling.ts';
+import { playSequence } from '../../../state/sequence.ts';
+import { useWorld } from '../../../state/store.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
+
+const NO_ACTION = { position: -1, atUs: Number.MAX_SAFE_INTEGER };
+
+function FirstDecision({ position, atUs }: typeof NO_ACTION): null {
+  const first = useAnswer({ type: 'attempts', pod: '', limit: 1, afterUs: atUs })?.attempts[0];
+  useEffect(() => {
+    const { place, beside } = useScheduling.getState();
+    const isNew = first !== undefined && first.atUs > atUs;
+    if (!first || (place.pod !== '' && (!isNew || first.later))) return;
+    const isFollowing = isNew && useWorld.getState().playing && place.tab === 'picture' && !beside;
+    openScheduling({ pod: first.pod, messageId: first.messageId, tab: place.tab });
+    useScheduling.setState({ followed: isNew ? position : NO_ACTION.position, isFollowing });
+    playSequence(isFollowing);
+  }, [first, position, atUs]);
+  return null;
+}
+
+/** Details and a what-if stay on their attempt. `isLoaded` says that the attempts of the chosen pod are known. */
+export function Follow({ isLoaded }: { readonly isLoaded: boolean }): React.ReactNode {
+  const { position, atUs } = useWorld(({ model }) => model.inputs.findLast(({ input }) => !isQuiet(input))) ?? NO_ACTION;
+  const { place, mode, followed } = useScheduling();
+  useEffect(() => {
+    if (isLoaded && useScheduling.getState().followed === undefined) useScheduling.setState({ followed: position });
+  }, [isLoaded, followed, position]);
+  const isBehind = followed !== undefined && followed !== position && place.tab === 'picture' && mode !== 'whatIf';
+  return (place.pod === '' || isBehind) && <FirstDecision position={position} atUs={atUs} />;
+}

@@ -1,0 +1,39 @@
+import type { ComponentProps } from 'react';
+import { useTranslation } from 'react-i18next';
+import { workloadOf } from '../../../../base/workload.ts';
+import type { FoundAttempt } from '../../../../protocol/index.ts';
+import type { SceneStep } from '../../../../view/scheduling/scene.ts';
+import { type CardTag, podTags } from '../../../../view/scheduling/tags.ts';
+import { Chip } from '../../../diagram/Card.tsx';
+import { PodCard } from '../../../diagram/PodCard.tsx';
+import styles from './Picture.module.css';
+
+export function useTagText(): (tag: CardTag) => string {
+  const { t } = useTranslation('scheduling');
+  return ({ code, text, detail = '' }) => (code === 'plain' ? text : t(`picture.tag.${code}`, { text, detail }));
+}
+
+export function Tags({ tags }: { readonly tags: readonly CardTag[] }): React.ReactNode {
+  const textOf = useTagText();
+  return tags.map((tag, i) => (
+    <Chip key={i} className={styles['tag']} tone={tag.tone} data-soft={tag.isSoft || undefined}>
+      {textOf(tag)}
+    </Chip>
+  ));
+}
+
+interface Props extends Omit<ComponentProps<typeof PodCard>, 'pod'> {
+  readonly found: Pick<FoundAttempt, 'pod' | 'requests' | 'asks'>;
+  readonly step?: SceneStep;
+}
+
+/** The pod to be placed, with what it asks for. */
+export function WaitingPod({ found, step, children, ...rest }: Props): React.JSX.Element {
+  const pod = { name: found.pod.metadata.name ?? '', workload: workloadOf(found.pod), phase: 'Pending' } as const;
+  return (
+    <PodCard pod={pod} size="line" className={styles['pod']} data-testid="decision-pod" onDoubleClick={undefined} {...rest}>
+      <Tags tags={podTags(found, step)} />
+      {children}
+    </PodCard>
+  );
+}

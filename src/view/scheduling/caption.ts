@@ -1,0 +1,75 @@
+// The sentence about a step of a decision, as a code with parameters.
+import { shortPodName } from '../diagram/pods.ts';
+import type { DecisionFrame } from './scene.ts';
+import { contestOf, measureOf } from './scores.ts';
+
+type FilterCode = 'filter' | 'filterSampled' | 'passed' | 'sampled' | 'narrowed';
+type ResultCode = 'landed' | 'nominated' | 'none' | 'only' | 'ruledOut' | 'tradeOff' | 'outweighed' | 'tie' | 'won';
+
+export interface DecisionCaption {
+  readonly code: 'start' | 'score' | 'sameScore' | 'preempt' | 'retry' | 'terminated' | FilterCode | ResultCode;
+  readonly params: Readonly<Record<string, string | number>>;
+  /** The Filter plugin and the measures of scores that the sentence names. The page translates them. */
+  readonly terms?: Readonly<Partial<Record<'reason' | 'measure' | 'ours' | 'theirs', string>>>;
+}
+
+const MAX_NAMED = 3;
+
+function filterCaption({ found: { attempt }, step: { plugin }, scene }: DecisionFrame): DecisionCaption {
+  const checked = attempt.detail?.filter?.length ?? scene.length;
+  const rejections = scene.flatMap(({ rejection }) => rejection?.plugin ?? []);
+  const rejected = rejections.filter((each) => each === plugin).length;
+  const params = { all: scene.length, checked, rejected, left: checked - rejections.length };
+  const isSampled = checked < scene.length && attempt.feasibleNodes > 1 && !attempt.detail?.preFilter.nodes;
+  const isLast = params.left === attempt.feasibleNodes;
+  if (plugin !== '') return { code: isSampled && isLast ? 'filterSampled' : 'filter', params, terms: { reason: plugin } };
+  if (attempt.feasibleNodes === 0) return { code: 'none', params };
+  return { code: isSampled ? 'sampled' : checked < scene.length ? 'narrowed' : 'passed', params };
+}
+
+function resultCaption({ found: { attempt }, scene }: DecisionFrame): DecisionCaption {
+  if (!attempt.node) return { code: attempt.preemption?.nominated ? 'nominated' : 'none', params: {} };
+  const { rival, margin, ahead, behind } = contestOf(attempt);
+  const params = { rival, margin, tied: attempt.tied, ahead: ahead?.by ?? 0, behind: behind?.by ?? 0 };
+  const terms = { ours: measureOf(attempt, ahead?.plugin ?? ''), theirs: measureOf(attempt, behind?.plugin ?? '') };
+  if (behind && margin > 0) return { code: params.ahead > behind.by ? 'tradeOff' : 'outweighed', params, terms };
+  const own = scene.find(({ node }) => node.name === attempt.node)?.node.preference ?? Infinity;
+  const preferred = scene.find(({ node, rejection }) => rejection && (node.preference ?? 0) > own);
+  if (preferred?.rejection)
+    return { code: 'ruledOut', params: { rival: preferred.node.name }, terms: { reason: preferred.rejection.plugin } };
+  return { code: attempt.feasibleNodes === 1 ? 'only' : attempt.tied > 1 ? 'tie' : 'won', params, terms };
+}
+
+function stepCaption(frame: DecisionFrame): DecisionCaption {
+  const { found, step, scene, evicted } = frame;
+  const residents = scene.find(({ node }) => node.name === evicted?.node)?.node.residents ?? [];
+  const areVictimsGone = evicted?.pods.every((victim) => !residents.some(({ key }) => key === victim.key));
+  switch (step.kind) {
+    case 'start':
+    case 'preempt':
+      return { code: step.kind, params: {} };
+    case 'filter':
+      return filterCaption(frame);
+    case 'score': {
+      const weight = found.attempt.detail?.columns?.find(({ plugin }) => plugin === step.plugin)?.weight ?? 1;
+      return {
+        code: step.plugin === '' ? 'sameScore' : 'score',
+        params: { weight },
+        terms: { measure: measureOf(found.attempt, step.plugin) },
+      };
+    }
+    case 'retry':
+      return { code: areVictimsGone ? 'terminated' : 'retry', params: {} };
+    case 'result':
+      return areVictimsGone && found.attempt.node === evicted?.node ? { code: 'landed', params: {} } : resultCaption(frame);
+  }
+}
+
+export function captionOf(frame: DecisionFrame): DecisionCaption {
+  const { found, evicted } = frame;
+  const caption = stepCaption(frame);
+  const names = (evicted?.pods ?? []).map(({ name }) => shortPodName(name));
+  const victims = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
+  const pod = shortPodName(found.pod.metadata.name ?? '');
+  return { ...caption, params: { pod, node: found.attempt.node ?? '', nominated: evicted?.node ?? '', victims, ...caption.params } };
+}
