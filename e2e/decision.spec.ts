@@ -76,10 +76,11 @@ test('in a large cluster, the transport plays a Deployment pod after pod, and a 
 });
 
 test('the view follows each action, and a pending pod is placed by one of its remedies', async ({ page }) => {
-  await openMessages(page, '?view=scheduling');
+  await openMessages(page);
+  await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
   await apply(page, [pod('first', '100m')], 'pod/first created');
-  await expect(page.getByTestId('decision-magnified')).toContainText('100m CPU');
+  await expect(page.getByTestId('decision-magnified')).toContainText('200m CPU');
   await apply(page, [pod('picky', '1', { nodeSelector: { roof: 'open' } })], 'pod/picky created');
   await expect(page.getByTestId('decision-pod')).toContainText('picky');
   await pause(page);

@@ -21,8 +21,8 @@ interface SchedulingState {
   readonly place: SchedulingPlace;
   /** The attempt's current or initial step; -1 for the step at which the decision is known. */
   readonly step: number;
-  /** The step at which the next picture opens. A share link or a demo sets it. */
-  readonly firstStep: number;
+  /** The picture's step. Any number beyond the last step shows the result. */
+  readonly pictureStep: number;
   readonly mode: 'watch' | 'predict' | 'whatIf';
   /** The position of the latest action that the view has followed. Undefined until the attempt that was asked for is found. */
   readonly followed: number | undefined;
@@ -35,7 +35,7 @@ export const useScheduling = create<SchedulingState>(() => ({
   beside: false,
   place: { pod: '', messageId: 0, number: 0, tab: 'picture' },
   step: -1,
-  firstStep: 0,
+  pictureStep: 0,
   mode: 'watch',
   followed: undefined,
   isFollowing: false,
@@ -49,7 +49,14 @@ function defaultTab(): SchedulingTab {
 
 /** Opens the view on a pod (`namespace/name`) and one of its attempts. */
 export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defaultTab() }: Partial<SchedulingPlace> = {}): void {
-  useScheduling.setState({ open: true, place: { pod, messageId, number, tab }, mode: 'watch', followed: undefined, isFollowing: false });
+  useScheduling.setState({
+    open: true,
+    place: { pod, messageId, number, tab },
+    pictureStep: 0,
+    mode: 'watch',
+    followed: undefined,
+    isFollowing: false,
+  });
 }
 
 export function closeScheduling(): void {
@@ -71,4 +78,8 @@ export function useIsDecisionAhead(): boolean {
   // While the cluster plays, the view may be about to follow the action to a new decision.
   const isPlaying = useWorld(({ playing }) => playing);
   return isShown && (hasSteps || isPlaying);
+}
+
+export function showPictureStep(pictureStep: number): void {
+  useScheduling.setState({ pictureStep });
 }

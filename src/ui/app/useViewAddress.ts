@@ -1,6 +1,6 @@
 // Keeps `?view=` in sync with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
-import { openScheduling, useScheduling } from '../../state/scheduling.ts';
+import { openScheduling, showPictureStep, useScheduling } from '../../state/scheduling.ts';
 import type { SchedulingTab } from '../../state/scheduling.ts';
 import { useSequencePlayer } from '../../state/sequence.ts';
 import { showView, useViews } from '../../state/views.ts';
@@ -45,11 +45,11 @@ export function useViewAddress(): void {
     if (view === VIEW) {
       const step = Number(searchParams.get('step') ?? 0) - 1;
       if (searchParams.get('tab') !== 'picture') useScheduling.setState({ step });
-      else if (Number.isInteger(step) && step > 0) useScheduling.setState({ firstStep: step });
       openScheduling({
         pod: searchParams.get('pod') ?? '',
         tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? (searchParams.has('step') ? 'steps' : 'picture'),
       });
+      if (searchParams.get('tab') === 'picture' && Number.isInteger(step) && step > 0) showPictureStep(step);
     } else if (view) showView(view);
     return () => stops.forEach((stop) => stop());
   }, []);

@@ -25,13 +25,14 @@ const GAP_PX = 8;
 const PART_PX = { usual: 37, wrapped: 52, rest: 290, restWide: 165 } as const;
 const [MAX_CARDS, ENLARGED, MIN_CANDIDATES] = [8, 4, 2];
 
-function rank({ verdict, victims, tally }: SceneNode): number {
+function rank({ node, verdict, victims, tally }: SceneNode, rival: string): number {
   if (verdict === 'chosen' || victims.length > 0) return Number.MAX_SAFE_INTEGER;
+  if (node.name === rival) return Number.MAX_SAFE_INTEGER - 1;
   return tally?.total ?? (verdict === 'feasible' ? 0 : -1);
 }
 
 /** Returns the best candidates, one node for each reason of rejection, and the user's pick. Other nodes fill up to `count`. */
-export function enlargedOf(scene: readonly SceneNode[], count: number, picked: string): readonly SceneNode[] {
+function enlargedOf(scene: readonly SceneNode[], count: number, picked: string, rival: string): readonly SceneNode[] {
   const examples = new Map<string, SceneNode>();
   for (const each of scene) {
     const { plugin, collision } = each.rejection ?? {};
@@ -39,30 +40,31 @@ export function enlargedOf(scene: readonly SceneNode[], count: number, picked: s
     if (plugin !== undefined && (!examples.has(reason) || each.victims.length > 0)) examples.set(reason, each);
   }
   const fixed = new Set([...examples.values(), ...scene.filter(({ node }) => node.name === picked)]);
-  const candidates = scene.filter(({ rejection }) => !rejection).sort((a, b) => rank(b) - rank(a));
+  const candidates = scene.filter(({ rejection }) => !rejection).sort((a, b) => rank(b, rival) - rank(a, rival));
   const cards = new Set([...candidates.slice(0, Math.max(MIN_CANDIDATES, count - fixed.size)), ...fixed]);
   for (const each of [...candidates, ...scene].slice(0, 2 * count)) if (cards.size < count) cards.add(each);
   return [...cards];
 }
 
-/** `parts` is the number of scores that differ between nodes. */
+/** `parts` is the number of scores that differ between nodes. `rival` is the node that the caption compares with the winner. */
 export function arrange(
   scene: readonly SceneNode[],
   { width, height }: Readonly<Record<'width' | 'height', number>>,
   parts: number,
-  picked = '',
+  { picked = '', rival = '' } = {},
 ): Arrangement {
   const fitting = (px: number): number => clamp(Math.floor(px / CARD_PX.min), 3, MAX_CARDS);
   const isShort = height < SHORT_PX && width > 1.5 * height;
   const tiles = scene.length <= fitting(width - PADDING_PX) ? undefined : isShort ? 'beside' : 'below';
   const rowPx = width - PADDING_PX - (tiles === 'beside' ? TILES_PX : 0);
-  const cards = tiles ? enlargedOf(scene, Math.min(ENLARGED, fitting(rowPx)), picked) : scene;
+  const cards = tiles ? enlargedOf(scene, Math.min(ENLARGED, fitting(rowPx)), picked, rival) : scene;
   const cardsPerRow = clamp(cards.length, 1, fitting(rowPx));
   const sharePx = Math.floor(rowPx / cardsPerRow) - GAP_PX;
   const isWide = isShort && sharePx >= CARD_PX.wide;
   const cardPx = Math.min(sharePx, isWide ? CARD_PX.wide : CARD_PX.usual);
   const letters = Math.floor(((isWide ? 0.45 : 1) * cardPx - PADDING_PX / 2) / 2 / LETTER_PX);
   const partPx = isWide || cardPx < CARD_PX.usual ? PART_PX.wrapped : PART_PX.usual;
-  const isTerse = parts > 1 && parts * partPx > height - (isWide ? PART_PX.restWide : PART_PX.rest) - (tiles === 'below' ? TILES_PX / 2 : 0);
+  const isTerse =
+    parts > 1 && parts * partPx > height - (isWide ? PART_PX.restWide : PART_PX.rest) - (tiles === 'below' ? TILES_PX / 2 : 0);
   return { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx: clamp(height - SHORT_PX, 56, tiles ? 56 : 150), isWide, letters };
 }

@@ -15,17 +15,18 @@ export interface Block {
 /** A pod below this fraction of a column would be too thin to see or label. */
 const THIN_SHARE = 0.15;
 
-/** Columns are magnified if the requests reach no higher than this fraction of the smallest node. */
-const TINY_SHARE = 0.25;
+/** Columns are magnified if the pod's request, and the highest stack of requests, are within these fractions of the smallest node. */
+const TINY_SHARES = { request: 0.07, peak: 0.25 } as const;
+const HEADROOM = 1.1;
 const SMALLEST_TOPS = { cpu: 25, memory: 16 * MEBI } as const;
 
 /** Returns the amount at the top of a magnified column, the same for all nodes, or undefined if the columns show whole nodes. */
 export function magnifiedTop(nodes: readonly AttemptNode[], requests: FoundAttempt['requests'], resource: Resource): number | undefined {
   const peak = requests[resource] + Math.max(0, ...nodes.map(({ [resource]: { all, free } }) => all - free));
   const smallest = Math.min(...nodes.map((node) => node[resource].all));
-  if (nodes.length === 0 || peak === 0 || peak > TINY_SHARE * smallest) return undefined;
-  const top = SMALLEST_TOPS[resource] * 2 ** Math.max(0, Math.ceil(Math.log2(peak / SMALLEST_TOPS[resource])));
-  return requests[resource] < THIN_SHARE * smallest ? top : undefined;
+  if (nodes.length === 0 || peak === 0 || peak > TINY_SHARES.peak * smallest || requests[resource] > TINY_SHARES.request * smallest)
+    return undefined;
+  return SMALLEST_TOPS[resource] * 2 ** Math.max(0, Math.ceil(Math.log2((HEADROOM * peak) / SMALLEST_TOPS[resource])));
 }
 
 /** Names a block's workload in at most `letters` letters. */

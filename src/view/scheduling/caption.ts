@@ -4,7 +4,7 @@ import type { DecisionFrame } from './scene.ts';
 import { contestOf, measureOf } from './scores.ts';
 
 type FilterCode = 'filter' | 'filterSampled' | 'passed' | 'sampled' | 'narrowed';
-type ResultCode = 'landed' | 'nominated' | 'none' | 'only' | 'ruledOut' | 'tradeOff' | 'outweighed' | 'tie' | 'won';
+type ResultCode = 'landed' | 'nominated' | 'none' | 'only' | 'ruledOut' | 'tradeOff' | 'outweighed' | 'tie' | 'won' | 'wonMostly';
 
 export interface DecisionCaption {
   readonly code: 'start' | 'score' | 'sameScore' | 'preempt' | 'retry' | 'terminated' | FilterCode | ResultCode;
@@ -37,7 +37,8 @@ function resultCaption({ found: { attempt }, scene }: DecisionFrame): DecisionCa
   const preferred = scene.find(({ node, rejection }) => rejection && (node.preference ?? 0) > own);
   if (preferred?.rejection)
     return { code: 'ruledOut', params: { rival: preferred.node.name }, terms: { reason: preferred.rejection.plugin } };
-  return { code: attempt.feasibleNodes === 1 ? 'only' : attempt.tied > 1 ? 'tie' : 'won', params, terms };
+  const won = params.ahead < margin ? 'wonMostly' : 'won';
+  return { code: attempt.feasibleNodes === 1 ? 'only' : attempt.tied > 1 ? 'tie' : won, params, terms };
 }
 
 function stepCaption(frame: DecisionFrame): DecisionCaption {

@@ -16,7 +16,11 @@ import { factsOf } from './scores.ts';
 import { countedPods, podTags, tileMarks } from './tags.ts';
 import { legendOf, squareAt, squaresOf } from './tiles.ts';
 
-const container = (name: string, cpu: string, memory = '64Mi'): Container => ({ name, image: 'nginx:1.27', resources: { requests: { cpu, memory } } });
+const container = (name: string, cpu: string, memory = '64Mi'): Container => ({
+  name,
+  image: 'nginx:1.27',
+  resources: { requests: { cpu, memory } },
+});
 const machine = { cpu: '4', memory: '8Gi', pods: 110 };
 const labels = { app: 'web' };
 
@@ -45,12 +49,20 @@ class Cluster {
 
   deploy(spec: Partial<PodSpec>, replicas = 1): this {
     const template = { metadata: { labels }, spec: { containers: [container('app', '100m')], ...spec } };
-    const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: { replicas, selector: { matchLabels: labels }, template } };
+    const deployment = {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: 'web' },
+      spec: { replicas, selector: { matchLabels: labels }, template },
+    };
     return this.run('kubectl apply -f f.yaml', JSON.stringify(deployment));
   }
 
   attempts(afterUs?: number): readonly { readonly messageId: number; readonly atUs: number; readonly node: string }[] {
-    const answer = this.host.handle({ type: 'query', query: { type: 'attempts', pod: '', limit: 50, ...(afterUs !== undefined && { afterUs }) } });
+    const answer = this.host.handle({
+      type: 'query',
+      query: { type: 'attempts', pod: '', limit: 50, ...(afterUs !== undefined && { afterUs }) },
+    });
     return answer.type === 'attempts' ? answer.attempts : [];
   }
 
@@ -90,7 +102,10 @@ const resultOf = (found: FoundAttempt): DecisionFrame => frameOf(found, undefine
 const preferring = (weights: Readonly<Record<string, number>>): Partial<PodSpec> => ({
   affinity: {
     nodeAffinity: {
-      preferredDuringSchedulingIgnoredDuringExecution: Object.entries(weights).map(([key, weight]) => ({ weight, preference: { matchExpressions: [{ key, operator: 'Exists' }] } })),
+      preferredDuringSchedulingIgnoredDuringExecution: Object.entries(weights).map(([key, weight]) => ({
+        weight,
+        preference: { matchExpressions: [{ key, operator: 'Exists' }] },
+      })),
     },
   },
 });
@@ -105,7 +120,7 @@ describe('three small replicas', () => {
 
   test('there is a filter step although every node passes, and totals grow to the scheduler’s', () => {
     const frames = framesOf(found);
-    expect(frames.map((frame) => captionOf(frame).code)).toEqual(['start', 'passed', 'score', 'score', 'won']);
+    expect(frames.map((frame) => captionOf(frame).code)).toEqual(['start', 'passed', 'score', 'score', 'wonMostly']);
     const totals = frames.map(({ scene }) => scene.find(({ node }) => node.name === found.attempt.node)?.tally?.total);
     expect(totals).toEqual([undefined, undefined, (found.attempt.total ?? 0) - 200, found.attempt.total, found.attempt.total]);
   });
@@ -116,7 +131,7 @@ describe('three small replicas', () => {
   });
 
   test('columns are magnified for small requests only', () => {
-    expect(magnifiedTop(found.nodes, found.requests, 'memory')).toBe(128 * MEBI);
+    expect(magnifiedTop(found.nodes, found.requests, 'memory')).toBe(256 * MEBI);
     expect(magnifiedTop(found.nodes, { cpu: 1500, memory: 0 }, 'cpu')).toBeUndefined();
   });
 });
@@ -127,7 +142,12 @@ test('amounts keep the units of a manifest', () => {
 
 test('weights are traced to points, and the caption names the trade-off when the preferred node loses', () => {
   const cluster = new Cluster().run('kubectl label node node-1 ssd=1').run('kubectl label node node-2 fast=1');
-  const frame = resultOf(cluster.run('kubectl taint node node-1 old:PreferNoSchedule').deploy(preferring({ ssd: 80, fast: 20 })).found());
+  const frame = resultOf(
+    cluster
+      .run('kubectl taint node node-1 old:PreferNoSchedule')
+      .deploy(preferring({ ssd: 80, fast: 20 }))
+      .found(),
+  );
   const part = frame.scene[1]?.tally?.parts.find(({ plugin }) => plugin === 'NodeAffinity');
   expect(part).toMatchObject({ normalised: 25, weight: 2, points: 50 });
   expect(part && factsOf(part)).toEqual([{ code: 'weights', params: { raw: '20', best: 80 } }]);
@@ -140,21 +160,41 @@ test('weights are traced to points, and the caption names the trade-off when the
 
 test('the caption says when a filter ruled out the preferred node', () => {
   const cluster = new Cluster().run('kubectl label node node-1 ssd=1').run('kubectl cordon node-1');
-  expect(captionOf(resultOf(cluster.deploy(preferring({ ssd: 80 })).found()))).toMatchObject({ code: 'ruledOut', params: { rival: 'node-1' } });
+  expect(captionOf(resultOf(cluster.deploy(preferring({ ssd: 80 })).found()))).toMatchObject({
+    code: 'ruledOut',
+    params: { rival: 'node-1' },
+  });
 });
 
 test('soft constraints are never drawn as violations', () => {
   const term = { topologyKey: 'topology.kubernetes.io/zone', labelSelector: { matchLabels: labels } };
   const affinity = { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 10, podAffinityTerm: term }] } };
-  const found = new Cluster().deploy({ affinity, topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }] }, 2).found();
+  const found = new Cluster()
+    .deploy({ affinity, topologySpreadConstraints: [{ ...term, maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }] }, 2)
+    .found();
   const { scene, step } = resultOf(found);
   expect(regionsOf(found, scene).map(({ limit }) => limit)).toEqual([undefined, undefined, undefined]);
   expect(scene.flatMap((each) => countedPods(each, step))).toMatchObject([{ relation: 'ratherAway', highlight: undefined }]);
   expect(podTags(found).filter(({ isSoft }) => isSoft)).toHaveLength(2);
 });
 
+test('the skew of a zone is that after the pod has joined it', () => {
+  const spread = {
+    topologyKey: 'topology.kubernetes.io/zone',
+    labelSelector: { matchLabels: labels },
+    maxSkew: 1,
+    whenUnsatisfiable: 'DoNotSchedule',
+  } as const;
+  const found = new Cluster().deploy({ topologySpreadConstraints: [spread] }, 3).found();
+  const skews = regionsOf(found, resultOf(found).scene).map(({ limit }) => limit?.skew ?? -1);
+  expect(skews.toSorted((a, b) => a - b)).toEqual([0, 2, 2]);
+});
+
 describe('a pod with an init container and two containers', () => {
-  const spec = { initContainers: [container('migrate', '2', '32Mi')], containers: [container('app', '200m'), container('log', '50m', '16Mi')] };
+  const spec = {
+    initContainers: [container('migrate', '2', '32Mi')],
+    containers: [container('app', '200m'), container('log', '50m', '16Mi')],
+  };
   const cluster = new Cluster().deploy(spec);
   const found = cluster.found();
 
@@ -184,7 +224,9 @@ describe('a pod that every node rejects for another reason', () => {
   test('is placed by the commands of each remedy', async () => {
     const cluster = pending();
     const { attempt, pod } = cluster.found();
-    const plans = (await remediesOf(pendingOf(attempt)?.groups ?? [], cluster.trial())).flat().flatMap((remedy) => remedyPlan(pod, remedy) ?? []);
+    const plans = (await remediesOf(pendingOf(attempt)?.groups ?? [], cluster.trial()))
+      .flat()
+      .flatMap((remedy) => remedyPlan(pod, remedy) ?? []);
     expect(plans).toHaveLength(6);
     for (const commands of plans.map((plan) => plan.commands(''))) {
       const changed = commands.reduce((each, command) => each.run(command), pending());
@@ -205,13 +247,24 @@ test('no node is offered to a pod that it would not help', async () => {
 });
 
 test('with many nodes, the winner and one node for each reason are enlarged, and tiles keep their order', () => {
-  const cluster = new Cluster(12).run('kubectl label nodes node-2 node-5 node-10 node-11 node-12 disk=ssd').run('kubectl taint node node-5 gpu:NoSchedule');
+  const cluster = new Cluster(12)
+    .run('kubectl label nodes node-2 node-5 node-10 node-11 node-12 disk=ssd')
+    .run('kubectl taint node node-5 gpu:NoSchedule');
   const found = cluster.deploy({ nodeSelector: { disk: 'ssd' } }).found();
   const { scene } = resultOf(found);
   const { cards, tiles } = arrange(scene, { width: 750, height: 520 }, 0);
-  expect([tiles, ...cards.map(({ rejection, verdict }) => rejection?.plugin ?? verdict)]).toEqual(['below', 'chosen', 'feasible', 'NodeAffinity', 'TaintToleration']);
+  expect([tiles, ...cards.map(({ rejection, verdict }) => rejection?.plugin ?? verdict)]).toEqual([
+    'below',
+    'chosen',
+    'feasible',
+    'NodeAffinity',
+    'TaintToleration',
+  ]);
   expect(scene.map(({ node }) => node.name)).toEqual(Array.from({ length: 12 }, (_, i) => `node-${i + 1}`));
-  expect(tileMarks(found.pod, found.nodes).map(({ tag, nodes }) => [tag.text, nodes.size])).toEqual([['disk=ssd', 5], ['gpu', 1]]);
+  expect(tileMarks(found.pod, found.nodes).map(({ tag, nodes }) => [tag.text, nodes.size])).toEqual([
+    ['disk=ssd', 5],
+    ['gpu', 1],
+  ]);
   expect(legendOf(scene).map(({ count }) => count)).toEqual([1, 3, 7, 1]);
   expect([squaresOf(scene, [], 55).height, squareAt(25, 15, 55), squareAt(52, 5, 55)]).toEqual([30, 7, -1]);
 });

@@ -139,7 +139,9 @@ export function regionsOf({ attempt, pod }: Pick<FoundAttempt, 'attempt' | 'pod'
   const least = Number(reported[0]?.['least'] ?? Math.min(...regions.filter(({ name }) => name !== '').map(({ count }) => count)));
   return regions.map(({ name, nodes, count }) => {
     if (!constraint || name === '') return { name, nodes, count: undefined, limit: undefined };
-    const limit = { skew: Math.max(0, count + Number(reported[0]?.['self'] ?? 1) - least), max: constraint.maxSkew };
+    // Joining the only emptiest region raises the minimum too.
+    const raisesLeast = count === least && regions.filter((each) => each.name !== '' && each.count === least).length === 1;
+    const limit = { skew: raisesLeast ? 0 : Math.max(0, count + Number(reported[0]?.['self'] ?? 1) - least), max: constraint.maxSkew };
     return { name, nodes, count, limit: constraint.whenUnsatisfiable === 'DoNotSchedule' ? limit : undefined };
   });
 }

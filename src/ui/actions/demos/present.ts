@@ -2,7 +2,7 @@
 import { useCluster } from '../../../state/clusters/current.ts';
 import { saveCluster } from '../../../state/clusters/open.ts';
 import { changeDemo, useDemo } from '../../../state/demo.ts';
-import { openScheduling, useScheduling } from '../../../state/scheduling.ts';
+import { openScheduling, showPictureStep } from '../../../state/scheduling.ts';
 import { clearSelection, select } from '../../../state/selection.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { showView } from '../../../state/views.ts';
@@ -37,8 +37,8 @@ const hasEnded = (chapters: readonly Chapter[], index: number): boolean => isAtE
 
 /** Opens a scheduling decision at its last step, because a remote cannot step through it. */
 function showDecision(pod: string): void {
-  useScheduling.setState({ firstStep: Number.MAX_SAFE_INTEGER });
   openScheduling({ pod, tab: 'picture' });
+  showPictureStep(Number.MAX_SAFE_INTEGER);
 }
 
 /** Shows a chapter's file and selection, and the view that it or an earlier chapter names. */

@@ -11,12 +11,16 @@ const NO_ACTION = { position: -1, atUs: Number.MAX_SAFE_INTEGER };
 function FirstDecision({ position, atUs }: typeof NO_ACTION): null {
   const first = useAnswer({ type: 'attempts', pod: '', limit: 1, afterUs: atUs })?.attempts[0];
   useEffect(() => {
-    const { place, beside } = useScheduling.getState();
+    const { place, beside, pictureStep } = useScheduling.getState();
     const isNew = first !== undefined && first.atUs > atUs;
     if (!first || (place.pod !== '' && (!isNew || first.later))) return;
     const isFollowing = isNew && useWorld.getState().playing && place.tab === 'picture' && !beside;
     openScheduling({ pod: first.pod, messageId: first.messageId, tab: place.tab });
-    useScheduling.setState({ followed: isNew ? position : NO_ACTION.position, isFollowing });
+    useScheduling.setState({
+      followed: isNew ? position : NO_ACTION.position,
+      isFollowing,
+      pictureStep: place.pod === '' ? pictureStep : 0,
+    });
     playSequence(isFollowing);
   }, [first, position, atUs]);
   return null;

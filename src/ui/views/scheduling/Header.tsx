@@ -43,7 +43,7 @@ function Modes(): React.ReactNode {
   const current = useScheduling((state) => state.mode);
   const toggle = (mode: typeof current): void => {
     playSequence(false);
-    useScheduling.setState({ mode: mode === current ? 'watch' : mode });
+    useScheduling.setState({ mode: mode === current ? 'watch' : mode, ...(mode === 'predict' && { pictureStep: 0 }) });
   };
   return (['predict', 'whatIf'] as const).map((mode) => (
     <Button

@@ -30,7 +30,8 @@ import styles from './Scheduling.module.css';
 
 /** Shows one scheduling attempt as a picture or in detail. */
 export function SchedulingView(): React.JSX.Element {
-  const { pod, messageId, number } = useScheduling((state) => state.place);
+  const { pod, messageId, number, tab } = useScheduling((state) => state.place);
+  const hasDetails = tab !== 'picture';
   const answer = useAttempts(pod);
   const numbered = number === 0 ? undefined : answer?.attempts.find((each) => each.attempts === number);
   const newest = numbered ?? answer?.attempts.find((each) => !each.later) ?? answer?.attempts[0];
@@ -38,9 +39,14 @@ export function SchedulingView(): React.JSX.Element {
     // Pin the attempt once it is found, so that later attempts do not replace it.
     const { place } = useScheduling.getState();
     // The user may have selected another pod since this render.
-    if (place.messageId === 0 && place.pod === pod && pod !== '' && newest) openScheduling({ ...place, messageId: newest.messageId });
+    if (place.messageId === 0 && place.pod === pod && pod !== '' && newest)
+      useScheduling.setState({ place: { ...place, messageId: newest.messageId } });
   }, [pod, messageId, newest]);
   const shown = answer?.attempts.find((each) => each.messageId === messageId);
+  useEffect(makeRoom, []);
+  const presenter = usePreferences((state) => state.presenter);
+  // The picture fits any width, but the tables of Details need more with presenter mode's larger text.
+  useEffect(() => (hasDetails ? makeRoomAcross() : undefined), [hasDetails, presenter]);
   const [game, setGame] = useState<'closed' | 'open' | 'left'>('closed');
   if (game === 'open')
     return (
@@ -119,7 +125,7 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
         {t('loading')}
       </p>
     );
-  if (picture) return <Picture key={messageId} messageId={messageId} found={found} />;
+  if (picture) return <Picture key={messageId} messageId={messageId} found={found} attempts={attempts} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }
 
@@ -127,10 +133,6 @@ function DecisionTabs({ found, messageId, attempts }: AttemptsProps & { readonly
   const { t } = useTranslation('scheduling');
   const wanted = useScheduling((state) => state.place.tab);
   const told = useWalk(isTold);
-  const presenter = usePreferences((state) => state.presenter);
-  useEffect(makeRoom, []);
-  // Presenter mode's larger text needs more room.
-  useEffect(makeRoomAcross, [presenter]);
   const pending = found.attempt.outcome !== 'scheduled';
   const tabs: readonly Exclude<SchedulingTab, 'picture'>[] =
     pending && told ? ['steps', 'pending', 'whatIf', 'history', 'configuration'] : ['steps', 'whatIf', 'history', 'configuration'];

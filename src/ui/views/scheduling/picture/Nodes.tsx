@@ -6,7 +6,7 @@ import { arrange } from '../../../../view/scheduling/arrangement.ts';
 import { magnifiedTop } from '../../../../view/scheduling/blocks.ts';
 import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
 import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
-import { decidingScores } from '../../../../view/scheduling/scores.ts';
+import { contestOf, decidingScores } from '../../../../view/scheduling/scores.ts';
 import { tileMarks } from '../../../../view/scheduling/tags.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
 import type { Room } from '../../../diagram/Canvas.tsx';
@@ -59,7 +59,8 @@ export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, gue
     [onGuess],
   );
   const parts = decidingScores(found.attempt).length;
-  const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, picked);
+  const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
+  const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, { picked, rival });
   const [cpu, memory] = RESOURCES.map((resource) =>
     magnifiedTop(
       cards.map(({ node }) => node),
@@ -107,21 +108,11 @@ export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, gue
         } as const)
       : [];
   });
-  const sizes = {
-    '--cards': cardsPerRow,
-    '--card': `${cardPx}px`,
-    '--column': `${columnPx}px`,
-    '--parts': parts,
-  };
+  const sizes = { '--cards': cardsPerRow, '--card': `${cardPx}px`, '--column': `${columnPx}px`, '--parts': parts };
   return (
     <>
       <div className={styles['cluster']} data-tiles={tiles} style={sizes as React.CSSProperties}>
-        <div
-          className={styles['nodes']}
-          data-wide={isWide || undefined}
-          data-regions={regions && ''}
-          data-terse={isTerse || undefined}
-        >
+        <div className={styles['nodes']} data-wide={isWide || undefined} data-regions={regions && ''} data-terse={isTerse || undefined}>
           {regions?.map((region) => (
             <Zone
               key={region.name}

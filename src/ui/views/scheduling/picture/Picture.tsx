@@ -1,8 +1,8 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { FoundAttempt } from '../../../../protocol/index.ts';
+import type { AttemptSummary, FoundAttempt } from '../../../../protocol/index.ts';
 import { highlightFields } from '../../../../state/highlighted-fields.ts';
-import { openScheduling, useScheduling } from '../../../../state/scheduling.ts';
+import { openScheduling, showPictureStep as goTo, useScheduling } from '../../../../state/scheduling.ts';
 import { useSequencePlayer } from '../../../../state/sequence.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { captionOf } from '../../../../view/scheduling/caption.ts';
@@ -10,7 +10,7 @@ import { type DecisionFrame, decisionSteps, frameOf, preemptionStory } from '../
 import { openInNodeView } from '../../../actions/open-node.ts';
 import { Canvas } from '../../../diagram/Canvas.tsx';
 import { isTyping } from '../../../kit/shortcuts.ts';
-import { useAttempt, useAttempts } from '../data.ts';
+import { useAttempt } from '../data.ts';
 import { Steps } from '../Steps.tsx';
 import { useCaption, useLabel } from './labels.ts';
 import { Nodes } from './Nodes.tsx';
@@ -47,13 +47,11 @@ function useBlame({ found: { attempt }, scene, step }: DecisionFrame): void {
 function Story({ found: actual, messageId, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
-  const { mode, beside, firstStep, isFollowing } = useScheduling();
+  const { mode, beside, pictureStep, isFollowing } = useScheduling();
   const isPlaying = useSequencePlayer((state) => state.playing);
   const whatIf = useWhatIf(actual, messageId, mode === 'whatIf');
   const [found, then] = whatIf ? [whatIf.result, undefined] : [actual, landing];
   const steps = useMemo(() => decisionSteps(found, then), [found, then]);
-  const [wanted, goTo] = useState(firstStep);
-  useEffect(() => useScheduling.setState({ firstStep: 0 }), []);
   const [guess, setGuess] = useState('');
   if (guess !== '' && mode !== 'predict') setGuess('');
   const onGuess = useCallback((node: string) => {
@@ -61,7 +59,7 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
     goTo(1);
   }, []);
   const isAsking = mode === 'predict' && guess === '';
-  const index = isAsking ? 0 : Math.min(whatIf || beside ? Infinity : wanted, steps.length - 1);
+  const index = isAsking ? 0 : Math.min(whatIf || beside ? Infinity : pictureStep, steps.length - 1);
   const frame = useMemo(() => frameOf(found, then, steps.slice(0, index + 1)), [found, then, steps, index]);
   useBlame(frame);
   const { pod, node, detail, preemption } = frame.found.attempt;
@@ -90,7 +88,7 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
               highlight={index === 0 ? 'now' : isResult && !node ? 'refused' : undefined}
               onDoubleClick={() => openInNodeView(`pods/${pod}`)}
             >
-              {!whatIf && <Queue keys={queue} current={place} onRestart={() => goTo(0)} />}
+              {!whatIf && <Queue keys={queue} current={place} />}
             </WaitingPod>
             <Nodes frame={frame} actual={actual} room={room} whatIf={whatIf} guess={guess} onGuess={isAsking ? onGuess : undefined} />
             {isPending && !whatIf && <Remedies found={actual} messageId={messageId} hasLabel={room.height > 400} />}
@@ -111,15 +109,14 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
 }
 
 /** Draws a scheduling attempt on the nodes, step by step. An attempt that is part of a preemption shows the whole preemption. */
-export function Picture({ found, messageId }: Props): React.ReactNode {
-  const answer = useAttempts(found.attempt.pod);
-  const story = preemptionStory(answer?.attempts ?? [], messageId);
+export function Picture({ found, messageId, attempts }: Props & { readonly attempts: readonly AttemptSummary[] }): React.ReactNode {
+  const story = preemptionStory(attempts, messageId);
   const firstId = story?.first ?? messageId;
   const earlier = useAttempt(firstId === messageId ? 0 : firstId);
   const landing = useAttempt(story?.landing ?? 0);
   // Open the picture once all its steps have loaded, and keep it open if the pod is bound later.
   const [opened, setOpened] = useState(false);
-  if (!opened && answer && (!story?.landing || landing)) setOpened(true);
+  if (!opened && (!story?.landing || landing)) setOpened(true);
   if (!opened) return undefined;
   if (firstId === messageId || earlier === 'gone')
     return <Story found={found} messageId={messageId} landing={firstId === messageId && landing !== 'gone' ? landing : undefined} />;

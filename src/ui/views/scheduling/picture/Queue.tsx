@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { openScheduling, useScheduling } from '../../../../state/scheduling.ts';
+import { openScheduling } from '../../../../state/scheduling.ts';
 import { playSequence } from '../../../../state/sequence.ts';
 import { useWorld } from '../../../../state/store.ts';
 import { useAnswer } from '../../../actions/useAnswer.ts';
@@ -23,16 +23,13 @@ export function useQueue(pod: FoundAttempt['pod']): readonly string[] {
 interface Props {
   readonly keys: readonly string[];
   readonly current: number;
-  readonly onRestart: () => void;
 }
 
-export function Queue({ keys, current, onRestart }: Props): React.ReactNode {
+export function Queue({ keys, current }: Props): React.ReactNode {
   const { t } = useTranslation('scheduling');
   if (keys.length < 2 || current === -1) return undefined;
   const playAll = (): void => {
-    if (current === 0) onRestart();
-    else openScheduling({ pod: keys[0] ?? '' });
-    useScheduling.setState({ isFollowing: false });
+    openScheduling({ pod: keys[0] ?? '' });
     playSequence(true);
   };
   const start = Math.max(0, Math.min(current - MAX_SHOWN / 2, keys.length - MAX_SHOWN));
