@@ -20,6 +20,7 @@ import { Header } from './Header.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
 import { PendingTab } from './PendingTab.tsx';
 import { Picture } from './picture/Picture.tsx';
+import { useQueue } from './picture/Queue.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
 import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
@@ -99,6 +100,8 @@ interface AttemptsProps {
 function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: string }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const found = useAttempt(messageId);
+  // Asked here, so that the queue is known when the next pod's picture opens.
+  const queue = useQueue(pod);
   const picture = useScheduling((state) => state.place.tab === 'picture');
   useEffect(() => {
     if (found && found !== 'gone') takeUp(messageId, found);
@@ -125,7 +128,7 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
         {t('loading')}
       </p>
     );
-  if (picture) return <Picture key={messageId} messageId={messageId} found={found} attempts={attempts} />;
+  if (picture) return <Picture key={messageId} messageId={messageId} found={found} attempts={attempts} queue={queue} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }
 

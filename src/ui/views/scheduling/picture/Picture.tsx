@@ -14,7 +14,7 @@ import { useAttempt } from '../data.ts';
 import { Steps } from '../Steps.tsx';
 import { useCaption, useLabel } from './labels.ts';
 import { Nodes } from './Nodes.tsx';
-import { Queue, useQueue } from './Queue.tsx';
+import { Queue } from './Queue.tsx';
 import { Remedies } from './Remedies.tsx';
 import { Sliders } from './Sliders.tsx';
 import { WaitingPod } from './Tags.tsx';
@@ -30,6 +30,7 @@ function focusOnMount(element: HTMLElement | null): void {
 interface Props {
   readonly found: FoundAttempt;
   readonly messageId: number;
+  readonly queue: readonly string[];
 }
 
 /** Highlights, in the editor, the pod fields that made the current filter reject nodes. */
@@ -44,7 +45,7 @@ function useBlame({ found: { attempt }, scene, step }: DecisionFrame): void {
   }, [attempt.pod, joined]);
 }
 
-function Story({ found: actual, messageId, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
+function Story({ found: actual, messageId, queue, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const { mode, beside, pictureStep, isFollowing } = useScheduling();
@@ -68,7 +69,6 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
     isResult && guess && (guess === node || detail?.best.includes(guess) ? t('picture.right') : t('picture.wrong', { node: guess }));
   const caption = [useCaption(captionOf(frame)), verdict].filter(Boolean).join(' ');
   const isPending = useWorld(({ model }) => model.pods.get(pod)?.node === '') && isResult && !node && !preemption?.nominated;
-  const queue = useQueue(actual.pod);
   const place = queue.indexOf(pod);
   const nextPod = place === -1 || mode !== 'watch' || (isFollowing && isPlaying) ? undefined : queue[place + 1];
   const names = steps.map(({ kind, plugin }) =>
@@ -109,7 +109,7 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
 }
 
 /** Draws a scheduling attempt on the nodes, step by step. An attempt that is part of a preemption shows the whole preemption. */
-export function Picture({ found, messageId, attempts }: Props & { readonly attempts: readonly AttemptSummary[] }): React.ReactNode {
+export function Picture({ found, messageId, queue, attempts }: Props & { readonly attempts: readonly AttemptSummary[] }): React.ReactNode {
   const story = preemptionStory(attempts, messageId);
   const firstId = story?.first ?? messageId;
   const earlier = useAttempt(firstId === messageId ? 0 : firstId);
@@ -118,7 +118,7 @@ export function Picture({ found, messageId, attempts }: Props & { readonly attem
   const [opened, setOpened] = useState(false);
   if (!opened && (!story?.landing || landing)) setOpened(true);
   if (!opened) return undefined;
-  if (firstId === messageId || earlier === 'gone')
-    return <Story found={found} messageId={messageId} landing={firstId === messageId && landing !== 'gone' ? landing : undefined} />;
-  return earlier && <Story key={firstId} found={earlier} messageId={firstId} landing={landing === 'gone' ? undefined : landing} />;
+  const [first, id] = firstId === messageId || earlier === 'gone' ? [found, messageId] : [earlier, firstId];
+  const then = landing === 'gone' || id !== firstId ? undefined : landing;
+  return first && <Story key={id} found={first} messageId={id} queue={queue} landing={then} />;
 }

@@ -1,6 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { workloadOf } from '../../../../base/workload.ts';
-import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { openScheduling } from '../../../../state/scheduling.ts';
 import { playSequence } from '../../../../state/sequence.ts';
 import { useWorld } from '../../../../state/store.ts';
@@ -13,11 +11,11 @@ const MAX_ATTEMPTS = 200;
 const MAX_SHOWN = 6;
 
 /** The keys of the pods of the same workload, in the order in which the scheduler took them. */
-export function useQueue(pod: FoundAttempt['pod']): readonly string[] {
+export function useQueue(pod: string): readonly string[] {
   const pods = useWorld((state) => state.model.pods);
   const attempts = useAnswer({ type: 'attempts', pod: '', limit: MAX_ATTEMPTS })?.attempts ?? [];
-  const workload = workloadOf(pod);
-  return [...new Set(attempts.map((each) => each.pod).toReversed())].filter((key) => pods.get(key)?.workload === workload);
+  const workload = pods.get(pod)?.workload;
+  return [...new Set(attempts.map((each) => each.pod).toReversed())].filter((key) => workload && pods.get(key)?.workload === workload);
 }
 
 interface Props {
