@@ -51,7 +51,7 @@ const SELECTORS = new Map<string, (object: Exposable, kind: string) => Labels | 
 
 function portsOf({ spec = {} }: Exposable, kind: string): readonly Port[] {
   if (kind === 'Service') return spec.ports ?? [];
-  const { containers = [] } = (kind === 'Pod' ? spec : spec.template?.spec) ?? {};
+  const containers = (kind === 'Pod' ? spec : spec.template?.spec)?.containers ?? [];
   return containers.flatMap(({ ports = [] }) => ports.map(({ containerPort, protocol }) => ({ port: containerPort, protocol })));
 }
 

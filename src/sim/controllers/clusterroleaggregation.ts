@@ -15,7 +15,9 @@ const NAME = 'clusterrole-aggregation-controller';
 const rolesIn = (scope: Scope): ClusterRole[] => [...scope.informer('clusterroles').objects.values()] as ClusterRole[];
 
 function verdict(role: ClusterRole, scope: Scope): Verdict {
-  const { aggregationRule, rules: own = [] } = role;
+  const { aggregationRule } = role;
+  // A role without rules is stored with null.
+  const own = role.rules ?? [];
   if (!aggregationRule) return END;
   const name = keyOf(role);
   const others = rolesIn(scope)

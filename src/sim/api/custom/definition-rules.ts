@@ -141,8 +141,8 @@ const webhookClient: Rules<WebhookClientConfig, Context> = [
     {
       url: (url, { path, errors }) => validateWebhookUrl(url, path, errors),
       // A real server passes name and namespace the wrong way round.
-      service: ({ name = '', namespace = '', path, port = 0 }, at) =>
-        validateWebhookService(name, namespace, path, port, at.path, at.errors),
+      service: ({ name, namespace, path, port = 0 }, at) =>
+        validateWebhookService(name ?? '', namespace ?? '', path, port, at.path, at.errors),
     },
   ),
   { caBundle: optional((bundle, { path, errors, context }) => context.old?.isEstablished && validateCaBundle(bundle, path, errors)) },

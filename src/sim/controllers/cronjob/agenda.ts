@@ -10,7 +10,7 @@ import type { Chore, Notice } from './chores.ts';
 import type { Timetable } from './schedule.ts';
 import { backlogOf, timetableOf, untilNextUs } from './ticks.ts';
 
-export type AgendaItem = (cronJob: CronJob) => readonly Chore[];
+type AgendaItem = (cronJob: CronJob) => readonly Chore[];
 
 const MAX_MISSED = 100;
 const DOCS = 'https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/';

@@ -33,7 +33,7 @@ function lastUpTo(ticks: Ticks | undefined, nowUs: number): number | undefined {
 }
 
 /** The ticks between a starting point and now. */
-export interface Backlog {
+interface Backlog {
   /** An estimate from the distance of the first two ticks; undefined if the schedule has no such ticks. */
   readonly count: number | undefined;
   readonly latestUs?: number;
