@@ -1,5 +1,15 @@
 // Browser benchmarks. Their dependencies load lazily, so that they do not fill the heap of the other benchmarks.
+import { VIEW_NAMES, type ViewId } from '../src/protocol/index.ts';
 import type { Benchmark } from './lib.ts';
+
+function frameRows(view: ViewId): readonly Benchmark[] {
+  const name = view === 'flow' ? 'page: p95 frame' : `page: p95 frame, ${view.charAt(0).toUpperCase()}${view.slice(1)} view`;
+  const row = { unit: 'ms', better: 'lower' } as const;
+  return [
+    { ...row, name: `${name}, default scene playing`, limit: 20, run: async () => (await import('./browser.ts')).defaultSceneMs(view) },
+    { ...row, name: `${name}, 100 nodes and 1,000 pods`, limit: 33, run: async () => (await import('./browser.ts')).busySceneMs(view) },
+  ];
+}
 
 export const benchmarks: readonly Benchmark[] = [
   { name: 'page: first usable view', unit: 's', better: 'lower', run: async () => (await import('./browser.ts')).firstViewSeconds() },
@@ -17,34 +27,7 @@ export const benchmarks: readonly Benchmark[] = [
     better: 'lower',
     run: async () => (await import('./browser.ts')).embedEditorShare(),
   },
-  {
-    name: 'page: p95 frame, default scene playing',
-    unit: 'ms',
-    limit: 20,
-    better: 'lower',
-    run: async () => (await import('./browser.ts')).defaultSceneMs('flow'),
-  },
-  {
-    name: 'page: p95 frame, 100 nodes and 1,000 pods',
-    unit: 'ms',
-    limit: 33,
-    better: 'lower',
-    run: async () => (await import('./browser.ts')).busySceneMs('flow'),
-  },
-  {
-    name: 'page: p95 frame, Apps view, default scene playing',
-    unit: 'ms',
-    limit: 20,
-    better: 'lower',
-    run: async () => (await import('./browser.ts')).defaultSceneMs('apps'),
-  },
-  {
-    name: 'page: p95 frame, Apps view, 100 nodes and 1,000 pods',
-    unit: 'ms',
-    limit: 33,
-    better: 'lower',
-    run: async () => (await import('./browser.ts')).busySceneMs('apps'),
-  },
+  ...VIEW_NAMES.flatMap(frameRows),
   {
     name: 'decision: p95 what-if redraw, 100 nodes',
     unit: 'ms',
