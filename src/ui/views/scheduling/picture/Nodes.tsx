@@ -11,7 +11,8 @@ import { tileMarks } from '../../../../view/scheduling/tags.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
 import type { Room } from '../../../diagram/Canvas.tsx';
 import { Chip, Note, Zone } from '../../../diagram/Card.tsx';
-import { Edges } from '../../../diagram/Edge.tsx';
+import { Edges, type Link } from '../../../diagram/Edge.tsx';
+import type { Ghost } from './Columns.tsx';
 import { NodeCard } from './NodeCard.tsx';
 import { Tiles } from './Tiles.tsx';
 import { Toggles } from './Toggles.tsx';
@@ -47,6 +48,18 @@ function RegionLabel({ name, count, limit, isJudged }: Region & { readonly isJud
   );
 }
 
+function ghostOf({ pod, requests }: FoundAttempt, cards: readonly SceneNode[]): Ghost {
+  const nodes = cards.map(({ node }) => node);
+  const tops = { cpu: magnifiedTop(nodes, requests, 'cpu'), memory: magnifiedTop(nodes, requests, 'memory') };
+  return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops };
+}
+
+function linksTo(cards: readonly SceneNode[], isDecided: boolean, prefix: string): readonly Link[] {
+  return cards
+    .filter(({ verdict }) => verdict === (isDecided ? 'chosen' : 'feasible'))
+    .map(({ node }) => ({ from: 'pod', to: prefix + node.name, route: 'down', state: isDecided ? 'now' : undefined }));
+}
+
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
 export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, guess, onGuess }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
@@ -61,53 +74,21 @@ export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, gue
   const parts = decidingScores(found.attempt).length;
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, { picked, rival });
-  const [cpu, memory] = RESOURCES.map((resource) =>
-    magnifiedTop(
-      cards.map(({ node }) => node),
-      found.requests,
-      resource,
-    ),
-  );
-  const tops = { cpu, memory };
-  const magnified = RESOURCES.flatMap((resource) => (tops[resource] ? amountText(resource, tops[resource]) : []));
-  const ghost = {
-    ...found.requests,
-    workload: workloadOf(found.pod),
-    priority: found.pod.spec?.priority,
-    tops,
-    letters,
-    onResize: whatIf?.resize,
-  };
+  const ghost = { ...ghostOf(found, cards), letters, onResize: whatIf?.resize };
+  const magnified = RESOURCES.flatMap((resource) => (ghost.tops?.[resource] ? amountText(resource, ghost.tops[resource]) : []));
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   const regions = !tiles && scene.some(({ node }) => node.region) ? regionsOf(found, scene) : undefined;
   const card = (each: SceneNode): React.JSX.Element => {
     const { name } = each.node;
     const tags = whatIf && <Toggles found={actual} name={name} whatIf={whatIf} onToggle={() => setPicked(name)} />;
+    const events = { onSelect: onGuess && (() => pick(name)), onDoubleClick: () => openInNodeView(`nodes//${name}`) };
     return (
-      <NodeCard
-        key={name}
-        scene={each}
-        ghost={ghost}
-        step={step}
-        tags={tags}
-        onSelect={onGuess && (() => pick(name))}
-        onDoubleClick={() => openInNodeView(`nodes//${name}`)}
-      >
+      <NodeCard key={name} scene={each} ghost={ghost} step={step} tags={tags} {...events}>
         {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
       </NodeCard>
     );
   };
-  const links = cards.slice(0, cardsPerRow).flatMap(({ node, verdict }) => {
-    const isLinked = verdict === 'chosen' || (verdict === 'feasible' && step.kind !== 'result');
-    return isLinked
-      ? ({
-          from: 'pod',
-          to: regions ? `over ${node.name}` : node.name,
-          route: 'down',
-          state: verdict === 'chosen' ? 'now' : undefined,
-        } as const)
-      : [];
-  });
+  const links = linksTo(cards.slice(0, cardsPerRow), step.kind === 'result', regions ? 'over ' : '');
   const sizes = { '--cards': cardsPerRow, '--card': `${cardPx}px`, '--column': `${columnPx}px`, '--parts': parts };
   return (
     <>
