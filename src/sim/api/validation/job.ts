@@ -115,7 +115,10 @@ const update: UpdateRules<Job> = [
     true: {
       spec: {
         template: {
-          spec: when((next, { old = next }) => !jsonEqual(withoutPlacement(next), withoutPlacement(old)), fixedAs('core.PodSpec')),
+          spec: when(
+            (next, { old = next }) => !next.containers || !jsonEqual(withoutPlacement(next), withoutPlacement(old)),
+            invalid('field is immutable', (pod) => internalForm(pod, 'core.PodSpec')),
+          ),
         },
       },
     },
