@@ -38,7 +38,17 @@ export function FuturePicture({ name, frame: { pods, morePods, requests }, rows,
             pod={pod}
             anchor={key}
             size="line"
-            aside={pod.phase === 'Running' ? traffic && <Cpu traffic={traffic} /> : pod.status === 'Running' ? pod.phase : pod.status}
+            aside={
+              pod.phase === 'Running' ? (
+                <>
+                  {pod.version} {traffic && <Cpu traffic={traffic} />}
+                </>
+              ) : pod.status === 'Running' ? (
+                pod.phase
+              ) : (
+                pod.status
+              )
+            }
             controls={traffic && <Share traffic={traffic} />}
             data-older={isOriginal || undefined}
             onDoubleClick={undefined}
