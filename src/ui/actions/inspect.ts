@@ -12,11 +12,6 @@ export function inspectObject(key: string): void {
   openInspector();
 }
 
-export function inspectPod(key: string): void {
-  select({ type: 'object', key: `pods/${key}` });
-  openInspector();
-}
-
 export function inspectNode(name: string): void {
   select({ type: 'object', key: `nodes//${name}` });
   openInspector();

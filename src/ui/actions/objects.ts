@@ -1,9 +1,9 @@
 // The actions behind clicks in the Apps view.
 import { create } from 'zustand';
 import type { AppObject } from '../../protocol/index.ts';
-import { clearSelection, select } from '../../state/selection.ts';
+import { clearSelection } from '../../state/selection.ts';
 import { world } from '../../state/store.ts';
-import { closeInspector, openInspector, showTerminalBeside } from './layout.ts';
+import { closeInspector, showTerminalBeside } from './layout.ts';
 import { notify, reasonOf } from '../kit/notices.ts';
 import { quote } from '../../shell/tokens.ts';
 
@@ -22,11 +22,6 @@ export function runCommandLine(line: string): void {
     ({ start }) => start(line),
     (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
   );
-}
-
-export function inspect(key: string): void {
-  select({ type: 'object', key });
-  openInspector();
 }
 
 const FIRST_RATE = 10;

@@ -46,7 +46,7 @@ describe('validation of the built-in kinds', () => {
   it.each([...new Set(examples.map(({ kind }) => kind))])('keeps the errors and warnings of %s, in order', (name) => {
     for (const example of examples.filter(({ kind }) => kind === name)) {
       const { errors, warnings, ...input } = example;
-      expect(judge(byKind(example.apiVersion, name) as Kind, example), JSON.stringify(input)).toEqual({ errors, warnings });
+      expect({ input, ...judge(byKind(example.apiVersion, name) as Kind, example) }).toEqual({ input, errors, warnings });
     }
   });
 });

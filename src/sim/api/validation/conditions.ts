@@ -1,8 +1,6 @@
 // The rules for the standard form of status conditions.
 import type { Condition } from '../generated/types.ts';
 import type { Rules } from './engine.ts';
-import { validate } from './engine.ts';
-import type { Errors, Path } from './field.ts';
 import { matches, qualifiedName, textFormat } from './names.ts';
 import { atLeast, each, format, maxBytes, oneOf, required, unique } from './rules.ts';
 
@@ -26,7 +24,3 @@ export const conditions: Rules<readonly Condition[]> = each({
   reason: required(format(reason), maxBytes(1024)),
   message: maxBytes(32768),
 });
-
-export function validateConditions(list: readonly Condition[], path: Path, errors: Errors): void {
-  validate(conditions, list, errors, { path });
-}
