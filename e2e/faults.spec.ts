@@ -90,7 +90,7 @@ test(
       await leader.click();
       await page.getByTestId('component-power').click();
       await expect(page.locator('[data-testid^="member-"][data-role="candidate"]')).toHaveCount(1);
-      await expect(page.getByTestId('narrator')).toContainText('etcd has no quorum');
+      await expect(page.getByTestId('narrator')).toContainText('etcd lacks its quorum');
       await expectAccessible(page);
       await page.getByTestId(first).click();
       await page.getByTestId('component-power').click();

@@ -73,9 +73,11 @@ export function portraitFrameFor(width: number, height: number): Frame {
 export function frameFor(width: number, height: number, presenter: boolean): Frame {
   const base = presenter ? PRESENTER_ZOOM : 1;
   const wanted = Math.max(base, Math.min(width / DEFAULT_SIZE.width, height / DEFAULT_SIZE.height, LARGEST.zoom * base));
-  const best = VARIANTS.map((each) => ({ ...each, zoom: Math.min(wanted, width / each.width, height / each.height) })).reduce((a, b) =>
-    b.zoom > a.zoom ? b : a,
-  );
+  // In a tall space the low variant would be a row of thin columns.
+  const suitable = VARIANTS.filter(({ variant }) => variant !== 'low' || height < width);
+  const best = suitable
+    .map((each) => ({ ...each, zoom: Math.min(wanted, width / each.width, height / each.height) }))
+    .reduce((a, b) => (b.zoom > a.zoom ? b : a));
   const zoom = Math.max(SMALLEST_ZOOM, best.zoom);
   const size = {
     width: clamp(Math.floor(width / zoom), best.width, LARGEST.width),

@@ -47,12 +47,13 @@ beforeEach(() => {
   state = new ShellState();
 });
 
-async function type(text: string, signal = new AbortController().signal): Promise<string> {
+async function type(text: string, signal = new AbortController().signal, onShown?: (shown: string) => unknown): Promise<string> {
   const parsed = parseLine(text);
   if (parsed.kind !== 'script') throw new Error(parsed.kind);
   let shown = '';
   await runScript(parsed.script, { around, state, signal }, (said) => {
     shown = said.map(({ stdout, stderr }) => stdout + (stderr && `! ${stderr}`)).join('');
+    onShown?.(shown);
   });
   return shown;
 }
@@ -218,8 +219,7 @@ describe('the shell', () => {
 
   it('repeats a command with watch until interrupted', async () => {
     const control = new AbortController();
-    const watching = type('watch -n 1 kubectl get pods', control.signal);
-    setTimeout(() => control.abort(), 20);
+    const watching = type('watch -n 1 kubectl get pods', control.signal, (shown) => shown.includes(PODS) && control.abort());
     expect(await watching).toBe(`Every 2.0s: kubectl get pods\n\n${PODS}`);
   });
 });
