@@ -1,27 +1,124 @@
-// kubectl debug: starts a debug container in a running pod, in a copy of it, or on a node (models kubectl's pkg/cmd/debug).
+// kubectl debug: checks the flags, makes the debug container, and carries out the plan for each object.
 import { isObject } from '../../base/is-object.ts';
-import type { Container, EphemeralContainer, JsonObject, Pod } from '../../sim/api/generated/types.ts';
-import { safeEncodeString } from '../../sim/api/hash.ts';
+import type { Container, JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import { parseImageName } from '../../sim/api/image-name.ts';
+import { apiVersionOf } from '../../sim/api/meta.ts';
 import { applyStrategicMergePatch } from '../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../sim/api/schema.ts';
-import { createRequest, deleteRequest, patchRequest } from '../../sim/client/requests.ts';
+import { parseYaml } from '../../sim/api/yaml.ts';
 import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { parseYaml } from '../../sim/api/yaml.ts';
+import type { Mapping } from '../mapping.ts';
 import { readFileText } from '../paths.ts';
-import { containersOf, objectNamed } from '../pods.ts';
-import type { Task } from '../program.ts';
+import { objectNamed } from '../pods.ts';
+import { raise } from '../proposals.ts';
+import type { Objection } from '../proposals.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { attachWhenRunning } from './attach-when-running.ts';
-import { withHostAccess, profileOf, withSecurityContext, stripPodCopy } from './debug-profiles.ts';
+import { PLANS, pairsOf } from './debug-plans.ts';
+import { profileOf, withSecurityContext } from './debug-profiles.ts';
 import type { Style } from './debug-profiles.ts';
 
-const PODS = { group: '', version: 'v1', resource: 'pods' };
-const PULL_POLICIES = ['', 'Always', 'IfNotPresent', 'Never'];
+const namesOf = ({ words, dash }: Shell): readonly string[] => (dash < 0 ? words : words.slice(0, dash));
+const argsOf = ({ words, dash }: Shell): readonly string[] => (dash < 0 ? [] : words.slice(dash));
+const quoted = (text: string): string => JSON.stringify(text);
+
+function say(shell: Shell, notice: string | undefined): void {
+  if (notice !== undefined && !shell.flags.on('quiet')) shell.print(notice);
+}
+
+/** The flags that are in use. `ARGS` and `NAME` stand for the words after and before `--`. */
+function featuresOf(shell: Shell): ReadonlySet<string> {
+  const { flags } = shell;
+  return new Set([
+    ...['container', 'copy-to', 'image', 'target'].filter((name) => flags.text(name) !== ''),
+    ...['attach', 'replace', 'same-node', 'stdin', 'tty'].filter((name) => flags.on(name)),
+    ...(flags.has('set-image') ? ['set-image'] : []),
+    ...(argsOf(shell).length > 0 ? ['ARGS'] : []),
+    ...(namesOf(shell).length > 0 || hasFiles(shell) ? ['NAME'] : []),
+  ]);
+}
+
+/** Objects to a command line that has all the features in `present` and none in `absent`. */
+const forbid =
+  (present: readonly string[], absent: readonly string[], message: string): Objection =>
+  (shell) => {
+    const features = featuresOf(shell);
+    return present.every((each) => features.has(each)) && !absent.some((each) => features.has(each)) && message;
+  };
+
+const imageProblem = (image: string, where = ''): string | false =>
+  !parseImageName(image) && `invalid image name ${quoted(image)}${where}: invalid reference format`;
+
+/** The objections and notices, strongest first. */
+const CHECKS: readonly Objection[] = [
+  ({ flags }) => void profileOf(flags),
+  forbid(['attach'], ['image', 'container'], 'you must specify --container or create a new container using --image in order to attach.'),
+  forbid(['copy-to'], ['image', 'set-image', 'ARGS'], 'you must specify --image, --set-image or command arguments.'),
+  forbid(['copy-to', 'ARGS'], ['image', 'container'], 'you must specify an existing container or a new image when specifying args.'),
+  ...['replace', 'same-node', 'set-image'].map((name) => forbid([name], ['copy-to'], `--${name} may only be used with --copy-to.`)),
+  forbid([], ['copy-to', 'image'], 'you must specify --image when not using --copy-to.'),
+  ({ flags }) => flags.text('image') !== '' && imageProblem(flags.text('image')),
+  forbid([], ['NAME'], 'NAME or filename is required for debug'),
+  ({ flags }) =>
+    !['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')) &&
+    `invalid image pull policy: ${flags.text('image-pull-policy')}`,
+  ({ flags }) =>
+    [...new Map(pairsOf(flags, 'set-image'))].map(([name, image]) => imageProblem(image, ` for container ${quoted(name)}`)).find(Boolean),
+  forbid(['copy-to', 'target'], [], '--target is incompatible with --copy-to. Use --share-processes instead.'),
+  (shell) =>
+    shell.flags.text('target') !== '' &&
+    say(
+      shell,
+      `Targeting container ${quoted(shell.flags.text('target'))}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
+    ),
+  forbid(['tty'], ['stdin'], '-i/--stdin is required for containers with -t/--tty=true'),
+  (shell) =>
+    shell.flags.text('profile') === 'legacy' &&
+    shell.printStderr(
+      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
+    ),
+];
+
+function withCustomProfile(shell: Shell, container: Container): Container {
+  const file = shell.flags.text('custom');
+  if (file === '') return container;
+  const text = readFileText(shell, file, (problem) => `must pass a container spec json file for custom profile: open ${file}: ${problem}`);
+  const yaml = parseYaml(text);
+  const patch = yaml.problem ? undefined : yaml.value;
+  if (!isObject(patch))
+    throw new KubectlError(`${file} does not contain a valid container spec: ${yaml.problem?.message ?? 'expected a map of fields'}`);
+  if (['command', 'image', 'lifecycle', 'name', 'volumeDevices'].some((field) => field in patch))
+    throw new KubectlError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
+  const schema = schemaOf('io.k8s.api.core.v1.Container');
+  return applyStrategicMergePatch(container as unknown as JsonObject, patch, schema) as unknown as Container;
+}
+
+/** Lays the flags, the profile and the custom profile over a base. */
+function debugContainer(shell: Shell, base: Container, style: Style): Container {
+  const { flags } = shell;
+  const [args, image, imagePullPolicy] = [argsOf(shell), flags.text('image'), flags.text('image-pull-policy')];
+  const env = pairsOf(flags, 'env').map(([name, value]) => ({ name, value }));
+  const { args: _, ...withoutArgs } = base;
+  const container = {
+    ...(args.length === 0 ? base : flags.on('arguments-only') ? { ...base, args } : { ...withoutArgs, command: args }),
+    ...(env.length > 0 && { env }),
+    ...(image !== '' && { image }),
+    ...(imagePullPolicy !== '' && { imagePullPolicy }),
+    stdin: flags.on('stdin'),
+    tty: flags.on('tty'),
+  } as Container;
+  return withCustomProfile(shell, withSecurityContext(container, profileOf(flags), style));
+}
+
+function styleFor({ flags }: Shell, { group, version, kind }: Mapping): Style {
+  if (kind === 'Node') return 'node';
+  if (kind === 'Pod') return flags.text('copy-to') === '' ? 'ephemeral' : 'copy';
+  throw new KubectlError(`"${apiVersionOf(group, version)}, Kind=${kind}" not supported by debug`);
+}
 
 export const debug: Command = {
   name: 'debug',
@@ -35,11 +132,7 @@ export const debug: Command = {
     bool('replace'),
     flag('env', 'array'),
     flag('image'),
-    bool('keep-labels'),
-    bool('keep-annotations'),
-    bool('keep-liveness'),
-    bool('keep-readiness'),
-    bool('keep-startup'),
+    ...['labels', 'annotations', 'liveness', 'readiness', 'startup'].map((what) => bool(`keep-${what}`)),
     flag('keep-init-containers', 'bool', { initial: 'true' }),
     flag('set-image', 'array'),
     flag('image-pull-policy'),
@@ -54,210 +147,16 @@ export const debug: Command = {
     flag('pod-running-timeout', 'duration', { initial: '1m0s' }),
   ],
   *run(shell) {
-    const { words, dash } = shell;
-    const names = dash < 0 ? words : words.slice(0, dash);
-    profileOf(shell.flags);
-    check(shell, names);
-    for (const name of names.length === 0 ? [''] : names) {
-      const {
-        target: { kind },
-        object,
-      } = yield* objectNamed(shell, [name]);
-      if (kind.kind !== 'Pod' && kind.kind !== 'Node')
-        throw new KubectlError(`"${kind.group === '' ? '' : `${kind.group}/`}${kind.version}, Kind=${kind.kind}" not supported by debug`);
-      const made = yield* kind.kind === 'Node'
-        ? debugNode(shell, object.metadata.name ?? '')
-        : shell.flags.text('copy-to') === ''
-          ? debugInPod(shell, object)
-          : debugPodCopy(shell, object);
-      const isAttached = shell.flags.on('attach') || (!shell.flags.has('attach') && shell.flags.on('stdin'));
-      if (isAttached && made.container !== '') yield* attachWhenRunning(shell, made.pod, made.container);
+    raise(CHECKS, shell);
+    const attaches = shell.flags.on(shell.flags.has('attach') ? 'attach' : 'stdin');
+    for (const name of namesOf(shell).length > 0 ? namesOf(shell) : ['']) {
+      const subject = yield* objectNamed(shell, [name]);
+      const style = styleFor(shell, subject.target.kind);
+      const { notice, base, requests } = PLANS[style](shell, subject);
+      say(shell, notice);
+      const answers: Pod[] = [];
+      for (const request of requests(base ? [debugContainer(shell, base, style)] : [])) answers.push(yield* fetch<Pod>(shell, request));
+      if (attaches && base && answers[0]) yield* attachWhenRunning(shell, answers[0], base.name);
     }
   },
 };
-
-const argumentsOf = ({ words, dash }: Shell): readonly string[] => (dash < 0 ? [] : words.slice(dash));
-
-/** Validates the command line before any request is sent. Throws KubectlError. */
-function check(shell: Shell, names: readonly string[]): void {
-  const { flags } = shell;
-  const [image, copy, hasArguments] = [flags.text('image'), flags.text('copy-to'), argumentsOf(shell).length > 0];
-  const refuse = (isWrong: boolean, message: string): void => {
-    if (isWrong) throw new KubectlError(message);
-  };
-  refuse(
-    flags.on('attach') && image === '' && flags.text('container') === '',
-    'you must specify --container or create a new container using --image in order to attach.',
-  );
-  refuse(
-    copy !== '' && image === '' && !flags.has('set-image') && !hasArguments,
-    'you must specify --image, --set-image or command arguments.',
-  );
-  refuse(
-    copy !== '' && hasArguments && flags.text('container') === '' && image === '',
-    'you must specify an existing container or a new image when specifying args.',
-  );
-  for (const name of ['replace', 'same-node']) refuse(copy === '' && flags.on(name), `--${name} may only be used with --copy-to.`);
-  refuse(copy === '' && flags.has('set-image'), '--set-image may only be used with --copy-to.');
-  refuse(copy === '' && image === '', 'you must specify --image when not using --copy-to.');
-  refuse(image !== '' && !parseImageName(image), `invalid image name ${JSON.stringify(image)}: invalid reference format`);
-  refuse(names.length === 0 && !hasFiles(shell), 'NAME or filename is required for debug');
-  refuse(!PULL_POLICIES.includes(flags.text('image-pull-policy')), `invalid image pull policy: ${flags.text('image-pull-policy')}`);
-  for (const [name, other] of imagesOf(shell))
-    refuse(
-      !parseImageName(other),
-      `invalid image name ${JSON.stringify(other)} for container ${JSON.stringify(name)}: invalid reference format`,
-    );
-  const target = flags.text('target');
-  refuse(target !== '' && copy !== '', '--target is incompatible with --copy-to. Use --share-processes instead.');
-  if (target !== '')
-    printUnlessQuiet(
-      shell,
-      `Targeting container ${JSON.stringify(target)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
-    );
-  refuse(flags.on('tty') && !flags.on('stdin'), '-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.text('profile') === 'legacy')
-    shell.printStderr(
-      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
-    );
-}
-
-const printUnlessQuiet = (shell: Shell, text: string): void => {
-  if (!shell.flags.on('quiet')) shell.print(text);
-};
-
-/** Parses the `a=b,c=d` values of a repeatable flag. */
-const pairsOf = (texts: readonly string[]): readonly (readonly [string, string])[] =>
-  texts.flatMap((text) => text.split(',')).map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]);
-const imagesOf = ({ flags }: Shell): ReadonlyMap<string, string> => new Map(pairsOf(flags.all('set-image')));
-
-/** Picks a five-character suffix for `debugger-` that no container of the pod uses yet. */
-function suffix({ unixUs }: Shell, pod?: Pod): string {
-  for (let number = unixUs; ; number++) {
-    const text = safeEncodeString(String(number).slice(-5));
-    if (!pod || !containersOf(pod).some(({ name }) => name === `debugger-${text}`)) return text;
-  }
-}
-
-function nameFor(shell: Shell, pod: Pod): string {
-  const given = shell.flags.text('container');
-  if (given !== '') return given;
-  const name = `debugger-${suffix(shell, pod)}`;
-  printUnlessQuiet(shell, `Defaulting debug container name to ${name}.`);
-  return name;
-}
-
-/** Overrides a container's fields from the command line. */
-function withFlagOverrides(shell: Shell, before: Container): Container {
-  const { flags } = shell;
-  const [args, image, pull] = [argumentsOf(shell), flags.text('image'), flags.text('image-pull-policy')];
-  const env = pairsOf(flags.all('env')).map(([name, value]) => ({ name, value }));
-  const { command, args: oldArgs, ...rest } = before;
-  const kept = { ...(command && { command }), ...(oldArgs && { args: oldArgs }) };
-  const run = args.length === 0 ? kept : flags.on('arguments-only') ? { ...kept, args } : { command: args };
-  return {
-    ...rest,
-    ...run,
-    ...(env.length > 0 && { env }),
-    ...(image !== '' && { image }),
-    ...(pull !== '' && { imagePullPolicy: pull as NonNullable<Container['imagePullPolicy']> }),
-    stdin: flags.on('stdin'),
-    tty: flags.on('tty'),
-  };
-}
-
-/** Applies the profile's security settings, then the --custom overrides. */
-function applyProfile<C extends Container | EphemeralContainer>(shell: Shell, container: C, style: Style): C {
-  const made = withSecurityContext(container, profileOf(shell.flags), style);
-  const file = shell.flags.text('custom');
-  if (file === '') return made;
-  const text = readFileText(shell, file, (problem) => `must pass a container spec json file for custom profile: open ${file}: ${problem}`);
-  const parsed = parseYaml(text);
-  if (parsed.problem || !isObject(parsed.value))
-    throw new KubectlError(`${file} does not contain a valid container spec: ${parsed.problem?.message ?? 'expected a map of fields'}`);
-  const custom = parsed.value as JsonObject;
-  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in custom))
-    throw new KubectlError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
-  return applyStrategicMergePatch(made as unknown as JsonObject, custom, schemaOf('io.k8s.api.core.v1.Container')) as unknown as C;
-}
-
-interface DebugTarget {
-  readonly pod: Pod;
-  readonly container: string;
-}
-
-function* debugInPod(shell: Shell, pod: Pod): Task<DebugTarget> {
-  const name = nameFor(shell, pod);
-  const target = shell.flags.text('target');
-  const container = applyProfile<EphemeralContainer>(
-    shell,
-    { ...withFlagOverrides(shell, { name, terminationMessagePolicy: 'File' }), ...(target !== '' && { targetContainerName: target }) },
-    'ephemeral',
-  );
-  const order = [...(pod.spec?.ephemeralContainers ?? []), container].map((each) => ({ name: each.name }));
-  const spec = { '$setElementOrder/ephemeralContainers': order, ephemeralContainers: [container] };
-  const { namespace = '', name: podName = '' } = pod.metadata;
-  return {
-    pod: yield* fetch<Pod>(shell, patchRequest(PODS, namespace, podName, 'strategic', { spec }, 'ephemeralcontainers')),
-    container: name,
-  };
-}
-
-function* debugPodCopy(shell: Shell, pod: Pod): Task<DebugTarget> {
-  const { flags } = shell;
-  const { namespace = '', labels, annotations } = pod.metadata;
-  const { ephemeralContainers: _, nodeName, ...spec } = pod.spec ?? { containers: [] };
-  const images = imagesOf(shell);
-  const copied: Pod = {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name: flags.text('copy-to'), namespace, ...(labels && { labels }), ...(annotations && { annotations }) },
-    spec: {
-      ...spec,
-      ...(flags.on('same-node') && nodeName !== undefined && { nodeName }),
-      ...(flags.has('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
-      containers: spec.containers.map((container) => ({
-        ...container,
-        image: images.get(container.name) ?? images.get('*') ?? container.image ?? '',
-      })),
-    },
-  };
-  const made = withDebugger(shell, copied);
-  const created = yield* fetch<Pod>(shell, createRequest(PODS, made.pod as unknown as JsonObject, namespace));
-  if (flags.on('replace')) yield* fetch(shell, deleteRequest(PODS, namespace, pod.metadata.name ?? '', { gracePeriodSeconds: 0 }));
-  return { pod: created, container: made.container };
-}
-
-/** Adds a debug container to the pod copy, or modifies the named container. Throws KubectlError. */
-function withDebugger(shell: Shell, copied: Pod): DebugTarget {
-  const { containers } = copied.spec ?? { containers: [] };
-  const wanted = shell.flags.text('container');
-  const known = containers.find(({ name }) => name === wanted);
-  if (!known && shell.flags.text('image') === '') {
-    if (shell.flags.has('set-image')) return { pod: copied, container: '' };
-    throw new KubectlError('you must specify image when creating new container');
-  }
-  const before = known ?? { name: nameFor(shell, copied), terminationMessagePolicy: 'File' };
-  const free = stripPodCopy({ ...copied, spec: { ...copied.spec, containers: known ? containers : [...containers, before] } }, shell.flags);
-  const changed = (free.spec?.containers ?? []).map((each) =>
-    each.name === before.name ? applyProfile(shell, withFlagOverrides(shell, each), 'copy') : each,
-  );
-  return { pod: { ...free, spec: { ...free.spec, containers: changed } }, container: before.name };
-}
-
-function* debugNode(shell: Shell, node: string): Task<DebugTarget> {
-  const container = shell.flags.text('container') || 'debugger';
-  const name = `node-debugger-${node}-${suffix(shell)}`;
-  printUnlessQuiet(shell, `Creating debugging pod ${name} with container ${container} on node ${node}.`);
-  const spec = withHostAccess(
-    {
-      containers: [applyProfile(shell, withFlagOverrides(shell, { name: container, terminationMessagePolicy: 'File' }), 'node')],
-      nodeName: node,
-      restartPolicy: 'Never',
-      tolerations: [{ operator: 'Exists' }],
-    },
-    profileOf(shell.flags),
-  );
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } }, spec };
-  return { pod: yield* fetch<Pod>(shell, createRequest(PODS, pod as unknown as JsonObject, shell.namespace)), container };
-}

@@ -1,0 +1,112 @@
+// What kubectl debug does in each style, as a plan: what it says, the container that it starts from, and the requests. Nothing is sent here.
+import type { Container, Pod } from '../../sim/api/generated/types.ts';
+import { safeEncodeString } from '../../sim/api/hash.ts';
+import { PODS } from '../../sim/api/resources.ts';
+import { createRequest, deleteRequest } from '../../sim/client/requests.ts';
+import type { RequestSpec } from '../../sim/client/requests.ts';
+import { KubectlError } from '../errors.ts';
+import type { Flags } from '../flags.ts';
+import { containersOf } from '../pods.ts';
+import type { NamedObject } from '../pods.ts';
+import { patchOf } from '../proposals.ts';
+import type { Shell } from '../shell.ts';
+import { profileOf, stripPodCopy, withHostAccess } from './debug-profiles.ts';
+import type { Style } from './debug-profiles.ts';
+
+interface Plan {
+  readonly notice?: string;
+  /** What the debug container is made from. Absent if there is to be none. */
+  readonly base?: Container & { readonly targetContainerName?: string };
+  /** Takes the debug container, if any. The first request is answered with the pod that has it. */
+  readonly requests: (made: readonly Container[]) => readonly RequestSpec[];
+}
+
+/** The `name=value` pairs of an array flag. */
+export const pairsOf = (flags: Flags, name: string): readonly (readonly [string, string])[] =>
+  flags
+    .all(name)
+    .flatMap((value) => value.split(','))
+    .map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]);
+
+const suffixAt = (unixUs: number): string => safeEncodeString(String(unixUs).slice(-5));
+const blank = (name: string): Container => ({ name, terminationMessagePolicy: 'File' });
+
+/** A container to add to a pod. Without --container, it gets a name that the pod does not have yet. */
+function newcomer({ flags, unixUs }: Shell, pod: Pod): { readonly base: Container; readonly notice?: string } {
+  if (flags.text('container') !== '') return { base: blank(flags.text('container')) };
+  const taken = new Set(containersOf(pod).map(({ name }) => name));
+  for (let n = unixUs; ; n++) {
+    const name = `debugger-${suffixAt(n)}`;
+    if (!taken.has(name)) return { base: blank(name), notice: `Defaulting debug container name to ${name}.` };
+  }
+}
+
+function copyOf({ metadata: { namespace, labels, annotations }, spec }: Pod, flags: Flags): Pod {
+  const { ephemeralContainers: _, nodeName, ...kept } = spec ?? { containers: [] };
+  const images = new Map(pairsOf(flags, 'set-image'));
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: flags.text('copy-to'), namespace, ...(labels && { labels }), ...(annotations && { annotations }) },
+    spec: {
+      ...kept,
+      ...(flags.on('same-node') && nodeName !== undefined && { nodeName }),
+      ...(flags.has('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
+      containers: (kept.containers ?? []).map((each) => ({ ...each, image: images.get(each.name) ?? images.get('*') ?? each.image ?? '' })),
+    },
+  };
+}
+
+/** Puts each container in the place of the one with its name, or else at the end. */
+function withContainers(pod: Pod, made: readonly Container[]): Pod {
+  const byName = new Map([...(pod.spec?.containers ?? []), ...made].map((each) => [each.name, each]));
+  return { ...pod, spec: { ...pod.spec, containers: [...byName.values()] } };
+}
+
+export const PLANS: Readonly<Record<Style, (shell: Shell, subject: NamedObject) => Plan>> = {
+  ephemeral(shell, { target, object }) {
+    const { base, notice } = newcomer(shell, object);
+    const targetContainerName = shell.flags.text('target');
+    return {
+      notice,
+      base: { ...base, ...(targetContainerName !== '' && { targetContainerName }) },
+      requests(made) {
+        const order = [...(object.spec?.ephemeralContainers ?? []), ...made].map(({ name }) => ({ name }));
+        const spec = { '$setElementOrder/ephemeralContainers': order, ephemeralContainers: made };
+        return [patchOf(target, 'strategic', { spec }, 'ephemeralcontainers')];
+      },
+    };
+  },
+
+  copy(shell, { target: { namespace, name }, object }) {
+    const { flags } = shell;
+    const whole = copyOf(object, flags);
+    const stripped = stripPodCopy(whole, flags);
+    const existing = stripped.spec?.containers.find((each) => each.name === flags.text('container'));
+    const start = existing ? { base: existing } : flags.text('image') !== '' && newcomer(shell, whole);
+    if (!start && !flags.has('set-image')) throw new KubectlError('you must specify image when creating new container');
+    return {
+      ...start,
+      requests: (made) => [
+        createRequest(PODS, start ? withContainers(stripped, made) : whole, namespace),
+        ...(flags.on('replace') ? [deleteRequest(PODS, namespace, name, { gracePeriodSeconds: 0 })] : []),
+      ],
+    };
+  },
+
+  node({ flags, unixUs, namespace }, { target: { name: nodeName } }) {
+    const base = blank(flags.text('container') || 'debugger');
+    const metadata = { name: `node-debugger-${nodeName}-${suffixAt(unixUs)}`, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } };
+    return {
+      notice: `Creating debugging pod ${metadata.name} with container ${base.name} on node ${nodeName}.`,
+      base,
+      requests(containers) {
+        const spec = withHostAccess(
+          { containers, nodeName, restartPolicy: 'Never', tolerations: [{ operator: 'Exists' }] },
+          profileOf(flags),
+        );
+        return [createRequest(PODS, { apiVersion: 'v1', kind: 'Pod', metadata, spec }, namespace)];
+      },
+    };
+  },
+};
