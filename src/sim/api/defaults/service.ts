@@ -1,38 +1,64 @@
-// The default values of a Service.
-import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
+// A Service's defaults. Most of them depend on its type or its session affinity.
+import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../generated/types.ts';
 import { isExternallyAccessible } from '../service-exposure.ts';
-import { change, mapItems, fill, omitField } from './fill.ts';
+import { change, fill, mapItems, omitField } from './fill.ts';
 
-const affinitySeconds = 10_800;
+/** Rows of a field, its default, and what counts as missing. A default of undefined leaves the field alone. */
+type Defaults<T> = readonly {
+  [K in keyof T]-?: readonly [field: K, value: (object: T) => T[K] | undefined, missing: 'blank' | 'unset'];
+}[keyof T][];
 
-function defaultPort(port: ServicePort): ServicePort {
-  const typed = fill(port, { protocol: 'TCP' });
-  return typed.targetPort ? typed : { ...typed, targetPort: typed.port };
-}
+const withDefaults = <T extends object>(object: T, defaults: Defaults<T>): T =>
+  defaults.reduce((before, [field, valueOf, missing]) => {
+    const isMissing = missing === 'blank' ? !before[field] : (before[field] ?? undefined) === undefined;
+    const value = isMissing ? valueOf(before) : undefined;
+    return value === undefined || value === before[field] ? before : { ...before, [field]: value };
+  }, object);
 
-function defaultAffinity(before: ServiceSpec): ServiceSpec {
-  const spec = before.sessionAffinity ? before : { ...before, sessionAffinity: 'None' as const };
-  if (spec.sessionAffinity === 'None') return omitField(spec, 'sessionAffinityConfig');
-  if (spec.sessionAffinity !== 'ClientIP' || spec.sessionAffinityConfig?.clientIP?.timeoutSeconds !== undefined) return spec;
-  return { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: affinitySeconds } } };
-}
+const PORT: Defaults<ServicePort> = [
+  ['protocol', () => 'TCP' as const, 'unset'],
+  ['targetPort', ({ port }) => port, 'blank'],
+];
+const INGRESS: Defaults<LoadBalancerIngress> = [['ipMode', ({ ip }) => (ip ? 'VIP' : undefined), 'unset']];
+const AFFINITY: Defaults<ServiceSpec> = [['sessionAffinity', () => 'None' as const, 'blank']];
+const EXPOSURE: Defaults<ServiceSpec> = [
+  ['type', () => 'ClusterIP' as const, 'blank'],
+  ['externalTrafficPolicy', (spec) => (isExternallyAccessible(spec) ? 'Cluster' : undefined), 'blank'],
+];
 
-function defaultSpec(before: ServiceSpec): ServiceSpec {
-  let spec = defaultAffinity(before);
-  if (!spec.type) spec = { ...spec, type: 'ClusterIP' };
-  spec = change(spec, 'ports', (ports) => mapItems(ports, defaultPort));
-  if (isExternallyAccessible(spec) && !spec.externalTrafficPolicy) spec = { ...spec, externalTrafficPolicy: 'Cluster' };
-  if (spec.type === 'NodePort' || spec.type === 'LoadBalancer' || spec.type === 'ClusterIP')
-    spec = fill(spec, { internalTrafficPolicy: 'Cluster' });
-  return spec.type === 'LoadBalancer' ? fill(spec, { allocateLoadBalancerNodePorts: true }) : spec;
-}
+const BY_TYPE = new Map<string | undefined, Partial<ServiceSpec>>([
+  ['ClusterIP', { internalTrafficPolicy: 'Cluster' }],
+  ['NodePort', { internalTrafficPolicy: 'Cluster' }],
+  ['LoadBalancer', { internalTrafficPolicy: 'Cluster', allocateLoadBalancerNodePorts: true }],
+]);
 
-export function defaultService(before: Service): Service {
-  const service = change(before, 'spec', defaultSpec);
-  if (service.spec?.type !== 'LoadBalancer') return service;
-  return change(service, 'status', (status) =>
-    change(status, 'loadBalancer', (balancer) =>
-      change(balancer, 'ingress', (list) => mapItems(list, (ingress) => (ingress.ip ? fill(ingress, { ipMode: 'VIP' }) : ingress))),
-    ),
+type Layer = (spec: ServiceSpec) => ServiceSpec;
+
+const BY_AFFINITY = new Map<string | undefined, Layer>([
+  ['None', (spec) => omitField(spec, 'sessionAffinityConfig')],
+  [
+    'ClientIP',
+    (spec) =>
+      typeof spec.sessionAffinityConfig?.clientIP?.timeoutSeconds === 'number'
+        ? spec
+        : { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } },
+  ],
+]);
+
+/** New fields appear in the object in this order. */
+const LAYERS: readonly Layer[] = [
+  (spec) => change(spec, 'ports', (ports) => mapItems(ports, (port) => withDefaults(port, PORT))),
+  (spec) => withDefaults(spec, AFFINITY),
+  (spec) => BY_AFFINITY.get(spec.sessionAffinity)?.(spec) ?? spec,
+  (spec) => withDefaults(spec, EXPOSURE),
+  (spec) => fill(spec, BY_TYPE.get(spec.type) ?? {}),
+];
+
+/** Returns the same object if nothing changes. */
+export function defaultService(service: Service): Service {
+  const result = change(service, 'spec', (spec) => LAYERS.reduce((before, layer) => layer(before), spec));
+  if (result.spec?.type !== 'LoadBalancer') return result;
+  return change(result, 'status', (status) =>
+    change(status, 'loadBalancer', (balancer) => change(balancer, 'ingress', (all) => mapItems(all, (one) => withDefaults(one, INGRESS)))),
   );
 }

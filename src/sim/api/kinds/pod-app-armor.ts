@@ -1,58 +1,51 @@
-// Copies AppArmor profiles from the deprecated annotations to their fields (models applyAppArmorVersionSkew).
-import type { AppArmorProfile, Container, Pod, PodSpec } from '../generated/types.ts';
+// The deprecated AppArmor annotations of a new pod, which are copied to its containers' fields and earn a warning.
 import { change, mapItems } from '../defaults/fill.ts';
-import { jsonEqual } from '../json-equal.ts';
+import type { AppArmorProfile, Container, Pod } from '../generated/types.ts';
 import { metadataPath } from '../validation/metadata.ts';
 import { appArmorPrefix } from '../validation/pod-annotations.ts';
 
-const annotationsPath = metadataPath.child('annotations');
-const maxProfileLength = 4095;
-
-function profileOf(annotation: string): AppArmorProfile | undefined {
-  if (annotation === 'unconfined') return { type: 'Unconfined' };
-  if (annotation === 'runtime/default') return { type: 'RuntimeDefault' };
-  const name = annotation.startsWith('localhost/') ? annotation.slice('localhost/'.length) : '';
-  return name === '' || name.trim() !== name || name.length > maxProfileLength ? undefined : { type: 'Localhost', localhostProfile: name };
+interface Annotation {
+  readonly key: string;
+  readonly container: Container;
+  /** Undefined if the text names no valid profile. */
+  readonly profile: AppArmorProfile | undefined;
 }
 
-function hasAnnotations(pod: Pod): boolean {
-  for (const key in pod.metadata.annotations) if (key.startsWith(appArmorPrefix)) return pod.spec?.os?.name !== 'windows';
-  return false;
+const MAX_PROFILE_LENGTH = 4095;
+
+function profileNamed(text: string): AppArmorProfile | undefined {
+  const [, name = ''] = /^localhost\/(.*)$/s.exec(text) ?? [];
+  if (name !== '' && name === name.trim() && name.length <= MAX_PROFILE_LENGTH) return { type: 'Localhost', localhostProfile: name };
+  return text === 'runtime/default' ? { type: 'RuntimeDefault' } : text === 'unconfined' ? { type: 'Unconfined' } : undefined;
 }
 
-/** Copies the AppArmor annotations into their fields. */
-export function withAppArmorFields(pod: Pod): Pod {
-  if (!hasAnnotations(pod)) return pod;
-  const own = pod.spec?.securityContext?.appArmorProfile;
-  const withField = (container: Container): Container => {
-    const annotation = pod.metadata.annotations?.[appArmorPrefix + container.name];
-    if (annotation === undefined || container.securityContext?.appArmorProfile !== undefined) return container;
-    const profile = profileOf(annotation);
-    return profile === undefined || jsonEqual(profile, own)
-      ? container
-      : { ...container, securityContext: { ...container.securityContext, appArmorProfile: profile } };
-  };
-  return change(pod, 'spec', (spec) =>
-    change(
-      change(spec, 'containers', (list) => mapItems(list, withField)),
-      'initContainers',
-      (list) => mapItems(list, withField),
-    ),
-  );
-}
-
-/** Warns about AppArmor annotations that have no matching field. */
-export function appArmorWarnings(pod: Pod): readonly string[] {
-  if (!hasAnnotations(pod)) return [];
-  const spec: PodSpec = pod.spec ?? { containers: [] };
-  const own = spec.securityContext?.appArmorProfile;
-  return [...(spec.initContainers ?? []), ...spec.containers].flatMap(({ name, securityContext }) => {
-    const key = appArmorPrefix + name;
-    const annotation = pod.metadata.annotations?.[key];
-    if (annotation === undefined || securityContext?.appArmorProfile !== undefined) return [];
-    const profile = profileOf(annotation);
-    return profile !== undefined && jsonEqual(profile, own)
-      ? []
-      : [annotationsPath.key(key).warning('deprecated since v1.30; use the "appArmorProfile" field instead')];
+/** The annotations that no field overrides, and that do not just repeat the pod's own profile. */
+function annotationsInEffect({ metadata: { annotations }, spec }: Pod): readonly Annotation[] {
+  if (!annotations || !spec || spec.os?.name === 'windows') return [];
+  const inherited = spec.securityContext?.appArmorProfile;
+  return [...(spec.initContainers ?? []), ...(spec.containers ?? [])].flatMap((container) => {
+    const key = appArmorPrefix + container.name;
+    const text = annotations[key];
+    if (text === undefined || container.securityContext?.appArmorProfile) return [];
+    const profile = profileNamed(text);
+    const isRepeated = profile && profile.type === inherited?.type && profile.localhostProfile === inherited.localhostProfile;
+    return isRepeated ? [] : [{ key, container, profile }];
   });
+}
+
+export const appArmorWarnings = (pod: Pod): readonly string[] =>
+  annotationsInEffect(pod).map(({ key }) =>
+    metadataPath.child('annotations').key(key).warning('deprecated since v1.30; use the "appArmorProfile" field instead'),
+  );
+
+/** Returns the same pod if no annotation sets a field. */
+export function withAppArmorFields(pod: Pod): Pod {
+  const found = annotationsInEffect(pod);
+  if (found.length === 0) return pod;
+  const confine = (containers: readonly Container[]): readonly Container[] =>
+    mapItems(containers, (each) => {
+      const appArmorProfile = found.find(({ container }) => container === each)?.profile;
+      return appArmorProfile ? { ...each, securityContext: { ...each.securityContext, appArmorProfile } } : each;
+    });
+  return change(pod, 'spec', (spec) => change(change(spec, 'initContainers', confine), 'containers', confine));
 }

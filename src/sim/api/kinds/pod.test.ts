@@ -1,9 +1,10 @@
 // The errors and warnings that the API server gives for pods, in the order in which it reports them.
 import { describe, expect, it } from 'vitest';
 import { decodeValue } from '../decode.ts';
-import type { Json } from '../generated/types.ts';
+import type { Json, Pod } from '../generated/types.ts';
 import type { ApiObject, FieldError } from '../meta.ts';
 import { schemaOf } from '../schema.ts';
+import { appArmorWarnings, withAppArmorFields } from './pod-app-armor.ts';
 import { podKind } from './pod.ts';
 
 const ctx = { now: '2026-01-01T00:00:00Z', dryRun: false };
@@ -133,5 +134,22 @@ describe('a stored pod', () => {
     };
     expect(restarted('OnFailure')).toEqual([]);
     expect(restarted('Never')).toEqual(['status.containerStatuses[0].state: Forbidden: may not be transitioned to non-terminated state']);
+  });
+});
+
+describe('an AppArmor annotation', () => {
+  const key = 'container.apparmor.security.beta.kubernetes.io/web';
+  const unconfined = { securityContext: { appArmorProfile: { type: 'Unconfined' } } };
+
+  it.each<readonly [string, string, object, object | undefined, number]>([
+    ['sets the field', 'localhost/p', {}, { type: 'Localhost', localhostProfile: 'p' }, 1],
+    ['only warns if it names no profile', 'localhost/', {}, undefined, 1],
+    ["yields to the container's field", 'runtime/default', withContainer(unconfined), { type: 'Unconfined' }, 0],
+    ["is ignored if it repeats the pod's field", 'unconfined', unconfined, undefined, 0],
+    ['is ignored on Windows', 'unconfined', { os: { name: 'windows' } }, undefined, 0],
+  ])('%s', (_, text, spec, profile, warnings) => {
+    const pod = { ...received(spec), metadata: { name: 'p', annotations: { [key]: text } } } as Pod;
+    expect(withAppArmorFields(pod).spec?.containers[0]?.securityContext?.appArmorProfile).toEqual(profile);
+    expect(appArmorWarnings(pod)).toHaveLength(warnings);
   });
 });

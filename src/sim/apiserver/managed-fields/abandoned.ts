@@ -12,7 +12,7 @@ export function withoutAbandoned(whole: Part, previous: FieldSet, owned: FieldSe
   for (const [element, part] of partsOf(whole)) {
     const isNeeded = (): boolean => isHollow(part) || (covers(owned, element, part) && !isVacant(part, below(owned, element)));
     if (covers(previous, element, part) && !isNeeded()) replacements.set(element, undefined);
-    else if (previous.children.has(element)) {
+    else if (below(previous, element).size > 0) {
       const rest = withoutAbandoned(part, below(previous, element), below(owned, element));
       if (rest !== part.value) replacements.set(element, rest);
     }
@@ -28,11 +28,11 @@ export function withoutAbandoned(whole: Part, previous: FieldSet, owned: FieldSe
   return Object.fromEntries(members.filter(([, value]) => value !== undefined));
 }
 
-const below = (set: FieldSet, element: PathElement): FieldSet => set.children.get(element) ?? EMPTY_SET;
+const below = (set: FieldSet, element: PathElement): FieldSet => set.get(element)?.below ?? EMPTY_SET;
 
 /** A set covers its paths, and the declared members that lead to them. */
 function covers(set: FieldSet, element: PathElement, { role }: Part): boolean {
-  return set.members.has(element) || (role === 'declared' && set.children.has(element));
+  return role === 'declared' ? set.has(element) : set.get(element)?.isIn === true;
 }
 
 /** Whether a part has no field that anybody could own, like `containers: []`. */
@@ -44,7 +44,7 @@ function isHollow(part: Part): boolean {
 function isVacant(whole: Part, owned: FieldSet): boolean {
   if (whole.role !== 'declared' || whole.value === null) return false;
   const parts = [...partsOf(whole)];
-  if (shapeOfPart(whole) === 'list') return !parts.some(([element]) => owned.members.has(element));
+  if (shapeOfPart(whole) === 'list') return !parts.some(([element]) => owned.get(element)?.isIn);
   const relevant = parts.filter(([element, part]) => covers(owned, element, part) || isHollow(part));
   return relevant.length > 0 && relevant.every(([element, part]) => isHollow(part) || isVacant(part, below(owned, element)));
 }

@@ -1,206 +1,143 @@
-// Sets of field paths (models structured-merge-diff's fieldpath.Set and the FieldsV1 format).
+// An immutable set of paths into an object, stored as a tree in which paths share their prefixes.
+import { isObject } from '../../../base/is-object.ts';
+import { memoize } from '../../../base/memoize.ts';
 import { byKey, compare } from '../../../base/order.ts';
-import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { goJson, goQuote, goValue } from '../../../go/format.ts';
+import type { Json, JsonObject } from '../../api/generated/types.ts';
 
-/** One step of a path as FieldsV1 writes it: `f:name`, `k:{"name":"app"}`, `v:"x"`, `i:0`. */
+/** One step, as FieldsV1 spells it: `f:name`, `k:{"port":80}`, `v:"value"` or `i:3`. */
 export type PathElement = string;
 export type Path = readonly PathElement[];
 
-/**
- * A set of paths as a tree: `members` are the paths that end here, `children` those that continue. A set is only mutated while it is built,
- * and no child is empty.
- */
-export class FieldSet {
-  readonly members = new Set<PathElement>();
-  readonly children = new Map<PathElement, FieldSet>();
+/** Whether the path that ends here is a member, and the members that continue it. A branch always has one or the other. */
+interface Branch {
+  readonly isIn: boolean;
+  readonly below: FieldSet;
+}
+export type FieldSet = ReadonlyMap<PathElement, Branch>;
+export type DraftSet = Map<PathElement, Branch>;
 
-  get empty(): boolean {
-    return this.members.size === 0 && this.children.size === 0;
-  }
+export const EMPTY_SET: FieldSet = new Map();
+const LEAF: Branch = { isIn: true, below: EMPTY_SET };
 
-  /** Only for use while building the set. */
-  setChild(element: PathElement, child: FieldSet | undefined): void {
-    if (child && !child.empty) this.children.set(element, child);
-  }
+/** Adds a branch to a set that is being built, unless it would hold no path. */
+export function addBranch(draft: DraftSet, element: PathElement, isIn: boolean, below = EMPTY_SET): void {
+  if (below.size > 0) draft.set(element, { isIn, below });
+  else if (isIn) draft.set(element, LEAF);
 }
 
-export const EMPTY_SET = new FieldSet();
+/** The regions of a Venn diagram that an operation keeps. With `prunes`, a member of `b` also drops everything below it. */
+type Regions = Readonly<Partial<Record<'onlyA' | 'both' | 'onlyB' | 'prunes', boolean>>>;
 
-export function fieldElement(name: string): PathElement {
-  return `f:${name}`;
-}
-
-export function setOf(...paths: readonly Path[]): FieldSet {
-  const set = new FieldSet();
-  for (const path of paths) insert(set, path);
-  return set;
-}
-
-function insert(set: FieldSet, path: Path): void {
-  let at = set;
-  path.forEach((element, i) => {
-    if (i === path.length - 1) {
-      at.members.add(element);
-      return;
+function combine(a: FieldSet, b: FieldSet, keep: Regions): FieldSet {
+  if (b.size === 0) return keep.onlyA ? a : EMPTY_SET;
+  if (a.size === 0) return keep.onlyB ? b : EMPTY_SET;
+  const result: DraftSet = new Map(keep.onlyB ? b : undefined);
+  for (const [element, ours] of a) {
+    const theirs = b.get(element);
+    if (theirs === undefined) {
+      if (keep.onlyA) result.set(element, ours);
+    } else if (!(keep.prunes && theirs.isIn)) {
+      const isIn = ours.isIn ? (theirs.isIn ? keep.both : keep.onlyA) : theirs.isIn && keep.onlyB;
+      addBranch(result, element, isIn === true, combine(ours.below, theirs.below, keep));
     }
-    let next = at.children.get(element);
-    if (!next) at.children.set(element, (next = new FieldSet()));
-    at = next;
-  });
-}
-
-export function has(set: FieldSet, [element, ...rest]: Path): boolean {
-  if (element === undefined) return false;
-  if (rest.length === 0) return set.members.has(element);
-  const child = set.children.get(element);
-  return child !== undefined && has(child, rest);
-}
-
-export function union(a: FieldSet, b: FieldSet): FieldSet {
-  if (a.empty) return b;
-  if (b.empty) return a;
-  const out = new FieldSet();
-  for (const member of a.members) out.members.add(member);
-  for (const member of b.members) out.members.add(member);
-  for (const [element, child] of a.children) out.children.set(element, union(child, b.children.get(element) ?? EMPTY_SET));
-  for (const [element, child] of b.children) if (!a.children.has(element)) out.children.set(element, child);
-  return out;
-}
-
-/** The paths of `a` that are not in `b`. Descendants of a path in `b` are kept. */
-export function difference(a: FieldSet, b: FieldSet): FieldSet {
-  if (a.empty || b.empty) return a;
-  const out = new FieldSet();
-  for (const member of a.members) if (!b.members.has(member)) out.members.add(member);
-  for (const [element, child] of a.children) out.setChild(element, difference(child, b.children.get(element) ?? EMPTY_SET));
-  return out;
-}
-
-/** The paths of `a` that are neither in `b` nor below a path of `b`. */
-export function recursiveDifference(a: FieldSet, b: FieldSet): FieldSet {
-  if (a.empty || b.empty) return a;
-  const out = new FieldSet();
-  for (const member of a.members) if (!b.members.has(member)) out.members.add(member);
-  for (const [element, child] of a.children) {
-    if (!b.members.has(element)) out.setChild(element, recursiveDifference(child, b.children.get(element) ?? EMPTY_SET));
   }
-  return out;
+  return result;
 }
 
-export function intersection(a: FieldSet, b: FieldSet): FieldSet {
-  const out = new FieldSet();
-  for (const member of a.members) if (b.members.has(member)) out.members.add(member);
-  for (const [element, child] of a.children) {
-    const other = b.children.get(element);
-    if (other) out.setChild(element, intersection(child, other));
+export const union = (a: FieldSet, b: FieldSet): FieldSet => combine(a, b, { onlyA: true, both: true, onlyB: true });
+export const intersection = (a: FieldSet, b: FieldSet): FieldSet => combine(a, b, { both: true });
+export const difference = (a: FieldSet, b: FieldSet): FieldSet => combine(a, b, { onlyA: true });
+/** The members of `a` that neither are in `b` nor continue a member of it. */
+export const recursiveDifference = (a: FieldSet, b: FieldSet): FieldSet => combine(a, b, { onlyA: true, prunes: true });
+
+const singleton = (path: Path): FieldSet =>
+  path.reduceRight<FieldSet>((below, element) => new Map([[element, { isIn: below.size === 0, below }]]), EMPTY_SET);
+
+export const setOf = (...paths: readonly Path[]): FieldSet => paths.map(singleton).reduce(union, EMPTY_SET);
+
+export function has(set: FieldSet, path: Path): boolean {
+  const start: Branch = { isIn: false, below: set };
+  return path.reduce<Branch | undefined>((branch, element) => branch?.below.get(element), start)?.isIn ?? false;
+}
+
+// ---- elements ----
+
+export const fieldElement = (name: string): PathElement => `f:${name}`;
+export const valueElement = (value: Json): PathElement => `v:${goJson(value)}`;
+export const keyElement = (pairs: readonly (readonly [string, Json])[]): PathElement =>
+  `k:${goJson(Object.fromEntries(pairs.toSorted(byKey)))}`;
+
+/** The values that an element states, each with its name if it is part of a key. */
+function contentOf(element: PathElement): readonly (readonly [name: string, value: Json])[] {
+  const text = element.slice(2);
+  try {
+    const value = element.startsWith('f') ? text : (JSON.parse(text) as Json);
+    return element.startsWith('k') && isObject(value) ? Object.entries(value as Record<string, Json>) : [['', value]];
+  } catch {
+    // A client may send any text in managedFields.
+    return [['', text]];
   }
-  return out;
 }
 
-/** All paths: at each level, members before children, each in sorted order. */
-export function pathsOf(set: FieldSet): readonly Path[] {
-  const out: Path[] = [];
-  const walk = (at: FieldSet, prefix: Path): void => {
-    for (const member of sortElements(at.members)) out.push([...prefix, member]);
-    for (const element of sortElements(at.children.keys())) walk(at.children.get(element) ?? EMPTY_SET, [...prefix, element]);
-  };
-  walk(set, []);
-  return out;
-}
-
-/** Formats a path for error messages: `.spec.template.spec.containers[name="app"].image`. */
-export function pathText(path: Path): string {
-  return path.map(elementText).join('');
-}
+const valueText = (value: Json): string => (typeof value === 'string' ? goQuote(value) : value === null ? 'null' : goValue(value));
 
 export function elementText(element: PathElement): string {
-  const rest = element.slice(2);
-  switch (element.charAt(0)) {
-    case 'f':
-      return `.${rest}`;
-    case 'k':
-      return `[${Object.entries(JSON.parse(rest) as JsonObject)
-        .map(([name, value]) => `${name}=${valueText(value ?? null)}`)
-        .join(',')}]`;
-    case 'v':
-      return `[=${valueText(JSON.parse(rest) as Json)}]`;
-    default:
-      return `[${rest}]`;
-  }
+  if (element.startsWith('f')) return `.${element.slice(2)}`;
+  const pairs = contentOf(element).map(([name, value]) => `${name}=${valueText(value)}`);
+  return `[${element.startsWith('i') ? element.slice(2) : pairs.join(',')}]`;
 }
 
-function valueText(value: Json): string {
-  return value === null ? 'null' : typeof value === 'string' ? goQuote(value) : goValue(value);
+export const pathText = (path: Path): string => path.map(elementText).join('');
+
+// ---- order ----
+
+const TYPE_ORDER = ['number', 'string', 'boolean', 'object'];
+
+const sortKeyOf = memoize((element: PathElement): readonly (string | number)[] => [
+  'fkvi'.indexOf(element.charAt(0)),
+  ...contentOf(element).flatMap(([name, value]) => [
+    name,
+    TYPE_ORDER.indexOf(typeof value),
+    typeof value === 'number' || typeof value === 'string' ? value : JSON.stringify(value),
+  ]),
+]);
+
+function byElement([a]: readonly [PathElement, Branch], [b]: readonly [PathElement, Branch]): number {
+  // Most elements are fields, whose text is in the order of their sort keys.
+  if (a[0] === 'f' && b[0] === 'f') return compare(a, b);
+  const [first, second] = [sortKeyOf(a), sortKeyOf(b)];
+  const at = first.findIndex((part, i) => part !== second[i]);
+  const [ours, theirs] = [first[at], second[at]];
+  return ours === undefined || theirs === undefined ? first.length - second.length : compare(ours, theirs);
 }
 
-/** Serializes a set as FieldsV1. */
-export function toFields(set: FieldSet): JsonObject {
-  const out: Record<string, Json> = {};
-  for (const element of sortElements(new Set([...set.members, ...set.children.keys()]))) {
-    const child = set.children.get(element);
-    const member = set.members.has(element);
-    out[element] = child ? { ...(member ? { '.': {} } : {}), ...toFields(child) } : {};
-  }
-  return out;
+/** All members. Below each prefix, the paths that end with the next element come before the longer ones. */
+export function pathsOf(set: FieldSet, prefix: Path = []): readonly Path[] {
+  const branches = [...set].sort(byElement);
+  return [
+    ...branches.filter(([, { isIn }]) => isIn).map(([element]) => [...prefix, element]),
+    ...branches.flatMap(([element, { below }]) => (below.size === 0 ? [] : pathsOf(below, [...prefix, element]))),
+  ];
 }
 
-/** Reads FieldsV1; undefined if it is malformed. */
-export function fromFields(fields: JsonObject): FieldSet | undefined {
-  const out = new FieldSet();
-  for (const [element, value] of Object.entries(fields)) {
+// ---- FieldsV1, in which `.` marks a member that has others below it ----
+
+export function toFields(set: FieldSet, isMarked = false): JsonObject {
+  const fields: Record<string, Json> = isMarked ? { '.': {} } : {};
+  for (const [element, { isIn, below }] of [...set].sort(byElement)) fields[element] = below.size === 0 ? {} : toFields(below, isIn);
+  return fields;
+}
+
+/** Returns undefined if the value is not well formed. */
+export function fromFields(fields: unknown): FieldSet | undefined {
+  if (!isObject(fields)) return undefined;
+  const set: DraftSet = new Map();
+  for (const element in fields) {
     if (element === '.') continue;
-    if (!/^(?:[fkvi]):/.test(element) || typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
-    const inner = value as JsonObject;
-    const child = fromFields(inner);
-    if (!child) return undefined;
-    if (child.empty || inner['.'] !== undefined) out.members.add(element);
-    out.setChild(element, child);
+    const below = /^[fkvi]:/.test(element) ? fromFields(fields[element]) : undefined;
+    if (!below) return undefined;
+    addBranch(set, element, below.size === 0 || '.' in (fields[element] as JsonObject), below);
   }
-  return out;
-}
-
-const ranks = 'fkvi';
-
-/** Orders fields by name, then keys, values and indexes by their content (models PathElement.Compare). */
-function compareElements(a: PathElement, b: PathElement): number {
-  const rank = ranks.indexOf(a.charAt(0)) - ranks.indexOf(b.charAt(0));
-  if (rank !== 0) return rank;
-  if (a.startsWith('f:')) return compareScalars(a, b);
-  const left = JSON.parse(a.slice(2)) as Json;
-  const right = JSON.parse(b.slice(2)) as Json;
-  return a.startsWith('k:') ? compareKeys(left as JsonObject, right as JsonObject) : compareScalars(left, right);
-}
-
-function compareKeys(a: JsonObject, b: JsonObject): number {
-  const left = Object.entries(a);
-  const right = Object.entries(b);
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const [name = '', value = null] = left[i] ?? [];
-    const [otherName = '', otherValue = null] = right[i] ?? [];
-    const order = compareScalars(name, otherName) || compareScalars(value, otherValue);
-    if (order !== 0) return order;
-  }
-  return left.length - right.length;
-}
-
-/** Sorts numbers first, then strings, then booleans. */
-function compareScalars(a: Json, b: Json): number {
-  const kinds = ['number', 'string', 'boolean'];
-  const kind = kinds.indexOf(typeof a) - kinds.indexOf(typeof b);
-  if (kind !== 0) return kind;
-  return compare(a as string, b as string);
-}
-
-function sortElements(elements: Iterable<PathElement>): readonly PathElement[] {
-  return [...elements].sort(compareElements);
-}
-
-/** The path element that identifies a list item by its keys. */
-export function keyElement(keys: readonly (readonly [string, Json])[]): PathElement {
-  return `k:${goJson(Object.fromEntries([...keys].sort(byKey)))}`;
-}
-
-export function valueElement(value: Json): PathElement {
-  return `v:${goJson(value)}`;
+  return set;
 }

@@ -33,7 +33,7 @@ const NEVER_OWNED = setOf(
 /** A copy in which no manager has the given paths. Managers that are left with nothing disappear. */
 function withoutPaths({ fields, times }: ManagedFields, paths: FieldSet): ManagedFields {
   const rest = [...fields].map(([id, entry]) => [id, { ...entry, set: difference(entry.set, paths) }] as const);
-  return { fields: new Map(rest.filter(([, { set }]) => !set.empty)), times: new Map(times) };
+  return { fields: new Map(rest.filter(([, { set }]) => set.size > 0)), times: new Map(times) };
 }
 
 /** An update never conflicts: the writer gains whatever it changed. */
@@ -42,7 +42,7 @@ export function afterUpdate(before: Json, after: Json, type: TypeRef, managed: M
   const { changed, removed } = differences(before, after, type);
   const next = withoutPaths(managed, filter(union(changed, removed)));
   const gained = difference(filter(changed), NEVER_OWNED);
-  if (!gained.empty) {
+  if (gained.size > 0) {
     const id = identifier(manager, 'Update', apiVersion, subresource);
     next.fields.set(id, { set: union(next.fields.get(id)?.set ?? EMPTY_SET, gained), apiVersion, applied: false });
     next.times.set(id, writer.now);
@@ -99,7 +99,7 @@ export function afterApply(live: Json, config: Json, type: TypeRef, managed: Man
   const conflicts = others.flatMap(([other, { set }]) => pathsOf(intersection(set, taken)).map((path) => ({ manager: other, path })));
   const next = withoutPaths({ fields: new Map(others), times: managed.times }, union(taken, filter(removed)));
   const set = difference(stated, NEVER_OWNED);
-  if (!set.empty) next.fields.set(id, { set, apiVersion, applied: true });
+  if (set.size > 0) next.fields.set(id, { set, apiVersion, applied: true });
   if (jsonEqual(live, object)) return { object: undefined, managed: next, conflicts };
   next.times.set(id, writer.now);
   return { object, managed: next, conflicts };

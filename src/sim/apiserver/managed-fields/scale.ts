@@ -32,7 +32,7 @@ export function parentEntries(
   const owners = new Set([...fields].filter(([, { set }]) => has(set, replicas)).map(([id]) => id));
   const remaining = [...fields]
     .map(([id, entry]) => [id, inScale.has(id) ? entry : { ...entry, set: difference(entry.set, setOf(replicas)) }] as const)
-    .filter(([id, { set }]) => !set.empty || !owners.has(id));
+    .filter(([id, { set }]) => set.size > 0 || !owners.has(id));
   const newcomers = translated(inScale, SCALE_REPLICAS, replicas, parentVersion).filter(([id]) => !owners.has(id));
   return encodeEntries({ fields: new Map([...remaining, ...newcomers]), times });
 }

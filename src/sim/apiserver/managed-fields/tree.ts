@@ -2,8 +2,8 @@
 import { isObject } from '../../../base/is-object.ts';
 import type { Json } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
-import { FieldSet, fieldElement } from './field-set.ts';
-import type { PathElement } from './field-set.ts';
+import { EMPTY_SET, addBranch, fieldElement } from './field-set.ts';
+import type { DraftSet, FieldSet, PathElement } from './field-set.ts';
 import { isNamed, itemElement, itemType, itemsOf, memberType, membersOf, shapeOf } from './typed.ts';
 import type { Shape, TypeRef } from './typed.ts';
 
@@ -52,14 +52,13 @@ export function fieldsOf(value: Json, type: TypeRef): FieldSet {
 }
 
 function pathsIn(whole: Part, counts: (part: Part) => boolean): FieldSet {
-  const set = new FieldSet();
+  const set: DraftSet = new Map();
   for (const [element, part] of partsOf(whole)) addPart(set, element, part, counts);
   return set;
 }
 
-function addPart(set: FieldSet, element: PathElement, part: Part, counts: (part: Part) => boolean = () => true): void {
-  if (counts(part)) set.members.add(element);
-  if (!isLeaf(part)) set.setChild(element, pathsIn(part, counts));
+function addPart(set: DraftSet, element: PathElement, part: Part, counts: (part: Part) => boolean = () => true): void {
+  addBranch(set, element, counts(part), isLeaf(part) ? EMPTY_SET : pathsIn(part, counts));
 }
 
 export interface Differences {
@@ -73,7 +72,7 @@ export function differences(before: Json, after: Json, type: TypeRef): Differenc
 }
 
 function partDifferences(before: ReadonlyMap<PathElement, Part>, after: ReadonlyMap<PathElement, Part>): Differences {
-  const [changed, removed] = [new FieldSet(), new FieldSet()];
+  const [changed, removed]: [DraftSet, DraftSet] = [new Map(), new Map()];
   for (const [element, old] of before) if (!isSamePart(old, after.get(element))) addPart(removed, element, old);
   for (const [element, part] of after) {
     const old = before.get(element);
@@ -81,12 +80,12 @@ function partDifferences(before: ReadonlyMap<PathElement, Part>, after: Readonly
     else if (old.value !== part.value) {
       const [oldParts, newParts] = [partsOf(old), partsOf(part)];
       if (isLeaf(old.value === null ? part : old) || oldParts.size + newParts.size === 0) {
-        if (!jsonEqual(old.value, part.value)) changed.members.add(element);
+        addBranch(changed, element, !jsonEqual(old.value, part.value));
         continue;
       }
       const inner = partDifferences(oldParts, newParts);
-      changed.setChild(element, inner.changed);
-      removed.setChild(element, inner.removed);
+      addBranch(changed, element, false, inner.changed);
+      addBranch(removed, element, false, inner.removed);
     }
   }
   return { changed, removed };
