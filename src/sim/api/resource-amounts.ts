@@ -54,11 +54,16 @@ export class Resources {
     for (const name in list) this.set(name, this.get(name) + amountOf(name, list[name] ?? 0));
   }
 
-  add(other: Resources): void {
-    this.milliCPU += other.milliCPU;
-    this.memory += other.memory;
-    this.ephemeralStorage += other.ephemeralStorage;
-    other.scalar?.forEach((amount, name) => this.set(name, this.get(name) + amount));
+  add(other: Resources, times = 1): void {
+    this.milliCPU += times * other.milliCPU;
+    this.memory += times * other.memory;
+    this.ephemeralStorage += times * other.ephemeralStorage;
+    if (other.scalar) for (const [name, amount] of other.scalar) this.set(name, this.get(name) + times * amount);
+  }
+
+  clear(): void {
+    this.milliCPU = this.memory = this.ephemeralStorage = 0;
+    this.scalar = undefined;
   }
 
   raiseTo(other: Resources): void {

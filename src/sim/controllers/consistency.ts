@@ -1,49 +1,46 @@
-// Read-your-writes consistency (models pkg/controller/util/consistency, StaleControllerConsistency*): a controller does not sync an object
-// again until its caches have caught up with its writes for that object.
+// Read-your-writes: a controller does not sync an owner until its informers have seen what it wrote for that owner.
 import { qualifiedName } from '../api/meta.ts';
 import type { Informer } from '../client/informer.ts';
 
-interface WrittenVersions {
+interface AwaitedWrite {
   readonly uid: string;
-  /** The latest resourceVersion written, by informer name. */
-  readonly versions: ReadonlyMap<string, number>;
+  readonly informer: string;
+  readonly version: number;
 }
 
 export class ConsistencyStore {
-  private written = new Map<string, WrittenVersions>();
-
-  /** Records a write made for the owner. `informer` names the informer that will observe it. */
-  wroteAt(key: string, uid: string, informer: string, resourceVersion: string | undefined): void {
-    const version = Number(resourceVersion);
-    if (!(version > 0)) return;
-    const before = this.written.get(key);
-    const versions = new Map(before?.uid === uid ? before.versions : undefined);
-    versions.set(informer, Math.max(version, versions.get(informer) ?? 0));
-    this.written.set(key, { uid, versions });
-  }
-
-  /** Forgets an owner. If `uid` is given, only when it matches. */
-  clear(key: string, uid?: string): void {
-    if (uid === undefined || this.written.get(key)?.uid === uid) this.written.delete(key);
-  }
-
-  /** Returns the reason that the caches are too stale to sync the owner, or undefined if they have caught up. */
-  staleness(key: string, informerOf: (name: string) => Informer): string | undefined {
-    const written = this.written.get(key);
-    if (!written) return undefined;
-    for (const [name, version] of written.versions) {
-      const { resourceVersion, spec } = informerOf(name);
-      if (Number(resourceVersion) >= version) continue;
-      const resource = qualifiedName(spec.gvr.resource, spec.gvr.group);
-      return `read version: ${resourceVersion} is not as new as written version: ${version} for group resource ${resource}`;
-    }
-    this.written.delete(key);
-    return undefined;
-  }
+  /** By the owner's key: the newest write for each informer, in the order of the first ones. The lists are immutable. */
+  private awaited = new Map<string, readonly AwaitedWrite[]>();
 
   clone(): ConsistencyStore {
     const copy = new ConsistencyStore();
-    copy.written = new Map(this.written);
+    copy.awaited = new Map(this.awaited);
     return copy;
+  }
+
+  /** Also forgets the writes for an earlier owner with this key. */
+  wroteAt(key: string, uid: string, informer: string, resourceVersion: string | undefined): void {
+    const write = { uid, informer, version: Number(resourceVersion) };
+    if (!(write.version > 0)) return;
+    const writes = (this.awaited.get(key) ?? [])
+      .filter((each) => each.uid === uid)
+      .map((each) => (each.informer === informer && each.version < write.version ? write : each));
+    this.awaited.set(key, writes.some((each) => each.informer === informer) ? writes : [...writes, write]);
+  }
+
+  /** With a uid, the writes for another owner with this key stay. */
+  clear(key: string, uid?: string): void {
+    if (uid === undefined || this.awaited.get(key)?.every((write) => write.uid === uid)) this.awaited.delete(key);
+  }
+
+  /** Says why a sync has to wait. If it need not, the key's writes are forgotten. */
+  staleness(key: string, informerOf: (name: string) => Informer): string | undefined {
+    const unseen = this.awaited.get(key)?.find(({ informer, version }) => Number(informerOf(informer).resourceVersion) < version);
+    if (!unseen) {
+      this.clear(key);
+      return undefined;
+    }
+    const { resourceVersion, spec } = informerOf(unseen.informer);
+    return `read version: ${resourceVersion} is not as new as written version: ${unseen.version} for group resource ${qualifiedName(spec.gvr.resource, spec.gvr.group)}`;
   }
 }

@@ -1,58 +1,51 @@
-// The terms of inter-pod affinity and anti-affinity.
-import type { PodAffinityTerm, WeightedPodAffinityTerm } from '../api/generated/types.ts';
-import type { Labels, Selector } from '../api/selectors.ts';
+// A pod's affinity or anti-affinity to other pods, as terms that are ready for matching.
+import type { PodAffinity, WeightedPodAffinityTerm } from '../api/generated/types.ts';
 import { matchesSelector, selectorOf } from '../api/selectors.ts';
+import type { Labels, Selector } from '../api/selectors.ts';
 
-/** An affinity term with its selectors parsed (framework.AffinityTerm). */
+/** Where a term looks for pods: in the named namespaces, in all, or also in those whose labels match. */
+type Scope = { readonly names: readonly string[] } & (
+  | { readonly type: 'named' | 'all' }
+  | { readonly type: 'selected'; readonly selector: Selector }
+);
+
 export interface AffinityTerm {
-  readonly namespaces: ReadonlySet<string>;
-  readonly namespaceSelector: Selector;
+  readonly scope: Scope;
   readonly selector: Selector;
   readonly topologyKey: string;
-  /** 0 for required terms. */
+  /** 0 for a required term. */
   readonly weight: number;
 }
 
-const NO_TERMS: readonly AffinityTerm[] = [];
+type Terms = Readonly<Record<'required' | 'preferred', readonly AffinityTerm[]>>;
 
-function termNamespaces(term: PodAffinityTerm, podNamespace: string): ReadonlySet<string> {
-  const named = term.namespaces ?? [];
-  if (named.length === 0 && term.namespaceSelector === undefined) return new Set([podNamespace]);
-  return new Set(named);
+const NO_TERMS: Terms = { required: [], preferred: [] };
+
+export function termsOf(rules: PodAffinity | undefined, ownNamespace: string): Terms {
+  if (!rules) return NO_TERMS;
+  const required = (rules.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((podAffinityTerm) => ({ podAffinityTerm, weight: 0 }));
+  const all: readonly WeightedPodAffinityTerm[] = [...required, ...(rules.preferredDuringSchedulingIgnoredDuringExecution ?? [])];
+  const terms = all.map(({ weight, podAffinityTerm: { labelSelector, namespaces, namespaceSelector, topologyKey } }): AffinityTerm => {
+    const names = namespaces ?? [];
+    const selector = selectorOf(namespaceSelector ?? undefined);
+    const scope: Scope =
+      selector.requirements.length > 0
+        ? { type: 'selected', names, selector }
+        : { type: selector.nothing ? 'named' : 'all', names: names.length > 0 ? names : [ownNamespace] };
+    return { scope, selector: selectorOf(labelSelector ?? undefined), topologyKey, weight };
+  });
+  return { required: terms.slice(0, required.length), preferred: terms.slice(required.length) };
 }
 
-function parseTerm(term: PodAffinityTerm, podNamespace: string, weight: number): AffinityTerm {
-  return {
-    namespaces: termNamespaces(term, podNamespace),
-    namespaceSelector: selectorOf(term.namespaceSelector),
-    selector: selectorOf(term.labelSelector),
-    topologyKey: term.topologyKey,
-    weight,
-  };
-}
-
-export function requiredTerms(terms: readonly PodAffinityTerm[] | undefined, podNamespace: string): readonly AffinityTerm[] {
-  return terms === undefined ? NO_TERMS : terms.map((term) => parseTerm(term, podNamespace, 0));
-}
-
-export function preferredTerms(terms: readonly WeightedPodAffinityTerm[] | undefined, podNamespace: string): readonly AffinityTerm[] {
-  return terms === undefined ? NO_TERMS : terms.map((term) => parseTerm(term.podAffinityTerm, podNamespace, term.weight));
-}
-
-/**
- * Whether `term` is about pods of this namespace with these labels. `namespaceLabels` gives a namespace's labels.
- * Models AffinityTerm.Matches.
- */
-export function termMatches(
-  term: AffinityTerm,
-  namespace: string,
-  labels: Labels,
-  namespaceLabels: (name: string) => Labels | undefined,
+/** Whether a term is about a pod. `labelsOf` is asked for the labels of the pod's namespace only if they matter. */
+export function isAbout(
+  { scope, selector }: AffinityTerm,
+  { namespace, labels }: { readonly namespace: string; readonly labels: Labels },
+  labelsOf: (namespace: string) => Labels | undefined,
 ): boolean {
-  if (!term.namespaces.has(namespace)) {
-    const { namespaceSelector } = term;
-    if (namespaceSelector.nothing) return false;
-    if (namespaceSelector.requirements.length > 0 && !matchesSelector(namespaceSelector, namespaceLabels(namespace))) return false;
-  }
-  return matchesSelector(term.selector, labels);
+  const isInScope =
+    scope.type === 'all' ||
+    scope.names.includes(namespace) ||
+    (scope.type === 'selected' && matchesSelector(scope.selector, labelsOf(namespace)));
+  return isInScope && matchesSelector(selector, labels);
 }

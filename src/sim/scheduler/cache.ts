@@ -160,7 +160,7 @@ export class SchedulerCache {
 
   /** Whether any pod on any node names the claim `namespace/name` (StorageInfos.IsPVCUsedByPods). */
   claimInUse(key: string): boolean {
-    for (const info of this.infos) if (info.node !== undefined && info.claims?.has(key)) return true;
+    for (const info of this.infos) if (info.node !== undefined && info.usesClaim(key)) return true;
     return false;
   }
 

@@ -9,7 +9,7 @@ import type { Labels } from '../api/selectors.ts';
 import type { Resources } from '../api/resource-requests.ts';
 import { nonZeroRequests, podRequests, requestsFollowSpec } from '../api/resource-requests.ts';
 import type { AffinityTerm } from './affinity-terms.ts';
-import { preferredTerms, requiredTerms } from './affinity-terms.ts';
+import { termsOf } from './affinity-terms.ts';
 
 export interface HostPort {
   readonly protocol: string;
@@ -119,6 +119,7 @@ function isIrrelevantUpdate(before: PodInfo, pod: Pod): boolean {
 function derive(pod: Pod): DerivedFields {
   const namespace = pod.metadata.namespace ?? '';
   const { podAffinity, podAntiAffinity } = pod.spec?.affinity ?? {};
+  const [affinity, antiAffinity] = [termsOf(podAffinity, namespace), termsOf(podAntiAffinity, namespace)];
   const labels = pod.metadata.labels ?? NO_LABELS;
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   return {
@@ -129,10 +130,10 @@ function derive(pod: Pod): DerivedFields {
     terminating,
     hostPorts: hostPorts(pod),
     claimKeys: claimKeys(pod),
-    requiredAffinity: requiredTerms(podAffinity?.requiredDuringSchedulingIgnoredDuringExecution, namespace),
-    requiredAntiAffinity: requiredTerms(podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution, namespace),
-    preferredAffinity: preferredTerms(podAffinity?.preferredDuringSchedulingIgnoredDuringExecution, namespace),
-    preferredAntiAffinity: preferredTerms(podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution, namespace),
+    requiredAffinity: affinity.required,
+    requiredAntiAffinity: antiAffinity.required,
+    preferredAffinity: affinity.preferred,
+    preferredAntiAffinity: antiAffinity.preferred,
     groupKey: JSON.stringify([namespace, labels, podAffinity, podAntiAffinity, terminating]),
   };
 }

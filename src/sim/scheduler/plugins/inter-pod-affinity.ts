@@ -11,7 +11,7 @@ import type { NodeInfo } from '../node-info.ts';
 import type { InterPodAffinityArgs } from '../plugin-args.ts';
 import type { PodGroup } from '../pod-groups.ts';
 import type { AffinityTerm } from '../affinity-terms.ts';
-import { termMatches } from '../affinity-terms.ts';
+import { isAbout } from '../affinity-terms.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { podInfoOf } from '../pod-info.ts';
 import { TermCounts } from '../term-counts.ts';
@@ -38,10 +38,6 @@ function namespaceLabels(listers: Listers): NamespaceLabels {
   return (namespace) => listers.get('namespaces', namespace)?.metadata.labels;
 }
 
-function matches(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): boolean {
-  return termMatches(term, pod.namespace, pod.labels, labelsOf);
-}
-
 const withoutLabels: NamespaceLabels = () => undefined;
 
 /**
@@ -49,7 +45,7 @@ const withoutLabels: NamespaceLabels = () => undefined;
  * selector against empty labels, so a selector such as `!team` matches every namespace.
  */
 function incomingTermMatches(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): boolean {
-  return matches(term, pod, labelsOf) || (!term.namespaceSelector.nothing && matches(term, pod, withoutLabels));
+  return isAbout(term, pod, labelsOf) || (term.scope.type === 'selected' && isAbout(term, pod, withoutLabels));
 }
 
 function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, labelsOf: NamespaceLabels): boolean {
@@ -60,8 +56,8 @@ function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, labelsOf: N
 function groupsFor(handle: Handle, terms: readonly AffinityTerm[]): readonly PodGroup[] {
   if (terms.length === 0) return [];
   const groups = handle.cache.groups();
-  if (terms.some((term) => !term.namespaceSelector.nothing)) return [...groups.all()];
-  const namespaces = new Set(terms.flatMap((term) => [...term.namespaces]));
+  if (terms.some((term) => term.scope.type !== 'named')) return [...groups.all()];
+  const namespaces = new Set(terms.flatMap((term) => term.scope.names));
   return [...namespaces].flatMap((namespace) => [...groups.inNamespace(namespace)]);
 }
 
@@ -79,7 +75,7 @@ const COUNTING_RULES: readonly CountingRule[] = [
   {
     tally: 'existingAntiAffinity',
     groups: ({ cache }) => cache.groups().withRequiredAntiAffinity,
-    terms: (pod, other, labelsOf) => other.requiredAntiAffinity.filter((term) => matches(term, pod, labelsOf)),
+    terms: (pod, other, labelsOf) => other.requiredAntiAffinity.filter((term) => isAbout(term, pod, labelsOf)),
   },
   {
     tally: 'affinity',
@@ -169,7 +165,7 @@ function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonl
 function addPreferencesOf(group: PodGroup, pod: PodInfo, labelsOf: NamespaceLabels, hardWeight: number, scores: TermCounts): void {
   const add = (terms: readonly AffinityTerm[], weightOf: (term: AffinityTerm) => number) => {
     for (const term of terms) {
-      if (matches(term, pod, labelsOf)) scores.addGroup(term.topologyKey, group, weightOf(term));
+      if (isAbout(term, pod, labelsOf)) scores.addGroup(term.topologyKey, group, weightOf(term));
     }
   };
   if (hardWeight > 0) add(group.sample.requiredAffinity, () => hardWeight);
@@ -233,7 +229,7 @@ function normalize(scores: Float64Array): void {
 function podChangeMayHelp(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   const waiting = podInfoOf(pod);
   const matchesAll = (terms: readonly AffinityTerm[], other: Pod | undefined) =>
-    other !== undefined && terms.length > 0 && terms.every((term) => matches(term, podInfoOf(other), withoutLabels));
+    other !== undefined && terms.length > 0 && terms.every((term) => isAbout(term, podInfoOf(other), withoutLabels));
   if (!matchesAll(waiting.requiredAffinity, before) && matchesAll(waiting.requiredAffinity, after)) return true;
   if (matchesAll(waiting.requiredAntiAffinity, before) && !matchesAll(waiting.requiredAntiAffinity, after)) return true;
   return before !== undefined && after === undefined && matchesAll(podInfoOf(before).requiredAntiAffinity, pod);

@@ -39,14 +39,14 @@ const SHORTAGE_STATUSES: readonly Status[] = Array.from({ length: 32 }, (_, shor
 
 function shortageOf(wanted: PodRequests, node: NodeInfo): number {
   let shortage = node.pods.length + 1 > node.allowedPodNumber ? PODS : 0;
-  if (wanted.milliCPU > 0 && wanted.milliCPU > node.allocatableMilliCPU - node.requestedMilliCPU) {
-    shortage |= wanted.milliCPU > node.allocatableMilliCPU ? CPU | BEYOND_CAPACITY : CPU;
+  if (wanted.milliCPU > 0 && wanted.milliCPU > node.capacity.milliCPU - node.used.milliCPU) {
+    shortage |= wanted.milliCPU > node.capacity.milliCPU ? CPU | BEYOND_CAPACITY : CPU;
   }
-  if (wanted.memory > 0 && wanted.memory > node.allocatableMemory - node.requestedMemory) {
-    shortage |= wanted.memory > node.allocatableMemory ? MEMORY | BEYOND_CAPACITY : MEMORY;
+  if (wanted.memory > 0 && wanted.memory > node.capacity.memory - node.used.memory) {
+    shortage |= wanted.memory > node.capacity.memory ? MEMORY | BEYOND_CAPACITY : MEMORY;
   }
-  if (wanted.ephemeralStorage > 0 && wanted.ephemeralStorage > node.allocatableEphemeralStorage - node.requestedEphemeralStorage) {
-    shortage |= wanted.ephemeralStorage > node.allocatableEphemeralStorage ? EPHEMERAL_STORAGE | BEYOND_CAPACITY : EPHEMERAL_STORAGE;
+  if (wanted.ephemeralStorage > 0 && wanted.ephemeralStorage > node.capacity.ephemeralStorage - node.used.ephemeralStorage) {
+    shortage |= wanted.ephemeralStorage > node.capacity.ephemeralStorage ? EPHEMERAL_STORAGE | BEYOND_CAPACITY : EPHEMERAL_STORAGE;
   }
   return shortage;
 }
