@@ -1,64 +1,82 @@
-// The types and names on a command line.
+// Reads the words of a command line as targets: `pods`, `pods a b` or `pod/a service/b`.
 import { KubectlError } from './errors.ts';
-import type { Mapping } from './mapping.ts';
 import type { Task } from './program.ts';
 import { hasSelector, isAllNamespaces, kindNamed, kindsNamed, namespaceFor } from './resources.ts';
 import type { Target } from './resources.ts';
 import type { Shell } from './shell.ts';
 
-const NO_RESOURCES_GIVEN = `You must provide one or more resources by argument or filename.
+type Form = 'nothing' | 'list' | 'names' | 'pairs';
+
+/** Each group is a type followed by the names that are wanted of it. The name '' stands for all objects. */
+interface Reading {
+  readonly form: Form;
+  readonly groups: readonly (readonly string[])[];
+}
+
+function read(words: readonly string[]): Reading {
+  const [first, ...names] = words;
+  if (first === undefined) return { form: 'nothing', groups: [] };
+  const types = [...new Set(first.split(','))];
+  const pairs = types.length > 1 && names.length > 0 ? types.flatMap((type) => names.map((name) => `${type}/${name}`)) : words;
+  if (pairs.some((pair) => pair.includes('/'))) return { form: 'pairs', groups: pairs.map((pair) => pair.split('/')) };
+  return { form: names.length > 0 ? 'names' : 'list', groups: types.map((type) => [type, ...(names.length > 0 ? names : [''])]) };
+}
+
+interface Facts extends Reading {
+  readonly shell: Shell;
+  readonly everything: boolean;
+  /** The targets whose types are resolved so far. */
+  readonly found: readonly Target[];
+}
+
+/** When a refusal is checked: before any type is resolved, after each, or after the last. */
+type Moment = 'before' | 'each' | 'after';
+type Refusal = readonly [form: Form, moment: Moment, applies: (facts: Facts) => boolean, message: string];
+
+const selects = ({ shell }: Facts): boolean => hasSelector(shell);
+const spansNamespaces = ({ shell, found }: Facts): boolean => isAllNamespaces(shell) && found.some(({ kind }) => kind.namespaced);
+const firstBadPair = ({ groups }: Facts): readonly string[] =>
+  groups.find(([type, name, ...more]) => !type || !name || type.includes(',') || more.length > 0) ?? [];
+
+const ACROSS_NAMESPACES = 'a resource cannot be retrieved by name across all namespaces';
+const USAGE = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
    '<resource> <name>'
    '<resource>'`;
-const TYPE_TWICE =
+const MIXED_FORMS =
   "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
 
-/** Parses `pods`, `pods,svc`, `pod a b` or `pod/a svc/b`. With `everything`, a bare type selects all its objects. */
-export function* targets(shell: Shell, given: readonly string[], everything: boolean): Task<readonly Target[]> {
-  const words = withEachType(given);
-  if (words.some((word) => word.includes('/'))) return yield* parseTypeNamePairs(shell, words);
-  const [types = '', ...names] = words;
-  if (words.length === 0)
-    throw new KubectlError(hasSelector(shell) ? 'at least one resource must be specified to use a selector' : NO_RESOURCES_GIVEN);
-  const kinds: Mapping[] = [];
-  for (const type of new Set(types.split(','))) kinds.push(...(yield* kindsNamed(shell, type)));
-  const targetsForName = (name: string): readonly Target[] => kinds.map((kind) => ({ kind, namespace: namespaceFor(shell, kind), name }));
-  if (names.length === 0) {
-    if (!everything && !hasSelector(shell)) throw new KubectlError('resource(s) were provided, but no name was specified');
-    return targetsForName('');
-  }
-  if (hasSelector(shell)) throw new KubectlError('name cannot be provided when a selector is specified');
-  if (kinds.length > 1) throw new KubectlError('you must specify only one resource');
-  if (isAllNamespaces(shell) && kinds[0]?.namespaced) throw new KubectlError(NAME_WITH_ALL_NAMESPACES);
-  return names.flatMap(targetsForName);
+const REFUSALS: readonly Refusal[] = [
+  ['nothing', 'before', selects, 'at least one resource must be specified to use a selector'],
+  ['nothing', 'before', () => true, USAGE],
+  ['list', 'after', (facts) => !facts.everything && !selects(facts), 'resource(s) were provided, but no name was specified'],
+  ['names', 'after', selects, 'name cannot be provided when a selector is specified'],
+  ['names', 'after', ({ found }) => found.some(({ kind }) => kind !== found[0]?.kind), 'you must specify only one resource'],
+  ['names', 'after', spansNamespaces, ACROSS_NAMESPACES],
+  ['pairs', 'before', ({ groups }) => groups.some((parts) => parts.length === 1), MIXED_FORMS],
+  ['pairs', 'before', (facts) => firstBadPair(facts).length > 2, 'arguments in resource/name form may not have more than one slash'],
+  ['pairs', 'before', (facts) => firstBadPair(facts).length > 0, 'arguments in resource/name form must have a single resource and name'],
+  ['pairs', 'before', selects, 'selectors and the all flag cannot be used when passing resource/name arguments'],
+  ['pairs', 'each', spansNamespaces, ACROSS_NAMESPACES],
+];
+
+function check(facts: Facts, now: Moment): void {
+  const refusal = REFUSALS.find(([form, moment, applies]) => form === facts.form && moment === now && applies(facts));
+  if (refusal) throw new KubectlError(refusal[3]);
 }
 
-const NAME_WITH_ALL_NAMESPACES = 'a resource cannot be retrieved by name across all namespaces';
-
-/** Expands `pods,svc a b` to every combination of type and name. */
-function withEachType(words: readonly string[]): readonly string[] {
-  const [first = '', ...names] = words;
-  const types = [...new Set(first.split(','))];
-  return names.length > 0 && types.length > 1 ? types.flatMap((type) => names.map((name) => `${type}/${name}`)) : words;
-}
-
-function* parseTypeNamePairs(shell: Shell, words: readonly string[]): Task<readonly Target[]> {
-  if (words.some((word) => !word.includes('/'))) throw new KubectlError(TYPE_TWICE);
-  for (const word of words) {
-    const [type = '', name = '', ...more] = word.split('/');
-    if (more.length > 0) throw new KubectlError('arguments in resource/name form may not have more than one slash');
-    if (type === '' || name === '' || type.includes(','))
-      throw new KubectlError('arguments in resource/name form must have a single resource and name');
-  }
-  if (hasSelector(shell)) throw new KubectlError('selectors and the all flag cannot be used when passing resource/name arguments');
+/** With `everything`, a bare type selects all its objects. Throws KubectlError. */
+export function* targets(shell: Shell, words: readonly string[], everything: boolean): Task<readonly Target[]> {
   const found: Target[] = [];
-  for (const word of words) {
-    const [type = '', name = ''] = word.split('/');
-    const kind = yield* kindNamed(shell, type);
-    if (isAllNamespaces(shell) && kind.namespaced) throw new KubectlError(NAME_WITH_ALL_NAMESPACES);
-    found.push({ kind, namespace: namespaceFor(shell, kind), name });
+  const facts: Facts = { ...read(words), shell, everything, found };
+  check(facts, 'before');
+  for (const [type = '', ...names] of facts.groups) {
+    const kinds = facts.form === 'pairs' ? [yield* kindNamed(shell, type)] : yield* kindsNamed(shell, type);
+    found.push(...kinds.flatMap((kind) => names.map((name) => ({ kind, namespace: '', name }))));
+    check(facts, 'each');
   }
-  return found;
+  check(facts, 'after');
+  return found.map((target) => ({ ...target, namespace: namespaceFor(shell, target.kind) }));
 }

@@ -1,13 +1,37 @@
-// kubectl describe (models kubectl's pkg/cmd/describe).
+// kubectl describe: selects the objects, then prints a page for each.
 import type { Command } from '../command.ts';
 import { pageOf } from '../describe/object.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, fileItems, hasFiles } from '../files.ts';
 import { flag } from '../flags.ts';
 import type { Task } from '../program.ts';
-import { ALL_NAMESPACES, LABEL_SELECTOR, liveItems } from '../resources.ts';
-import { targets } from '../targets.ts';
+import { ALL_NAMESPACES, LABEL_SELECTOR, isAllNamespaces, liveItems } from '../resources.ts';
+import type { Item } from '../resources.ts';
 import type { Shell } from '../shell.ts';
+import { targets } from '../targets.ts';
+
+interface Selection {
+  readonly items: readonly Item[];
+  readonly withEvents: boolean;
+  /** `TYPE NAME` named no object, so NAME was taken as the start of a name. */
+  readonly isByPrefix: boolean;
+}
+
+function* select(shell: Shell): Task<Selection> {
+  const { words, flags, errors } = shell;
+  const named = hasFiles(shell)
+    ? yield* fileItems(shell, { gathersErrors: true })
+    : yield* liveItems(shell, yield* targets(shell, words, true));
+  const withEvents = flags.has('show-events') ? flags.on('show-events') : named.length <= 1 && errors.length === 0;
+  const notFound = words.length === 2 && errors[0]?.status?.code === 404 ? errors.shift() : undefined;
+  if (!notFound) return { items: named, withEvents, isByPrefix: false };
+  const [type = '', prefix = ''] = words;
+  const lists = yield* targets(shell, [type], true);
+  if (lists.length > 1) throw new KubectlError('you may only specify a single resource type');
+  const items = (yield* liveItems(shell, lists)).filter(({ name }) => name.startsWith(prefix));
+  if (items.length + errors.length === 0) throw notFound;
+  return { items, withEvents, isByPrefix: true };
+}
 
 export const describe: Command = {
   name: 'describe',
@@ -20,35 +44,19 @@ export const describe: Command = {
     flag('chunk-size', 'int', { initial: '500' }),
   ],
   *run(shell) {
-    const { words, flags } = shell;
-    if (words.length === 0 && !hasFiles(shell))
+    if (shell.words.length === 0 && !hasFiles(shell))
       throw new KubectlError(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       );
-    const items = hasFiles(shell)
-      ? yield* fileItems(shell, { gathersErrors: true })
-      : yield* liveItems(shell, yield* targets(shell, words, true));
-    const failed = shell.errors.at(0);
-    const withEvents = flags.on('show-events') && (flags.has('show-events') || (items.length <= 1 && !failed));
-    if (failed?.status?.code === 404 && words.length === 2) return yield* describeMatching(shell, failed, withEvents);
-    let text = '';
+    const { items, withEvents, isByPrefix } = yield* select(shell);
+    if (items.length + shell.errors.length === 0)
+      shell.printStderr(isAllNamespaces(shell) ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
+    const pages: string[] = [];
     for (const item of items) {
       const page = yield* pageOf(shell, item, withEvents);
-      text += page === '' || text === '' ? page : `\n\n${page}`;
+      if (isByPrefix) shell.print(page);
+      else if (page !== '') pages.push(page);
     }
-    shell.stdout += text;
-    if (items.length === 0 && !failed)
-      shell.printStderr(flags.on('all-namespaces') ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
+    shell.stdout += pages.join('\n\n');
   },
 };
-
-/** If no object has the exact name, treats it as a name prefix. */
-function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boolean): Task {
-  const [type = '', prefix = ''] = shell.words;
-  shell.errors.splice(shell.errors.indexOf(notFound), 1);
-  const all = yield* targets(shell, [type], true);
-  if (all.length > 1) throw new KubectlError('you may only specify a single resource type');
-  const matching = (yield* liveItems(shell, all)).filter(({ name }) => name.startsWith(prefix));
-  if (matching.length === 0 && shell.errors.length === 0) throw notFound;
-  for (const item of matching) shell.print(yield* pageOf(shell, item, withEvents));
-}
