@@ -41,7 +41,7 @@ export interface Proposal extends Write {
 /** With --local or --dry-run=client, no write reaches the server. */
 export const staysLocal = (shell: Shell): boolean => shell.flags.on('local') || dryRunOf(shell) === 'client';
 
-function* resolved<T extends object>(value: T | Task<T>): Task<T> {
+export function* resolved<T extends object>(value: T | Task<T>): Task<T> {
   return Symbol.iterator in value ? yield* value : value;
 }
 

@@ -1,78 +1,82 @@
-// kubectl replace: an update, or with --force a deletion and a creation.
+// kubectl replace: one round of updates or, with --force, rounds that delete, wait and create.
 import { SECOND_US } from '../../base/time.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import type { ApiObject } from '../../sim/api/meta.ts';
 import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, requireFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { withLastApplied } from '../last-applied.ts';
 import { dryRunOf } from '../print.ts';
-import type { Task } from '../program.ts';
-import { carryOut, creationOf, errorWhen, raise, readOf, requireObjects, staysLocal, updateOf } from '../proposals.ts';
-import type { Objection } from '../proposals.ts';
+import { creationOf, errorWhen, readOf, requireObjects, staysLocal, updateOf } from '../proposals.ts';
 import type { Item } from '../resources.ts';
-import { attempt, selectedItems, visit } from '../selection.ts';
-import { attempt as tryRequest } from '../shell.ts';
+import { DEADLINE_EXCEEDED, roundsCommand } from '../rounds.ts';
+import type { Round } from '../rounds.ts';
+import { attempt } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { VALIDATE, checkWriteFlags, validationOf, withWriteOptions, writeFlags } from '../writes.ts';
-import { deleteAll, disappears } from './delete-all.ts';
+import { deleteAll } from './delete-all.ts';
 import { deleteOptions, deletionFlags } from './delete.ts';
 
-const DEFAULT_TIMEOUT_US = 300 * SECOND_US;
-
-const OBJECTIONS: readonly Objection[] = [
-  checkWriteFlags,
-  requireFiles,
-  ({ flags }) => !flags.on('force') && flags.number('grace-period') >= 0 && '--grace-period must have --force specified',
-  ({ flags }) => !flags.on('force') && flags.durationUs('timeout') !== 0 && '--timeout must have --force specified',
-  (shell) => shell.flags.on('force') && dryRunOf(shell) !== 'none' && '--dry-run can not be used when --force is set',
-];
-
+const isForced = ({ flags }: Shell): boolean => flags.on('force');
 const manifestOf = ({ flags }: Shell, { object }: Item): JsonObject => (flags.on('save-config') ? withLastApplied(object) : object);
+const metadataOf = (object: JsonObject): { readonly resourceVersion?: string } => (object['metadata'] ?? {}) as JsonObject;
 
-/** A manifest without a resourceVersion replaces whichever version is stored. */
-function* update(shell: Shell, item: Item): Task {
-  const [preview, subresource] = [manifestOf(shell, item), shell.flags.text('subresource')];
-  const metadata = preview['metadata'] as JsonObject;
-  const stored =
-    staysLocal(shell) || metadata['resourceVersion'] ? undefined : yield* tryRequest<ApiObject>(shell, readOf(item, subresource));
-  const resourceVersion = stored instanceof KubectlError ? undefined : stored?.metadata.resourceVersion;
-  const body = resourceVersion === undefined ? preview : { ...preview, metadata: { ...metadata, resourceVersion } };
-  const request = withWriteOptions(shell, updateOf(item, body, subresource));
-  yield* carryOut(shell, { request, preview, refusal: errorWhen('replacing', item.file), word: 'replaced' });
-}
+const UPDATE: Round = {
+  when: (shell) => !isForced(shell),
+  *write(shell, item) {
+    const [manifest, subresource] = [manifestOf(shell, item), shell.flags.text('subresource')];
+    const needsVersion = !staysLocal(shell) && !metadataOf(manifest).resourceVersion;
+    const live = needsVersion && (yield* attempt<JsonObject>(shell, readOf(item, subresource)));
+    const resourceVersion = live && !(live instanceof KubectlError) && metadataOf(live).resourceVersion;
+    const body = resourceVersion ? { ...manifest, metadata: { ...metadataOf(manifest), resourceVersion } } : manifest;
+    return {
+      request: withWriteOptions(shell, updateOf(item, body, subresource)),
+      preview: body,
+      refusal: errorWhen('replacing', item.file),
+    };
+  },
+  word: 'replaced',
+};
 
-function* recreate(shell: Shell, items: readonly Item[]): Task {
-  const { flags } = shell;
-  const { gracePeriodSeconds = 0, ...options } = deleteOptions(shell);
-  yield* deleteAll(
-    shell,
-    items,
-    { ...options, ...(flags.has('grace-period') && { gracePeriodSeconds: Math.max(1, gracePeriodSeconds) }) },
-    true,
-  );
-  if (shell.errors.length > 0) return;
-  for (const item of items)
-    if (!(yield* disappears(shell, item, flags.durationUs('timeout') || DEFAULT_TIMEOUT_US)))
-      throw new KubectlError('context deadline exceeded');
-  for (const item of items) {
-    const preview = manifestOf(shell, item);
-    yield* attempt(shell, item, () =>
-      carryOut(shell, { request: withWriteOptions(shell, creationOf(item, preview)), preview, word: 'replaced' }),
-    );
-  }
-  requireObjects(shell, items.length, 'replace');
-}
+const DELETE: Round = {
+  when: isForced,
+  together(shell, items) {
+    // Here --force does not mean immediate deletion.
+    const { gracePeriodSeconds = 0, ...options } = deleteOptions(shell);
+    const grace = shell.flags.has('grace-period') ? { gracePeriodSeconds: Math.max(1, gracePeriodSeconds) } : {};
+    requireObjects(shell, items.length, 'replace');
+    return deleteAll(shell, items, { ...options, ...grace }, true);
+  },
+};
 
-export const replace: Command = {
+const AWAIT_REMOVAL: Round = {
+  when: (shell) => isForced(shell) && shell.errors.length === 0,
+  settles: ({ flags }, item) => ({
+    read: readOf(item),
+    until: ({ code }) => code === 404,
+    withinUs: flags.durationUs('timeout') || 300 * SECOND_US,
+    otherwise: DEADLINE_EXCEEDED,
+  }),
+  isFatal: true,
+};
+
+const CREATE: Round = {
+  when: AWAIT_REMOVAL.when,
+  write: (shell, item) => ({ request: withWriteOptions(shell, creationOf(item, manifestOf(shell, item))), preview: item.object }),
+  word: 'replaced',
+};
+
+export const replace: Command = roundsCommand({
   name: 'replace',
   about: 'Replace a resource by file name or stdin.',
   flags: [...FILE_FLAGS, ...writeFlags('kubectl-replace'), VALIDATE, ...deletionFlags(false), bool('save-config'), flag('subresource')],
-  *run(shell) {
-    raise(OBJECTIONS, shell);
-    const how = { validates: validationOf(shell) !== 'Ignore' };
-    if (shell.flags.on('force')) yield* recreate(shell, yield* selectedItems(shell, [], how));
-    else yield* visit(shell, [], how, (item) => update(shell, item));
-  },
-};
+  objections: [
+    checkWriteFlags,
+    requireFiles,
+    (shell) => !isForced(shell) && shell.flags.number('grace-period') >= 0 && '--grace-period must have --force specified',
+    (shell) => !isForced(shell) && shell.flags.durationUs('timeout') !== 0 && '--timeout must have --force specified',
+    (shell) => isForced(shell) && dryRunOf(shell) !== 'none' && '--dry-run can not be used when --force is set',
+  ],
+  selection: (shell) => ({ words: [], validates: validationOf(shell) !== 'Ignore' }),
+  rounds: [UPDATE, DELETE, AWAIT_REMOVAL, CREATE],
+});

@@ -1,9 +1,10 @@
-// Records a DaemonSet's template in a new ControllerRevision.
+// Creates the revision of a DaemonSet's template. Its name is a hash and may be taken, so each request names what its answers lead to.
 import type { ControllerRevision, DaemonSet } from '../../api/generated/types.ts';
 import { computeHash } from '../../api/hash.ts';
 import { CONTROLLER_REVISIONS, DAEMON_SETS } from '../../api/resources.ts';
 import { createRequest, getRequest, updateRequest } from '../../client/requests.ts';
-import { isAlreadyExists, isSuccess } from '../api-errors.ts';
+import { answerKind } from '../api-errors.ts';
+import type { Write, WriteResult } from '../controller.ts';
 import { sameRevision } from '../history.ts';
 import { controllerRef } from '../owners.ts';
 import { SyncError, toSyncError } from '../steps.ts';
@@ -11,27 +12,59 @@ import { write } from '../writes.ts';
 import { HASH_LABEL } from './template.ts';
 import type { Work } from './work.ts';
 
-/** If the name is taken by another template, the sync fails after raising the collision count, which gives the retry another name. */
-export function createRevision({ steps, set }: Work, draft: ControllerRevision): ControllerRevision {
+interface Errand {
+  readonly request: Write;
+  /** An answer without an entry fails the sync. */
+  readonly on: Partial<Record<ReturnType<typeof answerKind>, (answer: WriteResult) => Next>>;
+}
+type Next = Errand | { readonly current: ControllerRevision } | SyncError;
+
+function creation(set: DaemonSet, draft: ControllerRevision): Errand {
   const { name: setName = '', namespace = '', annotations } = set.metadata;
-  const { template = {} } = set.spec ?? {};
+  const template = set.spec?.template ?? {};
   const ours = set.status?.collisionCount;
   const hash = computeHash(template, ours);
-  const [name, labels] = [`${setName}-${hash}`, { ...template.metadata?.labels, [HASH_LABEL]: hash }];
+  const name = `${setName}-${hash}`;
+  const labels = { ...template.metadata?.labels, [HASH_LABEL]: hash };
   const metadata = { name, namespace, labels, ...(annotations && { annotations }), ownerReferences: [controllerRef(set)] };
-  steps.action('createRevision', { revision: draft.revision });
-  const answer = steps.attempt(write('createRevision', createRequest(CONTROLLER_REVISIONS, { ...draft, metadata }, namespace)));
-  if (isSuccess(answer)) return answer.body as ControllerRevision;
-  if (!isAlreadyExists(answer)) throw toSyncError(answer);
-  const holder = steps.write(write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name))).body as ControllerRevision;
-  if (sameRevision(holder, draft)) return holder;
-  const fresh = steps.write(write('refetch', getRequest(DAEMON_SETS, namespace, setName))).body as DaemonSet;
-  const theirs = fresh.status?.collisionCount;
-  if (theirs !== ours)
-    throw new SyncError(
-      `found a stale collision count (${ours}, expected ${theirs}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
+
+  // A higher collision count gives the next sync another hash.
+  const count = (fresh: DaemonSet, failure: SyncError): Errand => {
+    const counted = { ...fresh, status: { ...fresh.status, collisionCount: (ours ?? 0) + 1 } };
+    return { request: write('countCollision', updateRequest(DAEMON_SETS, counted, 'status')), on: { success: () => failure } };
+  };
+  const stale = ({ status }: DaemonSet): SyncError =>
+    new SyncError(
+      `found a stale collision count (${ours}, expected ${status?.collisionCount}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
     );
-  const counted = { ...fresh, status: { ...fresh.status, collisionCount: (ours ?? 0) + 1 } };
-  steps.write(write('countCollision', updateRequest(DAEMON_SETS, counted, 'status')));
-  throw toSyncError(answer);
+  const collision = (failure: SyncError): Errand => ({
+    request: write('refetch', getRequest(DAEMON_SETS, namespace, setName)),
+    on: {
+      success: ({ body }) =>
+        (body as DaemonSet).status?.collisionCount === ours ? count(body as DaemonSet, failure) : stale(body as DaemonSet),
+    },
+  });
+  const comparison = (refusal: WriteResult): Errand => ({
+    request: write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name)),
+    on: {
+      success: ({ body }) =>
+        sameRevision(body as ControllerRevision, draft) ? { current: body as ControllerRevision } : collision(toSyncError(refusal)),
+    },
+  });
+  return {
+    request: write('createRevision', createRequest(CONTROLLER_REVISIONS, { ...draft, metadata }, namespace)),
+    on: { success: ({ body }) => ({ current: body as ControllerRevision }), alreadyExists: comparison },
+  };
+}
+
+/** `draft` has the number and the data. Throws SyncError. */
+export function createRevision({ set, steps }: Work, draft: ControllerRevision): ControllerRevision {
+  steps.action('createRevision', { revision: draft.revision });
+  let next: Next = creation(set, draft);
+  while ('request' in next) {
+    const answer: WriteResult = steps.attempt(next.request);
+    next = (next.on[answerKind(answer)] ?? toSyncError)(answer);
+  }
+  if (next instanceof SyncError) throw next;
+  return next.current;
 }
