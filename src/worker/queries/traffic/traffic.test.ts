@@ -74,7 +74,11 @@ describe('visitors', () => {
     cluster.send({ type: 'advance', us: stableUntilUs - nowUs - 1e6, maxMessages: Infinity });
     expect(cluster.autoscaler?.calculation?.pods).toBe(3);
     cluster.send({ type: 'advance', us: 60e6, maxMessages: Infinity });
-    expect(cluster.autoscaler).toEqual({ calculation: expect.objectContaining({ pods: 1 }), bound: { kind: 'min', replicas: 1 } });
+    expect(cluster.autoscaler).toEqual({
+      calculation: expect.objectContaining({ pods: 1 }),
+      bound: { kind: 'min', replicas: 1 },
+      cpuTarget: 0.5,
+    });
   });
 
   it('cost the same at any high rate, lose what the pods cannot serve, and replay', () => {
