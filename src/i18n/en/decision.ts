@@ -56,7 +56,7 @@ export default {
     ImageLocality: 'the image',
   },
   rule: {
-    LeastAllocated: 'A node gets a point for each percent of its room that would stay free',
+    LeastAllocated: 'A node gets a point for each percent that would stay free, averaged over its resources',
     MostAllocated: 'A node gets a point for each percent of its room that would be taken',
     NodeResourcesFit: 'A node gets up to 100 points for how full it would be',
     NodeResourcesBalancedAllocation: 'A node gets over 75 points if the pod evens out its CPU and memory use',
@@ -154,7 +154,7 @@ export default {
     terminated: 'With {{victims}} terminated, the scheduler tries {{pod}} again.',
     retry: 'The cluster has changed, so the scheduler tries {{pod}} again.',
     landed: '{{pod}} lands on {{node}}, in the room freed by {{victims}}.',
-    start: '{{pod}} needs a node. The scheduler first rules out those that cannot run it.',
+    start: 'How {{pod}} is scheduled: first, the nodes that cannot run it are ruled out.',
     nominated: '{{pod}} waits for those pods to terminate on {{nominated}}.',
     only: '{{node}} is the only node left, so it gets the pod.',
     tie: '{{tied}} nodes tie for first place; {{node}} is picked at random.',

@@ -53,7 +53,7 @@ export default {
     noEndpoints: 'No endpoints',
     noMatch: 'no pod matches',
     noneReady: 'no pod is ready',
-    external: 'Outside the cluster',
+    external: 'Not a pod',
     others: 'Without a Service',
     noServices: 'No Services yet. A Service gives a set of pods one name and address.',
     moreServices: 'Services not shown: {{count}}',

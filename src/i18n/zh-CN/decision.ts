@@ -56,7 +56,7 @@ export default {
     ImageLocality: '已有镜像',
   },
   rule: {
-    LeastAllocated: '放入 Pod 后还空闲百分之几，节点就得几分',
+    LeastAllocated: '放入 Pod 后各项资源平均还空闲百分之几，节点就得几分',
     MostAllocated: '放入 Pod 后占用了百分之几，节点就得几分',
     NodeResourcesFit: '按节点装满的程度打分，最高 100 分',
     NodeResourcesBalancedAllocation: 'Pod 让节点的 CPU 和内存用量更均衡，得分就高于 75',
@@ -154,7 +154,7 @@ export default {
     terminated: '{{victims}} 已终止，调度器再次尝试调度 {{pod}}。',
     retry: '集群发生了变化，调度器再次尝试调度 {{pod}}。',
     landed: '{{pod}} 落到 {{node}} 上，用的正是 {{victims}} 腾出的空间。',
-    start: '{{pod}} 需要一个节点。调度器先排除无法运行它的节点。',
+    start: '{{pod}} 的调度过程：先排除无法运行它的节点。',
     nominated: '{{pod}} 等待 {{nominated}} 上的这些 Pod 终止。',
     only: '只剩下 {{node}}，Pod 就调度到它上面。',
     tie: '{{tied}} 个节点并列第一，随机选中了 {{node}}。',

@@ -287,7 +287,7 @@ export default {
     memory: '合适的节点都没有足够的空闲内存',
     room: '合适的节点都没有余量',
     ports: '它要的主机端口已被占用',
-    podAffinity: 'Pod 亲和性规则无法满足',
+    podAffinity: 'Pod 亲和性或反亲和性规则无法满足',
     spread: '拓扑分布约束无法满足',
     labelsOrTaint: '节点要么带有它不能容忍的污点，要么缺少它要求的标签',
     labels: '可用节点都没有它要求的标签',

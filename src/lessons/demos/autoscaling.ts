@@ -63,7 +63,7 @@ export const autoscaling: DemoScript = {
       after: 'visitorsSet',
       name: text('Scale up', '扩容'),
       note: text(
-        'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and so does the latency in the chart.',
+        'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.',
         '规则就写在扩缩器的卡片上：副本数乘以当前使用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均使用率降到目标值附近或以下，图表中的延迟也随之下降。',
       ),
     },
