@@ -28,7 +28,7 @@ test('the walk finds covered, cut, off-screen and small text, and passes readabl
     <p>readable</p>
     <p data-subject style="width: 30px; overflow: hidden; white-space: nowrap">a name that is too long</p>
     <p style="scale: 0.8">shrunk</p>
-    <p style="position: relative">behind a card<b style="position: absolute; inset: 0; background: white; pointer-events: none"></b></p>
+    <p style="position: relative"><span>behind a card</span><b style="position: absolute; inset: 0; background: white; pointer-events: none"></b></p>
     <p style="width: 1px; height: 1px; overflow: hidden">for screen readers</p>
     <p data-subject style="margin-top: 400px">below</p>
   </div>`);

@@ -93,7 +93,7 @@ function sizePx(element: Element): number {
 /** Whether a filled element lies on top of a line, or other text runs into it. */
 function isCovered({ element }: Run, line: Box, others: readonly Run[]): boolean {
   const isFilled = (above: Element): boolean =>
-    !/, 0(\.[0-4]\d*)?\)$|\/ 0(\.[0-4]\d*)?\)$/.test(getComputedStyle(above).backgroundColor) &&
+    !/^rgba.*, 0(\.[0-4]\d*)?\)$|\/ 0(\.[0-4]\d*)?\)$/.test(getComputedStyle(above).backgroundColor) &&
     above.checkVisibility({ opacityProperty: true });
   const isUnder = (x: number): boolean => {
     const stack = document.elementsFromPoint(x, (line.top + line.bottom) / 2);

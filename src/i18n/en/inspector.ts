@@ -142,7 +142,7 @@ export default {
     },
     volumeNode: {
       what: 'The data is on the disk of {{node}}, so the pod can run nowhere else.',
-      fix: 'Bring the node back, or uncordon it.',
+      fix: 'Bring the node back, and remove any cordon or taint from it.',
     },
     volumeZone: { what: 'The disk cannot leave {{zone}}, which has no usable node.', fix: 'Bring a node there back, or add one.' },
     volumeInUse: {

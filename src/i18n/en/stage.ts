@@ -20,7 +20,7 @@ export default {
     revision: 'revision {{revision}}',
     revisionHint: 'Every write to the cluster’s state increases it by one.',
     members: 'etcd members',
-    replicated: 'Every object, copied to all three members',
+    replicated: 'Every object, copied to each running member',
     term: 'term {{term}}',
     termHint: 'Every election begins a new term, with one leader at most.',
     role: { leader: 'leader', follower: 'follower', candidate: 'no leader', stopped: 'stopped' },

@@ -35,7 +35,7 @@ export default {
   node_unnoticed: '{{node}} no longer reports, yet it still shows as Ready: no controller has noticed.',
   node_notReady: '{{node}} is NotReady, so it gets no new pods. None of your pods runs on it.',
   node_ready: 'Done: {{node}} is Ready, and has none of your pods. Running pods do not move to it.',
-  node_readyWithPods_one: 'Done: {{node}} is Ready, and runs {{count}} pod: {{app}}.',
+  node_readyWithPods_one: 'Done: {{node}} is Ready, and runs {{count}} of your pods: {{app}}.',
   node_readyWithPods_other: 'Done: {{node}} is Ready, and runs {{count}} pods of {{app}}.',
   node_gone: 'Done: {{node}} is not part of the cluster, and none of your pods is bound to it.',
   node_goneWithPods_one: 'Done: {{node}} is gone, and {{app}} has {{count}} ready pod on the other nodes.',

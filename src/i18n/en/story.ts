@@ -288,7 +288,7 @@ export default {
     stuckImage_other: 'Stuck: {{count}} pods of {{app}} cannot start, because the image {{image}} cannot be pulled.',
     stuckImage_pod: 'Stuck: pod {{app}} cannot start, because the image {{image}} cannot be pulled.',
     stuckStart: 'Stuck: {{app}} cannot start: {{why}}.',
-    stuckMemory: 'Stuck: {{app}} keeps being killed, because it needs more memory than it may use.',
+    stuckMemory: 'Stuck: {{app}} was killed, because it needs more memory than it may use.',
     stuckFailed: '{{app}} has failed with exit code {{exitCode}}. Its logs say why.',
     stuckCrash: 'Stuck: {{app}} keeps crashing with exit code {{exitCode}}. Its logs say why.',
     stuckCrash_reconfigured: '{{app}} last crashed before its ConfigMap changed. It reads the new one at its next restart.',

@@ -121,7 +121,7 @@ export default {
       what: '内置的 {{plugin}} 卷插件已从 Kubernetes 中移除。',
       fix: '请安装该存储系统的 CSI 驱动，再使用其 StorageClass 的 claim。',
     },
-    volumeNode: { what: '数据在 {{node}} 的磁盘上，Pod 无法在别处运行。', fix: '让这个节点恢复，或者解除封锁。' },
+    volumeNode: { what: '数据在 {{node}} 的磁盘上，Pod 无法在别处运行。', fix: '让这个节点恢复，并去掉它的封锁和污点。' },
     volumeZone: { what: '磁盘离不开 {{zone}}，而那里没有可用的节点。', fix: '恢复那里的节点，或者添加一个。' },
     volumeInUse: {
       what: '这块磁盘一次只能挂接到一个节点，{{holder}} 正在 {{node}} 上使用它。',

@@ -19,7 +19,7 @@ export default {
     hint: '保存全部对象的存储，只有 API server 能访问。',
     revision: '版本 {{revision}}',
     revisionHint: '每写入一次集群状态，版本就加一。',
-    replicated: '所有对象，三个成员各存一份',
+    replicated: '所有对象，每个运行中的成员各存一份',
     members: 'etcd 的成员',
     term: '任期 {{term}}',
     termHint: '每次选举开始一个新任期，每个任期最多一个 leader。',

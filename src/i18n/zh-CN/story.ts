@@ -252,7 +252,7 @@ export default {
     stuckImage_other: '卡住了：镜像 {{image}} 拉取不到，{{app}} 有 {{count}} 个 Pod 无法启动。',
     stuckImage_pod: '卡住了：镜像 {{image}} 拉取不到，Pod {{app}} 无法启动。',
     stuckStart: '卡住了：{{app}} 无法启动：{{why}}。',
-    stuckMemory: '卡住了：{{app}} 需要的内存超出了允许的范围，因而反复被杀死。',
+    stuckMemory: '卡住了：{{app}} 需要的内存超出了允许的范围，因而被杀死。',
     stuckFailed: '{{app}} 以退出码 {{exitCode}} 失败。原因见日志。',
     stuckCrash: '卡住了：{{app}} 反复以退出码 {{exitCode}} 崩溃。原因见日志。',
     stuckCrash_reconfigured: '{{app}} 上次崩溃是在 ConfigMap 修改之前，下次重启时会读到新内容。',
