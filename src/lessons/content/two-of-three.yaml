@@ -87,8 +87,8 @@ tasks:
       zh-CN: leader 把它错过的日志补发给了它。现在三个成员又完全一致了。
 
   - ask:
-      en: Now stop the leader, marked with a bar on its left. To see the votes, open the “Story” menu and choose Messages.
-      zh-CN: 现在停掉 leader，就是左侧有一道竖条的那个。想看投票过程，可以打开“故事”菜单，切换到消息级别。
+      en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
+      zh-CN: 现在停掉 leader，就是带星号的那个。想看投票过程，可以打开“故事”菜单，切换到消息级别。
     goal:
       output:
         of: kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'
