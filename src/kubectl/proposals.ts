@@ -129,7 +129,7 @@ export function requireObjects({ errors }: Shell, count: number, command: string
 interface ObjectCommand extends Omit<Command, 'run'> {
   readonly objections: readonly Objection[];
   readonly selection?: (shell: Shell) => SelectOptions & { readonly words?: readonly string[] };
-  /** What to print if nothing is selected, which is otherwise an error. */
+  /** The text to print if nothing is selected, which is otherwise an error. */
   readonly ifNone?: string;
   readonly propose: (shell: Shell, item: Item) => Proposal | Task<Proposal>;
 }

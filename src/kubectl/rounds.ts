@@ -26,7 +26,7 @@ interface Wait {
   readonly otherwise: string;
 }
 
-/** What happens to the objects in one round. The parts are optional, and take place in this order. */
+/** The steps applied to the objects in one round. The parts are optional, and take place in this order. */
 export interface Round {
   /** Asked when the round's turn comes. */
   readonly when?: (shell: Shell) => boolean;

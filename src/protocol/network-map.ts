@@ -111,7 +111,7 @@ export interface PortRules {
         readonly isSticky: boolean;
         /** The port on which kube-proxy listens in userspace mode. */
         readonly proxyPort: number;
-        /** What happens to a connection if there is no target. */
+        /** The result of a connection if there is no target. */
         readonly verdict: 'drop' | 'reject';
         /** In the order of the rules. `pod` is `namespace/name`, or the address of an endpoint that is no pod. */
         readonly targets: readonly { readonly address: string; readonly pod: string }[];

@@ -1,4 +1,4 @@
-// What kubectl debug does in each style, as a plan: what it says, the container that it starts from, and the requests. Nothing is sent here.
+// Plans each style of kubectl debug: its messages, its base container and its requests. Nothing is sent here.
 import type { Container, Pod } from '../../sim/api/generated/types.ts';
 import { safeEncodeString } from '../../sim/api/hash.ts';
 import { PODS } from '../../sim/api/resources.ts';
@@ -15,7 +15,7 @@ import type { Style } from './debug-profiles.ts';
 
 interface Plan {
   readonly notice?: string;
-  /** What the debug container is made from. Absent if there is to be none. */
+  /** The base of the debug container. Absent if there is to be none. */
   readonly base?: Container & { readonly targetContainerName?: string };
   /** Takes the debug container, if any. The first request is answered with the pod that has it. */
   readonly requests: (made: readonly Container[]) => readonly RequestSpec[];

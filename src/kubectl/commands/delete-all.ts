@@ -28,7 +28,7 @@ export function* disappears(shell: Shell, target: Target, withinUs: number): Tas
   return isGone ?? false;
 }
 
-/** What became of one request. The uid tells the deleted object from a new one of the same name. */
+/** The result of one request. The uid tells the deleted object from a new one of the same name. */
 type Receipt = { readonly target: Target; readonly uid: string | undefined } | KubectlError;
 
 function* requestDeletion(shell: Shell, target: DeleteTarget, options: object): Task<Receipt> {

@@ -23,7 +23,7 @@ type Scale = {
 
 const sizeOf = ({ spec }: Scale): number => spec?.replicas ?? 0;
 
-/** What the flags demand of the current Scale. */
+/** The preconditions that the flags put on the current Scale. */
 function preconditions(flags: Flags): readonly Objection<Scale>[] {
   const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];
   const hasSize: Objection<Scale> = (now) => sizeOf(now) !== size && `Expected replicas to be ${size}, was ${sizeOf(now)}`;

@@ -7,7 +7,7 @@ NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE 
 SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF
 CHECKPOINT_RESTORE`.split(/\s/);
 
-/** What the runtime gives a container that asks for nothing. */
+/** The runtime's default capabilities. */
 export const DEFAULT_CAPABILITIES = 0xa80425fb;
 
 export function hasCapability(set: number, name: string): boolean {

@@ -11,7 +11,7 @@ const FOLDED_REM = 3.25;
 
 export type PanelTab = 'view' | Tool;
 
-/** What the user is doing, which decides what is beside the view. A lesson stays a lesson in presenter mode. */
+/** The user's activity, which decides what is beside the view. A lesson stays a lesson in presenter mode. */
 export type Activity = 'exploring' | 'lesson' | 'presenting';
 
 /** Where the terminal is: below the editor, or as a tab beside the files. */

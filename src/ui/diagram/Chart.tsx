@@ -14,7 +14,7 @@ interface ChartProps extends Omit<ComponentProps<'figure'>, 'title' | 'children'
   readonly title: ReactNode;
   /** A legend or totals, at the end of the title's line. */
   readonly aside?: ReactNode;
-  /** What the plot shows, for screen readers. */
+  /** A description of the plot, for screen readers. */
   readonly summary: string;
   /** Draws SVG shapes, which take their look from `data-mark` (`line`, `area`, `bar`, `level`, `axis`) and `data-tone`. */
   readonly children: (plot: Plot) => ReactNode;

@@ -26,7 +26,7 @@ interface Use {
   readonly optional: boolean | undefined;
 }
 
-/** What a container has under a name: nothing, or each value that it has had there. */
+/** The values that a container has had under a name, if any. */
 type History = (name: string) => readonly (string | undefined)[];
 
 function shorten(value: string): string {

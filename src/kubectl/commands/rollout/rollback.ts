@@ -1,4 +1,4 @@
-// What kubectl rollout undo proposes for one workload.
+// Builds the write that kubectl rollout undo proposes for one workload.
 import type { Deployment, PodTemplateSpec } from '../../../sim/api/generated/types.ts';
 import { jsonEqual } from '../../../sim/api/patch/patch.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';

@@ -9,7 +9,7 @@ interface Keyword {
   readonly name: 'multipleOf' | 'minimum' | 'maximum';
   /** Names the limit if it does not fit the type itself. */
   readonly title: string;
-  /** What the value should be, if it is not. */
+  /** Describes the expected value if this one is invalid. */
   readonly demand: (value: number, limit: number, props: Props) => string | false;
 }
 

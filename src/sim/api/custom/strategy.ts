@@ -1,4 +1,4 @@
-// What is stored of a custom resource, and a table of the checks that each way of writing it must pass.
+// Prepares a custom resource for storage, and lists the checks that each kind of write must pass.
 import { goQuote } from '../../../go/format.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Kind } from '../kind.ts';

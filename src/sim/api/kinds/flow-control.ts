@@ -1,4 +1,4 @@
-// What FlowSchemas and PriorityLevelConfigurations have in common.
+// The parts that FlowSchemas and PriorityLevelConfigurations have in common.
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/types.ts';
 import { schemaName } from '../schema.ts';
 import type { Rules } from '../validation/engine.ts';

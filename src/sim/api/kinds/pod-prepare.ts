@@ -1,4 +1,4 @@
-// What the API server stores of a pod that it is sent.
+// Prepares a submitted pod for storage.
 import { change, mapItems } from '../defaults/fill.ts';
 import type { Container, Pod, PodAffinity, PodAffinityTerm, PodSpec } from '../generated/types.ts';
 import { emptySpec } from '../validation/pod-context.ts';

@@ -1,4 +1,4 @@
-// What objects cost under a ResourceQuota, and which quotas apply to them. Each resource with more than a count has a row in `METERS`.
+// Computes an object's usage under a ResourceQuota, and which quotas apply. Each resource with more than a count has a row in `METERS`.
 import { parseTime } from '../../../base/time.ts';
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';

@@ -20,7 +20,7 @@ export type Table<T, C = unknown> = [T] extends [readonly unknown[]]
       : { readonly [K in keyof T]?: Rules<NonNullable<T[K]>, C, T> }
     : never;
 
-/** What one validation finds. */
+/** The findings of one validation. */
 interface Findings {
   readonly errors: Errors;
   readonly warnings: string[];

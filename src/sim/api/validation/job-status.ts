@@ -142,7 +142,7 @@ const success: Rules<State, JobSpec> = [
   ),
 ];
 
-/** What has happened cannot be taken back. */
+/** Rules that keep a status update from undoing recorded progress. */
 const history: Rules<State, JobSpec> = [
   lasting('Failed'),
   lasting('Complete'),

@@ -11,7 +11,7 @@ import { cases, each, first, forbidden, format, invalid, missing, must, oneOf, p
 import type { Create, Update, UpdateRules } from './updates.ts';
 import { metadataChange, validateCreate, validateUpdate } from './updates.ts';
 
-/** What the stored policy may keep. */
+/** The exemptions for values that the stored policy already has. */
 interface Stored {
   readonly hasValidSelector: boolean;
   readonly ranges: readonly string[];

@@ -1,4 +1,4 @@
-// What the rules for the parts of a pod know about the whole.
+// The facts about a whole pod that the rules for its parts need.
 import type { Container, EphemeralContainer, ObjectMeta, PodSpec, Volume } from '../generated/types.ts';
 import type { Rules } from './engine.ts';
 import { each } from './rules.ts';

@@ -34,7 +34,7 @@ import { asOnCreate, metadataChange, validateCreate, validateUpdate } from './up
 const BOUNDS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
 type Bound = (typeof BOUNDS)[number];
 
-/** What one item of a LimitRange says about one resource, in canonical text. */
+/** The bounds that one item of a LimitRange sets for one resource, in canonical text. */
 type Bounds = { readonly name: string } & Partial<Record<Bound, string>>;
 
 const titles: Partial<Record<Bound, string>> = { defaultRequest: 'default request' };

@@ -218,7 +218,7 @@ export function keys<T, C, P>(rules: Inner<string, C, P>, values: Inner<T, C, P>
 }
 
 interface Uniqueness<T, C, P> {
-  /** What must be unique, if not the value itself. */
+  /** The key that must be unique, if not the value itself. */
   readonly by?: From<T, C, P, unknown>;
   /** The values seen so far, if they do not belong to one list. */
   readonly among?: From<T, C, P, Set<unknown>>;

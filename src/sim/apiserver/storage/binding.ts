@@ -1,4 +1,4 @@
-// What a Binding must be like, and what it makes of its pod.
+// Validates a Binding and applies it to its pod.
 import { extend } from '../../../base/extend.ts';
 import type { Binding, Pod } from '../../api/generated/types.ts';
 import { StatusError, conflict, unclassified } from '../../api/status.ts';
@@ -17,7 +17,7 @@ export function checkBinding(binding: Binding): void {
   if (texts.length > 0) throw new StatusError(unclassified(texts.length > 1 ? `[${texts.join(', ')}]` : texts.join('')));
 }
 
-/** What keeps a pod from being bound, strongest first. */
+/** The reasons that keep a pod from being bound, strongest first. */
 const OBSTACLES: readonly ((pod: Pod) => string | false)[] = [
   ({ metadata }) => metadata.deletionTimestamp !== undefined && 'is being deleted, cannot be assigned to a host',
   ({ spec }) => Boolean(spec?.nodeName) && `is already assigned to node ${JSON.stringify(spec?.nodeName)}`,

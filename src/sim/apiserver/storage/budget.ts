@@ -1,4 +1,4 @@
-// What a PodDisruptionBudget says to the eviction of a pod.
+// Decides whether a PodDisruptionBudget allows the eviction of a pod.
 import { findCondition, isPodReady } from '../../api/conditions.ts';
 import type { Pod, PodDisruptionBudget } from '../../api/generated/types.ts';
 import { forbidden, tooManyRequests } from '../../api/status.ts';

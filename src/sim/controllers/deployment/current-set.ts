@@ -23,7 +23,7 @@ interface Finding {
   readonly current?: ReplicaSet;
   /** The revision that the Deployment takes. */
   readonly revision?: string;
-  /** What Progressing is to say. A False one is also reported as a warning. */
+  /** The next Progressing condition. A False one is also reported as a warning. */
   readonly progress?: readonly [status: 'True' | 'False', reason: string, message: string];
   /** A name that another ReplicaSet has taken. A higher collision count gives the next sync another hash. */
   readonly takenName?: string;

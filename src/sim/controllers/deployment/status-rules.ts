@@ -79,7 +79,7 @@ const DONE = ['True', REASON.newReplicaSetAvailable, 'has successfully progresse
 const MOVING = ['True', REASON.replicaSetUpdated, 'is progressing'] as const;
 const LATE = ['False', REASON.timedOut, 'has timed out progressing'] as const;
 
-/** What Progressing becomes, by its state and the trend. A finished rollout is `disturbed` while it has replicas of another template. */
+/** The next Progressing condition, by state and trend. A finished rollout is `disturbed` while it has replicas of another template. */
 const TRANSITIONS: Readonly<
   Record<'finished' | 'disturbed' | 'underway', Partial<Record<Trend, typeof DONE | typeof MOVING | typeof LATE>>>
 > = { finished: {}, disturbed: { advanced: MOVING }, underway: { complete: DONE, advanced: MOVING, overdue: LATE } };

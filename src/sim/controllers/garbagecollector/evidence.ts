@@ -1,4 +1,4 @@
-// What the garbage collector finds out about an object before it acts. The graph may be behind, so the API server is asked.
+// Gathers facts about an object before the garbage collector acts. The graph may be behind, so the API server is asked.
 import type { OwnerReference } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isHeld } from '../finalizers.ts';

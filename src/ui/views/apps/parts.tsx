@@ -1,4 +1,4 @@
-// What the pictures of the Apps view share.
+// The components that the pictures of the Apps view share.
 import { useTranslation } from 'react-i18next';
 import type { Named, PodSummary } from '../../../protocol/index.ts';
 import { useSelection } from '../../../state/selection.ts';

@@ -112,7 +112,7 @@ function Entrance({
   );
 }
 
-/** What sends requests to Services: routers, node ports, and pods that are behind none. */
+/** The clients of Services: routers, node ports, and pods that are behind none. */
 function Callers({
   scene,
   size,
