@@ -83,7 +83,7 @@ const STEPS: Readonly<Record<string, (context: Context) => Promise<void>>> = {
   'shows the keys of a Secret but not its values': async ({ page, plane, url, received }) => {
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'login' }, stringData: { password: SECRET_VALUE } };
     await plane.kubectl(['apply', '-f', '-'], JSON.stringify(secret));
-    await page.getByTestId('object-Secret-login').getByRole('button').click();
+    await page.getByTestId('object-Secret-login').click();
     await expect(page.getByTestId('inspector').getByRole('tab')).toHaveCount(3);
     await page.getByTestId('inspector-tab-yaml').click();
     await expect(page.getByTestId('inspector')).toContainText('password: (hidden)');
