@@ -1,6 +1,8 @@
 // kube-proxy's setup in ipvs mode (models pkg/proxy/ipvs/proxier.go): a virtual server for each Service address and port, and a few
 // iptables rules that match ipsets.
 import { joinHostPort } from '../../net/endpoints.ts';
+import { addEntries } from './ip-set-entries.ts';
+import type { Entries } from './ip-set-entries.ts';
 import { IP_SETS } from './ip-sets.ts';
 import type { IpSet } from './ip-sets.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
@@ -25,8 +27,6 @@ export interface IpvsRules {
   readonly nat: string;
   readonly filter: string;
 }
-
-type Entries = Map<IpSet, Set<string>>;
 
 export function ipvsRules(ports: readonly ProxyPort[], node: ProxyNode): IpvsRules {
   const sets: Entries = new Map();
@@ -61,38 +61,6 @@ function serversOf(port: ProxyPort, node: ProxyNode): readonly VirtualServer[] {
     ...[...externalIps, ...loadBalancerIps].map((address) => server(address, port.port, port.external)),
     ...(nodePort > 0 ? [server(node.address, nodePort, port.external)] : []),
   ];
-}
-
-function addEntries(sets: Entries, port: ProxyPort, node: ProxyNode): void {
-  const { protocol, clusterIp, externalIps, loadBalancerIps, sourceRanges, nodePort, healthCheckNodePort, external } = port;
-  const add = (set: IpSet, ...entries: readonly (string | number)[]): void => {
-    if (entries.length > 0) sets.set(set, new Set([...(sets.get(set) ?? []), ...entries.map(String)]));
-  };
-  const at = (address: string): string => `${address},${protocol}:${port.port}`;
-  const isLocal = external.policy === 'local';
-  add(
-    'KUBE-LOOP-BACK',
-    ...port.all
-      .filter((target) => target.node === node.node)
-      .map((target) => `${target.address},${protocol}:${target.port},${target.address}`),
-  );
-  add('KUBE-CLUSTER-IP', at(clusterIp));
-  add('KUBE-IPVS-IPS', clusterIp, ...[...externalIps, ...loadBalancerIps].filter((address) => address !== node.address));
-  add(isLocal ? 'KUBE-EXTERNAL-IP-LOCAL' : 'KUBE-EXTERNAL-IP', ...externalIps.map(at));
-  add('KUBE-LOAD-BALANCER', ...loadBalancerIps.map(at));
-  if (isLocal) add('KUBE-LOAD-BALANCER-LOCAL', ...loadBalancerIps.map(at));
-  if (sourceRanges.length > 0) add('KUBE-LOAD-BALANCER-FW', ...loadBalancerIps.map(at));
-  add('KUBE-LOAD-BALANCER-SOURCE-CIDR', ...loadBalancerIps.flatMap((address) => sourceRanges.map((range) => `${at(address)},${range}`)));
-  add('KUBE-LOAD-BALANCER-SOURCE-IP', ...loopbackSources(port, node).map((address) => `${at(address)},${address}`));
-  if (nodePort > 0) {
-    const [name, entry] =
-      protocol === 'sctp'
-        ? (['SCTP-HASH', `${node.address},sctp:${nodePort}`] as const)
-        : ([protocol === 'udp' ? 'UDP' : 'TCP', nodePort] as const);
-    add(`KUBE-NODE-PORT-${name}`, entry);
-    if (isLocal) add(`KUBE-NODE-PORT-LOCAL-${name}`, entry);
-  }
-  if (healthCheckNodePort > 0) add('KUBE-HEALTH-CHECK-NODE-PORT', healthCheckNodePort);
 }
 
 const inSet = (set: IpSet): string => `-m set --match-set ${set} ${IP_SETS[set].match}`;

@@ -44,6 +44,24 @@ it('sends a client to the same endpoint if the Service has session affinity', ()
   expect(nftables).toMatch(/^add rule ip kube-proxy service-\S+ ip saddr @affinity-(\S+) goto endpoint-\1$/m);
 });
 
+it('fills the ipsets that no recorded case uses', () => {
+  const base = cases.find(({ id }) => id === 'clusterip-1');
+  if (!base) throw new Error('the case is gone');
+  const ports = (['UDP', 'SCTP'] as const).map((protocol) => ({ name: protocol.toLowerCase(), protocol, port: 53, nodePort: 30_053 }));
+  const services: ProxyCase['services'] = base.services.map((service) => ({
+    ...service,
+    spec: { ...service.spec, type: 'NodePort', externalTrafficPolicy: 'Local', externalIPs: ['192.0.2.1'], ports },
+  }));
+  const sctp = `${base.node.nodeIPs[base.nodeName]},sctp:30053`;
+  expect(answerCase({ ...base, services }).ipvs.ipsets).toMatchObject({
+    'KUBE-EXTERNAL-IP-LOCAL': ['192.0.2.1,sctp:53', '192.0.2.1,udp:53'],
+    'KUBE-NODE-PORT-LOCAL-SCTP-HASH': [sctp],
+    'KUBE-NODE-PORT-LOCAL-UDP': ['30053'],
+    'KUBE-NODE-PORT-SCTP-HASH': [sctp],
+    'KUBE-NODE-PORT-UDP': ['30053'],
+  });
+});
+
 /** More than the number of endpoints of any of these Services. */
 const TRIES = 12;
 
