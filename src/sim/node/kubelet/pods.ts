@@ -29,7 +29,7 @@ export function onPodChange(state: KubeletState, change: Change, ctx: Context): 
       addPod(state, pod, ctx);
       return;
     case 'updated': {
-      // The pod was deleted and recreated with the same name while the watch was disconnected.
+      // A new UID means that another pod took over the name while the watch was disconnected.
       const before = change.old?.metadata.uid;
       if (before !== undefined && before !== uid) {
         onPodRemoved(state, before, ctx);
