@@ -1,73 +1,83 @@
-import type { Pod, RuntimeClass } from '../../api/generated/types.ts';
-import { compareQuantities, parseQuantity } from '../../api/quantity.ts';
+// A pod takes its overhead and scheduling constraints from its RuntimeClass, and may not contradict them.
+import { extend } from '../../../base/extend.ts';
+import type { Pod, PodSpec, RuntimeClass } from '../../api/generated/types.ts';
+import type { ApiObject } from '../../api/meta.ts';
+import { parseQuantity } from '../../api/quantity.ts';
+import { mergeTolerations } from './merge-tolerations.ts';
 import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
-import { mergeTolerations } from './merge-tolerations.ts';
 
-type Amounts = Readonly<Record<string, string | number>>;
-const NO_AMOUNTS: Amounts = {};
+type Phase = 'admit' | 'validate';
+type Settings = Partial<Pick<PodSpec, 'overhead' | 'nodeSelector' | 'tolerations'>>;
+type Disagreement = readonly [phase: Phase | 'both', find: (spec: PodSpec, found: RuntimeClass | undefined) => string | false | undefined];
 
-/** Models RuntimeClass: copies the overhead and scheduling constraints of the RuntimeClass to the pod. */
+const amountsText = (amounts: PodSpec['overhead'] = {}): string =>
+  Object.entries(amounts)
+    .map(([name, amount]) => `${name}=${parseQuantity(amount).nano}`)
+    .sort()
+    .join();
+
+const otherOverhead: Disagreement[1] = ({ overhead }, found) =>
+  amountsText(overhead) !== amountsText(found?.overhead?.podFixed) &&
+  "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+
+/** Of those that a phase finds, the first is reported. */
+const DISAGREEMENTS: readonly Disagreement[] = [
+  [
+    'both',
+    ({ runtimeClassName: name }, found) => name !== undefined && !found && `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`,
+  ],
+  ['admit', (spec, found) => found?.overhead && amountsText(spec.overhead) !== '' && otherOverhead(spec, found)],
+  ['validate', (spec, found) => found?.overhead?.podFixed && otherOverhead(spec, found)],
+  [
+    'validate',
+    ({ overhead }, found) =>
+      overhead && !found?.overhead?.podFixed && 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
+  ],
+  [
+    'admit',
+    ({ nodeSelector: own }, found) =>
+      own &&
+      Object.entries(found?.scheduling?.nodeSelector ?? {})
+        .filter(([key, value]) => Object.hasOwn(own, key) && own[key] !== value)
+        .map(
+          ([key, value]) =>
+            `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own[key]}`,
+        )[0],
+  ],
+];
+
+/** Returns the pod's class, if it has one, and refuses a pod that disagrees with it. */
+function agreedClass(phase: Phase, pod: Pod, attributes: Attributes): RuntimeClass | undefined {
+  const { spec } = pod;
+  const name = spec?.runtimeClassName;
+  if (!spec || (name === undefined && !spec.overhead)) return undefined;
+  const found =
+    name === undefined ? undefined : (getCached(attributes, 'runtimeclasses.node.k8s.io', '', name) as RuntimeClass | undefined);
+  const why = DISAGREEMENTS.map(([when, find]) => (when === phase || when === 'both') && find(spec, found)).find(Boolean);
+  return why ? forbid(attributes, pod, why) : found;
+}
+
+function overlay(own: Settings, { overhead, scheduling }: RuntimeClass): object {
+  const placement = scheduling && {
+    nodeSelector: { ...own.nodeSelector, ...scheduling.nodeSelector },
+    tolerations: mergeTolerations(own.tolerations ?? [], scheduling.tolerations ?? []),
+  };
+  const filled = Object.entries(placement ?? {}).filter(([, value]) => Object.keys(value).length > 0);
+  return { ...(overhead && { overhead: overhead.podFixed }), ...Object.fromEntries(filled) };
+}
+
 export const runtimeClass: AdmissionPlugin = {
   name: 'RuntimeClass',
   resources: ['pods'],
   operations: ['CREATE'],
-  admit(object, attributes) {
-    const pod = object as Pod;
-    const found = classOf(pod, attributes);
-    if (!found) return pod;
-    return withScheduling(withOverhead(pod, found, attributes), found, attributes);
+  admit(object, attributes): ApiObject {
+    const found = agreedClass('admit', object as Pod, attributes);
+    if (!found?.overhead && !found?.scheduling) return object;
+    const own: Settings = (object as Pod).spec ?? {};
+    return extend(object, { spec: extend(own, overlay(own, found)) });
   },
   validate(object, attributes) {
-    const pod = object as Pod;
-    const overhead = classOf(pod, attributes)?.overhead?.podFixed;
-    if (!overhead && pod.spec?.overhead)
-      forbid(attributes, pod, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
-    if (overhead && !sameAmounts(overhead, pod.spec?.overhead))
-      forbid(attributes, pod, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+    if (object) agreedClass('validate', object as Pod, attributes);
   },
 };
-
-function classOf(pod: Pod, attributes: Attributes): RuntimeClass | undefined {
-  const name = pod.spec?.runtimeClassName;
-  if (name === undefined) return undefined;
-  return (
-    (getCached(attributes, 'runtimeclasses.node.k8s.io', '', name) as RuntimeClass | undefined) ??
-    forbid(attributes, pod, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`)
-  );
-}
-
-function sameAmounts(a: Amounts, b: Amounts = NO_AMOUNTS): boolean {
-  const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names].every(
-    (name) => a[name] !== undefined && b[name] !== undefined && compareQuantities(parseQuantity(a[name]), parseQuantity(b[name])) === 0,
-  );
-}
-
-function withOverhead(pod: Pod, { overhead }: RuntimeClass, attributes: Attributes): Pod {
-  if (!overhead || !pod.spec) return pod;
-  const own = pod.spec.overhead ?? NO_AMOUNTS;
-  if (Object.keys(own).length > 0 && !sameAmounts(overhead.podFixed ?? NO_AMOUNTS, own))
-    forbid(attributes, pod, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
-  return { ...pod, spec: { ...pod.spec, overhead: overhead.podFixed } } as Pod;
-}
-
-function withScheduling(pod: Pod, { scheduling }: RuntimeClass, attributes: Attributes): Pod {
-  if (!scheduling || !pod.spec) return pod;
-  const { nodeSelector = {}, tolerations = [] } = pod.spec;
-  for (const [key, value] of Object.entries(scheduling.nodeSelector ?? {})) {
-    const own = nodeSelector[key];
-    if (own !== undefined && own !== value)
-      forbid(attributes, pod, `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own}`);
-  }
-  const selector = { ...nodeSelector, ...scheduling.nodeSelector };
-  const merged = mergeTolerations(tolerations, scheduling.tolerations ?? []);
-  return {
-    ...pod,
-    spec: {
-      ...pod.spec,
-      ...(Object.keys(selector).length > 0 ? { nodeSelector: selector } : {}),
-      ...(merged.length > 0 ? { tolerations: merged } : {}),
-    },
-  };
-}

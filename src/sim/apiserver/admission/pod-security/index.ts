@@ -1,112 +1,71 @@
-import type {
-  CronJob,
-  Deployment,
-  Namespace,
-  ObjectMeta,
-  Pod,
-  PodSpec,
-  PodTemplate,
-  PodTemplateSpec,
-} from '../../../api/generated/types.ts';
+// Holds pods to the Pod Security Standards that their namespace's labels ask for. A template only earns a warning.
+import type { PodTemplateSpec } from '../../../api/generated/types.ts';
 import { jsonEqual } from '../../../api/json-equal.ts';
-import type { ApiObject, FieldError } from '../../../api/meta.ts';
-import { resourceOf, warn } from '../../call.ts';
+import type { ApiObject } from '../../../api/meta.ts';
 import { StatusError, invalid } from '../../../api/status.ts';
+import { resourceOf, warn } from '../../call.ts';
 import { forbid, getCached } from '../plugin.ts';
 import type { AdmissionPlugin, Attributes } from '../plugin.ts';
-import type { Violation } from './checks.ts';
-import { compareLevels, levelText, policyOf } from './policy.ts';
-import type { LevelVersion } from './policy.ts';
-import { violationsOf } from './violations.ts';
 import { isSignificant, warningsOfExisting } from './existing-pods.ts';
+import { compareLevels, levelText, policyOf } from './policy.ts';
+import { violationsOf } from './violations.ts';
 
-/** Models PodSecurity: pods must meet the standard that their namespace's labels enforce; pod templates only cause a warning. */
-export const podSecurity: AdmissionPlugin = {
-  name: 'PodSecurity',
-  resources: [
-    'pods',
-    'pods/ephemeralcontainers',
-    'pods/resize',
-    'namespaces',
-    'replicationcontrollers',
-    'podtemplates',
-    'replicasets.apps',
-    'deployments.apps',
-    'statefulsets.apps',
-    'daemonsets.apps',
-    'jobs.batch',
-    'cronjobs.batch',
-  ],
-  operations: ['CREATE', 'UPDATE'],
-  validate(object, attributes) {
-    if (!object) return;
-    switch (resourceOf(attributes.call).name) {
-      case 'namespaces':
-        return validateNamespace(object as Namespace, attributes);
-      case 'pods':
-        return validatePod(object as Pod, attributes);
-      default:
-        return validateTemplate(object, attributes);
-    }
-  },
+/** What each mode does with a complaint. The audit mode has no effect. */
+const REACTIONS = {
+  enforce: (complaint: string, object: ApiObject, attributes: Attributes): void => forbid(attributes, object, `violates ${complaint}`),
+  warn: (complaint: string, _: ApiObject, { call }: Attributes): void => warn(call, [`would violate ${complaint}`]),
 };
 
-function violationText(violations: readonly Violation[]): string {
-  return violations.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ');
+interface Carrier {
+  /** The members that lead from the object to its pod. */
+  readonly path: readonly string[];
+  readonly modes: readonly (keyof typeof REACTIONS)[];
 }
 
-// ---- pods and workloads ----
+const templateAt = (...path: readonly string[]): Carrier => ({ path, modes: ['warn'] });
+const WORKLOADS = ['daemonsets.apps', 'deployments.apps', 'jobs.batch', 'replicasets.apps', 'replicationcontrollers', 'statefulsets.apps'];
+const CARRIERS = new Map<string, Carrier>([
+  ['pods', { path: [], modes: ['enforce', 'warn'] }],
+  ['podtemplates', templateAt('template')],
+  ['cronjobs.batch', templateAt('spec', 'jobTemplate', 'spec', 'template')],
+  ...WORKLOADS.map((name) => [name, templateAt('spec', 'template')] as const),
+]);
 
-function labelsOfNamespace(attributes: Attributes): Readonly<Record<string, string>> | undefined {
-  return getCached(attributes, 'namespaces', '', attributes.call.request.namespace)?.metadata.labels;
-}
+const podIn = (object: ApiObject, path: readonly string[]): PodTemplateSpec =>
+  path.reduce<unknown>((value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key], object) ?? {};
 
-function validatePod(pod: Pod, attributes: Attributes): void {
-  const { policy } = policyOf(labelsOfNamespace(attributes));
-  const { enforce, warn: warning } = policy;
-  if (!pod.spec || (enforce.level === 'privileged' && warning.level === 'privileged')) return;
-  if (attributes.old && !isSignificant(pod.spec, (attributes.old as Pod).spec)) return;
-  const violations = violationsOf(enforce, pod.metadata, pod.spec);
-  if (violations.length > 0) forbid(attributes, pod, `violates PodSecurity "${levelText(enforce)}": ${violationText(violations)}`);
-  warnOf(attributes, warning, pod.metadata, pod.spec);
-}
-
-function validateTemplate(object: ApiObject, attributes: Attributes): void {
-  const { policy } = policyOf(labelsOfNamespace(attributes));
-  if (policy.warn.level === 'privileged') return;
-  const template = templateOf(object);
-  if (template?.spec) warnOf(attributes, policy.warn, template.metadata ?? {}, template.spec);
-}
-
-function templateOf(object: ApiObject): PodTemplateSpec | undefined {
-  switch (object.kind) {
-    case 'PodTemplate':
-      return (object as PodTemplate).template;
-    case 'CronJob':
-      return (object as CronJob).spec?.jobTemplate.spec?.template;
-    default:
-      return (object as Deployment).spec?.template;
+function judgePod({ path, modes }: Carrier, object: ApiObject, attributes: Attributes): void {
+  const { call, old } = attributes;
+  const { policy } = policyOf(getCached(attributes, 'namespaces', '', call.request.namespace)?.metadata.labels);
+  for (const mode of modes) {
+    if (policy[mode].level === 'privileged') continue;
+    const { metadata = {}, spec } = podIn(object, path);
+    const isDue = spec && (!old || path.length > 0 || isSignificant(spec, podIn(old, path).spec));
+    const faults = (isDue ? violationsOf(policy[mode], metadata, spec) : []).map(({ reason, detail }) =>
+      detail ? `${reason} (${detail})` : reason,
+    );
+    if (faults.length > 0) REACTIONS[mode](`PodSecurity "${levelText(policy[mode])}": ${faults.join(', ')}`, object, attributes);
   }
 }
 
-function warnOf({ call }: Attributes, at: LevelVersion, metadata: ObjectMeta, spec: PodSpec): void {
-  const violations = violationsOf(at, metadata, spec);
-  if (violations.length > 0) warn(call, [`would violate PodSecurity "${levelText(at)}": ${violationText(violations)}`]);
+/** Refuses newly broken labels, and warns of the existing pods that a tighter policy would not have admitted. */
+function judgeLabels({ metadata: { name = '', labels } }: ApiObject, attributes: Attributes): void {
+  const { policy, errors } = policyOf(labels);
+  const stored = attributes.old && policyOf(attributes.old.metadata.labels);
+  if (errors.length > 0 && !jsonEqual(errors, stored?.errors)) throw new StatusError(invalid('', 'Namespace', name, errors));
+  const [next, last = next] = [policy.enforce, stored?.policy.enforce];
+  const mayBeTighter = next.level !== 'privileged' && (next.version !== last.version || compareLevels(next.level, last.level) > 0);
+  if (mayBeTighter) warn(attributes.call, warningsOfExisting(attributes, name, next));
 }
 
-// ---- namespaces ----
-
-function validateNamespace(namespace: Namespace, attributes: Attributes): void {
-  const { policy, errors } = policyOf(namespace.metadata.labels);
-  const before = attributes.old && policyOf(attributes.old.metadata.labels);
-  if (errors.length > 0 && !(before && jsonEqual(errors, before.errors))) rejectNamespace(namespace, errors);
-  if (!before) return;
-  const { enforce } = policy;
-  const was = before.policy.enforce;
-  if (enforce.level === 'privileged' || (enforce.version === was.version && compareLevels(enforce.level, was.level) <= 0)) return;
-  warn(attributes.call, warningsOfExisting(attributes, namespace.metadata.name ?? '', enforce));
-}
-
-function rejectNamespace({ metadata }: Namespace, errors: readonly FieldError[]): never {
-  throw new StatusError(invalid('', 'Namespace', metadata.name ?? '', errors));
-}
+export const podSecurity: AdmissionPlugin = {
+  name: 'PodSecurity',
+  resources: [...CARRIERS.keys(), 'pods/ephemeralcontainers', 'pods/resize', 'namespaces'],
+  operations: ['CREATE', 'UPDATE'],
+  validate(object, attributes) {
+    if (!object) return;
+    const carrier = CARRIERS.get(resourceOf(attributes.call).name);
+    if (carrier) judgePod(carrier, object, attributes);
+    else judgeLabels(object, attributes);
+  },
+};
