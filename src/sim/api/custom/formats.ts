@@ -1,156 +1,131 @@
-// The formats of strings in schemas of custom resources (models kube-openapi's pkg/validation/strfmt).
+// The `format` keyword of custom resource schemas. Each string format is a row of demands, which `fits` reads.
+import { memoize } from '../../../base/memoize.ts';
 import { parseGoDuration } from '../../../go/duration.ts';
 import { readTime } from '../../../go/time.ts';
 import { byteLength } from '../validation/field.ts';
 import { parseCidr, parseIp } from '../validation/ip-address.ts';
-import type { Props } from './props.ts';
 import { schemaHas } from './props.ts';
+import type { Props } from './props.ts';
 
-const uuid = (version: string, variant: string): RegExp =>
-  new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}-?${variant}-?[0-9a-f]{12}$`, 'i');
-const fourDigits = '[0-9a-f]{4}';
-const uuidVariant = '[89ab][0-9a-f]{3}';
-const hostname =
-  /^([a-zA-Z0-9\p{S}\p{L}]((-?[a-zA-Z0-9\p{S}\p{L}]{0,62})?)|([a-zA-Z0-9\p{S}\p{L}](([a-zA-Z0-9\-\p{S}\p{L}]{0,61}[a-zA-Z0-9\p{S}\p{L}])?)(\.))+([a-zA-Z\p{L}]){2,63})$/u;
-const card =
-  /^(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}|3[47][0-9]{13}|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\d{3})\d{11})$/;
-const colour = String.raw`\s*(0|[1-9]\d?|1\d\d?|2[0-4]\d|25[0-5])\s*`;
-const rgb = new RegExp(`^rgb\\(${colour},${colour},${colour}\\)$`);
-const clock = /^([0-9]{2}):([0-9]{2}):([0-9]{2})(.[0-9]+)?(z|([+-][0-9]{2}:[0-9]{2}))$/;
-const hexPairs =
-  /^[0-9a-f]{2}(?<separator>[:-])[0-9a-f]{2}(\k<separator>[0-9a-f]{2}){4}((\k<separator>[0-9a-f]{2}){2}|(\k<separator>[0-9a-f]{2}){14})?$/i;
-const hexQuads = /^[0-9a-f]{4}\.[0-9a-f]{4}\.[0-9a-f]{4}((\.[0-9a-f]{4})|(\.[0-9a-f]{4}){7})?$/i;
-const durationPart = /(\d+)\s*([A-Za-zµ]+)/g;
-const units: readonly (readonly [names: readonly string[], prefix: string])[] = [
-  [['ns'], 'nano'],
-  [['us', 'µs'], 'micro'],
-  [['ms'], 'milli'],
-  [['s'], 'sec'],
-  [['m'], 'min'],
-  [['h', 'hr'], 'hour'],
-  [['d'], 'day'],
-  [['w', 'wk'], 'week'],
-];
-
-function isDate(text: string): boolean {
-  return /^\d{4}-\d{2}-\d{2}$/.test(text) && readTime(`${text}T00:00:00Z`).ok;
+interface Format {
+  /** Characters that are dropped before the other demands are tested. */
+  readonly ignored?: RegExp;
+  /** A regular expression for the whole text. */
+  readonly shape?: string;
+  /** The digits' terms must add up to a multiple of the modulus. The last digit has place 0. */
+  readonly checksum?: readonly [modulus: number, term: (digit: number, place: number) => number];
+  readonly test?: (text: string) => boolean;
 }
 
-function isDateTime(text: string): boolean {
-  const [date = '', time] = text.toLowerCase().split('t');
-  if (time === undefined || !isDate(date)) return false;
-  const [, hours = '', minutes = '', seconds = ''] = clock.exec(time) ?? [];
-  return hours !== '' && hours <= '23' && minutes <= '59' && seconds <= '59';
+const compiled = memoize((shape: string) => new RegExp(`^(?:${shape})$`, 'su'));
+
+function fits(written: string, { ignored, shape, checksum, test }: Format): boolean {
+  const text = ignored ? written.replace(ignored, '') : written;
+  const addsUp = ([modulus, term]: NonNullable<Format['checksum']>): boolean =>
+    text.split('').reduce((sum, digit, i) => sum + term(digit === 'X' ? 10 : Number(digit), text.length - 1 - i), 0) % modulus === 0;
+  return (!shape || compiled(shape).test(text)) && (!checksum || addsUp(checksum)) && (!test || test(text));
 }
 
-/** Accepts Go durations and Scala-style durations such as `22 ns` or `3 days`. */
-function isDuration(text: string): boolean {
-  if (parseGoDuration(text).ok) return true;
-  for (const [, , unit = ''] of text.matchAll(durationPart)) {
-    const lower = unit.toLowerCase();
-    if (units.some(([names, prefix]) => names.includes(lower) || lower.startsWith(prefix))) return true;
-  }
-  return false;
-}
+const either = (...shapes: readonly string[]): string => `(?:${shapes.join('|')})`;
+const hex = (count: number): string => `[0-9a-fA-F]{${count}}`;
+const joined = (part: string, gap: string, ...counts: readonly number[]): string =>
+  either(...counts.map((count) => `${part}(?:${gap}${part}){${count - 1}}`));
+/** Characters of a class, with dashes allowed between them. */
+const dashed = (members: string): string => `(?!-)[${members}\\-]+(?<!-)`;
+const uuid = (version = hex(1), variant = hex(1)): Format => ({
+  shape: [hex(8), hex(4), version + hex(3), variant + hex(3), hex(12)].join('-?'),
+});
 
-function isCard(text: string): boolean {
-  const digits = text.replace(/[^0-9]+/g, '');
-  if (!card.test(digits)) return false;
-  let sum = 0;
-  for (let i = 0; i < digits.length; i++) {
-    const digit = Number(digits[digits.length - 1 - i]);
-    const doubled = digit * 2;
-    sum += i % 2 === 0 ? digit : doubled >= 10 ? (doubled % 10) + 1 : doubled;
-  }
-  return sum % 10 === 0;
-}
+const BASE64 = '[A-Za-z0-9+/]';
+const DAY = String.raw`\d{4}-\d\d-\d\d`;
+const CLOCK = String.raw`(?:[01]\d|2[0-3])(?::[0-5]\d){2}(?:[^Tt\n\r\u2028\u2029]\d+)?`;
+const ZONE = String.raw`(?:[Zz]|[+\-]\d\d:\d\d)`;
+const HOST_CHARACTERS = String.raw`\d\p{L}\p{S}`;
+const NOT_IN_ADDRESS = String.raw`\s@<>()\\,;:"`;
+const ADDRESS = String.raw`(?!\.|.*\.\.)[^${NOT_IN_ADDRESS}\[\]]+(?<!\.)@[^${NOT_IN_ADDRESS}]+`;
+const COLOR_LEVEL = String.raw`\s*(?:0|[1-9]\d{0,2})\s*`;
+const SCHEME = String.raw`[A-Za-z][A-Za-z\d+.\-]*:`;
+const AUTHORITY = String.raw`//[^/?\s<>"^{}\x60|\\]*`;
+const PATH = `/(?:[^%?]|%${hex(2)})*`;
+const TIME_UNIT = 'd|hr?|[mnuµ]?s|m|wk?|(?:day|hour|micro|milli|min|nano|sec|week).*';
 
-function isIsbn10(text: string): boolean {
-  const digits = text.replace(/[\s-]+/g, '');
-  if (!/^(?:[0-9]{9}X|[0-9]{10})$/.test(digits)) return false;
-  let sum = 0;
-  for (let i = 0; i < 10; i++) sum += (i + 1) * (digits[i] === 'X' ? 10 : Number(digits[i]));
-  return sum % 11 === 0;
-}
+/** The prefixes of the card numbers of each length. */
+const CARD_PREFIXES: Readonly<Record<number, string>> = { 13: '4', 14: '30[0-5]|36|38', 15: '1800|2131|34|37', 16: '35|4|5[1-5]|6011|65' };
 
-function isIsbn13(text: string): boolean {
-  const digits = text.replace(/[\s-]+/g, '');
-  if (!/^[0-9]{13}$/.test(digits)) return false;
-  let sum = 0;
-  for (let i = 0; i < 12; i++) sum += (i % 2 === 0 ? 1 : 3) * Number(digits[i]);
-  return Number(digits[12]) === (10 - (sum % 10)) % 10;
-}
+const startsWithRealDay = (text: string): boolean => readTime(`${text.slice(0, 10)}T00:00:00Z`).ok;
+const namesTimeUnit = (text: string): boolean =>
+  [...text.matchAll(/\d\s*([A-Za-zµ]+)/g)].some(([, unit = '']) => compiled(TIME_UNIT).test(unit.toLowerCase()));
 
-/** An absolute URI or an absolute path (url.ParseRequestURI). */
-export function isUri(text: string): boolean {
-  if (/\p{Cc}/u.test(text)) return false;
-  const [, scheme = '', rest = text] = /^([a-zA-Z][a-zA-Z0-9+.-]*):(.*)$/s.exec(text) ?? [];
-  if (!rest.startsWith('/')) return scheme !== '';
-  const [, authority = '', path = rest] = scheme !== '' && rest.startsWith('//') ? (/^\/\/([^/?]*)(.*)$/s.exec(rest) ?? []) : [];
-  return !/%(?![0-9a-fA-F]{2})/.test(path.split('?')[0] ?? '') && !/[\s<>"^`{}|\\]/.test(authority);
-}
-
-function isEmail(text: string): boolean {
-  const [, address = text.trim()] = /^[^<>@]*<([^<>]*)>\s*$/.exec(text) ?? [];
-  return /^[^\s@<>()[\]\\,;:"]+(?<!\.)@[^\s@<>()\\,;:"]+$/.test(address) && !address.startsWith('.') && !address.includes('..');
-}
-
-/** Format checks, keyed by the format name with its dashes removed. */
-const checks: Readonly<Record<string, ((text: string) => boolean) | undefined>> = {
-  bsonobjectid: (text) => /^[0-9a-f]{24}$/i.test(text),
-  uri: isUri,
-  email: isEmail,
-  hostname: (text) => hostname.test(text) && byteLength(text) <= 255 && text.split('.').every((part) => byteLength(part) <= 63),
-  ipv4: (text) => text.includes('.') && parseIp(text) !== undefined,
-  ipv6: (text) => text.includes(':') && parseIp(text)?.leadingZeros === false,
-  cidr: (text) => parseCidr(text) !== undefined,
-  mac: (text) => hexPairs.test(text) || hexQuads.test(text),
-  uuid: (text) => uuid(fourDigits, fourDigits).test(text),
-  uuid3: (text) => uuid('3[0-9a-f]{3}', fourDigits).test(text),
-  uuid4: (text) => uuid('4[0-9a-f]{3}', uuidVariant).test(text),
-  uuid5: (text) => uuid('5[0-9a-f]{3}', uuidVariant).test(text),
-  isbn: (text) => isIsbn10(text) || isIsbn13(text),
-  isbn10: isIsbn10,
-  isbn13: isIsbn13,
-  creditcard: isCard,
-  ssn: (text) => text.length === 11 && /^\d{3}[- ]?\d{2}[- ]?\d{4}$/.test(text),
-  hexcolor: (text) => /^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$/.test(text),
-  rgbcolor: (text) => rgb.test(text),
-  byte: (text) => /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/.test(text),
-  password: () => true,
-  date: isDate,
-  duration: isDuration,
-  datetime: isDateTime,
-  k8sshortname: (text) => text.length <= 63 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(text),
-  k8slongname: (text) => text.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(text),
+const ISBN_10: Format = { ignored: /[\s-]/g, shape: String.raw`\d{9}[\dX]`, checksum: [11, (digit, place) => digit * (10 - place)] };
+const ISBN_13: Format = { ignored: /[\s-]/g, shape: String.raw`\d{13}`, checksum: [10, (digit, place) => digit * (place % 2 ? 3 : 1)] };
+const URI: Format = {
+  shape: either(`${SCHEME}(?!/).*`, `${either(`${SCHEME}${AUTHORITY}(?:${PATH})?`, `(?:${SCHEME}(?!//))?${PATH}`)}(?:\\?.*)?`),
+  test: (text) => !/\p{Cc}/u.test(text),
 };
 
-/** Whether a string has the format; undefined for formats that are not validated. */
-export function hasFormat(text: string, format: string): boolean | undefined {
-  return checks[format.replaceAll('-', '')]?.(text);
+const STRING_FORMATS: Readonly<Record<string, Format>> = {
+  bsonobjectid: { shape: hex(24) },
+  byte: { shape: `${BASE64}+={0,2}`, test: (text) => text.length % 4 === 0 },
+  cidr: { test: (text) => parseCidr(text) !== undefined },
+  creditcard: {
+    ignored: /\D/g,
+    shape: either(...Object.entries(CARD_PREFIXES).map(([length, prefixes]) => `(?=${prefixes}).{${length}}`)),
+    checksum: [10, (digit, place) => (place % 2 ? 2 * digit - (digit > 4 ? 9 : 0) : digit)],
+  },
+  date: { shape: DAY, test: startsWithRealDay },
+  datetime: { shape: `${DAY}[Tt]${CLOCK}${ZONE}(?:[Tt].*)?`, test: startsWithRealDay },
+  duration: { test: (text) => parseGoDuration(text).ok || namesTimeUnit(text) },
+  email: { test: (text) => compiled(ADDRESS).test(/^[^<>@]*<([^<>]*)>\s*$/.exec(text)?.[1] ?? text.trim()) },
+  hexcolor: { shape: `#?${either(hex(3), hex(6))}` },
+  hostname: {
+    shape: either(`[${HOST_CHARACTERS}]-?[${HOST_CHARACTERS}]*`, String.raw`(?:${dashed(HOST_CHARACTERS)}\.)+\p{L}{2,}`),
+    test: (text) => byteLength(text) <= 255 && text.split('.').every((part) => byteLength(part) <= 63),
+  },
+  ipv4: { test: (text) => text.includes('.') && parseIp(text) !== undefined },
+  ipv6: { test: (text) => text.includes(':') && parseIp(text)?.leadingZeros === false },
+  isbn: { test: (text) => fits(text, ISBN_10) || fits(text, ISBN_13) },
+  isbn10: ISBN_10,
+  isbn13: ISBN_13,
+  k8slongname: { shape: `${dashed('a-z0-9')}(?:\\.${dashed('a-z0-9')})*`, test: (text) => text.length <= 253 },
+  k8sshortname: { shape: dashed('a-z0-9'), test: (text) => text.length <= 63 },
+  mac: { shape: either(joined(hex(2), ':', 6, 8, 20), joined(hex(2), '-', 6, 8, 20), joined(hex(4), '\\.', 3, 4, 10)) },
+  password: {},
+  rgbcolor: { shape: `rgb\\(${joined(COLOR_LEVEL, ',', 3)}\\)`, test: (text) => text.split(/\D+/).every((level) => Number(level) <= 255) },
+  ssn: { shape: [3, 2, 4].map((count) => `\\d{${count}}`).join('[ \\-]') },
+  uri: URI,
+  uuid: uuid(),
+  uuid3: uuid('3'),
+  uuid4: uuid('4', '[89abAB]'),
+  uuid5: uuid('5', '[89abAB]'),
+};
+
+const NUMBER_FORMATS: ReadonlySet<string> = new Set(['integer int32', 'integer int64', 'number float', 'number double']);
+
+function stringFormat(written: string): Format | undefined {
+  const name = written.replaceAll('-', '');
+  return Object.hasOwn(STRING_FORMATS, name) ? STRING_FORMATS[name] : undefined;
 }
 
-/** Returns the schema's format, or '' if the server does not support that format for the schema's type. */
-export function knownFormat({ format = '', type = '' }: Props): string {
-  if (format === '') return '';
-  switch (type) {
-    case '':
-    case 'string':
-      return checks[format.replaceAll('-', '')] === undefined ? '' : format;
-    case 'integer':
-      return format === 'int32' || format === 'int64' ? format : '';
-    case 'number':
-      return format === 'float' || format === 'double' ? format : '';
-    default:
-      return '';
-  }
+/** Returns undefined for an unknown format. */
+export function hasFormat(text: string, name: string): boolean | undefined {
+  const format = stringFormat(name);
+  return format && fits(text, format);
 }
 
-/** Lists the unrecognised formats in a schema. */
-export function unrecognizedFormats(props: Props): readonly string[] {
+export function isUri(text: string): boolean {
+  return fits(text, URI);
+}
+
+/** The schema's format if it suits the schema's type, or else ''. */
+export function knownFormat({ type, format }: Props): string {
+  return format && (!type || type === 'string' ? stringFormat(format) : NUMBER_FORMATS.has(`${type} ${format}`)) ? format : '';
+}
+
+/** The formats, at any depth of a schema, that do not suit their types. */
+export function unrecognizedFormats(props: Props | undefined): readonly string[] {
   const found: string[] = [];
-  schemaHas(props, (part) => {
-    if ((part.format ?? '') !== '' && knownFormat(part) === '') found.push(part.format ?? '');
+  schemaHas(props, (node) => {
+    if (node.format && !knownFormat(node)) found.push(node.format);
     return false;
   });
   return found;
