@@ -1,10 +1,8 @@
 // kube-proxy's setup in ipvs mode (models pkg/proxy/ipvs/proxier.go): a virtual server for each Service address and port, and a few
 // iptables rules that match ipsets.
 import { joinHostPort } from '../../net/endpoints.ts';
-import { addEntries } from './ip-set-entries.ts';
-import type { Entries } from './ip-set-entries.ts';
-import { IP_SETS } from './ip-sets.ts';
-import type { IpSet } from './ip-sets.ts';
+import { IP_SETS, filledSets } from './ip-sets.ts';
+import type { Entries, IpSet } from './ip-sets.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
 import { forwardRules, masqueradeRules } from './iptables.ts';
 import { loopbackSources } from './service-ports.ts';
@@ -29,18 +27,12 @@ export interface IpvsRules {
 }
 
 export function ipvsRules(ports: readonly ProxyPort[], node: ProxyNode): IpvsRules {
-  const sets: Entries = new Map();
-  const servers = new Map<string, VirtualServer>();
-  for (const port of ports) {
-    for (const server of serversOf(port, node)) servers.set(server.address, server);
-    addEntries(sets, port, node);
-  }
-  const entries = (set: IpSet): readonly string[] => [...(sets.get(set) ?? [])].sort();
-  const used = (Object.keys(IP_SETS) as IpSet[]).filter((set) => sets.has(set));
+  const sets = filledSets(ports, node);
+  const servers = new Map(ports.flatMap((port) => serversOf(port, node)).map((server) => [server.address, server]));
   return {
     virtualServers: [...servers.values()].sort((a, b) => (a.address < b.address ? -1 : 1)),
-    ipsets: Object.fromEntries(used.sort().map((set) => [set, entries(set)])),
-    dummyAddresses: entries('KUBE-IPVS-IPS'),
+    ipsets: Object.fromEntries(sets),
+    dummyAddresses: sets.get('KUBE-IPVS-IPS') ?? [],
     nat: natRules(sets, node),
     filter: filterRules(sets, ports, node),
   };
