@@ -1,169 +1,135 @@
-// `test` and `expr`.
+// The commands `test` and `expr`, each as a table of operations on strings.
+import { ExpressionError, evaluate, fail } from './operator-stack.ts';
+import type { Form, Grammar, Operation } from './operator-stack.ts';
 import { COMPARISONS } from './programs/comparisons.ts';
 import type { FilterResult } from './programs/filters.ts';
+import { linearPattern } from './programs/linear-pattern.ts';
 import { expressionSource } from './programs/sed.ts';
 
-class UsageError extends Error {}
-const EXIT_CODE_USAGE = 2;
-
-/** Evaluates a file test such as `-f PATH` on the host's files. */
+type Binary = (left: string, right: string) => string;
 type FileTest = (operator: string, path: string) => boolean;
 
-const OF_FILES = /^-[efdrswxL]$/;
+const infix = (power: number, operators: Readonly<Record<string, Binary>>): readonly (readonly [string, Operation])[] =>
+  Object.entries(operators).map(([spelling, apply]) => [spelling, { size: 3, power, apply: (left, _, right) => apply(left, right) }]);
 
-function compareOperands(first: string, operator: string, second: string | undefined): boolean {
-  const compare = Object.hasOwn(COMPARISONS, operator) ? COMPARISONS[operator] : undefined;
-  if (!compare) throw new UsageError(`${operator}: unknown operand`);
-  if (second === undefined) throw new UsageError(`${operator}: argument expected`);
-  const wrong = operator.startsWith('-') ? [first, second].find((word) => !/^\s*[-+]?\d+\s*$/.test(word)) : undefined;
-  if (wrong !== undefined) throw new UsageError(`${wrong}: bad number`);
-  return compare(first, second);
+/** Starts at one of the spellings, unless that is the last word. */
+function prefix(...spellings: readonly string[]): Form['starts'] {
+  return (word, next) => next !== undefined && spellings.includes(word);
 }
 
-/** Evaluates `A -o B`, `A -a B`, `! A`, `( A )`, and the unary and binary tests. */
-class Condition {
-  private at = 0;
-  private readonly words: readonly string[];
-  private readonly testFile: FileTest;
-
-  constructor(words: readonly string[], testFile: FileTest) {
-    this.words = words;
-    this.testFile = testFile;
-  }
-
-  evaluate(): boolean {
-    if (this.words.length === 0) return false;
-    const holds = this.parseOr();
-    const rest = this.words[this.at];
-    if (rest !== undefined) throw new UsageError(`${rest}: unknown operand`);
-    return holds;
-  }
-
-  private parseOr(): boolean {
-    let holds = this.parseAnd();
-    while (this.take('-o')) holds = this.parseAnd() || holds;
-    return holds;
-  }
-
-  private parseAnd(): boolean {
-    let holds = this.single();
-    while (this.take('-a')) holds = this.single() && holds;
-    return holds;
-  }
-
-  private take(word: string): boolean {
-    if (this.words[this.at] !== word) return false;
-    this.at++;
-    return true;
-  }
-
-  private single(): boolean {
-    const [first = '', second, third] = this.words.slice(this.at);
-    const isCompared = second !== undefined && Object.hasOwn(COMPARISONS, second);
-    if (!isCompared && first === '!' && second !== undefined) {
-      this.at++;
-      return !this.single();
-    }
-    if (!isCompared && first === '(' && second !== undefined) {
-      this.at++;
-      const holds = this.parseOr();
-      if (!this.take(')')) throw new UsageError('closing paren expected');
-      return holds;
-    }
-    if (isCompared) {
-      this.at += 3;
-      return compareOperands(first, second, third);
-    }
-    if (second !== undefined && /^-[nz]$/.test(first)) {
-      this.at += 2;
-      return (second === '') === (first === '-z');
-    }
-    if (second !== undefined && OF_FILES.test(first)) {
-      this.at += 2;
-      return this.testFile(first, second);
-    }
-    this.at++;
-    return first !== '';
+function reporting(command: string, run: () => FilterResult): FilterResult {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof ExpressionError) return { text: '', exitCode: 2, error: `${command}: ${error.message}` };
+    throw error;
   }
 }
+
+/** For `test`, every value but the empty one is true. */
+const truth = (holds: boolean | undefined): string => (holds ? 'true' : '');
+
+function compare(left: string, operator: string, right?: string): string {
+  if (right === undefined) fail(`${operator}: argument expected`);
+  const bad = operator.startsWith('-') ? [left, right].find((word) => !/^\s*[-+]?\d+\s*$/.test(word)) : undefined;
+  return bad === undefined ? truth(COMPARISONS[operator]?.(left, right)) : fail(`${bad}: bad number`);
+}
+
+const testGrammar = (testFile: FileTest): Grammar => ({
+  forms: [
+    // A comparison is complete even without its third word, so that it can report the lack.
+    { starts: (_, next = '') => Object.hasOwn(COMPARISONS, next), words: 3, size: 2, apply: compare },
+    { starts: prefix('!'), size: 2, apply: (_, value) => truth(!value) },
+    { starts: prefix('('), size: 2, power: 0, apply: (_, value) => value, close: (word) => word === ')' || fail('closing paren expected') },
+    { starts: prefix('-n', '-z'), words: 2, size: 2, apply: (flag, word) => truth((word === '') === (flag === '-z')) },
+    {
+      starts: prefix('-d', '-e', '-f', '-L', '-r', '-s', '-w', '-x'),
+      words: 2,
+      size: 2,
+      apply: (flag, path) => truth(testFile(flag, path)),
+    },
+  ],
+  infix: new Map([...infix(1, { '-o': (a, b) => a || b }), ...infix(2, { '-a': (a, b) => a && b })]),
+  missing: () => '',
+  leftover: (word) => `${word}: unknown operand`,
+});
 
 /** `name` is `test`, `[` or `[[`. */
 export function evaluateTest(name: string, args: readonly string[], testFile: FileTest): FilterResult {
-  const closer = name === '[' ? ']' : name === '[[' ? ']]' : undefined;
+  return reporting('sh', () => {
+    const bracket = name.startsWith('[') ? ']'.repeat(name.length) : undefined;
+    if (bracket && args.at(-1) !== bracket) fail(`missing ${bracket}`);
+    return { text: '', exitCode: evaluate(testGrammar(testFile), bracket ? args.slice(0, -1) : args) ? 0 : 1 };
+  });
+}
+
+const isNull = (value: string): boolean => value === '' || value === '0';
+const isInteger = (value: string): boolean => /^-?\d+$/.test(value);
+const integer = (value: string): number => (isInteger(value) ? Number(value) : fail('non-numeric argument'));
+const divisor = (value: number): number => value || fail('division by zero');
+
+function arithmetic(compute: (a: number, b: number) => number): Binary {
+  return (a, b) => String(compute(integer(a), integer(b)));
+}
+
+/** A comparison that holds for the given outcomes: -1 is less, 0 equal and 1 greater. */
+function ordering(...signs: readonly number[]): Binary {
+  return (left, right) => {
+    const [a, b] = isInteger(left) && isInteger(right) ? [Number(left), Number(right)] : [left, right];
+    return signs.includes(Number(a > b) - Number(a < b)) ? '1' : '0';
+  };
+}
+
+function anchored(pattern: string): RegExp {
   try {
-    if (closer !== undefined && args.at(-1) !== closer) throw new UsageError(`missing ${closer}`);
-    return { text: '', exitCode: new Condition(closer === undefined ? args : args.slice(0, -1), testFile).evaluate() ? 0 : 1 };
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    return { text: '', exitCode: EXIT_CODE_USAGE, error: `sh: ${error.message}` };
+    return linearPattern(expressionSource(pattern, false), 'y');
+  } catch {
+    return fail(`bad regex '${pattern}'`);
   }
 }
 
-const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%'], [':']];
-
-const isNullOrZero = (value: string): boolean => value === '' || value === '0';
-
-function numberOf(word: string): number {
-  if (!/^-?\d+$/.test(word)) throw new UsageError('non-numeric argument');
-  return Number(word);
+function match(text: string, pattern: string): string {
+  const found = anchored(pattern).exec(text);
+  const hasGroups = found ? found.length > 1 : pattern.includes('\\(');
+  return hasGroups ? (found?.[1] ?? '') : String(found?.[0].length ?? 0);
 }
 
-function matchAnchored(text: string, pattern: string): string {
-  const found = new RegExp(`^(?:${expressionSource(pattern, false)})`).exec(text);
-  return found && found.length > 1 ? (found[1] ?? '') : String(found?.[0].length ?? (/\\\(/.test(pattern) ? '' : 0));
-}
+const EXPR: Grammar = {
+  forms: [
+    { starts: (word) => word === '(', size: 2, power: 0, apply: (_, value) => value, close: () => undefined },
+    { starts: prefix('length'), size: 2, apply: (_, text) => String(text.length) },
+    {
+      starts: prefix('index'),
+      size: 3,
+      apply: (_, text, letters) => String(Array.from(text).findIndex((each) => letters.includes(each)) + 1),
+    },
+    {
+      starts: prefix('substr'),
+      size: 4,
+      check: (values) => values.slice(2).map(integer),
+      apply: (_, text, from, count) => text.slice(Number(from) - 1, Number(from) - 1 + Number(count)),
+    },
+  ],
+  infix: new Map([
+    ...infix(1, { '|': (a, b) => (isNull(a) ? b : a) }),
+    ...infix(2, { '&': (a, b) => (isNull(a) || isNull(b) ? '0' : a) }),
+    ...infix(3, { '=': ordering(0), '==': ordering(0), '!=': ordering(-1, 1) }),
+    ...infix(3, { '<': ordering(-1), '<=': ordering(-1, 0), '>': ordering(1), '>=': ordering(0, 1) }),
+    ...infix(4, { '+': arithmetic((a, b) => a + b), '-': arithmetic((a, b) => a - b) }),
+    ...infix(5, {
+      '*': arithmetic((a, b) => a * b),
+      '/': arithmetic((a, b) => Math.trunc(a / divisor(b))),
+      '%': arithmetic((a, b) => a % divisor(b)),
+    }),
+    ...infix(6, { ':': match }),
+  ]),
+  missing: () => fail('syntax error'),
+  leftover: () => 'syntax error',
+};
 
-function applyOperator(a: string, operator: string, b: string): string {
-  if (operator === ':') return matchAnchored(a, b);
-  if (operator === '|') return isNullOrZero(a) ? b : a;
-  if (operator === '&') return isNullOrZero(a) || isNullOrZero(b) ? '0' : a;
-  if (/[=<>]/.test(operator)) {
-    const isNumber = /^-?\d+$/.test(a) && /^-?\d+$/.test(b);
-    const order = isNumber ? Number(a) - Number(b) : a < b ? -1 : Number(a > b);
-    const isTrue = order === 0 ? /^(?:==?|[<>]=)$/.test(operator) : operator === '!=' || operator.startsWith(order < 0 ? '<' : '>');
-    return String(Number(isTrue));
-  }
-  const [x, y] = [numberOf(a), numberOf(b)];
-  if (operator === '+') return String(x + y);
-  if (operator === '-') return String(x - y);
-  if (operator === '*') return String(x * y);
-  if (y === 0) throw new UsageError('division by zero');
-  return String(operator === '/' ? Math.trunc(x / y) : x % y);
-}
-
-/** Evaluates `expr 2 \* 3 + 1`. Each operator is a separate argument. */
 export function evaluateExpr(args: readonly string[]): FilterResult {
-  let at = 0;
-  const operand = (): string => {
-    const word = args[at++];
-    if (word === undefined) throw new UsageError(args.length === 0 ? 'too few arguments' : 'syntax error');
-    if (word === '(') {
-      const value = level(0);
-      at++;
-      return value;
-    }
-    if (word === 'length' && at < args.length) return String(operand().length);
-    if (word === 'index' && at < args.length) {
-      const [text, letters] = [operand(), operand()];
-      return String(Array.from(text).findIndex((letter) => letters.includes(letter)) + 1);
-    }
-    if (word !== 'substr' || at >= args.length) return word;
-    const [text, from, length] = [operand(), numberOf(operand()), numberOf(operand())];
-    return text.slice(from - 1, from - 1 + length);
-  };
-  const level = (rank: number): string => {
-    const operators = LEVELS[rank];
-    if (!operators) return operand();
-    let value = level(rank + 1);
-    while (operators.includes(args[at] ?? '')) value = applyOperator(value, args[at++] ?? '', level(rank + 1));
-    return value;
-  };
-  try {
-    const value = level(0);
-    if (at < args.length) throw new UsageError('syntax error');
-    return { text: `${value}\n`, exitCode: isNullOrZero(value) ? 1 : 0 };
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    return { text: '', exitCode: EXIT_CODE_USAGE, error: `expr: ${error.message}` };
-  }
+  return reporting('expr', () => {
+    const value = args.length > 0 ? evaluate(EXPR, args) : fail('too few arguments');
+    return { text: `${value}\n`, exitCode: isNull(value) ? 1 : 0 };
+  });
 }
