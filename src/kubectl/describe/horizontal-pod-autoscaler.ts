@@ -1,96 +1,97 @@
+// The page of a HorizontalPodAutoscaler. Each type of metric is reduced to a label and a measure, and all are printed alike.
+import { goQuote } from '../../go/format.ts';
 import type {
-  HPAScalingRules,
   HorizontalPodAutoscaler,
+  HPAScalingRules,
   MetricSpec,
   MetricStatus,
   MetricTarget,
   MetricValueStatus,
 } from '../../sim/api/generated/types.ts';
-import { goQuote } from '../../go/format.ts';
 import type { Describer } from './describer.ts';
+import { formatUnion, outlineLines } from './outline.ts';
 import { date, table } from './page.ts';
 import type { Lines } from './page.ts';
 import { metaLines, nameLines } from './workloads.ts';
 
 const UNKNOWN = '<unknown>';
+const NIL = '<nil>';
+
+interface Measure {
+  current(reading: MetricValueStatus): string | number;
+  target(target: MetricTarget): string | number;
+}
+
+const AVERAGE: Measure = { current: ({ averageValue = UNKNOWN }) => averageValue, target: ({ averageValue = NIL }) => averageValue };
+const TOTAL: Measure = { current: ({ value = 0 }) => value, target: ({ value = NIL }) => value };
+const UTILIZATION: Measure = {
+  current: ({ averageUtilization: percent, averageValue = NIL }) => (percent === undefined ? UNKNOWN : `${percent}% (${averageValue})`),
+  target: ({ averageUtilization: percent }) => (percent === undefined ? '<auto>' : `${percent}%`),
+};
+
+type Gauge = readonly [label: string, measure: Measure];
+
+const usageGauge = (subject: string, { averageValue }: MetricTarget): Gauge =>
+  averageValue === undefined ? [`${subject} on pods  (as a percentage of request)`, UTILIZATION] : [`${subject} on pods`, AVERAGE];
+const valueGauge = (subject: string, isAverage: boolean): Gauge =>
+  isAverage ? [`${subject} (target average value)`, AVERAGE] : [`${subject} (target value)`, TOTAL];
+
+type Member = Exclude<keyof MetricSpec, 'type'>;
+const MEMBERS: Readonly<Record<string, Member>> = {
+  ContainerResource: 'containerResource',
+  External: 'external',
+  Object: 'object',
+  Pods: 'pods',
+  Resource: 'resource',
+};
+
+const gaugeOf = (sources: Omit<MetricSpec, 'type'>): Gauge | undefined =>
+  formatUnion(sources, {
+    containerResource: ({ name, container, target }) => usageGauge(`resource ${name} of container "${container}"`, target),
+    external: ({ metric, target }) => valueGauge(goQuote(metric.name), target.averageValue !== undefined),
+    object: ({ metric, describedObject: { kind, name }, target }) =>
+      valueGauge(`"${metric.name}" on ${kind}/${name}`, target.type === 'AverageValue'),
+    pods: ({ metric }): Gauge => [`${goQuote(metric.name)} on pods`, AVERAGE],
+    resource: ({ name, target }) => usageGauge(`resource ${name}`, target),
+  });
+
+function metricLine(metric: MetricSpec, status: MetricStatus | undefined): string {
+  const member = MEMBERS[metric.type];
+  const source = member && metric[member];
+  const gauge = source && gaugeOf({ [member]: source });
+  if (!gauge) return `<unknown metric type ${goQuote(metric.type)}>`;
+  const [label, measure] = gauge;
+  const reading = status?.[member]?.current;
+  return `${label}:\t${reading ? measure.current(reading) : UNKNOWN} / ${measure.target(source.target)}`;
+}
+
+function ruleLines({ stabilizationWindowSeconds: seconds, selectPolicy = 'Max', policies = [] }: HPAScalingRules): Lines {
+  const items = policies.map(({ type, value, periodSeconds }) => `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds`);
+  return [
+    ...(seconds === undefined ? [] : [`Stabilization Window: ${seconds} seconds`]),
+    ...(items.length === 0 ? [] : [`Select Policy: ${selectPolicy}`, 'Policies:', items]),
+  ];
+}
 
 export const horizontalPodAutoscaler: Describer<HorizontalPodAutoscaler> = {
   kind: 'HorizontalPodAutoscaler.autoscaling',
   version: 'v2',
   lines(object) {
-    const { metadata, spec, status } = object;
-    const { kind, name } = spec?.scaleTargetRef ?? { kind: '', name: '' };
-    const conditions = status?.conditions ?? [];
-    return [
-      ...nameLines(object),
-      ...metaLines(object),
-      `CreationTimestamp:\t${date(metadata.creationTimestamp)}`,
-      `Reference:\t${kind}/${name}`,
-      'Metrics:\t( current / target )',
-      (spec?.metrics ?? []).map((metric, i) => metricLine(metric, status?.currentMetrics?.[i])),
-      `Min replicas:\t${spec?.minReplicas ?? '<unset>'}`,
-      `Max replicas:\t${spec?.maxReplicas ?? 0}`,
-      ...(spec?.behavior
-        ? ['Behavior:', [...behaviorLines('Scale Up', spec.behavior.scaleUp), ...behaviorLines('Scale Down', spec.behavior.scaleDown)]]
-        : []),
-      `${kind} pods:\t${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
-      ...(conditions.length === 0
-        ? []
-        : [
-            'Conditions:',
-            table(
-              ['Type', 'Status', 'Reason', 'Message'],
-              conditions.map(({ type, status: state, reason = '', message = '' }) => [type, state, reason, message]),
-            ),
-          ]),
-    ];
+    const { scaleTargetRef, metrics = [], minReplicas = '<unset>', maxReplicas = 0, behavior } = object.spec ?? {};
+    const { currentMetrics, currentReplicas = 0, desiredReplicas = 0, conditions = [] } = object.status ?? {};
+    const { kind = '', name = '' } = scaleTargetRef ?? {};
+    const { scaleUp: up, scaleDown: down } = behavior ?? {};
+    const rows = conditions.map(({ type, status, reason, message }) => [type, status, reason, message]);
+    const body = outlineLines({
+      CreationTimestamp: date(object.metadata.creationTimestamp),
+      Reference: `${kind}/${name}`,
+      Metrics: { beside: '( current / target )', below: metrics.map((metric, at) => metricLine(metric, currentMetrics?.[at])) },
+      'Min replicas': minReplicas,
+      'Max replicas': maxReplicas,
+      Behavior: behavior && outlineLines({ 'Scale Up': up && ruleLines(up), 'Scale Down': down && ruleLines(down) }),
+      [`${kind} pods`]: `${currentReplicas} current / ${desiredReplicas} desired`,
+      Conditions: rows.length > 0 ? table(['Type', 'Status', 'Reason', 'Message'], rows) : undefined,
+    });
+    return [...nameLines(object), ...metaLines(object), ...body];
   },
 };
-
-function metricLine(metric: MetricSpec, current: MetricStatus | undefined): string {
-  const { type, external, pods, object, resource, containerResource } = metric;
-  if (type === 'External' && external) {
-    const isAverage = external.target.averageValue !== undefined;
-    return `${goQuote(external.metric.name)} (target ${isAverage ? 'average ' : ''}value):\t${valuePair(isAverage, external.target, current?.external?.current)}`;
-  }
-  if (type === 'Pods' && pods) return `${goQuote(pods.metric.name)} on pods:\t${valuePair(true, pods.target, current?.pods?.current)}`;
-  if (type === 'Object' && object) {
-    const isAverage = object.target.type === 'AverageValue';
-    return `"${object.metric.name}" on ${object.describedObject.kind}/${object.describedObject.name} (target ${isAverage ? 'average ' : ''}value):\t${valuePair(isAverage, object.target, current?.object?.current)}`;
-  }
-  if (type === 'Resource' && resource)
-    return `resource ${resource.name} on pods${resourcePair(resource.target, current?.resource?.current)}`;
-  if (type === 'ContainerResource' && containerResource)
-    return `resource ${containerResource.name} of container "${containerResource.container}" on pods${resourcePair(containerResource.target, current?.containerResource?.current)}`;
-  return `<unknown metric type ${goQuote(type)}>`;
-}
-
-function valuePair(isAverage: boolean, target: MetricTarget, current: MetricValueStatus | undefined): string {
-  const part = isAverage ? 'averageValue' : 'value';
-  return `${current ? (current[part] ?? (isAverage ? UNKNOWN : '0')) : UNKNOWN} / ${target[part] ?? '<nil>'}`;
-}
-
-/** Formats the current and target values, as an average per pod or as a percentage of the pods' requests. */
-function resourcePair(target: MetricTarget, current: MetricValueStatus | undefined): string {
-  if (target.averageValue !== undefined) return `:\t${valuePair(true, target, current)}`;
-  const share = current?.averageUtilization === undefined ? UNKNOWN : `${current.averageUtilization}% (${current.averageValue ?? '<nil>'})`;
-  return `  (as a percentage of request):\t${share} / ${target.averageUtilization === undefined ? '<auto>' : `${target.averageUtilization}%`}`;
-}
-
-function behaviorLines(direction: string, rules: HPAScalingRules | undefined): Lines {
-  if (!rules) return [];
-  const { stabilizationWindowSeconds, policies = [], selectPolicy = 'Max' } = rules;
-  return [
-    `${direction}:`,
-    [
-      ...(stabilizationWindowSeconds === undefined ? [] : [`Stabilization Window: ${stabilizationWindowSeconds} seconds`]),
-      ...(policies.length === 0
-        ? []
-        : [
-            `Select Policy: ${selectPolicy}`,
-            'Policies:',
-            policies.map(({ type, value, periodSeconds }) => `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds`),
-          ]),
-    ],
-  ];
-}

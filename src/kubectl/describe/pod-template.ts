@@ -22,14 +22,13 @@ export function templateLines(template: PodTemplateSpec | undefined): Lines {
     tolerations,
     schedulingGroup,
   } = template.spec ?? { containers: [] };
-  const of = { space: SPACE };
   return [
     'Pod Template:',
     ...labelLines(`${SPACE}Labels`, labels),
     ...(Object.keys(annotations).length > 0 ? annotationLines(`${SPACE}Annotations`, annotations) : []),
     ...(serviceAccountName ? [`${SPACE}Service Account:\t${serviceAccountName}`] : []),
-    ...(initContainers.length > 0 ? containerLines('Init Containers', initContainers, of) : []),
-    ...containerLines('Containers', containers, of),
+    ...(initContainers.length > 0 ? containerLines('Init Containers', initContainers) : []),
+    ...containerLines('Containers', containers),
     ...volumeLines(volumes, SPACE),
     ...spreadLines(template.spec, SPACE),
     ...(priorityClassName ? [`${SPACE}Priority Class Name:\t${priorityClassName}`] : []),

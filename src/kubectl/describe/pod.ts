@@ -3,9 +3,10 @@ import type { ApiObject } from '../../sim/api/meta.ts';
 import { controllerOf } from '../../sim/api/meta.ts';
 import { qosClass } from '../../sim/api/qos.ts';
 import { phaseOrTerminating } from './claim-lines.ts';
-import { containerLines, resourceLines, seccompLines } from './containers.ts';
+import { containerLines, localhostOutline, resourceOutline } from './containers.ts';
 import type { Describer } from './describer.ts';
 import { referenceTo } from './events.ts';
+import { outlineLines } from './outline.ts';
 import { annotationLines, date, ifAny, labelLines } from './page.ts';
 import type { Lines } from './page.ts';
 import { schedulingGroupLines, spreadLines, tolerationLines } from './pod-template.ts';
@@ -30,6 +31,7 @@ export function controllerLines(object: ApiObject): Lines {
 
 function headLines({ metadata, spec, status }: Pod, nowMs: number): Lines {
   const { phase = '', reason, message, startTime, hostIP = '' } = status ?? {};
+  const profile = spec?.securityContext?.seccompProfile;
   const isLeaving = metadata.deletionTimestamp !== undefined && phase !== 'Failed' && phase !== 'Succeeded';
   return [
     `Name:\t${metadata.name ?? ''}`,
@@ -46,7 +48,7 @@ function headLines({ metadata, spec, status }: Pod, nowMs: number): Lines {
     ...(isLeaving ? [`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`] : []),
     ...ifAny('Reason', reason),
     ...ifAny('Message', message),
-    ...seccompLines(spec?.securityContext?.seccompProfile, false),
+    ...outlineLines({ SeccompProfile: profile?.type, ...localhostOutline(profile) }),
   ];
 }
 
@@ -64,13 +66,11 @@ function partLines(object: Pod): Lines {
   const { resources, initContainers = [], containers, ephemeralContainers = [] } = object.spec ?? { containers: [] };
   const { initContainerStatuses, containerStatuses, ephemeralContainerStatuses } = object.status ?? {};
   return [
-    ...(resources ? ['Resources:', resourceLines(resources)] : []),
-    ...(initContainers.length > 0
-      ? containerLines('Init Containers', initContainers, { pod: object, statuses: initContainerStatuses, space: '' })
-      : []),
-    ...containerLines('Containers', containers, { pod: object, statuses: containerStatuses, space: '' }),
+    ...(resources ? ['Resources:', outlineLines(resourceOutline(resources))] : []),
+    ...(initContainers.length > 0 ? containerLines('Init Containers', initContainers, object, initContainerStatuses) : []),
+    ...containerLines('Containers', containers, object, containerStatuses),
     ...(ephemeralContainers.length > 0
-      ? containerLines('Ephemeral Containers', ephemeralContainers, { pod: object, statuses: ephemeralContainerStatuses, space: '' })
+      ? containerLines('Ephemeral Containers', ephemeralContainers, object, ephemeralContainerStatuses)
       : []),
   ];
 }

@@ -55,9 +55,41 @@ const scaleIO: Source = {
   ],
 };
 
-/** Volume sources, in the order in which kubectl checks them. */
 const SOURCES: Readonly<Record<string, Source>> = {
-  hostPath: { type: 'HostPath (bare host directory volume)', fields: [stringField('Path', 'path'), ['HostPathType', 'type', '<none>']] },
+  awsElasticBlockStore: {
+    type: 'AWSElasticBlockStore (a Persistent Disk resource in AWS)',
+    fields: [stringField('VolumeID', 'volumeID'), fsType, ['Partition', 'partition', 0], readOnly],
+  },
+  azureDisk: {
+    type: 'AzureDisk (an Azure Data Disk mount on the host and bind mount to the pod)',
+    fields: [
+      stringField('DiskName', 'diskName'),
+      stringField('DiskURI', 'diskURI'),
+      ['Kind', 'kind', ''],
+      fsType,
+      stringField('CachingMode', 'cachingMode'),
+      readOnly,
+    ],
+  },
+  azureFile,
+  cephfs: {
+    type: "CephFS (a CephFS mount on the host that shares a pod's lifetime)",
+    fields: [
+      ['Monitors', 'monitors', []],
+      stringField('Path', 'path'),
+      stringField('User', 'user'),
+      stringField('SecretFile', 'secretFile'),
+      secretRef,
+      readOnly,
+    ],
+  },
+  cinder: {
+    type: 'Cinder (a Persistent Disk resource in OpenStack)',
+    fields: [stringField('VolumeID', 'volumeID'), fsType, readOnly, secretRef],
+  },
+  configMap: { type: 'ConfigMap (a volume populated by a ConfigMap)', fields: [stringField('Name', 'name'), optional] },
+  csi,
+  downwardAPI: { type: 'DownwardAPI (a volume populated by information about the pod)', fields: [downwardItems] },
   emptyDir: {
     type: "EmptyDir (a temporary directory that shares a pod's lifetime)",
     fields: [
@@ -65,23 +97,43 @@ const SOURCES: Readonly<Record<string, Source>> = {
       ({ sizeLimit = '0' }) => [`SizeLimit:\t${milliValue(sizeLimit as string) > 0 ? goValue(sizeLimit) : '<unset>'}`],
     ],
   },
+  ephemeral: {
+    type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+    fields: [
+      ({ volumeClaimTemplate }) =>
+        volumeClaimTemplate === undefined ? [] : claimLines(volumeClaimTemplate as unknown as Parameters<typeof claimLines>[0]),
+    ],
+  },
+  fc: {
+    type: 'FC (a Fibre Channel disk)',
+    fields: [
+      ({ targetWWNs }) => [`TargetWWNs:\t${((targetWWNs ?? []) as readonly string[]).join(', ')}`],
+      ['LUN', 'lun', '<none>'],
+      fsType,
+      readOnly,
+    ],
+  },
+  flexVolume: {
+    type: 'FlexVolume (a generic volume resource that is provisioned/attached using an exec based plugin)',
+    fields: [stringField('Driver', 'driver'), fsType, secretRef, readOnly, ['Options', 'options', {}]],
+  },
+  flocker: {
+    type: 'Flocker (a Flocker volume mounted by the Flocker agent)',
+    fields: [stringField('DatasetName', 'datasetName'), stringField('DatasetUUID', 'datasetUUID')],
+  },
   gcePersistentDisk: {
     type: 'GCEPersistentDisk (a Persistent Disk resource in Google Compute Engine)',
     fields: [stringField('PDName', 'pdName'), fsType, ['Partition', 'partition', 0], readOnly],
-  },
-  awsElasticBlockStore: {
-    type: 'AWSElasticBlockStore (a Persistent Disk resource in AWS)',
-    fields: [stringField('VolumeID', 'volumeID'), fsType, ['Partition', 'partition', 0], readOnly],
   },
   gitRepo: {
     type: 'GitRepo (a volume that is pulled from git when the pod is created)',
     fields: [stringField('Repository', 'repository'), stringField('Revision', 'revision')],
   },
-  secret: { type: 'Secret (a volume populated by a Secret)', fields: [stringField('SecretName', 'secretName'), optional] },
-  configMap: { type: 'ConfigMap (a volume populated by a ConfigMap)', fields: [stringField('Name', 'name'), optional] },
-  nfs: {
-    type: 'NFS (an NFS mount that lasts the lifetime of a pod)',
-    fields: [stringField('Server', 'server'), stringField('Path', 'path'), readOnly],
+  glusterfs,
+  hostPath: { type: 'HostPath (bare host directory volume)', fields: [stringField('Path', 'path'), ['HostPathType', 'type', '<none>']] },
+  image: {
+    type: 'Image (a container image or OCI artifact)',
+    fields: [stringField('Reference', 'reference'), stringField('PullPolicy', 'pullPolicy')],
   },
   iscsi: {
     type: "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod)",
@@ -99,17 +151,26 @@ const SOURCES: Readonly<Record<string, Source>> = {
       ['InitiatorName', 'initiatorName', '<none>'],
     ],
   },
-  glusterfs,
+  nfs: {
+    type: 'NFS (an NFS mount that lasts the lifetime of a pod)',
+    fields: [stringField('Server', 'server'), stringField('Path', 'path'), readOnly],
+  },
   persistentVolumeClaim: {
     type: 'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
     fields: [stringField('ClaimName', 'claimName'), readOnly],
   },
-  ephemeral: {
-    type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
-    fields: [
-      ({ volumeClaimTemplate }) =>
-        volumeClaimTemplate === undefined ? [] : claimLines(volumeClaimTemplate as unknown as Parameters<typeof claimLines>[0]),
-    ],
+  photonPersistentDisk: {
+    type: 'PhotonPersistentDisk (a Persistent Disk resource in photon platform)',
+    fields: [stringField('PdID', 'pdID'), fsType],
+  },
+  portworxVolume: { type: 'PortworxVolume (a Portworx Volume resource)', fields: [stringField('VolumeID', 'volumeID')] },
+  projected: {
+    type: 'Projected (a volume that contains injected data from multiple sources)',
+    fields: [(source) => projectedLines(source as unknown as ProjectedVolumeSource)],
+  },
+  quobyte: {
+    type: "Quobyte (a Quobyte mount on the host that shares a pod's lifetime)",
+    fields: [stringField('Registry', 'registry'), stringField('Volume', 'volume'), readOnly],
   },
   rbd: {
     type: "RBD (a Rados Block Device mount on the host that shares a pod's lifetime)",
@@ -124,77 +185,15 @@ const SOURCES: Readonly<Record<string, Source>> = {
       readOnly,
     ],
   },
-  quobyte: {
-    type: "Quobyte (a Quobyte mount on the host that shares a pod's lifetime)",
-    fields: [stringField('Registry', 'registry'), stringField('Volume', 'volume'), readOnly],
-  },
-  downwardAPI: { type: 'DownwardAPI (a volume populated by information about the pod)', fields: [downwardItems] },
-  azureDisk: {
-    type: 'AzureDisk (an Azure Data Disk mount on the host and bind mount to the pod)',
-    fields: [
-      stringField('DiskName', 'diskName'),
-      stringField('DiskURI', 'diskURI'),
-      ['Kind', 'kind', ''],
-      fsType,
-      stringField('CachingMode', 'cachingMode'),
-      readOnly,
-    ],
-  },
-  vsphereVolume: {
-    type: 'vSphereVolume (a Persistent Disk resource in vSphere)',
-    fields: [stringField('VolumePath', 'volumePath'), fsType, stringField('StoragePolicyName', 'storagePolicyName')],
-  },
-  cinder: {
-    type: 'Cinder (a Persistent Disk resource in OpenStack)',
-    fields: [stringField('VolumeID', 'volumeID'), fsType, readOnly, secretRef],
-  },
-  photonPersistentDisk: {
-    type: 'PhotonPersistentDisk (a Persistent Disk resource in photon platform)',
-    fields: [stringField('PdID', 'pdID'), fsType],
-  },
-  portworxVolume: { type: 'PortworxVolume (a Portworx Volume resource)', fields: [stringField('VolumeID', 'volumeID')] },
   scaleIO,
-  cephfs: {
-    type: "CephFS (a CephFS mount on the host that shares a pod's lifetime)",
-    fields: [
-      ['Monitors', 'monitors', []],
-      stringField('Path', 'path'),
-      stringField('User', 'user'),
-      stringField('SecretFile', 'secretFile'),
-      secretRef,
-      readOnly,
-    ],
-  },
+  secret: { type: 'Secret (a volume populated by a Secret)', fields: [stringField('SecretName', 'secretName'), optional] },
   storageos: {
     type: 'StorageOS (a StorageOS Persistent Disk resource)',
     fields: [stringField('VolumeName', 'volumeName'), stringField('VolumeNamespace', 'volumeNamespace'), fsType, readOnly],
   },
-  fc: {
-    type: 'FC (a Fibre Channel disk)',
-    fields: [
-      ({ targetWWNs }) => [`TargetWWNs:\t${((targetWWNs ?? []) as readonly string[]).join(', ')}`],
-      ['LUN', 'lun', '<none>'],
-      fsType,
-      readOnly,
-    ],
-  },
-  azureFile,
-  flexVolume: {
-    type: 'FlexVolume (a generic volume resource that is provisioned/attached using an exec based plugin)',
-    fields: [stringField('Driver', 'driver'), fsType, secretRef, readOnly, ['Options', 'options', {}]],
-  },
-  flocker: {
-    type: 'Flocker (a Flocker volume mounted by the Flocker agent)',
-    fields: [stringField('DatasetName', 'datasetName'), stringField('DatasetUUID', 'datasetUUID')],
-  },
-  projected: {
-    type: 'Projected (a volume that contains injected data from multiple sources)',
-    fields: [(source) => projectedLines(source as unknown as ProjectedVolumeSource)],
-  },
-  csi,
-  image: {
-    type: 'Image (a container image or OCI artifact)',
-    fields: [stringField('Reference', 'reference'), stringField('PullPolicy', 'pullPolicy')],
+  vsphereVolume: {
+    type: 'vSphereVolume (a Persistent Disk resource in vSphere)',
+    fields: [stringField('VolumePath', 'volumePath'), fsType, stringField('StoragePolicyName', 'storagePolicyName')],
   },
 };
 
