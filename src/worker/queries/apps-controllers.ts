@@ -7,7 +7,7 @@ import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
 import { timetableOf } from '../../sim/controllers/cronjob/ticks.ts';
 import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
 import { revisionOf, sameTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
-import { desiredReplicas, maxSurge } from '../../sim/controllers/deployment/sizes.ts';
+import { boundsOf } from '../../sim/controllers/deployment/bounds.ts';
 import { versionOf } from '../../catalog/images/reference.ts';
 import { type Cluster, type Stored, phrase, templateOf, text } from './apps-cluster.ts';
 import { ClusterReader } from './diagnosis/cluster-reader.ts';
@@ -65,13 +65,13 @@ function refusalOf(workload: Stored['object'], conditions: Conditions, { kernel 
 function describeDeployment(stored: Stored, cluster: Cluster): Description {
   const deployment = stored.object as Api.Deployment;
   const { spec, status } = deployment;
-  const replicas = desiredReplicas(deployment);
+  const { desired: replicas, maxPods } = boundsOf(deployment);
   const { readyReplicas: ready = 0, updatedReplicas: updated = 0, replicas: current = 0 } = status ?? {};
   const rollout = { canUndo: cluster.dependents(stored).length > 1, paused: spec?.paused ?? false, updating: current > updated };
   const code = rollout.paused ? 'paused' : rollout.updating ? 'updating' : 'ready';
   return {
     facts: [phrase(code, { ready, updated, desired: replicas })],
-    controller: { plannedPods: replicas + maxSurge(deployment), replicas, rollout },
+    controller: { plannedPods: maxPods, replicas, rollout },
     ...(refusalOf(deployment, status?.conditions, cluster) ?? problemIn(status?.conditions, 'Progressing', 'False')),
   };
 }

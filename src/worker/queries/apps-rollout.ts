@@ -5,7 +5,7 @@ import { isPodReady } from '../../sim/api/conditions.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../sim/api/generated/types.ts';
 import { controllerOf } from '../../sim/api/meta.ts';
 import { byRevision } from '../../sim/controllers/deployment/replica-sets.ts';
-import { desiredReplicas, isRollingUpdate, maxSurge, maxUnavailable } from '../../sim/controllers/deployment/sizes.ts';
+import { boundsOf } from '../../sim/controllers/deployment/bounds.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import type { EtcdEvent } from '../../sim/wire/etcd.ts';
 import type { EtcdStore } from '../../sim/etcd/store.ts';
@@ -18,12 +18,9 @@ const MAX_SAMPLES = 48;
 type Change = Pick<EtcdEvent, 'type' | 'kv'>;
 type Bounds = Pick<RolloutSample, 'maxPods' | 'minAvailable'>;
 
-function boundsOf(deployment: Deployment): Bounds {
-  const replicas = desiredReplicas(deployment);
-  return {
-    maxPods: replicas + maxSurge(deployment),
-    minAvailable: isRollingUpdate(deployment) ? replicas - maxUnavailable(deployment) : 0,
-  };
+function sampleBounds(deployment: Deployment): Bounds {
+  const { maxPods, minAvailable, isRolling } = boundsOf(deployment);
+  return { maxPods, minAvailable: isRolling ? minAvailable : 0 };
 }
 
 function readPrefix(store: EtcdStore, prefix: string, revision: number): readonly Change[] {
@@ -48,7 +45,7 @@ class Tally {
 
   /** Returns whether a count of pods changed. */
   apply({ type, kv: { key, value } }: Change): boolean {
-    if (value.metadata.uid === this.uid) this.bounds = boundsOf(value as Deployment);
+    if (value.metadata.uid === this.uid) this.bounds = sampleBounds(value as Deployment);
     if (value.kind !== 'Pod') return false;
     const { metadata, status } = value as Pod;
     const isActive = type === 'PUT' && !metadata.deletionTimestamp && status?.phase !== 'Failed' && status?.phase !== 'Succeeded';

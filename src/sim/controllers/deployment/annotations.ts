@@ -1,11 +1,14 @@
 // A Deployment's annotations travel with its template, to the new ReplicaSet and back in a rollback. A few are private to their object.
-import type { Deployment } from '../../api/generated/types.ts';
+import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
+import { boundsOf } from './bounds.ts';
 import { REVISION, parseInteger } from './replica-sets.ts';
-import { DESIRED_REPLICAS, MAX_REPLICAS, desiredReplicas, maxSurge } from './sizes.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 
 export const ROLLBACK_TO = 'deprecated.deployment.rollback.to';
+const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas';
+const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas';
+const MAX_INT32 = 2 ** 31 - 1;
 const HISTORY = 'deployment.kubernetes.io/revision-history';
 const MAX_HISTORY_CHARS = 2000;
 const PRIVATE = new Set([
@@ -39,6 +42,12 @@ function newestEntries(list: string): string {
 
 /** Records the size of the Deployment on a ReplicaSet, so that a later sync can tell that the Deployment was scaled, and by how much. */
 export function sizeAnnotations(deployment: Deployment): Annotations {
-  const desired = desiredReplicas(deployment);
-  return { [DESIRED_REPLICAS]: String(desired), [MAX_REPLICAS]: String(desired + maxSurge(deployment)) };
+  const { desired, maxPods } = boundsOf(deployment);
+  return { [DESIRED_REPLICAS]: String(desired), [MAX_REPLICAS]: String(maxPods) };
+}
+
+/** Reads back what `sizeAnnotations` recorded. A count that is missing or malformed is undefined. */
+export function recordedBounds({ metadata }: ReplicaSet): { readonly desired?: number; readonly maxPods?: number } {
+  const count = (text = ''): number | undefined => (/^\d+$/.test(text) && Number(text) <= MAX_INT32 ? Number(text) : undefined);
+  return { desired: count(metadata.annotations?.[DESIRED_REPLICAS]), maxPods: count(metadata.annotations?.[MAX_REPLICAS]) };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { newReplicaSetAnnotations } from './annotations.ts';
+import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { planSizes } from './edit-plans.ts';
 import { lastRevision, sameTemplate } from './replica-sets.ts';
-import { maxSurge, maxUnavailable, newReplicaSetSize } from './sizes.ts';
 
 function deployment(
   replicas: number,
@@ -38,8 +38,8 @@ describe('surge and unavailability', () => {
     [0, '25%', '25%', 0, 0],
     [5, '100%', 0, 5, 0],
   ])('of %d with %s and %s', (replicas, surge, unavailable, expectedSurge, expectedUnavailable) => {
-    const subject = deployment(replicas, surge, unavailable);
-    expect([maxSurge(subject), maxUnavailable(subject)]).toEqual([expectedSurge, expectedUnavailable]);
+    const { maxPods, minAvailable } = boundsOf(deployment(replicas, surge, unavailable));
+    expect([maxPods - replicas, replicas - minAvailable]).toEqual([expectedSurge, expectedUnavailable]);
   });
 
   it('are zero for Recreate', () => {
@@ -47,15 +47,18 @@ describe('surge and unavailability', () => {
       ...deployment(3, 1, 1),
       spec: { ...deployment(3, 1, 1).spec, selector: {}, template: {}, strategy: { type: 'Recreate' } },
     };
-    expect([maxSurge(subject), maxUnavailable(subject), newReplicaSetSize(subject, 9, 0)]).toEqual([0, 0, 3]);
+    const bounds = boundsOf(subject);
+    expect([bounds.maxPods - 3, 3 - bounds.minAvailable, allowedSizeOf(bounds, 9, 0)]).toEqual([0, 0, 3]);
   });
 });
 
 describe('the size of the new ReplicaSet', () => {
   it('scales up to the maxSurge limit', () => {
-    expect(newReplicaSetSize(deployment(10, 3, 2), 10, 0)).toBe(3);
-    expect(newReplicaSetSize(deployment(10, 3, 2), 13, 3)).toBe(3);
-    expect(newReplicaSetSize(deployment(10, 3, 2), 11, 9)).toBe(10);
+    const bounds = boundsOf(deployment(10, 3, 2));
+    expect(allowedSizeOf(bounds, 10, 0)).toBe(3);
+    expect(allowedSizeOf(bounds, 10, 3)).toBe(3);
+    expect(allowedSizeOf(bounds, 12, 3)).toBe(3);
+    expect(allowedSizeOf(bounds, 2, 9)).toBe(10);
   });
 });
 

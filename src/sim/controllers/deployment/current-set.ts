@@ -10,10 +10,10 @@ import type { WriteResult } from '../controller.ts';
 import { controllerRef } from '../owners.ts';
 import { SyncError, toSyncError } from '../steps.ts';
 import { newReplicaSetAnnotations, sizeAnnotations } from './annotations.ts';
+import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { PROGRESSING, REASON } from './conditions.ts';
 import { applyEdit, attemptEdit } from './edits.ts';
 import { REVISION, TEMPLATE_HASH, maxRevision, sameTemplate, sumSpec } from './replica-sets.ts';
-import { newReplicaSetSize } from './sizes.ts';
 import { noteProgress, report, statusWrite } from './sync-state.ts';
 import type { RevisionSets, Sync } from './sync-state.ts';
 
@@ -46,7 +46,7 @@ function replicaSetFor(deployment: Deployment, old: readonly ReplicaSet[]): Repl
       annotations: { ...newReplicaSetAnnotations(deployment, {}, maxRevision(old) + 1), ...sizeAnnotations(deployment) },
     },
     spec: {
-      replicas: newReplicaSetSize(deployment, sumSpec(old), 0),
+      replicas: allowedSizeOf(boundsOf(deployment), sumSpec(old), 0),
       ...(minReadySeconds ? { minReadySeconds } : {}),
       selector: { ...selector, matchLabels: { ...selector?.matchLabels, [TEMPLATE_HASH]: hash } },
       template: { ...template, metadata: { ...template.metadata, labels } },

@@ -1,14 +1,15 @@
 // Plans the edits of ReplicaSets that are no part of a rollout: following a new replica count, and trimming the history.
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
+import { recordedBounds } from './annotations.ts';
+import { boundsOf } from './bounds.ts';
+import type { Bounds } from './bounds.ts';
 import type { Edit, Resize } from './edits.ts';
-import { active, byRevision, bySizeNewer, bySizeOlder, sumSpec } from './replica-sets.ts';
-import { DESIRED_REPLICAS, MAX_REPLICAS, countAnnotation, desiredReplicas, isRollingUpdate, maxSurge, specReplicas } from './sizes.ts';
+import { active, byRevision, bySizeNewer, bySizeOlder, specReplicas, sumSpec } from './replica-sets.ts';
 import { allOf } from './sync-state.ts';
 import type { RevisionSets } from './sync-state.ts';
 
-interface Census extends RevisionSets {
+interface Census extends RevisionSets, Bounds {
   readonly deployment: Deployment;
-  readonly desired: number;
   /** The ReplicaSets whose size is not 0. */
   readonly running: readonly ReplicaSet[];
 }
@@ -16,13 +17,13 @@ interface Census extends RevisionSets {
 type Target = readonly [replicaSet: ReplicaSet, size: number];
 
 /** Sizes of 8 and 5, given out when 13 replicas were allowed, become 11 and 7 when 18 are. */
-function shares({ deployment, desired, running }: Census): readonly Target[] {
-  const allowed = desired === 0 ? 0 : desired + maxSurge(deployment);
+function shares({ deployment, desired, maxPods, running }: Census): readonly Target[] {
+  const allowed = desired === 0 ? 0 : maxPods;
   const change = allowed - sumSpec(running);
   const inTurn = change === 0 ? running : running.toSorted(change > 0 ? bySizeNewer : bySizeOlder);
   const fairChange = (replicaSet: ReplicaSet): number => {
     const size = specReplicas(replicaSet);
-    const allowedBefore = countAnnotation(replicaSet, MAX_REPLICAS) || deployment.status?.replicas;
+    const allowedBefore = recordedBounds(replicaSet).maxPods || deployment.status?.replicas;
     return (allowed === 0 ? 0 : allowedBefore ? Math.round(Math.imul(size, allowed) / allowedBefore) : size) - size;
   };
   const capped = change > 0 ? Math.min : Math.max;
@@ -37,7 +38,7 @@ function shares({ deployment, desired, running }: Census): readonly Target[] {
 
 const countsOf = (replicaSet: ReplicaSet): readonly (number | undefined)[] => [
   specReplicas(replicaSet),
-  countAnnotation(replicaSet, DESIRED_REPLICAS),
+  recordedBounds(replicaSet).desired,
   replicaSet.status?.availableReplicas ?? 0,
 ];
 
@@ -53,11 +54,11 @@ const LAYOUTS: readonly { readonly why: string; fits(census: Census): boolean; t
     fits: ({ current, desired }) => current !== undefined && countsOf(current).every((count) => count === desired),
     targets: ({ old }) => active(old).map((replicaSet) => [replicaSet, 0]),
   },
-  { why: 'proportion', fits: ({ deployment }) => isRollingUpdate(deployment), targets: shares },
+  { why: 'proportion', fits: ({ isRolling }) => isRolling, targets: shares },
 ];
 
 export function planSizes(deployment: Deployment, sets: RevisionSets): readonly Resize[] {
-  const census = { ...sets, deployment, desired: desiredReplicas(deployment), running: active(allOf(sets)) };
+  const census = { ...sets, ...boundsOf(deployment), deployment, running: active(allOf(sets)) };
   const layout = LAYOUTS.find((each) => each.fits(census));
   return layout?.targets(census).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why: layout.why })) ?? [];
 }

@@ -8,8 +8,7 @@ import { toSyncError } from '../steps.ts';
 import type { Action } from '../steps.ts';
 import { write } from '../writes.ts';
 import { sizeAnnotations } from './annotations.ts';
-import { REVISION } from './replica-sets.ts';
-import { specReplicas } from './sizes.ts';
+import { REVISION, specReplicas } from './replica-sets.ts';
 import { report } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
 

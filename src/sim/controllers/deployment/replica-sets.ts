@@ -2,10 +2,11 @@
 import { compare } from '../../../base/order.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../api/generated/types.ts';
 import { canonicalJson } from '../../api/hash.ts';
-import { specReplicas } from './sizes.ts';
 
 export const TEMPLATE_HASH = 'pod-template-hash';
 export const REVISION = 'deployment.kubernetes.io/revision';
+
+export const specReplicas = ({ spec }: ReplicaSet): number => spec?.replicas ?? 1;
 
 /** Oldest first, then by name. */
 export function byCreation(a: ReplicaSet, b: ReplicaSet): number {

@@ -2,13 +2,13 @@
 import type { ReplicaSet } from '../../api/generated/types.ts';
 import { SyncError } from '../steps.ts';
 import type { Outcome } from '../steps.ts';
+import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { syncRevision } from './current-set.ts';
 import { applyEdit, applyEdits } from './edits.ts';
 import { planDeletions } from './edit-plans.ts';
-import { active, byCreation, sumSpec, sumStatus } from './replica-sets.ts';
+import { active, byCreation, specReplicas, sumSpec, sumStatus } from './replica-sets.ts';
 import { planScaling } from './scaling-plan.ts';
 import type { Replicas, Shrink } from './scaling-plan.ts';
-import { desiredReplicas, maxUnavailable, newReplicaSetSize, specReplicas } from './sizes.ts';
 import { isComplete, syncRolloutStatus } from './status-rules.ts';
 import type { RevisionSets, Sync } from './sync-state.ts';
 
@@ -22,9 +22,9 @@ export function rollOut(sync: Sync): Outcome {
   const generations = syncRevision(sync, true);
   const current = generations.current as ReplicaSet;
   const old = active(generations.old).sort(byCreation);
-  const [size, desired] = [specReplicas(current), desiredReplicas(sync.deployment)];
-  const minAvailable = desired - maxUnavailable(sync.deployment);
-  const allowedSize = size >= desired ? desired : newReplicaSetSize(sync.deployment, sumSpec(old) + size, size);
+  const bounds = boundsOf(sync.deployment);
+  const { minAvailable } = bounds;
+  const allowedSize = allowedSizeOf(bounds, sumSpec(old), specReplicas(current));
   const plan = planScaling({ current: replicasOf(current), old: old.map(replicasOf), allowedSize, minAvailable });
   switch (plan.type) {
     case 'resizeCurrent':
@@ -68,7 +68,7 @@ export function recreate(sync: Sync): Outcome {
   if (running.length === 0 && !hasOldPods) {
     const generations = found.current ? found : syncRevision(sync, true);
     const replicaSet = generations.current as ReplicaSet;
-    applyEdit(sync, { type: 'resize', replicaSet, size: desiredReplicas(sync.deployment), why: 'recreate' });
+    applyEdit(sync, { type: 'resize', replicaSet, size: boundsOf(sync.deployment).desired, why: 'recreate' });
     return settle(sync, generations);
   }
   for (const replicaSet of running) applyEdit(sync, { type: 'resize', replicaSet, size: 0, why: 'recreate' });

@@ -3,6 +3,7 @@ import { SECOND_US, parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Deployment, DeploymentCondition, DeploymentStatus } from '../../api/generated/types.ts';
 import type { Outcome } from '../steps.ts';
+import { boundsOf } from './bounds.ts';
 import {
   AVAILABLE,
   PROGRESSING,
@@ -17,7 +18,6 @@ import {
 } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
 import { sumSpec, sumStatus, sumTerminating } from './replica-sets.ts';
-import { desiredReplicas, maxUnavailable } from './sizes.ts';
 import { allOf, statusWrite } from './sync-state.ts';
 import type { RevisionSets, Sync } from './sync-state.ts';
 
@@ -47,7 +47,8 @@ function observe({ deployment, input }: Sync, sets: RevisionSets): Observations 
 }
 
 export function isComplete(deployment: Deployment, status: DeploymentStatus = {}): boolean {
-  const isAtDesired = (count = 0): boolean => count === desiredReplicas(deployment);
+  const { desired } = boundsOf(deployment);
+  const isAtDesired = (count = 0): boolean => count === desired;
   const isObserved = (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0);
   return isObserved && [status.replicas, status.updatedReplicas, status.availableReplicas].every(isAtDesired);
 }
@@ -89,7 +90,7 @@ type Rule = (conditions: Conditions, seen: Observations) => Conditions;
 const available: Rule = (conditions, { deployment, counts, unixUs }) =>
   setCondition(
     conditions,
-    counts.availableReplicas >= desiredReplicas(deployment) - maxUnavailable(deployment)
+    counts.availableReplicas >= boundsOf(deployment).minAvailable
       ? newCondition(AVAILABLE, 'True', REASON.available, 'Deployment has minimum availability.', unixUs)
       : newCondition(AVAILABLE, 'False', REASON.unavailable, 'Deployment does not have minimum availability.', unixUs),
   );

@@ -7,6 +7,8 @@ import { claim } from '../claim.ts';
 import type { PlanExplanation } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
+import { recordedBounds } from './annotations.ts';
+import { boundsOf } from './bounds.ts';
 import { PROGRESSING, REASON } from './conditions.ts';
 import { syncRevision } from './current-set.ts';
 import { planDeletions, planSizes } from './edit-plans.ts';
@@ -14,7 +16,6 @@ import { applyEdits } from './edits.ts';
 import { active, splitByTemplate } from './replica-sets.ts';
 import { requestedRevision, rollBack } from './rollback.ts';
 import { recreate, rollOut } from './rollout.ts';
-import { DESIRED_REPLICAS, countAnnotation, desiredReplicas, maxSurge, maxUnavailable } from './sizes.ts';
 import { syncPlainStatus } from './status-rules.ts';
 import { allOf, noteProgress, statusWrite, writeStatus } from './sync-state.ts';
 import type { RevisionSets, Sync, SyncInput } from './sync-state.ts';
@@ -31,7 +32,8 @@ export function explainDeployment({ key, deployment }: SyncInput, actions: reado
     readyReplicas: ready = 0,
     availableReplicas: available = 0,
   } = deployment.status ?? {};
-  const desired = { replicas: desiredReplicas(deployment), maxSurge: maxSurge(deployment), maxUnavailable: maxUnavailable(deployment) };
+  const { desired: wanted, maxPods, minAvailable } = boundsOf(deployment);
+  const desired = { replicas: wanted, maxSurge: maxPods - wanted, maxUnavailable: wanted - minAvailable };
   return { about: 'plan', controller: 'deployment-controller', key, observed: { replicas, updated, ready, available }, desired, actions };
 }
 
@@ -65,8 +67,8 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
   },
   // The real controller repeats the revision step here, and recordings show the conflicts that this causes.
   running(sync, sets) {
-    const desired = desiredReplicas(sync.deployment);
-    if (active(allOf(sets)).some((replicaSet) => (countAnnotation(replicaSet, DESIRED_REPLICAS) ?? desired) !== desired)) {
+    const { desired } = boundsOf(sync.deployment);
+    if (active(allOf(sets)).some((replicaSet) => (recordedBounds(replicaSet).desired ?? desired) !== desired)) {
       const found = syncRevision(sync, false);
       applyEdits(sync, planSizes(sync.deployment, found));
       return syncPlainStatus(sync, found);

@@ -6,11 +6,11 @@ import { canBeReserved, CLAIM_FINALIZER, isReservedFor, withReservation } from '
 import { matchesNodeSelector } from '../../api/selectors.ts';
 import { allocate } from '../devices/allocator.ts';
 import { AllocationError } from '../devices/allocation-error.ts';
+import { claimEntries, claimsIn, firstObstacle } from '../devices/claim-entries.ts';
 import { countersLeft } from '../devices/counters.ts';
 import type { Counters } from '../devices/counters.ts';
 import { deviceId, inventoryOf, poolsFor } from '../devices/inventory.ts';
 import type { Inventory } from '../devices/inventory.ts';
-import { claimsOfPod } from '../devices/pod-claims.ts';
 import { Action } from '../framework/events.ts';
 import type { EventRegistration } from '../framework/events.ts';
 import { normalizeByMax } from '../framework/plugin.ts';
@@ -69,8 +69,10 @@ function allocatedDevices({ listers, assumedClaims }: Handle): ReadonlySet<strin
 
 function preFilter(handle: Handle, { pod }: PodInfo): PreFilterResult<DeviceState> {
   if (pod.spec?.resourceClaims === undefined) return SKIP;
-  const claims = claimsOfPod(pod, handle.listers, handle.assumedClaims);
-  if (typeof claims === 'string') return { status: unresolvable(NAME, claims) };
+  const entries = claimEntries(pod, handle.listers, handle.assumedClaims);
+  const obstacle = firstObstacle(pod, entries);
+  if (obstacle !== undefined) return { status: unresolvable(NAME, obstacle) };
+  const claims = claimsIn(entries);
   if (claims.length === 0) return SKIP;
   for (const claim of claims) {
     const problem = claimProblem(handle, pod, claim);
@@ -134,11 +136,12 @@ function postFilter(context: PostFilterContext): PostFilterResult {
   if (!context.preFilterRan(NAME)) return NO_STATE;
   const { handle, pod: info } = context;
   if (info.pod.spec?.resourceClaims === undefined) return NO_CLAIMS;
-  const claims = claimsOfPod(info.pod, handle.listers, handle.assumedClaims);
+  const entries = claimEntries(info.pod, handle.listers, handle.assumedClaims);
+  const claims = claimsIn(entries);
   const refused = context.rejectedNodes('UnschedulableAndUnresolvable');
   // If PreFilter rejected the pod, no node was evaluated, and the real plugin has no claims in its state.
   const wereLookedAt = refused.length > 0 || context.rejectedNodes('Unschedulable').length > 0;
-  if (typeof claims === 'string' || claims.length === 0 || !wereLookedAt) return NO_CLAIMS;
+  if (firstObstacle(info.pod, entries) !== undefined || claims.length === 0 || !wereLookedAt) return NO_CLAIMS;
   const nodes = refused.filter(({ name }) => context.rejectionOf(name) === NOT_AVAILABLE);
   const stuck = claims.find(
     (claim) =>
@@ -165,12 +168,12 @@ function rank(state: DeviceState, node: string): number {
 
 /** Whether one of the pod's claims changed, or another claim released its devices. */
 function claimMayHelp(pod: Pod, before: ApiObject | undefined, after: ApiObject | undefined, listers: Listers): boolean {
-  const claims = claimsOfPod(pod, listers);
-  if (typeof claims === 'string') return false;
+  const entries = claimEntries(pod, listers);
+  if (firstObstacle(pod, entries) !== undefined) return false;
   const old = (before as ResourceResourceClaim | undefined)?.status;
   const now = (after as ResourceResourceClaim | undefined)?.status;
   if (old?.allocation !== undefined && now?.allocation === undefined) return true;
-  if (!claims.some(({ metadata }) => metadata.uid === after?.metadata.uid)) return false;
+  if (!claimsIn(entries).some(({ metadata }) => metadata.uid === after?.metadata.uid)) return false;
   return before === undefined || JSON.stringify(old) !== JSON.stringify(now);
 }
 
@@ -181,7 +184,7 @@ const EVENTS: readonly EventRegistration[] = [
     resource: 'UnscheduledPod',
     action: Action.UpdatePodGeneratedResourceClaim,
     hint: (pod, _before, after, listers) =>
-      pod.metadata.uid === after?.metadata.uid && typeof claimsOfPod(after as Pod, listers) !== 'string',
+      pod.metadata.uid === after?.metadata.uid && firstObstacle(after as Pod, claimEntries(after as Pod, listers)) === undefined,
   },
   { resource: 'DeviceClass', action: Action.Add | Action.UpdateOther },
   { resource: 'ResourceSlice', action: Action.Add | Action.UpdateOther },
@@ -193,8 +196,8 @@ export const dynamicResources: Plugin<DeviceState, DeviceState | undefined> = {
   events: EVENTS,
   preEnqueue(pod, listers) {
     if (pod.spec?.resourceClaims === undefined) return undefined;
-    const claims = claimsOfPod(pod, listers);
-    return typeof claims === 'string' ? unresolvable(NAME, claims) : undefined;
+    const obstacle = firstObstacle(pod, claimEntries(pod, listers));
+    return obstacle === undefined ? undefined : unresolvable(NAME, obstacle);
   },
   preFilter,
   filter: (state, _pod, node, handle) => filter(handle, state, node),
