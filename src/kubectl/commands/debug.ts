@@ -17,7 +17,7 @@ import { raise } from '../proposals.ts';
 import type { Objection } from '../proposals.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { attachWhenRunning } from './attach-when-running.ts';
+import { followDebugger } from './attaching.ts';
 import { PLANS, pairsOf } from './debug-plans.ts';
 import { profileOf, withSecurityContext } from './debug-profiles.ts';
 import type { Style } from './debug-profiles.ts';
@@ -156,7 +156,7 @@ export const debug: Command = {
       say(shell, notice);
       const answers: Pod[] = [];
       for (const request of requests(base ? [debugContainer(shell, base, style)] : [])) answers.push(yield* fetch<Pod>(shell, request));
-      if (attaches && base && answers[0]) yield* attachWhenRunning(shell, answers[0], base.name);
+      if (attaches && base && answers[0]) yield* followDebugger(shell, answers[0], base.name);
     }
   },
 };

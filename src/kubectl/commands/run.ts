@@ -10,11 +10,11 @@ import { dryRunOf, report } from '../print.ts';
 import type { Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, checkWriteFlags, writeFlags } from '../writes.ts';
+import { followRun } from './attaching.ts';
 import { variableProblems } from './create/data.ts';
 import { createGenerated } from './create/generator.ts';
 import { deletionFlags } from './delete.ts';
 import { parseLabels } from './expose.ts';
-import { runAttached } from './run-attached.ts';
 
 export const run: Command = {
   name: 'run',
@@ -51,7 +51,7 @@ export const run: Command = {
     checkFlags(shell);
     const pod = yield* createGenerated(shell, overridden(shell, podOf(shell, name, args)), LATE);
     const service = shell.flags.on('expose') ? yield* exposePod(shell, name) : undefined;
-    if (isAttached(shell)) yield* runAttached(shell, service ? [pod, service] : [pod]);
+    if (isAttached(shell)) yield* followRun(shell, service ? [pod, service] : [pod]);
     else report(shell, 'created', pod, true);
   },
 };

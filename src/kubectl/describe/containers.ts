@@ -44,10 +44,8 @@ export const localhostOutline = (profile: SeccompProfile | undefined): Outline =
 });
 
 function urlOf({ scheme, host = '', port, path = '' }: HTTPGetAction): string {
-  const escaped = bytesOfText(path).replace(
-    /[^\w$&+,./:;=@~-]/g,
-    (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
-  );
+  const escape = (byte: number): string => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
+  const escaped = path.replace(/[^\w$&+,./:;=@~-]+/g, (text) => Array.from(bytesOfText(text), escape).join(''));
   const absolute = (path === '*' ? path : escaped).replace(/^[^/]/, '/$&');
   return `${scheme?.toLowerCase() ?? ''}://${host.includes(':') ? `[${host}]` : host}:${port}${absolute}`;
 }

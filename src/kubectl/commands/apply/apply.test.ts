@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ApiResponse } from '../../../sim/wire/api.ts';
+import { TestCluster } from '../../../testing/clusters.ts';
 import { DEFAULT_CONFIG } from '../../default-config.ts';
 import { Run } from '../../run.ts';
 
@@ -31,4 +32,24 @@ test.each([
   [['--force'], [200, 403], 'get patch 1'],
 ])('apply %j with the responses %j', (flags, codes, expected) => {
   expect(exchange(flags, codes)).toBe(expected);
+});
+
+test.each([
+  ['--force-conflicts --force --prune', '--force-conflicts only works with --server-side'],
+  ['--server-side --dry-run=server --force', '--force cannot be used with --server-side'],
+  ['--all -l a=b --force --prune', 'cannot set --all and --selector at the same time'],
+  ['--prune --server-side', 'all resources selected for prune'],
+  ['--prune --all --server-side', '--prune is in alpha'],
+  ['--subresource=status', '--subresource can only be specified for --server-side'],
+])('apply %s shows one refusal', (flags, message) => {
+  const run = new Run(1, { type: 'kubectl-run', args: ['apply', '-f', 'a.json', ...flags.split(' ')], files: FILES }, DEFAULT_CONFIG, 0);
+  expect(run.begin()).toBeUndefined();
+  expect(run.output.stderr).toContain(`error: ${message}`);
+});
+
+test('apply -o json prints several objects as one List', () => {
+  const text = ['a', 'b'].map((name) => JSON.stringify({ ...LIVE, metadata: { name } })).join('\n---\n');
+  const { stdout } = new TestCluster(1, 1).kubectl(['apply', '-f', 'file.yaml', '-o', 'json', '--show-managed-fields'], text);
+  expect(JSON.parse(stdout)).toMatchObject({ kind: 'List', items: [{ metadata: { name: 'a' } }, { metadata: { name: 'b' } }] });
+  expect(stdout).not.toContain('managedFields');
 });

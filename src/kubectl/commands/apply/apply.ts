@@ -1,36 +1,87 @@
-// kubectl apply (models kubectl's pkg/cmd/apply).
+// kubectl apply: its flags, the combinations that it refuses, and the report of each object's outcome.
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
-import type { ApiObject } from '../../../sim/api/meta.ts';
-import { withoutNulls } from '../../../sim/api/patch/patch.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError } from '../../errors.ts';
 import { FILE_FLAGS, requireFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
-import { LAST_APPLIED, lastApplied, withLastApplied } from '../../last-applied.ts';
 import { dryRunOf, report } from '../../print.ts';
 import type { Task } from '../../program.ts';
-import { noWords, raise, requireObjects, submit } from '../../proposals.ts';
+import { noWords, raise, requireObjects, resolved } from '../../proposals.ts';
+import { LABEL_SELECTOR } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
-import { RECORD, VALIDATE, withChangeCause, validationOf, writeFlags } from '../../writes.ts';
+import { RECORD, VALIDATE, validationOf, withChangeCause, writeFlags } from '../../writes.ts';
 import { deletionFlags } from '../delete.ts';
-import { creation, liveObject, patchFor, patchLocally } from './client-side.ts';
+import { RESULTS, classify, metadataOf } from './outcomes.ts';
 import { prune, prunedKinds } from './prune.ts';
-import { patchLive } from './recovery.ts';
-import { applyOnServer } from './server-requests.ts';
 
-/** Flags shared with diff. */
 export const APPLY_FLAGS: readonly Flag[] = [
   ...FILE_FLAGS,
-  flag('selector', 'string', { short: 'l' }),
-  bool('server-side'),
+  LABEL_SELECTOR,
   bool('force-conflicts'),
   bool('prune'),
+  bool('server-side'),
   flag('prune-allowlist', 'array'),
 ];
+
+/** Each refusal names the settings that are all present, and those that are all absent. The first that fits is shown. */
+const REFUSALS: readonly (readonly [present: readonly string[], absent: readonly string[], message: string])[] = [
+  [['force-conflicts'], ['server-side'], '--force-conflicts only works with --server-side'],
+  [['dry-run=client', 'server-side'], [], "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)"],
+  [['force', 'server-side'], [], '--force cannot be used with --server-side'],
+  [['force', 'dry-run=server'], [], '--dry-run=server cannot be used with --force'],
+  [['all', 'selector'], [], 'cannot set --all and --selector at the same time'],
+  [['force', 'prune'], [], '--force cannot be used with --prune'],
+  [
+    ['prune'],
+    ['all', 'selector'],
+    'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+  ],
+  [['prune', 'server-side'], [], "--prune is in alpha and doesn't currently work on objects created by server-side apply"],
+  [['subresource'], ['server-side'], '--subresource can only be specified for --server-side'],
+];
+
+function refusal(shell: Shell): string | undefined {
+  const settings = new Set([
+    ...['all', 'force', 'force-conflicts', 'prune', 'server-side'].filter((name) => shell.flags.on(name)),
+    ...['selector', 'subresource'].filter((name) => shell.flags.text(name) !== ''),
+    `dry-run=${dryRunOf(shell)}`,
+  ]);
+  const isSet = (name: string): boolean => settings.has(name);
+  return REFUSALS.find(([present, absent]) => present.every(isSet) && !absent.some(isSet))?.[2];
+}
+
+/** Other formats print all results as one document at the end. */
+const printsLines = ({ flags }: Shell): boolean => ['', 'name'].includes(flags.text('output'));
+
+/** Returns the results of the objects that succeeded. */
+function* applyEach(shell: Shell, items: readonly Item[]): Task<readonly JsonObject[]> {
+  const results: JsonObject[] = [];
+  for (const [done, given] of items.entries()) {
+    shell.progress = { done, total: items.length };
+    const item = { ...given, object: withChangeCause(shell, given.object) };
+    yield* attempt(shell, given, function* () {
+      const found = yield* classify(shell, item);
+      const result = yield* resolved(RESULTS[found.outcome](shell, item, found));
+      results.push(result);
+      if (metadataOf(result).deletionTimestamp && found.outcome !== 'created')
+        shell.warn(`Detected changes to resource ${item.name} which is currently being deleted.`);
+      if (printsLines(shell)) report(shell, found.outcome, result);
+    });
+  }
+  shell.progress = undefined;
+  return results;
+}
+
+function listOf(results: readonly JsonObject[]): object {
+  const items = results.map((result) => {
+    const { managedFields: _, ...metadata } = result['metadata'] as JsonObject;
+    return sortedKeys({ ...result, metadata });
+  });
+  return { kind: 'List', apiVersion: 'v1', metadata: {}, items };
+}
 
 export const apply: Command = {
   name: 'apply',
@@ -38,120 +89,28 @@ export const apply: Command = {
     "Apply a configuration to a resource by file name or stdin. The resource name must be specified. This resource will be created if it doesn't exist yet. To use 'apply', always create the resource initially with either 'apply' or 'create --save-config'.",
   flags: [
     ...APPLY_FLAGS,
+    ...deletionFlags(false),
     ...writeFlags('kubectl-client-side-apply'),
     RECORD,
     VALIDATE,
-    ...deletionFlags(false),
     bool('all'),
-    flag('overwrite', 'bool', { initial: 'true' }),
-    flag('openapi-patch', 'bool', { initial: 'true' }),
     flag('subresource'),
+    flag('openapi-patch', 'bool', { initial: 'true' }),
+    flag('overwrite', 'bool', { initial: 'true' }),
   ],
   *run(shell) {
-    const { flags } = shell;
-    raise([noWords('apply')], shell);
-    dryRunOf(shell);
-    requireFiles(shell);
-    const kinds = flags.on('prune') ? yield* prunedKinds(shell) : [];
-    checkFlags(shell);
+    raise([noWords('apply'), () => void dryRunOf(shell), requireFiles], shell);
+    const kinds = shell.flags.on('prune') ? yield* prunedKinds(shell) : undefined;
+    raise([refusal], shell);
     const items = yield* selectedItems(shell, [], { canBeUnnamed: true, validates: validationOf(shell) !== 'Ignore' });
     requireObjects(shell, items.length, 'apply');
-    const applied: JsonObject[] = [];
-    for (const [done, item] of items.entries()) {
-      shell.progress = { done, total: items.length };
-      yield* attempt(shell, item, function* () {
-        applied.push(yield* applyItem(shell, item));
-      });
-    }
-    shell.progress = undefined;
+    const results = yield* applyEach(shell, items);
     if (shell.errors.length > 0) return;
-    if (printsObjects(shell)) showAll(shell, applied);
-    const uids = new Set(applied.map((object) => (object as unknown as ApiObject).metadata.uid ?? ''));
-    if (flags.on('prune'))
-      yield* prune(
-        shell,
-        kinds,
-        new Set([
-          ...(shell.isNamespaceGiven ? [shell.namespace] : []),
-          ...items.filter(({ kind }) => kind.namespaced).map(({ namespace }) => namespace),
-        ]),
-        uids,
-      );
+    const isList = results.length !== 1;
+    if (!printsLines(shell)) report(shell, '', isList ? listOf(results) : results[0], isList);
+    if (!kinds) return;
+    const namespaces = items.filter(({ kind }) => kind.namespaced).map(({ namespace }) => namespace);
+    const uids = results.map((result) => metadataOf(result).uid ?? '');
+    yield* prune(shell, kinds, new Set(shell.isNamespaceGiven ? [...namespaces, shell.namespace] : namespaces), new Set(uids));
   },
 };
-
-/** Rejects incompatible flags, in the order in which kubectl checks them. */
-function checkFlags(shell: Shell): void {
-  const { flags } = shell;
-  const [dryRun, isOnServer, force, prunes] = [dryRunOf(shell), flags.on('server-side'), flags.on('force'), flags.on('prune')];
-  const selector = flags.text('selector');
-  const wrong: readonly (readonly [boolean, string])[] = [
-    [flags.on('force-conflicts') && !isOnServer, '--force-conflicts only works with --server-side'],
-    [dryRun === 'client' && isOnServer, "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)"],
-    [isOnServer && force, '--force cannot be used with --server-side'],
-    [dryRun === 'server' && force, '--dry-run=server cannot be used with --force'],
-    [flags.on('all') && selector !== '', 'cannot set --all and --selector at the same time'],
-    [prunes && force, '--force cannot be used with --prune'],
-    [
-      prunes && !flags.on('all') && selector === '',
-      'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
-    ],
-    [prunes && isOnServer, "--prune is in alpha and doesn't currently work on objects created by server-side apply"],
-    [flags.text('subresource') !== '' && !isOnServer, '--subresource can only be specified for --server-side'],
-  ];
-  const found = wrong.find(([is]) => is);
-  if (found) throw new KubectlError(found[1]);
-}
-
-const printsObjects = ({ flags }: Shell): boolean => flags.text('output') !== '' && flags.text('output') !== 'name';
-
-/** Output formats such as -o yaml print all objects together at the end. */
-function showAll(shell: Shell, all: readonly JsonObject[]): void {
-  if (all.length === 1) report(shell, '', all[0]);
-  else
-    report(
-      shell,
-      '',
-      { kind: 'List', apiVersion: 'v1', metadata: {}, items: all.map((object) => sortedKeys(withoutFields(object))) },
-      true,
-    );
-}
-const withoutFields = (object: JsonObject): JsonObject => {
-  const { managedFields: _, ...metadata } = object['metadata'] as JsonObject;
-  return { ...object, metadata };
-};
-
-function* applyItem(shell: Shell, read: Item): Task<JsonObject> {
-  const item = { ...read, object: withChangeCause(shell, read.object) };
-  const { generateName = '' } = item.object['metadata'] as { readonly generateName?: string };
-  if (item.name === '' && generateName !== '') throw new KubectlError(`from ${generateName}: cannot use generate name with apply`);
-  const { word, object } = shell.flags.on('server-side')
-    ? { word: 'serverside-applied', object: yield* applyOnServer(shell, item) }
-    : yield* applyClientSide(shell, item);
-  if (word !== 'created' && (object as unknown as ApiObject).metadata.deletionTimestamp !== undefined)
-    shell.warn(`Detected changes to resource ${item.name} which is currently being deleted.`);
-  if (!printsObjects(shell)) report(shell, word, object);
-  return object;
-}
-
-interface ApplyResult {
-  readonly word: string;
-  readonly object: JsonObject;
-}
-
-function* applyClientSide(shell: Shell, item: Item): Task<ApplyResult> {
-  const live = yield* liveObject(shell, item);
-  const isClient = dryRunOf(shell) === 'client';
-  if (!live) {
-    const object = withoutNulls(withLastApplied(item.object)) as JsonObject;
-    return { word: 'created', object: yield* submit(shell, creation(shell, item, object)) };
-  }
-  if (lastApplied(live) === undefined) shell.warn(missingAnnotation(item));
-  const patch = patchFor(item, live);
-  if (Object.keys(patch).length === 0) return { word: 'unchanged', object: live };
-  return { word: 'configured', object: isClient ? patchLocally(item, live, patch) : yield* patchLive(shell, item, live, patch) };
-}
-
-function missingAnnotation({ kind, name }: Item): string {
-  return `resource ${kind.plural}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`;
-}
