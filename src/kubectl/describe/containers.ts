@@ -29,7 +29,7 @@ const PROBE_SETTINGS = [
   ['#failure', 'failureThreshold', ''],
 ] as const;
 
-const detailed = (beside: string, details: Outline): Entry => ({ beside, below: outlineLines(details) });
+const detailed = (beside: string, details: Outline): NonNullable<Entry> => ({ beside, below: outlineLines(details) });
 const wordLines = (words: readonly string[] = []): Entry => unlessEmpty(words.flatMap((word) => word.split('\n')));
 const amounts = (list: ResourceRequirements['limits']): Entry =>
   unlessEmpty(sortedEntries(list).map(([name, amount]) => `${name}:\t${amount}`));
@@ -51,7 +51,7 @@ function urlOf({ scheme, host = '', port, path = '' }: HTTPGetAction): string {
 }
 
 function probeText(probe: Probe): string {
-  const action = formatUnion(probe, {
+  const action = formatUnion<Probe, string>(probe, {
     exec: ({ command = [] }) => `exec [${command.join(' ')}]`,
     httpGet: (request) => `http-get ${urlOf(request)}`,
     tcpSocket: ({ host = '', port }) => `tcp-socket ${host}:${port}`,
@@ -61,7 +61,7 @@ function probeText(probe: Probe): string {
 }
 
 const stateEntry = (state: ContainerState = {}): Entry =>
-  formatUnion(state, {
+  formatUnion<ContainerState, Entry>(state, {
     running: ({ startedAt }) => detailed('Running', { Started: date(startedAt) }),
     waiting: ({ reason }) => detailed('Waiting', { Reason: reason || undefined }),
     terminated: ({ reason, message, exitCode, signal = 0, startedAt, finishedAt }) =>

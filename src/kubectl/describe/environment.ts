@@ -1,5 +1,5 @@
 // A container's variables. Values from the downward API are resolved where the pod alone tells them.
-import type { Container, EnvFromSource, EnvVar, Pod, ResourceFieldSelector } from '../../sim/api/generated/types.ts';
+import type { Container, EnvFromSource, EnvVar, EnvVarSource, Pod, ResourceFieldSelector } from '../../sim/api/generated/types.ts';
 import { milliValue, value as wholeValue } from '../../sim/api/quantity.ts';
 import { formatUnion } from './outline.ts';
 import { column } from './page.ts';
@@ -24,7 +24,7 @@ export function variableLines({ name, value = '', valueFrom }: EnvVar, container
     'metadata.namespace': pod?.metadata.namespace,
   };
   const texts = valueFrom
-    ? formatUnion(valueFrom, {
+    ? formatUnion<EnvVarSource, readonly string[]>(valueFrom, {
         fieldRef: ({ apiVersion = '', fieldPath }) => [`${known[fieldPath] ?? ''} (${apiVersion}:${fieldPath})`],
         resourceFieldRef: (ref) => [`${resourceAmount(container, ref)} (${ref.resource})`],
         secretKeyRef: (ref) => [`<set to the key '${ref.key}' in secret '${ref.name ?? ''}'>\t${optionalCell(ref.optional)}`],
