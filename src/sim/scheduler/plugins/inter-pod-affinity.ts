@@ -30,6 +30,8 @@ interface AffinityState {
   readonly existingAntiAffinity: TermCounts;
   /** Existing pods that match all required affinity terms of the incoming pod, once per term. */
   readonly affinity: TermCounts;
+  /** Whether the incoming pod matches all its own required affinity terms. */
+  readonly attractsItself: boolean;
   /** Existing pods that match a required anti-affinity term of the incoming pod. */
   readonly antiAffinity: TermCounts;
 }
@@ -91,15 +93,19 @@ const COUNTING_RULES: readonly CountingRule[] = [
 
 function countAll(handle: Handle, pod: PodInfo): PreFilterResult<AffinityState> {
   const { cache, listers } = handle;
+  const labelsOf = namespaceLabels(listers);
   const state: AffinityState = {
-    namespaceLabels: namespaceLabels(listers),
+    namespaceLabels: labelsOf,
     existingAntiAffinity: new TermCounts(cache),
     affinity: new TermCounts(cache),
+    attractsItself: allTermsMatch(pod.requiredAffinity, pod, labelsOf),
     antiAffinity: new TermCounts(cache),
   };
+  // Every required term gets its tally here, so that the filter looks nothing up for each node.
+  for (const { topologyKey } of pod.requiredAffinity) state.affinity.tally(topologyKey);
   for (const { tally, groups, terms } of COUNTING_RULES)
     for (const group of groups(handle, pod))
-      for (const { topologyKey } of terms(pod, group.sample, state.namespaceLabels)) state[tally].addGroup(topologyKey, group, 1);
+      for (const { topologyKey } of terms(pod, group.sample, labelsOf)) state[tally].addGroup(topologyKey, group, 1);
   return pod.requiredAffinity.length + pod.requiredAntiAffinity.length + state.existingAntiAffinity.nonZero === 0 ? SKIP : { state };
 }
 
@@ -108,19 +114,15 @@ function countOne(state: AffinityState, pod: PodInfo, other: PodInfo, { slot }: 
     for (const { topologyKey } of terms(pod, other, state.namespaceLabels)) state[tally].add(topologyKey, slot, amount);
 }
 
-function lacksCompany({ affinity, namespaceLabels: labelsOf }: AffinityState, pod: PodInfo, node: NodeInfo): boolean {
-  const terms = pod.requiredAffinity;
+function lacksCompany({ affinity, attractsItself }: AffinityState, { slot }: NodeInfo): boolean {
   // The first pod of a group that wants to be together may go to any domain.
-  const least = affinity.nonZero === 0 && allTermsMatch(terms, pod, labelsOf) ? 0 : 1;
-  for (const { topologyKey } of terms) {
-    const { topology, counts } = affinity.tally(topologyKey);
-    if ((counts[topology.idAt(node.slot)] ?? -1) < least) return true;
-  }
+  const least = attractsItself && affinity.nonZero === 0 ? 0 : 1;
+  for (const { topology, counts } of affinity.tallies) if ((counts[topology.idAt(slot)] ?? -1) < least) return true;
   return false;
 }
 
-function refusalOf(state: AffinityState, pod: PodInfo, node: NodeInfo): Status | undefined {
-  if (lacksCompany(state, pod, node)) return AFFINITY_MISMATCH;
+function refusalOf(state: AffinityState, _pod: PodInfo, node: NodeInfo): Status | undefined {
+  if (lacksCompany(state, node)) return AFFINITY_MISMATCH;
   if (hasMatchInDomain(state.antiAffinity, node)) return ANTI_AFFINITY_MISMATCH;
   return hasMatchInDomain(state.existingAntiAffinity, node) ? EXISTING_ANTI_AFFINITY_MISMATCH : undefined;
 }
@@ -142,7 +144,7 @@ function collision(code: string, path: string | undefined, counts: TermCounts, t
 
 /** Lists unmet affinity terms, violated anti-affinity terms, and topologies excluded by existing pods' anti-affinity. */
 function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonly FilterConflict[] {
-  const alone = lacksCompany(state, pod, node);
+  const alone = lacksCompany(state, node);
   const near = pod.requiredAffinity.flatMap(({ topologyKey }, i) =>
     alone && state.affinity.at(topologyKey, node) <= 0
       ? [collision('affinity', `spec.affinity.podAffinity.${AFFINITY}[${i}]`, state.affinity, topologyKey, node)]
