@@ -8,6 +8,7 @@ import { lazyComponent } from '../kit/lazy.tsx';
 import { OVERLAYS_ID } from '../kit/overlays.ts';
 import { usePreferences } from '../kit/preferences.ts';
 import { useTabbed, useTouchAttribute } from '../kit/screen.ts';
+import { useMediaQuery } from '../kit/useMediaQuery.ts';
 import styles from './AppLayout.module.css';
 import { Columns } from './Columns.tsx';
 import { arrangePanels, focusStage, PANEL_IDS, showHelp, showSearch, useActivity, useLayout } from '../actions/layout.ts';
@@ -27,6 +28,9 @@ const SearchDialog = lazyComponent(async () => (await import('../features/search
 const MemoryDialog = lazyComponent(async () => (await import('./MemoryDialog.tsx')).MemoryDialog);
 const ShortcutSheet = lazyComponent(async () => (await import('./ShortcutSheet.tsx')).ShortcutSheet);
 
+/** Windows without room for a task, the view and the inspector side by side. The inspector then takes the place of the task's tool. */
+const CROWDED = { usual: '(width < 1240px)', presenter: '(width < 1800px)' } as const;
+
 /** The page layout: top bar, editor, stage with narrator, timeline, and the sliding inspector. */
 export function AppLayout(): React.JSX.Element {
   const { t } = useTranslation('shell');
@@ -45,6 +49,8 @@ export function AppLayout(): React.JSX.Element {
   const isTabbed = useTabbed();
   useTouchAttribute();
   const hasColumns = !isTabbed && !isEmbedded;
+  const isCrowded = useMediaQuery(presenter ? CROWDED.presenter : CROWDED.usual);
+  const isDocked = hasColumns && activity === 'lesson' && isCrowded;
   return (
     <div className={styles['page']} data-tabbed={isTabbed || undefined} data-embedded={isEmbedded || undefined}>
       <a
@@ -63,9 +69,9 @@ export function AppLayout(): React.JSX.Element {
       </div>
       {port !== undefined && <SessionBanner port={port} />}
       {activity === 'lesson' && !hasColumns && <LessonRegion hidden={isTabbed && lessonFolded} />}
-      <main className={styles['work']} data-inspecting={inspecting || undefined}>
-        {hasColumns ? <Columns /> : <PanelTabs />}
-        <InspectorRegion />
+      <main className={styles['work']} data-inspecting={(inspecting && !isDocked) || undefined}>
+        {hasColumns ? <Columns hasInspector={isDocked} /> : <PanelTabs />}
+        {!isDocked && <InspectorRegion />}
         <div id={OVERLAYS_ID} />
       </main>
       {memoryPause && <MemoryDialog pause={memoryPause} />}

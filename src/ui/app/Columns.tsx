@@ -22,7 +22,7 @@ import {
   useLayout,
 } from '../actions/layout.ts';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
-import { LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
+import { InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
@@ -127,12 +127,17 @@ function StackedTools(): React.JSX.Element {
   );
 }
 
+interface ColumnsProps {
+  /** Whether the inspector opens over the tools, instead of beside the view. */
+  readonly hasInspector: boolean;
+}
+
 /** A file or the terminal, under one row of tabs. The other stays mounted, so that it keeps its scroll position and its typed text. */
-function TabbedTools(): React.JSX.Element | null {
+function TabbedTools({ hasInspector }: ColumnsProps): React.JSX.Element | null {
   const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
-  const folded = useLayout((state) => state.editorFolded);
+  const folded = useLayout((state) => state.editorFolded && !(hasInspector && state.inspectorOpen));
   const isTerminalShown = useLayout((state) => state.tool === 'terminal') || !hasEditor;
-  if (!hasEditor && !hasTerminal) return null;
+  if (!hasEditor && !hasTerminal && !hasInspector) return null;
   return (
     <div className={styles['tools']} data-tool={isTerminalShown && hasTerminal ? 'terminal' : 'editor'} inert={folded}>
       {hasEditor && (
@@ -145,6 +150,7 @@ function TabbedTools(): React.JSX.Element | null {
           <Terminal place="tab" />
         </Region>
       )}
+      {hasInspector && <InspectorRegion />}
     </div>
   );
 }
@@ -152,16 +158,18 @@ function TabbedTools(): React.JSX.Element | null {
 /** The widths of the column in a lesson or a presentation. The wide one fits 80 characters of the terminal, and a scroll bar. */
 const COLUMN_REM = { least: 20, usual: 27, wide: 38.5 } as const;
 const EXPLORING_PERCENT = 30;
+/** The width at which Flow's text has its full size. */
+const VIEW_REM = 37;
 
 /** Returns the width that the current tool needs, as far as the view and the inspector leave room for it. */
-function useToolWidth(activity: Activity, pageWidth: number): string {
+function useToolWidth(activity: Activity, pageWidth: number, hasInspector: boolean): string {
   const { isToolWide, tool, editorFolded, inspectorSettled } = useLayout();
   usePreferences((state) => state.presenter);
   const rem = remPx();
   const isWide = activity === 'lesson' ? isToolWide : tool === 'terminal';
   const wanted = Math.max(COLUMN_REM[isWide ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
-  const inspector = inspectorSettled ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
-  const room = editorFolded && activity === 'lesson' ? 0 : pageWidth - inspector - STAGE_REM * rem;
+  const inspector = inspectorSettled && !hasInspector ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
+  const room = editorFolded && activity === 'lesson' ? 0 : pageWidth - inspector - (inspector > 0 ? VIEW_REM : STAGE_REM) * rem;
   return `${Math.max(COLUMN_REM.least * rem, Math.min(wanted, room))}px`;
 }
 
@@ -187,7 +195,7 @@ function UnfoldButton(): React.JSX.Element {
   return <IconButton icon="unfoldLeft" label={t('panels.unfoldEditor')} data-testid="unfold-editor" onClick={() => foldEditor(false)} />;
 }
 
-export function Columns(): React.JSX.Element {
+export function Columns({ hasInspector }: ColumnsProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const activity = useActivity();
   const page = useRef<HTMLDivElement>(null);
@@ -196,7 +204,7 @@ export function Columns(): React.JSX.Element {
   // A window that becomes too narrow for columns starts on its view.
   useEffect(() => () => showTab('view'), []);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({ id: 'columns', storage: layoutStorage });
-  const toolWidth = useToolWidth(activity, useSize(page).width);
+  const toolWidth = useToolWidth(activity, useSize(page).width, hasInspector);
   const fold = useFold(folded && !inLesson, foldEditor);
   useColumnWidth(fold.ref, activity === 'exploring' ? undefined : toolWidth, folded && !inLesson);
   return (
@@ -225,7 +233,7 @@ export function Columns(): React.JSX.Element {
           <div className={styles['column']}>
             {inLesson && <LessonRegion />}
             {inLesson && folded && <UnfoldButton />}
-            {activity === 'exploring' ? <StackedTools /> : <TabbedTools />}
+            {activity === 'exploring' ? <StackedTools /> : <TabbedTools hasInspector={hasInspector} />}
           </div>
         </Panel>
         <SplitHandle id="resize-editor" upright label={t('panels.resizeEditor')} />

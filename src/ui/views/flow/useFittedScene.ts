@@ -32,7 +32,7 @@ function useCluster(): Cluster {
 
 /** How many px of the view the inspector covers. */
 function coveredPx(place: HTMLElement | null): number {
-  const inspector = useLayout.getState().inspectorOpen ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
+  const inspector = useLayout.getState().inspectorOpen ? (document.querySelector(`main > #${PANEL_IDS.inspector}`)?.clientWidth ?? 0) : 0;
   return Math.max(0, (place?.getBoundingClientRect().right ?? 0) - innerWidth + inspector);
 }
 
