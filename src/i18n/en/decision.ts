@@ -30,7 +30,8 @@ export default {
   matching: '· matching pods: {{pods}}',
   skew: 'skew {{skew}} if here (max {{max}})',
   magnified: 'The requests are small, so the columns are magnified to the lowest {{amounts}}.',
-  related: { near: 'needs', ratherNear: 'likes', away: 'avoids', ratherAway: 'dislikes', spread: 'siblings', none: 'no requests' },
+  related: { near: 'needed', ratherNear: 'liked', away: 'avoided', ratherAway: 'disliked', spread: 'siblings', none: 'no requests' },
+  preempted: 'preempted: {{names}}',
   fact: {
     free: '{{raw}}% free',
     full: '{{raw}}% full',

@@ -31,6 +31,7 @@ export default {
   skew: '放这里偏差 {{skew}}（上限 {{max}}）',
   magnified: '请求量很小，柱子已放大，只画出最底部的 {{amounts}}。',
   related: { near: '须靠近', ratherNear: '想靠近', away: '须避开', ratherAway: '想避开', spread: '同类', none: '未设 requests' },
+  preempted: '被抢占：{{names}}',
   fact: {
     free: '空闲 {{raw}}%',
     full: '已占 {{raw}}%',

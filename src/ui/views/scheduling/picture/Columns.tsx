@@ -23,6 +23,9 @@ interface Props {
   readonly resource: Resource;
 }
 
+/** A block that does not fit ends at this multiple of the column's height, where its label can still be seen. */
+const OVERFLOW = 1.2;
+
 /** Reports how far the pointer has moved up, as a fraction of the column. Listens on the window, because the block may unmount mid-drag. */
 function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) => void): void {
   const height = start.currentTarget.parentElement?.getBoundingClientRect().height ?? 1;
@@ -39,10 +42,14 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   const { onResize, letters = 7, [resource]: request } = ghost;
   const top = ghost.tops?.[resource] ?? all;
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
-  const block = (pods: Parameters<typeof blockName>[0] & Pick<Ghost, 'priority'>, amount: number): React.ComponentProps<'span'> => ({
+  const block = (
+    pods: Parameters<typeof blockName>[0] & Pick<Ghost, 'priority'>,
+    amount: number,
+    below = 0,
+  ): React.ComponentProps<'span'> => ({
     className: styles['block'],
     title: t('picture.requests', { name: blockName(pods), amount: amountText(resource, amount) }),
-    style: { height: `${Math.min(120, (100 * amount) / (top || 1))}%` },
+    style: { height: `${(100 * Math.min(amount, OVERFLOW * top - below)) / (top || 1)}%` },
     children: (
       <>
         <span>{blockName(pods, letters)}</span>
@@ -66,7 +73,7 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
           ))}
           {(!scene.rejection || lacksRoom) && (request > 0 || onResize) && (
             <span
-              {...block({ ...ghost, pods: 1 }, request)}
+              {...block({ ...ghost, pods: 1 }, request, all - free)}
               data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'}
               data-incoming={resource}
               data-no-pan={onResize && ''}

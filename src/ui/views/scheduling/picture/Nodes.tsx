@@ -2,6 +2,7 @@ import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
+import { shortPodName } from '../../../../view/diagram/pods.ts';
 import { arrange } from '../../../../view/scheduling/arrangement.ts';
 import { magnifiedTop } from '../../../../view/scheduling/blocks.ts';
 import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
@@ -61,7 +62,7 @@ function linksTo(cards: readonly SceneNode[], isDecided: boolean, prefix: string
 }
 
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
-export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, guess, onGuess }: Props): React.JSX.Element {
+export function Nodes({ frame: { found, scene, step, evicted }, actual, room, whatIf, guess, onGuess }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const [picked, setPicked] = useState('');
   const pick = useCallback(
@@ -84,6 +85,11 @@ export function Nodes({ frame: { found, scene, step }, actual, room, whatIf, gue
     const events = { onSelect: onGuess && (() => pick(name)), onDoubleClick: () => openInNodeView(`nodes//${name}`) };
     return (
       <NodeCard key={name} scene={each} ghost={ghost} step={step} tags={tags} {...events}>
+        {evicted?.node === name && each.verdict === 'chosen' && (
+          <Chip tone="bad" className={styles['tag']}>
+            {t('picture.preempted', { names: evicted.pods.map(({ key }) => shortPodName(key.split('/')[1] ?? '')).join(', ') })}
+          </Chip>
+        )}
         {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}
       </NodeCard>
     );
