@@ -34,6 +34,7 @@ export interface NodeContainer {
   readonly exitCode: number | undefined;
   readonly restarts: number;
   readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[];
+  readonly hasReadOnlyRoot?: boolean;
   readonly probes: readonly NodeProbe[];
   readonly backoff: (TimeSpan & { readonly of: 'restart' | 'pull' }) | undefined;
 }

@@ -46,6 +46,8 @@ export default {
   exitCode: 'exit code {{exitCode}}',
   restarts: 'restarts: {{number}}',
   listens: 'listens on {{addresses}}',
+  asRoot: 'as root',
+  asUser: 'as user {{uid}}',
   readOnly: '(read-only)',
   probe: {
     none: 'not run yet',

@@ -39,6 +39,8 @@ export default {
   exitCode: '退出码 {{exitCode}}',
   restarts: '已重启 {{number}} 次',
   listens: '监听 {{addresses}}',
+  asRoot: '用户 root',
+  asUser: '用户 {{uid}}',
   readOnly: '（只读）',
   probe: { none: '尚未探测', success: '✓ 通过', failure: '✕ 失败 {{failures}}/{{failureThreshold}}', next: '距下一次探测的时间' },
   backoff: { restart: '重启退避', pull: '拉取退避', hint: '每失败一次，等待时间翻倍，最长五分钟' },

@@ -82,6 +82,7 @@ export function podContainers(kernel: Kernel, worker: Readonly<PodWorker>, recor
       kind: view.kind,
       image: spec.image ?? '',
       mounts: (spec.volumeMounts ?? []).map(({ name, mountPath, readOnly = false }) => ({ volume: name, path: mountPath, readOnly })),
+      hasReadOnlyRoot: spec.securityContext?.readOnlyRootFilesystem === true,
       probes: running ? probesOf(kernel, view, spec, running) : [],
       backoff: running ? undefined : backoffOf(kernel, worker, view),
     };

@@ -46,10 +46,13 @@ interface ContainerBoxProps {
 export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const { name, kind, image, state, reason, exitCode, restarts, own, processes, listeners, probes, backoff, mounts } = container;
+  const uid = processes[0]?.process.uid;
   const status = [
     state === 'failed' && reason !== '' ? reason : t(`state.${state}`),
     state === 'failed' && exitCode !== undefined && t('exitCode', { exitCode }),
     restarts > 0 && t('restarts', { number: restarts }),
+    uid !== undefined && (uid === 0 ? t('asRoot') : t('asUser', { uid })),
+    container.hasReadOnlyRoot && `/ ${t('readOnly')}`,
     listeners.length > 0 && t('listens', { addresses: listeners.join(' ') }),
   ];
   return (
