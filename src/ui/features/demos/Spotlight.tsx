@@ -27,17 +27,25 @@ function findPart(panel: HTMLElement, selection: Selection): Element | undefined
   return selectors.map((selector) => panel.querySelector(selector)).find((part) => part !== null);
 }
 
-/** Zooms the view in on `part`, and moves the highlight ring to its new position. */
-function enlarge(view: HTMLElement, part: Element, ring: HTMLElement): void {
-  const [outer, inner] = [view.getBoundingClientRect(), part.getBoundingClientRect()];
+/** Returns the box around some elements, in the view's own px. */
+function boxAround(view: HTMLElement, parts: readonly Element[]): DOMRect {
+  const outer = view.getBoundingClientRect();
   // The rectangles include the current transform.
   const shown = outer.width / view.offsetWidth;
-  const [width, height] = [inner.width / shown, inner.height / shown];
-  const [left, top] = [(inner.left - outer.left) / shown, (inner.top - outer.top) / shown];
-  const scale = Math.max(1, Math.min(MAX_SCALE, (FILL * view.offsetWidth) / width, (FILL * view.offsetHeight) / height));
+  const boxes = parts.map((part) => part.getBoundingClientRect());
+  const [left, top] = [Math.min(...boxes.map(({ x }) => x)), Math.min(...boxes.map(({ y }) => y))];
+  const [right, bottom] = [Math.max(...boxes.map((box) => box.right)), Math.max(...boxes.map((box) => box.bottom))];
+  return new DOMRect((left - outer.left) / shown, (top - outer.top) / shown, (right - left) / shown, (bottom - top) / shown);
+}
+
+/** Zooms the view in on `part`, as far as the current step's subjects stay in sight, and moves the ring to its new position. */
+function enlarge(view: HTMLElement, part: Element, ring: HTMLElement): void {
+  const { left, top, width, height } = boxAround(view, [part]);
+  const kept = boxAround(view, [part, ...view.querySelectorAll('[data-subject]')]);
+  const scale = Math.max(1, Math.min(MAX_SCALE, (FILL * view.offsetWidth) / kept.width, (FILL * view.offsetHeight) / kept.height));
   const shift = (start: number, size: number, room: number): number =>
     Math.round(Math.min(0, Math.max(room * (1 - scale), room / 2 - (start + size / 2) * scale)));
-  const [x, y] = [shift(left, width, view.offsetWidth), shift(top, height, view.offsetHeight)];
+  const [x, y] = [shift(kept.left, kept.width, view.offsetWidth), shift(kept.top, kept.height, view.offsetHeight)];
   view.style.transform = `translate(${x}px, ${y}px) scale(${scale.toFixed(2)})`;
   ring.style.left = `${Math.round(view.offsetLeft + x + left * scale)}px`;
   ring.style.top = `${Math.round(view.offsetTop + y + top * scale)}px`;
