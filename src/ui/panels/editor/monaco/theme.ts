@@ -110,16 +110,13 @@ export function followTheme(): void {
 }
 
 const FONT_PX = 13;
-const LINE_PX = 20;
+/** It does not grow with the text, so that a projector shows more lines. */
+const LEADING_PX = 7;
 
 /** Returns font options in px at the current scale, because Monaco does not support rem. */
 export function fontOptions(): { fontFamily: string; fontSize: number; lineHeight: number } {
   const style = getComputedStyle(document.documentElement);
   const rootPx = Number.parseFloat(style.fontSize) || 16;
-  const scale = rootPx / 16;
-  return {
-    fontFamily: style.getPropertyValue('--font-mono'),
-    fontSize: Math.round(FONT_PX * scale),
-    lineHeight: Math.round(LINE_PX * scale),
-  };
+  const fontSize = Math.max(FONT_PX, Math.round(0.75 * rootPx));
+  return { fontFamily: style.getPropertyValue('--font-mono'), fontSize, lineHeight: fontSize + LEADING_PX };
 }
