@@ -3,7 +3,7 @@ import { controllerOf } from '../../sim/api/meta.ts';
 import { REPLICA_SETS } from '../../sim/api/resources.ts';
 import { formatSelector, selectorOf } from '../../sim/api/selectors.ts';
 import { listRequest } from '../../sim/client/requests.ts';
-import { splitByTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
+import { revisionSetsOf } from '../../sim/controllers/deployment/history.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf } from '../shell.ts';
 import type { Describer } from './describer.ts';
@@ -44,7 +44,7 @@ export const deployment: Describer<Deployment, readonly ReplicaSet[]> = {
 
 function replicaSetLines(object: Deployment, sets: readonly ReplicaSet[]): Lines {
   if (sets.length === 0) return [];
-  const { current, old } = splitByTemplate(object, sets);
+  const { current, old } = revisionSetsOf(object, sets);
   const formatReplicaSets = (some: readonly ReplicaSet[]): string =>
     some
       .map(({ metadata, spec, status }) => `${metadata.name ?? ''} (${status?.replicas ?? 0}/${spec?.replicas ?? 0} replicas created)`)

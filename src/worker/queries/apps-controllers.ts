@@ -6,7 +6,8 @@ import { formatSelector, selectorOf, selectorOfLabels } from '../../sim/api/sele
 import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
 import { timetableOf } from '../../sim/controllers/cronjob/ticks.ts';
 import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
-import { revisionOf, sameTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
+import { revisionIn } from '../../sim/controllers/deployment/history.ts';
+import { sameTemplate } from '../../sim/controllers/deployment/templates.ts';
 import { boundsOf } from '../../sim/controllers/deployment/bounds.ts';
 import { versionOf } from '../../catalog/images/reference.ts';
 import { type Cluster, type Stored, phrase, templateOf, text } from './apps-cluster.ts';
@@ -77,7 +78,7 @@ function describeDeployment(stored: Stored, cluster: Cluster): Description {
 }
 
 export function describeRevision(replicaSet: Api.ReplicaSet): NonNullable<Controller['revision']> {
-  return { number: revisionOf(replicaSet) ?? 0, version: versionOf(replicaSet.spec?.template?.spec?.containers[0]?.image ?? '') };
+  return { number: revisionIn(replicaSet) || 0, version: versionOf(replicaSet.spec?.template?.spec?.containers[0]?.image ?? '') };
 }
 
 /** Also describes a ReplicationController, which has the same fields. */

@@ -4,7 +4,7 @@ import type { RolloutAnswer, RolloutSample } from '../../protocol/index.ts';
 import { isPodReady } from '../../sim/api/conditions.ts';
 import type { Deployment, Pod, ReplicaSet } from '../../sim/api/generated/types.ts';
 import { controllerOf } from '../../sim/api/meta.ts';
-import { byRevision } from '../../sim/controllers/deployment/replica-sets.ts';
+import { inHistoryOrder } from '../../sim/controllers/deployment/history.ts';
 import { boundsOf } from '../../sim/controllers/deployment/bounds.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import type { EtcdEvent } from '../../sim/wire/etcd.ts';
@@ -80,10 +80,10 @@ export function rolloutAnswer(kernel: Kernel, picture: Picture, key: string): Ro
   const deployment = store?.get(etcdKey)?.value as Deployment | undefined;
   if (!store || deployment?.kind !== 'Deployment') return { type: 'rollout', revisions: [], samples: [] };
   const { namespace, uid } = deployment.metadata;
-  const replicaSets = readPrefix(store, `/registry/replicasets/${namespace}/`, 0)
+  const owned = readPrefix(store, `/registry/replicasets/${namespace}/`, 0)
     .map(({ kv }) => kv.value as ReplicaSet)
-    .filter((replicaSet) => controllerOf(replicaSet)?.uid === uid)
-    .sort(byRevision);
+    .filter((replicaSet) => controllerOf(replicaSet)?.uid === uid);
+  const replicaSets = inHistoryOrder(owned);
   const tally = new Tally(deployment, replicaSets);
   const samples: RolloutSample[] = [];
   const start = Math.max(store.compactRevision, store.get(etcdKey)?.createRevision ?? 1);

@@ -3,7 +3,7 @@ import type { Deployment, PodTemplateSpec } from '../../../sim/api/generated/typ
 import { jsonEqual } from '../../../sim/api/patch/patch.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
 import { part } from '../../../sim/controllers/deployment/annotations.ts';
-import { TEMPLATE_HASH } from '../../../sim/controllers/deployment/replica-sets.ts';
+import { TEMPLATE_HASH } from '../../../sim/controllers/deployment/templates.ts';
 import { KubectlError, serverError } from '../../errors.ts';
 import { LAST_APPLIED, lastApplied } from '../../last-applied.ts';
 import type { Task } from '../../program.ts';

@@ -1,7 +1,7 @@
 // A Deployment's annotations travel with its template, to the new ReplicaSet and back in a rollback. A few are private to their object.
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { boundsOf } from './bounds.ts';
-import { REVISION, parseInteger } from './replica-sets.ts';
+import { REVISION, readRevision } from './history.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 
@@ -27,7 +27,7 @@ export function part(which: 'private' | 'shared', annotations: Annotations = {})
 /** The annotations that the new ReplicaSet should have, given its own. Its revision never goes down. */
 export function newReplicaSetAnnotations(deployment: Deployment, own: Annotations, revision: number): Annotations {
   const { [REVISION]: before, [HISTORY]: history } = own;
-  const isBehind = (parseInteger(before || '0') ?? Infinity) < revision;
+  const isBehind = readRevision(before || '0') < revision;
   return {
     ...own,
     ...part('shared', deployment.metadata.annotations),

@@ -3,7 +3,9 @@ import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { newReplicaSetAnnotations } from './annotations.ts';
 import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { planSizes } from './edit-plans.ts';
-import { lastRevision, sameTemplate } from './replica-sets.ts';
+import { inHistoryOrder, latestRevisions } from './history.ts';
+import { sameTemplate } from './templates.ts';
+import { totalsOf } from './totals.ts';
 
 function deployment(
   replicas: number,
@@ -26,6 +28,10 @@ function deployment(
 
 function replicaSet(replicas: number, annotations: Readonly<Record<string, string>> = {}): ReplicaSet {
   return { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { annotations }, spec: { replicas, selector: {} } };
+}
+
+function created(name: string, day: number, base: ReplicaSet): ReplicaSet {
+  return { ...base, metadata: { ...base.metadata, name, creationTimestamp: `2026-01-0${day}T00:00:00Z` } };
 }
 
 describe('surge and unavailability', () => {
@@ -72,6 +78,20 @@ describe('proportional scaling', () => {
     expect(sizes(deployment(15, 3, 2), eight, five, replicaSet(0, { [MAX]: '13' }))).toEqual([11, 7]);
     expect(sizes(deployment(15, 3, 2), replicaSet(8, { [MAX]: '12' }), five)).toEqual([12, 6]);
     expect(sizes(deployment(0, 3, 2), eight, five)).toEqual([0, 0]);
+  });
+
+  it('grows the newest of equal sizes first, and shrinks the oldest first', () => {
+    const old = [
+      created('c', 1, replicaSet(2)),
+      created('a', 2, replicaSet(2)),
+      created('b', 2, replicaSet(2)),
+      created('d', 3, replicaSet(3)),
+    ];
+    const turns = (replicas: number): string =>
+      planSizes(deployment(replicas, 0, 1), { current: undefined, old })
+        .map((edit) => edit.replicaSet.metadata.name)
+        .join('');
+    expect([turns(12), turns(6)]).toEqual(['dbac', 'dcab']);
   });
 
   it('falls back to the current size when the annotation is invalid', () => {
@@ -127,10 +147,44 @@ describe('revisions', () => {
     expect(newReplicaSetAnnotations(subject, { [REVISION]: 'x' }, 3)).toEqual({ [REVISION]: 'x' });
   });
 
-  it('finds the previous revision', () => {
-    expect(lastRevision([replicaSet(0, { [REVISION]: '2' }), replicaSet(0, { [REVISION]: '5' }), replicaSet(0, { [REVISION]: '3' })])).toBe(
-      3,
-    );
-    expect(lastRevision([replicaSet(0, { [REVISION]: '5' })])).toBe(0);
+  it.each<readonly [readonly string[], readonly number[]]>([
+    [
+      ['2', '5', '3'],
+      [5, 3, 2],
+    ],
+    [['5'], [5]],
+    [
+      ['5', '5'],
+      [5, 5],
+    ],
+    [['5', 'x', '-1', '', '1.0', ' 2'], [5]],
+    [
+      ['+3', '007', '10'],
+      [10, 7, 3],
+    ],
+  ])('lists %j from the highest as %j', (texts, expected) => {
+    expect(latestRevisions(texts.map((text) => replicaSet(0, { [REVISION]: text })))).toEqual(expected);
+  });
+
+  it('orders the history by revision, and by age where a revision is repeated or malformed', () => {
+    const at = (name: string, day: number, revision: string): ReplicaSet => created(name, day, replicaSet(0, { [REVISION]: revision }));
+    const names = (...sets: readonly ReplicaSet[]): string =>
+      inHistoryOrder(sets)
+        .map(({ metadata }) => metadata.name)
+        .join('');
+    expect(names(at('a', 1, '10'), at('b', 2, '9'))).toBe('ba');
+    expect(names(at('b', 2, '1'), at('a', 2, '1'), at('c', 1, '1'))).toBe('cab');
+    expect(names(at('a', 2, 'x'), at('b', 1, '5'))).toBe('ba');
+  });
+});
+
+describe('the total of terminating replicas', () => {
+  const terminating = (...statuses: readonly Partial<NonNullable<ReplicaSet['status']>>[]): number =>
+    totalsOf(statuses.map((status) => ({ ...replicaSet(1), status: { replicas: 0, ...status } }))).terminating;
+
+  it('is unknown only if an observed ReplicaSet lacks the count', () => {
+    expect(terminating()).toBe(0);
+    expect(terminating({ terminatingReplicas: 2 }, { observedGeneration: 0 }, { observedGeneration: 1, terminatingReplicas: 1 })).toBe(3);
+    expect(terminating({ observedGeneration: 1 }, { terminatingReplicas: 2 })).toBeNaN();
   });
 });

@@ -13,9 +13,12 @@ import { newReplicaSetAnnotations, sizeAnnotations } from './annotations.ts';
 import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { PROGRESSING, REASON } from './conditions.ts';
 import { applyEdit, attemptEdit } from './edits.ts';
-import { REVISION, TEMPLATE_HASH, maxRevision, sameTemplate, sumSpec } from './replica-sets.ts';
+import { REVISION, latestRevisions } from './history.ts';
+import type { RevisionSets } from './history.ts';
+import { TEMPLATE_HASH, sameTemplate } from './templates.ts';
+import { totalsOf } from './totals.ts';
 import { noteProgress, report, statusWrite } from './sync-state.ts';
-import type { RevisionSets, Sync } from './sync-state.ts';
+import type { Sync } from './sync-state.ts';
 
 const MAX_NAME_CHARS = 253;
 
@@ -30,6 +33,8 @@ interface Finding {
   readonly error?: SyncError;
 }
 
+const nextRevision = (old: readonly ReplicaSet[]): number => (latestRevisions(old)[0] ?? 0) + 1;
+
 function replicaSetFor(deployment: Deployment, old: readonly ReplicaSet[]): ReplicaSet {
   const { name = '', namespace } = deployment.metadata;
   const { template = {}, selector, minReadySeconds } = deployment.spec ?? {};
@@ -43,10 +48,10 @@ function replicaSetFor(deployment: Deployment, old: readonly ReplicaSet[]): Repl
       namespace,
       ownerReferences: [controllerRef(deployment)],
       labels,
-      annotations: { ...newReplicaSetAnnotations(deployment, {}, maxRevision(old) + 1), ...sizeAnnotations(deployment) },
+      annotations: { ...newReplicaSetAnnotations(deployment, {}, nextRevision(old)), ...sizeAnnotations(deployment) },
     },
     spec: {
-      replicas: allowedSizeOf(boundsOf(deployment), sumSpec(old), 0),
+      replicas: allowedSizeOf(boundsOf(deployment), totalsOf(old).size, 0),
       ...(minReadySeconds ? { minReadySeconds } : {}),
       selector: { ...selector, matchLabels: { ...selector?.matchLabels, [TEMPLATE_HASH]: hash } },
       template: { ...template, metadata: { ...template.metadata, labels } },
@@ -96,7 +101,7 @@ function create(sync: Sync): Finding {
 function refresh(sync: Sync, current: ReplicaSet): Finding {
   const { deployment, sets } = sync;
   const own = current.metadata.annotations;
-  const annotations = newReplicaSetAnnotations(deployment, own ?? {}, maxRevision(sets.old) + 1);
+  const annotations = newReplicaSetAnnotations(deployment, own ?? {}, nextRevision(sets.old));
   const wantedSeconds = deployment.spec?.minReadySeconds ?? 0;
   if (sameLabels(own ?? annotations, annotations) && (current.spec?.minReadySeconds ?? 0) === wantedSeconds) {
     const isNews = !findCondition(deployment.status?.conditions, PROGRESSING);

@@ -8,9 +8,10 @@ import { toSyncError } from '../steps.ts';
 import type { Action } from '../steps.ts';
 import { write } from '../writes.ts';
 import { sizeAnnotations } from './annotations.ts';
-import { REVISION, specReplicas } from './replica-sets.ts';
+import { REVISION } from './history.ts';
 import { report } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
+import { sizeOf } from './totals.ts';
 
 export interface Resize {
   readonly type: 'resize';
@@ -31,7 +32,7 @@ interface Request {
 function requestFor(deployment: Deployment, edit: Edit): Request {
   const { replicaSet } = edit;
   const { name = '', namespace = '', annotations } = replicaSet.metadata;
-  const [purpose, replicas, revision] = [`${edit.type}ReplicaSet`, specReplicas(replicaSet), annotations?.[REVISION] ?? ''];
+  const [purpose, replicas, revision] = [`${edit.type}ReplicaSet`, sizeOf(replicaSet), annotations?.[REVISION] ?? ''];
   const request = (spec: Write['spec'], params: Action['params']): Request => ({
     write: write(purpose, spec),
     action: { code: purpose, params: { name, ...params } },
@@ -74,7 +75,7 @@ export function attemptEdit(sync: Sync, edit: Edit): WriteResult {
 /** Proportional scaling also writes an unchanged size, to record which size of the Deployment that share belongs to. */
 function isNeedless(deployment: Deployment, { replicaSet, size, why }: Resize): boolean {
   const isRecorded = ([key, value]: readonly [string, string]): boolean => replicaSet.metadata.annotations?.[key] === value;
-  return size === specReplicas(replicaSet) && (why !== 'proportion' || Object.entries(sizeAnnotations(deployment)).every(isRecorded));
+  return size === sizeOf(replicaSet) && (why !== 'proportion' || Object.entries(sizeAnnotations(deployment)).every(isRecorded));
 }
 
 /** Returns the ReplicaSet as it is now. A failure fails the sync. */

@@ -4,12 +4,16 @@ import { DEPLOYMENTS } from '../../api/resources.ts';
 import { updateRequest } from '../../client/requests.ts';
 import { write } from '../writes.ts';
 import { ROLLBACK_TO, part } from './annotations.ts';
-import { TEMPLATE_HASH, lastRevision, parseInteger, revisionOf, sameTemplate } from './replica-sets.ts';
+import { latestRevisions, readRevision, revisionIn } from './history.ts';
+import { TEMPLATE_HASH, sameTemplate } from './templates.ts';
 import { report } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
 
 /** The revision that a rollback is requested to; 0 stands for the previous one. */
-export const requestedRevision = ({ metadata }: Deployment): number | undefined => parseInteger(metadata.annotations?.[ROLLBACK_TO] ?? '');
+export function requestedRevision({ metadata }: Deployment): number | undefined {
+  const revision = readRevision(metadata.annotations?.[ROLLBACK_TO] ?? '');
+  return Number.isNaN(revision) ? undefined : revision;
+}
 
 const without = (members: Readonly<Record<string, string>> | undefined, key: string): Record<string, string> =>
   Object.fromEntries(Object.entries(members ?? {}).filter(([each]) => each !== key));
@@ -18,8 +22,8 @@ const without = (members: Readonly<Record<string, string>> | undefined, key: str
 export function rollBack(sync: Sync, replicaSets: readonly ReplicaSet[]): void {
   const { deployment, steps } = sync;
   const { name } = deployment.metadata;
-  const revision = requestedRevision(deployment) || lastRevision(replicaSets);
-  const target = replicaSets.find((each) => revision !== 0 && revisionOf(each) === revision);
+  const revision = requestedRevision(deployment) || (latestRevisions(replicaSets)[1] ?? 0);
+  const target = replicaSets.find((each) => revision !== 0 && revisionIn(each) === revision);
   const isChange = target !== undefined && !sameTemplate(target.spec?.template, deployment.spec?.template);
   if (!target)
     report(

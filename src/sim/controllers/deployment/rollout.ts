@@ -6,14 +6,15 @@ import { allowedSizeOf, boundsOf } from './bounds.ts';
 import { syncRevision } from './current-set.ts';
 import { applyEdit, applyEdits } from './edits.ts';
 import { planDeletions } from './edit-plans.ts';
-import { active, byCreation, specReplicas, sumSpec, sumStatus } from './replica-sets.ts';
+import type { RevisionSets } from './history.ts';
+import { isRunning, sizeOf, totalsOf } from './totals.ts';
 import { planScaling } from './scaling-plan.ts';
 import type { Replicas, Shrink } from './scaling-plan.ts';
 import { isComplete, syncRolloutStatus } from './status-rules.ts';
-import type { RevisionSets, Sync } from './sync-state.ts';
+import type { Sync } from './sync-state.ts';
 
 const replicasOf = (replicaSet: ReplicaSet): Replicas => ({
-  size: specReplicas(replicaSet),
+  size: sizeOf(replicaSet),
   available: replicaSet.status?.availableReplicas ?? 0,
 });
 
@@ -21,10 +22,10 @@ const replicasOf = (replicaSet: ReplicaSet): Replicas => ({
 export function rollOut(sync: Sync): Outcome {
   const generations = syncRevision(sync, true);
   const current = generations.current as ReplicaSet;
-  const old = active(generations.old).sort(byCreation);
+  const old = generations.old.filter(isRunning);
   const bounds = boundsOf(sync.deployment);
   const { minAvailable } = bounds;
-  const allowedSize = allowedSizeOf(bounds, sumSpec(old), specReplicas(current));
+  const allowedSize = allowedSizeOf(bounds, totalsOf(old).size, sizeOf(current));
   const plan = planScaling({ current: replicasOf(current), old: old.map(replicasOf), allowedSize, minAvailable });
   switch (plan.type) {
     case 'resizeCurrent':
@@ -62,8 +63,8 @@ function settle(sync: Sync, generations: RevisionSets): Outcome {
 /** The Recreate strategy: all old pods must be gone before the first new one is created. */
 export function recreate(sync: Sync): Outcome {
   const found = syncRevision(sync, false);
-  const running = active(found.old);
-  const replicas = sumStatus(found.old, 'replicas');
+  const running = found.old.filter(isRunning);
+  const { replicas } = totalsOf(found.old);
   const hasOldPods = replicas > 0 || sync.input.withPods.some((uid) => uid !== found.current?.metadata.uid);
   if (running.length === 0 && !hasOldPods) {
     const generations = found.current ? found : syncRevision(sync, true);

@@ -17,9 +17,10 @@ import {
   setCondition,
 } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
-import { sumSpec, sumStatus, sumTerminating } from './replica-sets.ts';
+import type { RevisionSets } from './history.ts';
+import { totalsOf } from './totals.ts';
 import { allOf, statusWrite } from './sync-state.ts';
-import type { RevisionSets, Sync } from './sync-state.ts';
+import type { Sync } from './sync-state.ts';
 
 const COUNTS = ['observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'unavailableReplicas'] as const;
 type Counts = Readonly<Record<(typeof COUNTS)[number], number>>;
@@ -29,21 +30,22 @@ interface Observations {
   readonly deployment: Deployment;
   readonly sets: RevisionSets;
   readonly counts: Counts;
+  readonly terminatingReplicas: number | undefined;
   readonly unixUs: number;
 }
 
 function observe({ deployment, input }: Sync, sets: RevisionSets): Observations {
-  const all = allOf(sets);
-  const availableReplicas = sumStatus(all, 'availableReplicas');
+  const totals = totalsOf(allOf(sets));
   const counts = {
     observedGeneration: deployment.metadata.generation ?? 0,
-    replicas: sumStatus(all, 'replicas'),
+    replicas: totals.replicas,
     updatedReplicas: sets.current?.status?.replicas ?? 0,
-    readyReplicas: sumStatus(all, 'readyReplicas'),
-    availableReplicas,
-    unavailableReplicas: Math.max(0, sumSpec(all) - availableReplicas),
+    readyReplicas: totals.ready,
+    availableReplicas: totals.available,
+    unavailableReplicas: Math.max(0, totals.size - totals.available),
   };
-  return { deployment, sets, counts, unixUs: input.unixUs };
+  const terminatingReplicas = Number.isNaN(totals.terminating) ? undefined : totals.terminating;
+  return { deployment, sets, counts, terminatingReplicas, unixUs: input.unixUs };
 }
 
 export function isComplete(deployment: Deployment, status: DeploymentStatus = {}): boolean {
@@ -117,9 +119,8 @@ const replicaFailure: Rule = (conditions, { sets: { current, old } }) => {
 
 /** Undefined if the stored status already says the same. */
 function publish({ steps }: Sync, seen: Observations, rules: readonly Rule[]): Outcome | undefined {
-  const { deployment, counts, sets } = seen;
+  const { deployment, counts, terminatingReplicas } = seen;
   const stored = deployment.status ?? {};
-  const terminatingReplicas = sumTerminating(allOf(sets));
   const conditions = rules.reduce((each, rule) => rule(each, seen), conditionsOf(stored));
   const sameCounts = terminatingReplicas === stored.terminatingReplicas && COUNTS.every((name) => counts[name] === (stored[name] ?? 0));
   if (sameCounts && sameConditions(conditions, conditionsOf(stored))) return undefined;

@@ -4,6 +4,7 @@ import { updateRequest } from '../../client/requests.ts';
 import type { Write, WriteResult } from '../controller.ts';
 import type { Steps } from '../steps.ts';
 import { PROGRESSING, conditionsOf, hasProgressDeadline, newCondition, setCondition, withConditions } from './conditions.ts';
+import type { RevisionSets } from './history.ts';
 
 /** The snapshot that a sync reads when it starts. */
 export interface SyncInput {
@@ -14,12 +15,6 @@ export interface SyncInput {
   /** uids of ReplicaSets with pods that have not finished; only filled for the Recreate strategy. */
   readonly withPods: readonly string[];
   readonly unixUs: number;
-}
-
-/** The ReplicaSet of the Deployment's template, and the others from the oldest. */
-export interface RevisionSets {
-  readonly current: ReplicaSet | undefined;
-  readonly old: readonly ReplicaSet[];
 }
 
 export const allOf = ({ old, current }: RevisionSets): readonly ReplicaSet[] => (current ? [...old, current] : old);

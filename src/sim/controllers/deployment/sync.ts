@@ -13,12 +13,14 @@ import { PROGRESSING, REASON } from './conditions.ts';
 import { syncRevision } from './current-set.ts';
 import { planDeletions, planSizes } from './edit-plans.ts';
 import { applyEdits } from './edits.ts';
-import { active, splitByTemplate } from './replica-sets.ts';
+import { revisionSetsOf } from './history.ts';
+import type { RevisionSets } from './history.ts';
+import { isRunning } from './totals.ts';
 import { requestedRevision, rollBack } from './rollback.ts';
 import { recreate, rollOut } from './rollout.ts';
 import { syncPlainStatus } from './status-rules.ts';
 import { allOf, noteProgress, statusWrite, writeStatus } from './sync-state.ts';
-import type { RevisionSets, Sync, SyncInput } from './sync-state.ts';
+import type { Sync, SyncInput } from './sync-state.ts';
 
 const STRATEGIES = new Map([
   ['RollingUpdate', rollOut],
@@ -47,7 +49,7 @@ export function syncDeployment(input: SyncInput, steps: Steps, cached: (key: str
     resource: REPLICA_SETS,
     matches: ({ metadata }) => matchesSelector(selector, metadata.labels),
   });
-  const sync: Sync = { input, steps, deployment, cached, sets: splitByTemplate(deployment, owned) };
+  const sync: Sync = { input, steps, deployment, cached, sets: revisionSetsOf(deployment, owned) };
   const mode = modeOf(input);
   if (mode !== MODES.deleted) notePause(sync);
   return mode(sync, syncRevision(sync, mode === MODES.rollingBack));
@@ -68,7 +70,7 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
   // The real controller repeats the revision step here, and recordings show the conflicts that this causes.
   running(sync, sets) {
     const { desired } = boundsOf(sync.deployment);
-    if (active(allOf(sets)).some((replicaSet) => (recordedBounds(replicaSet).desired ?? desired) !== desired)) {
+    if (allOf(sets).some((replicaSet) => isRunning(replicaSet) && (recordedBounds(replicaSet).desired ?? desired) !== desired)) {
       const found = syncRevision(sync, false);
       applyEdits(sync, planSizes(sync.deployment, found));
       return syncPlainStatus(sync, found);

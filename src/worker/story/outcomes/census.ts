@@ -2,7 +2,7 @@
 import type { DaemonSet, Deployment, Pod, ReplicaSet, ReplicationController, StatefulSet } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { sameTemplate } from '../../../sim/controllers/deployment/replica-sets.ts';
+import { sameTemplate } from '../../../sim/controllers/deployment/templates.ts';
 import type { ClusterReader } from '../../queries/diagnosis/cluster-reader.ts';
 import { isActive } from './ending.ts';
 
