@@ -38,6 +38,7 @@ tasks:
   - ask:
       en: The old leader was healthy. Why did it stop itself?
       zh-CN: 原来的 leader 本身没有坏，为什么要自行停止？
+    view: flow
     options:
       - text:
           en: The new leader told it to

@@ -1,4 +1,4 @@
-// State of one scheduling cycle: the pod, PreFilter results and rejected nodes. Runs the profile's plugins as frameworkImpl does.
+// State of one scheduling cycle: the pod, PreFilter results and rejected nodes. It runs the profile's plugins.
 import type { TieBreaker } from './tie-breaker.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodMemo } from '../node-memo.ts';
@@ -100,7 +100,7 @@ export class Cycle implements PostFilterContext {
     return outcomeOf(answers);
   }
 
-  /** Models RunFilterPlugins. Returns the first rejection, in the profile's plugin order. */
+  /** Returns the first rejection, in the profile's plugin order. */
   runFilters(node: NodeInfo): Status | undefined {
     const { filters, pod, handle } = this;
     for (const filter of filters) {
@@ -168,7 +168,7 @@ export class Cycle implements PostFilterContext {
     return memo;
   }
 
-  /** RunFilterPluginsWithNominatedPods: first with the nominated pods in place, then without them. */
+  /** Runs the filters first with the nominated pods in place, then without them. */
   filter(node: NodeInfo): Status | undefined {
     const nominated = this.nominatedOn(node.name);
     if (nominated.length === 0) return this.runFilters(node);
@@ -238,7 +238,7 @@ export class Cycle implements PostFilterContext {
     return index < 0 ? this.absent : this.refusals[index];
   }
 
-  /** RunPreScorePlugins: returns the Score plugins that are not skipped, with their states, or an error status. */
+  /** Returns the Score plugins that are not skipped, with their states, or an error status. */
   runPreScore(feasible: Int32Array): readonly ActiveScore[] | Status {
     const results: (PreScoreResult<unknown> | undefined)[] = [];
     for (const { plugin, index } of this.framework.preScore) {

@@ -77,21 +77,24 @@ function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
         const other = fault.a === 'kube-apiserver' ? fault.b : fault.a;
         const curve = curveBetween(scene, fault.a, fault.b);
         if (!curve) return null;
-        // The components of a machine share one line, so the tag goes on the component instead.
+        // The components of a machine share one line, so the tag is a sign on the component's own branch, clear of its name.
         const part = scene.plane && fault.a === 'kube-apiserver' ? partOf(scene.plane, other)?.box : undefined;
-        const { x, y } = part ? { x: part.x + part.width - 8, y: part.y + 4 } : pointAt(curve, 0.5);
+        const { x, y } = part ? { x: part.x - 6, y: part.y + part.height / 2 } : pointAt(curve, 0.5);
+        const label = fault.cut ? t('cutTag') : t('slowTag', { ms: Math.round(fault.extraUs / 1000) });
         return (
           <button
             key={`${fault.a} ${fault.b}`}
             type="button"
             className={styles['fault']}
             data-fault={fault.cut ? 'cut' : 'slow'}
+            data-sign={part && ''}
+            aria-label={label}
             data-testid={`link-fault-${other}`}
-            title={`${fault.a} – ${fault.b}\n${t('mendTag')}`}
+            title={`${fault.a} – ${fault.b}: ${label}\n${t('mendTag')}`}
             style={{ transform: `translate(${x}px, ${y}px) translate(-50%, -50%)` }}
             onClick={() => inject?.({ type: 'linkRestore', a: fault.a, b: fault.b })}
           >
-            {fault.cut ? t('cutTag') : t('slowTag', { ms: Math.round(fault.extraUs / 1000) })}
+            {part ? (fault.cut ? '×' : '~') : label}
           </button>
         );
       })}
