@@ -25,6 +25,7 @@ export default {
     kept: 'The demo now includes your changes. My clusters keeps “{{name}}”.',
   },
   notes: {
+    fold: 'Note',
     open: 'Notes window',
     title: 'Notes · Wheelhouse',
     blocked: 'The browser blocked the notes window. Allow pop-ups for this site and try again.',

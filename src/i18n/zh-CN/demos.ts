@@ -25,6 +25,7 @@ export default {
     kept: '修改已并入演示。“我的集群”中保留了“{{name}}”。',
   },
   notes: {
+    fold: '讲稿',
     open: '讲稿窗口',
     title: '讲稿 · Wheelhouse',
     blocked: '浏览器拦截了讲稿窗口。请允许本站弹出窗口后重试。',

@@ -6,6 +6,8 @@ import { Glossed } from '../../kit/Glossed.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
+import { PHONE } from '../../kit/screen.ts';
+import { useMediaQuery } from '../../kit/useMediaQuery.ts';
 import { chapterName, demoText, useChapterCommand, useChapters, useCursor } from '../../actions/demos/chapters.ts';
 import styles from './DemoStrip.module.css';
 import { keepDetour } from '../../actions/demos/detour.ts';
@@ -49,6 +51,23 @@ function Tools(): React.JSX.Element {
       />
       <IconButton icon="qr" label={t('qr.title')} data-testid="demo-qr" onClick={() => showDemoDialog('qr')} />
     </span>
+  );
+}
+
+/** On a phone the note is folded, so that the picture keeps its size. */
+function TeachingNote({ text }: { readonly text: string }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const note = (
+    <p data-testid="demo-note">
+      <Glossed text={text} />
+    </p>
+  );
+  if (!useMediaQuery(PHONE)) return note;
+  return (
+    <details>
+      <summary>{t('notes.fold')}</summary>
+      {note}
+    </details>
   );
 }
 
@@ -111,11 +130,7 @@ function Presentation(): React.JSX.Element | null {
             {demoText(question)} {phase === 'done' && answer && <strong data-testid="demo-answer">{demoText(answer)}</strong>}
           </p>
         )}
-        {showsNotes && note && phase !== 'question' && (
-          <p data-testid="demo-note">
-            <Glossed text={demoText(note)} />
-          </p>
-        )}
+        {showsNotes && note && phase !== 'question' && <TeachingNote text={demoText(note)} />}
       </div>
     </section>
   );
