@@ -4,10 +4,13 @@ import { usePorts } from './ports.ts';
 /** A timeout, so that a cluster that fails to start does not block the rest of the page. */
 const CLUSTER_TIMEOUT_MS = 4_000;
 
+/** A busy browser may never report that it is idle. */
+const IDLE_TIMEOUT_MS = 5_000;
+
 /** Runs when the browser is idle. */
 export function whenIdle(run: () => void): void {
   const start = globalThis.requestIdleCallback ?? ((idle: () => void) => setTimeout(idle, 100));
-  start(() => run());
+  start(() => run(), { timeout: IDLE_TIMEOUT_MS });
 }
 
 /** Runs once the session is ready, leaving the CPU to the simulation and the first view until then. Returns a cancel function. */
