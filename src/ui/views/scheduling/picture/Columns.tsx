@@ -76,6 +76,7 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
               {...block({ ...ghost, pods: 1 }, request, all - free)}
               data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'}
               data-incoming={resource}
+              data-open-ended={all - free + request > OVERFLOW * top || undefined}
               data-no-pan={onResize && ''}
               data-identity={identityOf(ghost.workload)}
               data-tone={lacksRoom && request > free ? 'bad' : 'identity'}
