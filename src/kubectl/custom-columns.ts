@@ -1,10 +1,9 @@
 // -o custom-columns and -o custom-columns-file.
 import { goValue } from '../go/format.ts';
 import type { Json } from '../sim/api/generated/types.ts';
-import { evaluatePath } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 import { KubectlError } from './errors.ts';
-import { parseShortPath } from './short-path.ts';
+import { parseShortPath, valuesAt } from './short-path.ts';
 import { alignedLines } from './table-text.ts';
 
 type Pairs = Iterable<readonly [header: string, path: string]>;
@@ -31,7 +30,7 @@ export function filePairs(text: string): Pairs {
 }
 
 function cell(object: Json, path: Path): string {
-  const values = path.length === 0 ? [] : evaluatePath([object], path, true);
+  const values = path.length === 0 ? [] : valuesAt(object, path);
   return values.length === 0 ? '<none>' : values.map((value) => goValue(value)).join(',');
 }
 
