@@ -77,9 +77,9 @@ export const horizontalPodAutoscaler: Describer<HorizontalPodAutoscaler> = {
   kind: 'HorizontalPodAutoscaler.autoscaling',
   version: 'v2',
   lines(object) {
-    const { scaleTargetRef, metrics = [], minReplicas = '<unset>', maxReplicas = 0, behavior } = object.spec ?? {};
+    const { scaleTargetRef, metrics = [], minReplicas = '<unset>', maxReplicas, behavior } = object.spec ?? {};
     const { currentMetrics, currentReplicas = 0, desiredReplicas = 0, conditions = [] } = object.status ?? {};
-    const { kind = '', name = '' } = scaleTargetRef ?? {};
+    const { kind, name } = scaleTargetRef ?? { kind: '', name: '' };
     const { scaleUp: up, scaleDown: down } = behavior ?? {};
     const rows = conditions.map(({ type, status, reason, message }) => [type, status, reason, message]);
     const body = outlineLines({
@@ -87,7 +87,7 @@ export const horizontalPodAutoscaler: Describer<HorizontalPodAutoscaler> = {
       Reference: `${kind}/${name}`,
       Metrics: { beside: '( current / target )', below: metrics.map((metric, at) => metricLine(metric, currentMetrics?.[at])) },
       'Min replicas': minReplicas,
-      'Max replicas': maxReplicas,
+      'Max replicas': maxReplicas ?? 0,
       Behavior: behavior && outlineLines({ 'Scale Up': up && ruleLines(up), 'Scale Down': down && ruleLines(down) }),
       [`${kind} pods`]: `${currentReplicas} current / ${desiredReplicas} desired`,
       Conditions: rows.length > 0 ? table(['Type', 'Status', 'Reason', 'Message'], rows) : undefined,

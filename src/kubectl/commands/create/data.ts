@@ -6,8 +6,6 @@ import { KubectlError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { fileNamed, filesIn, readFileText } from '../../paths.ts';
-import { raise } from '../../proposals.ts';
-import type { Objection } from '../../proposals.ts';
 import type { Shell } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
 
@@ -35,13 +33,6 @@ function cut(text: string): readonly [string, string | undefined] {
   return at < 0 ? [text, undefined] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-const KEYED_FILE_OBJECTIONS: readonly Objection<{ readonly shell: Shell; readonly key: string; readonly path: string }>[] = [
-  ({ path }) => path.includes('=') && "key names or file paths cannot contain '='",
-  ({ key, path }) => key === '' && `key name for file path ${path} missing`,
-  ({ key, path }) => path === '' && `file path for key name ${key} missing`,
-  ({ shell, path }) => folderAt(shell, path) !== undefined && 'cannot give a key name for a directory path',
-];
-
 /** The pairs of one --from-file: `PATH`, `KEY=PATH` or a folder. */
 export function filePairs(shell: Shell, source: string): Pairs {
   const [key, path] = cut(source);
@@ -49,7 +40,13 @@ export function filePairs(shell: Shell, source: string): Pairs {
     return (folderAt(shell, source) ?? [{ name: source, text: textOf(shell, source) }]).map(
       ({ name, text }) => [lastSegment(name), text] as const,
     );
-  raise(KEYED_FILE_OBJECTIONS, { shell, key, path });
+  const objection = [
+    path.includes('=') && "key names or file paths cannot contain '='",
+    key === '' && `key name for file path ${path} missing`,
+    path === '' && `file path for key name ${key} missing`,
+    folderAt(shell, path) && 'cannot give a key name for a directory path',
+  ].find((text) => typeof text === 'string');
+  if (objection !== undefined) throw new KubectlError(objection);
   return [[key, textOf(shell, path)]];
 }
 

@@ -42,7 +42,7 @@ const lacksToken = ({ volumeMounts }: Container): boolean => !volumeMounts?.some
 
 /** The fields of the spec that change when the token is mounted. */
 function tokenFields(pod: Pod, { server, ctx }: Attributes): Partial<PodSpec> {
-  const { containers = [], initContainers, volumes = [] }: Partial<PodSpec> = pod.spec ?? NO_SPEC;
+  const { containers, initContainers, volumes = [] } = pod.spec ?? NO_SPEC;
   const own = volumes.find((volume) => volume.name.startsWith(VOLUME_PREFIX));
   const name = own?.name ?? VOLUME_PREFIX + randomSuffix(randomForNew(pod, 'token volume', ctx));
   const mounts = [{ name, readOnly: true, mountPath: MOUNT_PATH }];
