@@ -3,9 +3,8 @@ import { quantityTally } from '../defaults/container-totals.ts';
 import type { Container, Pod, PodSpec } from '../generated/types.ts';
 import { isResizeInfeasible, peakOf, statusOfContainer } from '../pod-totals.ts';
 import type { Part } from '../pod-totals.ts';
-import { addQuantities } from '../quantity.ts';
 import type { ResourceList } from '../resource-amounts.ts';
-import { amountsOf, listOf, union, where } from './resource-list.ts';
+import { add, amountsOf, listOf, mask, max } from './resource-list.ts';
 import type { Amounts } from './resource-list.ts';
 
 /** The resources in the spec. */
@@ -31,7 +30,7 @@ export function heldAmounts(pod: Pod, part: Part): Amounts {
       part === 'requests' ? status.allocatedResources : undefined,
       isResizeInfeasible(pod) ? undefined : wanted,
     ];
-    return listOf(lists.map(amountsOf).reduce((most, next) => union(most, next, (a, b) => (b.nano > a.nano ? b : a))));
+    return listOf(lists.map(amountsOf).reduce(max));
   };
   return pod.spec ? withPodLevel(peakOf(pod.spec, quantityTally(held)), pod.spec, part) : new Map();
 }
@@ -39,6 +38,5 @@ export function heldAmounts(pod: Pod, part: Part): Amounts {
 /** Amounts at the pod level replace the containers' total. The overhead comes on top, but does not create a limit. */
 function withPodLevel(containers: Amounts, { resources, overhead }: PodSpec, part: Part): Amounts {
   const total = new Map([...containers, ...amountsOf(resources?.[part])]);
-  const extra = where(amountsOf(overhead), (name) => part !== 'limits' || total.has(name));
-  return union(total, extra, addQuantities);
+  return add(total, part === 'limits' ? mask(amountsOf(overhead), total.keys()) : amountsOf(overhead));
 }
