@@ -10,6 +10,7 @@ export class Fitter {
   private step = 0;
   private zoom = 1;
   private subjects: readonly Element[] = [];
+  private subjectBottoms = '';
   private readonly viewport: HTMLElement;
   private readonly scene: HTMLElement;
   private readonly floor: number;
@@ -77,21 +78,24 @@ export class Fitter {
     viewport.tabIndex = viewport.hasAttribute('data-pans') ? 0 : -1;
   }
 
-  /** Scrolls to the subjects when they change, and otherwise leaves the position to the user. */
+  /** Scrolls to the subjects when they change or move, and otherwise leaves the position to the user. */
   private showSubjects(): void {
     const { viewport, scene } = this;
     if (!viewport.hasAttribute('data-pans')) return;
     const all = [...scene.querySelectorAll('[data-subject]')];
     const fresh = all.filter((each) => !this.subjects.includes(each));
-    this.subjects = all;
-    if (fresh.length === 0) return;
+    this.subjects = [...fresh, ...this.subjects.filter((each) => all.includes(each))];
+    if (all.length === 0) return;
     const origin = scene.getBoundingClientRect();
     // The scene may be in the middle of a transition to its scale.
     const ratio = (this.scaleAt(this.step) * this.zoom * scene.offsetWidth) / origin.width;
-    const boxes = [...fresh, ...all].map((each) => {
+    const boxes = this.subjects.map((each) => {
       const { x, y, width, height } = each.getBoundingClientRect();
       return { x: (x - origin.x) * ratio, y: (y - origin.y) * ratio, width: width * ratio, height: height * ratio };
     });
+    const bottoms = boxes.map(({ y, height }) => Math.round(y + height)).join();
+    if (fresh.length === 0 && bottoms === this.subjectBottoms) return;
+    this.subjectBottoms = bottoms;
     const shown = { x: viewport.scrollLeft, y: viewport.scrollTop, width: viewport.clientWidth, height: viewport.clientHeight };
     const { x, y } = scrollToShow(boxes, shown);
     viewport.scrollTo({ left: x, top: y, behavior: matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth' });
