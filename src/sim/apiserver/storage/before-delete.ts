@@ -1,4 +1,4 @@
-// What a DELETE does to an object. Its timing and its finalizers are worked out separately, and together they give the outcome.
+// Plans the deletion of an object. Its timing and its finalizers are worked out separately, and together they give the outcome.
 import { extend } from '../../../base/extend.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { CustomResourceDefinition, Namespace } from '../../api/generated/types.ts';

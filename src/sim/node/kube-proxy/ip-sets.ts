@@ -2,7 +2,7 @@
 import { loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
-/** What one Service port contributes to a set. */
+/** The entries that one Service port contributes to a set. */
 type Source = (port: ProxyPort, node: ProxyNode) => readonly string[];
 
 /** `match` selects the packet fields that are looked up. */

@@ -12,7 +12,7 @@ interface ClaimEntry {
   readonly origin: 'named' | 'generated' | 'pending';
 }
 
-/** What keeps a pod from being scheduled. Each rule gives a message, or undefined if the entry passes. */
+/** The obstacles to scheduling a pod. Each rule gives a message, or undefined if the entry passes. */
 const OBSTACLES: readonly ((entry: ClaimEntry, pod: Pod) => string | undefined)[] = [
   ({ claim }) => (claim?.metadata.deletionTimestamp === undefined ? undefined : `resourceclaim "${claim.metadata.name}" is being deleted`),
   ({ claim, origin }, pod) => (claim && origin === 'generated' ? resourceClaimOwnerError(pod, claim) : undefined),
