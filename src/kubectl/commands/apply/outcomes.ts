@@ -1,4 +1,4 @@
-// What apply does with one object. The object is looked up once, and what is found selects one outcome.
+// Applies one object. It is looked up once, and the result selects the outcome.
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { withoutNulls } from '../../../sim/api/patch/patch.ts';
 import { KubectlError } from '../../errors.ts';

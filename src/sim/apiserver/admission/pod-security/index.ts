@@ -10,7 +10,7 @@ import { isSignificant, warningsOfExisting } from './existing-pods.ts';
 import { compareLevels, levelText, policyOf } from './policy.ts';
 import { violationsOf } from './violations.ts';
 
-/** What each mode does with a complaint. The audit mode has no effect. */
+/** The response of each Pod Security mode to a violation. The audit mode has no effect. */
 const REACTIONS = {
   enforce: (complaint: string, object: ApiObject, attributes: Attributes): void => forbid(attributes, object, `violates ${complaint}`),
   warn: (complaint: string, _: ApiObject, { call }: Attributes): void => warn(call, [`would violate ${complaint}`]),
