@@ -3,12 +3,16 @@
  * Vite's module runner turns every use of an import into a getter call, and tsx wraps every closure to keep its name. Both slow the
  * simulator down, so the tests load it with types stripped and nothing else changed.
  */
-import { readFileSync } from 'node:fs';
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const SOURCE_ROOT = new URL('../src/', import.meta.url).href;
 const HOOKS_URL = new URL('?hooks', import.meta.url).href;
+/** Every test process loads the same modules, so the first one saves them here. `npm ci` empties the folder when the compiler changes. */
+const CACHE = new URL('../node_modules/.cache/native-loader/', import.meta.url);
+const LOADER_TEXT = readFileSync(new URL(import.meta.url), 'utf8');
 
 const isSource = (url) => url.startsWith(SOURCE_ROOT) && /\.(ts|json)$/.test(url);
 
@@ -21,16 +25,29 @@ export function resolve(specifier, context, nextResolve) {
   return isSource(url) ? { url, shortCircuit: true } : nextResolve(specifier, context);
 }
 
+/** @type {(text: string, url: string) => Promise<string>} */
+async function stripTypes(text, url) {
+  // Only the thread that runs the hooks needs Vite.
+  const { transformWithOxc } = await import('vite');
+  const { code, map } = await transformWithOxc(text, fileURLToPath(url), { tsconfig: false, sourcemap: true });
+  const encodedMap = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64');
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${encodedMap}`;
+}
+
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
   if (!isSource(url)) return nextLoad(url, context);
   const text = readFileSync(new URL(url), 'utf8');
   if (url.endsWith('.json')) return { format: 'json', source: text, shortCircuit: true };
-  // Only the thread that runs the hooks needs Vite.
-  const { transformWithOxc } = await import('vite');
-  const { code, map } = await transformWithOxc(text, fileURLToPath(url), { tsconfig: false, sourcemap: true });
-  const encodedMap = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64');
-  return { format: 'module', source: `${code}\n//# sourceMappingURL=data:application/json;base64,${encodedMap}`, shortCircuit: true };
+  const cached = new URL(createHash('sha256').update(LOADER_TEXT).update(url).update(text).digest('hex'), CACHE);
+  if (!existsSync(cached)) {
+    // Write under another name first, so that no other process reads half a file.
+    const draft = new URL(randomUUID(), CACHE);
+    mkdirSync(CACHE, { recursive: true });
+    writeFileSync(draft, await stripTypes(text, url));
+    renameSync(draft, cached);
+  }
+  return { format: 'module', source: readFileSync(cached, 'utf8'), shortCircuit: true };
 }
 
 // Node evaluates this file a second time, on the thread that runs the hooks.
