@@ -6,6 +6,7 @@ import { inspectObject } from '../actions/inspect.ts';
 import { cx } from '../kit/classNames.ts';
 import styles from './Card.module.css';
 import { Countdown } from './Countdown.tsx';
+import { ObjectIcon } from './icons.tsx';
 import { type Highlight, type Tone, highlightAttributes, useObjectHighlight } from './subject.ts';
 
 interface PartProps extends HTMLAttributes<HTMLElement> {
@@ -100,19 +101,28 @@ interface ObjectCardProps extends CardProps {
   /** The small text above the name, or before it on a `line`, such as `Service · NodePort`. */
   readonly kind?: ReactNode;
   readonly name: ReactNode;
+  /** A `KindIcon` or a `ComponentIcon`. By default a card with an `objectKey` has the icon of its object's kind. */
+  readonly icon?: ReactNode;
   readonly size?: 'line' | 'card' | 'large';
 }
 
 /** A card for any object or component other than a pod or a node. */
-export function ObjectCard({ kind, name, size = 'card', ...rest }: ObjectCardProps): React.JSX.Element {
+export function ObjectCard({ kind, name, icon: ownIcon, size = 'card', ...rest }: ObjectCardProps): React.JSX.Element {
+  const icon = ownIcon ?? (rest.objectKey && <ObjectIcon objectKey={rest.objectKey} />);
+  const isLine = size === 'line';
   const heading = (
     <>
+      {isLine && icon}
       {kind && (
         <span className={styles['kind']} data-card-kind>
+          {!isLine && icon}
           {kind}{' '}
         </span>
       )}
-      <b className={styles['name']}>{name}</b>
+      <b className={styles['name']}>
+        {!isLine && !kind && icon}
+        {name}
+      </b>
     </>
   );
   return <Frame {...rest} shape="object" size={size} heading={heading} />;

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeState } from '../../view/diagram/pods.ts';
 import styles from './Card.module.css';
 import { type CardProps, Chip, Frame } from './Card.tsx';
+import { KindIcon } from './icons.tsx';
 import type { Tone } from './subject.ts';
 
 interface NodeFrameProps extends CardProps {
@@ -26,7 +27,12 @@ export function NodeFrame({ name, state = 'ready', size = 'card', aside, ...rest
       {...rest}
       shape="node"
       size={size}
-      heading={<b className={styles['name']}>{name}</b>}
+      heading={
+        <b className={styles['name']}>
+          {size !== 'tile' && <KindIcon kind="Node" />}
+          {name}
+        </b>
+      }
       aside={
         (flag || aside) && (
           <>
