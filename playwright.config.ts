@@ -1,7 +1,9 @@
+import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { LAUNCH_OPTIONS } from './e2e/browser.ts';
 import { findBrowser, preferHeadlessShell } from './tools/find-browser.mjs';
+import { isInSelectedSuite } from './tools/test-suites.ts';
 
 /** A port of our own, so that a development server on Vite's usual ones is not taken for the build under test. */
 const PORT = Number(process.env['E2E_PORT'] ?? 4719);
@@ -15,6 +17,17 @@ process.env['CHROMIUM_PATH'] = executablePath;
 
 // A test's page is too short-lived to repay the time of V8's top-tier compiler.
 const launchOptions = { ...LAUNCH_OPTIONS, args: [...(LAUNCH_OPTIONS.args ?? []), '--js-flags=--no-turbofan'], executablePath };
+
+const headlessPath = preferHeadlessShell(executablePath);
+
+const SPECS = readdirSync(new URL('e2e', import.meta.url)).filter((name) => name.endsWith('.spec.ts') && isInSelectedSuite(name));
+const BRIDGE = ['bridge.spec.ts'];
+/** Only the full browser can tell whether the page is installable, and has settings that block site data. */
+const FULL_BROWSER = ['hosting.spec.ts', 'denied.spec.ts'];
+/** The full browser denies storage to a frame on another site and the headless shell does not, so embeds are tested in each. */
+const BOTH_BROWSERS = headlessPath === executablePath ? [] : ['embed.spec.ts'];
+
+const only = (names: readonly string[]): string[] => SPECS.filter((name) => names.includes(name));
 
 export default defineConfig({
   testDir: 'e2e',
@@ -38,13 +51,12 @@ export default defineConfig({
     // Recording slows every test down. Rerun a failed one with `--trace on`.
     trace: 'off',
     actionTimeout: 60_000,
-    launchOptions: { ...launchOptions, executablePath: preferHeadlessShell(executablePath) },
+    launchOptions: { ...launchOptions, executablePath: headlessPath },
   },
   projects: [
-    { name: 'bridge', testMatch: /bridge\.spec/, use: { baseURL: developmentURL } },
-    // Only the full browser can tell whether the page is installable, and has settings that block site data.
-    { name: 'hosting', testMatch: /(hosting|denied)\.spec/, use: { launchOptions } },
-    { name: 'page', testIgnore: /(bridge|hosting|denied)\.spec/ },
+    { name: 'bridge', testMatch: only(BRIDGE), use: { baseURL: developmentURL } },
+    { name: 'hosting', testMatch: only([...FULL_BROWSER, ...BOTH_BROWSERS]), use: { launchOptions } },
+    { name: 'page', testMatch: SPECS, testIgnore: [...BRIDGE, ...FULL_BROWSER] },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${PORT} --strictPort`,

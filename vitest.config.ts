@@ -3,12 +3,13 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
+import { isInSelectedSuite } from './tools/test-suites.ts';
 
 generateDescriptions();
 
 const TEST_FILES = ['src', 'tools', 'bench'].flatMap((folder) =>
   readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.test\.tsx?$/.test(path))
+    .filter((path) => /\.test\.tsx?$/.test(path) && isInSelectedSuite(path))
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
 );
 
@@ -26,16 +27,7 @@ const NATIVE_MODULES =
   /^(?!.*\/node_modules\/).*\/src\/(base|go|shell|catalog|sim|kubectl|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. */
-const LONG_FILES = [
-  'server/kubectl.test.ts',
-  'lessons.test.ts',
-  'scenarios.test.ts',
-  'replay.test.ts',
-  'chaos.test.ts',
-  'bulk-input.test.ts',
-  'fuzz.test.ts',
-  'quorum.test.ts',
-];
+const LONG_FILES = ['lessons.extended.test.ts', 'server/kubectl.extended.test.ts', 'chaos.extended.test.ts', 'scenarios.test.ts'];
 
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

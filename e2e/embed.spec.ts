@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Browser, Page } from '@playwright/test';
+import type { Browser, FrameLocator, Page } from '@playwright/test';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
@@ -23,9 +23,10 @@ async function describePicture(base64: string): Promise<{ readonly width: number
   return { width: bitmap.width, colours: new Set(new Uint32Array(pixels ?? new ArrayBuffer(0))).size };
 }
 
-/** Opens a course page with this HTML, on another site and in a new profile. */
+/** Opens a course page with this HTML, in a new profile. `host` is a name of the loopback address. */
 async function visitCourse(
   browser: Browser,
+  host: string,
   html: string,
   work: (page: Page, requests: readonly string[]) => Promise<void>,
 ): Promise<void> {
@@ -38,7 +39,7 @@ async function visitCourse(
     page.on('request', (request) => requests.push(request.url()));
     const errors: Error[] = [];
     page.on('pageerror', (error) => errors.push(error));
-    await page.goto(`http://course.localhost:${(server.address() as AddressInfo).port}/`);
+    await page.goto(`http://${host}:${(server.address() as AddressInfo).port}/`);
     await work(page, requests);
     expect(errors).toEqual([]);
   } finally {
@@ -51,6 +52,13 @@ async function visitCourse(
 async function listStorage(): Promise<readonly unknown[]> {
   const others = await Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()]);
   return [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...others.flat()];
+}
+
+async function scaleUp(embed: FrameLocator): Promise<void> {
+  await embed.getByTestId('speed').selectOption('beats 256');
+  await embed.getByTestId('scale-up').click();
+  await expect(embed.locator('[data-testid^=object-Pod-][data-phase=Running]')).toHaveCount(4);
+  await expect(embed.getByTestId('play')).toContainText('Play');
 }
 
 test('Share offers an embed for another site, a picture and a video', async ({ page, browser, baseURL }) => {
@@ -85,20 +93,16 @@ test('Share offers an embed for another site, a picture and a video', async ({ p
     await expect(page.getByTestId('node-node-1')).toHaveAttribute('data-state', 'cordoned');
   });
 
-  await visitCourse(browser, `${snippet}<iframe id="full" src="${baseURL}"></iframe>`, async (course, requests) => {
+  await visitCourse(browser, 'course.localhost', `${snippet}<iframe id="full" src="${baseURL}"></iframe>`, async (course, requests) => {
     const embed = course.locator('iframe').first().contentFrame();
     await test.step('the embed shows the view, its caption and the transport, and plays', async () => {
       await expect(embed.locator('[data-testid^=object-Pod-]')).toHaveCount(3);
       await expect(embed.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
       for (const absent of ['panel-editor', 'panel-terminal', 'view-tab-flow', 'lessons'])
         await expect(embed.getByTestId(absent)).toHaveCount(0);
-      await embed.getByTestId('speed').selectOption('beats 256');
-      await embed.getByTestId('scale-up').click();
-      await expect(embed.locator('[data-testid^=object-Pod-][data-phase=Running]')).toHaveCount(4);
-      await expect(embed.getByTestId('play')).toContainText('Play');
+      await scaleUp(embed);
     });
-    await test.step('it saves nothing and loads no editor, and the full page refuses to be framed', async () => {
-      expect(await embed.locator('body').evaluate(listStorage)).toEqual([]);
+    await test.step('it loads no editor, and the full page refuses to be framed', async () => {
       expect(requests.filter((url) => /Monaco|(editor|yaml)\.worker/i.test(url))).toEqual([]);
       expect(course.frames().filter((frame) => frame.url().startsWith(baseURL ?? ''))).toHaveLength(1);
     });
@@ -109,6 +113,18 @@ test('Share offers an embed for another site, a picture and a video', async ({ p
       ]);
       await expect(full.locator('[data-testid^=object-Pod-]')).toHaveCount(4);
       await expect(full.getByTestId('apply')).toBeVisible();
+    });
+  });
+
+  // A browser may deny storage to a frame on another site. On the same site, a write would succeed and be listed.
+  await visitCourse(browser, '127.0.0.1', snippet, async (course) => {
+    await test.step('an embed that is allowed to use storage saves nothing', async () => {
+      const embed = course.locator('iframe').contentFrame();
+      await expect(embed.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
+      await scaleUp(embed);
+      const body = embed.locator('body');
+      await body.evaluate(() => localStorage.setItem('written-by-the-test', 'yes'));
+      expect(await body.evaluate(listStorage)).toEqual(['written-by-the-test']);
     });
   });
 });

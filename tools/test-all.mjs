@@ -1,6 +1,7 @@
 /**
- * `npm test`: every check that a change has to pass. Independent steps run side by side, and one step's failure does not hide
+ * `npm test`: the static checks and the main suite. Independent steps run side by side, and one step's failure does not hide
  * another's. The last line is "N passed, N failed, N skipped": the tests of the test runners, and one for each other step.
+ * `--extended` runs the other suite (see test-suites.ts).
  * `--changed [BASE]` runs only the static checks and the unit tests that a change affects.
  */
 import { spawn } from 'node:child_process';
@@ -48,12 +49,18 @@ const STATIC_CHECKS = [
   { title: 'Unused files, exports and dependencies', command: ['knip'] },
 ];
 const BUILD = { title: 'Production build', command: ['vite', 'build', '--logLevel', 'warn'] };
-const VITEST_REPORTERS = ['--reporter=default', '--reporter=json', `--outputFile.json=${REPORTS.unit}`];
+const VITEST_REPORTERS = [
+  '--reporter=default',
+  '--reporter=./tools/progress-reporter.mjs',
+  '--reporter=json',
+  `--outputFile.json=${REPORTS.unit}`,
+];
 const UNIT_TESTS = {
   title: 'Unit tests and parity with recorded Kubernetes',
   command: ['vitest', 'run', ...VITEST_REPORTERS],
   count: countVitest,
 };
+const EXTENDED_UNIT_TESTS = { ...UNIT_TESTS, title: 'The whole course and long runs' };
 const BROWSER_TESTS = { title: 'End to end in Chromium', command: ['playwright', 'test'], count: countPlaywright };
 
 const heading = (title) => `\n── ${title} ${'─'.repeat(Math.max(2, 74 - title.length))}`;
@@ -94,8 +101,13 @@ async function run({ title, command, count }) {
 rmSync('.cache/reports', { recursive: true, force: true });
 mkdirSync('.cache/reports', { recursive: true });
 
-async function runAll() {
-  const [build, ...others] = await Promise.all([BUILD, ...STATIC_CHECKS, UNIT_TESTS].map(run));
+/**
+ * @param {'main' | 'extended'} suite
+ * @param {Step[]} steps run beside the build, before the browser tests
+ */
+async function runSuite(suite, steps) {
+  process.env['TEST_SUITE'] = suite;
+  const [build, ...others] = await Promise.all([BUILD, ...steps].map(run));
   // Run the browser tests alone, because a page that is short of CPU behaves differently.
   const browser =
     build.failed > 0
@@ -111,8 +123,13 @@ function runChanged(base) {
   return Promise.all([...STATIC_CHECKS, ...unitTests].map(run));
 }
 
-const [flag, base] = process.argv.slice(2);
-const results = await (flag === '--changed' ? runChanged(base) : runAll());
+function runCommand([flag, base]) {
+  if (flag === '--changed') return runChanged(base);
+  if (flag === '--extended') return runSuite('extended', [EXTENDED_UNIT_TESTS]);
+  return runSuite('main', [...STATIC_CHECKS, UNIT_TESTS]);
+}
+
+const results = await runCommand(process.argv.slice(2));
 
 const KINDS = ['passed', 'failed', 'skipped'];
 console.log(heading('Summary'));
@@ -120,6 +137,7 @@ for (const result of results) {
   const counts = KINDS.map((kind) => `${String(result[kind]).padStart(5)} ${kind}`).join('');
   console.log(`${result.failed ? '✗' : '✓'} ${result.title.padEnd(48)}${counts} ${result.seconds.toFixed(1).padStart(7)} s`);
 }
+console.log(`\nTotal time: ${(process.uptime() / 60).toFixed(1)} min`);
 const total = (kind) => results.reduce((sum, result) => sum + result[kind], 0);
 console.log(`\n${KINDS.map((kind) => `${total(kind)} ${kind}`).join(', ')}`);
 process.exitCode = total('failed') > 0 ? 1 : 0;

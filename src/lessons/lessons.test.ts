@@ -1,37 +1,15 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../i18n/index.ts';
-import { hostDriver } from '../server/host-driver.ts';
-import { captionFaults } from '../testing/story.ts';
+import { MAIN_LESSON_IDS, findLessonProblems } from '../testing/lesson-problems.ts';
 import { builtInLesson } from './content/built-in.ts';
 import { LESSON_IDS } from './content/course.ts';
 import { LESSONS } from './content/index.ts';
 import { type Text, textsOf } from './lesson.ts';
-import { runExperiments } from './run/experiment.ts';
-import { tryOtherSolutions } from './run/other-solutions.ts';
-import { playLesson } from './run/play.ts';
-import { variantId } from './variant.ts';
 
-const VARIANTS = LESSONS.filter(({ hasVariants }) => hasVariants).flatMap(({ id }) => builtInLesson(variantId(id, 1)) ?? []);
-
-test.each([...LESSONS, ...VARIANTS].map((lesson) => [lesson.id, lesson] as const))(
-  '%s plays to its end, with sound captions',
-  async (_id, lesson) => {
-    const [driver, prover] = [hostDriver(), hostDriver()];
-    const prove = async (at: number): Promise<void> => {
-      if (VARIANTS.includes(lesson)) return;
-      const start = await driver.save();
-      expect(await runExperiments(lesson, at, start, prover)).toEqual([]);
-      expect(await tryOtherSolutions(lesson, at, start, prover)).toEqual([]);
-    };
-    for await (const { at, acts, problem } of playLesson(lesson, driver, prove)) {
-      expect(problem, `task ${at + 1}`).toBeUndefined();
-      expect(captionFaults(acts.flatMap(({ frames }) => frames)), `task ${at + 1}`).toEqual([]);
-    }
-  },
-  // The last project tries some twenty solutions under traffic.
-  600_000,
-);
+test.each(MAIN_LESSON_IDS)('%s plays to its end, with sound captions', async (id) => {
+  expect(await findLessonProblems(builtInLesson(id)!, { experiments: true })).toEqual([]);
+});
 
 test('every question has an experiment', () => {
   const unproved = LESSONS.flatMap(({ id, tasks }) =>

@@ -1,4 +1,4 @@
-// The lessons of the course, in order. To add a lesson, put ID.yaml in this folder and list its id here. lessons.test.ts solves each
+// The lessons of the course, in order. To add a lesson, put ID.yaml in this folder and list its id here. The tests solve each
 // lesson, and course.test.ts holds the rules for the course as a whole.
 import type { Text } from '../lesson.ts';
 

@@ -1,0 +1,36 @@
+// Plays a built-in lesson by the page's rules, for the tests of the course.
+import type { Lesson } from '../lessons/lesson.ts';
+import { runExperiments } from '../lessons/run/experiment.ts';
+import { tryOtherSolutions } from '../lessons/run/other-solutions.ts';
+import { playLesson } from '../lessons/run/play.ts';
+import { hostDriver } from '../server/host-driver.ts';
+import { captionFaults } from './story.ts';
+
+/** `npm test` plays these lessons, and `npm run test:extended` the others. */
+export const MAIN_LESSON_IDS: readonly string[] = ['first-pod', 'first-deployment', 'pods-come-back', 'settings'];
+
+interface TaskProblem {
+  readonly task: number;
+  readonly problem: unknown;
+}
+
+/** Lists unmet goals and faulty captions. With `experiments`, also runs each task's experiments and other solutions. */
+export async function findLessonProblems(lesson: Lesson, { experiments }: { readonly experiments: boolean }): Promise<TaskProblem[]> {
+  const driver = hostDriver();
+  const experimentDriver = hostDriver();
+  const found: TaskProblem[] = [];
+  const report = (at: number, problems: readonly unknown[]): void => {
+    found.push(...problems.map((problem) => ({ task: at + 1, problem })));
+  };
+  const beforeTask = async (at: number): Promise<void> => {
+    if (!experiments) return;
+    const start = await driver.save();
+    report(at, await runExperiments(lesson, at, start, experimentDriver));
+    report(at, await tryOtherSolutions(lesson, at, start, experimentDriver));
+  };
+  for await (const { at, acts, problem } of playLesson(lesson, driver, beforeTask)) {
+    if (problem !== undefined) report(at, [problem]);
+    report(at, captionFaults(acts.flatMap(({ frames }) => frames)));
+  }
+  return found;
+}
