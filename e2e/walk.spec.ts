@@ -1,3 +1,5 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from './support.ts';
 import { walk } from './walk/course.ts';
 import { findIllegibleText } from './walk/legibility.ts';
@@ -23,6 +25,26 @@ for (const { id, language, uses } of WALKS) {
     expect(report.tasks[0]?.captions.filter(({ code }) => code !== '')).not.toEqual([]);
   });
 }
+
+test('a story gets a screenshot at every step, and a blind copy whose key is right', async ({ page }, { outputDir }) => {
+  await installProbe(page);
+  const report = await walk(page, 'story-pending', 'en', outputDir, { isBlind: true });
+  expect(problemsOf(report)).toEqual([]);
+  const steps = report.tasks[0]?.stepScreenshots ?? [];
+  expect(steps.slice(0, 2).map(({ caption }) => caption.code)).toEqual(['submit', 'store']);
+  expect(steps.at(-1)?.caption.code).toBe('stuckUnschedulable');
+
+  const readLines = (path: string): string[] => readFileSync(join(outputDir, path), 'utf8').trim().split('\n');
+  const key = readLines('story-pending/blind-key.txt').map((line) => line.split(' '));
+  expect(key).toHaveLength(steps.length);
+  expect(new Set(readdirSync(join(outputDir, 'blind/story-pending')))).toEqual(
+    new Set(['captions.txt', ...key.map(([picture]) => picture)]),
+  );
+  for (const [, label, screenshot] of key) {
+    const step = steps.find((each) => each.screenshot === screenshot);
+    expect(readLines('blind/story-pending/captions.txt')).toContain(`${label}: ${step?.caption.text}`);
+  }
+});
 
 test('the walk finds covered, cut, off-screen and small text, and passes readable text', async ({ page }) => {
   await page.setContent(`<div id="view-panel" style="height: 300px; overflow: hidden; font-size: 14px">

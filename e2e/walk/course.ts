@@ -9,10 +9,13 @@ import { READY_DEMOS } from '../../src/lessons/demos/index.ts';
 import { parseLesson } from '../../src/lessons/format/parse.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { onPageError } from '../support.ts';
+import { writeBlindSet } from './blind.ts';
 import { walkDemo } from './demo.ts';
 import { walkLesson } from './lesson.ts';
 import { Recorder, type Report } from './record.ts';
 import type { Screen } from './screens.ts';
+import { STORIES, type Story } from './stories.ts';
+import { walkStory } from './story.ts';
 
 /** A demo and a lesson may have the same id, so a demo's has a prefix. */
 const DEMOS = new Map(READY_DEMOS.map((demo) => [`demo-${demo.id}`, demo]));
@@ -26,20 +29,35 @@ function readLesson(id: string): Lesson {
   return parseLesson(readFileSync(new URL(`../../src/lessons/content/${id}.yaml`, import.meta.url), 'utf8'), { builtIn: true });
 }
 
-/** Walks a lesson or a demo in a page that has the probe and nothing stored. Screenshots go to the subfolder `id` of `folder`. */
+export interface WalkSettings {
+  /** Screens on which each stop is looked at too. */
+  readonly otherScreens?: readonly Screen[];
+  readonly stories?: Readonly<Record<string, Story>>;
+  /** Whether a story is played in presenter mode. */
+  readonly isPresenter?: boolean;
+  /** Whether lessons and demos get a screenshot at every step, as stories always do. */
+  readonly capturesSteps?: boolean;
+  readonly isBlind?: boolean;
+}
+
+/** Walks a lesson, demo or story in a page that has the probe and nothing stored. Screenshots go to the subfolder `id` of `folder`. */
 export async function walk(
   page: Page,
   id: string,
   language: Language,
   folder: string,
-  otherScreens: readonly Screen[] = [],
+  { otherScreens = [], stories = STORIES, isPresenter = false, capturesSteps = false, isBlind = false }: WalkSettings = {},
 ): Promise<Report> {
   const startedMs = Date.now();
-  const subject = DEMOS.get(id) ?? readLesson(id);
-  const recorder = new Recorder(page, join(folder, id), otherScreens);
+  const subject = stories[id] ?? DEMOS.get(id) ?? readLesson(id);
+  const recorder = new Recorder(page, join(folder, id), otherScreens, isBlind);
   const stopListening = onPageError(page, (error) => recorder.current.problems.push(error));
   try {
-    await ('tasks' in subject ? walkLesson(page, subject, language, recorder) : walkDemo(page, subject, language, recorder));
+    if ('action' in subject) await walkStory(page, subject, language, isPresenter, recorder);
+    else {
+      if (capturesSteps) await page.exposeFunction('walkCaptureStep', () => recorder.captureStep());
+      await ('tasks' in subject ? walkLesson(page, subject, language, recorder) : walkDemo(page, subject, language, recorder));
+    }
     // An error after the last task gets an entry of its own.
     if (recorder.current.problems.length > 0) await recorder.finishTask();
   } catch (error) {
@@ -52,5 +70,7 @@ export async function walk(
   } finally {
     stopListening();
   }
-  return { id, title: subject.title[language], seconds: Math.round((Date.now() - startedMs) / 1000), tasks: recorder.tasks };
+  if (isBlind) writeBlindSet(recorder.coveredSteps, join(folder, 'blind', id), join(folder, id, 'blind-key.txt'));
+  const title = 'action' in subject ? subject.title : subject.title[language];
+  return { id, title, seconds: Math.round((Date.now() - startedMs) / 1000), tasks: recorder.tasks };
 }

@@ -1,4 +1,4 @@
-/** `npm run walk`: plays lessons and ready demos in Chromium as a student would, and writes a contact sheet. */
+/** `npm run walk`: plays lessons, ready demos and stories in Chromium as a student would, and writes a contact sheet. */
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type BrowserContext, chromium } from '@playwright/test';
@@ -10,6 +10,7 @@ import { WALK_IDS, walk } from './course.ts';
 import { type Options, USAGE, parseOptions } from './options.ts';
 import { installProbe } from './probe.ts';
 import { illegibleOf, problemsOf } from './record.ts';
+import { screenName } from './screens.ts';
 import { writeReport, writeSheet } from './sheet.ts';
 
 /** A limit for a click or a page load that hangs, not for one that is slow. */
@@ -26,11 +27,12 @@ function needsBuild(): boolean {
   return [...sources, 'index.html', 'vite.config.ts', 'package-lock.json'].some((path) => modifiedMs(path) > builtMs);
 }
 
-const folderOf = ({ language, viewport }: Options): string => resolve('.cache/walk', `${language}-${viewport.width}x${viewport.height}`);
+const folderOf = (options: Options): string =>
+  resolve('.cache/walk', `${options.language}-${screenName(options)}${options.theme === 'dark' ? '-dark' : ''}`);
 
 /** Starts a browser with a temporary profile on disk. Unlike a private context, it keeps compiled code from one lesson to the next. */
-async function launch(executablePath: string, baseURL: string, { viewport }: Options): Promise<BrowserContext> {
-  const settings = { baseURL, viewport, locale: 'en-GB', reducedMotion: 'reduce', serviceWorkers: 'block' } as const;
+async function launch(executablePath: string, baseURL: string, { viewport, theme }: Options): Promise<BrowserContext> {
+  const settings = { baseURL, viewport, colorScheme: theme, locale: 'en-GB', reducedMotion: 'reduce', serviceWorkers: 'block' } as const;
   const context = await chromium.launchPersistentContext('', { ...LAUNCH_OPTIONS, executablePath, ...settings });
   context.setDefaultTimeout(ACTION_TIMEOUT_MS);
   return context;
@@ -43,7 +45,7 @@ async function runJob(context: BrowserContext, queue: string[], options: Options
     const page = await context.newPage();
     await clearStorage(page);
     await installProbe(page);
-    const report = await walk(page, id, options.language, folderOf(options), options.otherScreens);
+    const report = await walk(page, id, options.language, folderOf(options), options);
     await page.close();
     writeReport(folderOf(options), report);
     writeSheet(folderOf(options), WALK_IDS, options.language);

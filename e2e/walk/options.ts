@@ -1,19 +1,21 @@
 /** The command line of `npm run walk`. */
+import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { ViewportSize } from '@playwright/test';
 import type { Language } from '../../src/i18n/index.ts';
-import { WALK_IDS } from './course.ts';
+import { WALK_IDS, type WalkSettings } from './course.ts';
 import { type Screen, parseScreen } from './screens.ts';
+import { STORIES, storyOfFile } from './stories.ts';
 
-export const USAGE = 'Usage: npm run walk -- [LESSON…] [--lang zh-CN] [--size 1366x768] [--also 1280x720-presenter,390x844] [--jobs N]';
+export const USAGE = `Usage: npm run walk -- [NAME…] [--file MANIFEST] [--lang zh-CN] [--size 1366x768] [--theme dark]
+                [--also 1280x720-presenter,390x844] [--steps] [--blind] [--jobs N]`;
 
-export interface Options {
+export interface Options extends Required<WalkSettings> {
   readonly ids: readonly string[];
   readonly language: Language;
   readonly viewport: ViewportSize;
-  /** Screens on which each stop is looked at too. */
-  readonly otherScreens: readonly Screen[];
+  readonly theme: 'light' | 'dark';
   readonly jobs: number;
 }
 
@@ -23,7 +25,6 @@ const JOBS_PER_CORE = 3;
 function screenOf(flag: '--size' | '--also', name: string): Screen {
   const screen = parseScreen(name);
   if (!screen) throw new Error(`${flag} must be a width and a height in pixels, such as 1366x768, not "${name}".`);
-  if (screen.isPresenter && flag === '--size') throw new Error(`Lessons are played outside presenter mode. Use --also ${name}.`);
   return screen;
 }
 
@@ -35,18 +36,38 @@ export function parseOptions(args: string[]): Options {
       lang: { type: 'string', default: 'en' },
       size: { type: 'string', default: '1366x768' },
       also: { type: 'string', default: '' },
+      theme: { type: 'string', default: 'light' },
+      file: { type: 'string' },
+      steps: { type: 'boolean', default: false },
+      blind: { type: 'boolean', default: false },
       jobs: { type: 'string', default: String(Math.min(12, availableParallelism() * JOBS_PER_CORE)) },
     },
   });
-  const { lang, size, also, jobs } = values;
-  const unknown = positionals.find((id) => !WALK_IDS.includes(id));
-  if (unknown !== undefined) throw new Error(`There is no lesson or demo "${unknown}". Choose from: ${WALK_IDS.join(' ')}`);
+  const { lang, size, also, theme, file, steps, blind, jobs } = values;
+  const known = [...WALK_IDS, ...Object.keys(STORIES)];
+  const named = positionals.flatMap((name) => (name === 'stories' ? Object.keys(STORIES) : name));
+  const unknown = named.find((id) => !known.includes(id));
+  if (unknown !== undefined) throw new Error(`There is no lesson, demo or story "${unknown}". Choose from: ${known.join(' ')}`);
+  if (file !== undefined && !statSync(file, { throwIfNoEntry: false })?.isFile())
+    throw new Error(`--file must name a manifest, but "${file}" is not a file.`);
+  if (theme !== 'light' && theme !== 'dark') throw new Error(`--theme must be light or dark, not "${theme}".`);
   if (lang !== 'en' && lang !== 'zh-CN') throw new Error(`--lang must be en or zh-CN, not "${lang}".`);
   if (!/^[1-9]\d*$/.test(jobs)) throw new Error(`--jobs must be a whole number from 1, not "${jobs}".`);
+  const fileStory = file === undefined ? {} : storyOfFile(file);
+  const stories = { ...STORIES, ...fileStory };
+  const chosen = [...new Set(named), ...Object.keys(fileStory)];
+  const ids = chosen.length > 0 ? chosen : WALK_IDS;
+  const screen = screenOf('--size', size);
+  if (screen.isPresenter && !ids.every((id) => id in stories))
+    throw new Error(`Lessons are played outside presenter mode. Use --also ${size}.`);
   return {
-    ids: positionals.length > 0 ? [...new Set(positionals)] : WALK_IDS,
+    ids,
+    stories,
     language: lang,
-    viewport: screenOf('--size', size).viewport,
+    ...screen,
+    theme,
+    capturesSteps: steps || blind,
+    isBlind: blind,
     otherScreens: also === '' ? [] : also.split(',').map((name) => screenOf('--also', name)),
     jobs: Number(jobs),
   };

@@ -1,4 +1,4 @@
-/** Watches the page from the inside. It only reads: captions, named controls, and whether the page is at rest. */
+/** Watches the page from the inside. It reads captions, named controls and whether the page is at rest, and holds playback for `--steps`. */
 import type { Page } from '@playwright/test';
 
 export interface Caption {
@@ -23,7 +23,16 @@ export interface PageState {
   readonly hasPrediction: boolean;
 }
 
-interface Probe {
+interface WorkerProbe {
+  /** Whether a simulator has a command to answer. */
+  isBusy(): boolean;
+  /** The number of moves through a story that the simulator has answered. */
+  storyMoves(): number;
+}
+
+interface Probe extends WorkerProbe {
+  /** Returns the newest caption. */
+  caption(): Caption;
   state(): PageState;
   /** Starts the counts again, because the student has acted. */
   restart(): void;
@@ -39,28 +48,40 @@ interface Probe {
 
 declare global {
   var walkProbe: Probe;
+  /** Takes a screenshot of the step on screen. It exists only with `--steps`. */
+  var walkCaptureStep: (() => Promise<void>) | undefined;
+  /** Resolves when the newest of those screenshots has been taken. */
+  var walkStepCaptured: Promise<void> | undefined;
 }
 
 export const TICKS_PER_SECOND = 4;
 
-/** Runs in the page. Returns a function that tells whether a simulator has a command to answer. */
-function watchWorkers(): () => boolean {
-  const pending = new Set<number>();
+/** Runs in the page. */
+function watchWorkers(): WorkerProbe {
+  /** The types of the unanswered commands, by id. */
+  const pending = new Map<number, string>();
+  let storyMoves = 0;
   globalThis.Worker = class extends Worker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options);
       if (!options?.name?.startsWith('wheelhouse-world')) return;
       const post = this.postMessage.bind(this);
-      this.postMessage = (message: { id: number; command?: unknown }): void => {
-        if (message.command) pending.add(message.id);
-        post(message);
+      let posted: Promise<unknown> = Promise.resolve();
+      this.postMessage = (message: { id: number; command?: { type: string } }): void => {
+        if (message.command) pending.set(message.id, message.command.type);
+        if (!globalThis.walkCaptureStep) return post(message);
+        // The next step waits for the screenshot of this one, and later messages keep their order.
+        const screenshot = message.command?.type === 'story' ? globalThis.walkStepCaptured : undefined;
+        posted = Promise.allSettled([posted, screenshot]).then(() => post(message));
       };
       this.addEventListener('message', ({ data }: MessageEvent<{ id: number; reply?: unknown }>) => {
-        if (data.reply) pending.delete(data.id);
+        if (!data.reply) return;
+        if (pending.get(data.id) === 'story') storyMoves++;
+        pending.delete(data.id);
       });
     }
   };
-  return () => pending.size > 0;
+  return { isBusy: () => pending.size > 0, storyMoves: () => storyMoves };
 }
 
 /** Runs in the page. Whether a control outside the lesson's own text has this name, and is neither covered nor scrolled away. */
@@ -73,11 +94,12 @@ function isOnScreen(name: string): boolean {
 }
 
 /** Runs in the page. */
-function createProbe(isBusy: () => boolean, isShown: (name: string) => boolean, tickMs: number): Probe {
+function createProbe(workers: WorkerProbe, isShown: (name: string) => boolean, tickMs: number): Probe {
   const find = (testId: string): HTMLElement | null => document.querySelector(`[data-testid=${testId}]`);
   const start = { restTicks: 0, silentTicks: 0, captionCount: 0, hasOutcome: false };
   const lastTexts = new Map<string, string>();
   const captions: Caption[] = [];
+  let newest: Caption = { clock: '', code: '', text: '' };
   let counts = { ...start };
   let names: readonly string[] = [];
   const readCaption = (testId: string, code: string): void => {
@@ -85,7 +107,9 @@ function createProbe(isBusy: () => boolean, isShown: (name: string) => boolean, 
     const text = element?.textContent ?? '';
     if (!element || text === '' || text === lastTexts.get(testId)) return;
     lastTexts.set(testId, text);
-    captions.push({ clock: find('clock')?.textContent ?? '', code: element.dataset['step'] ?? code, text });
+    newest = { clock: find('clock')?.textContent ?? '', code: element.dataset['step'] ?? code, text };
+    captions.push(newest);
+    if (newest.code !== '') globalThis.walkStepCaptured = globalThis.walkCaptureStep?.();
     counts = { ...start, captionCount: counts.captionCount + 1, hasOutcome: 'result' in element.dataset };
   };
   const unseen = (): readonly string[] => (names = names.filter((name) => !isShown(name)));
@@ -94,11 +118,13 @@ function createProbe(isBusy: () => boolean, isShown: (name: string) => boolean, 
   }).observe(document, { subtree: true, childList: true, characterData: true });
   new PerformanceObserver(() => void (counts.restTicks = 0)).observe({ type: 'resource' });
   setInterval(() => {
-    counts.restTicks = isBusy() || find('play')?.hasAttribute('data-playing') !== false ? 0 : counts.restTicks + 1;
-    if (!isBusy()) counts.silentTicks++;
+    counts.restTicks = workers.isBusy() || find('play')?.hasAttribute('data-playing') !== false ? 0 : counts.restTicks + 1;
+    if (!workers.isBusy()) counts.silentTicks++;
     unseen();
   }, tickMs);
   return {
+    ...workers,
+    caption: () => newest,
     state: () => ({ ...counts, isSolved: find('lesson-next') !== null, hasPrediction: find('lesson-prediction') !== null }),
     restart: () => void (counts = { ...start }),
     takeCaptions: () => captions.splice(0),

@@ -1,10 +1,12 @@
 /** Collects what a walk did and saw, task by task. */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { type CoveredStep, takeCoveredScreenshot } from './blind.ts';
 import type { Caption } from './probe.ts';
 import { type Look, type Screen, findingLines, lookOnScreens } from './screens.ts';
+import { type StepScreenshot, takeStepScreenshot } from './step-screenshots.ts';
 
-/** A task of a lesson, or a stop of a demo. */
+/** A task of a lesson, a stop of a demo, or a story. */
 export interface TaskReport {
   readonly text: string;
   readonly steps: readonly string[];
@@ -15,6 +17,7 @@ export interface TaskReport {
   readonly learned: string;
   /** The first is on the screen that was played on. */
   readonly looks: readonly Look[];
+  readonly stepScreenshots?: readonly StepScreenshot[];
   readonly problems: readonly string[];
 }
 
@@ -30,26 +33,47 @@ export const problemsOf = ({ tasks }: Report): readonly string[] =>
 
 /** Lists the illegible text in the subject of each task. */
 export const illegibleOf = ({ tasks }: Report): readonly string[] =>
-  tasks.flatMap(({ looks }, index) => findingLines(looks, true).map((line) => `task ${index + 1}: illegible at ${line}`));
+  tasks.flatMap(({ looks, stepScreenshots = [] }, index) => [
+    ...stepScreenshots.flatMap((step) => findingLines([step], true).map((line) => `${step.screenshot}: illegible at ${line}`)),
+    ...findingLines(looks, true).map((line) => `task ${index + 1}: illegible at ${line}`),
+  ]);
 
-const emptyTask = (): { text: string; steps: string[]; problems: string[] } => ({ text: '', steps: [], problems: [] });
+interface OpenTask {
+  text: string;
+  readonly steps: string[];
+  readonly stepScreenshots: StepScreenshot[];
+  readonly problems: string[];
+}
+
+const emptyTask = (): OpenTask => ({ text: '', steps: [], stepScreenshots: [], problems: [] });
 
 export class Recorder {
   readonly tasks: TaskReport[] = [];
   /** The task that is being walked. */
   current = emptyTask();
+  readonly coveredSteps: CoveredStep[] = [];
+  private stepCount = 0;
+  private readonly isBlind: boolean;
   private entries: readonly string[] = [];
   private predictionLooks: readonly Look[] = [];
   private readonly page: Page;
   private readonly folder: string;
   private readonly otherScreens: readonly Screen[];
 
-  constructor(page: Page, folder: string, otherScreens: readonly Screen[]) {
+  constructor(page: Page, folder: string, otherScreens: readonly Screen[], isBlind: boolean) {
+    this.isBlind = isBlind;
     this.otherScreens = otherScreens;
     this.page = page;
     this.folder = folder;
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
+  }
+
+  async captureStep(): Promise<void> {
+    const { stepScreenshots } = this.current;
+    const step = await takeStepScreenshot(this.page, this.folder, ++this.stepCount);
+    stepScreenshots.push(step);
+    if (this.isBlind) this.coveredSteps.push({ step, image: await takeCoveredScreenshot(this.page) });
   }
 
   async lookAtPrediction(): Promise<void> {

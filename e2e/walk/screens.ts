@@ -36,20 +36,30 @@ async function switchTo(page: Page, { viewport, isPresenter }: Screen): Promise<
   if (isPresenter !== (await isPresenting(page))) await page.keyboard.press('Alt+Shift+P');
 }
 
-async function look(page: Page, screen: Screen, folder: string, screenshot: string): Promise<Look> {
-  await page.waitForTimeout(SETTLE_MS);
-  await page.screenshot({ path: join(folder, screenshot), quality: 80 });
+async function currentScreen(page: Page): Promise<Screen> {
+  return { viewport: page.viewportSize() ?? { width: 0, height: 0 }, isPresenter: await isPresenting(page) };
+}
+
+/** Checks the text of the page, of which `screenshot` has just been taken. */
+export async function lookNow(page: Page, screenshot: string): Promise<Look> {
+  const screen = await currentScreen(page);
   const findings = await findIllegibleText(page, MINIMUM_PX[screen.isPresenter ? 'presenter' : 'usual']);
   return { screen: screenName(screen), screenshot, findings };
 }
 
+async function look(page: Page, folder: string, screenshot: string): Promise<Look> {
+  await page.waitForTimeout(SETTLE_MS);
+  await page.screenshot({ path: join(folder, screenshot), quality: 80 });
+  return lookNow(page, screenshot);
+}
+
 /** Looks at the page as it is and then on each of the other screens, and restores it. */
 export async function lookOnScreens(page: Page, others: readonly Screen[], folder: string, stop: string): Promise<readonly Look[]> {
-  const played = { viewport: page.viewportSize() ?? { width: 0, height: 0 }, isPresenter: await isPresenting(page) };
-  const looks = [await look(page, played, folder, `${stop}.jpg`)];
+  const played = await currentScreen(page);
+  const looks = [await look(page, folder, `${stop}.jpg`)];
   for (const screen of others) {
     await switchTo(page, screen);
-    looks.push(await look(page, screen, folder, `${stop}-${screenName(screen)}.jpg`));
+    looks.push(await look(page, folder, `${stop}-${screenName(screen)}.jpg`));
   }
   if (others.length > 0) await switchTo(page, played);
   return looks;

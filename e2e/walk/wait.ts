@@ -27,7 +27,10 @@ async function answerPrediction(page: Page): Promise<void> {
 /** Watches the page until a condition holds. Throws `problem` if the page comes to rest first, or plays without end. */
 export async function waitUntil(page: Page, problem: string, holds: (state: PageState) => boolean | Promise<boolean>): Promise<PageState> {
   for (const startedMs = Date.now(); Date.now() - startedMs < HANG_MS; await sleep(POLL_MS)) {
-    const state = await page.evaluate(() => walkProbe.state());
+    const state = await page.evaluate(async () => {
+      await globalThis.walkStepCaptured;
+      return walkProbe.state();
+    });
     if (state.hasPrediction) await answerPrediction(page);
     else if (await holds(state)) return state;
     else if (state.restTicks >= STALL_TICKS) throw new Error(`${problem}, and playback is at rest`);
