@@ -10,7 +10,7 @@ test('the Flow view draws the application, and its node controls act on the clus
     const rows = page.getByTestId('etcd-tree').getByRole('button');
     await expect(rows.first()).toHaveText(/Deployment\s*web\s*3 of 3 ready/);
     await expect(rows.nth(1)).toContainText('ReplicaSet');
-    await expect(pods(page, 'Running', 'node-1')).toHaveText(/^web-\w{5}Running[\d.]+$/);
+    await expect(pods(page, 'Running', 'node-1')).toHaveText(/^web-\w+-\w{5}Running[\d.]+$/);
   });
 
   await test.step('a click explains a stage of the API server', async () => {

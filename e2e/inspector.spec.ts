@@ -22,6 +22,9 @@ test(
       const inspector = page.getByTestId('inspector');
       await page.getByTestId('node-node-1').locator('[data-testid^="pod-"]').first().click();
       const name = (await inspector.locator('h2 span').textContent()) ?? '';
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await inspector.getByRole('button', { name: 'Copy the name' }).press('Enter');
+      await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(name);
       for (const condition of ['PodScheduled', 'Initialized', 'ContainersReady', 'Ready']) await expect(inspector).toContainText(condition);
       await expect(inspector.getByRole('button', { name: /^ReplicaSet web-/ })).toBeVisible();
       await page.getByTestId('inspector-tab-events').click();

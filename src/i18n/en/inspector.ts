@@ -1,6 +1,7 @@
 export default {
   emptyTitle: 'Nothing selected',
   emptyText: 'Click anything on the stage or a mark on the timeline to see what it is, and why.',
+  copyName: 'Copy the name',
   back: 'Back to the previous selection',
   component: 'component',
   message: 'Message',

@@ -126,6 +126,7 @@ export default {
     used: 'used',
     label: '{{node}}, {{state}}, {{count}} pods',
     pods: 'Pods on {{node}}: {{count}}',
+    taint: 'taint {{taint}}',
     lookInside: 'Double-click to open the Node view, or with Shift to zoom in',
     cpu: 'CPU',
     memory: 'Mem',

@@ -1,6 +1,7 @@
 export default {
   emptyTitle: '尚未选择',
   emptyText: '点击主视图中的卡片或时间线上的标记，查看它的详情和起因。',
+  copyName: '复制名称',
   back: '回到上一个选择',
   component: '组件',
   message: '消息',

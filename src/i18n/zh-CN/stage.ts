@@ -116,6 +116,7 @@ export default {
     used: '已使用',
     label: '{{node}}，{{state}}，{{count}} 个 Pod',
     pods: '{{node}} 上的 Pod：{{count}}',
+    taint: '污点 {{taint}}',
     lookInside: '双击打开节点视图，按住 Shift 双击则放大',
     cpu: 'CPU',
     memory: '内存',

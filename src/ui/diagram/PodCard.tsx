@@ -2,12 +2,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
-import { fidelityLabel, fittedPodName } from '../../view/diagram/pods.ts';
+import { fidelityLabel } from '../../view/diagram/pods.ts';
 import { isOlderPod, revisionBadge } from '../../view/diagram/revisions.ts';
 import { openInNodeView } from '../actions/open-node.ts';
 import { PhaseGlyph } from '../kit/PhaseGlyph.tsx';
 import styles from './Card.module.css';
 import { type CardProps, Frame } from './Card.tsx';
+import { PodName } from './PodName.tsx';
 
 /** A pod that is not in the cluster, such as one in a what-if, needs only a name, a workload and a phase. */
 type Pod = Pick<PodSummary, 'name' | 'workload' | 'phase'> & Partial<PodSummary>;
@@ -18,8 +19,6 @@ interface PodCardProps extends CardProps {
   readonly size?: 'dot' | 'line' | 'card' | 'large';
   /** Replaces the status on the second line while the pod is Running. */
   readonly detail?: ReactNode;
-  /** How many letters of the name fit, on a card of fixed width. */
-  readonly letters?: number;
   readonly hasBadge?: boolean;
   /** The pod's node is powered off, whatever the API server reports. */
   readonly isDown?: boolean | undefined;
@@ -28,7 +27,7 @@ interface PodCardProps extends CardProps {
 }
 
 export function PodCard(props: PodCardProps): React.JSX.Element {
-  const { pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, letters = Infinity, ...rest } = props;
+  const { pod, size = 'card', detail, hasBadge = true, isDown, hint, aside, ...rest } = props;
   const { t } = useTranslation(['stage', 'phases']);
   const isOlder = useWorld(({ model }) => isOlderPod(pod, model.objects));
   const badge = useWorld(({ model }) => revisionBadge(pod, model.objects));
@@ -41,7 +40,11 @@ export function PodCard(props: PodCardProps): React.JSX.Element {
   const heading = (
     <>
       <PhaseGlyph phase={isDown ? 'Unknown' : pod.phase} decorative />
-      {size !== 'dot' && <b className={styles['name']}>{fittedPodName(pod.name, letters)}</b>}
+      {size !== 'dot' && (
+        <b className={styles['name']}>
+          <PodName name={pod.name} />
+        </b>
+      )}
     </>
   );
   const body = (size === 'card' || size === 'large') && (

@@ -1,4 +1,5 @@
 // Icons for kinds of object and for components. Each is one stroked path in a square of 16 units.
+import { kindOf } from '../../base/actor-id.ts';
 import styles from './icons.module.css';
 
 const SHIELD = 'M8 1.8 13.5 3.8v4.4c0 3-2.4 5-5.5 6.2-3.1-1.2-5.5-3.2-5.5-6.2V3.8Z';
@@ -72,6 +73,21 @@ const COMPONENTS = {
 
 export type IconComponent = keyof typeof COMPONENTS;
 
+const COMPONENT_BY_ACTOR: ReadonlyMap<string, IconComponent> = new Map([
+  ['kubectl', 'kubectl'],
+  ['kube-apiserver', 'apiserver'],
+  ['etcd', 'etcd'],
+  ['kube-scheduler', 'scheduler'],
+  ['kube-controller-manager', 'controllers'],
+  ['cloud-controller-manager', 'controllers'],
+  ['kubelet', 'kubelet'],
+  ['container-runtime', 'runtime'],
+  ['cni', 'cni'],
+  ['csi-node', 'csi'],
+  ['csi-controller', 'csi'],
+  ['kube-proxy', 'proxy'],
+]);
+
 function Drawing({ name, path }: { readonly name: string; readonly path: string }): React.JSX.Element {
   return (
     <svg className={styles['icon']} viewBox="0 0 16 16" aria-hidden data-icon={name}>
@@ -93,4 +109,10 @@ export function ObjectIcon({ objectKey }: { readonly objectKey: string }): React
 
 export function ComponentIcon({ component }: { readonly component: IconComponent }): React.JSX.Element {
   return <Drawing name={component} path={COMPONENTS[component]} />;
+}
+
+/** Draws the component with this actor id, such as `kubelet/node-1`, if it has an icon. */
+export function ActorIcon({ actor }: { readonly actor: string }): React.ReactNode {
+  const component = COMPONENT_BY_ACTOR.get(kindOf(actor));
+  return component && <ComponentIcon component={component} />;
 }

@@ -3,14 +3,14 @@ import type { ObjectSummary } from '../../protocol/index.ts';
 import { endOf, startOf } from './curve.ts';
 import { connect } from './edges.ts';
 import { scrollToShow } from './fit.ts';
-import { fittedPodName, shortPodName } from './pods.ts';
+import { drawnTaints, fittedCaption, fittedPodName, shortPodName } from './pods.ts';
 import { revisionBadge } from './revisions.ts';
 
 describe('the short name of a pod', () => {
   it.each([
-    ['web-7867c9d5f-9dw7x', 'web-9dw7x'],
-    ['recommendation-service-5d8f9c7b6-k2x8p', 'recommendation-service-k2x8p'],
-    ['backup-29453761-x7k2p', 'backup-x7k2p'],
+    ['web-7867c9d5f-9dw7x', 'web-…-9dw7x'],
+    ['recommendation-service-5d8f9c7b6-k2x8p', 'recommendation-service-…-k2x8p'],
+    ['backup-29453761-x7k2p', 'backup-…-x7k2p'],
     ['node-exporter-x7k2p', 'node-exporter-x7k2p'],
     ['db-0', 'db-0'],
     ['web-7867c9d5f', 'web-7867c9d5f'],
@@ -19,9 +19,32 @@ describe('the short name of a pod', () => {
   });
 });
 
-it('shortens a long pod name by its suffix before its application', () => {
-  const names = [20, 12, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
-  expect(names).toEqual(['cartservice-k2x8p', 'cartservice', 'cartser…']);
+it('shortens a pod name by its hash, then its suffix, then its application', () => {
+  const names = [27, 26, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
+  expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice-…', 'cartser…']);
+  expect(fittedPodName('elasticsearch-2', 10)).toBe('elastic…-2');
+});
+
+it.each(['web-7867c9d5f-9dw7x', 'agent-x7k2p', 'database-12', 'backup-29453761-x7k2p', 'standalone'])(
+  'marks every omission from %s with an ellipsis',
+  (name) => {
+    for (let letters = 5; letters <= name.length; letters++) {
+      const fitted = fittedPodName(name, letters);
+      expect(fitted.length).toBeLessThanOrEqual(letters);
+      expect(name).toMatch(new RegExp(`^${fitted.replace('…', '.+')}$`));
+    }
+  },
+);
+
+it('keeps pod names whole in a caption unless it is too long', () => {
+  const sentence = 'The kubelet starts web-7867c9d5f-9dw7x. ';
+  expect(fittedCaption(sentence)).toBe(sentence);
+  expect(fittedCaption(sentence.repeat(3))).toBe('The kubelet starts web-…-9dw7x. '.repeat(3));
+});
+
+it('draws the taints that the state of a node does not already show', () => {
+  const own = ['only=data:NoSchedule', 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'];
+  expect(drawnTaints({ taints: ['node.kubernetes.io/unschedulable:NoSchedule', ...own] })).toEqual(own);
 });
 
 describe('the revision badge', () => {

@@ -7,15 +7,32 @@ const HASH = /-(?:[4-9bcdf]{6,10}|\d{8})(?=-[b-df-hj-np-tv-xz24-9]{5}(?![\w-]))/
 
 const SUFFIX = /-[b-df-hj-np-tv-xz24-9]{5}$/;
 
-/** Drops the hash from a pod's name, or from the pod names in a text: `web-7867c9d5f-9dw7x` becomes `web-9dw7x`. */
-export const shortPodName = (name: string): string => name.replace(HASH, '');
+const ORDINAL = /-\d{1,3}$/;
 
-/** Fits a pod's short name into `letters`. It loses its random suffix first, and only then the end of its application's name. */
-export function fittedPodName(name: string, letters: number): string {
-  const short = shortPodName(name);
-  if (short.length <= letters) return short;
-  const application = short.replace(SUFFIX, '');
-  return application.length <= letters ? application : `${application.slice(0, Math.max(1, letters - 1))}…`;
+/** The number of Latin letters that a caption has room for on a phone. A Chinese character takes the room of two. */
+const CAPTION_LETTERS = 110;
+
+/** Elides the hash in a pod's name, or in the pod names in a text: `web-7867c9d5f-9dw7x` becomes `web-…-9dw7x`. */
+export const shortPodName = (name: string): string => name.replace(HASH, '-…');
+
+/**
+ * Returns the longest form of a pod's name that fits into `room`, which is in letters unless `widthOf` measures otherwise. An ellipsis
+ * replaces the hash first, then the random suffix, and then the end of the application's name. An ordinal stays.
+ */
+export function fittedPodName(name: string, room: number, widthOf = (text: string): number => text.length): string {
+  const fits = (text: string): boolean => widthOf(text) <= room;
+  const withSuffix = [name, shortPodName(name)].find(fits);
+  if (withSuffix !== undefined) return withSuffix;
+  const ordinal = ORDINAL.exec(name)?.[0] ?? '';
+  let start = name.replace(HASH, '').replace(SUFFIX, '-').replace(ORDINAL, '');
+  while (start.length > 1 && !fits(`${start}…${ordinal}`)) start = start.slice(0, -1);
+  return `${start}…${ordinal}`;
+}
+
+/** Shortens the pod names in a caption if it is too long with whole names. */
+export function fittedCaption(text: string): string {
+  const wideCharacters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  return text.length + wideCharacters <= CAPTION_LETTERS ? text : shortPodName(text);
 }
 
 /** Names the label of a pod that does not behave exactly as a real one would. */
@@ -38,6 +55,7 @@ const PRESSURES = {
   'node.kubernetes.io/memory-pressure:NoSchedule': 'memoryPressure',
   'node.kubernetes.io/disk-pressure:NoSchedule': 'diskPressure',
 } as const;
+const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable|memory-pressure|disk-pressure):/;
 export type NodeState = 'ready' | 'notReady' | 'unknown' | 'off' | 'cordoned' | (typeof PRESSURES)[keyof typeof PRESSURES];
 
 export function nodeState(summary: NodeSummary | undefined): NodeState {
@@ -46,4 +64,9 @@ export function nodeState(summary: NodeSummary | undefined): NodeState {
   if (summary.ready === 'False') return 'notReady';
   const pressure = Object.entries(PRESSURES).find(([taint]) => summary.taints.includes(taint));
   return pressure?.[1] ?? (summary.unschedulable ? 'cordoned' : 'ready');
+}
+
+/** Returns a node's taints, except those that only repeat its state. */
+export function drawnTaints(summary: Pick<NodeSummary, 'taints'> | undefined): readonly string[] {
+  return summary?.taints.filter((taint) => !STATE_TAINT.test(taint)) ?? [];
 }

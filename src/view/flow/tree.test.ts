@@ -42,7 +42,7 @@ describe('the tree of objects in etcd', () => {
     kubectl('set image deployment/web nginx=nginx:no-such-tag');
     const pods = [...model.pods.values()].filter(({ namespace }) => namespace === 'default');
     expect(pods.filter((pod) => isOlderPod(pod, model.objects)).map(({ version }) => version)).toEqual(['1.27', '1.27', '1.27']);
-    expect(pods.map(({ name }) => shortPodName(name).slice(0, -5))).toEqual(['web-', 'web-', 'web-', 'web-']);
+    expect(pods.map(({ name }) => shortPodName(name).slice(0, -5))).toEqual(['web-…-', 'web-…-', 'web-…-', 'web-…-']);
     expect(outline(5)).toEqual(['Deployment', '-ReplicaSet', '--Pod', '-ReplicaSet (older)', '--Pod ×3 (older)']);
   });
 

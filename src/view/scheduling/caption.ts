@@ -1,5 +1,4 @@
 // The sentence about a step of a decision, as a code with parameters.
-import { shortPodName } from '../diagram/pods.ts';
 import type { DecisionFrame } from './scene.ts';
 import { contestOf, measureOf } from './scores.ts';
 
@@ -69,8 +68,8 @@ function stepCaption(frame: DecisionFrame): DecisionCaption {
 export function captionOf(frame: DecisionFrame): DecisionCaption {
   const { found, evicted } = frame;
   const caption = stepCaption(frame);
-  const names = (evicted?.pods ?? []).map(({ name }) => shortPodName(name));
+  const names = (evicted?.pods ?? []).map(({ name }) => name);
   const victims = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
-  const pod = shortPodName(found.pod.metadata.name ?? '');
+  const pod = found.pod.metadata.name ?? '';
   return { ...caption, params: { pod, node: found.attempt.node ?? '', nominated: evicted?.node ?? '', victims, ...caption.params } };
 }

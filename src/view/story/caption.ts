@@ -3,7 +3,7 @@ import type { i18n as I18n } from 'i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type en from '../../i18n/en/story.ts';
 import type { Caption, CaptionCode } from '../../protocol/index.ts';
-import { shortPodName } from '../diagram/pods.ts';
+import { fittedCaption } from '../diagram/pods.ts';
 import { formatBytes, formatCpu } from '../node/units.ts';
 import { MACHINE, isOnMachine } from '../../base/control-plane.ts';
 
@@ -31,7 +31,6 @@ const mark = (index: number): string => `${OPEN}${index}${CLOSE}`;
 export function captionParts({ code, params, workloads }: Caption, i18n: I18n): readonly CaptionPart[] {
   const t = i18n.t as unknown as (key: string, values?: object) => string;
   const values: Record<string, string | number> = { ...params };
-  for (const [name, value] of Object.entries(params)) if (typeof value === 'string') values[name] = shortPodName(value);
   const names = workloads.slice(0, workloads.length === NAMED_WORKLOADS + 1 ? undefined : NAMED_WORKLOADS).map((_, index) => mark(index));
   const others = workloads.length - names.length;
   const list =
@@ -52,7 +51,7 @@ export function captionParts({ code, params, workloads }: Caption, i18n: I18n): 
   if (typeof params['bytes'] === 'number') values['size'] = formatBytes(params['bytes']);
   if (typeof params['milli'] === 'number') values['cpu'] = formatCpu(params['milli']);
   const text = t(`story:say.${keyOf(captionKey(code), params, i18n)}`, { replace: values });
-  return tidy(text)
+  return fittedCaption(tidy(text))
     .split(MARKED)
     .map((piece, index): CaptionPart => {
       const workload = index % 2 === 1 ? workloads[Number(piece)] : undefined;

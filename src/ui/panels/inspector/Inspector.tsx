@@ -20,6 +20,8 @@ import { showDecision } from '../../actions/show-decision.ts';
 import { YamlTab } from './YamlTab.tsx';
 import styles from '../../diagram/explanation/Details.module.css';
 import { isWatching } from '../../../state/watch.ts';
+import { ActorIcon, ObjectIcon } from '../../diagram/icons.tsx';
+import { CopyButton } from '../../kit/CopyButton.tsx';
 
 const Explorers = lazyComponent(async () => (await import('./explorers/Explorers.tsx')).Explorers);
 const RulesTab = lazyComponent(async () => (await import('./RulesTab.tsx')).RulesTab);
@@ -72,20 +74,28 @@ function Title({ selection }: { readonly selection: Selection }): React.JSX.Elem
     case 'object': {
       const [resource = '', namespace = '', ...name] = selection.key.split('/');
       return (
-        <h2 className={styles['title']}>
-          <span>{name.join('/')}</span>
-          <small>
-            {resource.split('.')[0]}
-            {namespace ? ` · ${namespace}` : ''}
-          </small>
-        </h2>
+        <>
+          {' '}
+          <h2 className={styles['title']}>
+            <span data-wraps>{name.join('/')}</span>
+            <small>
+              <ObjectIcon objectKey={selection.key} />
+              {resource.split('.')[0]}
+              {namespace ? ` · ${namespace}` : ''}
+            </small>
+          </h2>
+          <CopyButton small text={name.join('/')} label={t('copyName')} />
+        </>
       );
     }
     case 'component':
       return (
         <h2 className={styles['title']}>
           <span>{selection.actor}</span>
-          <small>{t('component')}</small>
+          <small>
+            <ActorIcon actor={selection.actor} />
+            {t('component')}
+          </small>
         </h2>
       );
     case 'explorer':

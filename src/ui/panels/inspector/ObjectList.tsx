@@ -5,6 +5,7 @@ import type { ListedObject } from '../../../state/objects.ts';
 import { useWorld } from '../../../state/store.ts';
 import { ObjectLink, Section } from '../../diagram/explanation/links.tsx';
 import styles from '../../diagram/explanation/Details.module.css';
+import { KindIcon } from '../../diagram/icons.tsx';
 
 const SHOWN_MAX = 200;
 
@@ -33,7 +34,9 @@ function KindOfObjects({ kind, group }: { readonly kind: string; readonly group:
   return (
     <details className={styles['informer']} onToggle={(event) => setOpen(event.currentTarget.open)} data-testid={`objects-${kind}`}>
       <summary>
-        <span>{kind}</span>
+        <span>
+          <KindIcon kind={kind} /> {kind}
+        </span>
         <span>{group.length}</span>
       </summary>
       {open && (

@@ -95,7 +95,7 @@ export function ManagerCard({ object }: Props): React.JSX.Element {
   const badge = useWorld(({ model }) => revisionsOf(model.objects).get(`${namespace}/${name}`)?.badge);
   const revision = controller?.revision && t('revision', { number: controller.revision.number });
   return (
-    <BaseCard object={object} size="line" name={badge ?? name.slice(name.lastIndexOf('-') + 1)} data-older={object.outdated}>
+    <BaseCard object={object} size="line" name={badge ?? name.replace(/^.+-/, '…-')} data-older={object.outdated}>
       <Note>{[revision, ...(isRetired(object) ? [t('noPods')] : facts.map(format))].filter(Boolean).join(' · ')}</Note>
     </BaseCard>
   );

@@ -6,6 +6,7 @@ import type { Row } from '../../../view/apps/rows.ts';
 import { type Density, type Scene, gridOf } from '../../../view/apps/scene.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { Note, Zone } from '../../diagram/Card.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './Apps.module.css';
 import { AppCard, ManagerCard, Tile } from './Cards.tsx';
 import { Pods } from './Pods.tsx';
@@ -56,7 +57,7 @@ export const Zones = memo(function Zones({ scene }: { readonly scene: Scene }): 
       t('clusterWide')
     ) : (
       <button type="button" data-testid={`object-Namespace-${namespace}`} onClick={() => inspectObject(`namespaces//${namespace}`)}>
-        {t('namespace')} <b>{namespace}</b>
+        <KindIcon kind="Namespace" /> {t('namespace')} <b>{namespace}</b>
       </button>
     );
   const Item = density === 'tile' ? Tile : WorkloadRow;

@@ -6,6 +6,7 @@ import { useWorld } from '../../../state/store.ts';
 import type { AppPicture } from '../../../state/views.ts';
 import { type CardProps, Note } from '../../diagram/Card.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 
 export function useSelectedKey(): string | undefined {
   return useSelection(({ selection }) => (selection?.type === 'object' ? selection.key : undefined));
@@ -16,10 +17,16 @@ export function usePod(key: string): PodSummary | undefined {
 }
 
 /** Returns the props that tie a card to an object. */
-export function cardProps({ key, kind, namespace, name, missing }: Named): Pick<Named, 'kind' | 'name'> & CardProps {
+export function cardProps({
+  key,
+  kind,
+  namespace,
+  name,
+  missing,
+}: Named): Pick<Named, 'kind' | 'name'> & CardProps & { readonly icon: React.ReactNode } {
   const testId = missing ? `missing-${kind}${name && `-${name}`}` : `object-${kind}-${name}`;
   const data = { 'data-testid': testId, 'data-namespace': namespace };
-  return { kind, name, anchor: key, objectKey: missing ? undefined : key, isAbsent: missing, ...data };
+  return { kind, name, icon: <KindIcon kind={kind} />, anchor: key, objectKey: missing ? undefined : key, isAbsent: missing, ...data };
 }
 
 export function Empty({ picture }: { readonly picture: AppPicture }): React.JSX.Element {

@@ -9,12 +9,17 @@ import { runKubectl } from '../../actions/objects.ts';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
+import { ComponentIcon, KindIcon } from '../../diagram/icons.tsx';
 import styles from './Monitoring.module.css';
 
 interface MetricsPathProps {
   readonly path: Path;
   /** The arguments of the `kubectl top` command that matches the table. */
   readonly top: readonly string[];
+}
+
+function link(from: string, to: string, works: boolean, label?: string): Link {
+  return { from, to, label, end: 'arrow', state: works ? 'selected' : 'faint' };
 }
 
 export function MetricsPath({
@@ -25,13 +30,6 @@ export function MetricsPath({
   const seconds = useWorld(({ model }) => Math.max(0, Math.round((model.nowUs - (scrapedUs ?? 0)) / 1e6)));
   const readings = autoscalers.map(({ name, targets }) => `${name} · ${targets}`);
   const isSilent = scrapedUs !== undefined && kubelets.answered < kubelets.total;
-  const link = (from: string, to: string, works: boolean, label?: string): Link => ({
-    from,
-    to,
-    label,
-    end: 'arrow',
-    state: works ? 'selected' : 'faint',
-  });
   const isPortrait = usePortrait();
   const works = isInstalled && isServed;
   const links = [
@@ -42,7 +40,7 @@ export function MetricsPath({
   const autoscaler = `${readings[0] ?? t('path.noAutoscaler')}${readings.length > 1 ? ` +${readings.length - 1}` : ''}`;
   return (
     <figure className={styles['path']} aria-label={t('path.label')} data-testid="metrics-path" data-diagram>
-      <ObjectCard size="line" anchor="kubelet" name="kubelet">
+      <ObjectCard size="line" anchor="kubelet" name="kubelet" icon={<ComponentIcon component="kubelet" />}>
         <Note tone={isSilent ? 'bad' : undefined}>{isSilent ? t('path.someKubelets', { ...kubelets }) : t('path.kubelets')}</Note>
       </ObjectCard>
       <ObjectCard size="line" anchor="server" name="metrics-server" isAbsent={!isInstalled}>
@@ -54,15 +52,29 @@ export function MetricsPath({
           </Button>
         )}
       </ObjectCard>
-      <ObjectCard size="line" anchor="api" name={t('stage:name.kube-apiserver')} isAbsent={!isServed}>
+      <ObjectCard
+        size="line"
+        anchor="api"
+        icon={<ComponentIcon component="apiserver" />}
+        name={t('stage:name.kube-apiserver')}
+        isAbsent={!isServed}
+      >
         <Note>{t(isServed ? 'path.api' : 'path.noApi')}</Note>
       </ObjectCard>
       <div className={styles['readers']}>
-        <ObjectCard size="line" anchor="autoscaler" name={t('path.autoscaler')} aside={autoscaler} title={readings.join('\n')} />
+        <ObjectCard
+          size="line"
+          anchor="autoscaler"
+          icon={<KindIcon kind="HorizontalPodAutoscaler" />}
+          name={t('path.autoscaler')}
+          aside={autoscaler}
+          title={readings.join('\n')}
+        />
         <ObjectCard
           size="line"
           anchor="top"
           name="kubectl top"
+          icon={<ComponentIcon component="kubectl" />}
           aside={<u>{t('path.runShort')}</u>}
           title={t('path.run')}
           data-testid="metrics-top"

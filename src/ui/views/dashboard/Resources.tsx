@@ -7,6 +7,7 @@ import { useWorld } from '../../../state/store.ts';
 import { filterRows } from '../../../view/dashboard/table.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Button } from '../../kit/Button.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { openDialog } from './actions.ts';
 import { Connection } from './Connection.tsx';
 import common from './Dashboard.module.css';
@@ -45,7 +46,7 @@ function SideBar({ kinds }: { readonly kinds: readonly DashboardKind[] }): React
             <p>{t(`group.${id}`)}</p>
             {members.map(({ resource, kind }) => (
               <button key={resource} type="button" aria-current={resource === current || undefined} onClick={() => showKind(resource)}>
-                {kind}
+                <KindIcon kind={kind} /> {kind}
               </button>
             ))}
           </div>

@@ -6,6 +6,7 @@ import { FAILOVER_MANIFEST, federationExample } from '../../../catalog/federatio
 import type { FederationAnswer, PolicyCard, PropagationPath, WorkCard } from '../../../protocol/index.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { applyOnHost, enterCluster, runOnHost } from './actions.ts';
 import styles from './Federation.module.css';
 
@@ -18,7 +19,15 @@ interface CardProps {
 
 function Card({ id, kind, object, children }: CardProps): React.JSX.Element {
   return (
-    <ObjectCard anchor={id} kind={kind} name={object?.name} objectKey={object?.key} isAbsent={!object} data-testid={`federation-${id}`}>
+    <ObjectCard
+      anchor={id}
+      kind={kind}
+      icon={<KindIcon kind={kind} />}
+      name={object?.name}
+      objectKey={object?.key}
+      isAbsent={!object}
+      data-testid={`federation-${id}`}
+    >
       <div className={styles['line']}>{children}</div>
     </ObjectCard>
   );

@@ -11,6 +11,7 @@ import { Countdown } from '../../diagram/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
 import { useFocus, useWait } from './focus.ts';
 import { NodeFrame } from '../../diagram/NodeFrame.tsx';
+import { NodeTaints } from './NodeTaints.tsx';
 import { Part } from './Part.tsx';
 import { inspectNode } from '../../actions/inspect.ts';
 import { NodeBars } from '../../diagram/NodeBars.tsx';
@@ -79,6 +80,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       ) : (
         <PodList pods={pods} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
+      {!isNear && !status && <NodeTaints summary={summary} area={podBox} podCount={pods.length} />}
       {status && !isNear && <MachineStatus {...status} />}
     </NodeFrame>
   );

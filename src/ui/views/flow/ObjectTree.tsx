@@ -4,7 +4,6 @@ import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
 import { objectTree } from '../../../view/flow/tree.ts';
 import type { TreeRow } from '../../../view/flow/tree.ts';
 import { cx } from '../../kit/classNames.ts';
@@ -14,6 +13,7 @@ import { useFocus, useWait } from './focus.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
+import { PodName } from '../../diagram/PodName.tsx';
 import styles from './ObjectTree.module.css';
 
 /** The minimum, preferred and maximum height of a row, including its gap. */
@@ -64,7 +64,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
 function nameOf(row: TreeRow): string {
   if (row.type === 'group') return `×${row.count}`;
   if (row.type === 'object') return row.object.name;
-  return shortPodName(row.pod.name);
+  return row.pod.name;
 }
 
 function Row({
@@ -78,7 +78,7 @@ function Row({
 }): React.JSX.Element {
   const inspected = useIsInspected(row.key) && row.type !== 'group';
   const wait = useWait();
-  const fullName = row.type === 'pod' ? row.pod.name : nameOf(row);
+  const fullName = nameOf(row);
   // A scheduled pod shows its countdown on its node instead.
   const hasCountdown =
     wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
@@ -92,7 +92,7 @@ function Row({
       <ObjectCard
         size="line"
         kind={row.kind}
-        name={nameOf(row)}
+        name={row.type === 'pod' ? <PodName name={fullName} /> : fullName}
         className={styles['row']}
         highlight={isFocused ? 'now' : inspected ? 'selected' : undefined}
         data-type={row.type}

@@ -74,7 +74,6 @@ const Pod = memo(function Pod({ pod, density, width, isDown }: PodProps): React.
       pod={pod}
       size={SIZES[density] ?? 'dot'}
       hasBadge={density === 'card' || width >= shortPodName(pod.name).length * LINE_PX.letter + LINE_PX.glyph + LINE_PX.badge}
-      letters={Math.floor((width - LINE_PX.glyph) / LINE_PX.letter)}
       isDown={isDown}
       hint={reason}
       className={styles['pod']}

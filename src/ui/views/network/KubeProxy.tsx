@@ -13,6 +13,7 @@ import { NodeFrame } from '../../diagram/NodeFrame.tsx';
 import { ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
+import { ComponentIcon } from '../../diagram/icons.tsx';
 import styles from './Overview.module.css';
 import { Pod } from './Pods.tsx';
 import { ProxyMode, ProxySwitch } from './Toolbar.tsx';
@@ -135,6 +136,7 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
         anchor="process"
         size="line"
         name="kube-proxy"
+        icon={<ComponentIcon component="proxy" />}
         aside={!isUserspace && !isStopped && <span className={styles['optional']}>{t('rules.writes')}</span>}
         isAbsent={isStopped}
         controls={<ProxySwitch node={node} isStopped={isStopped} />}

@@ -3,13 +3,13 @@ import { createContext, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MapPolicy, Opening } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
 import { type PodSize, drawnMembers, podSizeOf } from '../../../view/network/density.ts';
 import type { Mark } from '../../../view/network/overview-links.ts';
 import { type Enclosure, gateAnchor } from '../../../view/network/overview.ts';
 import { type CardProps, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { PodCard } from '../../diagram/PodCard.tsx';
 import { highlightAttributes } from '../../diagram/subject.ts';
+import { PodName } from '../../diagram/PodName.tsx';
 import styles from './Overview.module.css';
 
 interface Traffic {
@@ -51,7 +51,14 @@ export function Pod({ id, size = 'card', detail, ...rest }: PodProps): React.JSX
       />
     );
   return (
-    <ObjectCard {...rest} size="line" name={shortPodName(name)} isAbsent={name !== id} data-testid={`network-pod-${name}`}>
+    <ObjectCard
+      {...rest}
+      size="line"
+      name={<PodName name={name} />}
+      title={name}
+      isAbsent={name !== id}
+      data-testid={`network-pod-${name}`}
+    >
       {size === 'card' && <Note>{t(name === id ? 'overview.external' : 'gone')}</Note>}
     </ObjectCard>
   );

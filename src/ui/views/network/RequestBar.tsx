@@ -28,7 +28,7 @@ export function RequestBar({ requests, path, isOld, onPick, onOpenHop }: Request
   const last = path.hops.at(-1);
   const result = last?.failed ? 'failed' : path.result;
   const { pod = '', status } = last?.params ?? {};
-  const success = last?.code.startsWith('reply') ? t('verdict.answered', { pod: shortPodName(String(pod)) }) : t('verdict.done');
+  const success = last?.code.startsWith('reply') ? t('verdict.answered', { pod: String(pod) }) : t('verdict.done');
   const verdict = last?.failed
     ? t('verdict.failed', { number: path.hops.length, reason: text(last, 'title') })
     : result === 'answered'

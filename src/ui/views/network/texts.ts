@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import en from '../../../i18n/en/network.ts';
 import type { PacketHop } from '../../../protocol/index.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
+import { fittedCaption, shortPodName } from '../../../view/diagram/pods.ts';
 
 i18next.addResourceBundle('en', 'network', en);
 
@@ -11,5 +11,8 @@ i18next.addResourceBundle('en', 'network', en);
 export function useHopText(): (hop: PacketHop, part: 'title' | 'text') => string {
   const { t } = useTranslation('network');
   // Each code has its own parameters, which the typed `t` cannot express for a union of codes.
-  return ({ code, params }, part) => shortPodName(t(`hop.${code}.${part}` as 'hop.dnsSilent.title', params));
+  return ({ code, params }, part) => {
+    const text = t(`hop.${code}.${part}` as 'hop.dnsSilent.title', params);
+    return part === 'title' ? shortPodName(text) : fittedCaption(text);
+  };
 }

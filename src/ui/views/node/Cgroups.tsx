@@ -60,7 +60,7 @@ function Cgroup({ row, workload, cpuScale, nodeBytes }: RowProps): React.JSX.Ele
       data-kind={kind}
     >
       <span style={{ paddingLeft: depth * 8 }} title={t('cgroups.hint', { path, weight: Math.round(weight), processCount })}>
-        <code>{shortPodName(name)}</code>{' '}
+        <code title={name}>{shortPodName(name)}</code>{' '}
         {oomKills > 0 && (kind === 'custom' || workload) && <Note tone="bad">{t('cgroups.oomKills', { number: oomKills })}</Note>}
       </span>
       <Usage

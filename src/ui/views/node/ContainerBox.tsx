@@ -6,6 +6,7 @@ import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import type { Phase } from '../../kit/phases.ts';
 import { CountdownRing } from '../../diagram/Countdown.tsx';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
 
@@ -88,6 +89,7 @@ export function ContainerBox({ container, showsBackoff }: ContainerBoxProps): Re
     <ObjectCard
       size="line"
       kind={kind !== 'container' && kind}
+      icon={<KindIcon kind="Container" />}
       name={name}
       anchor={name}
       title={image}
@@ -120,6 +122,7 @@ export function PauseBox({ workload: { pause, isCreatingSandbox } }: { readonly 
     <ObjectCard
       size="line"
       name="pause"
+      icon={<KindIcon kind="Container" />}
       aside={pause && <Namespaces label={t('own')} types={pause.own} />}
       className={styles['container']}
       data-testid="sandbox"

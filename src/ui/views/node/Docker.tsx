@@ -5,6 +5,7 @@ import { formatBytes, formatCpu } from '../../../view/node/units.ts';
 import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { Backoff, ContainerStatus } from './ContainerBox.tsx';
 import styles from './NodeView.module.css';
 
@@ -31,7 +32,14 @@ function Container({ workload }: { readonly workload: DockerScene['containers'][
   const limit = cgroup?.memoryLimitBytes ? ` / ${formatBytes(cgroup.memoryLimitBytes)}` : '';
   const isInMemory = (volume: string): boolean => volumes.some((each) => each.name === volume && each.type === 'tmpfs');
   return (
-    <ObjectCard size="line" name={name} anchor={id} aside={container.image} data-testid={`docker-${name}`}>
+    <ObjectCard
+      size="line"
+      name={name}
+      anchor={id}
+      icon={<KindIcon kind="Container" />}
+      aside={container.image}
+      data-testid={`docker-${name}`}
+    >
       <div className={styles['line']}>
         <ContainerStatus container={container} />
         {cgroup && (
@@ -100,6 +108,7 @@ export function Docker({ answer }: { readonly answer: NodeInternalsAnswer }): Re
             key={volume.name}
             size="line"
             name={volume.name}
+            icon={<KindIcon kind="Volume" />}
             anchor={`volume ${volume.name}`}
             data-testid={`docker-volume-${volume.name}`}
           >

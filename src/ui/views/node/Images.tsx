@@ -9,6 +9,7 @@ import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { NodeFrame } from '../../diagram/NodeFrame.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
+import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
 import { useMachines } from './useMachines.ts';
 
@@ -123,6 +124,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
         anchor="image"
         kind={build ? t('images.builtOn', { node: build.node }) : t('images.public')}
         name={picker || name}
+        icon={<KindIcon kind="Image" />}
         style={{ gridArea: 'image' }}
       >
         {layers.map((layer) => (

@@ -11,6 +11,7 @@ import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import type { Room } from '../../diagram/Canvas.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
 import { Namespaces, Processes } from './Processes.tsx';
 import { WorkloadCard, WorkloadBox } from './WorkloadBox.tsx';
@@ -55,6 +56,7 @@ function ImageCache({
     <ObjectCard
       size="line"
       name={t('images.title')}
+      icon={<KindIcon kind="Image" />}
       aside={formatBytes(stored)}
       title={[...images.map(({ name }) => name), ...(saved > 0 ? [t('images.saved', { size: formatBytes(saved) })] : [])].join('\n')}
       highlight={answer.pulls.length > 0 ? 'now' : undefined}
@@ -111,6 +113,7 @@ export function Machine({ scene: { host, groups, workloads, folded }, answer, se
             size="line"
             name={name}
             aside={t('docker.volume')}
+            icon={<KindIcon kind="Volume" />}
             onSelect={() => useViews.setState({ nodeSection: 'docker' })}
           />
         ))}

@@ -3,9 +3,9 @@ import type { CachedImage, LinuxSnapshot, NodeWorkload } from '../../../protocol
 import { formatBytes, formatSeconds } from '../../../view/node/units.ts';
 import { GUEST, compareCosts } from '../../../view/node/virtual-machines.ts';
 import type { Comparison, Cost } from '../../../view/node/virtual-machines.ts';
-import { shortPodName } from '../../../view/diagram/pods.ts';
 import { Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
+import { PodName } from '../../diagram/PodName.tsx';
 import styles from './NodeView.module.css';
 import { usePod } from './usePod.ts';
 
@@ -20,7 +20,13 @@ const MEASURES: readonly (readonly [keyof Cost, (value: number) => string])[] = 
 function Guest({ workload, isMachine }: { readonly workload: NodeWorkload; readonly isMachine: boolean }): React.JSX.Element {
   const { t } = useTranslation('node');
   return (
-    <ObjectCard size="line" name={shortPodName(workload.name)} workload={usePod(workload)?.workload} className={styles['guest']}>
+    <ObjectCard
+      size="line"
+      name={<PodName name={workload.name} />}
+      title={workload.name}
+      workload={usePod(workload)?.workload}
+      className={styles['guest']}
+    >
       <Row>{t('machines.libraries')}</Row>
       {isMachine && (
         <>

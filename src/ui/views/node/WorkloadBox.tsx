@@ -6,6 +6,7 @@ import type { StartStage, WorkloadScene } from '../../../view/node/scene.ts';
 import { type CardProps, Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
 import { Edges } from '../../diagram/Edge.tsx';
 import { PodCard } from '../../diagram/PodCard.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { ContainerBox, PauseBox } from './ContainerBox.tsx';
 import { DockerChips } from './Docker.tsx';
 import styles from './NodeView.module.css';
@@ -36,7 +37,7 @@ function Volumes({ workload: { volumes, containers } }: { readonly workload: Wor
     return (
       <Row key={name} anchor={`volume ${name}`} className={styles['volume']} data-testid="sandbox-volume" data-phase={phase}>
         <span>
-          {type} <b>{name}</b>
+          <KindIcon kind="Volume" /> {type} <b>{name}</b>
         </span>
         <Note>
           {phase === 'mounted' && files.length > 0 ? describeFiles(each) : t(`volume.${phase === 'mounted' && !isUsed ? 'unused' : phase}`)}
@@ -52,7 +53,11 @@ export function WorkloadCard({ workload, ...rest }: Omit<CardProps, 'workload'> 
   const { kind, name } = workload;
   const pod = usePod(workload);
   const props = { size: 'line', 'data-testid': `${kind}-${name}`, ...rest } as const;
-  return pod ? <PodCard pod={pod} {...props} /> : <ObjectCard kind={t(`kind.${kind}`)} name={name} {...props} />;
+  return pod ? (
+    <PodCard pod={pod} {...props} />
+  ) : (
+    <ObjectCard kind={t(`kind.${kind}`)} icon={<KindIcon kind={kind === 'pod' ? 'Pod' : 'Container'} />} name={name} {...props} />
+  );
 }
 
 /** Draws a pod with its containers, or a Docker container. */

@@ -8,6 +8,7 @@ import { Icon } from '../../kit/Icon.tsx';
 import { runKubectl } from '../../actions/objects.ts';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import { useObjectHighlight } from '../../diagram/subject.ts';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { columns } from './grid.ts';
 import styles from './Storage.module.css';
 
@@ -57,6 +58,7 @@ export function Disk({ volume: { key, system, place, files, fileCount }, span, p
       size="line"
       anchor="disk"
       name={t(`system.${system}.name`)}
+      icon={<KindIcon kind="Volume" />}
       aside={<Note tone={isOff ? 'bad' : undefined}>{isOff ? t('disk.off', { place }) : t(`system.${system}.rule`, { place })}</Note>}
       isAbsent={isOff}
       highlight={useObjectHighlight(key)}

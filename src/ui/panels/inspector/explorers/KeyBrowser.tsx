@@ -8,6 +8,7 @@ import { useAnswer } from '../../../actions/useAnswer.ts';
 import { Icon } from '../../../kit/Icon.tsx';
 import { Note, ObjectCard } from '../../../diagram/Card.tsx';
 import { Edges } from '../../../diagram/Edge.tsx';
+import { ActorIcon, ComponentIcon } from '../../../diagram/icons.tsx';
 import styles from './Explorers.module.css';
 import { MarkedJson } from './MarkedJson.tsx';
 
@@ -104,10 +105,10 @@ function Watchers({
   return (
     <Section title={title}>
       <div className={styles['fanOut']} data-testid="key-watchers">
-        <ObjectCard size="line" name="etcd" anchor="etcd" />
+        <ObjectCard size="line" name="etcd" icon={<ComponentIcon component="etcd" />} anchor="etcd" />
         <div data-anchor="servers">
           {etcdWatches.map(({ client, prefixes }) => (
-            <ObjectCard key={client} size="line" name={client} title={prefixes.join('\n')}>
+            <ObjectCard key={client} size="line" name={client} icon={<ActorIcon actor={client} />} title={prefixes.join('\n')}>
               {prefixes.length > 1 && <Note>{t('etcd.prefixes', { number: prefixes.length })}</Note>}
             </ObjectCard>
           ))}
@@ -119,6 +120,7 @@ function Watchers({
               size="line"
               anchor={`${index}`}
               name={count > 1 ? `${client} ×${count}` : client}
+              icon={<ActorIcon actor={client} />}
               title={[client, ...resources].join('\n')}
             >
               <Note>

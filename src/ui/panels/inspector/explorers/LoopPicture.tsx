@@ -6,6 +6,7 @@ import { useActionText } from '../../../diagram/explanation/ExplanationView.tsx'
 import { MessageLink } from '../../../diagram/explanation/links.tsx';
 import { ObjectCard } from '../../../diagram/Card.tsx';
 import { Edges } from '../../../diagram/Edge.tsx';
+import { ComponentIcon } from '../../../diagram/icons.tsx';
 import styles from './LoopPicture.module.css';
 
 const STEPS = ['watch', 'cache', 'queue', 'compare', 'act'] as const;
@@ -69,7 +70,7 @@ export function LoopPicture({ loop, pass }: LoopPictureProps): React.JSX.Element
   };
   return (
     <div className={styles['loop']} role="group" aria-label={t('loop.picture')} data-acting={pass?.acted || undefined}>
-      <ObjectCard size="line" name={t('stage:name.kube-apiserver')} anchor="server" isAbsent>
+      <ObjectCard size="line" name={t('stage:name.kube-apiserver')} anchor="server" icon={<ComponentIcon component="apiserver" />} isAbsent>
         <p>{t('loop.server')}</p>
       </ObjectCard>
       {STEPS.map((step, index) => (

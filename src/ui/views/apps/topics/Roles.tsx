@@ -6,6 +6,7 @@ import { accessLinks } from '../../../../view/apps/topics.ts';
 import { useAnswer } from '../../../actions/useAnswer.ts';
 import { type CardProps, Note, ObjectCard, Row } from '../../../diagram/Card.tsx';
 import { Empty, cardProps } from '../parts.tsx';
+import { KindIcon } from '../../../diagram/icons.tsx';
 import { Topic, TopicPod } from './Topic.tsx';
 
 const CELLS = { no: ['·'], yes: ['✓', 'good'], some: ['(✓)', 'good'], refused: ['✕', 'bad'], used: ['✓', 'now'] } as const;
@@ -56,7 +57,9 @@ export function Roles(): React.ReactNode {
   const answer = useAnswer({ type: 'appRoles', showSystem: useViews((state) => state.showSystem) }, true);
   if (!answer || answer.subjects.length + answer.roles.length === 0) return answer && <Empty picture="roles" />;
   const { subjects, bindings, roles, request } = answer;
-  const none = (kind: string): React.JSX.Element => <ObjectCard isAbsent kind={kind} name={t('roles.none')} />;
+  const none = (kind: string): React.JSX.Element => (
+    <ObjectCard isAbsent kind={kind} icon={<KindIcon kind={kind} />} name={t('roles.none')} />
+  );
   return (
     <Topic picture="roles" links={accessLinks(answer)} more={answer.more}>
       <div>

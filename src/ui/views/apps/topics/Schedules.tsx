@@ -8,6 +8,7 @@ import { Chip, Note, ObjectCard, Row } from '../../../diagram/Card.tsx';
 import { BaseCard, NextRun } from '../Cards.tsx';
 import { Controls } from '../Controls.tsx';
 import { Empty } from '../parts.tsx';
+import { KindIcon } from '../../../diagram/icons.tsx';
 import { Topic, TopicPod } from './Topic.tsx';
 
 const FIELDS = ['minute', 'hour', 'day', 'month', 'weekday'] as const;
@@ -58,7 +59,7 @@ function TimeLine({ schedule: { cronJob, fields, past, comingUs } }: { readonly 
         </li>
         {comingUs.map((atUs) => (
           <li key={atUs} data-when="coming" data-testid="coming-run">
-            <ObjectCard isAbsent kind="Job" name={t('schedules.coming')} />
+            <ObjectCard isAbsent kind="Job" icon={<KindIcon kind="Job" />} name={t('schedules.coming')} />
             <time>{timeOf(atUs)}</time>
           </li>
         ))}

@@ -2,7 +2,6 @@ import { use, useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { shortPodName } from '../../../../view/diagram/pods.ts';
 import { arrange } from '../../../../view/scheduling/arrangement.ts';
 import { magnifiedTop } from '../../../../view/scheduling/blocks.ts';
 import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
@@ -96,7 +95,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
         {board && <Slots slots={board.slots} node={name} />}
         {evicted?.node === name && each.verdict === 'chosen' && (
           <Chip tone="bad" className={styles['tag']}>
-            {t('picture.preempted', { names: evicted.pods.map(({ key }) => shortPodName(key.split('/')[1] ?? '')).join(', ') })}
+            {t('picture.preempted', { names: evicted.pods.map(({ key }) => key.split('/')[1]).join(', ') })}
           </Chip>
         )}
         {guess === name && <Chip tone="warn">{t('picture.guess')}</Chip>}

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { DecisionCaption } from '../../../../view/scheduling/caption.ts';
+import { fittedCaption } from '../../../../view/diagram/pods.ts';
 
 type Group = 'has' | 'rule' | 'filter' | 'reason' | 'rulesOut' | 'score';
 
@@ -13,5 +14,5 @@ export function useCaption({ code, params, terms: { reason = '', measure = '', o
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const terms = { reason: label('rulesOut', reason), rule: label('rule', measure), ours: label('has', ours), theirs: label('has', theirs) };
-  return t(`picture.says.${code}`, { replace: { ...params, ...terms }, defaultValue: code });
+  return fittedCaption(t(`picture.says.${code}`, { replace: { ...params, ...terms }, defaultValue: code }));
 }
