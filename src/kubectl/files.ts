@@ -34,7 +34,7 @@ export function requireFiles(shell: Shell): void {
 }
 
 /** A problem at a position in a file. */
-function problemAt(
+export function problemAt(
   { file, document, item }: Pick<Item, 'file' | 'document' | 'item'>,
   message: string,
   rest: Partial<FieldProblem> = {},
@@ -44,6 +44,7 @@ function problemAt(
 
 /** Maps the fields named in a server error to positions in the item's file. */
 export function problemsOf(item: Item, error: KubectlError): readonly FieldProblem[] {
+  if (error.problems.length > 0) return error.problems;
   const at = { object: printedName(item) };
   const { message = '', details, code } = error.status ?? {};
   // The server did not respond.

@@ -1,3 +1,4 @@
+import { PatchError } from '../sim/api/patch/error.ts';
 import { runLocalProgram } from './local-programs.ts';
 import { GLOBAL_FLAGS, findCommand, flagsOf } from './command.ts';
 import type { FoundCommand } from './command.ts';
@@ -296,5 +297,6 @@ function commandOf(args: readonly string[]): FoundCommand {
 /** Converts an expected exception to a KubectlError. Any other exception is a bug and is rethrown. */
 function asError(error: unknown): KubectlError {
   if (error instanceof KubectlError) return error;
+  if (error instanceof PatchError) return new KubectlError(error.message);
   throw error;
 }

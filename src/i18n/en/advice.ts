@@ -34,6 +34,7 @@ export default {
     inList: '{{found}} is a list: put its value in square brackets.',
     pairs: 'Each item in {{found}} needs a name and a value.',
     fields: '{{found}} is not a list: write its fields without dashes.',
+    extraDash: 'The dash before {{found}} starts a new item in {{meant}}. Remove it, so that {{found}} belongs to the item above.',
     version: '{{found}} needs the line apiVersion: {{meant}}',
   },
   mark: {

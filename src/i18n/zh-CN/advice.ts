@@ -34,6 +34,7 @@ export default {
     inList: '{{found}} 是列表，请把值写在方括号里。',
     pairs: '{{found}} 的每一项都有 name 和 value。',
     fields: '{{found}} 不是列表，请去掉各字段前的短横线。',
+    extraDash: '{{found}} 前面的短横线在 {{meant}} 里另起了一项。去掉它，{{found}} 才属于上一项。',
     version: '{{found}} 还需要这一行：apiVersion: {{meant}}',
   },
   mark: { type: '这里需要：{{what}}', missing: '缺少字段 {{what}}。', unknown: '这里没有字段 {{what}}。', values: '只能是 {{what}}。' },

@@ -53,3 +53,25 @@ test('apply -o json prints several objects as one List', () => {
   expect(JSON.parse(stdout)).toMatchObject({ kind: 'List', items: [{ metadata: { name: 'a' } }, { metadata: { name: 'b' } }] });
   expect(stdout).not.toContain('managedFields');
 });
+
+const SERVICE = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  type: NodePort\n  ports:\n  - port: 80\n';
+
+test.each([
+  ['apply', '  - nodePort: 30080\n', 'map: map[nodePort:30080] does not contain declared merge key: port'],
+  ['diff', '  - nodePort: 30080\n', 'map: map[nodePort:30080] does not contain declared merge key: port'],
+  ['apply', '  - port:81\n', 'list element types are not identical'],
+])('%s reports a list item that cannot be merged: %j', (verb, item, reason) => {
+  const cluster = new TestCluster(1, 1);
+  cluster.kubectl(['apply', '-f', 'file.yaml'], SERVICE);
+  const { stderr, problems } = cluster.kubectl([verb, '-f', 'file.yaml'], SERVICE + item);
+  expect(stderr).toContain(`\nfor:: ${reason}`);
+  expect(problems).toMatchObject([{ object: 'service/web', field: 'spec.ports[1]' }]);
+});
+
+test('apply reports a last-applied annotation that is not JSON', () => {
+  const cluster = new TestCluster(1, 1);
+  cluster.kubectl(['create', '-f', 'file.yaml'], SERVICE);
+  cluster.kubectl(['annotate', 'service/web', 'kubectl.kubernetes.io/last-applied-configuration=oops']);
+  expect(cluster.kubectl(['apply', '-f', 'file.yaml'], SERVICE).stderr).toContain('for:: invalid JSON document');
+  expect(cluster.kubectl(['apply', 'view-last-applied', 'service/web']).stdout).toBe('oops\n');
+});

@@ -106,7 +106,7 @@ function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): 
     return response.body as JsonObject;
   }
   if (!live) return yield* submit(shell, creation(shell, item, item.object, { dryRun: true }));
-  const patch = patchFor(item, live, false);
+  const patch = patchFor(shell, item, live, 'diff');
   return Object.keys(patch).length === 0 ? live : yield* patchLive(shell, item, live, patch, { dryRun: true });
 }
 

@@ -1,4 +1,5 @@
 // kubectl apply set-last-applied and view-last-applied.
+import { parseGoJson } from '../../../go/json.ts';
 import { goYaml } from '../../../go/yaml.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { qualifiedName } from '../../../sim/api/meta.ts';
@@ -75,6 +76,7 @@ export const viewLastApplied: Command = {
         'apply view-last-applied',
         `Unexpected -o output mode: ${flags.text('output')}, the flag 'output' must be one of yaml|json`,
       );
-    for (const text of items.flatMap(({ object }) => lastApplied(object) ?? [])) shell.write('out', format(JSON.parse(text)));
+    for (const text of items.flatMap(({ object }) => lastApplied(object) ?? []))
+      shell.write('out', parseGoJson(text).ok ? format(JSON.parse(text)) : `${text}\n`);
   },
 };

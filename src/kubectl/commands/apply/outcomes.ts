@@ -39,6 +39,6 @@ export function* classify(shell: Shell, item: Item): Task<Finding> {
     shell.warn(
       `resource ${item.kind.plural}/${item.name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
-  const patch = patchFor(item, live);
+  const patch = patchFor(shell, item, live);
   return { outcome: Object.keys(patch).length > 0 ? 'configured' : 'unchanged', live, patch };
 }

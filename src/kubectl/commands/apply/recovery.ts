@@ -15,7 +15,7 @@ import type { Shell } from '../../shell.ts';
 import { withWriteOptions } from '../../writes.ts';
 import { disappears } from '../delete-all.ts';
 import { deleteOptions } from '../delete.ts';
-import { compactJson, patchFor, subjectOf } from './client-side.ts';
+import { compactJson, patchErrorContext, patchFor } from './client-side.ts';
 
 const MAX_REFRESHES = 5;
 
@@ -41,9 +41,7 @@ interface Row {
   readonly refused?: (response: ApiResponse) => State | KubectlError;
 }
 
-const errorContext = (item: Item, sent: string): string =>
-  `error when applying patch:\n${sent}\nto:\n${subjectOf(item)}\nfor: "${item.file}": `;
-const replacementContext = (item: Item): string => errorContext(item, `${compactJson(withLastApplied(item.object))}\n`);
+const replacementContext = (item: Item): string => patchErrorContext(item, `${compactJson(withLastApplied(item.object))}\n`);
 
 function rowFor({ shell, item, live, options }: Job, state: State): Row {
   switch (state.name) {
@@ -53,14 +51,14 @@ function rowFor({ shell, item, live, options }: Job, state: State): Row {
         refused(response) {
           if (response.code === 409 && state.refreshes < MAX_REFRESHES) return { name: 'refresh', refreshes: state.refreshes + 1 };
           if ([409, 422].includes(response.code) && shell.flags.on('force')) return { name: 'remove' };
-          return serverError(response, `${errorContext(item, compactJson(state.patch))}error when patching "${item.file}": `);
+          return serverError(response, `${patchErrorContext(item, compactJson(state.patch))}error when patching "${item.file}": `);
         },
       };
     case 'refresh':
       return {
         waitsFor: state.refreshes > 1 && 'aSecond',
         request: readOf(item),
-        accepted: (newer) => ({ ...state, name: 'patch', patch: patchFor(item, newer) }),
+        accepted: (newer) => ({ ...state, name: 'patch', patch: patchFor(shell, item, newer) }),
       };
     case 'remove':
       return {

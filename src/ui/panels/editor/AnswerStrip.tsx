@@ -16,8 +16,12 @@ const KUBECTL_LINE = /(?<=yaml: )line \d+: /;
 /** Matches kubectl's patch printed as a Go map, which is long and only repeats the editor's content. */
 const PATCH_DUMP = /^Invalid value: "map\[.*\]": (?=\S)/s;
 
+/** Matches the three versions of the object that kubectl prints if it cannot compute a patch. */
+const VERSIONS_DUMP = /^error when .*\nfor:: /s;
+
 /** kubectl's own errors are complete sentences. The API server's causes need their field as a prefix. */
 function problemText({ field, message }: FieldProblem): string {
+  if (VERSIONS_DUMP.test(message)) return message.replace(VERSIONS_DUMP, 'error when applying patch: ');
   if (field === 'patch') return message.replace(PATCH_DUMP, '');
   return field !== '' && !message.includes(field) && !message.startsWith('error: ')
     ? `${field}: ${message}`
@@ -70,7 +74,7 @@ function otherLines({ lines, problems }: ShownAnswer): ShownAnswer['lines'] {
   let last = 0;
   return lines.filter(({ text, problem: isProblem }) => {
     if (!isProblem || problems.length === 0) return true;
-    if (HEADING.test(text)) return false;
+    if (HEADING.test(text) || text.startsWith('warning: error calculating patch')) return false;
     const near = problems.slice(last, last + MAX_PROBLEMS).findIndex((problem) => mentionsProblem(text, problem));
     last += Math.max(0, near);
     return near < 0;

@@ -44,7 +44,7 @@ export class DocumentChecker {
   }
 
   private add(
-    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
+    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields' | 'extraDash',
     [at, within]: readonly [Span, Span],
     values: { readonly found: string; readonly meant?: string },
     mend?: readonly Edit[] | (() => string),
@@ -102,9 +102,21 @@ export class DocumentChecker {
   private list(list: YAMLSeq, schema: JSONSchema, field: Field): void {
     if (typeof schema.items === 'object') {
       for (const item of list.items) this.value(item, schema.items as JSONSchema, { ...field, from: spanOf(item)[0], inList: true });
+      if (!list.flow) this.splitItems(list, this.resolve(schema.items as JSONSchema), field);
     } else if (typesOf(schema).includes('object')) {
       const edits = list.flow ? undefined : withoutDashes(this.text, list.items);
       this.add('fields', [spanOf(list), [field.from, spanOf(list)[1]]], { found: field.name }, edits);
+    }
+  }
+
+  /** Reports an item that continues the one above it: they share no field, and one of them lacks a required field. */
+  private splitItems({ items }: YAMLSeq, { required = [] }: JSONSchema, { name }: Field): void {
+    for (const [index, item] of items.entries()) {
+      const above = items[index - 1];
+      if (!isMap(item) || !isMap(above) || required.every((key) => item.has(key) === above.has(key))) continue;
+      const edits = withoutDashes(this.text, [above, item])?.slice(1);
+      const key = item.items[0]?.key;
+      if (edits) this.add('extraDash', [spanOf(key), [spanOf(above)[0], spanOf(item)[1]]], { found: String(key), meant: name }, edits);
     }
   }
 
