@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { chooseItem, expect, expectStored } from './support.ts';
-import { openMessages, pods, setSpeed, writeFile } from './world.ts';
+import { chooseItem, expect, expectAccessible, expectStored } from './support.ts';
+import { applyAndRun, openMessages, openWorld, pods, setSpeed, worldWorker, writeFile } from './world.ts';
 
 const GOOD = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\n';
 
@@ -72,6 +72,17 @@ test(
       await page.getByTestId('answer-problem').nth(1).getByRole('button').click();
       await expect(page.getByTestId('monaco-editor')).toContainText('Not_valid_1');
     },
+    'an extra dash in a Service that exists is an ordinary error with a fix': async (page) => {
+      const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\nspec:\n  type: NodePort\n  ports:\n  - port: 80\n';
+      await applied(page, service);
+      await expect(page.getByTestId('answer')).toContainText('service/web created');
+      await applied(page, `${service}  - nodePort: 30080\n`);
+      await expect(page.getByTestId('answer')).toContainText('does not contain declared merge key: port');
+      await expect(page.getByTestId('answer-advice')).toContainText('The dash before nodePort');
+      await page.getByTestId('answer-advice').getByRole('button', { name: 'Fix' }).click();
+      await page.getByTestId('apply').click();
+      await expect(page.getByTestId('answer')).toContainText('service/web configured');
+    },
     'each kind of error names its place': async (page) => {
       for (const { name, text, says } of REFUSED) {
         await test.step(name, async () => {
@@ -95,4 +106,32 @@ test('a paste of 5 MB is kept whole and answered', async ({ page }) => {
   await expect(page.getByTestId('large-file')).toBeVisible();
   await expectAlive(page);
   await expect(pods(page, 'Running')).toHaveCount(0);
+});
+
+test.describe('with a bug in the simulator', () => {
+  test.use({ expectedErrors: ['injected bug'] });
+
+  test('only the action that runs into it is undone', async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await openWorld(page);
+    await applyAndRun(page, 3);
+    const worker = await worldWorker(page);
+    await worker.evaluate(() => {
+      const { entries } = Object;
+      Object.entries = (object: object) => {
+        if (Object.hasOwn(object, 'poison')) throw new Error('injected bug');
+        return entries(object);
+      };
+    });
+    await setSpeed(page, 'beats 1');
+    await applied(page, `${GOOD}  poison: b\n`);
+    const banner = page.getByTestId('internal-error');
+    await expect(banner).toContainText(/bug in Wheelhouse.*kubectl apply.*was undone/);
+    await expect(page.getByTestId('monaco-editor')).toContainText('poison');
+    await expect(pods(page, 'Running')).toHaveCount(3);
+    await expectAccessible(page, '[data-testid="internal-error"]');
+    await banner.getByRole('button', { name: 'Copy the report' }).click();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/injected bug.*poison: b/s);
+    await expectAlive(page);
+  });
 });

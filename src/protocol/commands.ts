@@ -49,6 +49,19 @@ export interface Failure {
   readonly type: 'failure';
   readonly what: string;
   readonly detail: string;
+  /** Set if the command threw and the worker has recovered. `update` is absent if the page's copy of the cluster is still valid. */
+  readonly recovery?: { readonly error: InternalError; readonly update?: Update };
+}
+
+/** An unexpected exception, with what is needed to reproduce it. */
+export interface InternalError {
+  /** The message and the stack. */
+  readonly detail: string;
+  readonly command: Command | { readonly type: 'open' };
+  /** The session before the command. */
+  readonly session: SavedSession;
+  /** The inputs that were given up so that the cluster can go on. */
+  readonly removed: readonly UserInput[];
 }
 
 export type Reply = Update | Answer | SavedAnswer | Failure;

@@ -26,6 +26,8 @@ export interface SessionInput extends SessionMoment {
   readonly cluster?: string;
   /** The input had no effect, because it no longer applied in a diverged replay. */
   readonly skipped?: true;
+  /** The input made the simulator throw, so replays do not run it. It is also `skipped`. */
+  readonly disabled?: true;
   /** For `requestSend` and `requestEnd`: the index of the request among the inputs. */
   readonly requestIndex?: number;
   /** For each current resource version in the input: the etcd key of its object. */

@@ -22,6 +22,8 @@ hooks.onMoved = () => {
   }, PLAYHEAD_DELAY_MS);
 };
 
+hooks.onRecovered = () => void saveCluster('work');
+
 export const world = {
   ...playback,
   /** The configuration of the open cluster. */

@@ -4,6 +4,7 @@ import type {
   Command,
   Failure,
   FromWorker,
+  InternalError,
   Query,
   Reply,
   ReplyEnvelope,
@@ -53,6 +54,11 @@ export interface WorkerHooks {
   create(): WorkerLike;
   /** The worker has died, or lacks the code to open a cluster. `reason` is empty if unknown. */
   onDeath(reason: string, code: DeathCode): void;
+  /**
+   * The worker has recovered from an exception, and `update` replaces the page's copy of the cluster. Without this hook, a session that
+   * opens only with an input disabled counts as failed.
+   */
+  onInternalError?(error: InternalError, update: Update | undefined): void;
   /** Called with true when the worker has not replied for SLOW_MS while a command is pending, and with false on the next reply. */
   onSlow(slow: boolean): void;
   /** Called with true while commands wait for the worker's code, from its start until its first message and during later downloads. */
@@ -186,6 +192,12 @@ export class WorldClient {
     this.waiting.delete(id);
     this.resetSlowTimer();
     if (reply.type !== 'failure') return waiting?.resolve(reply);
+    if (reply.recovery && this.hooks.onInternalError) {
+      const { error, update } = reply.recovery;
+      const isOpening = id === this.openId;
+      this.hooks.onInternalError(error, isOpening ? undefined : update);
+      if (isOpening && update) return waiting?.resolve(update);
+    }
     waiting?.reject(new WorldFailure(reply));
     if (reply.what === 'crashed') this.hooks.onDeath(reply.detail, 'workerDied');
     else if (reply.what === 'notDownloaded' && id === this.openId) this.hooks.onDeath(reply.detail, reply.what);

@@ -1,6 +1,16 @@
 // The page's copy of the cluster at the playhead, and the connection to the worker that updates it.
 import { create } from 'zustand';
-import type { Divergence, Granularity, Narration, SavedSession, StoryFrame, StoryStep, TerminalAnswer, Update } from '../protocol/index.ts';
+import type {
+  Divergence,
+  Granularity,
+  InternalError,
+  Narration,
+  SavedSession,
+  StoryFrame,
+  StoryStep,
+  TerminalAnswer,
+  Update,
+} from '../protocol/index.ts';
 import { MarkStore } from '../view/mark-store.ts';
 import { EMPTY_MODEL, applyUpdate } from '../view/model.ts';
 import type { Model } from '../view/model.ts';
@@ -44,6 +54,8 @@ export interface WorldState {
   readonly status: 'opening' | 'ready' | 'dead';
   /** The last failure, as a code for i18n with the technical detail, until dismissed. */
   readonly failure: { readonly code: string; readonly detail: string } | undefined;
+  /** The exception from which the simulator last recovered, until dismissed. */
+  readonly internalError: InternalError | undefined;
   readonly model: Model;
   /** Mutated in place. Subscribe to `marksVersion` to detect changes. */
   readonly marks: MarkStore;
@@ -91,6 +103,7 @@ export const PACE = 'pace';
 export const useWorld = create<WorldState>(() => ({
   status: 'opening',
   failure: undefined,
+  internalError: undefined,
   model: EMPTY_MODEL,
   marks: new MarkStore(),
   marksVersion: 0,
@@ -124,6 +137,22 @@ export function replaceWorker(factory: () => WorkerLike): void {
   createWorker = factory;
 }
 
+/** A view repeats its query at every step, so an exception that costs nothing is reported only once in a row. */
+let lastReported: string | undefined;
+
+function reportInternalError(error: InternalError, update: Update | undefined): void {
+  const isRepeat = error.command.type === 'query' && !update && error.detail === lastReported;
+  if (isRepeat) return;
+  lastReported = error.detail;
+  // The browser tests fail on this line.
+  console.error(error.detail);
+  useWorld.setState({ internalError: error });
+  if (!update) return;
+  hooks.onDeath();
+  commitUpdate(update, 0);
+  hooks.onRecovered();
+}
+
 export function worker(): WorldClient {
   client ??= new WorldClient({
     create: createWorker,
@@ -131,6 +160,7 @@ export function worker(): WorldClient {
       hooks.onDeath();
       useWorld.setState({ status: 'dead', busy: false, failure: { code, detail } });
     },
+    onInternalError: reportInternalError,
     onSlow: (slow) => useWorld.setState({ slow }),
     onDownload: (downloading) => useWorld.setState({ downloading }),
     onSeek: (seekProgress) => useWorld.setState({ seekProgress }),
@@ -141,11 +171,19 @@ export function worker(): WorldClient {
 /** Callbacks into the modules that build on this one. */
 export const hooks: {
   onDeath(): void;
+  onRecovered(): void;
   onMoved(): void;
   onJumped(): void;
   onInput(): void;
   onAnswers(answers: readonly TerminalAnswer[]): void;
-} = { onDeath: () => undefined, onMoved: () => undefined, onJumped: () => undefined, onInput: () => undefined, onAnswers: () => undefined };
+} = {
+  onDeath: () => undefined,
+  onRecovered: () => undefined,
+  onMoved: () => undefined,
+  onJumped: () => undefined,
+  onInput: () => undefined,
+  onAnswers: () => undefined,
+};
 
 /**
  * Applies an update to the page's state. `showMs` is the duration of the message animation. With `passes`, the messages are animated

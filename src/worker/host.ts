@@ -50,6 +50,7 @@ import type {
   SavedSession,
   SessionInput,
   StoryMove,
+  TerminalAnswer,
   Update,
   UserInput,
   WorldConfig,
@@ -212,6 +213,26 @@ export class WorldHost {
 
   save(): SavedSession {
     this.collectFailures();
+    return { ...this.recoveryPoint(), savedAt: momentOf(this.session) };
+  }
+
+  /** The time of the last event that has been simulated, which may lie after the playhead. */
+  get simulatedUs(): number {
+    const { trace, nowUs } = this.session.kernel;
+    return Math.max(nowUs, trace.get(trace.idAt(trace.lastPosition))?.deliverUs ?? 0);
+  }
+
+  /** Changes whenever the simulation itself runs, as opposed to a copy of it. */
+  get progressKey(): string {
+    return `${this.session.position}/${this.session.kernel.trace.lastPosition}`;
+  }
+
+  disconnectClients(): readonly TerminalAnswer[] {
+    return this.terminal.disconnect();
+  }
+
+  /** The session without the playhead's digest, which makes it cheap enough to take before every command. */
+  recoveryPoint(): SavedSession {
     return {
       version: this.config.format ?? 1,
       config: this.config,
@@ -219,7 +240,6 @@ export class WorldHost {
       failed: this.failed.indexes,
       position: this.session.position,
       nowUs: this.session.kernel.nowUs,
-      savedAt: momentOf(this.session),
       ...this.entered,
       ...(this.isAhead && { ahead: true }),
     };
@@ -260,6 +280,10 @@ export class WorldHost {
     for (const given of saved.inputs) {
       this.federation?.enter(given.cluster);
       replay.goToInput(given);
+      if (given.disabled) {
+        this.record(noInput(), { input: given.input, skipped: true, disabled: true });
+        continue;
+      }
       const isRefused = this.submitAtPlayhead(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
       // Keep a rejected input in the session, so that the user's text is not lost and the indexes of later inputs stay valid.
       if (isRefused) this.record(noInput(), { input: given.input, skipped: true });
@@ -297,7 +321,10 @@ export class WorldHost {
     return undefined;
   }
 
-  private record({ to, body }: { readonly to: ActorId; readonly body: Body }, what: Pick<SessionInput, 'input' | 'skipped'>): void {
+  private record(
+    { to, body }: { readonly to: ActorId; readonly body: Body },
+    what: Pick<SessionInput, 'input' | 'skipped' | 'disabled'>,
+  ): void {
     this.session.fork();
     this.dropForkedInputs();
     this.collectFailures();

@@ -95,6 +95,12 @@ export class Terminal {
     return answers;
   }
 
+  /** Ends every connection, because the simulation is being replaced. Returns the last responses. */
+  disconnect(): readonly TerminalAnswer[] {
+    this.closeAll(REWOUND);
+    return this.pending.splice(0);
+  }
+
   /** Runs the simulation until the client has a response or its watch is accepted, or until the timeout. */
   runUntilResponse(session: Session, connection: string): void {
     const untilUs = session.kernel.nowUs + RESPONSE_TIMEOUT_US;

@@ -17,6 +17,14 @@ export default {
   sessionEnded: 'The browser stopped the simulator’s worker without giving a reason, often a sign of low memory. The session is saved.',
   sessionNotDownloaded: 'The cluster has not opened, because part of the simulator could not be downloaded. Check your connection.',
   sessionRestore: 'Restore the session',
+  internal: {
+    title: 'This is a bug in Wheelhouse, not your mistake.',
+    removedCommand: '“{{command}}” was undone. Your files and your other actions are kept.',
+    removedAction: 'The action that ran into it was undone. Your files and your other actions are kept.',
+    unchanged: 'The last step could not be completed. The cluster and your files are unchanged.',
+    report: 'The report for the maintainers holds this cluster’s commands and applied files.',
+    copy: 'Copy the report',
+  },
   memory: {
     title: 'Paused at the memory budget',
     requested:
@@ -30,6 +38,7 @@ export default {
     notDownloaded: 'Part of the simulator could not be downloaded, so nothing was run. Check your connection, then try again.',
     workerDied: 'The control plane stopped: {{detail}}',
     crashed: 'The control plane stopped: {{detail}}',
+    internalError: 'Wheelhouse could not complete this because of a bug of its own.',
     notOpen: 'The control plane is still starting. Try again in a moment.',
     noSuchNode: 'There is no such node at this moment.',
     machineOff: 'That component’s machine has no power. Power the machine on first.',

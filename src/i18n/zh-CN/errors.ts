@@ -16,6 +16,14 @@ export default {
   sessionEnded: '浏览器终止了运行模拟器的 Worker，原因不明，多半是内存不足。会话没有丢失。',
   sessionNotDownloaded: '模拟器的一部分没能下载，集群还没能打开。请检查网络。',
   sessionRestore: '恢复会话',
+  internal: {
+    title: '这是 Wheelhouse 的缺陷，不是你的错。',
+    removedCommand: '已撤销“{{command}}”。你的文件和其他操作都还在。',
+    removedAction: '已撤销触发它的那一步操作。你的文件和其他操作都还在。',
+    unchanged: '刚才这一步没能完成。集群和你的文件都没有变。',
+    report: '给维护者的报告里有这个集群的命令和应用过的文件。',
+    copy: '复制报告',
+  },
   memory: {
     title: '已达到内存预算，模拟已暂停',
     requested:
@@ -29,6 +37,7 @@ export default {
     notDownloaded: '模拟器的一部分没能下载，因此没有执行任何操作。请检查网络后重试。',
     workerDied: '控制平面已停止：{{detail}}',
     crashed: '控制平面已停止：{{detail}}',
+    internalError: 'Wheelhouse 因自身的缺陷没能完成这一步。',
     notOpen: '控制平面还在启动，请稍后再试。',
     noSuchNode: '此刻没有这个节点。',
     machineOff: '这个组件所在的机器已断电，请先开启机器。',

@@ -68,7 +68,7 @@ function isEndless({ inputs, position, nowUs, savedAt }: SavedSession): boolean 
 
 /** Whether the set-up steps ran no earlier than in the reference. An early step would find a different state and might fail. */
 function followsSetUp({ inputs }: SavedSession, reference: SavedSession): boolean {
-  return reference.inputs.every(({ atUs }, index) => (inputs[index]?.atUs ?? -1) >= atUs);
+  return reference.inputs.every(({ atUs }, index) => (inputs[index]?.atUs ?? -1) >= atUs && !inputs[index]?.disabled);
 }
 
 const isRecorded = (record: TaskRecord): boolean => Object.keys(record).length > 0;

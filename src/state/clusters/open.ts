@@ -103,7 +103,14 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
   useCluster.setState(({ replay: shown }) => ({
     replay: { inputs, fraction: undefined, isLong: inputs.length > 0 && shown?.isLong === true },
   }));
-  useWorld.setState({ status: 'opening', restored: inputs.length > 0, failure: undefined, flight: undefined, story: undefined });
+  useWorld.setState({
+    status: 'opening',
+    restored: inputs.length > 0,
+    failure: undefined,
+    internalError: undefined,
+    flight: undefined,
+    story: undefined,
+  });
   select(cluster);
   loadDemo(session?.demo);
   void showSavedPicture(cluster.info.id, session, () => mine === replays && isReplaying());

@@ -8,6 +8,7 @@ import { Icon } from '../kit/Icon.tsx';
 import { useLive } from '../kit/live.ts';
 import { notify, reasonOf } from '../kit/notices.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
+import { InternalErrorBanner } from './InternalErrorBanner.tsx';
 import styles from './SessionBanner.module.css';
 import { reloadPage, useReloadReason } from '../../state/release.ts';
 
@@ -64,11 +65,12 @@ function NotDownloadedBanner(): React.JSX.Element | null {
   );
 }
 
-/** Reports a long replay, or that the simulator died. Renders nothing while all is well. */
+/** Reports a long replay, an internal error, or that the simulator died. Renders nothing while all is well. */
 export function SessionBanner({ port }: { readonly port: FramePort }): React.JSX.Element | null {
   const { t } = useTranslation('errors');
   const status = useLive(port.status);
   const isNotDownloaded = useWorld(({ failure }) => failure?.code === 'notDownloaded');
+  const internalError = useWorld((state) => state.internalError);
   const restore = (): void => {
     port.restore().catch((error: unknown) => notify(reasonOf(error), { kind: 'problem' }));
   };
@@ -76,7 +78,12 @@ export function SessionBanner({ port }: { readonly port: FramePort }): React.JSX
     case 'starting':
     case 'running':
     case 'restoring':
-      return <ReplayBanner />;
+      return (
+        <>
+          {internalError && <InternalErrorBanner error={internalError} />}
+          <ReplayBanner />
+        </>
+      );
     case 'failed':
       if (isNotDownloaded) return <NotDownloadedBanner />;
       return (

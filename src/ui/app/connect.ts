@@ -98,7 +98,8 @@ function reportFailure({ failure, status, busy }: WorldState): void {
   if (failure === undefined || status === 'dead' || busy) return;
   setTimeout(() => {
     if (useWorld.getState().failure !== failure) return;
-    notify(failureText(failure), { kind: 'problem' });
+    // An internal error has a banner.
+    if (failure.code !== 'internalError') notify(failureText(failure), { kind: 'problem' });
     world.dismissFailure();
   });
 }

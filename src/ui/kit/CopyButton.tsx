@@ -16,7 +16,7 @@ export function CopyButton({
   readonly text: string;
   readonly main?: boolean;
   readonly small?: boolean;
-  /** The icon's accessible name, for cases where "Copy" would be ambiguous. */
+  /** The button's name, for cases where "Copy" would be ambiguous. */
   readonly label?: string;
 }): React.JSX.Element {
   const { t } = useTranslation('shell');
@@ -38,7 +38,7 @@ export function CopyButton({
   if (main)
     return (
       <Button look="primary" {...common}>
-        {t('copy')}
+        {label ?? t('copy')}
       </Button>
     );
   return <IconButton {...common} label={label ?? t('copy')} hint={copied ? t('copied') : (label ?? t('copy'))} />;

@@ -9,7 +9,9 @@ export function waitForExit(index: number, input: UserInput, onOutput?: (output:
     let lastOutput: CommandOutput | undefined;
     const look = (): boolean => {
       const { model, status } = useWorld.getState();
-      if (status === 'dead' || (status === 'ready' && model.inputs[index]?.input.type !== input.type)) {
+      const given = model.inputs[index];
+      const isRemoved = given?.input.type !== input.type || given.disabled === true;
+      if (status === 'dead' || (status === 'ready' && isRemoved)) {
         reject(new Error(i18next.t('world.undone', { ns: 'errors' })));
         return true;
       }

@@ -24,7 +24,7 @@ const entryOf = new Map<number, number>();
 const printedBy = new Map<number, number>();
 
 const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
-  a !== undefined && a.position === b.position && a.atUs === b.atUs && a.input.type === b.input.type;
+  a !== undefined && a.position === b.position && a.atUs === b.atUs && a.input.type === b.input.type && a.disabled === b.disabled;
 
 /** The number of lesson setup commands. They are hidden, because they may give away the solution. */
 const setupCommandCount = (): number => useLesson.getState().lesson?.before.length ?? 0;
@@ -42,7 +42,8 @@ function follow({ model: { inputs, outputs } }: WorldState): void {
   seenInputs = inputs;
   showReopened(inputs, outputs);
   const first = Math.max(kept, setupCommandCount());
-  for (const [index, { input }] of inputs.entries()) if (index >= first && input.type === 'kubectl') show(index, input, outputs);
+  for (const [index, { input, disabled }] of inputs.entries())
+    if (index >= first && !disabled && input.type === 'kubectl') show(index, input, outputs);
 }
 
 /** An input in the past discards the results after it. Their commands run again, so the printed results are struck out. */
