@@ -18,6 +18,7 @@ import { currentContext, currentRecord, record } from './progress.ts';
 import { noteFinished } from './review/store.ts';
 import { FINISHED, type LessonState, TASK_START, setLessonInAddress, useLesson } from './state.ts';
 import { editClusterAddress } from '../state/address.ts';
+import { anchor } from '../state/clusters/solved-moments.ts';
 
 export const finishedLessons = (): ReadonlySet<string> => new Set(readStored(FINISHED)?.split(' '));
 
@@ -197,7 +198,7 @@ function showCheck({ lastCheck, solvedAt }: TaskPlayback): void {
 function showSolved(solvedAt: Moment | undefined): void {
   const { solved, prediction } = useLesson.getState();
   if (!solvedAt || solved || prediction) return;
-  record({ solvedAt });
+  record({ solvedAt: anchor(solvedAt, useWorld.getState().model.inputs) });
   useLesson.setState({ solved: true });
 }
 

@@ -5,12 +5,15 @@ import { saveLessonProgress } from '../state/clusters/open.ts';
 import { type TaskContext, contextOf } from './goals/check.ts';
 import type { Lesson } from './lesson.ts';
 import { useLesson } from './state.ts';
+import { locateRecords } from '../state/clusters/solved-moments.ts';
+import { useWorld } from '../state/store.ts';
 
 const records = (): readonly TaskRecord[] => useCluster.getState().info?.lesson?.records ?? [];
 
 export const currentRecord = (): TaskRecord => records()[useLesson.getState().at] ?? {};
 
-export const currentContext = (lesson: Lesson): TaskContext => contextOf(lesson, records(), useLesson.getState().at);
+export const currentContext = (lesson: Lesson): TaskContext =>
+  contextOf(lesson, locateRecords(records(), useWorld.getState().model.inputs), useLesson.getState().at);
 
 /** Changes the record of the current task. */
 export function record(change: TaskRecord): void {

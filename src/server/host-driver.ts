@@ -15,11 +15,12 @@ export function hostDriver(): ClusterDriver {
   }
   const open: ClusterDriver['open'] = async (config, session) => {
     try {
-      host = new WorldHost(config, session);
+      host = new WorldHost(config);
+      const divergence = session && host.restore(session);
+      return { ...host.fullUpdate(), ...(divergence && { divergence }) };
     } catch (error) {
       throw error instanceof OptionError ? new WorldFailure({ type: 'failure', what: 'crashed', detail: error.message }) : error;
     }
-    return host.fullUpdate();
   };
   return {
     open,

@@ -26,6 +26,8 @@ export default {
   unconfirmed: 'Claims task {{task}}, but the replay does not reach its goal.',
   unrecorded:
     'Task {{task}} has no record, so it and later tasks are not counted. This happens when a link opens a lesson midway. Open the attempt to see the work.',
+  unverified:
+    'Could not verify task {{task}}: the replay differs from what the student saw, so there is no total. Open the attempt and mark the rest yourself.',
   opened: 'This is a copy of {{name}}’s cluster. Yours is in My clusters.',
   backToMarks: 'Back to the marks',
   columns: {
@@ -45,6 +47,7 @@ export default {
     unsolved: 'Task {{task}}: not solved',
     unconfirmed: 'Task {{task}}: claimed, but not confirmed by the replay',
     unrecorded: 'Task {{task}}: not counted, because a record is missing',
+    unverified: 'Task {{task}}: could not be verified',
     unmarked: 'Task {{task}}: only asks to look, so it is not marked',
   },
   problems: {

@@ -24,6 +24,7 @@ export default {
   legend: '点击姓名可打开该学生的集群，点击任务可查看完成它的那一刻。提示、代做和答错的次数以学生浏览器的记录为准。',
   unconfirmed: '声称完成了任务 {{task}}，但重放并未达到目标。',
   unrecorded: '任务 {{task}} 没有作答记录，因此它和之后的任务都未计分。通过链接从中途进入课程时会出现这种情况。可以打开这份作答查看过程。',
+  unverified: '无法核实任务 {{task}}：重放结果与学生当时看到的不同，因此不给出总分。请打开这份作答，自行批改其余任务。',
   opened: '这是 {{name}} 的集群副本。你自己的集群在“我的集群”里。',
   backToMarks: '返回成绩表',
   columns: {
@@ -43,6 +44,7 @@ export default {
     unsolved: '任务 {{task}}：未完成',
     unconfirmed: '任务 {{task}}：声称完成，但重放未能证实',
     unrecorded: '任务 {{task}}：缺少作答记录，未计分',
+    unverified: '任务 {{task}}：无法核实',
     unmarked: '任务 {{task}}：只需观察，不计分',
   },
   problems: {

@@ -5,6 +5,8 @@ import { solveLesson } from '../run/solve.ts';
 import { type Attempt, formatAttempt, isAttempt, readAttempt } from './attempt.ts';
 import { type ClosableDriver, Marker, TIME_LIMIT_S } from './marker.ts';
 import { WorldFailure } from '../../state/worker-client.ts';
+import { anchorProgress } from '../../state/clusters/solved-moments.ts';
+import { changeSimulator } from '../../testing/compat/change-simulator.ts';
 
 const lesson = parseLesson(`
 id: scale
@@ -43,6 +45,22 @@ test('confirms each goal at its own moment, and counts the help', async () => {
 test('an attempt that only claims success fails', async () => {
   const claimed = withSession({ inputs: honest.session.inputs.slice(0, 1) });
   expect(await marker.mark(claimed)).toMatchObject({ tasks: ['unmarked', 'unconfirmed', 'unconfirmed'], solved: 0 });
+});
+
+test('a task whose replay differs from the student’s run is reported as not verified', async () => {
+  const input = { type: 'kubectl', args: ['scale', 'deployment', 'renamed', '--replicas=2'], files: [] } as const;
+  const inputs = honest.session.inputs.map((each, index) => (index === 2 ? { ...each, input } : each));
+  expect(await marker.mark(withSession({ inputs }))).toMatchObject({ tasks: ['unmarked', 'solved', 'unverified'] });
+});
+
+test('an attempt keeps its marks after a changed simulator has opened and saved it', async () => {
+  const progress = anchorProgress(honest.progress, honest.session.inputs);
+  changeSimulator();
+  const driver = hostDriver();
+  await driver.open(honest.session.config, honest.session);
+  const handedIn = await readAttempt(new Blob([formatAttempt({ ...honest, progress, session: await driver.save() })]));
+  expect(handedIn).toMatchObject({ progress: { records: [{}, { solvedAt: { after: { input: 1, us: 15_000_000 } } }, {}] } });
+  expect(await new Marker(lesson, newDriver).mark(handedIn as Attempt)).toMatchObject({ solved: 2 });
 });
 
 test('a task that a link skipped is not reported as a false claim', async () => {

@@ -13,6 +13,8 @@ import { isNotDownloaded } from '../../state/worker-client.ts';
 /** A replay could not get this far within the time limit, so such a file is rejected immediately. */
 const POSITION_MAX = 20_000_000;
 const CLOCK_MAX_US = 7 * 24 * 3_600_000_000;
+/** The most by which two releases may differ in the time of the same message. */
+const DRIFT_US = 10_000_000;
 export const TIME_LIMIT_S = 60;
 
 export type MarkProblem = FileProblem | 'otherLesson' | 'otherCluster' | 'tooLong' | 'notReplayed' | 'notDownloaded' | 'stopped';
@@ -20,8 +22,9 @@ export type MarkProblem = FileProblem | 'otherLesson' | 'otherCluster' | 'tooLon
 /**
  * `unconfirmed`: the attempt claims a solution that the replay does not confirm. `unrecorded`: this task or an earlier one was passed
  * without a record, as by a link to a later task. `unmarked`: a replay cannot verify this kind of task.
+ * `unverified`: the replay differs from the student's run, so it says nothing about the task.
  */
-export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked';
+export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked' | 'unverified';
 
 /** One mark can be earned for a task, or for each item if the task has a checklist. Both are indexes. */
 export interface MarkPlace {
@@ -34,6 +37,7 @@ export interface Marks {
   readonly places: readonly MarkPlace[];
   /** Indexed like `places`. */
   readonly tasks: readonly TaskMark[];
+  /** If a task is `unverified`, this is only a lower bound, and must not be shown as the mark. */
   readonly solved: number;
   readonly outOf: number;
   /** A replay cannot verify these three, so they are taken from the student's file. */
@@ -66,14 +70,18 @@ function isEndless({ inputs, position, nowUs, savedAt }: SavedSession): boolean 
   return moments.some((moment) => moment.position > POSITION_MAX || moment.atUs > CLOCK_MAX_US);
 }
 
-/** Whether the set-up steps ran no earlier than in the reference. An early step would find a different state and might fail. */
-function followsSetUp({ inputs }: SavedSession, reference: SavedSession): boolean {
-  return reference.inputs.every(({ atUs }, index) => (inputs[index]?.atUs ?? -1) >= atUs && !inputs[index]?.disabled);
+/** Whether a step of the set-up claims the history that it has in the reference, but a much earlier time. No simulator records that. */
+function isBackdated({ inputs }: SavedSession, reference: SavedSession): boolean {
+  return reference.inputs.some(
+    ({ fingerprint, atUs }, index) => inputs[index]?.fingerprint === fingerprint && (inputs[index]?.atUs ?? 0) < atUs - DRIFT_US,
+  );
 }
+
+export const isVerified = ({ tasks }: Marks): boolean => !tasks.includes('unverified');
 
 const isRecorded = (record: TaskRecord): boolean => Object.keys(record).length > 0;
 
-function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items }: Marked): Marks {
+function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, isUnverified }: Marked): Marks {
   const { tasks } = lesson;
   const places = placesOf(lesson);
   const records = progress.records?.slice(0, tasks.length) ?? [];
@@ -82,7 +90,9 @@ function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items }: Marke
   const marks = places.map(({ task: index, item = -1 }): TaskMark => {
     if (tasks[index]?.kind === 'look') return 'unmarked';
     if (solved[index] || (index === solved.indexOf(false) && items?.[item])) return 'solved';
-    return index < progress.task || records[index]?.solvedAt ? unproven : 'unsolved';
+    const isClaimed = index < progress.task || records[index]?.solvedAt !== undefined;
+    if (isUnverified && (isClaimed || index === solved.indexOf(false))) return 'unverified';
+    return isClaimed ? unproven : 'unsolved';
   });
   const wrong = tasks.flatMap((task, index) =>
     task.kind === 'question' ? (records[index]?.choices ?? []).filter((choice) => !task.options[choice]?.right) : [],
@@ -144,15 +154,8 @@ export class Marker {
     if (!this.references.has(key)) await setUp(lesson, driver);
     const reference = this.references.get(key) ?? (await driver.save());
     this.references.set(key, reference);
-    if (!followsSetUp(attempt.session, reference)) return 'otherCluster';
-    // Before the set-up has taken effect, a goal such as "every pod is ready" may hold without any work.
-    const { position, nowUs } = reference;
-    const endsEarly = Math.max(attempt.session.nowUs, attempt.session.inputs.at(-1)?.atUs ?? 0) < nowUs;
-    const session = endsEarly ? { ...attempt.session, position, nowUs } : attempt.session;
-    const records = attempt.progress.records?.map(({ solvedAt, ...record }) =>
-      solvedAt && solvedAt.atUs >= nowUs && solvedAt.position >= position ? { ...record, solvedAt } : record,
-    );
-    const marked = await markSession(lesson, session, { ...attempt.progress, records }, driver);
+    if (isBackdated(attempt.session, reference)) return 'otherCluster';
+    const marked = await markSession(lesson, attempt.session, attempt.progress, driver, reference);
     return marked.matchesLesson ? marksOf(lesson, attempt, marked) : 'otherCluster';
   }
 }

@@ -4,12 +4,16 @@ import type { LessonProgress, Moment, TaskRecord } from '../../state/clusters/cl
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
-import { type Lesson, inputOf } from '../lesson.ts';
+import { type Deed, type Lesson, inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from './driver.ts';
 import { sortedJson } from '../../base/sorted-json.ts';
+import { anchorProgress, locateRecords } from '../../state/clusters/solved-moments.ts';
 
 /** How far past the end of a session a claimed moment may be and still be checked. */
 const LATEST_US = 3_600_000_000;
+
+/** In a changed simulator a goal may be reached a little later or earlier, so these distances from a claimed moment are also checked. */
+const NEARBY_US = [100_000, 1_000_000, 2_000_000, -100_000, -1_000_000];
 
 export interface Marked {
   /** Whether the session has the lesson's cluster and set-up. If not, no task counts. */
@@ -18,6 +22,8 @@ export interface Marked {
   readonly solved: readonly boolean[];
   /** If the first unsolved task has a checklist: whether each item holds at the end of the session. */
   readonly items?: readonly boolean[];
+  /** The replay differs from the student's run, so the first unsolved task may have been solved there. */
+  readonly isUnverified?: true;
 }
 
 /** A session from an earlier release may lack options that are now set by default. */
@@ -30,15 +36,24 @@ function isLessonCluster(config: WorldConfig, wanted: WorldConfig): boolean {
 function matches(lesson: Lesson, { config, inputs }: SavedSession): boolean {
   return (
     isLessonCluster(config, lesson.config) &&
-    lesson.before.every((act, index) => sortedJson(inputs[index]?.input) === sortedJson(inputOf(act, lesson.files)))
+    lesson.before.every(
+      (act, index) => !inputs[index]?.disabled && sortedJson(inputs[index]?.input) === sortedJson(inputOf(act, lesson.files)),
+    )
   );
 }
 
-const isBefore = (a: Moment, b: Moment): boolean => a.position < b.position;
+/** A place in the replay. Without a time, it is the moment of that delivery. */
+interface Target {
+  readonly position: number;
+  readonly atUs?: number;
+}
 
-async function goTo({ position, atUs }: Moment, driver: ClusterDriver): Promise<void> {
-  const update = await driver.update({ type: 'seek', to: { position } });
-  if (update.nowUs < atUs) await driver.update({ type: 'seek', to: { timeUs: atUs } });
+const isBefore = (a: Target, b: Moment): boolean => (a.atUs === undefined || a.atUs === b.atUs ? a.position < b.position : a.atUs < b.atUs);
+
+/** The time decides. The position chooses among the deliveries at that time. */
+async function goTo({ position, atUs }: Target, driver: ClusterDriver): Promise<void> {
+  const { nowUs } = await driver.update({ type: 'seek', to: { position } });
+  if (atUs !== undefined && nowUs !== atUs) await driver.update({ type: 'seek', to: { timeUs: atUs } });
 }
 
 /** Returns the end of the set-up. Before it, a goal such as "no pod is failing" would hold without any work. */
@@ -47,47 +62,109 @@ async function startOf({ before }: Lesson, { inputs }: SavedSession, end: Moment
   if (first) return first;
   const last = inputs.at(-1);
   if (!last) return end;
-  await goTo({ position: last.position, atUs: 0 }, driver);
+  await goTo({ position: last.position }, driver);
   const { position, nowUs } = await settle(driver);
   return { position, atUs: nowUs };
+}
+
+interface Replayed {
+  /** The session with the positions and times of this simulator. */
+  readonly session: SavedSession;
+  readonly start: Moment;
+  readonly end: Moment;
+  /** Whether the simulator sent the same messages as the student's. */
+  readonly isExact: boolean;
+  /** Whether the workloads, or the success of a command, differ from the student's. */
+  readonly hasDiverged: boolean;
+}
+
+function historyOf({ inputs, position }: SavedSession): string {
+  return [position, ...inputs.flatMap((input) => [input.position, input.atUs, input.fingerprint])].join();
+}
+
+async function replay(lesson: Lesson, saved: SavedSession, driver: ClusterDriver): Promise<Replayed> {
+  const opened = await driver.open(saved.config, saved);
+  const session = await driver.save();
+  // The student may have gone back in time before saving, so a task may have been solved after the playhead.
+  const end: Moment = { position: opened.endPosition, atUs: opened.endUs };
+  const hasDiverged = opened.divergence !== undefined;
+  const isExact = !hasDiverged && historyOf(session) === historyOf(saved);
+  return { session, start: await startOf(lesson, session, end, driver), end, isExact, hasDiverged };
+}
+
+/**
+ * Whether the set-up had its effect. One that was quicker than the reference may come from another release, so it counts if the same
+ * commands succeeded and the first task was still to be done.
+ */
+async function isSetUp(lesson: Lesson, { session, start }: Replayed, reference: SavedSession, driver: ClusterDriver): Promise<boolean> {
+  const steps = session.inputs.slice(0, lesson.before.length);
+  if (start.atUs >= reference.nowUs && steps.every(({ atUs }, index) => atUs >= (reference.inputs[index]?.atUs ?? 0))) return true;
+  const failsOnlyHere = (index: number): boolean => session.failed?.includes(index) === true && !reference.failed?.includes(index);
+  if (steps.some(({ skipped }, index) => skipped === true || failsOnlyHere(index))) return false;
+  const first = lesson.tasks.find((task) => task.kind === 'deed');
+  if (!first || first.solution.length === 0) return true;
+  await goTo({ position: start.position - 1 }, driver);
+  return !(await checkTask(first, driver, contextOf(lesson, [], 0))).holds;
 }
 
 /**
  * Returns the moments to check. A seek also delivers the inputs at its position, which may undo the goal, so the previous moment is
  * included.
  */
-function momentsNear(claimed: Moment | undefined, { inputs }: SavedSession, end: Moment): readonly Moment[] {
+function momentsNear(claimed: Moment | undefined, { session, end, isExact }: Replayed): readonly Target[] {
   if (!claimed || claimed.atUs > end.atUs + LATEST_US) return [];
-  return inputs.some(({ position }) => position === claimed.position) ? [{ position: claimed.position - 1, atUs: 0 }, claimed] : [claimed];
+  const { position, atUs } = claimed;
+  const isAtInput = session.inputs.some((input) => input.position === position && (isExact || input.atUs === atUs));
+  const nearby = isExact ? [] : NEARBY_US.map((us) => ({ position, atUs: atUs + us }));
+  return [...(isAtInput ? [{ position: position - 1 }] : []), claimed, ...nearby];
 }
 
-export async function markSession(lesson: Lesson, session: SavedSession, progress: LessonProgress, driver: ClusterDriver): Promise<Marked> {
+/** Whether a difference in the replay may be the reason why a goal does not hold. It cannot be if the student did nothing. */
+function isInDoubt(task: Deed, isClaimed: boolean, { session, start, isExact, hasDiverged }: Replayed): boolean {
+  const wasTried = task.solution.length === 0 || session.inputs.some(({ position }) => position >= start.position);
+  return wasTried && (isClaimed ? !isExact : hasDiverged && task.checklist !== undefined);
+}
+
+/** `reference` is the session at the end of the lesson's set-up in this simulator. */
+export async function markSession(
+  lesson: Lesson,
+  saved: SavedSession,
+  progress: LessonProgress,
+  driver: ClusterDriver,
+  reference?: SavedSession,
+): Promise<Marked> {
   const solved = lesson.tasks.map(() => false);
-  if (!matches(lesson, session)) return { matchesLesson: false, solved };
-  const opened = await driver.open(session.config, session);
-  const claimed = progress.records ?? [];
-  // The student may have gone back in time before saving, so a task may have been solved after the playhead.
-  const end: Moment = { position: opened.endPosition, atUs: opened.endUs };
-  let earliest = await startOf(lesson, session, end, driver);
+  if (!matches(lesson, saved)) return { matchesLesson: false, solved };
+  const replayed = await replay(lesson, saved, driver);
+  if (reference && !(await isSetUp(lesson, replayed, reference, driver)))
+    return replayed.isExact ? { matchesLesson: false, solved } : { matchesLesson: true, solved, isUnverified: true };
+  const claimed = locateRecords(anchorProgress(progress, saved.inputs).records ?? [], replayed.session.inputs);
+  let earliest = replayed.start;
   const verified: TaskRecord[] = [];
-  let items: Marked['items'];
   for (const [index, task] of lesson.tasks.entries()) {
     const { solvedAt, answer, choices } = claimed[index] ?? {};
+    const isClaimed = solvedAt !== undefined || progress.task > index;
     verified.push({ answer });
-    if (task.kind === 'question') solved[index] = task.options[choices?.at(-1) ?? -1]?.right === true;
-    // A `look` task leaves no trace in the session, so trust the recorded progress.
-    else if (task.kind === 'look') solved[index] = solvedAt !== undefined || progress.task > index;
-    else {
-      for (const moment of [...momentsNear(solvedAt, session, end), end]) {
-        await goTo(isBefore(moment, earliest) ? earliest : moment, driver);
-        const { holds, at, items: checks } = await checkTask(task, driver, contextOf(lesson, verified, index));
-        items = holds || checks.length === 0 ? undefined : checks.map((item) => item.holds);
-        if (!holds) continue;
-        [solved[index], verified[index], earliest] = [true, { answer, solvedAt: at }, at];
-        break;
-      }
+    if (task.kind !== 'deed') {
+      // A `look` task leaves no trace in the session, so trust the recorded progress.
+      solved[index] = task.kind === 'look' ? isClaimed : task.options[choices?.at(-1) ?? -1]?.right === true;
+      if (solved[index]) continue;
+      break;
     }
-    if (!solved[index]) break;
+    let items: readonly boolean[] = [];
+    for (const moment of [...momentsNear(solvedAt, replayed), replayed.end]) {
+      await goTo(isBefore(moment, earliest) ? earliest : moment, driver);
+      const check = await checkTask(task, driver, contextOf(lesson, verified, index));
+      items = check.items.map(({ holds }) => holds);
+      if (!check.holds) continue;
+      solved[index] = true;
+      verified[index] = { answer, solvedAt: check.at };
+      earliest = check.at;
+      break;
+    }
+    if (solved[index]) continue;
+    const isUnverified = isInDoubt(task, isClaimed, replayed);
+    return { matchesLesson: true, solved, ...(items.length > 0 && { items }), ...(isUnverified && { isUnverified }) };
   }
-  return { matchesLesson: true, solved, ...(items && { items }) };
+  return { matchesLesson: true, solved };
 }

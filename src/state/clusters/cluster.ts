@@ -5,6 +5,12 @@ export interface Moment {
   readonly atUs: number;
 }
 
+/** The moment at which a task was solved. Positions change with the simulator, so read it through `locate` in solved-moments.ts. */
+export interface SolvedMoment extends Moment {
+  /** The index of the last input before it, or -1, and the virtual time since that input. Earlier releases did not record this. */
+  readonly after?: { readonly input: number; readonly us: number };
+}
+
 /** The student's progress in one task of a lesson. */
 export interface TaskRecord {
   /** How many different hints were shown. */
@@ -16,7 +22,7 @@ export interface TaskRecord {
   readonly answer?: string;
   /** The option chosen in each prediction, or -1 if the question was not asked. */
   readonly predictions?: readonly number[];
-  readonly solvedAt?: Moment;
+  readonly solvedAt?: SolvedMoment;
 }
 
 export interface LessonProgress {

@@ -14,6 +14,7 @@ import {
   v1OwnKey,
   validSession,
 } from './schema.ts';
+import { anchorProgress } from './solved-moments.ts';
 
 /** A cluster in this tab's memory. Only the library changes it. */
 export interface Cluster {
@@ -97,7 +98,7 @@ export class ClusterLibrary {
     return this.read(undefined, async (transaction) => {
       const info = (await transaction.objectStore('clusters').get(id)) ?? (await listAll(transaction)).find((each) => each.id === id);
       const session = info && validSession(await transaction.objectStore('sessions').get(id));
-      return info && session && { info, session, config: session.config };
+      return info && session && { info: withAnchors(info, session), session, config: session.config };
     });
   }
 
@@ -126,7 +127,7 @@ export class ClusterLibrary {
 
   /** Stores the session of a link or a file as a new cluster. Viewing it is not a change. */
   add(session: SavedSession, about: NewCluster): Cluster {
-    const cluster = this.create(session.config, about);
+    const cluster = this.create(session.config, withAnchors(about, session));
     void this.update(cluster, 'content', { session });
     return cluster;
   }
@@ -137,7 +138,8 @@ export class ClusterLibrary {
     const contentOf = (saved: SavedSession | undefined, { lesson }: NewCluster): string =>
       JSON.stringify([saved?.config, saved?.inputs, saved?.demo, lesson]);
     const isUnchangedLink = open?.info.origin === 'link' && open.info.changeOrder === 0;
-    if (!isUnchangedLink || contentOf(open.session, open.info) !== contentOf(session, about)) return this.add(session, about);
+    if (!isUnchangedLink || contentOf(open.session, open.info) !== contentOf(session, withAnchors(about, session)))
+      return this.add(session, about);
     void this.update(open, 'playhead', { session });
     return open;
   }
@@ -270,6 +272,10 @@ export class ClusterLibrary {
   }
 }
 
+function withAnchors<T extends NewCluster>(about: T, { inputs }: SavedSession): T {
+  return about.lesson ? { ...about, lesson: anchorProgress(about.lesson, inputs) } : about;
+}
+
 /** A lesson that is still being set up starts again after a reload. */
 const isStorable = ({ info, session }: Cluster): boolean => session !== undefined && info.lesson?.task !== PREPARING;
 
@@ -294,7 +300,8 @@ async function store(
   let record: ClusterInfo;
   if (change === 'playhead') {
     if (!existing || !isOurs) return undefined;
-    record = { ...existing, summary: info.summary };
+    // The session may have new positions, so the anchors that were added to the lesson's records are stored with it.
+    record = { ...existing, summary: info.summary, ...(info.lesson && { lesson: info.lesson }) };
   } else {
     const next = nextCounters(await clusters.getAll());
     const base: ClusterInfo =

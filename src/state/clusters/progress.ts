@@ -1,22 +1,31 @@
 // Validates lesson progress from a file or a link. Invalid parts are dropped.
 import { isObject } from '../../base/is-object.ts';
-import type { LessonProgress, TaskRecord } from './cluster.ts';
+import type { LessonProgress, SolvedMoment, TaskRecord } from './cluster.ts';
 
 const RECORDS_MAX = 100;
 const isCount = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value >= 0;
 const isNumbers = (value: unknown): value is readonly number[] => Array.isArray(value) && value.every(Number.isInteger);
 
+function checkMoment(value: unknown): SolvedMoment | undefined {
+  if (!isObject(value)) return undefined;
+  const { position, atUs, after } = value;
+  if (!isCount(position) || !isCount(atUs)) return undefined;
+  const { input, us } = isObject(after) ? after : { input: undefined, us: undefined };
+  const isAnchored = typeof input === 'number' && Number.isInteger(input) && input >= -1 && isCount(us);
+  return { position, atUs, ...(isAnchored && { after: { input, us } }) };
+}
+
 function checkRecord(value: unknown): TaskRecord {
   if (!isObject(value)) return {};
-  const { hints, solutionShown, choices, answer, predictions, solvedAt } = value;
-  const { position, atUs } = isObject(solvedAt) ? solvedAt : { position: undefined, atUs: undefined };
+  const { hints, solutionShown, choices, answer, predictions } = value;
+  const solvedAt = checkMoment(value['solvedAt']);
   return {
     ...(isCount(hints) && { hints }),
     ...(solutionShown === true && { solutionShown }),
     ...(isNumbers(choices) && { choices }),
     ...(typeof answer === 'string' && { answer }),
     ...(isNumbers(predictions) && { predictions }),
-    ...(isCount(position) && isCount(atUs) && { solvedAt: { position, atUs } }),
+    ...(solvedAt && { solvedAt }),
   };
 }
 

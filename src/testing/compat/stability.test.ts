@@ -1,47 +1,11 @@
 // Format 2 sessions must survive a release that adds unrelated components, boot objects or messages.
-import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { ApiObject } from '../../sim/api/meta.ts';
-import { clusterActor } from '../../sim/cluster.ts';
-import { CLUSTER } from '../../sim/wire/actors.ts';
-import type { Actor } from '../../sim/kernel/actor.ts';
-import { kubelet } from '../../sim/node/kubelet/kubelet.ts';
-import { schedulerActor } from '../../sim/scheduler/actor.ts';
+import { describe, expect, it } from 'vitest';
 import { configOf, withCurrentDefaults } from '../../state/config.ts';
 import { WorldHost } from '../../worker/host.ts';
 import { SCENARIOS, playScenario } from './scenarios.ts';
 import { kubectlLines } from './summary.ts';
 import type { SavedSession, UserInput, WorldConfig } from '../../protocol/index.ts';
-
-afterEach(() => {
-  vi.restoreAllMocks();
-});
-
-const EXTRA_COMPONENT = `${CLUSTER}/extra`;
-const WRITE_EVERY_US = 1_700_000;
-
-const configMap = (name: string): ApiObject => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace: 'kube-system', name } });
-
-/** Adds objects at boot, a component that keeps writing to the API server, and a message after every watch event. */
-function changeSimulator(): void {
-  const receive = clusterActor.receive.bind(clusterActor);
-  vi.spyOn(clusterActor, 'receive').mockImplementation((state, message, ctx) => {
-    if (message.type === 'boot') {
-      ctx.spawn(EXTRA_COMPONENT);
-      return receive(state, { ...message, addons: [...(message.addons ?? []), ...['one', 'two', 'three'].map(configMap)] }, ctx);
-    }
-    if (message.type !== 'start' || ctx.self !== EXTRA_COMPONENT) return receive(state, message, ctx);
-    ctx.after(WRITE_EVERY_US, message);
-    // Start writing only after boot, because boot ends only when the cluster is idle.
-    if (ctx.nowUs > 30_000_000) receive(state, { type: 'install', object: configMap(`extra-${ctx.nowUs}`) }, ctx);
-  });
-  for (const actor of [kubelet, schedulerActor] as readonly Actor[]) {
-    const own = actor.receive.bind(actor);
-    vi.spyOn(actor, 'receive').mockImplementation((state, message, ctx) => {
-      if (message.type === 'watch-event') ctx.send(CLUSTER, { type: 'start' });
-      own(state, message, ctx);
-    });
-  }
-}
+import { changeSimulator } from './change-simulator.ts';
 
 const GENERATED =
   '{.kind} {.metadata.name} {.metadata.uid} {.spec.nodeName} {.status.phase} {.status.podIP} {.spec.clusterIP} {.spec.ports[*].nodePort} {.spec.volumes[*].name} {.spec.csi.volumeHandle} {.status.containerStatuses[*].containerID}';

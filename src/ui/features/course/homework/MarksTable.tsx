@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Marks, TaskMark } from '../../../../lessons/homework/marker.ts';
+import { type Marks, type TaskMark, isVerified } from '../../../../lessons/homework/marker.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { Icon, type IconName } from '../../../kit/Icon.tsx';
 import styles from './Homework.module.css';
@@ -12,6 +12,7 @@ const ICONS: Readonly<Record<TaskMark, IconName>> = {
   unsolved: 'close',
   unconfirmed: 'alert',
   unrecorded: 'alert',
+  unverified: 'help',
   unmarked: 'minus',
 };
 
@@ -63,7 +64,7 @@ const MarksRow = memo(function MarksRow({ row }: { readonly row: Row }): React.J
       {marks ? (
         <>
           <td className={styles['score']} data-testid="mark-solved">
-            {marks.solved} / {marks.outOf}
+            {isVerified(marks) ? marks.solved : '?'} / {marks.outOf}
           </td>
           <td>
             <TaskMarks row={row} marks={marks} />

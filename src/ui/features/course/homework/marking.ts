@@ -17,6 +17,7 @@ import { useWorld, world } from '../../../../state/store.ts';
 import { closeLessonMenu, openLessonMenu } from '../../../actions/course-menu.ts';
 import { MAX_FILES, type PickedFile } from '../../../actions/files/read-files.ts';
 import { notify } from '../../../kit/notices.ts';
+import { anchor, locate } from '../../../../state/clusters/solved-moments.ts';
 
 export interface Row {
   /** Attempts are read again when they are needed, so that a large folder does not fill the memory. */
@@ -158,7 +159,9 @@ export async function openRow(row: Row, task?: number): Promise<void> {
   if (typeof attempt === 'string') return notify(t('problems.unreadable'), { kind: 'problem' });
   if (!(await openCopy(row, attempt))) return;
   const solvedAt = task === undefined ? undefined : attempt.progress.records?.[task]?.solvedAt;
-  const position = solvedAt?.position ?? attempt.session.position;
-  if (position !== useWorld.getState().model.position) await world.seek({ position });
+  const { inputs, position, nowUs } = attempt.session;
+  const moment = locate(anchor(solvedAt ?? { position, atUs: nowUs }, inputs), useWorld.getState().model.inputs);
+  if (moment.position !== useWorld.getState().model.position) await world.seek({ position: moment.position });
+  if (moment.atUs !== useWorld.getState().model.nowUs) await world.seek({ timeUs: moment.atUs });
   notify(t('opened', { name: row.name }), { action: { label: t('backToMarks'), run: () => openLessonMenu('homework') } });
 }

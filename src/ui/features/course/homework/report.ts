@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { ATTEMPT_MAX_MB } from '../../../../lessons/homework/attempt.ts';
 import { formatCsv } from '../../../../lessons/homework/csv.ts';
-import { type MarkPlace, TIME_LIMIT_S, marksAvailable, placesOf } from '../../../../lessons/homework/marker.ts';
+import { type MarkPlace, TIME_LIMIT_S, isVerified, marksAvailable, placesOf } from '../../../../lessons/homework/marker.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { downloadText } from '../../../actions/files/download.ts';
 import type { Row } from './marking.ts';
@@ -18,7 +18,7 @@ export function remarkOf({ result, lessonId }: Row): string {
   if (result === undefined) return t('waiting');
   if (typeof result === 'string')
     return t(`problems.${result}`, { replace: { megabytes: ATTEMPT_MAX_MB, seconds: TIME_LIMIT_S, id: lessonId?.slice(0, 60) } });
-  const mark = result.tasks.includes('unrecorded') ? 'unrecorded' : 'unconfirmed';
+  const mark = result.tasks.find((each) => each === 'unverified' || each === 'unrecorded') ?? 'unconfirmed';
   const first = result.places[result.tasks.indexOf(mark)];
   return first ? t(mark, { task: numberOf(first) }) : '';
 }
@@ -38,10 +38,11 @@ export function downloadMarks(lesson: Lesson, rows: readonly Row[]): void {
     const marks = typeof row.result === 'object' ? row.result : undefined;
     const tasks = numbers.map((number) => {
       const mark = marks?.tasks[marks.places.map(numberOf).indexOf(number)] ?? 'unmarked';
-      return mark === 'unmarked' ? '' : Number(mark === 'solved');
+      return mark === 'unmarked' || mark === 'unverified' ? '' : Number(mark === 'solved');
     });
     const help = HELP_COLUMNS.map((column) => marks?.[column] ?? '');
-    return [row.name, row.file.path, marks?.solved ?? '', marks?.outOf ?? marksAvailable(lesson), ...help, ...tasks, remarkOf(row)];
+    const solved = marks && isVerified(marks) ? marks.solved : '';
+    return [row.name, row.file.path, solved, marks?.outOf ?? marksAvailable(lesson), ...help, ...tasks, remarkOf(row)];
   });
   downloadText(`${lesson.id}-marks.csv`, formatCsv([head, ...lines]));
 }

@@ -1,0 +1,4 @@
+import { lessonFor } from '../../lessons/lookup.ts';
+import { isInSample, testRecordings } from './corpus-suite.ts';
+
+testRecordings((recording) => !isInSample(recording), lessonFor);

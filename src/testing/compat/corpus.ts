@@ -1,0 +1,33 @@
+// The work that each released commit saved with its own code, and the results that it gave. record/main.ts writes it.
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Marks } from '../../lessons/homework/marker.ts';
+
+export interface Recording {
+  readonly name: string;
+  /** A recording has either the text of a hand-in, or a link without its origin. */
+  readonly attempt?: string;
+  readonly link?: string;
+  readonly marks?: Partial<Pick<Marks, 'tasks' | 'solved' | 'outOf'>>;
+  /** The result of `describeObjects` at the saved playhead. */
+  readonly objects: readonly string[];
+  /** The output of commands that ran after saving. They show files and containers, which are not API objects. */
+  readonly outputs?: readonly (readonly [command: readonly string[], stdout: string])[];
+}
+
+const FOLDER = new URL('releases/', import.meta.url);
+const EXTENSION = '.jsonl.gz';
+
+export const recordedCommits = (): readonly string[] => readdirSync(FOLDER).map((name) => name.slice(0, -EXTENSION.length));
+
+export function readRecordings(commit: string): readonly Recording[] {
+  const file = new URL(commit + EXTENSION, FOLDER);
+  if (!existsSync(file)) return [];
+  const lines = gunzipSync(readFileSync(file)).toString().trimEnd().split('\n');
+  return lines.map((line) => JSON.parse(line) as Recording);
+}
+
+export function addRecordings(commit: string, added: readonly Recording[]): void {
+  const lines = [...readRecordings(commit), ...added].map((recording) => `${JSON.stringify(recording)}\n`);
+  writeFileSync(new URL(commit + EXTENSION, FOLDER), gzipSync(lines.join(''), { level: 9 }));
+}
