@@ -32,7 +32,7 @@ test.each(NAMES)('%s opens whole', async (name) => {
   expect(terminal.cluster.host.restore(session)).toBeUndefined();
   for (const [command, lines] of Object.entries(expectedOf(name).outputs)) {
     const printed = (await terminal.type(command)).replace(/^Docker host: .*/, '').replaceAll(/ +/g, ' ');
-    expect(printed.split('\n').filter(Boolean), command).toEqual(lines);
+    expect([command, ...printed.split('\n').filter(Boolean)]).toEqual([command, ...lines]);
   }
 });
 

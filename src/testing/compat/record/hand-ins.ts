@@ -1,11 +1,13 @@
 // Solves the lessons of a release with its own code, and marks the hand-ins with it.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import type { ClusterDriver } from '../../../lessons/run/driver.ts';
 import type { TaskRecord } from '../../../state/clusters/cluster.ts';
 import type { Recording } from '../corpus.ts';
 import { type Release, type ReleasedCluster, clusterOf } from './release.ts';
+import type { TaskPlayback } from '../../../lessons/playback-rules.ts';
 
 const DRILLS = ['drill-1', 'drill-7', 'drill-14'];
 /** Besides each lesson with a checklist, one in this many also gets an unfinished hand-in. */
@@ -39,12 +41,16 @@ async function solve(release: Release, lesson: Lesson, cluster: ClusterDriver): 
     return progress.records ?? [];
   }
   const records: TaskRecord[] = [];
+  // `playLesson` does not report the moment at which a task was solved, so it is read from the rules that checked the goal.
+  const check = mock.method(release.TaskPlayback.prototype, 'check');
   for await (const { task } of release.playLesson(lesson, cluster)) {
     const { position, nowUs } = await cluster.save();
+    const rules = task.kind === 'deed' ? (check.mock.calls.at(-1)?.this as TaskPlayback) : undefined;
     const answer = task.kind === 'deed' ? await release.rightAnswer(task.goal, cluster) : undefined;
     if (task.kind === 'question') records.push({ choices: [task.options.findIndex(({ right }) => right)] });
-    else records.push({ answer, solvedAt: { position, atUs: nowUs } });
+    else records.push({ answer, solvedAt: rules?.solvedAt ?? { position, atUs: nowUs } });
   }
+  mock.reset();
   return records;
 }
 

@@ -17,6 +17,7 @@ import type { etcdIn } from '../../../sim/etcd/members.ts';
 import type { bareConfigOf, configOf, withEtcdMembers } from '../../../state/config.ts';
 import type { WorldHost } from '../../../worker/host.ts';
 import { describeObjects } from '../objects.ts';
+import type { TaskPlayback } from '../../../lessons/playback-rules.ts';
 
 /** The exports that the recorder uses. The first release has none of those for lesson files and hand-ins. */
 export interface Release {
@@ -33,6 +34,7 @@ export interface Release {
   readonly rightAnswer: typeof rightAnswer;
   readonly solveLesson: typeof solveLesson;
   readonly playLesson?: typeof playLesson;
+  readonly TaskPlayback: typeof TaskPlayback;
   readonly formatAttempt: typeof formatAttempt;
   readonly Marker: typeof Marker;
 }
@@ -41,7 +43,7 @@ const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 /** Each release has only some of these. */
 const MODULES = `worker/all-modules worker/host worker/documents sim/etcd/members state/config state/share view/config view/share
   lessons/lesson lessons/format/parse lessons/drills/drill lessons/goals/check lessons/run/solve lessons/run/play
-  lessons/homework/attempt lessons/homework/marker`.split(/\s+/);
+  lessons/homework/attempt lessons/homework/marker lessons/playback-rules`.split(/\s+/);
 
 export const hasHandIns = (checkout: string): boolean => existsSync(join(checkout, 'src/lessons/homework'));
 
