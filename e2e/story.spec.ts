@@ -29,11 +29,31 @@ test(
       await expectStep(page, 'submit');
       await pause(page);
       await expect(page.getByTestId('panel-editor')).toContainText('deployment.apps/web created');
+      await expect(page.getByTestId('submitted-object')).toHaveText('Deployment web');
+    },
+    'pods wait in the scheduler, and each node shows its verdict': async (page) => {
+      await stepTo(page, 'schedule');
+      await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
+      await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
+      await expectAccessible(page);
+      await page.getByTestId('verdict-node-1').click();
+      await expect(page).toHaveURL(/view=scheduling.*pod=default/);
+      await page.getByRole('tab', { name: 'Flow' }).click();
+    },
+    'one node opens, and its pod gets an address': async (page) => {
       await stepTo(page, 'network');
       await expect(page.getByTestId('rail-run')).toHaveAttribute('data-state', 'open');
       await expect(page.getByTestId('rail-plugins')).toHaveAttribute('data-state', 'active');
-      await expect(page.getByTestId('story-arrow')).toHaveCount(3);
+      await expect(page.getByTestId('story-arrow')).toHaveCount(1);
+      await expect(page.getByTestId('sandbox-address')).toContainText('10.244.');
+      await expect(page.getByTestId('sandbox-container')).toContainText('not started');
       await expectAccessible(page);
+    },
+    'the student follows another pod': async (page) => {
+      const node = await page.getByTestId('stage').getAttribute('data-open');
+      await page.getByTestId('follow-next').press('Enter');
+      await expect(page.getByTestId('stage')).not.toHaveAttribute('data-open', node ?? '');
+      await expect(page.getByTestId('sandbox-address')).toContainText('10.244.');
     },
     'Every message opens the step, and one click returns': async (page) => {
       await page.getByTestId('every-message').click();
@@ -49,6 +69,13 @@ test(
       await expect(page.getByTestId('narrator')).toContainText('Done: 3 pods are running');
       await expect(pods(page, 'Running')).toHaveCount(3);
       await expect(page.getByTestId('story-arrow')).toHaveCount(0);
+    },
+    'at rest, any pod can be opened': async (page) => {
+      await expect(page.getByTestId('open-node')).toHaveCount(0);
+      await page.getByTestId('node-node-3').getByTestId('open-pod').press('Enter');
+      await expect(page.getByTestId('node-node-3').getByTestId('sandbox-container')).toContainText('running');
+      await page.getByTestId('close-node').click();
+      await expect(page.getByTestId('open-node')).toHaveCount(0);
     },
     'the terminal does not wait for the story': async (page) => {
       await page.getByTestId('terminal-toggle').click();

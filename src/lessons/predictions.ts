@@ -28,11 +28,14 @@ const GENERAL_OUTCOMES: ReadonlySet<Prediction['before']> = new Set([
   'container_commandRuns',
 ]);
 
-export function isAbout({ before }: Pick<Prediction, 'before'>, { number, caption, rail, result }: StoryFrame): boolean {
+export function isAbout({ before }: Pick<Prediction, 'before'>, { lessonNumber, caption, rail, result }: StoryFrame): boolean {
   const stage = RAIL_STAGES.findIndex((name) => name === before);
   if (stage >= 0) return rail.states[stage] === 'active' || rail.failure?.stage === before;
   if (before === 'place' && caption.code === 'launch') return true;
-  return before === number || before === caption.code || (result !== undefined && GENERAL_OUTCOMES.has(before));
+  if (before === 'init' && caption.code === 'sidecar') return true;
+  if (before === 'start' && caption.code === 'startMany') return true;
+  if (typeof before === 'number') return before === lessonNumber;
+  return before === caption.code || (result !== undefined && GENERAL_OUTCOMES.has(before));
 }
 
 const isUnanswered = (index: number): boolean => (currentRecord().predictions?.[index] ?? UNANSWERED) === UNANSWERED;

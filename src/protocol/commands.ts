@@ -28,6 +28,8 @@ export type Command =
   | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
   /** Moves by story steps. While `playing`, commands in the terminal run ahead of the playhead. */
   | { readonly type: 'story'; readonly move: StoryMove; readonly playing: boolean }
+  /** Without moving, shows the cluster as the story has told it so far, or exactly. A `story` command implies the first, other moves the second. */
+  | { readonly type: 'show'; readonly state: 'told' | 'exact' }
   /** Plays in real time: advances virtual time by `us`, but stops after `maxMessages` foreground messages. */
   | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
   | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }

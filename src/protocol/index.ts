@@ -28,3 +28,4 @@ export * from './story.ts';
 export type * from './traffic.ts';
 export * from './update.ts';
 export type * from './control-plane.ts';
+export type * from './pod-parts.ts';

@@ -75,6 +75,12 @@ export interface ObjectSummary {
   readonly traits?: readonly string[];
   /** Set for the kinds that keep a number of pods running. */
   readonly replicas?: { readonly desired: number; readonly current: number; readonly ready: number };
+  /** The number of ready endpoints in an EndpointSlice. */
+  readonly readyEndpoints?: number;
+  /** The address of a Service's load balancer. */
+  readonly address?: string | undefined;
+  /** Set for a VolumeAttachment whose disk is attached. */
+  readonly attached?: { readonly volume: string; readonly node: string };
   /** The cluster created it for itself, like the `default` ServiceAccount or the built-in ClusterRoles. */
   readonly builtIn?: boolean;
 }

@@ -6,6 +6,7 @@ import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppTopicAnswer, AppTopicQuery } from './app-topics.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
+import type { PodPartsAnswer } from './pod-parts.ts';
 import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboard.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
@@ -37,6 +38,8 @@ export type Query =
   | DiagnosisQuery
   | DashboardQuery
   | { readonly type: 'nodeUsage'; readonly node: string }
+  /** `pod` is `namespace/name`. */
+  | { readonly type: 'podParts'; readonly pod: string }
   | DrillCausesQuery
   | ExplorerQuery
   | GameQuery
@@ -250,6 +253,7 @@ export type Answer =
   | DiagnosisAnswer
   | DashboardAnswer
   | NodeUsageAnswer
+  | PodPartsAnswer
   | DrillCausesAnswer
   | LogsAnswer
   | LoggingAnswer

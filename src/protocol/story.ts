@@ -24,6 +24,7 @@ export type WaitReason =
   | 'crashBackOff'
   | 'pullBackOff'
   | 'probe'
+  | 'preStop'
   | 'termination'
   | 'unmount'
   | 'schedule'
@@ -39,7 +40,44 @@ export interface Wait {
   readonly untilUs: number;
 }
 
-export interface StoryStep {
+/** The part of a pod that a step builds, waits for or removes. */
+export type PodPart = 'volume' | 'sandbox' | 'network' | 'init' | 'sidecar' | 'image' | 'container' | 'probe' | 'endpoint' | 'teardown';
+
+/** The user's object on its way through the API server. */
+export interface Submission {
+  readonly state: 'sent' | 'stored' | 'refused';
+  readonly kind: string;
+  readonly name: string;
+  readonly isCreation: boolean;
+  readonly isDeletion: boolean;
+  /** The number of objects, including the named one. */
+  readonly count: number;
+  /** The stage of the API server that refused it. */
+  readonly stage?: string;
+}
+
+/** The result of a scheduling attempt. `node` is empty if no node fits. */
+export interface PodDecision {
+  /** The pod's object key. */
+  readonly key: string;
+  readonly node: string;
+  readonly messageId: number;
+}
+
+/** The things that the Flow view draws for a step, besides its arrows. Pods are named by their object keys. */
+export interface StepDrawing {
+  readonly submission?: Submission | undefined;
+  /** Pods that are stored, but of which the scheduler has yet to hear. */
+  readonly unnoticed?: readonly string[];
+  readonly decisions?: readonly PodDecision[];
+  /** The pods that can be followed in this step. The first is the default. */
+  readonly pods?: readonly string[];
+  /** The followed pod's node is drawn open. */
+  readonly opensNode?: boolean;
+  readonly part?: PodPart | undefined;
+}
+
+export interface StoryStep extends StepDrawing {
   /** The step covers the deliveries at positions (fromPosition, toPosition]. */
   readonly fromPosition: number;
   readonly toPosition: number;
@@ -86,6 +124,8 @@ export interface StoryFrame {
   /** Counts from 1. The count is unknown while a large rollout is under way. */
   readonly number: number;
   readonly count: number | undefined;
+  /** The number by which lesson files name the step. Undefined for the detailed steps that they do not count. */
+  readonly lessonNumber?: number | undefined;
   /** Set on the last step, which states the outcome. */
   readonly result?: 'done' | 'problem';
   /** The message that "Why?" explains; 0 if there is none. */
@@ -99,4 +139,6 @@ export interface StoryStepAnswer {
   readonly type: 'storyStep';
   readonly position: number;
   readonly frame: StoryFrame | undefined;
+  /** The cluster at the playhead is ahead of what the step has told. */
+  readonly isAheadOfStory?: boolean;
 }

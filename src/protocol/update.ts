@@ -52,6 +52,8 @@ export interface Update extends PictureChange {
   readonly narration: Narration | undefined;
   /** Only in the reply to a `story` command. */
   readonly story?: StoryFrame | undefined;
+  /** Objects are shown in the versions that the story has told, which may be older than those at the playhead. */
+  readonly isHeldBack?: boolean;
   readonly facts: ComponentFacts;
   /** All inputs. Undefined if unchanged since the last update, because they may contain long files. */
   readonly inputs: readonly SessionInput[] | undefined;

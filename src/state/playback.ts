@@ -17,6 +17,8 @@ const STEP_HORIZON_US = 600_000_000;
 /** The travel time of one wave of arrows, and the maximum fraction of a step's duration that all waves may take. */
 const WAVE_MS = 700;
 const TRAVEL_SHARE = 0.7;
+/** The time in which an object passes the API server's stages. */
+const API_STAGES_MS = 1_800;
 
 export const captionPacer = new CaptionPacer();
 
@@ -31,7 +33,8 @@ function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { 
 /** @param durationMs how long the step is on screen; 0 while paused */
 function shownStepOf({ step, result }: StoryFrame, durationMs: number, animate: boolean): ShownStep | undefined {
   if (result || !isStory()) return undefined;
-  const travelMs = animate ? Math.min(step.waves.length * WAVE_MS, durationMs > 0 ? durationMs * TRAVEL_SHARE : Infinity) : 0;
+  const fullMs = step.submission && step.submission.state !== 'sent' ? API_STAGES_MS : step.waves.length * WAVE_MS;
+  const travelMs = animate ? Math.min(fullMs, durationMs > 0 ? durationMs * TRAVEL_SHARE : Infinity) : 0;
   return { step, startedMs: performance.now(), travelMs, durationMs };
 }
 
@@ -152,6 +155,15 @@ function showMsOf(): number {
   return mode === 'beats' ? Math.min(STEP_SHOW_MS, STEP_SHOW_MS / speed) : 120;
 }
 
+/** Shows the cluster as the story has told it so far, or exactly. */
+function showState(state: 'told' | 'exact'): void {
+  worker()
+    .update({ type: 'show', state })
+    .then((update) => commitUpdate(update, 0))
+    // Ignore the error, because the next command reports a dead worker.
+    .catch(() => undefined);
+}
+
 /** Fetches the story step that the playhead is in, without moving. It also tells the worker that the story is paused. */
 function describePlayhead(): void {
   const { model, status } = useWorld.getState();
@@ -159,10 +171,11 @@ function describePlayhead(): void {
   useWorld.setState({ isCaptionDue: isStory() });
   worker()
     .query({ type: 'storyStep' })
-    .then(({ frame, position }) => {
+    .then(({ frame, position, isAheadOfStory }) => {
       const state = useWorld.getState();
       if (state.playing || state.frame || state.model.position !== position || !frame) return;
       if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame, 0, false), flight: undefined });
+      if (isStory() && isAheadOfStory) showState('told');
     })
     // Ignore the error, because the next command reports a dead worker.
     .catch(() => undefined)
@@ -201,6 +214,7 @@ function moveStory(move: StoryMove): Promise<boolean> {
 function setLevel(level: Level): void {
   rememberLevel(level);
   useWorld.setState(({ frame }) => ({ level, story: undefined, frame: frame?.result && frame, returnPosition: undefined }));
+  if (level !== 'story' && useWorld.getState().model.isHeldBack) showState('exact');
 }
 
 /** Returns the step size to use when the caller gives none. */

@@ -31,6 +31,8 @@ export interface Model {
   readonly inputs: readonly SessionInput[];
   readonly outputs: readonly CommandOutput[];
   readonly quiet: boolean;
+  /** See `Update`. */
+  readonly isHeldBack?: boolean | undefined;
   readonly memoryPause?: MemoryPause | undefined;
   /** The keys changed by the last update, which are highlighted once. Empty after a jump. */
   readonly changed: ReadonlySet<string>;
@@ -87,6 +89,7 @@ export function applyUpdate(model: Model, update: ModelUpdate): Model {
     inputs: update.inputs ?? model.inputs,
     outputs: outputsAfter(update.full ? [] : model.outputs, update.outputs),
     quiet: update.quiet,
+    isHeldBack: update.isHeldBack,
     memoryPause: update.memoryPause,
     changed: update.full
       ? NO_KEYS

@@ -130,6 +130,9 @@ export class WorldHost {
     switch (command.type) {
       case 'story':
         return this.moveStory(command.move, command.playing);
+      case 'show':
+        this.story.show(command.state);
+        return this.update(NOTHING_MOVED);
       case 'input':
         return this.submitInput(command.input);
       case 'request':
@@ -164,7 +167,7 @@ export class WorldHost {
         if (command.query.type === 'observe') return queries.get().observeAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'forecast') return queries.get().forecastAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'nextStep') return { type: 'nextStep', step: this.story.nextStep() };
-        return queries.get().answer(this.session, this.picture, command.query);
+        return queries.get().answer(this.session, this.picture, command.query, this.story.told);
     }
   }
 
@@ -449,7 +452,8 @@ export class WorldHost {
     const endPosition = this.isAhead ? position : session.endPosition;
     const truncated = position < this.reportedPosition && session.endPosition < this.reportedPosition;
     if (truncated) this.reportedPosition = position;
-    const etcd = etcdIn(kernel);
+    const { told } = this.story;
+    const etcd = told?.etcd ?? etcdIn(kernel);
     const cluster = kernel.stateOf(CLUSTER) as ClusterState;
     const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
     const facts = componentFacts(kernel);
@@ -461,6 +465,7 @@ export class WorldHost {
           nowMs,
           (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
           (pod) => ({ standIn: runsStandIn(kernel, pod), ...(isPartlySimulated(kernel, pod) && { partlySimulated: true }) }),
+          told?.hidden,
         )
       : EMPTY_CHANGE;
     const marks = collectMarks(session, this.reportedPosition, Math.max(position, this.reportedPosition));
@@ -487,6 +492,7 @@ export class WorldHost {
       inputs: this.newInputs(),
       outputs: this.outputs(change.full),
       quiet: moved.quiet,
+      ...(told && { isHeldBack: true }),
       ...(answers.length > 0 && { answers }),
     };
   }

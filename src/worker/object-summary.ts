@@ -2,7 +2,7 @@
 import { isSystemNamespace, workloadOf } from '../base/workload.ts';
 import { versionOf } from '../catalog/images/reference.ts';
 import type { ObjectSummary } from '../protocol/index.ts';
-import type { ControllerRevision, DaemonSet, Deployment } from '../sim/api/generated/types.ts';
+import type { ControllerRevision, DaemonSet, Deployment, EndpointSlice, Service, VolumeAttachment } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { type ApiObject, controllerOf } from '../sim/api/meta.ts';
 import { type PictureKind, builtInKindOf } from './picture-kinds.ts';
@@ -25,8 +25,21 @@ export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: num
     workload: workloadOf(object),
     brief: firstCellOf(kind, object, nowMs),
     ...((kind.group === 'apps' || kind.group === '') && rolloutOf(object)),
+    ...connectionsOf(object),
     ...(isBuiltIn(object) && { builtIn: true }),
   };
+}
+
+export const readyEndpoints = (slice: EndpointSlice): number => slice.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
+
+function connectionsOf(object: ApiObject): Pick<ObjectSummary, 'readyEndpoints' | 'address' | 'attached'> {
+  const kind = builtInKindOf(object);
+  if (kind === 'EndpointSlice') return { readyEndpoints: readyEndpoints(object as EndpointSlice) };
+  if (kind === 'Service') return { address: (object as Service).status?.loadBalancer?.ingress?.[0]?.ip };
+  if (kind !== 'VolumeAttachment') return {};
+  const { metadata, spec, status } = object as VolumeAttachment;
+  const isAttached = status?.attached && !metadata.deletionTimestamp;
+  return isAttached ? { attached: { volume: spec.source.persistentVolumeName ?? '', node: spec.nodeName } } : {};
 }
 
 /** Returns the first cell after the name in the kind's kubectl table, such as READY, STATUS or TYPE. */

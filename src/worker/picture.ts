@@ -19,6 +19,7 @@ const isDrawn = ({ key }: KeyValue): boolean => !HIDDEN_RESOURCES.some((prefix) 
 /** A custom resource may have the plural of a core one. */
 const isCore = ({ group, plural }: PictureKind, resource: string): boolean => group === '' && plural === resource;
 
+type Change = Pick<EtcdEvent, 'kv'>;
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
 type FidelityOf = (pod: Pod) => Pick<PodSummary, 'standIn' | 'partlySimulated'>;
@@ -32,6 +33,7 @@ export class Picture {
   private reported = 0;
   /** The store of the last report. After a rewind, its log tells which objects have to be changed back. */
   private reportedStore: EtcdState['store'] | undefined;
+  private hidden: readonly KeyValue[] = [];
   private hasJumped = false;
   private etcdKeys = new Map<string, string>();
   /** The last reported machine state of each node. */
@@ -59,9 +61,12 @@ export class Picture {
     return this.etcdKeys.keys();
   }
 
-  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, fidelityOf: FidelityOf): PictureChange {
+  /** @param hidden a version of each object that `etcd` holds in an earlier version than its log has */
+  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, fidelityOf: FidelityOf, hidden: readonly KeyValue[] = []): PictureChange {
     const { store } = etcd;
-    const events = this.reported === 0 ? undefined : this.eventsSinceReport(store);
+    const held = [...this.hidden, ...hidden].filter(isDrawn).map((kv) => ({ kv }));
+    const events = this.reported === 0 ? undefined : this.eventsSinceReport(store)?.concat(held);
+    this.hidden = hidden;
     const isJump = this.hasJumped;
     // Start again if compaction has removed the changes.
     if (!events) this.reset();
@@ -78,7 +83,7 @@ export class Picture {
   }
 
   /** Returns the changes between the last report and the store, which may be earlier or later. */
-  private eventsSinceReport(store: EtcdState['store']): readonly EtcdEvent[] | undefined {
+  private eventsSinceReport(store: EtcdState['store']): readonly Change[] | undefined {
     const later = this.hasJumped && store.revision < this.reported ? this.reportedStore : store;
     const since = this.hasJumped ? Math.min(store.revision, this.reported) : this.reported;
     return later?.eventsSince(REGISTRY_START, since + 1)?.filter(({ kv }) => isDrawn(kv));
@@ -89,14 +94,14 @@ export class Picture {
   }
 }
 
-function changedBy(events: readonly EtcdEvent[], etcd: EtcdState): readonly KeyValue[] {
+function changedBy(events: readonly Change[], etcd: EtcdState): readonly KeyValue[] {
   const keys = new Set(events.map(({ kv }) => kv.key));
   // A change to a CRD may change the table cells of its custom resources.
   for (const { kv } of events) for (const key of keysBelow(etcd, customResourcePrefix(kv))) keys.add(key);
   return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
 }
 
-function removedBy(events: readonly EtcdEvent[], { store }: EtcdState): Iterable<KeyValue> {
+function removedBy(events: readonly Change[], { store }: EtcdState): Iterable<KeyValue> {
   return new Map(events.filter(({ kv }) => !store.get(kv.key)).map(({ kv }) => [kv.key, kv])).values();
 }
 

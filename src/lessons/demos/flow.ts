@@ -33,8 +33,8 @@ export const flow: DemoScript = {
       emphasis: 'spotlight',
       name: text('Controllers create the pods', '控制器创建 Pod'),
       note: text(
-        'Controllers watch the API server and compare what is wanted with what exists. The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates three pods. Look inside etcd: so far the pods are only records. They are Pending, and no container is running anywhere. The scheduler works in parallel, so a pod may already have a node.',
-        '控制器监视 API 服务器，比较期望状态和实际状态。Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建三个 Pod。看看 etcd 内部：这些 Pod 只是记录，处于 Pending，还没有任何容器在运行。调度器是并行工作的，所以可能已有 Pod 分到了节点。',
+        'Controllers watch the API server and compare what is wanted with what exists. The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates three pods. Look inside etcd: so far the pods are only records. They are Pending, and no container is running anywhere.',
+        '控制器监视 API 服务器，比较期望状态和实际状态。Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建三个 Pod。看看 etcd 内部：这些 Pod 只是记录，处于 Pending，还没有任何容器在运行。',
       ),
     },
     {

@@ -215,6 +215,19 @@ export class EtcdStore {
     return copy;
   }
 
+  /** Returns a copy for reading, in which each of the given keys has its last version before the given revision. */
+  withKeysBefore(revisions: ReadonlyMap<string, number>): EtcdStore {
+    const copy = this.clone();
+    for (const [key, revision] of revisions) {
+      if (revision <= this.compactRevision) continue;
+      const entry = this.entryAt(key, revision - 1);
+      copy.tombstones.delete(key);
+      if (entry?.type === 'PUT') copy.live.set(key, entry);
+      else copy.live.delete(key);
+    }
+    return copy;
+  }
+
   private allHold(compares: readonly Compare[]): boolean {
     for (const compare of compares) if (!this.evaluateCompare(compare)) return false;
     return true;
@@ -356,9 +369,14 @@ export class EtcdStore {
   }
 
   private kvAt(key: string, revision: number): KeyValue | undefined {
+    const entry = this.entryAt(key, revision);
+    return entry?.type === 'PUT' ? entry.kv : undefined;
+  }
+
+  private entryAt(key: string, revision: number): LogEntry | undefined {
     let entry: LogEntry | undefined = this.live.get(key) ?? this.tombstones.get(key);
     while (entry && entry.kv.modRevision > revision) entry = this.entryBefore(entry);
-    return entry?.type === 'PUT' ? entry.kv : undefined;
+    return entry;
   }
 
   private entryBefore(entry: LogEntry): LogEntry | undefined {

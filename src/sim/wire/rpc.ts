@@ -6,9 +6,21 @@ export interface RpcError {
   readonly message: string;
 }
 
+/** The pod and container for which a kubelet makes a call. Real calls imply them through ids and paths. Receivers ignore it. */
+export interface CallSubject {
+  /** `namespace/name` */
+  readonly pod: string;
+  readonly container?: string;
+  readonly kind?: 'init' | 'sidecar' | 'container' | 'ephemeral';
+  /** The container's index in its list in the pod spec. */
+  readonly index?: number;
+  readonly hasRunBefore?: boolean;
+}
+
 export interface Request<T extends string> {
   readonly type: T;
   readonly requestId: number;
+  readonly subject?: CallSubject | undefined;
 }
 export interface Response<T extends string> {
   readonly type: T;

@@ -67,6 +67,24 @@ export function podGridFor(count: number, space: Pick<Box, 'width' | 'height'>, 
   };
 }
 
+/** Returns the grid of the pods in a node's heading: with their names if those are readable, and otherwise as glyphs. */
+export function stripGridFor(count: number, space: Pick<Box, 'width' | 'height'>): PodGrid {
+  const grid = podGridFor(count, space);
+  return grid.density === 'narrow' ? { ...grid, density: 'chip', width: CHIP.width } : grid;
+}
+
+/** The width from which a waiting pod names its chosen node beside its own name, and the height from which it can do so below. */
+export const CHOICE_FROM = { width: 130, height: 30 } as const;
+
+/** Returns the grid of the scheduler's waiting pods: one line each, as long as they fit. */
+export function queueGridFor(count: number, space: Pick<Box, 'width' | 'height'>): PodGrid {
+  const gap = 2;
+  const height = Math.min(space.width < CHOICE_FROM.width ? 34 : 26, Math.floor((space.height + gap) / count) - gap);
+  if (height < 16) return podGridFor(count, space, true);
+  const { width } = space;
+  return { density: 'line', columns: 1, width, height, gap, shown: count, usedWidth: width, usedHeight: count * (height + gap) };
+}
+
 /** The box of the pod at `index`, in a grid that starts at `origin`. */
 export function podBox({ columns, width, height, gap, shown }: PodGrid, origin: Box, index: number): Box {
   const at = Math.min(index, shown);
@@ -74,7 +92,7 @@ export function podBox({ columns, width, height, gap, shown }: PodGrid, origin: 
 }
 
 /** The size of a zoomed-in pod that shows its sandbox, a container and a volume. */
-const INSIDE = { width: 244, height: 96 } as const;
+const INSIDE = { width: 244, height: 112 } as const;
 
 /** Whether `count` pods have room to show what is inside them. */
 export function insideFits(count: number, { width, height }: Pick<Box, 'width' | 'height'>): boolean {

@@ -117,6 +117,7 @@ export function textAreas(scene: Scene, podCount: (node: string) => number): rea
     .map((box) => ({ ...box, x: box.x + PADDING, width: box.width - 2 * PADDING }));
   const titles = [scene.controlPlane, scene.workers].map((zone) => ({ ...zone, width: ZONE_TITLE_WIDTH, height: scene.titleHeight }));
   if (scene.shown === 'dots') return [...cards, ...titles];
+  if (scene.open) return [...cards, ...titles, scene.slots.occasional, ...scene.tiles.map(({ box }) => box)];
   const { head, pods } = scene.tile;
   const tiles = scene.tiles.flatMap(({ node, box }) => {
     const grid = podGridFor(podCount(node), pods);

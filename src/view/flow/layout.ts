@@ -107,7 +107,7 @@ function zonesIn(area: Box, gutter: number, share: number): Pick<Layout, 'contro
   return { controlPlane: { ...area, width }, workers: { ...area, x: area.x + width + gutter, width: area.width - width - gutter } };
 }
 
-function inside({ x, y, width, height }: Box, padding: number, title: number): Box {
+export function inside({ x, y, width, height }: Box, padding: number, title: number): Box {
   return { x: x + padding, y: y + title, width: width - 2 * padding, height: height - title - padding };
 }
 
@@ -123,7 +123,7 @@ function tallLayout({ variant, width, height }: Frame, share = 0.55): Layout {
   const isTight = area.height < 540;
   const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isTight ? 34 : 44];
   const inner = inside(zones.controlPlane, padding, titleHeight);
-  const control = { ...inner, height: inner.width < 400 ? 98 : 84 };
+  const control = { ...inner, height: inner.height < 400 ? 98 : 106 };
   const api = { ...inner, y: control.y + control.height + gap, height: isTight ? 64 : 92 };
   const storeTop = api.y + api.height + gap;
   const chipTop = storeTop - CHIP.height - 6;

@@ -13,6 +13,7 @@ export function curveBetween(scene: Scene, from: string, to: string): Curve | un
   if (scene.plane && (isOnMachine(from) || isOnMachine(to))) return withMachine(scene, scene.plane, from, to);
   const [a, b] = [anchorOf(scene, from), anchorOf(scene, to)];
   if (!a || !b) return undefined;
+  if (scene.open && a.tile && a.tile === b.tile && areNeighbours(a.box, b.box)) return between(a.box, b.box);
   if (a.tile && a.tile === b.tile) return arc(a.box, a.box.x === b.box.x ? a.box : b.box, 1 / scene.nearness);
   if (a.role === b.role && a.role !== undefined) return arc(a.box, b.box, 1);
   if (a.role === 'api') return fromApiServer(scene, a.box, b);
@@ -39,6 +40,8 @@ function withMachine(scene: Scene, plane: MachinesLayout, from: string, to: stri
   return { pieces: [...outer.pieces, ...through(entry, startOf(inner)).pieces, ...inner.pieces] };
 }
 
+/** Whether two cards of an open node have no third between them. */
+const areNeighbours = (a: Box, b: Box): boolean => a.y !== b.y || (a.x !== b.x && Math.abs(a.x - b.x) < a.width + b.width);
 const isOutside = ({ role }: Anchor): boolean => role === 'client' || role === 'external';
 const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: centreOf(box).y });
 const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
@@ -61,7 +64,7 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
       return toStore(scene, api, to.box);
     case 'addon':
     case 'occasional':
-      return toChip(api, to.box);
+      return scene.open && !scene.isStacked ? vertical(api, to.box) : toChip(api, to.box);
     case undefined:
       return scene.isStacked ? alongGutter(scene, { box: api, role: 'api' }, to) : toNode(scene, rightOf(api), to);
     default:
@@ -72,8 +75,8 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
 const ELBOW = 24;
 
 /** Routes a message to an etcd member. It ends at the edge of the card and avoids the add-ons' chips. */
-function toStore({ slots: { store, addon }, variant }: Scene, api: Box, member: Box): Curve {
-  const clear = variant === 'low' ? 0 : addon.x + addon.width + ELBOW + 12;
+function toStore({ slots: { store, addon }, variant, open }: Scene, api: Box, member: Box): Curve {
+  const clear = variant === 'low' || open ? 0 : addon.x + addon.width + ELBOW + 12;
   const x = clamp(clear, centreOf(member).x, member.x + member.width - 8);
   return vertical(api, { ...store, x: x - 1, width: 2 });
 }
@@ -91,7 +94,8 @@ function toNode(scene: Scene, start: Point, to: Anchor): Curve {
 }
 
 /** The points from the edge of the workers' zone to an actor on a node. Tiles behind the first column are reached along the gaps. */
-function entryOf({ nodeArea, gap, tile: { parts, style }, nearness }: Scene, { box, tile = box }: Anchor): readonly Point[] {
+function entryOf({ nodeArea, gap, tile: layout, open, nearness }: Scene, { box, tile = box }: Anchor): readonly Point[] {
+  const { parts, style } = open ?? layout;
   const isFirstPart = style !== 'inline' && box.x <= tile.x + (parts[0]?.box.x ?? 0) / nearness;
   const end = { x: isFirstPart ? box.x : tile.x, y: centreOf(box).y };
   if (tile.x === nodeArea.x) return [end];

@@ -6,6 +6,8 @@ import { gridFor } from './grid.ts';
 import type { SceneNode, Tile, TileLevel, ZoneLabel } from './grid.ts';
 import { layoutFor } from './layout.ts';
 import type { Frame, Layout, Variant } from './layout.ts';
+import { openGridFor, withRoomForNode } from './open-node.ts';
+import type { OpenTile } from './open-node.ts';
 import { inScene, tileLayoutFor } from './tile.ts';
 import type { TileLayout } from './tile.ts';
 import { API_LOAD_BALANCER, isOnMachine } from '../../base/control-plane.ts';
@@ -42,6 +44,8 @@ export interface Scene extends Layout {
   readonly gap: number;
   /** The inner layout shared by all tiles. */
   readonly tile: TileLayout;
+  /** Set while a node is open, which has this layout instead. `tiles` then holds only the nodes around it. */
+  readonly open?: OpenTile;
   readonly tiles: readonly Tile[];
   readonly tileOf: ReadonlyMap<string, Tile>;
   readonly zones: readonly ZoneLabel[];
@@ -52,9 +56,25 @@ export const MEMBERS = { top: 30, edge: 8, gap: 4, height: 34, lane: 24 } as con
 
 const isTransient = (role: ComponentRole): boolean => role === 'occasional' || role === 'external';
 
-export function sceneFor({ components, nodeComponents, nodes }: Cluster, frame: Frame, nearness = 1): Scene {
+/** Builds the scene in which one node is open. */
+export function openSceneFor(cluster: Cluster, frame: Frame, node: string): Scene {
+  const scene = sceneFor(cluster, frame, 1, withRoomForNode(layoutFor(frame), frame));
+  const { tiles, strip, open } = openGridFor(scene.tiles, node, scene.nodeArea);
+  const tileOf = new Map(tiles.map((each) => [each.node, each]));
+  return { ...scene, level: 'parts', shown: 'parts', tile: strip, open, tiles, tileOf, zones: [], members: [] };
+}
+
+export const tileLayoutOf = ({ open, tile }: Scene, node: string): TileLayout => (open?.node === node ? open : tile);
+
+/** @param singleLayout the layout to use unless the control plane has three machines */
+export function sceneFor(
+  { components, nodeComponents, nodes }: Cluster,
+  frame: Frame,
+  nearness = 1,
+  singleLayout = layoutFor(frame),
+): Scene {
   const hasMachines = components.some(({ id }) => id === API_LOAD_BALANCER);
-  const layout: Layout & Pick<Scene, 'plane'> = hasMachines ? withMachines(layoutFor(frame, true), frame) : layoutFor(frame);
+  const layout: Layout & Pick<Scene, 'plane'> = hasMachines ? withMachines(layoutFor(frame, true), frame) : singleLayout;
   const { shape, tiles, zones } = gridFor(nodes, layout.nodeArea);
   const tile = tileLayoutFor(shape.width * nearness, shape.height * nearness, nodeComponents);
   const withRole = (role: ComponentRole): readonly ComponentSummary[] =>
@@ -62,7 +82,7 @@ export function sceneFor({ components, nodeComponents, nodes }: Cluster, frame: 
   const stores = withRole('store');
   const { store } = layout.slots;
   const memberRow = { x: store.x + MEMBERS.edge, y: store.y + MEMBERS.top, width: store.width - 2 * MEMBERS.edge, height: MEMBERS.height };
-  const gap = frame.variant === 'low' ? 5 : 14;
+  const gap = frame.variant === 'low' || layout.slots.control.width < 240 ? 5 : 14;
   return {
     ...layout,
     variant: frame.variant,
@@ -122,7 +142,8 @@ export function anchorOf(scene: Scene, actor: string): Anchor | undefined {
   if (component) return component;
   const tile = scene.tileOf.get(instanceOf(actor))?.box;
   if (!tile) return undefined;
-  const { parts } = scene.tile;
+  if (scene.open && kindOf(actor) === 'kube-proxy') return { box: inScene(scene.tile.head, tile, 1), tile };
+  const { parts } = tileLayoutOf(scene, instanceOf(actor));
   const part = parts.find(({ kind }) => kind === kindOf(actor)) ?? parts.find(({ kind }) => kind === 'container-runtime');
   return { box: part ? inScene(part.box, tile, scene.nearness) : tile, tile };
 }
@@ -149,7 +170,7 @@ export function viewInto(tile: Box, width: number, height: number, whole: number
 
 /** Returns the area at the bottom of the scheduler's card that holds unscheduled pods. */
 export function trayOf({ variant }: Scene, { x, y, width, height }: Box): Box {
-  const [side, bottom, trayHeight] =
-    variant === 'low' ? [5, 4, Math.max(20, Math.min(90, height - 92))] : [variant === 'wide' ? 11 : 8, 9, 20];
-  return { x: x + side, y: y + height - bottom - trayHeight, width: width - 2 * side, height: trayHeight };
+  const side = variant === 'low' ? 5 : 8;
+  const top = Math.min(variant === 'low' ? 38 : 32, height - 24);
+  return { x: x + side, y: y + top, width: width - 2 * side, height: height - top - 4 };
 }

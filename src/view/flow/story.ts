@@ -5,7 +5,7 @@ import { reversed } from '../diagram/curve.ts';
 import type { Curve, Point } from '../diagram/curve.ts';
 import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween, trunkOf } from './routes.ts';
-import { anchorOf } from './scene.ts';
+import { anchorOf, tileLayoutOf } from './scene.ts';
 import type { Scene } from './scene.ts';
 
 type Waves = StoryStep['waves'];
@@ -47,7 +47,7 @@ export function arrowsOf(scene: Scene, waves: Waves): readonly Arrow[] {
     for (const [route, hop] of routes) {
       const [from, to] = [anchorOf(scene, hop.from), anchorOf(scene, hop.to)];
       // A small tile has no room for an arrow inside it, so the tile is highlighted instead.
-      if (from?.tile && from.tile === to?.tile && scene.shown !== 'parts') continue;
+      if (from?.tile && from.tile === to?.tile && tileLayoutOf(scene, instanceOf(hop.from)).parts.length === 0) continue;
       const way = isBundled && !hop.failed && ((from?.role === 'api' && to?.tile && 'out') || (to?.role === 'api' && from?.tile && 'in'));
       const curve = way ? { out: trunkOf(scene), in: reversed(trunkOf(scene)) }[way] : curveBetween(scene, hop.from, hop.to);
       const key = `${wave} ${way || route}`;

@@ -5,9 +5,9 @@ import type { Box } from '../diagram/curve.ts';
 export interface TileLayout {
   /**
    * `stacked`: a header, a row of components, then pods. `inline`: the components share the header. `squeezed`: three low rows.
-   * `bare`: no components.
+   * `bare`: no components. `open` and `strip` are the open node and the others beside it.
    */
-  readonly style: 'stacked' | 'inline' | 'squeezed' | 'bare';
+  readonly style: 'stacked' | 'inline' | 'squeezed' | 'bare' | 'open' | 'strip';
   readonly width: number;
   readonly height: number;
   /** The area above the pods. */
@@ -78,4 +78,13 @@ function partsIn(row: Box, kinds: readonly string[]): TileLayout['parts'] {
 /** Converts a box in tile px to scene px. */
 export function inScene(box: Box, tile: Box, nearness: number): Box {
   return { x: tile.x + box.x / nearness, y: tile.y + box.y / nearness, width: box.width / nearness, height: box.height / nearness };
+}
+
+/** Divides a tile below its name between the scheduler's verdict and the pods. The verdict takes the place of the components. */
+export function verdictLayoutOf({ style, height, pods }: TileLayout, hasPods: boolean): { readonly verdict: Box; readonly pods: Box } {
+  const top = style === 'stacked' ? 30 : style === 'inline' ? 24 : 18;
+  const free = height - top - (style === 'stacked' ? 6 : 2);
+  const verdictHeight = Math.min(free, clamp(hasPods ? free - 22 : free, 16, 96));
+  const podsHeight = Math.max(0, free - verdictHeight - 2);
+  return { verdict: { ...pods, y: top, height: verdictHeight }, pods: { ...pods, y: top + verdictHeight + 2, height: podsHeight } };
 }

@@ -136,7 +136,7 @@ const KIND_MAX = 6;
 const FOCUS_ROWS = 5;
 
 /** The width of a letter and of the rest of a name's card, and the part of etcd's card that the tree cannot use, in px. */
-const NAME_PX = { letter: 6.9, rest: 15, frame: 24 } as const;
+const NAME_PX = { letter: 6.9, rest: 32, frame: 24 } as const;
 
 /** Lets a group of workloads name its members, if they fit in `room` lines of `width` px. */
 function withNames(row: TreeRow, roots: readonly Item[], width: number, room: number): TreeRow {
@@ -151,12 +151,18 @@ function withNames(row: TreeRow, roots: readonly Item[], width: number, room: nu
   return named.length > 0 && lines <= room ? { ...row, named, lines } : row;
 }
 
-/** Returns about `room` lines of `width` px. Trees that contain a key in `focus` are expanded first. */
+/** Returns about `room` lines of `width` px. Trees that contain a key in `focus` are expanded first; of many, only that of `followed`. */
 export function objectTree(
   model: Pick<Model, 'objects' | 'pods'>,
-  options: { readonly showSystem: boolean; readonly room: number; readonly width?: number; readonly focus: ReadonlySet<string> },
+  options: {
+    readonly showSystem: boolean;
+    readonly room: number;
+    readonly width?: number;
+    readonly focus: ReadonlySet<string>;
+    readonly followed?: string | undefined;
+  },
 ): readonly TreeRow[] {
-  const { showSystem, room, width = 0, focus } = options;
+  const { showSystem, room, width = 0, focus, followed = '' } = options;
   const trees = rootsOf(model, showSystem).map((root) => {
     const keys = keysOf([root]);
     return { root, keys, isFocused: keys.some((key) => focus.has(key)) };
@@ -164,8 +170,10 @@ export function objectTree(
   const perKind = new Map<string, number>();
   for (const { root } of trees) perKind.set(root.kind, (perKind.get(root.kind) ?? 0) + 1);
   const focused = trees.filter(({ isFocused }) => isFocused);
-  const isListed = ({ root, isFocused }: (typeof trees)[number]): boolean =>
-    trees.length <= room || (perKind.get(root.kind) ?? 0) <= KIND_MAX || (isFocused && focused.length <= KIND_MAX);
+  const isListed = ({ root, keys, isFocused }: (typeof trees)[number]): boolean =>
+    trees.length <= room ||
+    (perKind.get(root.kind) ?? 0) <= KIND_MAX ||
+    (isFocused && (focused.length <= KIND_MAX || keys.includes(followed)));
   const visibleTrees = trees.filter(isListed);
   const folded = trees.flatMap((tree) => (isListed(tree) ? [] : tree.root)).toSorted((a, b) => rankOf(a) - rankOf(b));
   const groups = foldByKind(folded).map((row) => withNames(row, folded, width, room));

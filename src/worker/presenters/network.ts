@@ -8,7 +8,7 @@ import { findCausingRequest } from '../causing-request.ts';
 import { backgroundCall, call, internal, responseTo, scalarFields } from './calls.ts';
 import { receiverKind, senderKind } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
-import { networkFindings } from '../story/message-milestones.ts';
+import { networkFindings } from '../story/node-milestones.ts';
 
 export const NETWORK_PRESENTERS = {
   'cni-config': backgroundCall('CONFIG'),

@@ -38,6 +38,8 @@ import { networkAnswer } from './network/index.ts';
 import { imagesAnswer } from './node-images.ts';
 import { nodeInternalsAnswer } from './node-internals.ts';
 import { placementAnswer, placementBoardAnswer } from './placement.ts';
+import { podPartsAnswer } from './pod-parts.ts';
+import type { ToldCluster } from '../story/told-cluster.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -66,43 +68,72 @@ const EFFECTS_WINDOW = 20_000;
 
 type PlayheadQuery = Exclude<Query, { readonly type: 'look' | 'storyStep' | 'observe' | 'forecast' | 'nextStep' | 'nodeUsage' }>;
 
-/** Answers a query about the cluster at the playhead. Only `explain` moves the playhead, temporarily, to recompute details. */
-export function answer(session: Session, picture: Picture, query: PlayheadQuery): Answer {
+const VIEW_QUERIES = [
+  'object',
+  'objectHistory',
+  'diagnosis',
+  'logs',
+  'node',
+  'network',
+  'nodeInternals',
+  'apps',
+  'appSettings',
+  'appLabels',
+  'appRoles',
+  'podParts',
+  'storage',
+] as const;
+type ViewQuery = Extract<Query, { readonly type: (typeof VIEW_QUERIES)[number] }>;
+const isViewQuery = (query: Query): query is ViewQuery => VIEW_QUERIES.some((type) => type === query.type);
+
+/** Answers the queries that only read objects and pods, and so can follow the story. */
+function viewAnswer(kernel: Kernel, picture: Picture, query: ViewQuery): Answer {
   switch (query.type) {
     case 'object':
-      return objectAnswer(session.kernel, etcdIn(session.kernel), picture, query.key);
+      return objectAnswer(kernel, etcdIn(kernel), picture, query.key);
     case 'objectHistory':
-      return historyAnswer(session.kernel, etcdIn(session.kernel), picture, query.key);
+      return historyAnswer(kernel, etcdIn(kernel), picture, query.key);
     case 'diagnosis':
-      return diagnosisAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '');
+      return diagnosisAnswer(kernel, picture.etcdKeyOf(query.key) ?? '');
+    case 'logs':
+      return logsAnswer(kernel, picture.etcdKeyOf(query.key) ?? '', query);
+    case 'node':
+      return { type: 'node', node: query.node, inspection: inspectionOf(kernel, query.node) };
+    case 'network':
+      return networkAnswer(kernel, query);
+    case 'nodeInternals':
+      return nodeInternalsAnswer(kernel, query.node);
+    case 'apps':
+      return appsAnswer(kernel, picture, query.showSystem);
+    case 'appSettings':
+      return settingsAnswer(new Cluster(kernel, picture), query.showSystem, query.reveal);
+    case 'appLabels':
+      return labelsAnswer(new Cluster(kernel, picture), query.showSystem);
+    case 'appRoles':
+      return rolesAnswer(new Cluster(kernel, picture), query.showSystem);
+    case 'podParts':
+      return podPartsAnswer(kernel, query.pod);
+    case 'storage':
+      return storageQueries.get().storageAnswer(kernel, query);
+  }
+}
+
+/** Answers a query about the cluster at the playhead. Only `explain` moves the playhead, temporarily, to recompute details. With `told`, views get the state that the story has told. */
+export function answer(session: Session, picture: Picture, query: PlayheadQuery, told?: ToldCluster): Answer {
+  if (isViewQuery(query)) return viewAnswer(told?.kernel ?? session.kernel, picture, query);
+  switch (query.type) {
     case 'drillCauses':
       return drillCausesAnswer(session, query);
-    case 'logs':
-      return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'explain':
       return explain(session, query);
     case 'component':
       return componentAnswer(session.kernel, query.actor);
-    case 'node':
-      return { type: 'node', node: query.node, inspection: inspectionOf(session.kernel, query.node) };
     case 'machineFile':
       return machineFileAnswer(session.kernel, query);
-    case 'network':
-      return networkAnswer(session.kernel, query);
     case 'images':
       return imagesAnswer(session.kernel, query);
-    case 'nodeInternals':
-      return nodeInternalsAnswer(session.kernel, query.node);
     case 'proxyRules':
       return proxyRulesAnswer(session.kernel, query);
-    case 'apps':
-      return appsAnswer(session.kernel, picture, query.showSystem);
-    case 'appSettings':
-      return settingsAnswer(new Cluster(session.kernel, picture), query.showSystem, query.reveal);
-    case 'appLabels':
-      return labelsAnswer(new Cluster(session.kernel, picture), query.showSystem);
-    case 'appRoles':
-      return rolesAnswer(new Cluster(session.kernel, picture), query.showSystem);
     case 'traffic':
       return trafficAnswer(session.kernel);
     case 'futures':
@@ -131,7 +162,7 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery)
     case 'configuration':
       return configurationAnswer(query.yaml);
     default:
-      return lazyAnswer(session, picture, query);
+      return lazyAnswer(session, picture, query, told);
   }
 }
 
@@ -151,7 +182,6 @@ type LazyQueryType =
   | 'dashboardSend'
   | 'logPipeline'
   | 'logSearch'
-  | 'storage'
   | 'federation'
   | 'snapshot'
   | 'kindExport'
@@ -161,18 +191,21 @@ type LazyQueryType =
   | 'raft';
 
 /** Answers the queries whose code is loaded on first use. */
-function lazyAnswer(session: Session, picture: Picture, query: Extract<Query, { readonly type: LazyQueryType }>): Answer {
+function lazyAnswer(
+  session: Session,
+  picture: Picture,
+  query: Extract<Query, { readonly type: LazyQueryType }>,
+  told?: ToldCluster,
+): Answer {
   switch (query.type) {
     case 'dashboardTable':
     case 'dashboardMetrics':
     case 'dashboardParse':
     case 'dashboardSend':
-      return dashboardQueries.get().dashboardAnswer(session.kernel, query);
+      return dashboardQueries.get().dashboardAnswer(session.kernel, query, told);
     case 'logPipeline':
     case 'logSearch':
       return loggingQueries.get().loggingAnswer(session.kernel, query);
-    case 'storage':
-      return storageQueries.get().storageAnswer(session.kernel, query);
     case 'federation':
       return federationModule.get().federationAnswer(session.kernel);
     case 'snapshot':

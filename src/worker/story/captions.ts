@@ -12,7 +12,7 @@ import { countKeys, distinct, leadingObject, ofType } from './choice.ts';
 import type { Choice } from './choice.ts';
 import { controllerChoice, operatorChoice, roundChoice } from './controller-captions.ts';
 import { failoverChoice } from './failover.ts';
-import type { Group } from './groups.ts';
+import type { Group } from './group.ts';
 import type { Milestone } from './milestone.ts';
 
 export function captionOf(group: Group, episode: readonly Milestone[]): Caption {
@@ -20,7 +20,7 @@ export function captionOf(group: Group, episode: readonly Milestone[]): Caption 
   const [event] = members;
   if (event?.type === 'setup' && group.kind === 'setup')
     return { code: event.params['code'] as CaptionCode, params: event.params, workloads: [] };
-  const [code, params] = failoverChoice(group) ?? choose(group, episode);
+  const [code, params] = failoverChoice(group) ?? podPartChoice(group) ?? choose(group, episode);
   const pods = members.filter(({ key }) => key.startsWith('pods/'));
   return {
     code,
@@ -68,16 +68,42 @@ const PLAIN_KINDS = [
   'notice',
   'unschedulable',
   'preempt',
-  'volume',
   'sandbox',
   'network',
   'init',
-  'ready',
+  'sidecar',
   'notReady',
   'pullFailed',
   'restart',
   'complete',
 ] as const;
+
+/** Chooses the captions of the steps that assemble a pod or take it apart. */
+function podPartChoice({ kind, members }: Group): Choice | undefined {
+  const all = (name: string, value: string | number): boolean => members.every(({ params }) => params[name] === value);
+  switch (kind) {
+    case 'volume':
+      return [kind, { variant: all('variant', 'local') ? 'local' : '' }];
+    case 'pull':
+      if (distinct(members.map(({ params }) => params['image'])).length > 1) return [kind, { variant: 'many' }];
+      return all('cached', 1) ? ['imageCached'] : [kind, all('cached', 0) ? {} : { variant: 'some' }];
+    case 'start':
+      return startChoice(members);
+    case 'ready':
+      return [kind, countKeys(members) > 1 && all('probed', 1) ? { variant: 'probed' } : {}];
+    case 'endpointRemoved':
+      return [
+        kind,
+        { count: members.reduce((sum, { key, params }) => sum + (key === members.at(-1)?.key ? Number(params['removed']) : 0), 0) },
+      ];
+    case 'stop':
+      return [kind, { count: distinct(members.map(({ params }) => params['node'])).length }];
+    case 'teardown':
+      return [kind, all('disk', 0) ? {} : { variant: 'disk' }];
+    default:
+      return undefined;
+  }
+}
 
 function choose(group: Group, episode: readonly Milestone[]): Choice {
   const { kind, members } = group;
@@ -107,8 +133,6 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
       return roundChoice(group, episode);
     case 'repeat':
       return [members[0]?.type === 'cron' ? 'cronAgain' : 'autoscale', { ...first, times: group.total ?? 0 }];
-    case 'start':
-      return startChoice(members);
     case 'place':
     case 'launch':
       return launchChoice(members, kind === 'launch' ? episode : []);
@@ -132,8 +156,6 @@ function choose(group: Group, episode: readonly Milestone[]): Choice {
         first['silent'] === 0 ? 'nodeUnhealthy' : kind,
         { ...first, node: distinct(ofType(members, kind).map(({ params }) => params['node'])).join(', ') },
       ];
-    case 'stop':
-      return [kind, { count: distinct(members.map(({ params }) => params['node'])).length }];
     default:
       // The other milestones of controllers are merged into their group.
       return loggingChoice(group) ?? controllerChoice(members, episode);
@@ -144,8 +166,11 @@ function waitChoice({ members, wait }: Group, episode: readonly Milestone[]): Ch
   if (!wait) return ['setting'];
   const params: CaptionParams = { ...members[0]?.params, seconds: Math.round((wait.untilUs - wait.fromUs) / 1e6) };
   if (wait.reason === 'toleration' && ofType(episode, 'nodeLost').length === 0) return ['wait_taint', params];
+  // Lesson files know both waits of a termination by one code.
+  if (wait.reason === 'preStop') return ['wait_termination', { ...params, variant: 'preStop' }];
   const grace = Number(params['graceSeconds']);
-  const isKilled = wait.reason === 'termination' && params['killed'] === 1 && Number(params['seconds']) >= grace;
+  const isKilled =
+    wait.reason === 'termination' && params['killed'] === 1 && (params['hasHook'] === 0 || Number(params['seconds']) >= grace);
   if (isKilled) return ['wait_termination', { ...params, variant: 'killed', seconds: grace }];
   return [`wait_${wait.reason}`, params['hasHook'] === 1 ? { ...params, variant: 'hook' } : params];
 }
@@ -183,17 +208,17 @@ function isPinned(placed: readonly Milestone[], episode: readonly Milestone[]): 
   return placed.every(({ key }) => daemons.has(key));
 }
 
-/** The step is dated by the binding. A volume that waits for its first consumer is created between the choice of a node and the binding. */
 function schedulingVariant(members: readonly Milestone[], episode: readonly Milestone[]): CaptionParams {
-  const end = members.at(-1)?.position ?? 0;
-  if (ofType(episode, 'provision').some(({ params, position }) => params['variant'] === 'selected' && position < end))
-    return { variant: 'volume' };
-  return isPinned(members, episode) ? { variant: 'pinned' } : {};
+  if (isPinned(members, episode)) return { variant: 'pinned' };
+  const params = members.length === 1 ? members[0]?.params : undefined;
+  if (params?.['feasible'] === 1) return { variant: 'only' };
+  return Number(params?.['tied']) > 1 ? { variant: 'tie' } : {};
 }
 
 function startChoice(members: readonly Milestone[]): Choice {
   const images = distinct(ofType(members, 'start').map(({ params }) => params['image']));
-  return images.length === 1 ? ['start', { image: images[0] ?? '' }] : ['startMany'];
+  const isSingle = images.length === 1 && members.every(({ params }) => (params['containers'] ?? 1) === 1);
+  return isSingle ? ['start', { image: images[0] ?? '' }] : ['startMany'];
 }
 
 /** Tells the start of pods in one sentence, which goes only as far as they have come. */
@@ -205,8 +230,9 @@ function launchChoice(members: readonly Milestone[], episode: readonly Milestone
     return placed.length > 0 && placed.every(({ key }) => starting.has(key))
       ? ['launch', { ...of(placed), ...(isPinned(placed, episode) && { variant: 'pinned' }) }]
       : ['run', of(started)];
-  if (placed.length > 0) return ['place', of(placed)];
-  return [ofType(members, 'sandbox', 'network', 'volume', 'init').length > 0 ? 'prepare' : 'notice'];
+  const isPrepared = ofType(members, 'sandbox', 'network', 'volume', 'init', 'sidecar', 'pull').length > 0;
+  if (placed.length > 0) return ['place', { ...of(placed), ...(isPrepared && { variant: 'prepared' }) }];
+  return [isPrepared ? 'prepare' : 'notice'];
 }
 
 function endpointsChoice(members: readonly Milestone[]): Choice {

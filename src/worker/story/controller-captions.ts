@@ -1,7 +1,7 @@
 // Chooses the captions of the steps in which controllers act.
 import { countKeys, distinct, leadingObject, ofType } from './choice.ts';
 import type { Choice } from './choice.ts';
-import type { Group } from './groups.ts';
+import type { Group } from './group.ts';
 import type { Milestone } from './milestone.ts';
 import { unblocksController } from './phases.ts';
 

@@ -3,12 +3,16 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Caption, Rail, RailStage, StoryStep, ViewId } from '../../protocol/index.ts';
 import { captionOf, exchangeCaption } from './captions.ts';
 import { nearestCause } from './causes.ts';
+import { MIN_WAIT_US } from './group.ts';
 import { groupMilestones } from './groups.ts';
-import type { Group, GroupKind } from './groups.ts';
+import type { Group, GroupKind } from './group.ts';
 import { exchangeWaves, wavesOf } from './hops.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import type { Outcome } from './outcome.ts';
 import { failureOf, stagesOf } from './rail.ts';
+import { drawingsOf, submissionOf } from './drawings.ts';
+import { planHeldBack } from './reveal.ts';
+import type { HeldBack } from './reveal.ts';
 import type { Scan } from './scan.ts';
 import { setupOf } from '../lazy-setup.ts';
 
@@ -20,6 +24,9 @@ export interface PlannedStep {
   readonly failure: Rail['failure'];
   /** The message that "Why?" explains; 0 if there is none. */
   readonly messageId: number;
+  readonly heldBack?: HeldBack | undefined;
+  /** Lesson files do not count this step when they name one by its number. */
+  readonly isUncounted?: boolean;
 }
 
 /** The period from a user's action, or from the last idle point, until the cluster is idle again. */
@@ -41,7 +48,6 @@ const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {
   provision: 'storage',
   attach: 'storage',
   detach: 'storage',
-  volume: 'storage',
 };
 const MAX_FOCUS = 200;
 /** A large rollout's last step includes up to this many heartbeats after its last message, because the state there needs no replay. */
@@ -56,19 +62,50 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
   const waves = wavesOf(kernel, group);
   const request = waves.flat().find((hop) => hop.kind === 'write' || hop.kind === 'node') ?? waves[0]?.[0];
   const stages = stagesOf(members);
+  const caption = captionOf(group, milestones);
   return {
+    submission: submissionOf(group, caption, milestones),
     toPosition,
     waves,
     wait,
     focus: [...new Set(members.map(({ key }) => key).filter(Boolean))].slice(0, MAX_FOCUS),
     view: wait?.reason === 'unmount' ? 'storage' : (BEST_VIEW[kind] ?? 'flow'),
-    caption: captionOf(group, milestones),
+    caption,
     // A long wait in the control plane belongs to no stage.
     stages: wait && !stages.includes('run') ? [] : stages,
     failure: failureOf(group),
     // Explain the request instead of its etcd write, because only the request records the API server's stages.
     messageId: (kind === 'store' && members[0] && nearestCause(kernel, members[0].entry, 'api-request')?.id) || (request?.messageId ?? 0),
   };
+}
+
+/** Step numbers in lesson files are a released interface, so the steps that only add detail to a pod's start or end have none. */
+function isDetailOnly({ kind, wait, members }: Group, groups: readonly Group[]): boolean {
+  const has = (topic: string): boolean => groups.some((group) => (group.wait?.reason ?? group.kind) === topic);
+  const isReplaced = groups.some((group) => group.members.some(({ type, position }) => type === 'create' && position < lastGone(groups)));
+  if (kind === 'sidecar') return has('init');
+  if (kind === 'volume') return members.every(({ params }) => params['variant'] === 'local');
+  if (kind === 'stop') return isReplaced;
+  if (kind === 'gone') return isReplaced && !has('termination') && !has('preStop');
+  if (wait?.reason === 'preStop') return has('termination') || wait.untilUs - wait.fromUs < MIN_WAIT_US;
+  return kind === 'pull' || kind === 'endpointRemoved' || kind === 'teardown';
+}
+
+const lastGone = (groups: readonly Group[]): number => groups.find(({ kind }) => kind === 'gone')?.toPosition ?? 0;
+
+function detailedDrafts(kernel: Kernel, groups: readonly Group[], { milestones, writes }: Scan): readonly Draft[] {
+  const drawings = drawingsOf(groups);
+  const heldBack = planHeldBack(groups, writes);
+  return groups.map((group, index) => {
+    const draft = { ...draftOf(kernel, group, milestones), ...drawings[index] };
+    return { ...draft, caption: captionBesideFollowed(draft), heldBack: heldBack[index], isUncounted: isDetailOnly(group, groups) };
+  });
+}
+
+/** Names the workloads of a stage that the followed pod does not have. */
+function captionBesideFollowed({ caption, part, pods = [], focus }: Draft): Draft['caption'] {
+  if (typeof caption === 'string' || !part || part === 'endpoint' || focus.includes(pods[0] ?? '')) return caption;
+  return { ...caption, params: { ...caption.params, variant: 'elsewhere' } };
 }
 
 /** Shows the start of a large rollout step by step, and the rest as a single count. */
@@ -81,9 +118,9 @@ function bulkDrafts(
   const opening = isFirst ? milestones.slice(0, firstPod < 0 ? undefined : firstPod) : [];
   const rest = milestones.slice(opening.length);
   const end = ending === 'rest' && toPosition - lastMessagePosition > SHORT_TAIL ? lastMessagePosition : toPosition;
-  const drafts = groupMilestones(opening, fromPosition)
-    .filter((group) => group.toPosition < end)
-    .map((group) => draftOf(kernel, { ...group, toPosition: Math.min(group.toPosition, (rest[0]?.position ?? Infinity) - 1) }, opening));
+  const drafts = groupMilestones(opening, fromPosition, end - 1).map((group) =>
+    draftOf(kernel, { ...group, toPosition: Math.min(group.toPosition, (rest[0]?.position ?? Infinity) - 1) }, opening),
+  );
   if (end <= fromPosition || (ending === 'rest' && lastMessagePosition <= fromPosition)) return drafts;
   const waves = wavesOf(kernel, { kind: 'launch', members: rest, toPosition });
   return [...drafts, { ...PLAIN, toPosition: end, caption: 'progress', waves, stages: stagesOf(rest) }];
@@ -98,8 +135,8 @@ function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly D
     return [{ ...draftOf(kernel, group, milestones), caption, waves: exchangeWaves(kernel, firstMessages) }];
   }
   if (scan.ending === 'limit' || followsLimit) return bulkDrafts(kernel, scan, !followsLimit);
-  const groups = groupMilestones(milestones, fromPosition);
-  if (groups.length > 0 || firstMessages.length === 0) return groups.map((group) => draftOf(kernel, group, milestones));
+  const groups = groupMilestones(milestones, fromPosition, scan.toPosition);
+  if (groups.length > 0 || firstMessages.length === 0) return detailedDrafts(kernel, groups, scan);
   const waves = exchangeWaves(kernel, firstMessages);
   const view = firstMessages.some(({ body }) => body.type === 'net-dial') ? 'network' : 'flow';
   return [
@@ -119,15 +156,15 @@ export function episodeOf(kernel: Kernel, scan: Scan, followsLimit: boolean): Ep
   const stepDrafts = draftsOf(kernel, scan, followsLimit);
   const hasOutcome = scan.ending === 'rest' || stepDrafts.length === 0;
   const drafts: readonly Draft[] = hasOutcome ? [...stepDrafts, { ...PLAIN, toPosition: scan.toPosition, caption: 'outcome' }] : stepDrafts;
-  const steps = drafts.map(({ waves, focus, wait, view, toPosition, ...rest }, index): PlannedStep => {
+  const steps = drafts.map(({ caption, stages, failure, messageId, heldBack, isUncounted = false, ...step }, index): PlannedStep => {
     const range = {
       fromPosition: drafts[index - 1]?.toPosition ?? scan.fromPosition,
-      toPosition: index === drafts.length - 1 ? scan.toPosition : toPosition,
+      toPosition: index === drafts.length - 1 ? scan.toPosition : step.toPosition,
     };
-    return { ...rest, step: { ...range, waves, focus, wait, view } };
+    return { caption, stages, failure, messageId, heldBack, isUncounted, step: { ...step, ...range } };
   });
   const isBulk = scan.ending === 'limit' || followsLimit;
-  return { scan: isBulk ? { ...scan, milestones: withoutRoutineRepeats(scan.milestones) } : scan, steps };
+  return { scan: { ...scan, writes: [], milestones: isBulk ? withoutRoutineRepeats(scan.milestones) : scan.milestones }, steps };
 }
 
 const ROUTINE: ReadonlySet<MilestoneType> = new Set([
@@ -138,9 +175,11 @@ const ROUTINE: ReadonlySet<MilestoneType> = new Set([
   'bind',
   'sandbox',
   'network',
+  'pull',
   'start',
   'ready',
   'stop',
+  'teardown',
   'gone',
 ]);
 

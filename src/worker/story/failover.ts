@@ -10,7 +10,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { API_SERVERS } from '../../sim/wire/actors.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { nearestCause } from './causes.ts';
-import type { Group } from './groups.ts';
+import type { Group } from './group.ts';
 import { NO_FINDINGS, finding } from './milestone.ts';
 import type { Finding } from './milestone.ts';
 

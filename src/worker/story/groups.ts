@@ -1,20 +1,12 @@
 // Groups milestones into the steps of a story: parallel pods share a step, and repeats fold into one.
-import type { Wait, WaitReason } from '../../protocol/index.ts';
+import type { WaitReason } from '../../protocol/index.ts';
+import { ofType } from './choice.ts';
+import { MIN_WAIT_US, endOfWait, groupBy, lastPosition } from './group.ts';
+import type { Group, GroupKind } from './group.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { splitPhases, splitRounds, unblocksController } from './phases.ts';
-
-/** Most groups are named after their milestones. `launch` combines every stage from the scheduler to the runtime, and `place` its first half. */
-export type GroupKind = MilestoneType | 'controllers' | 'place' | 'launch' | 'round' | 'wait' | 'repeat';
-
-export interface Group {
-  readonly kind: GroupKind;
-  readonly members: readonly Milestone[];
-  readonly toPosition: number;
-  readonly wait?: Wait;
-  /** For a round, the number of pods that have unblocked the controller so far. For a repeat, how often the trigger has fired. */
-  readonly total?: number;
-  readonly isLast?: boolean;
-}
+import { tellsEnding, withEndingStages, withLocalVolumes } from './pod-details.ts';
+import { inTellingOrder } from './step-order.ts';
 
 type Merges = Partial<Readonly<Record<MilestoneType, GroupKind>>>;
 
@@ -39,30 +31,12 @@ const CONDENSED: Merges = {
   sandbox: 'launch',
   network: 'launch',
   init: 'launch',
+  sidecar: 'launch',
+  pull: 'launch',
   start: 'launch',
 };
 /** A disk that must move comes between the choice of a node and the start, so the two are told apart. */
 const AROUND_DISK: Merges = { ...CONDENSED, notice: 'place', schedule: 'place', bind: 'place' };
-
-/** The stages that every pod passes, in order. Pods overlap, so a step ends when the last pod passes its stage. */
-const PIPELINE: readonly GroupKind[] = [
-  'submit',
-  'store',
-  'operator',
-  'controllers',
-  'notice',
-  'schedule',
-  'bind',
-  'place',
-  'attach',
-  'volume',
-  'sandbox',
-  'network',
-  'init',
-  'start',
-  'launch',
-  'ready',
-];
 
 /** Milestones that end a deliberate wait. */
 const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
@@ -78,16 +52,15 @@ const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
   refused: 'timeout',
   takeover: 'lease',
 };
-/** Shorter waits do not get a step. */
-const MIN_WAIT_US = 3_000_000;
 const MAX_REPEATS = 2;
 const POD_KINDS = /^(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job)$/;
 
-const lastPosition = (members: readonly Milestone[]): number => members.at(-1)?.position ?? 0;
+const waitEndUs = ({ params, entry }: Milestone): number => Number(params['untilUs'] ?? entry.deliverUs);
 
 function waitReasonOf(milestone: Milestone): WaitReason | undefined {
-  const { type, params, entry, sinceUs } = milestone;
-  if (entry.deliverUs - sinceUs < MIN_WAIT_US || params['probed'] === 0 || params['silent'] === 0 || params['waited'] === 0)
+  const { type, params, sinceUs } = milestone;
+  if (type === 'stop') return params['hasHook'] === 1 ? 'preStop' : undefined;
+  if (waitEndUs(milestone) - sinceUs < MIN_WAIT_US || params['probed'] === 0 || params['silent'] === 0 || params['waited'] === 0)
     return undefined;
   // A request that was refused did not wait for its answer.
   if (type === 'refused' && Number(params['code']) > 0 && Number(params['code']) < 500) return undefined;
@@ -100,28 +73,11 @@ function waitGroups(milestones: readonly Milestone[]): readonly Group[] {
   return [...byReason].flatMap(([reason, members]) => {
     const [first] = members;
     if (!first) return [];
-    const wait = { reason, fromUs: first.sinceUs, untilUs: first.entry.deliverUs };
+    const wait = { reason, fromUs: first.sinceUs, untilUs: waitEndUs(first) };
     return [
-      {
-        kind: 'wait' as const,
-        members: members.filter(({ sinceUs }) => sinceUs < wait.untilUs),
-        toPosition: Number(first.params['fromPosition'] ?? first.burst.firstPosition) - 1,
-        wait,
-      },
+      { kind: 'wait' as const, members: members.filter(({ sinceUs }) => sinceUs < wait.untilUs), toPosition: endOfWait(first), wait },
     ];
   });
-}
-
-function groupBy<K>(milestones: readonly Milestone[], keyOf: (milestone: Milestone) => K | undefined): Map<K, Milestone[]> {
-  const groups = new Map<K, Milestone[]>();
-  for (const milestone of milestones) {
-    const key = keyOf(milestone);
-    if (key === undefined) continue;
-    const group = groups.get(key);
-    if (group) group.push(milestone);
-    else groups.set(key, [milestone]);
-  }
-  return groups;
 }
 
 /** Assigns a milestone to a kind of step, or to undefined if another step already implies it. */
@@ -130,6 +86,7 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
     new Set(phase.filter(({ type }) => types.includes(type)).map(({ key }) => key));
   const [crashed, looping, started, ready] = [keysOf('crash', 'crashAgain'), keysOf('crashAgain'), keysOf('start'), keysOf('ready')];
   const ended = keysOf('crash', 'crashAgain', 'complete');
+  const endPositions = new Set(ofType(phase, 'crash', 'complete').map(({ position }) => position));
   const restarted = keysOf('restart');
   const firstStart = phase.find(({ type }) => type === 'start')?.position ?? 0;
   const placed = keysOf('schedule');
@@ -138,6 +95,7 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
   const lastCreated = new Map(phase.filter(({ type }) => type === 'create').map(({ workload, position }) => [workload, position]));
   const has = (type: MilestoneType): boolean => phase.some((each) => each.type === type);
   const [creates, losesNode, stops] = [has('create'), has('nodeLost'), has('gone')];
+  const isEndingTold = tellsEnding(phase);
   const movesDisk = has('attach') || phase.some(({ params }) => params['why'] === 'multiAttach');
   const merges = !isCondensed ? DETAILED : movesDisk ? AROUND_DISK : CONDENSED;
   return (milestone) => {
@@ -150,6 +108,9 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
       case 'ready':
         if (crashed.has(key)) return looping.has(key) || !restarted.has(key) ? undefined : 'restart';
         return started.has(key) && !waitReasonOf(milestone) ? (merges.start ?? 'start') : type;
+      case 'start':
+        // A container that has ended by its first status is told by its end.
+        return merges.start ?? (params['containers'] === 1 && endPositions.has(milestone.position) ? undefined : type);
       case 'notReady':
         return losesNode ? 'nodeLost' : ended.has(key) || ready.has(key) ? undefined : type;
       case 'restart':
@@ -162,11 +123,10 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
       case 'blocked':
         // A refusal that the same action has cured, as by a ServiceAccount later in the file, is no step.
         return milestone.position < (lastCreated.get(milestone.workload) ?? 0) ? undefined : type;
-      case 'stop':
-        return creates || !stops ? undefined : type;
       case 'gone':
-        return (creates || collects) && !waitReasonOf(milestone) ? undefined : type;
+        return (!isEndingTold || collects) && !waitReasonOf(milestone) ? undefined : type;
       case 'endpoints':
+        if (isEndingTold && params['removed']) return 'endpointRemoved';
         // A Service is shown only after its pods have had a chance to start.
         return (isCondensed && (creates || stops || losesNode || firstStart > 0)) || milestone.position < firstStart ? undefined : type;
       default:
@@ -180,24 +140,11 @@ function firstWave(members: readonly Milestone[]): readonly Milestone[] {
   return members.filter(({ entry }) => entry.deliverUs - (members[0]?.entry.deliverUs ?? 0) < MIN_WAIT_US);
 }
 
-/** Ends each stage of the pipeline before the next one ends, even if a slower object passes it later. */
-function inPipelineOrder(byKind: ReadonlyMap<GroupKind, readonly Milestone[]>): readonly Group[] {
-  const ends = new Map<GroupKind, number>();
-  let next = Infinity;
-  for (const kind of PIPELINE.toReversed()) {
-    // A Service is shown to lead to pods only after the step in which they start.
-    if (kind === 'start') next = Math.min(next, byKind.get('endpoints')?.at(-1)?.position ?? next);
-    const end = byKind.get(kind)?.findLast(({ position }) => position < next)?.position;
-    if (end !== undefined) ends.set(kind, (next = end));
-    // Pods are shown to start before the wait for the first probe, even if one of them starts later.
-    if (kind === 'ready') next = byKind.get(kind)?.[0]?.position ?? next;
-  }
-  // A repeated failure is shown at its first occurrence.
-  const endOf = (kind: GroupKind, members: readonly Milestone[]): number =>
-    ['warning', 'blocked', 'refused'].includes(kind)
-      ? (members[0]?.position ?? 0)
-      : lastPosition(kind === 'crash' ? firstWave(members) : members);
-  return [...byKind].map(([kind, members]) => ({ kind, members, toPosition: ends.get(kind) ?? endOf(kind, members) }));
+/** A repeated failure is told at its first occurrence. */
+function groupOf(kind: GroupKind, milestones: readonly Milestone[]): Group {
+  const isRepeated = kind === 'warning' || kind === 'blocked' || kind === 'refused';
+  const members = isRepeated ? milestones.slice(0, 1) : kind === 'crash' ? firstWave(milestones) : milestones;
+  return { kind, members, toPosition: lastPosition(members) };
 }
 
 function asksForPods({ type, params: { verb, kind } }: Milestone): boolean {
@@ -209,7 +156,7 @@ function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Gr
   // The start of a pod is shown stage by stage only if the action is about it: it stored a pod or a workload, and removed no pod.
   const startsPods = phase.some(asksForPods);
   const isCondensed = !isFirst || !startsPods || phase.some(({ type }) => type === 'delete');
-  const groups = inPipelineOrder(groupBy([...head, ...gone], kindChooser(phase, isCondensed)));
+  const groups = [...groupBy([...head, ...gone], kindChooser(phase, isCondensed))].map(([kind, members]) => groupOf(kind, members));
   let total = 0;
   const roundGroups = rounds.map((members, index): Group => {
     total += members.filter(unblocksController).length;
@@ -218,30 +165,23 @@ function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Gr
   return [...groups, ...roundGroups];
 }
 
-/** Returns the steps for an episode's milestones, ordered by end position. No two end at the same position. */
-export function groupMilestones(milestones: readonly Milestone[], fromPosition: number): readonly Group[] {
-  const groups = [...waitGroups(milestones)];
-  for (const each of milestones) if (each.type === 'setup') groups.push({ kind: 'setup', members: [each], toPosition: each.position });
-  const fired = new Map<MilestoneType, number>();
-  for (const [index, phase] of splitPhases(milestones).entries()) {
-    const trigger = phase[0]?.type ?? 'fault';
-    const total = (fired.get(trigger) ?? 0) + 1;
-    fired.set(trigger, total);
-    if (total === 1 || (trigger !== 'autoscale' && trigger !== 'cron'))
-      groups.push(...phaseGroups(phase, index === 0 && trigger !== 'cron' && trigger !== 'autoscale'));
-    else {
-      if (total > MAX_REPEATS + 1)
-        groups.splice(
-          groups.findLastIndex(({ kind }) => kind === 'repeat'),
-          1,
-        );
-      groups.push({ kind: 'repeat', members: phase, toPosition: lastPosition(phase), total });
-    }
-  }
-  const sorted = groups.toSorted((a, b) => a.toPosition - b.toPosition);
-  // If one message yields two milestones, such as a start and an exit, keep the later one.
-  const distinct = sorted.filter(({ toPosition }, index) => toPosition > fromPosition && toPosition !== sorted[index + 1]?.toPosition);
-  return distinct.map((group, index) => withTrailingWrites(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
+/** Returns the steps for the milestones between two positions, in order. No two end at the same position. */
+export function groupMilestones(milestones: readonly Milestone[], fromPosition: number, toPosition: number): readonly Group[] {
+  const phases = splitPhases(milestones).map((phase) => withEndingStages(withLocalVolumes(phase)));
+  const waits = waitGroups(phases.flat());
+  const triggers = phases.map((phase) => phase[0]?.type);
+  const steps = phases.map((phase, index): readonly Group[] => {
+    const trigger = triggers[index];
+    const ownWaits = waits.filter(({ members }) => phase.includes(members[0] as Milestone));
+    const total = triggers.slice(0, index + 1).filter((each) => each === trigger).length;
+    const isPeriodic = trigger === 'autoscale' || trigger === 'cron';
+    if (total === 1 || !isPeriodic) return [...ownWaits, ...phaseGroups(phase, index === 0 && !isPeriodic)];
+    const isTold = total <= MAX_REPEATS || triggers.lastIndexOf(trigger) === index;
+    return isTold ? [...ownWaits, { kind: 'repeat', members: phase, toPosition: lastPosition(phase), total }] : ownWaits;
+  });
+  const setup = milestones.filter(({ type }) => type === 'setup').map((each) => groupOf('setup', [each]));
+  const ordered = inTellingOrder([setup, ...steps], fromPosition).filter((group) => group.toPosition <= toPosition);
+  return ordered.map((group, index) => withTrailingWrites(group, milestones, ordered[index + 1]?.toPosition ?? Infinity));
 }
 
 /** Extends a step over the status writes that follow it, unless something new begins among them. */

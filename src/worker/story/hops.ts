@@ -6,18 +6,18 @@ import type { Hop } from '../../protocol/index.ts';
 import { describe } from '../presenters/index.ts';
 import { senderOf } from '../marks.ts';
 import { nearestCause } from './causes.ts';
-import type { Group, GroupKind } from './groups.ts';
+import type { Group, GroupKind } from './group.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { isPodChange, unblocksController } from './phases.ts';
 import { isOnMachine } from '../../base/control-plane.ts';
 
-/** A wave draws one message per milestone of the types in `of`: its nearest cause of the given message type. */
+/** A wave draws one message per milestone of the types in `of`: its nearest cause of the given message type. `image-request` is a pull or a look-up. */
 type Wave = readonly [of: readonly MilestoneType[] | 'all', message: string];
 
 const REQUEST: Wave = ['all', 'api-request'];
 const WRITE: Wave = ['all', 'etcd-txn'];
 const CONTROLLER_LOOP: readonly Wave[] = [['all', 'watch-event'], REQUEST, WRITE];
-const START: Wave = [['start', 'init', 'restart'], 'cri-start-container'];
+const START: Wave = [['start', 'init', 'sidecar', 'restart'], 'cri-start-container'];
 const NETWORK: Wave = [['network'], 'cni-add'];
 const SANDBOX: Wave = [['sandbox'], 'cri-run-pod-sandbox'];
 const PULL: readonly Wave[] = [['all', 'cri-pull-image-response'], REQUEST];
@@ -54,6 +54,14 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   sandbox: [SANDBOX],
   network: [NETWORK],
   init: [START],
+  sidecar: [START],
+  pull: [['all', 'image-request']],
+  endpointRemoved: CONTROLLER_LOOP,
+  teardown: [
+    ['all', 'cri-stop-pod-sandbox'],
+    ['all', 'cni-del'],
+    ['all', 'csi-node-unpublish-volume'],
+  ],
   start: [START, REQUEST],
   restart: [START, REQUEST],
   pullFailed: PULL,
@@ -61,15 +69,6 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
   stop: [['all', 'cri-stop-container']],
 };
 
-const FAILURES: ReadonlySet<GroupKind> = new Set([
-  'unschedulable',
-  'pullFailed',
-  'pullFailedAgain',
-  'warning',
-  'crash',
-  'crashAgain',
-  'notReady',
-]);
 const MAX_HOPS = 12;
 /** The number of milestones sampled to find MAX_HOPS distinct arrows. */
 const MAX_SAMPLES = 60;
@@ -100,7 +99,8 @@ function labelOf(kernel: Kernel, { type, params }: Milestone, entry: TraceEntry)
 function waveOf(kernel: Kernel, members: readonly Milestone[], message: string, failed: boolean): readonly Hop[] {
   const hops = new Map<string, Hop>();
   for (const milestone of members.slice(0, MAX_SAMPLES)) {
-    const entry = nearestCause(kernel, milestone.entry, message);
+    const type = message === 'image-request' ? milestone.entry.body.type.replace('-response', '') : message;
+    const entry = nearestCause(kernel, milestone.entry, type);
     const route = `${entry?.from}>${entry?.to}`;
     if (entry && hops.size < MAX_HOPS && !hops.has(route)) hops.set(route, hopOf(kernel, entry, labelOf(kernel, milestone, entry), failed));
   }
@@ -117,13 +117,13 @@ function setupWaves(kernel: Kernel, members: readonly Milestone[]): readonly (re
 export function wavesOf(kernel: Kernel, { kind, members: all, toPosition }: Group): readonly (readonly Hop[])[] {
   const members = all.filter(({ position }) => position <= toPosition);
   if (kind === 'setup') return setupWaves(kernel, members);
-  const failed = FAILURES.has(kind);
   const waves =
     kind === 'round' || kind === 'repeat'
       ? [members.filter(unblocksController), members.filter(isPodChange)].map((some) => waveOf(kernel, some, 'api-request', false))
       : (WAVES[kind] ?? [REQUEST, WRITE]).map(([of, message]) => {
           const some = of === 'all' ? members : members.filter(({ type }) => of.includes(type));
-          return waveOf(kernel, some, message, failed && message !== 'etcd-txn');
+          // The report of a failure is a request that succeeds, so only the failed pull itself is drawn as one.
+          return waveOf(kernel, some, message, message === 'cri-pull-image-response');
         });
   return waves.filter((wave) => wave.length > 0);
 }

@@ -7,6 +7,7 @@ import type { ReadOnlyAnswer, StoryFrame, StoryMove, StoryStep, StoryStepAnswer,
 import { runReadOnlyCommand } from '../queries/dry-run.ts';
 import { Storyteller } from './storyteller.ts';
 import type { StorySource } from './storyteller.ts';
+import { ToldCluster } from './told-cluster.ts';
 
 /** A story does not look further ahead than this for the end of a command. */
 const LONGEST_COMMAND_US = 3_600_000_000;
@@ -18,6 +19,8 @@ const isAheadOf = (preview: RunOutput, actual: RunOutput | undefined): boolean =
   !actual || (actual.exitCode === undefined && (preview.exitCode !== undefined || lengthOf(preview) > lengthOf(actual)));
 
 export class LiveStory {
+  /** Set while the picture shows less than the exact state, because the story has not told the rest. */
+  told: ToldCluster | undefined;
   private readonly source: StorySource;
   private readonly teller: Storyteller;
   private isPlaying = false;
@@ -54,7 +57,19 @@ export class LiveStory {
     const output = this.isLive && given && frame?.inputIndex === inputs.length - 1 ? this.teller.previewOutput() : undefined;
     // Do not preview a streaming command such as `get -w`, whose output should stay in sync with the view.
     if (given && output && (output.exitCode !== undefined || !isQuiet(given.input))) this.previews.set(inputs.length - 1, output);
+    this.holdBack();
     return frame;
+  }
+
+  /** Chooses between the told and the exact state at the playhead. */
+  show(state: 'told' | 'exact'): void {
+    this.told = undefined;
+    if (state === 'told' && this.describe().frame) this.holdBack();
+  }
+
+  private holdBack(): void {
+    const { heldBack } = this.teller;
+    this.told = heldBack && new ToldCluster(this.session, heldBack);
   }
 
   /** Describes the step at the playhead. The page calls this when playback has stopped. */
@@ -63,7 +78,8 @@ export class LiveStory {
     const { position } = this.session;
     // Just after an input, the step at the playhead still belongs to the action before it.
     const isNew = !this.isInPast && this.source.inputs().at(-1)?.position === position;
-    return { type: 'storyStep', frame: isNew ? undefined : this.teller.move('stay'), position };
+    const frame = isNew ? undefined : this.teller.move('stay');
+    return { type: 'storyStep', frame, position, ...(frame && this.teller.heldBack && { isAheadOfStory: true }) };
   }
 
   nextStep(): StoryStep {
@@ -72,6 +88,7 @@ export class LiveStory {
 
   /** Call when something other than the story moves the playhead. */
   interrupt(): void {
+    this.told = undefined;
     this.isPlaying = false;
   }
 
@@ -87,6 +104,7 @@ export class LiveStory {
    */
   catchUp(input: UserInput): void {
     const { failedRead } = this;
+    this.told = undefined;
     const isRead = input.type === 'kubectl' && isQuiet(input);
     // An input in the past discards the later history, including what was printed from it.
     if (this.isInPast) this.forgetPrinted();
@@ -153,6 +171,7 @@ export class LiveStory {
   }
 
   private forgetPrinted(): void {
+    this.told = undefined;
     this.previews.clear();
     this.readPosition = 0;
   }

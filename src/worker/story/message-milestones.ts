@@ -1,6 +1,6 @@
-// Reads milestones from requests, watch events and calls on a node.
+// Reads milestones from requests, watch events and inputs.
 import { findCondition } from '../../sim/api/conditions.ts';
-import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import { kindOf } from '../../base/actor-id.ts';
 import { workloadOf } from '../../base/workload.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import { byResource } from '../../sim/api/kinds/index.ts';
@@ -12,8 +12,6 @@ import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts'
 import type { RequestExplanation } from '../../sim/apiserver/explanations.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
-import type { CniAddRequest } from '../../sim/wire/cni.ts';
-import type { RunPodSandboxRequest } from '../../sim/wire/cri.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { API_EXPLORER } from '../../protocol/explorers.ts';
 import { isUserClient } from '../user-clients.ts';
@@ -102,6 +100,9 @@ export function lookupOf(kernel: Kernel, entry: TraceEntry): string | undefined 
   return prefix + keyFor(kind?.namespaced === false ? '' : namespace, name);
 }
 
+/** Counts a pod's volumes, without the token that admission adds. */
+const ownVolumeCount = ({ spec }: Pod): number => spec?.volumes?.filter(({ name }) => !name.startsWith('kube-api-access-')).length ?? 0;
+
 export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
   const { event, resource, object } = entry.body as WatchEvent;
   if (resource !== 'pods' || event !== 'ADDED') return NO_FINDINGS;
@@ -110,30 +111,10 @@ export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly 
   // A binding sets this condition, so a pod without it was created with the name of its node.
   const named = Number(!findCondition(pod.status?.conditions, 'PodScheduled'));
   // The kubelet itself has created the mirror of a static pod.
-  if (receiver === 'kubelet') return controllerOf(pod)?.kind === 'Node' ? NO_FINDINGS : [podFinding(pod, 'bind', { named })];
+  if (receiver === 'kubelet')
+    return controllerOf(pod)?.kind === 'Node' ? NO_FINDINGS : [podFinding(pod, 'bind', { named, volumes: ownVolumeCount(pod) })];
   return receiver === SCHEDULER && !pod.spec?.nodeName ? [podFinding(pod, 'notice')] : NO_FINDINGS;
 }
-
-export function sandboxFindings(_kernel: Kernel, { body }: TraceEntry): readonly Finding[] {
-  const { namespace, name } = (body as RunPodSandboxRequest).config;
-  return [finding('sandbox', podKey(namespace, name), { pod: name })];
-}
-
-export function networkFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
-  const request = nearestCause(kernel, entry, 'cni-add')?.body as CniAddRequest | undefined;
-  if (!request || hasError(entry)) return NO_FINDINGS;
-  return [finding('network', podKey(request.podNamespace, request.podName), { pod: request.podName })];
-}
-
-export function mountFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
-  return hasError(entry) ? NO_FINDINGS : [finding('volume', nodeKey(instanceOf(kernel.actorId(entry.to))))];
-}
-
-export function stopFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
-  return [finding('stop', '', { node: instanceOf(kernel.actorId(entry.to)) })];
-}
-
-const hasError = ({ body }: TraceEntry): boolean => 'error' in body && body.error !== undefined;
 
 /** Commands and requests need no milestone of their own, because the messages that they cause have them. */
 const COMMAND_INPUT = /^(?:kubectl|terminal|dashboard)-/;

@@ -48,6 +48,8 @@ export type MilestoneType =
   | 'sandbox'
   | 'network'
   | 'init'
+  | 'sidecar'
+  | 'pull'
   | 'start'
   | 'ready'
   | 'notReady'
@@ -63,6 +65,7 @@ export type MilestoneType =
   | 'logsDropping'
   | 'logsDrained'
   | 'stop'
+  | 'teardown'
   | 'gone';
 
 /** The meaning of a message for the story. */
@@ -85,8 +88,9 @@ export interface Milestone extends Finding {
   readonly entry: TraceEntry;
   readonly position: number;
   readonly burst: Burst;
-  /** The time of the same object's previous milestone, or else the start of the episode. */
+  /** The time and position of the same object's previous milestone, or else the start of the episode. */
   readonly sinceUs: number;
+  readonly sincePosition: number;
 }
 
 export const NO_FINDINGS: readonly Finding[] = [];

@@ -19,6 +19,7 @@ import type { Finding, MilestoneType } from './milestone.ts';
 import { containerStatusesOf, podFinding, podUpdateFindings } from './pod-milestones.ts';
 import { reasonOf } from './reasons.ts';
 import { attachmentFindings } from './storage-milestones.ts';
+import { readyEndpoints } from '../object-summary.ts';
 import { builtInKindOf } from '../picture-kinds.ts';
 
 /** Internal bookkeeping kinds that the story omits. */
@@ -50,7 +51,7 @@ function findingsIn(events: readonly EtcdEvent[], read: (event: EtcdEvent) => re
 }
 
 /** Returns the page's key of a stored object. Custom resources have their group and plural in the etcd key. */
-function keyOf({ key, value }: KeyValue): string {
+export function keyOf({ key, value }: KeyValue): string {
   const [, , customGroup = '', customPlural = ''] = key.split('/');
   const { group, plural } = byKind(value.apiVersion, value.kind) ?? { group: customGroup, plural: customPlural };
   return `${group ? `${plural}.${group}` : plural}/${value.metadata.namespace ?? ''}/${value.metadata.name ?? ''}`;
@@ -139,8 +140,6 @@ function updateFindings(before: ApiObject, stored: KeyValue, { request }: Writer
     : NO_FINDINGS;
 }
 
-const readyEndpoints = (slice: EndpointSlice): number => slice.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
-
 function endpointFindings(before: EndpointSlice | undefined, after: EndpointSlice): readonly Finding[] {
   const { namespace = '', labels } = after.metadata;
   const name = labels?.['kubernetes.io/service-name'] ?? '';
@@ -148,7 +147,13 @@ function endpointFindings(before: EndpointSlice | undefined, after: EndpointSlic
   if (before && readyEndpoints(before) === ready) return NO_FINDINGS;
   if (before && `${namespace}/${name}` === 'default/kubernetes')
     return [finding('apiEndpoints', `services/${namespace}/${name}`, { ready })];
-  return [finding('endpoints', `services/${namespace}/${name}`, { name, ready })];
+  return [
+    finding('endpoints', `services/${namespace}/${name}`, {
+      name,
+      ready,
+      removed: Math.max(0, (before ? readyEndpoints(before) : 0) - ready),
+    }),
+  ];
 }
 
 function nodeFindings(before: Node | undefined, after: Node): readonly Finding[] {

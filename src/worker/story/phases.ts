@@ -14,7 +14,7 @@ const NEVER_FOLDED: ReadonlySet<MilestoneType> = new Set([
   'refused',
   'preempt',
 ]);
-const WITHOUT_WORKLOAD: ReadonlySet<MilestoneType> = new Set(['volume', 'provision', 'attach', 'detach', 'createObject']);
+const WITHOUT_WORKLOAD: ReadonlySet<MilestoneType> = new Set(['provision', 'attach', 'detach', 'createObject']);
 const MAX_ROUNDS = 3;
 /** Triggers this close together belong to one decision. */
 const SAME_TRIGGER_US = 6_000_000;
@@ -112,8 +112,10 @@ export function withoutUnrelatedWorkloads(milestones: readonly Milestone[]): rea
     if (milestone.type === 'ready' && milestone.params['owner'] !== 'Job') recovered.add(subject);
     else if (milestone.type === 'notReady') recovered.delete(subject);
   }
+  const evicted = new Set(milestones.filter(({ type }) => type === 'evict').map(subjectOf));
   return milestones.filter((milestone) => {
     const subject = subjectOf(milestone);
+    if (evicted.has(subject) && !RECURRING.has(milestone.type)) return true;
     const { type, params } = first.get(subject) ?? milestone;
     return recovered.has(subject) || !(RECURRING.has(type) || (type === 'create' && params['owner'] === 'Job'));
   });

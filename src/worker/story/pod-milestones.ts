@@ -114,8 +114,12 @@ function containerChanges(pod: Pod, before: ContainerStatus | undefined, after: 
   const changes: Change[] = [];
   // A container that was running at the last report has been restarted without a back-off.
   const waited = before?.state?.running ? 0 : 1;
-  if (begunRuns(after) > begunRuns(before))
-    changes.push([after.restartCount > 0 ? 'restart' : isInit ? 'init' : 'start', { container, probeSeconds: probeSeconds(pod), waited }]);
+  const isRestart = after.restartCount > 0;
+  if (begunRuns(after) > begunRuns(before) && (isRestart || !isInit))
+    changes.push([
+      isRestart ? 'restart' : 'start',
+      { container, containers: pod.spec?.containers.length ?? 0, probeSeconds: probeSeconds(pod), waited },
+    ]);
   if (endedRuns(after) > endedRuns(before)) {
     const { exitCode = 0, reason: ending = '' } = after.state?.terminated ?? after.lastState?.terminated ?? {};
     const isExpected = exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always');

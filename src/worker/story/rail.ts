@@ -1,7 +1,7 @@
 // Tracks a story's progress through the seven documented steps of a deployment.
 import { RAIL_STAGES } from '../../protocol/index.ts';
 import type { Rail, RailStage, RailState } from '../../protocol/index.ts';
-import type { Group } from './groups.ts';
+import type { Group } from './group.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 
 const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
@@ -31,6 +31,8 @@ const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
   run: [
     'sandbox',
     'init',
+    'sidecar',
+    'pull',
     'start',
     'ready',
     'pullFailed',
@@ -43,7 +45,7 @@ const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
     'stop',
     'gone',
   ],
-  plugins: ['attach', 'detach', 'volume', 'network'],
+  plugins: ['attach', 'detach', 'volume', 'network', 'teardown'],
 };
 
 const STAGE_OF = new Map(RAIL_STAGES.flatMap((stage) => MILESTONES[stage].map((type) => [type, stage] as const)));
@@ -66,9 +68,9 @@ const WARNING_STAGES: Readonly<Record<string, RailStage>> = {
   FailedCreatePodSandBox: 'plugins',
 };
 
-/** The kubelet does everything for a static pod. */
+/** The kubelet does everything for a static pod, and needs no plugin for a local volume. */
 const stageOf = ({ type, params }: Milestone): RailStage | undefined =>
-  params['owner'] === 'Node' ? 'run' : (WARNING_STAGES[String(params['reason'])] ?? STAGE_OF.get(type));
+  params['owner'] === 'Node' || params['variant'] === 'local' ? 'run' : (WARNING_STAGES[String(params['reason'])] ?? STAGE_OF.get(type));
 
 export function stagesOf(milestones: readonly Milestone[]): readonly RailStage[] {
   const types = new Set(milestones.map(stageOf));

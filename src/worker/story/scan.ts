@@ -5,12 +5,15 @@ import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Session } from '../../sim/session.ts';
+import type { AttemptExplanation } from '../../sim/scheduler/actor.ts';
+import type { KeyValue } from '../../sim/wire/etcd.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import { ORPHANED_PODS_US } from '../../protocol/idle.ts';
 import { findingsOf, isForeground } from '../presenters/index.ts';
 import { endsSleep } from '../sleep.ts';
 import { isWaiting } from '../stepper.ts';
+import { nearestCause } from './causes.ts';
 import { inputFindings, lookupOf } from './message-milestones.ts';
 import type { Burst, Finding, Milestone, MilestoneType } from './milestone.ts';
 import { visitorsFindings } from './traffic.ts';
@@ -32,6 +35,13 @@ export interface ScanLimits {
   readonly maxMessages: number;
 }
 
+/** A change in etcd, at the position of the watch event that announces it. */
+export interface Write {
+  readonly kv: KeyValue;
+  readonly position: number;
+  readonly atUs: number;
+}
+
 export interface Scan {
   readonly fromPosition: number;
   readonly toPosition: number;
@@ -39,6 +49,8 @@ export interface Scan {
   /** `rest`: the cluster is idle. `input`: the user acted again first. `limit`: there are too many messages for one scan. */
   readonly ending: 'rest' | 'input' | 'limit';
   readonly milestones: readonly Milestone[];
+  /** The changes in etcd, in order. */
+  readonly writes: readonly Write[];
   /** The first few foreground messages, for actions that have no milestone, and the position of the last one. */
   readonly firstMessages: readonly TraceEntry[];
   readonly lastMessagePosition: number;
@@ -51,6 +63,9 @@ export interface Scan {
 }
 
 const DNS_SERVICE = 'kube-system/kube-dns';
+const LEASE_KEY = /^\/registry\/(?:master)?leases\//;
+/** These only add detail to a pod's other milestones. They neither bring it into the story nor end a wait. */
+const DETAILS: ReadonlySet<MilestoneType> = new Set(['pull', 'stop', 'teardown']);
 const BURST_GAP_US = 50_000;
 const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
@@ -73,6 +88,7 @@ const WAITING_CHECK_US = 1_000_000;
 
 class Scanner {
   readonly milestones: Milestone[] = [];
+  readonly writes: Write[] = [];
   readonly firstMessages: TraceEntry[] = [];
   readonly lookups = new Set<string>();
   messages = 0;
@@ -85,6 +101,8 @@ class Scanner {
   private cronRuns = 0;
   /** Set while kubectl waits for the API server's answer. */
   private answerDueUs = 0;
+  /** The latest scheduling attempt of each pod, as parameters of the milestone that reports its result. */
+  private readonly attempts = new Map<string, Finding['params']>();
   private readonly last = new Map<string, Milestone>();
   /** Set if the control plane has three machines. */
   private readonly reports: FirstReports | undefined;
@@ -122,12 +140,27 @@ class Scanner {
     if (type === 'raft-append') this.add(electionFindings(kernel, entry), entry, position);
     if (type === 'setup-event') return this.add(setupFindings(entry), entry, position);
     if (this.reports?.isRepeat(kernel, entry)) return;
+    this.noteWrites(entry, position);
+    this.noteAttempts(entry);
     if (this.reports) this.add(failoverFindings(kernel, entry), entry, position);
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
     // Read etcd watch events even in the background, because some failures are reported only by Warning events.
     else if (type !== 'etcd-watch-event') return;
     this.add(findingsOf(kernel, entry), entry, position);
+  }
+
+  private noteWrites({ body, deliverUs }: TraceEntry, position: number): void {
+    if (!hasType(body, 'etcd-watch-event')) return;
+    for (const { kv } of body.events) if (!LEASE_KEY.test(kv.key)) this.writes.push({ kv, position, atUs: deliverUs });
+  }
+
+  private noteAttempts({ id, explanations }: TraceEntry): void {
+    for (const explanation of explanations) {
+      if (explanation.about !== 'attempt') continue;
+      const { pod, tied, feasibleNodes } = (explanation as AttemptExplanation).attempt;
+      this.attempts.set(`pods/${pod}`, { attempt: id, tied, feasible: feasibleNodes });
+    }
   }
 
   private count(entry: TraceEntry, position: number): void {
@@ -140,22 +173,36 @@ class Scanner {
     if (!isStorage) this.firstMessages.push(entry);
   }
 
+  /** Adds the parameters that come from earlier messages. */
+  private withContext({ type, key, params }: Finding, entry: TraceEntry, position: number): Finding['params'] {
+    if (type === 'schedule' || type === 'unschedulable') return { ...params, ...this.attempts.get(key) };
+    const call = type === 'stop' ? entry : type === 'teardown' && nearestCause(this.kernel, entry, 'cri-stop-pod-sandbox');
+    if (!call) return params;
+    // The wait before a call ends with the message during which the kubelet makes it.
+    let fromPosition = position;
+    while (fromPosition > this.limits.fromPosition && this.kernel.trace.idAt(fromPosition) !== call.during) fromPosition--;
+    return { ...params, fromPosition };
+  }
+
   private add(findings: readonly Finding[], entry: TraceEntry, position: number): void {
-    for (const { type, key, workload, params } of findings) {
+    for (const found of findings) {
+      const { type, key, workload } = found;
       const previous = key === '' ? undefined : this.last.get(key);
+      if (DETAILS.has(type) && !previous) continue;
       const milestone: Milestone = {
         type: type === 'pullFailed' && previous?.type.startsWith('pullFailed') ? 'pullFailedAgain' : type,
         key,
         workload: workload || (previous?.workload ?? ''),
-        params,
+        params: this.withContext(found, entry, position),
         entry,
         position,
         burst: this.burst.lastPosition === position ? this.burst : { firstPosition: position, lastPosition: position },
         sinceUs: previous?.entry.deliverUs ?? this.limits.fromUs,
+        sincePosition: previous?.position ?? this.limits.fromPosition,
       };
       this.milestones.push(milestone);
       // A warning can repeat during a wait, so it must not end the wait.
-      if (key !== '' && type !== 'warning') this.last.set(key, milestone);
+      if (key !== '' && type !== 'warning' && !DETAILS.has(type)) this.last.set(key, milestone);
       this.expect(milestone);
     }
   }
@@ -208,6 +255,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
     toUs: nowUs,
     ending,
     milestones: withoutSetupRoutine(withoutBuiltInWorkloads(scanner.milestones)),
+    writes: scanner.writes,
     firstMessages: scanner.firstMessages,
     lastMessagePosition: scanner.burst.lastPosition,
     lastKubectlPosition: scanner.lastKubectlPosition,

@@ -26,7 +26,7 @@ function withWeb(replicas: number) {
 }
 
 describe.each(LANGUAGES)('at default settings in %s', (language) => {
-  it('shows the first apply in at most 10 captions and 35 seconds', () => {
+  it('shows the first apply in at most 12 captions and 40 seconds', () => {
     const player = new StoryPlayer();
     const frames = player.playToOutcome(sample('firstDeployment'));
     expect(codes(frames)).toEqual([
@@ -38,11 +38,12 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
       'bind',
       'sandbox',
       'network',
+      'pull',
       'start',
       'doneRunning',
     ]);
-    expect(scheduledMs(frames, language)).toBeLessThanOrEqual(35_000);
-    expect(frames.flatMap((frame) => captionText(frame).split(' ')).length).toBeLessThanOrEqual(120);
+    expect(scheduledMs(frames, language)).toBeLessThanOrEqual(40_000);
+    expect(frames.flatMap((frame) => captionText(frame).split(' ')).length).toBeLessThanOrEqual(130);
     expect(running(player.model)).toHaveLength(3);
   });
 
@@ -85,7 +86,7 @@ it.each(SAMPLES.map(({ id }) => id))('has a caption in both languages for every 
 describe('the rail', () => {
   it('shows step 7 while step 6 is still open', () => {
     const frames = new StoryPlayer().playToOutcome(sample('firstDeployment'));
-    expect(frames.flatMap((frame) => stages(frame, 'active'))).toEqual([...RAIL_STAGES, 'run']);
+    expect(frames.flatMap((frame) => stages(frame, 'active'))).toEqual([...RAIL_STAGES, 'run', 'run']);
     expect(frames.filter((frame) => stages(frame, 'open').includes('run')).map(({ caption }) => caption.code)).toEqual(['network']);
   });
 
@@ -268,7 +269,7 @@ describe('for random actions', () => {
     maxLength: 3,
   });
 
-  it('every foreground message is in exactly one step, and each step ends on the true state', () => {
+  it('every foreground message is in exactly one step, and the deeper levels show the exact state at its end', () => {
     fc.assert(
       fc.property(actions, (plan) => {
         const player = new StoryPlayer();
@@ -290,6 +291,7 @@ describe('for random actions', () => {
           const { step } = player.move('next', false);
           for (const [position, count] of owners)
             if (position > step.fromPosition && position <= step.toPosition) owners.set(position, count + 1);
+          player.send({ type: 'show', state: 'exact' });
           const truth = reference.handle({ type: 'seek', to: { position: step.toPosition } });
           expect(stateOf(player.model)).toEqual(truth.type === 'update' && stateOf(applyUpdate(EMPTY_MODEL, truth)));
         }

@@ -83,6 +83,11 @@ export class Storyteller {
     return place && this.frameOf(place);
   }
 
+  /** The changes that the step shown last must not show yet. */
+  get heldBack(): PlannedStep['heldBack'] {
+    return this.shown && plannedAt(this.shown).heldBack;
+  }
+
   /** Returns the step that playback would show next, without moving. */
   nextStep(): StoryStep {
     this.validate();
@@ -205,7 +210,7 @@ export class Storyteller {
   private frameOf(place: StepLocation): StoryFrame {
     const { segment, episode, index } = place;
     const { kernel } = this.source.session;
-    const { step, caption, stages, failure, messageId } = plannedAt(place);
+    const { step, caption, stages, failure, messageId, isUncounted } = plannedAt(place);
     // A large rollout is scanned in several windows, which are shown as one story.
     const at = segment.episodes.indexOf(episode);
     const from = segment.episodes.findLastIndex((each, i) => i < at && each.scan.ending !== 'limit') + 1;
@@ -218,6 +223,7 @@ export class Storyteller {
       messageId,
       inputIndex: segment.inputIndex,
       number: passed.length + 1,
+      lessonNumber: isUncounted ? undefined : passed.filter((each) => !each.isUncounted).length + 1,
       count: episode.scan.ending === 'limit' ? undefined : passed.length - index + episode.steps.length,
     };
     if (caption === 'outcome') {

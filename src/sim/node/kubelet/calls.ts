@@ -3,9 +3,9 @@ import type { ActorId, Context } from '../../kernel/actor.ts';
 import type { DraRequest, DraResponse } from '../../wire/dra.ts';
 import type { CriRequest, CriResponse } from '../../wire/cri.ts';
 import type { CsiRequest, CsiResponse } from '../../wire/csi-node.ts';
-import type { RpcError } from '../../wire/rpc.ts';
+import type { CallSubject, RpcError } from '../../wire/rpc.ts';
 import { csiNodeId, runtimeId } from '../../wire/actors.ts';
-import type { Call, CallKind, KubeletState } from './state.ts';
+import type { Call, CallKind, KubeletState, PodWorker } from './state.ts';
 
 /** A response from another node component. */
 export type NodeResponse = CriResponse | CsiResponse | DraResponse;
@@ -38,6 +38,14 @@ export function newCall(
   const requestId = state.nextCallId++;
   state.calls.set(requestId, { kind, uid, view, detail, sentUs: ctx.nowUs, timeoutUs: timeoutOf(kind) + graceSeconds * 1_000_000 });
   return requestId;
+}
+
+/** Names a pod's container, by its index among the worker's containers, as the subject of a call. */
+export function subjectOf(worker: Readonly<PodWorker> | undefined, viewIndex: number): CallSubject | undefined {
+  const view = worker?.containers[viewIndex];
+  if (!worker || !view) return undefined;
+  const hasRunBefore = view.previous !== undefined || view.current?.state === 'CONTAINER_EXITED';
+  return { pod: worker.key, container: view.name, kind: view.kind, index: view.index, hasRunBefore };
 }
 
 export function toRuntime(state: KubeletState, ctx: Context, request: CriRequest | DraRequest): void {

@@ -30,6 +30,7 @@ export function newViews(pod: Pod): ContainerView[] {
     restartBackoff: undefined,
     pullBackoff: undefined,
     pullError: '',
+    pulledBytes: undefined,
     probes: NO_PROBES,
   });
   const { initContainers, containers = [], ephemeralContainers } = pod.spec ?? {};

@@ -95,6 +95,7 @@ function publish(state: KubeletState, worker: PodWorker, volume: VolumeView, ctx
   toCsi(state, ctx, {
     type: 'csi-node-publish-volume',
     requestId,
+    subject: { pod: worker.key },
     driver: volume.driver,
     volumeHandle: volume.handle,
     stagingTargetPath: stagingPath(volume),
@@ -156,6 +157,7 @@ export function unpublishVolumes(state: KubeletState, worker: PodWorker, ctx: Co
     toCsi(state, ctx, {
       type: 'csi-node-unpublish-volume',
       requestId,
+      subject: { pod: worker.key },
       driver: volume.driver,
       volumeHandle: volume.handle,
       targetPath: targetPath(worker, volume),

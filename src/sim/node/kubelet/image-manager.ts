@@ -5,7 +5,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { nextBackoff } from './backoff.ts';
-import { errorText, newCall, toRuntime } from './calls.ts';
+import { errorText, newCall, subjectOf, toRuntime } from './calls.ts';
 import { setView, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, PullJob } from './state.ts';
@@ -19,7 +19,7 @@ export type ImageOutcome =
 type News =
   | { readonly type: 'none' | 'absent' | 'present' }
   | { readonly type: 'inspectionFailed' | 'pullFailed'; readonly problem: string; readonly image?: string }
-  | { readonly type: 'pulled'; readonly summary: string };
+  | { readonly type: 'pulled'; readonly summary: string; readonly sizeBytes: number };
 
 interface Step {
   readonly event?: readonly [type: 'Normal' | 'Warning', reason: string, message: string];
@@ -66,6 +66,7 @@ function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: num
       return {
         event: ['Normal', 'Pulled', `Container image "${image}" already present on machine and can be accessed by the pod`],
         outcome: PRESENT,
+        view: { pulledBytes: 0 },
       };
     case 'inspectionFailed':
       return failure('InspectFailed', 'ImageInspectError', `Failed to inspect image "": ${news.problem}`);
@@ -75,7 +76,11 @@ function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: num
         view: { pullBackoff: nextBackoff(view.pullBackoff, unixUs, unixUs), pullError: `ErrImagePull: ${news.problem}` },
       };
     case 'pulled':
-      return { event: ['Normal', 'Pulled', `Successfully pulled image ${news.summary}`], outcome: PRESENT, view: { pullError: '' } };
+      return {
+        event: ['Normal', 'Pulled', `Successfully pulled image ${news.summary}`],
+        outcome: PRESENT,
+        view: { pullError: '', pulledBytes: news.sizeBytes },
+      };
   }
 }
 
@@ -86,7 +91,12 @@ function setPulls(state: KubeletState, pulls: readonly PullJob[], ctx: Context):
   if (!job || job === previous) return;
   const { cause } = ctx;
   ctx.cause = job.cause;
-  toRuntime(state, ctx, { type: 'cri-pull-image', requestId: newCall(state, ctx, 'pull', job.uid, job.view), image: job.image });
+  toRuntime(state, ctx, {
+    type: 'cri-pull-image',
+    requestId: newCall(state, ctx, 'pull', job.uid, job.view),
+    image: job.image,
+    subject: subjectOf(state.pods.get(job.uid), job.view),
+  });
   ctx.cause = cause;
 }
 
@@ -99,7 +109,13 @@ function advance(state: KubeletState, worker: PodWorker, index: number, news: Ne
   const [{ uid }, { image = '' }] = [worker, specOf(worker.pod, view)];
   if (outcome.step === 'pullingImage')
     setPulls(state, [...state.pulls, { uid, view: index, image, cause: ctx.cause, queuedUs: ctx.nowUs }], ctx);
-  else toRuntime(state, ctx, { type: 'cri-image-status', requestId: newCall(state, ctx, 'image-status', uid, index), image });
+  else
+    toRuntime(state, ctx, {
+      type: 'cri-image-status',
+      requestId: newCall(state, ctx, 'image-status', uid, index),
+      image,
+      subject: subjectOf(worker, index),
+    });
   return outcome;
 }
 
@@ -130,7 +146,11 @@ export function onPulled(
 ): ImageOutcome {
   const [pullTime, totalTime] = [call.sentUs, job.queuedUs].map((sinceUs) => formatDuration(ctx.nowUs - sinceUs));
   const news: News = image
-    ? { type: 'pulled', summary: `"${job.image}" in ${pullTime} (${totalTime} including waiting). Image size: ${image.sizeBytes} bytes.` }
+    ? {
+        type: 'pulled',
+        sizeBytes: image.sizeBytes,
+        summary: `"${job.image}" in ${pullTime} (${totalTime} including waiting). Image size: ${image.sizeBytes} bytes.`,
+      }
     : { type: 'pullFailed', image: job.image, problem: error && error.code !== 'Unknown' ? errorText(error) : (error?.message ?? '') };
   return advance(state, worker, call.view, news, ctx);
 }

@@ -5,7 +5,7 @@ import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { newCall, toRuntime } from './calls.ts';
+import { newCall, subjectOf, toRuntime } from './calls.ts';
 import { isRunning, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';
 import { hookSucceeded, runHook } from './hooks.ts';
@@ -73,6 +73,7 @@ function stop(state: KubeletState, worker: PodWorker, index: number, ctx: Contex
   toRuntime(state, ctx, {
     type: 'cri-stop-container',
     requestId: newCall(state, ctx, 'stop', worker.uid, index, '', timeoutSeconds),
+    subject: subjectOf(worker, index),
     containerId: kill.containerId,
     timeoutSeconds,
   });

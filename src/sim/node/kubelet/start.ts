@@ -25,7 +25,7 @@ import { HOST } from '../shell/files.ts';
 import { TERMINATION_LOG } from '../shell/sinks.ts';
 import { backoffLeftUs, nextBackoff } from './backoff.ts';
 import { formatDuration } from '../../../go/duration.ts';
-import { newCall, toRuntime } from './calls.ts';
+import { newCall, subjectOf, toRuntime } from './calls.ts';
 import { userOf } from './container-status.ts';
 import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './containers.ts';
 import { environmentOf, missingVariable, expandVariables } from './environment.ts';
@@ -306,6 +306,7 @@ export function onCreateResponse(
   toRuntime(state, ctx, {
     type: 'cri-start-container',
     requestId: newCall(state, ctx, 'start', worker.uid, call.view),
+    subject: subjectOf(worker, call.view),
     containerId: response.containerId,
   });
 }

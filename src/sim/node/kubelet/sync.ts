@@ -366,6 +366,7 @@ function stopSandbox(state: KubeletState, worker: PodWorker, ctx: Context): void
   toRuntime(state, ctx, {
     type: 'cri-stop-pod-sandbox',
     requestId: newCall(state, ctx, 'stop-sandbox', worker.uid, 0),
+    subject: { pod: worker.key },
     sandboxId: sandbox.id,
   });
 }

@@ -18,6 +18,7 @@ import { ObjectOverview } from './ObjectOverview.tsx';
 import { ObjectExplanation } from './ObjectExplanation.tsx';
 import { showDecision } from '../../actions/show-decision.ts';
 import { YamlTab } from './YamlTab.tsx';
+import { OpenPodButton } from './OpenPodButton.tsx';
 import styles from '../../diagram/explanation/Details.module.css';
 import { isWatching } from '../../../state/watch.ts';
 import { ActorIcon, ObjectIcon } from '../../diagram/icons.tsx';
@@ -61,6 +62,7 @@ export function Inspector(): React.JSX.Element {
             {t('scheduling')}
           </Button>
         )}
+        {!isWatching && selection.type === 'object' && <OpenPodButton objectKey={selection.key} />}
         {!isWatching && <ExplorerButton selection={selection} />}
       </header>
       <Body selection={selection} />

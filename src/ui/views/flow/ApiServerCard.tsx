@@ -33,12 +33,14 @@ async function requestBehind(messageId: number | undefined): Promise<Request | u
 function useMessageAt(actor: string): number | undefined {
   const arrived = useFocus((state) => state.arrived);
   const markId = useFocus(({ marks }) => marks.find(({ from, to }) => from === actor || to === actor)?.id);
-  return useWorld(({ story, flight }) => {
+  return useWorld(({ story, flight, frame }) => {
     // Shorter beats are too fast to read, and querying their stages would slow the worker.
     if (!story) return (flight?.durationMs ?? 0) >= READABLE_MS ? markId : undefined;
+    // The object passes the stages in the step after its arrival.
+    if (story.step.submission) return story.step.submission.state === 'sent' ? undefined : frame?.messageId;
     const hops = story.step.waves.slice(0, arrived).flat();
     const refusal = hops.find(({ from, to, failed }) => failed && (from === actor || to === actor));
-    return (refusal ?? hops.find(({ to, kind }) => to === actor && kind !== 'watch'))?.messageId;
+    return (refusal ?? hops.find(({ to, kind }) => to === actor && kind === 'read'))?.messageId;
   });
 }
 
@@ -65,6 +67,7 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
   const { t } = useTranslation('stage');
   const isDetailed = useIsDetailed();
   const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
+  const hasCard = useWorld(({ story }) => story?.step.submission !== undefined);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
   return (
@@ -76,12 +79,12 @@ export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Elemen
         request && isDetailed ? (
           <RequestLine {...request} />
         ) : (
-          t(scene.isTight && box.width < 450 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
+          !hasCard && t(scene.isTight && box.width < 450 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
         )
       }
       aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}
     >
-      <ol className={styles['stages']} aria-label={t('apiserver.stations')}>
+      <ol className={styles['stages']} aria-label={t('apiserver.stations')} data-slow={hasCard || undefined}>
         {PHASES.map((phase, order) => (
           <li
             key={phase}

@@ -73,14 +73,14 @@ function reconciledWorkload({ objects, pods }: Model, focus: ReadonlySet<string>
   );
 }
 
-function ControllersCard({ actor }: CardData): React.JSX.Element {
+function ControllersCard({ actor, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const count = useWorld(({ model }) => model.facts.controllers.length);
   const isDetailed = useIsDetailed();
   return (
     <Card
       actor={actor}
-      title={t('name.kube-controller-manager')}
+      title={t(scene.open ? 'controllers.short' : 'name.kube-controller-manager')}
       hint={`${t('controllers.hint')}\n${t('controllers.count', { count })}`}
       purpose={t('purpose.kube-controller-manager')}
     >

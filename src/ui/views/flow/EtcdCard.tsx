@@ -35,7 +35,7 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       }
     >
       {hasMembers && <Members />}
-      <ObjectTree height={box.height - taken} width={box.width} />
+      {box.height > taken && <ObjectTree height={box.height - taken} width={box.width} />}
     </Card>
   );
 }

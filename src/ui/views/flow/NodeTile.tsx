@@ -3,10 +3,14 @@ import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
-import { insideFits, podGridFor } from '../../../view/flow/density.ts';
+import { insideFits, podGridFor, stripGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
-import { partName } from '../../../view/flow/tile.ts';
-import { lazyComponent } from '../../kit/lazy.tsx';
+import { partName, verdictLayoutOf } from '../../../view/flow/tile.ts';
+import { tileLayoutOf } from '../../../view/flow/scene.ts';
+import { useOpenPod } from '../../../state/followed-pod.ts';
+import { useDecision } from './decision.ts';
+import { OpenNode } from './OpenNode.tsx';
+import { PodDetails } from './PodDetail.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
 import { useFocus, useWait } from './focus.ts';
@@ -23,32 +27,35 @@ import { isWatching } from '../../../state/watch.ts';
 import { MachineStatus } from './setup/lazy.ts';
 import { useMachineTile } from './setup/machines.ts';
 
-// A pod's contents are shown only when zoomed in.
-const PodDetails = lazyComponent(async () => (await import('./PodDetail.tsx')).PodDetails);
-
 const GIB = 1024 ** 3;
 
 /** One node: its state, how full it is, its components and its pods. */
 export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const { node, scene, lookInside } = data as TileData;
-  const { tile, nearness, shown } = scene;
+  const { nearness, shown, open } = scene;
+  const tile = tileLayoutOf(scene, node);
+  const openPod = useOpenPod();
+  const decision = useDecision();
+  const hasVerdict = decision !== undefined && !open;
   const { t } = useTranslation('stage');
   const summary = useWorld((state) => state.model.nodes.get(node));
   const pods = usePodsOn(node);
   const isLit = useFocus(({ nodes }) => nodes.has(node));
   const isFocused = useFocus(({ objects }) => objects.has(`nodes//${node}`));
-  const { state, podBox, stopped, absent, controlled, status } = useMachineTile(node, summary, tile, pods.length);
+  const { state, podBox: wholeBox, stopped, absent, controlled, status } = useMachineTile(node, summary, tile, pods.length);
   const stateText = t(`node.state.${state}`);
-  const grid = podGridFor(pods.length, podBox);
+  const podBox = hasVerdict ? verdictLayoutOf(tile, pods.length > 0).pods : wholeBox;
+  const listed = open ? pods.filter((pod) => pod !== openPod) : pods;
+  const grid = (open ? stripGridFor : podGridFor)(listed.length, podBox);
   const hasParts = shown === 'parts';
   // The node shows the countdown only if its pods are drawn too small to show their own.
   const waitsForPods = useFocus(
     ({ objects }) => !['card', 'line'].includes(grid.density) && pods.some(({ key }) => objects.has(`pods/${key}`)),
   );
   const wait = useWait();
-  const countdown = hasParts && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
-  const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused);
-  const isNear = !isWatching && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
+  const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
+  const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && !hasVerdict;
+  const isNear = !isWatching && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
     <NodeFrame
       name={nameOnTile(node, tile.width)}
@@ -56,34 +63,46 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       state={state}
       size={hasParts ? 'card' : 'tile'}
       className={`${styles['tile']} nopan`}
-      style={{ width: tile.width, height: tile.height, transform: `scale(${1 / nearness})` }}
-      highlight={isLit ? 'now' : undefined}
+      style={
+        {
+          '--strip': `${tile.head.height - 2}px`,
+          width: tile.width,
+          height: tile.height,
+          transform: `scale(${1 / nearness})`,
+        } as React.CSSProperties
+      }
+      highlight={(isLit && !open) || decision?.node === node ? 'now' : undefined}
       data-level={shown}
       data-style={tile.style}
       data-testid={`node-${node}`}
       aria-label={t('node.label', { node, state: stateText, count: pods.length })}
       title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
       onSelect={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
-      onDoubleClick={({ target, shiftKey }) => {
-        if ((target as Element).closest('button:not([data-heading]), [data-shape=pod]')) return;
-        if (shiftKey) lookInside(node);
-        else openInNodeView(`nodes//${node}`);
-      }}
+      onDoubleClick={(event) => openOnDoubleClick(event, node, lookInside)}
       aside={countdown || (hasBars && <NodeBars summary={summary} width={tile.width} />)}
       controls={hasParts && controlled && !isWatching && <NodeControls node={controlled} isNode={summary !== undefined} />}
     >
-      {tile.parts.map(({ kind, box }) => (
-        <NodePart key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
-      ))}
+      {open?.node === node && openPod && <OpenNode tile={open} pod={openPod} stopped={stopped} isOff={state === 'off'} />}
+      {!open &&
+        !hasVerdict &&
+        tile.parts.map(({ kind, box }) => (
+          <NodePart key={kind} kind={kind} node={node} box={box} isStopped={stopped.includes(kind)} isAbsent={absent.includes(kind)} />
+        ))}
       {isNear ? (
         <PodDetails node={node} pods={pods} top={tile.pods.y} />
       ) : (
-        <PodList pods={pods} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
+        <PodList pods={listed} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
-      {!isNear && !status && <NodeTaints summary={summary} area={podBox} podCount={pods.length} />}
-      {status && !isNear && <MachineStatus {...status} />}
+      {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={podBox} podCount={pods.length} />}
+      {status && !hasVerdict && !isNear && <MachineStatus {...status} />}
     </NodeFrame>
   );
+}
+
+function openOnDoubleClick({ target, shiftKey }: React.MouseEvent, node: string, lookInside: TileData['lookInside']): void {
+  if ((target as Element).closest('button:not([data-heading]), [data-shape=pod]')) return;
+  if (shiftKey) lookInside(node);
+  else openInNodeView(`nodes//${node}`);
 }
 
 function headTitle(summary: NodeSummary | undefined, state: string): string {

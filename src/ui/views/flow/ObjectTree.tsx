@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../state/identity.ts';
+import { useFollowedPod } from '../../../state/followed-pod.ts';
 import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
 import { objectTree } from '../../../view/flow/tree.ts';
@@ -11,6 +12,7 @@ import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { useFocus, useWait } from './focus.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
+import { KindIcon } from '../../diagram/icons.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { PodName } from '../../diagram/PodName.tsx';
@@ -27,12 +29,14 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   const showSystem = useViews((state) => state.showSystem);
   const recent = useFocus((state) => state.recent);
   const focus = useFocus((state) => state.objects);
+  // While one pod is followed, the other workloads are only counted.
+  const followed = useFollowedPod();
   const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
   const room = Math.floor(height / least);
   const rows = useMemo(
-    () => objectTree({ objects, pods }, { showSystem, room, width, focus: recent }),
-    [objects, pods, showSystem, room, width, recent],
+    () => objectTree({ objects, pods }, { showSystem, room, width: followed ? 0 : width, focus: recent, followed }),
+    [objects, pods, showSystem, room, width, recent, followed],
   );
   const lines = rows.reduce((sum, row) => sum + row.lines, 0);
   const pitch = Math.max(least, Math.min(PITCH.most, Math.floor(height / Math.max(1, lines))));
@@ -61,6 +65,11 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   );
 }
 
+/** The end of a provisioned volume's name, which is too long for any row. */
+const VOLUME_UID = /[\da-f]{4}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
+
+const SHORT_KINDS: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC', PersistentVolume: 'PV' };
+
 function nameOf(row: TreeRow): string {
   if (row.type === 'group') return `×${row.count}`;
   if (row.type === 'object') return row.object.name;
@@ -78,6 +87,9 @@ function Row({
 }): React.JSX.Element {
   const inspected = useIsInspected(row.key) && row.type !== 'group';
   const wait = useWait();
+  const isOnNode = useWorld(({ story }) => story?.step.opensNode && story.step.part && row.kind === 'Pod');
+  const isCreated = useWorld(({ story }) => story?.step.submission?.state === 'stored' && story.step.submission.isCreation);
+  const isArriving = useFocus(({ arrived }) => isCreated && arrived === 0);
   const fullName = nameOf(row);
   // A scheduled pod shows its countdown on its node instead.
   const hasCountdown =
@@ -86,15 +98,17 @@ function Row({
     <li
       style={{ '--depth': row.depth, '--reach': row.ownerDistance, '--lines': row.lines } as CSSProperties}
       data-named={(row.type === 'group' && row.named.length > 0) || undefined}
+      data-arriving={(isFocused && isArriving) || undefined}
       data-owned={row.depth > 0 || undefined}
       data-identity={row.workload === '' ? undefined : identityOf(row.workload)}
     >
       <ObjectCard
         size="line"
-        kind={row.kind}
-        name={row.type === 'pod' ? <PodName name={fullName} /> : fullName}
+        icon={<KindIcon kind={row.kind} />}
+        kind={(isNarrow && SHORT_KINDS[row.kind]) || row.kind}
+        name={row.type === 'pod' ? <PodName name={fullName} /> : fullName.replace(VOLUME_UID, '…')}
         className={styles['row']}
-        highlight={isFocused ? 'now' : inspected ? 'selected' : undefined}
+        highlight={isFocused && !isOnNode ? 'now' : inspected ? 'selected' : undefined}
         data-type={row.type}
         data-kind={row.kind}
         data-older={row.isOlder || undefined}
@@ -122,13 +136,27 @@ const UNINFORMATIVE = /^\d+$|^<.*>$|^\d{4}-\d\d-|^IPv\d$/;
 function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: boolean }): string {
   const { t } = useTranslation('stage');
   const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
-  if (row.type === 'group') return row.ready === undefined ? '' : ready(row.ready, row.count);
+  const attachedTo = useWorld(({ model }) =>
+    row.kind === 'PersistentVolume'
+      ? [...model.objects.values()].find(({ attached }) => attached?.volume === nameOf(row))?.attached?.node
+      : undefined,
+  );
+  if (attachedTo) return isNarrow ? attachedTo : t('tree.attached', { node: attachedTo });
+  if (row.type === 'group') {
+    const pods = row.named.length > 0 ? 0 : row.covers.filter((key) => key.startsWith('pods/')).length;
+    if (row.ready !== undefined) return ready(row.ready, row.count);
+    return pods > 0 ? `Pod ×${pods}` : '';
+  }
   if (row.type === 'pod') {
     const { node } = row.pod;
+    if (row.pod.phase === 'Terminating') return row.pod.phase;
+    if (isNarrow && node !== '' && /^Init:\d/.test(row.pod.status)) return row.pod.status;
     if (isNarrow) return node;
     return node === '' ? t('tree.noNode') : `nodeName: ${node}`;
   }
-  const { replicas, image = '', owner, brief } = row.object;
+  const { replicas, image = '', owner, brief, readyEndpoints, address } = row.object;
+  if (address) return address;
+  if (readyEndpoints !== undefined) return t('tree.endpoints', { ready: readyEndpoints });
   if (!replicas) return UNINFORMATIVE.test(brief) ? '' : brief;
   if (owner === '' || row.kind !== 'ReplicaSet') return ready(replicas.ready, replicas.desired);
   return image.slice(Math.max(image.lastIndexOf('/'), isNarrow ? image.lastIndexOf(':') : -1) + 1);

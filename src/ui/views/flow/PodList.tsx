@@ -1,8 +1,13 @@
 import { memo, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { followPod, openPod, useFollowedPod } from '../../../state/followed-pod.ts';
+import { isWatching } from '../../../state/watch.ts';
+import { Icon } from '../../kit/Icon.tsx';
 import type { PodSummary } from '../../../protocol/index.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
+import { CHOICE_FROM } from '../../../view/flow/density.ts';
 import type { Density, PodGrid } from '../../../view/flow/density.ts';
 import { shortPodName, visiblePods } from '../../../view/diagram/pods.ts';
 import { PodCard } from '../../diagram/PodCard.tsx';
@@ -27,6 +32,7 @@ interface PodListProps {
 }
 
 export function PodList({ pods, grid, box, label, isOff = false, testId }: PodListProps): React.JSX.Element {
+  const followed = useFollowedPod();
   const { density, shown, width, height, gap } = grid;
   return (
     <ul
@@ -38,7 +44,15 @@ export function PodList({ pods, grid, box, label, isOff = false, testId }: PodLi
     >
       {pods.slice(0, shown).map((pod) => (
         <li key={pod.key} style={{ width, height }}>
-          <Pod pod={pod} density={density} width={width} isDown={isOff && pod.phase !== 'Succeeded'} />
+          <Pod
+            pod={pod}
+            density={density}
+            width={width}
+            height={height}
+            isFollowed={followed === `pods/${pod.key}`}
+            isDown={isOff && pod.phase !== 'Succeeded'}
+          />
+          {density === 'card' && pod.node !== '' && !isWatching && <OpenButton pod={pod} />}
         </li>
       ))}
       {pods.length > shown && <li className={styles['more']}>+{pods.length - shown}</li>}
@@ -46,21 +60,44 @@ export function PodList({ pods, grid, box, label, isOff = false, testId }: PodLi
   );
 }
 
+function OpenButton({ pod }: { readonly pod: PodSummary }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const label = t('follow.openPod', { name: pod.name });
+  return (
+    <button
+      type="button"
+      className={styles['open']}
+      title={label}
+      aria-label={label}
+      data-testid="open-pod"
+      data-no-export
+      onClick={() => openPod(`pods/${pod.key}`)}
+    >
+      <Icon name="fit" />
+    </button>
+  );
+}
+
 interface PodProps {
   readonly pod: PodSummary;
   readonly density: Density;
   readonly width: number;
+  readonly height: number;
   /** The pod's node is powered off, even if the API server still reports it as Ready. */
   readonly isDown: boolean;
+  readonly isFollowed: boolean;
 }
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
 /** The widths of a letter, of the glyph with the padding, and of a short badge. */
 const LINE_PX = { letter: 6.9, glyph: 27, badge: 36 } as const;
 
-const Pod = memo(function Pod({ pod, density, width, isDown }: PodProps): React.JSX.Element {
+const Pod = memo(function Pod({ pod, density, width, height, isDown, isFollowed }: PodProps): React.JSX.Element {
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
   const isStuck = useWorld(({ model }) => pod.node === '' && model.facts.scheduler.unschedulable.includes(pod.key));
+  const key = `pods/${pod.key}`;
+  const decision = useWorld(({ story }) => story?.step.decisions?.find((each) => each.key === key));
+  const choice = decision && (decision.node ? `→ ${decision.node}` : '✕');
   const [reason, setReason] = useState('');
   const askReason = (): void => {
     if (pod.node !== '') return;
@@ -76,8 +113,12 @@ const Pod = memo(function Pod({ pod, density, width, isDown }: PodProps): React.
       hasBadge={density === 'card' || width >= shortPodName(pod.name).length * LINE_PX.letter + LINE_PX.glyph + LINE_PX.badge}
       isDown={isDown}
       hint={reason}
+      aside={density === 'line' && (width >= CHOICE_FROM.width || height >= CHOICE_FROM.height) ? choice : undefined}
+      onSelect={decision && !isFollowed ? () => followPod(key) : undefined}
+      highlight={decision && !isFollowed ? 'faint' : undefined}
       className={styles['pod']}
       data-testid={`pod-${pod.name}`}
+      data-two-lines={(density === 'line' && height >= CHOICE_FROM.height) || undefined}
       data-stuck={isStuck || undefined}
       data-travelling={isTravelling || undefined}
       onMouseEnter={askReason}

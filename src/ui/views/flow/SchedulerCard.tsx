@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
-import { podGridFor } from '../../../view/flow/density.ts';
+import { queueGridFor } from '../../../view/flow/density.ts';
 import { trayOf } from '../../../view/flow/scene.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
+import { openDecision, useDecision } from './decision.ts';
 import type { CardData } from './flow-nodes.ts';
 import { useFocus, useIsDetailed } from './focus.ts';
 import { PodList, usePodsOn } from './PodList.tsx';
@@ -14,17 +15,23 @@ const QUEUES = ['active', 'backoff', 'unschedulable'] as const;
 /** The scheduler, with the pods that have no node yet. */
 export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const pods = usePodsOn('');
+  const unnoticed = useWorld(({ story }) => story?.step.unnoticed);
+  const pods = usePodsOn('').filter(({ key }) => !unnoticed?.includes(`pods/${key}`));
+  const decision = useDecision();
   const isDetailed = useIsDetailed();
   const isSending = useFocus(({ travellers }) => travellers.length > 0);
-  const tray = trayOf(scene, box);
+  const whole = trayOf(scene, box);
+  // The deeper levels list the queues above the pods.
+  const tray = isDetailed ? { ...whole, y: whole.y + whole.height - 24, height: 20 } : whole;
   const open = (
     <button
       type="button"
       className={styles['link']}
       title={t('scheduler.openHint')}
       data-testid="open-scheduling-card"
-      onClick={() => showDecision({ pod: useWorld.getState().model.facts.scheduler.unschedulable[0] ?? '' })}
+      onClick={() =>
+        decision ? openDecision(decision) : showDecision({ pod: useWorld.getState().model.facts.scheduler.unschedulable[0] ?? '' })
+      }
     >
       {t('scheduler.open')}
     </button>
@@ -34,7 +41,7 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       actor={actor}
       title={t('name.kube-scheduler')}
       hint={t('scheduler.hint')}
-      purpose={isDetailed && pods.length > 0 ? <Queues /> : t('purpose.kube-scheduler')}
+      purpose={pods.length === 0 ? t('purpose.kube-scheduler') : isDetailed && <Queues />}
       aside={open}
     >
       {pods.length === 0 ? (
@@ -42,7 +49,7 @@ export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Elemen
       ) : (
         <PodList
           pods={pods}
-          grid={podGridFor(pods.length, tray, true)}
+          grid={queueGridFor(pods.length, tray)}
           box={{ ...tray, x: tray.x - box.x, y: tray.y - box.y }}
           label={t('scheduler.tray', { count: pods.length })}
           testId="pending-pods"

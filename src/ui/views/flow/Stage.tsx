@@ -13,6 +13,8 @@ import { Legend } from './Legend.tsx';
 import { Links } from './Links.tsx';
 import { MessageLayer } from './MessageLayer.tsx';
 import { NodeTile } from './NodeTile.tsx';
+import { useDecision } from './decision.ts';
+import { FollowControls } from './OpenNode.tsx';
 import styles from './Stage.module.css';
 import { StoryArrows } from './StoryArrows.tsx';
 import { TravellingPods } from './TravellingPods.tsx';
@@ -24,6 +26,8 @@ import { isWatching } from '../../../state/watch.ts';
 const Dots = lazyComponent(async () => (await import('./Dots.tsx')).Dots);
 
 const Machines = lazyComponent(async () => (await import('./machines/Machines.tsx')).Machines);
+
+const Verdicts = lazyComponent(async () => (await import('./Verdicts.tsx')).Verdicts);
 
 const NODE_TYPES: NodeTypes = { component: ComponentCard, tile: NodeTile, dots: Dots };
 const NO_EDGES: Edge[] = [];
@@ -63,6 +67,7 @@ function Flow(): React.JSX.Element {
   const nodes = useMemo(() => flowNodes(scene, lookInside), [scene, lookInside]);
   const isFocused = useFocus(({ actors }) => actors.size > 0);
   const { zoomTo, getZoom } = useReactFlow();
+  const decision = useDecision();
   const { zoom } = view;
   const Place = scene.isStacked ? Corner : ViewHeader;
   return (
@@ -75,6 +80,8 @@ function Flow(): React.JSX.Element {
       data-compact={scene.variant !== 'wide' || undefined}
       data-stacked={scene.isStacked || undefined}
       data-tight={scene.isTight || undefined}
+      data-open={scene.open?.node}
+      data-zoomed={scene.nearness > 1 || undefined}
       data-testid="stage"
     >
       <ReactFlow
@@ -106,7 +113,9 @@ function Flow(): React.JSX.Element {
         <ViewportPortal>
           <Zones scene={scene} />
           {scene.plane && <Machines plane={scene.plane} />}
-          <Links scene={scene} />
+          <Links key={scene.open?.node} scene={scene} />
+          {scene.open && <FollowControls scene={scene} />}
+          {decision && !scene.open && scene.shown !== 'dots' && <Verdicts scene={scene} decision={decision} />}
           <BeatMessages scene={scene} wholeZoom={zoom} />
           <StoryArrows scene={scene} />
           <TravellingPods scene={scene} />

@@ -7,6 +7,7 @@ import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { podCount } from './BeatMessages.tsx';
 import { useFocus } from './focus.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
+import { SubmittedCard } from './SubmittedCard.tsx';
 import styles from './Stage.module.css';
 
 /** The arrows of the story step, drawn wave by wave. They stay until the step changes. */
@@ -19,7 +20,8 @@ function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; rea
   const arrived = useFocus((state) => state.arrived);
   const playing = useWorld((state) => state.playing);
   const arrows = useMemo(() => arrowsOf(scene, step.waves), [scene, step]);
-  const labels = useMemo(() => labelsOf(scene, arrows, podCount), [scene, arrows]);
+  const labels = useMemo(() => (step.submission ? [] : labelsOf(scene, arrows, podCount)), [scene, arrows, step]);
+  const hasLanded = step.submission?.state === 'stored' && arrived >= step.waves.length;
   const scale = 1 / scene.nearness;
   return (
     <>
@@ -40,6 +42,7 @@ function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; rea
             />
           ))}
       </EdgeLayer>
+      {step.submission && !hasLanded && <SubmittedCard scene={scene} submission={step.submission} travelMs={travelMs} />}
       {labels
         .filter(({ arrow }) => arrow.wave <= arrived)
         .map(({ arrow: { key, hop }, x, y }) => (

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { CSSProperties } from 'react';
 import { centreOf, svgPath } from '../../../view/diagram/curve.ts';
-import { podBox, podGridFor } from '../../../view/flow/density.ts';
+import { podBox, podGridFor, queueGridFor } from '../../../view/flow/density.ts';
 import { podRoute } from '../../../view/flow/routes.ts';
 import { anchorOf, trayOf } from '../../../view/flow/scene.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
@@ -46,7 +46,7 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
   const place = neighbours.findIndex(({ key }) => key === pod.key);
   if (!scheduler || !tile || place < 0) return null;
   const tray = trayOf(scene, scheduler);
-  const from = podBox(podGridFor(count, tray, true), tray, index);
+  const from = podBox(queueGridFor(count, tray), tray, index);
   const grid = podGridFor(neighbours.length, scene.tile.pods);
   const to = scene.shown === 'dots' ? tile : inScene(podBox(grid, scene.tile.pods, place), tile, scene.nearness);
   const isNamed = scene.nearness === 1 && (grid.density === 'card' || grid.density === 'line');

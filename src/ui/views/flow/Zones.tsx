@@ -20,6 +20,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const wait = useWait();
   const actors = useFocus((state) => state.actors);
   const isBare = useWorld(({ model }) => model.facts.setup !== undefined);
+  const hiddenNodes = useWorld(({ model }) => model.nodes.size) - scene.tiles.length;
   const title = { height: scene.titleHeight };
   // Components with the same role share one position, so draw only the first.
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
@@ -33,6 +34,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
       <Zone className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
         <p style={title}>
           {isWatching ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
+          {scene.open && hiddenNodes > 0 && ` · ${t('follow.moreNodes', { nodes: hiddenNodes })}`}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>

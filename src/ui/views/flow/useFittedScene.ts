@@ -1,10 +1,11 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
+import { useOpenPod } from '../../../state/followed-pod.ts';
 import { useWorld } from '../../../state/store.ts';
 import { frameFor, portraitFrameFor } from '../../../view/flow/layout.ts';
 import type { Frame } from '../../../view/flow/layout.ts';
-import { zoomStepAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
+import { openSceneFor, zoomStepAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
 import type { Cluster, Scene } from '../../../view/flow/scene.ts';
 import { PANEL_IDS, useLayout } from '../../actions/layout.ts';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -61,7 +62,12 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
   const nearness = useStore((state) => zoomStepAt(state.transform[2], view.zoom));
-  const scene = useMemo(() => (nearness === 1 ? whole : sceneFor(cluster, frame, nearness)), [whole, cluster, frame, nearness]);
+  const openNode = useOpenPod()?.node ?? '';
+  const scene = useMemo(() => {
+    // Zoomed in, the tiles show their pods' parts anyway.
+    if (nearness > 1) return sceneFor(cluster, frame, nearness);
+    return whole.tileOf.has(openNode) ? openSceneFor(cluster, frame, openNode) : whole;
+  }, [whole, cluster, frame, nearness, openNode]);
   const { getViewport, setViewport } = useReactFlow();
   // The node that was zoomed into. It stays in view when the inspector opens.
   const inside = useRef<string>(undefined);

@@ -4,12 +4,13 @@ import { parseManifest } from '../../../kubectl/manifest.ts';
 import { inRowOrder } from '../../../kubectl/tables.ts';
 import { apiPath, dashboardRequest } from '../../../protocol/dashboard.ts';
 import type { DashboardKind, DashboardParseAnswer, DashboardQuery, DashboardTableAnswer } from '../../../protocol/dashboard.ts';
-import { apiVersionOf } from '../../../sim/api/meta.ts';
+import { apiVersionOf, keyFor } from '../../../sim/api/meta.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Resource } from '../../../sim/apiserver/scheme.ts';
 import type { Server } from '../../../sim/apiserver/server.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { apiServerIn } from '../../../sim/control-plane.ts';
+import type { ToldCluster } from '../../story/told-cluster.ts';
 import { listOnCopy } from './client.ts';
 
 type QueryOf<T extends DashboardQuery['type']> = Extract<DashboardQuery, { readonly type: T }>;
@@ -44,7 +45,24 @@ function listableResources(kernel: Kernel): readonly Resource[] {
   return [...byName.values()];
 }
 
-export function tableAnswer(kernel: Kernel, query: QueryOf<'dashboardTable'>): DashboardTableAnswer {
+/** Replaces the listed objects that are ahead of the story with the versions that it has told. */
+function asTold(
+  items: readonly ApiObject[],
+  { prefix, kind }: Resource,
+  query: QueryOf<'dashboardTable'>,
+  told: ToldCluster,
+): readonly ApiObject[] {
+  const byKey = new Map(items.map((item) => [prefix + keyFor(item.metadata.namespace ?? '', item.metadata.name ?? ''), item]));
+  const scope = kind.namespaced && query.namespace ? `${prefix}${query.namespace}/` : prefix;
+  for (const { key } of told.hidden) {
+    const version = told.etcd?.store.get(key)?.value;
+    if (!version) byKey.delete(key);
+    else if (byKey.has(key) || (key.startsWith(scope) && !query.fieldSelector)) byKey.set(key, version);
+  }
+  return [...byKey.values()];
+}
+
+export function tableAnswer(kernel: Kernel, query: QueryOf<'dashboardTable'>, told?: ToldCluster): DashboardTableAnswer {
   const resources = listableResources(kernel);
   const resource = resources.find(({ name }) => name === query.resource);
   const common = { type: 'dashboardTable', kinds: resources.map(kindOf) } as const;
@@ -60,7 +78,7 @@ export function tableAnswer(kernel: Kernel, query: QueryOf<'dashboardTable'>): D
   const printer = resource.kind;
   const shown = [...printer.columns.entries()].filter(([, { name, priority }]) => priority === 0 || WIDE_COLUMNS.has(name));
   const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
-  const rows = inRowOrder(printer, items).map((object) => {
+  const rows = inRowOrder(printer, told && !outcome.error ? asTold(items, resource, query, told) : items).map((object) => {
     const { namespace = '', name = '', labels = {} } = object.metadata;
     const cells = printer.row(object, nowMs);
     const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);

@@ -34,7 +34,7 @@ export function useMachineTile(node: string, summary: NodeSummary | undefined, t
   const machine = useWorld(({ model }) => model.facts.setup?.machines.find(({ name }) => name === node));
   if (!machine) return { state: nodeState(summary), podBox: tile.pods, stopped: summary?.stopped ?? [], absent: [], controlled: summary };
   const height = tile.pods.height - SETTINGS_HEIGHT;
-  const hasSettings = machine.isOn && (podCount === 0 || height >= PODS_HEIGHT);
+  const hasSettings = machine.isOn && tile.style !== 'open' && tile.style !== 'strip' && (podCount === 0 || height >= PODS_HEIGHT);
   return {
     state: summary || !machine.isOn ? nodeState(summary) : 'bare',
     podBox: hasSettings ? { ...tile.pods, height: Math.max(0, height) } : tile.pods,

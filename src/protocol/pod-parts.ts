@@ -1,0 +1,73 @@
+// The parts of one pod, as its kubelet and its container runtime report them.
+import type { ContainerKind, ProbeType, VolumePhase } from '../sim/node/kubelet/state.ts';
+import type { CaptionParams } from './story.ts';
+
+export interface PartProblem {
+  /** Kubernetes' own reason and message, such as `FailedMount`. */
+  readonly reason: string;
+  readonly message: string;
+  /** The cause in the form of a caption's `why`, if the reason does not say enough. */
+  readonly cause?: CaptionParams;
+}
+
+/** A back-off or a grace period that is running. */
+export interface PartDeadline {
+  readonly until: 'retry' | 'kill';
+  readonly leftUs: number;
+  readonly totalUs: number;
+}
+
+export interface ProbePart {
+  readonly type: ProbeType;
+  /** Such as `:8080/healthz`, or `exec`. */
+  readonly target: string;
+  readonly state: 'waiting' | 'passing' | 'failing';
+  /** The end of the last failure's message, such as `connection refused`. */
+  readonly answer: string;
+}
+
+export interface ContainerPart {
+  readonly name: string;
+  readonly kind: ContainerKind;
+  readonly image: string;
+  readonly imageState: 'absent' | 'pulling' | 'pulled' | 'cached';
+  readonly pulledBytes: number;
+  readonly state: 'waiting' | 'running' | 'preStop' | 'stopping' | 'exited';
+  /** The exit code of the last run that has ended. */
+  readonly exitCode: number | undefined;
+  /** The number of runs that have ended. */
+  readonly exits: number;
+  readonly probes: readonly ProbePart[];
+  readonly problem: PartProblem | undefined;
+  readonly deadline: PartDeadline | undefined;
+}
+
+export interface VolumePart {
+  readonly name: string;
+  /** The field of the volume's source, such as `persistentVolumeClaim` or `configMap`. */
+  readonly source: string;
+  readonly size: string;
+  /** The service account token that admission adds to every pod. */
+  readonly isToken: boolean;
+  readonly isCsi: boolean;
+  readonly phase: VolumePhase;
+  /** The paths at which running containers have it. */
+  readonly paths: readonly string[];
+  readonly problem: PartProblem | undefined;
+}
+
+export interface PodParts {
+  readonly sandbox: 'absent' | 'present' | 'stopped';
+  readonly sandboxProblem: PartProblem | undefined;
+  readonly ip: string;
+  readonly isHostNetwork: boolean;
+  readonly containers: readonly ContainerPart[];
+  readonly volumes: readonly VolumePart[];
+  /** The Services that list the pod as an endpoint. */
+  readonly services: readonly { readonly name: string; readonly isReady: boolean }[];
+}
+
+export interface PodPartsAnswer {
+  readonly type: 'podParts';
+  readonly parts: PodParts | undefined;
+}

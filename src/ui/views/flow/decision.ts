@@ -1,0 +1,16 @@
+import type { PodDecision } from '../../../protocol/index.ts';
+import { useFollowedPod } from '../../../state/followed-pod.ts';
+import { useWorld, world } from '../../../state/store.ts';
+import { showDecision } from '../../actions/show-decision.ts';
+
+/** Returns the scheduler's decision about the followed pod, during the step that tells it. */
+export function useDecision(): PodDecision | undefined {
+  const followed = useFollowedPod();
+  return useWorld(({ story }) => story?.step.decisions?.find(({ key, messageId }) => key === followed && messageId > 0));
+}
+
+/** Pauses the story, and opens the same decision in the Scheduling view. */
+export function openDecision({ key, messageId }: PodDecision): void {
+  world.pause();
+  showDecision({ pod: key.slice('pods/'.length), messageId });
+}

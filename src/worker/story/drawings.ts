@@ -1,0 +1,108 @@
+// Decides what the Flow view draws for each step: the submitted object, the scheduler's decisions, and the pod that the story follows.
+import type { Caption, PodDecision, PodPart, StepDrawing, Submission, WaitReason } from '../../protocol/index.ts';
+import { distinct, ofType } from './choice.ts';
+import type { Group, GroupKind } from './group.ts';
+import type { Milestone } from './milestone.ts';
+
+const PARTS: Partial<Readonly<Record<GroupKind | WaitReason, PodPart>>> = {
+  volume: 'volume',
+  sandbox: 'sandbox',
+  network: 'network',
+  init: 'init',
+  sidecar: 'sidecar',
+  pull: 'image',
+  pullFailed: 'image',
+  pullBackOff: 'image',
+  pullFailedAgain: 'image',
+  start: 'container',
+  crash: 'container',
+  crashBackOff: 'container',
+  crashAgain: 'container',
+  restart: 'container',
+  complete: 'container',
+  probe: 'probe',
+  ready: 'probe',
+  endpoints: 'endpoint',
+  endpointRemoved: 'endpoint',
+  preStop: 'container',
+  stop: 'container',
+  termination: 'container',
+  teardown: 'teardown',
+};
+const WARNING_PARTS: Readonly<Record<string, PodPart>> = {
+  FailedMount: 'volume',
+  FailedAttachVolume: 'volume',
+  FailedCreatePodSandBox: 'sandbox',
+  CreateContainerConfigError: 'container',
+  Unhealthy: 'probe',
+};
+/** These steps keep a node open, but do not open one: in a rollout they are about all the pods. */
+const CONTINUING: ReadonlySet<GroupKind | WaitReason> = new Set(['probe', 'ready', 'complete', 'termination', 'endpoints']);
+/** Not every pod has these stages. The story stays with its pod, and only names those that do. */
+const OPTIONAL: ReadonlySet<GroupKind | WaitReason> = new Set(['volume', 'init', 'sidecar', 'probe', 'ready']);
+const MAX_PODS = 200;
+
+const topicOf = ({ kind, wait }: Group): GroupKind | WaitReason => wait?.reason ?? kind;
+const podsOf = ({ members }: Group): readonly string[] => distinct(members.map(({ key }) => key)).filter((key) => key.startsWith('pods/'));
+
+function partOf(group: Group): PodPart | undefined {
+  return group.kind === 'warning' ? WARNING_PARTS[String(group.members[0]?.params['reason'])] : PARTS[topicOf(group)];
+}
+
+/** Returns the pods of a story. The pod with the most steps on its node comes first, because it has the most to show. */
+function rankPods(groups: readonly Group[]): readonly string[] {
+  const steps = new Map<string, number>();
+  for (const group of groups) for (const key of podsOf(group)) steps.set(key, (steps.get(key) ?? 0) + (partOf(group) ? 1 : 0));
+  return [...steps].sort(([, a], [, b]) => b - a).map(([key]) => key);
+}
+
+/** Returns the first and the last step in which a node is open. They form one range, so that the layout changes only twice. */
+function openRange(groups: readonly Group[]): readonly [first: number, last: number] {
+  const opens = (group: Group): boolean => partOf(group) !== undefined && !CONTINUING.has(topicOf(group));
+  let last = groups.findLastIndex(opens);
+  if (last < 0) return [-1, -1];
+  for (const group of groups.slice(last + 1)) {
+    if (!partOf(group)) break;
+    last++;
+  }
+  return [groups.findIndex(opens), last];
+}
+
+function decisionsOf({ kind, members }: Group): readonly PodDecision[] {
+  if (kind !== 'schedule' && kind !== 'unschedulable') return [];
+  const latest = new Map(members.map(({ key, params }) => [key, params]));
+  return [...latest].map(([key, params]) => ({ key, node: String(params['node'] ?? ''), messageId: Number(params['attempt'] ?? 0) }));
+}
+
+/** Returns the object that a step sends, stores or refuses. */
+export function submissionOf({ kind, members }: Group, { code, params }: Caption, episode: readonly Milestone[]): Submission | undefined {
+  const describe = (state: Submission['state'], object: Caption['params']): Submission => ({
+    state,
+    kind: String(object['kind'] ?? ''),
+    name: String(object['name'] ?? ''),
+    count: Number(object['count'] ?? 1),
+    isCreation: object['verb'] === 'create',
+    isDeletion: object['verb'] === 'delete' || object['verb'] === 'terminate',
+  });
+  if (kind === 'submit' || kind === 'store') return describe(kind === 'submit' ? 'sent' : 'stored', params);
+  if (kind !== 'refused' || code === 'unreachable') return undefined;
+  const request = ofType(episode, 'submit').findLast(({ position }) => position < (members[0]?.position ?? 0));
+  return request && { ...describe('refused', request.params), stage: String(params['stage']) };
+}
+
+export function drawingsOf(groups: readonly Group[]): readonly StepDrawing[] {
+  const ranked = rankPods(groups);
+  const [firstOpen, lastOpen] = openRange(groups);
+  return groups.map((group, index): StepDrawing => {
+    const opensNode = index >= firstOpen && index <= lastOpen;
+    const part = partOf(group);
+    // A step about something else leaves the open pod on screen.
+    const own = new Set(opensNode && !part ? [] : podsOf(group));
+    if (opensNode && OPTIONAL.has(topicOf(group))) own.add(ranked[0] ?? '');
+    const pods = own.size > 0 ? ranked.filter((key) => own.has(key)) : ranked;
+    const notice = groups.slice(index + 1).find(({ kind }) => kind === 'notice');
+    const isScheduling = groups.slice(0, index + 1).some(({ kind }) => kind === 'preempt' || kind === 'unschedulable');
+    const unnoticed = notice && !isScheduling ? podsOf(notice) : [];
+    return { opensNode, part, pods: pods.slice(0, MAX_PODS), decisions: decisionsOf(group), unnoticed };
+  });
+}
