@@ -80,7 +80,13 @@ test('the view follows each action, and a pending pod is placed by one of its re
   await page.getByTestId('view-tab-scheduling').click();
   await setSpeed(page, 'beats 256');
   await apply(page, [pod('first', '100m')], 'pod/first created');
-  await expect(page.getByTestId('decision-magnified')).toContainText('200m CPU');
+  await expect(page.getByTestId('decision-magnified')).toContainText('to scale');
+  await expect(page.getByTestId('decision-small-cpu').first()).toContainText('+100m');
+  const share = await page
+    .locator('[data-incoming=cpu]')
+    .first()
+    .evaluate((block) => block.getBoundingClientRect().height / (block.parentElement?.getBoundingClientRect().height ?? 0));
+  expect(share).toBeCloseTo(100 / 4000, 2);
   await apply(page, [pod('picky', '1', { nodeSelector: { roof: 'open' } })], 'pod/picky created');
   await expect(page.getByTestId('decision-pod')).toContainText('picky');
   await pause(page);

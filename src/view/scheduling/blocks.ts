@@ -1,6 +1,6 @@
 // Computes the blocks that represent a node's pods in one resource column.
-import type { AttemptNode, FoundAttempt } from '../../protocol/index.ts';
-import { MEBI, type Resource } from './requests.ts';
+import type { AttemptNode } from '../../protocol/index.ts';
+import type { Resource } from './requests.ts';
 import type { SceneNode } from './scene.ts';
 
 export interface Block {
@@ -15,18 +15,12 @@ export interface Block {
 /** A pod below this fraction of a column would be too thin to see or label. */
 const THIN_SHARE = 0.15;
 
-/** Columns are magnified if the pod's request, and the highest stack of requests, are within these fractions of the smallest node. */
-const TINY_SHARES = { request: 0.07, peak: 0.25 } as const;
-const HEADROOM = 1.1;
-const SMALLEST_TOPS = { cpu: 25, memory: 16 * MEBI } as const;
+export const isThin = (amount: number, top: number): boolean => amount > 0 && amount < THIN_SHARE * top;
 
-/** Returns the amount at the top of a magnified column, the same for all nodes, or undefined if the columns show whole nodes. */
-export function magnifiedTop(nodes: readonly AttemptNode[], requests: FoundAttempt['requests'], resource: Resource): number | undefined {
-  const peak = requests[resource] + Math.max(0, ...nodes.map(({ [resource]: { all, free } }) => all - free));
-  const smallest = Math.min(...nodes.map((node) => node[resource].all));
-  if (nodes.length === 0 || peak === 0 || peak > TINY_SHARES.peak * smallest || requests[resource] > TINY_SHARES.request * smallest)
-    return undefined;
-  return SMALLEST_TOPS[resource] * 2 ** Math.max(0, Math.ceil(Math.log2((HEADROOM * peak) / SMALLEST_TOPS[resource])));
+/** Returns the amounts at the top of the tallest columns. All nodes share this scale, whichever pod is being scheduled. */
+export function columnTops(nodes: readonly AttemptNode[]): Readonly<Record<Resource, number>> {
+  const largest = (resource: Resource): number => Math.max(1, ...nodes.map((node) => node[resource].all));
+  return { cpu: largest('cpu'), memory: largest('memory') };
 }
 
 /** Names a block's workload in at most `letters` letters. */
@@ -42,7 +36,7 @@ export function blocksOf({ node, victims }: Pick<SceneNode, 'node' | 'victims'>,
     const amount = resource === 'none' ? 0 : pod[resource];
     if (resource === 'none' ? pod.cpu + pod.memory > 0 : amount === 0) continue;
     const victim = victims.includes(pod.key);
-    const key = resource === 'none' || amount < THIN_SHARE * top ? `${pod.workload} ${victim}` : pod.key;
+    const key = resource === 'none' || isThin(amount, top) ? `${pod.workload} ${victim}` : pod.key;
     const before = blocks.get(key) ?? { pods: 0, amount: 0 };
     blocks.set(key, {
       key,

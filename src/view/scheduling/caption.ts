@@ -18,9 +18,10 @@ function filterCaption({ found: { attempt }, step: { plugin }, scene }: Decision
   const checked = attempt.detail?.filter?.length ?? scene.length;
   const rejections = scene.flatMap(({ rejection }) => rejection?.plugin ?? []);
   const rejected = rejections.filter((each) => each === plugin).length;
-  const params = { all: scene.length, checked, rejected, left: checked - rejections.length };
+  const left = checked - rejections.length;
+  const params = { all: scene.length, checked, before: left + rejected, rejected, left };
   const isSampled = checked < scene.length && attempt.feasibleNodes > 1 && !attempt.detail?.preFilter.nodes;
-  const isLast = params.left === attempt.feasibleNodes;
+  const isLast = left === attempt.feasibleNodes;
   if (plugin !== '') return { code: isSampled && isLast ? 'filterSampled' : 'filter', params, terms: { reason: plugin } };
   if (attempt.feasibleNodes === 0) return { code: 'none', params };
   return { code: isSampled ? 'sampled' : checked < scene.length ? 'narrowed' : 'passed', params };
@@ -29,14 +30,17 @@ function filterCaption({ found: { attempt }, step: { plugin }, scene }: Decision
 function resultCaption({ found: { attempt }, scene }: DecisionFrame): DecisionCaption {
   if (!attempt.node) return { code: attempt.preemption?.nominated ? 'nominated' : 'none', params: {} };
   const { rival, margin, ahead, behind } = contestOf(attempt);
-  const params = { rival, margin, tied: attempt.tied, ahead: ahead?.by ?? 0, behind: behind?.by ?? 0 };
+  const { total = 0, tied } = attempt;
+  const lead = ahead?.by ?? 0;
+  // The caption quotes only the totals, because the cards show them together with all of their parts.
+  const params = { rival, tied, total, rivalTotal: total - margin };
   const terms = { ours: measureOf(attempt, ahead?.plugin ?? ''), theirs: measureOf(attempt, behind?.plugin ?? '') };
-  if (behind && margin > 0) return { code: params.ahead > behind.by ? 'tradeOff' : 'outweighed', params, terms };
+  if (behind && margin > 0) return { code: lead > behind.by ? 'tradeOff' : 'outweighed', params, terms };
   const own = scene.find(({ node }) => node.name === attempt.node)?.node.preference ?? Infinity;
   const preferred = scene.find(({ node, rejection }) => rejection && (node.preference ?? 0) > own);
   if (preferred?.rejection)
     return { code: 'ruledOut', params: { rival: preferred.node.name }, terms: { reason: preferred.rejection.plugin } };
-  const won = params.ahead < margin ? 'wonMostly' : 'won';
+  const won = lead < margin ? 'wonMostly' : 'won';
   return { code: attempt.feasibleNodes === 1 ? 'only' : attempt.tied > 1 ? 'tie' : won, params, terms };
 }
 

@@ -5,7 +5,7 @@ import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { WorldHost } from '../../worker/host.ts';
 import { podWithRequests } from './apply.ts';
 import { arrange } from './arrangement.ts';
-import { magnifiedTop } from './blocks.ts';
+import { columnTops } from './blocks.ts';
 import { captionOf } from './caption.ts';
 import { pendingOf } from './pending.ts';
 import { remedyPlan, whatIfPlan } from './plans.ts';
@@ -130,10 +130,15 @@ describe('three small replicas', () => {
     expect(counted.toSorted((a, b) => a - b)).toEqual([0, 1, 1]);
   });
 
-  test('columns are magnified for small requests only', () => {
-    expect(magnifiedTop(found.nodes, found.requests, 'memory')).toBe(256 * MEBI);
-    expect(magnifiedTop(found.nodes, { cpu: 1500, memory: 0 }, 'cpu')).toBeUndefined();
+  test('the scale is the capacity of a node for every pod', () => {
+    const tops = cluster.attempts().map(({ messageId }) => columnTops(cluster.found(messageId).nodes).cpu);
+    expect(tops).toEqual([4000, 4000, 4000]);
   });
+});
+
+test('nodes of different sizes share the scale of the largest', () => {
+  const cluster = new Cluster().input({ type: 'nodeAdd', node: { ...machine, cpu: '16', name: 'large', zone: 'zone-0' } });
+  expect(columnTops(cluster.deploy({}).found().nodes).cpu).toBe(16_000);
 });
 
 test('amounts keep the units of a manifest', () => {
@@ -153,9 +158,36 @@ test('weights are traced to points, and the caption names the trade-off when the
   expect(part && factsOf(part)).toEqual([{ code: 'weights', params: { raw: '20', best: 80 } }]);
   expect(captionOf(frame)).toMatchObject({
     code: 'tradeOff',
-    params: { node: 'node-2', rival: 'node-1', behind: 150, ahead: 300 },
+    params: { node: 'node-2', rival: 'node-1' },
     terms: { theirs: 'NodeAffinity', ours: 'TaintToleration' },
   });
+});
+
+test('the numbers in the caption of a result are totals on the cards, which are the sums of their parts', () => {
+  const cluster = new Cluster()
+    .run('kubectl label node node-1 ssd=1')
+    .deploy({ ...preferring({ ssd: 80 }), containers: [container('app', '700m')] }, 5);
+  const frames = cluster.attempts().map(({ messageId }) => resultOf(cluster.found(messageId)));
+  expect(frames.map((frame) => captionOf(frame).code)).toContain('tradeOff');
+  for (const frame of frames) {
+    const { params } = captionOf(frame);
+    const sums = [params['node'], params['rival']].map((name) => {
+      const tally = frame.scene.find(({ node }) => node.name === name)?.tally;
+      return tally?.parts.reduce((sum, { points }) => sum + points, tally.common);
+    });
+    expect([params['total'], params['rivalTotal']]).toEqual(sums);
+  }
+});
+
+test('each filter counts from the nodes that the one before it left', () => {
+  const cluster = new Cluster().run('kubectl cordon node-1').run('kubectl taint node node-2 gpu:NoSchedule').deploy({});
+  const captions = framesOf(cluster.found())
+    .map(captionOf)
+    .filter(({ code }) => code === 'filter');
+  expect(captions.map(({ params }) => params)).toMatchObject([
+    { before: 3, rejected: 1, left: 2 },
+    { before: 2, rejected: 1, left: 1 },
+  ]);
 });
 
 test('the caption says when a filter ruled out the preferred node', () => {

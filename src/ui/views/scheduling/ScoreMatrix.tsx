@@ -201,13 +201,11 @@ function Choice({ attempt }: { readonly attempt: Attempt }): React.JSX.Element |
   return (
     <p className={styles['because']} data-testid="choice">
       <span>{t('result.because', { node: runnerUp.node, by: total - runnerUp.total })}</span>
-      {differences(attempt, node, runnerUp.node)
-        .slice(0, 4)
-        .map((each) => (
-          <span key={each.plugin} className={styles['difference']}>
-            {each.plugin} <b>{each.by > 0 ? `+${each.by}` : `−${-each.by}`}</b>
-          </span>
-        ))}
+      {differences(attempt, node, runnerUp.node).map((each) => (
+        <span key={each.plugin} className={styles['difference']}>
+          {each.plugin} <b>{each.by > 0 ? `+${each.by}` : `−${-each.by}`}</b>
+        </span>
+      ))}
     </p>
   );
 }

@@ -2,6 +2,7 @@ import { workloadOf } from '../../../../base/workload.ts';
 import type { AttemptNode, GameTurn } from '../../../../protocol/index.ts';
 import { NodeCard } from '../picture/NodeCard.tsx';
 import styles from '../picture/Picture.module.css';
+import { columnTops } from '../../../../view/scheduling/blocks.ts';
 
 interface Props {
   readonly nodes: readonly AttemptNode[];
@@ -15,7 +16,8 @@ const NO_GHOST = { workload: '', cpu: 0, memory: 0 };
 
 /** The nodes of the practice cluster. A rejection shows only after the student has tried that node. */
 export function Board({ nodes, turn, tried, overlay }: Props): React.JSX.Element {
-  const ghost = turn ? { ...turn.requests, workload: workloadOf(turn.pod) } : NO_GHOST;
+  const pod = turn ? { ...turn.requests, workload: workloadOf(turn.pod) } : NO_GHOST;
+  const ghost = { ...pod, tops: columnTops(nodes) };
   return (
     <div className={styles['nodes']} style={{ '--cards': nodes.length } as React.CSSProperties}>
       {nodes.map((node) => {

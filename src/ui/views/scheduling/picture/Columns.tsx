@@ -1,7 +1,7 @@
 // A node's CPU and memory as columns filled with its pods.
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../../state/identity.ts';
-import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
+import { type Block, blockName, blocksOf, isThin } from '../../../../view/scheduling/blocks.ts';
 import { amountText, capacityText, type Resource, shortQuantity } from '../../../../view/scheduling/requests.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
 import styles from './Picture.module.css';
@@ -10,8 +10,8 @@ import styles from './Picture.module.css';
 export interface Ghost extends Readonly<Record<Resource, number>> {
   readonly workload: string;
   readonly priority?: number | undefined;
-  /** The amounts at the top of magnified columns. */
-  readonly tops?: Readonly<Record<Resource, number | undefined>>;
+  /** The amounts at the top of the tallest columns. */
+  readonly tops: Readonly<Record<Resource, number>>;
   readonly letters?: number;
   /** Makes the block draggable. */
   readonly onResize?: ((resource: Resource, amount: number) => void) | undefined;
@@ -25,6 +25,7 @@ interface Props {
 
 /** A block that does not fit ends at this multiple of the column's height, where its label can still be seen. */
 const OVERFLOW = 1.2;
+const DEFAULT_LETTERS = 7;
 
 /** Reports how far the pointer has moved up, as a fraction of the column. Listens on the window, because the block may unmount mid-drag. */
 function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) => void): void {
@@ -36,12 +37,56 @@ function drag(start: React.PointerEvent<HTMLElement>, onMove: (share: number) =>
   for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => control.abort(), { signal });
 }
 
+const quantityText = (resource: Resource, amount: number): string => (amount % 1000 === 0 ? amountText : shortQuantity)(resource, amount);
+
+interface ThinLabelsProps extends Omit<Props, 'scene'> {
+  readonly blocks: readonly Block[];
+  /** The request of the pod to be placed, or 0 if this node does not draw it. */
+  readonly incoming: number;
+  /** The height of the stack of blocks, as a CSS length. */
+  readonly bottom: string;
+}
+
+const MAX_THIN_LABELS = 3;
+const MIN_NAME_LETTERS = 3;
+
+/** Labels the blocks that are too thin for text. The labels are above the stack, in the order of their blocks. */
+function ThinLabels({ blocks, incoming, ghost, resource, bottom }: ThinLabelsProps): React.JSX.Element {
+  const { workload, tops, letters = DEFAULT_LETTERS } = ghost;
+  const own: Block = { key: 'incoming', workload, pods: 1, amount: incoming, priority: 0, victim: false };
+  const thin = [own, ...blocks.toReversed()].filter(({ amount }) => isThin(amount, tops[resource]));
+  return (
+    <div className={styles['thinLabels']} style={{ bottom }} data-testid={`decision-small-${resource}`}>
+      {thin.slice(0, MAX_THIN_LABELS).map((block) => {
+        const quantity = `${block === own ? '+' : ''}${quantityText(resource, block.amount)}`;
+        const nameLetters = letters - quantity.length - 1;
+        const name = blockName(block, nameLetters);
+        const hasName = nameLetters >= MIN_NAME_LETTERS && name.length <= nameLetters;
+        return (
+          <span
+            key={block.key}
+            data-identity={identityOf(block.workload)}
+            data-tone={block.victim ? 'bad' : 'identity'}
+            data-incoming-label={block === own || undefined}
+          >
+            {hasName ? `${name} ${quantity}` : quantity}
+          </span>
+        );
+      })}
+    </div>
+  );
+}
+
 export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { all, free } = scene.node[resource];
-  const { onResize, letters = 7, [resource]: request } = ghost;
-  const top = ghost.tops?.[resource] ?? all;
+  const { onResize, letters = DEFAULT_LETTERS, [resource]: request } = ghost;
+  const top = ghost.tops[resource];
+  const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
+  const hasGhost = (!scene.rejection || lacksRoom) && (request > 0 || onResize !== undefined);
+  const incoming = hasGhost ? request : 0;
+  const percent = (amount: number): string => `${(100 * amount) / top}%`;
   const block = (
     pods: Parameters<typeof blockName>[0] & Pick<Ghost, 'priority'>,
     amount: number,
@@ -49,11 +94,11 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   ): React.ComponentProps<'span'> => ({
     className: styles['block'],
     title: t('picture.requests', { name: blockName(pods), amount: amountText(resource, amount) }),
-    style: { height: `${(100 * Math.min(amount, OVERFLOW * top - below)) / (top || 1)}%` },
-    children: (
+    style: { height: percent(Math.min(amount, OVERFLOW * top - below)) },
+    children: amount > 0 && !isThin(amount, top) && (
       <>
         <span>{blockName(pods, letters)}</span>
-        <small>{(amount % 1000 === 0 ? amountText : shortQuantity)(resource, amount)}</small>
+        <small>{quantityText(resource, amount)}</small>
         {!!ghost.priority && resource === 'cpu' && letters > 10 && <i>{t('picture.tag.priority', { text: pods.priority ?? 0 })}</i>}
       </>
     ),
@@ -61,8 +106,8 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   return (
     <div className={styles['column']}>
       <div>
-        <div className={styles['tank']} data-top={top === all ? undefined : shortQuantity(resource, top)}>
-          {blocksOf(scene, resource, top).map((each) => (
+        <div className={styles['tank']} style={{ '--capacity': percent(all) } as React.CSSProperties}>
+          {blocks.map((each) => (
             <span
               key={each.key}
               {...block(each, each.amount)}
@@ -71,7 +116,7 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
               data-tone={each.victim ? 'bad' : 'identity'}
             />
           ))}
-          {(!scene.rejection || lacksRoom) && (request > 0 || onResize) && (
+          {hasGhost && (
             <span
               {...block({ ...ghost, pods: 1 }, request, all - free)}
               data-state={scene.verdict === 'chosen' ? 'placed' : 'ghost'}
@@ -83,6 +128,7 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
               onPointerDown={onResize && ((event) => drag(event, (share) => onResize(resource, request + share * top)))}
             />
           )}
+          <ThinLabels blocks={blocks} incoming={incoming} ghost={ghost} resource={resource} bottom={percent(all - free + incoming)} />
         </div>
       </div>
       {capacityText(resource, all)}

@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { arrange } from '../../../../view/scheduling/arrangement.ts';
-import { magnifiedTop } from '../../../../view/scheduling/blocks.ts';
-import { amountText, RESOURCES } from '../../../../view/scheduling/requests.ts';
+import { columnTops, isThin } from '../../../../view/scheduling/blocks.ts';
+import { RESOURCES } from '../../../../view/scheduling/requests.ts';
 import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
 import { contestOf, decidingScores } from '../../../../view/scheduling/scores.ts';
 import { tileMarks } from '../../../../view/scheduling/tags.ts';
@@ -49,10 +49,8 @@ function RegionLabel({ name, count, limit, isJudged }: Region & { readonly isJud
   );
 }
 
-function ghostOf({ pod, requests }: FoundAttempt, cards: readonly SceneNode[]): Ghost {
-  const nodes = cards.map(({ node }) => node);
-  const tops = { cpu: magnifiedTop(nodes, requests, 'cpu'), memory: magnifiedTop(nodes, requests, 'memory') };
-  return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops };
+function ghostOf({ pod, requests, nodes }: FoundAttempt): Ghost {
+  return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops: columnTops(nodes) };
 }
 
 function linksTo(cards: readonly SceneNode[], isDecided: boolean, prefix: string): readonly Link[] {
@@ -82,8 +80,8 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
   const parts = decidingScores(found.attempt).length;
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, { picked, rival });
-  const ghost = { ...ghostOf(found, cards), letters, onResize: whatIf?.resize };
-  const magnified = RESOURCES.flatMap((resource) => (ghost.tops?.[resource] ? amountText(resource, ghost.tops[resource]) : []));
+  const ghost = { ...ghostOf(found), letters, onResize: whatIf?.resize };
+  const isSmall = RESOURCES.some((resource) => isThin(actual.requests[resource], ghost.tops[resource]));
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   const regions = !tiles && scene.some(({ node }) => node.region) ? regionsOf(found, scene) : undefined;
   const card = (each: SceneNode): React.JSX.Element => {
@@ -133,7 +131,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
         )}
       </div>
       {board && <Slots slots={board.slots} node="" />}
-      {magnified.length > 0 && <Note data-testid="decision-magnified">{t('picture.magnified', { amounts: magnified.join(', ') })}</Note>}
+      {isSmall && <Note data-testid="decision-magnified">{t('picture.toScale')}</Note>}
       <Edges links={linksTo(cards.slice(0, cardsPerRow), step.kind === 'result', regions ? 'over ' : '')} />
     </>
   );
