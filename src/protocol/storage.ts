@@ -30,18 +30,23 @@ export interface StorageClaim {
   readonly className: string;
 }
 
+export interface StorageDisk {
+  /** The node or zone that the disk is tied to; '' if there is none. */
+  readonly place: string;
+  /** The nodes of the answer from which the disk can be used. */
+  readonly reach: readonly string[];
+  readonly files: readonly StorageFile[];
+  readonly fileCount: number;
+}
+
 export interface StorageVolume {
   readonly key: string;
   readonly name: string;
   readonly status: string;
   readonly reclaimPolicy: string;
   readonly system: StorageSystem;
-  /** The node or zone that the volume is tied to; '' if there is none. */
-  readonly place: string;
-  /** The nodes of the answer from which the volume can be used. */
-  readonly reach: readonly string[];
-  readonly files: readonly StorageFile[];
-  readonly fileCount: number;
+  /** A directory on the nodes is a separate disk on each of them. Any other volume has one disk. */
+  readonly disks: readonly StorageDisk[];
 }
 
 export interface StoragePod {

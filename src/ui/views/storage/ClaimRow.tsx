@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { StorageClaim, StorageLink, StorageRow, StorageVolume } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { deleteArgs } from '../../../view/storage/commands.ts';
-import { diskSpan, freeSpan } from '../../../view/storage/layout.ts';
+import { type Span, diskSpan, freeSpan } from '../../../view/storage/layout.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { runKubectl } from '../../actions/objects.ts';
 import { Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
@@ -66,6 +66,18 @@ const EDGE_STATES: Readonly<Partial<Record<StorageLink['state'], Link['state']>>
   blocked: 'refused',
 };
 
+const diskAnchor = (index: number): string => `disk ${index}`;
+
+/** Joins the claim to its volume, the volume to its first disk, and each node's pods to the disk that they use. */
+function edgesOf({ volume, links }: StorageRow, isStacked: boolean, workload: string | undefined): readonly Link[] {
+  const mounts = links.map(({ node, state }): Link => {
+    const index = volume?.disks.findIndex(({ reach }) => reach.includes(node)) ?? 0;
+    return { from: `pods ${node}`, to: diskAnchor(Math.max(0, index)), route: 'down', state: EDGE_STATES[state], workload };
+  });
+  const toDisk: Link = { from: 'pv', to: diskAnchor(0), end: 'arrow' };
+  return [{ from: 'pvc', to: 'pv', end: 'arrow' }, ...(isStacked ? [] : [toDisk]), ...mounts];
+}
+
 interface ClaimRowProps {
   readonly row: StorageRow;
   readonly nodes: readonly string[];
@@ -79,15 +91,12 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
   const workload = useWorld(({ model }) => model.pods.get(pods[0]?.key ?? '')?.workload);
   const name = claim?.name ?? volume?.name ?? '';
   const everyNode = { from: 0, count: Math.max(1, nodes.length) };
-  const span = (volume && diskSpan(nodes, volume.reach)) ?? everyNode;
+  const disks = volume?.disks ?? [];
+  const spanOf = (reach: readonly string[]): Span => diskSpan(nodes, reach) ?? everyNode;
+  const span = spanOf(disks.flatMap(({ reach }) => reach));
   const unscheduled = pods.filter(({ node }) => node === '');
   const used = links.map(({ node }) => nodes.indexOf(node));
   const beside = isStacked ? undefined : freeSpan(span, used, nodes.length);
-  const edges: readonly Link[] = [
-    { from: 'pvc', to: 'pv', end: 'arrow' },
-    ...(isStacked ? [] : [{ from: 'pv', to: 'disk', end: 'arrow' } as const]),
-    ...links.map(({ node, state }): Link => ({ from: `pods ${node}`, to: 'disk', route: 'down', state: EDGE_STATES[state], workload })),
-  ];
   return (
     <Zone className={styles['row']} role="group" aria-label={name} data-testid={`storage-row-${name}`} workload={workload}>
       {claim && (
@@ -113,7 +122,9 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
         />
       ))}
       {volume ? (
-        <Disk volume={volume} span={span} pods={pods} />
+        disks.map((disk, index) => (
+          <Disk key={disk.place} volume={volume} disk={disk} anchor={diskAnchor(index)} span={spanOf(disk.reach)} pods={pods} />
+        ))
       ) : (
         <p className={styles['noDisk']} style={columns(everyNode)}>
           {t(claim?.status === 'Lost' ? 'disk.lost' : pods.length === 0 && !problem ? 'disk.waitsForPod' : 'disk.none')}
@@ -128,7 +139,7 @@ export function ClaimRow({ row, nodes, isStacked }: ClaimRowProps): React.JSX.El
           {morePods > 0 && <Note>{t('morePods', { count: morePods })}</Note>}
         </div>
       )}
-      <Edges links={edges} />
+      <Edges links={edgesOf(row, isStacked, workload)} />
     </Zone>
   );
 }

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { StorageFile, StoragePod, StorageVolume } from '../../../protocol/index.ts';
+import type { StorageDisk, StorageFile, StoragePod, StorageVolume } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { formatBytes } from '../../../view/node/units.ts';
 import { readArgs } from '../../../view/storage/commands.ts';
@@ -43,20 +43,30 @@ function File({ file, reader }: { readonly file: StorageFile; readonly reader: S
 
 interface DiskProps {
   readonly volume: StorageVolume;
+  readonly disk: StorageDisk;
+  readonly anchor: string;
   readonly span: Span;
   readonly pods: readonly StoragePod[];
 }
 
 /** The storage behind a volume, with its newest files. */
-export function Disk({ volume: { key, system, place, files, fileCount }, span, pods }: DiskProps): React.JSX.Element {
+export function Disk({
+  volume: { key, system },
+  disk: { place, reach, files, fileCount },
+  anchor,
+  span,
+  pods,
+}: DiskProps): React.JSX.Element {
   const { t } = useTranslation('storage');
   const isOnNode = system === 'local' || system === 'hostPath';
   const isOff = useWorld(({ model }) => isOnNode && place !== '' && model.nodes.get(place)?.up === false);
-  const reader = pods.find(({ isMounted, mountPath, subPath }) => isMounted && mountPath !== '' && subPath === '');
+  const reader = pods.find(
+    ({ node, isMounted, mountPath, subPath }) => reach.includes(node) && isMounted && mountPath !== '' && subPath === '',
+  );
   return (
     <ObjectCard
       size="line"
-      anchor="disk"
+      anchor={anchor}
       name={t(`system.${system}.name`)}
       icon={<KindIcon kind="Volume" />}
       aside={<Note tone={isOff ? 'bad' : undefined}>{isOff ? t('disk.off', { place }) : t(`system.${system}.rule`, { place })}</Note>}

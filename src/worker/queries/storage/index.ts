@@ -5,6 +5,7 @@ import type {
   LinkState,
   StorageAnswer,
   StorageClaim,
+  StorageDisk,
   StorageLink,
   StoragePod,
   StorageProblem,
@@ -167,22 +168,26 @@ function systemOf({ spec }: PersistentVolume): StorageSystem {
   return spec?.csi?.driver === CSI_DRIVER ? 'network' : (addonStorageOf(spec?.csi?.driver) ?? 'other');
 }
 
+function disksOf(cluster: ClusterReader, volume: PersistentVolume, usage: Usage, nodes: readonly Node[]): readonly StorageDisk[] {
+  const reach = nodes.filter((node) => volumeFitsNode(volume, node)).map(nameOf);
+  const contentOn = (sources: readonly string[]): Pick<StorageDisk, 'files' | 'fileCount'> => {
+    const files = filesOf(cluster, volume, sources);
+    return { files: files.slice(0, FILES_MAX), fileCount: files.length };
+  };
+  const isDirectory = Boolean(volume.spec?.local ?? volume.spec?.hostPath);
+  if (isDirectory && reach.length > 0) return reach.map((node) => ({ place: node, reach: [node], ...contentOn([node]) }));
+  return [{ place: placeOf(volume)?.name ?? '', reach, ...contentOn(nodesUsedBy(usage)) }];
+}
+
 function volumeOf(cluster: ClusterReader, volume: PersistentVolume, usage: Usage, nodes: readonly Node[]): StorageVolume {
   const { metadata, spec, status } = volume;
-  const reach = nodes.filter((node) => volumeFitsNode(volume, node)).map(nameOf);
-  const system = systemOf(volume);
-  const sources = system === 'local' ? reach : nodesUsedBy(usage);
-  const files = filesOf(cluster, volume, sources);
   return {
     key: `persistentvolumes//${metadata.name}`,
     name: metadata.name ?? '',
     status: metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending'),
     reclaimPolicy: spec?.persistentVolumeReclaimPolicy ?? '',
-    system,
-    place: system === 'hostPath' ? (sources[0] ?? '') : (placeOf(volume)?.name ?? ''),
-    reach,
-    files: files.slice(0, FILES_MAX),
-    fileCount: files.length,
+    system: systemOf(volume),
+    disks: disksOf(cluster, volume, usage, nodes),
   };
 }
 

@@ -34,7 +34,7 @@ function cluster(config = DEFAULT_CONFIG) {
   const answer = () => player.host.handle({ type: 'query', query: { type: 'storage', showSystem: false, maxNodes: 4 } }) as StorageAnswer;
   const row = (name: string) => answer().rows.find((each) => each.claim?.name === name) as StorageRow;
   const links = (name: string) => Object.fromEntries(row(name).links.map(({ node, state }) => [node, state]));
-  const lines = (name: string, path = 'diary') => row(name).volume?.files.find((file) => file.path === path)?.lastLines;
+  const lines = (name: string, path = 'diary') => row(name).volume?.disks[0]?.files.find((file) => file.path === path)?.lastLines;
   const install = (id: string, ...more: readonly string[]) => {
     const addon = STORAGE_ADDONS.find((each) => each.id === id);
     return run(apply([addon?.manifest.text, more.length > 0 ? more.join('') : addon?.example?.text].join('---\n')));
@@ -46,7 +46,7 @@ describe('when a node fails', () => {
   it('shared data follows at once, a cloud disk after the out-of-service taint, and a local disk never', () => {
     const { run, row, links, lines } = cluster(TWO_IN_ZONE_A);
     run(apply(STORAGE_SAMPLE.text));
-    expect(['cache', 'db', 'photos'].map((name) => row(name).volume?.reach.length)).toEqual([1, 2, 3]);
+    expect(['cache', 'db', 'photos'].map((name) => row(name).volume?.disks[0]?.reach.length)).toEqual([1, 2, 3]);
     expect(['cache', 'db', 'photos'].map((name) => row(name).links[0]?.isAttached)).toEqual([false, true, false]);
     expect(run(NODE_FAILS)).toContainEqual(
       expect.stringMatching(/^Multi-Attach error: the disk of db-\S+ is still attached to another node/),
@@ -156,4 +156,25 @@ ${claim('storageClassName: old, accessModes: [ReadWriteOnce]')}${pod()}`;
     run(apply(volume));
     expect(Object.values(links('data'))).toEqual(['mounted']);
   });
+});
+
+it('a hostPath is a directory on each node, whose files stay there when the pod moves', () => {
+  const { run, row } = cluster();
+  const volume = `apiVersion: v1
+kind: PersistentVolume
+metadata: {name: host}
+spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: manual, hostPath: {path: /mnt/data}}
+---
+`;
+  run(apply(volume + claim('accessModes: [ReadWriteOnce], storageClassName: manual')));
+  for (const node of ['node-1', 'node-3']) {
+    run(apply(pod(undefined, `nodeName: ${node}`)));
+    run(kubectl(['exec', 'app', '--', 'sh', '-c', `echo hello > /data/from-${node}`]));
+    run(kubectl(['delete', 'pod', 'app']));
+  }
+  expect(row('data').volume?.disks).toMatchObject([
+    { reach: ['node-1'], files: [{ path: 'from-node-1' }] },
+    { reach: ['node-2'], files: [] },
+    { reach: ['node-3'], files: [{ path: 'from-node-3' }] },
+  ]);
 });
