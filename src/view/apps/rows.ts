@@ -40,6 +40,11 @@ export const inChainOrder = (objects: readonly AppObject[]): readonly AppObject[
 /** Whether an object is a ReplicaSet of an earlier revision that wants no pods. */
 export const isRetired = ({ outdated, controller }: AppObject): boolean => outdated === true && controller?.plannedPods === 0;
 
+/** Whether a row is a single pod that no other object refers to. */
+export function isLonePod({ root, entries, services, owners, attachments }: Row): boolean {
+  return root?.role === 'pod' && [entries, services, owners, attachments].every((cards) => cards.length === 0);
+}
+
 interface RowOptions {
   readonly index: LinkIndex;
   /** The height that the pods may take. */

@@ -4,7 +4,7 @@ import { AppsCluster } from '../../testing/apps-cluster.ts';
 import { AUTOSCALED, BATCH, BROKEN, STATEFUL, WEB, deployment, service } from '../../testing/apps-manifests.ts';
 import { lookOf } from './edges.ts';
 import type { Row } from './rows.ts';
-import { type Scene, gridOf, sceneOf } from './scene.ts';
+import { type Scene, gridOf, sceneOf, sharesLine } from './scene.ts';
 import { formatRunTime, schedulesOf } from './schedule.ts';
 
 const LESSON = { width: 750, height: 570 };
@@ -79,6 +79,8 @@ test('a scene shows more when it is small, then shrinks, then groups', () => {
     graphOf(Array.from({ length: count }, (_, i) => deployment(`app-${i}`, 1) + service(`app-${i}`, `app-${i}`)).join(''));
   const scenes = [1, 3, 4, 12].map((count) => sceneOf(apps(count), LESSON));
   expect(scenes.map(({ density }) => density)).toEqual(['large', 'card', 'line', 'tile']);
+  expect(sceneOf(apps(6), LESSON)).toMatchObject({ density: 'tile', hasTileControls: true });
+  expect(scenes.at(-1)?.hasTileControls).toBe(false);
   expect(scenes.map((scene) => rowsOf(scene).length)).toEqual([1, 3, 4, 12]);
 });
 
@@ -102,4 +104,19 @@ test('a rollout that adds a ReplicaSet and a pod leaves the grid and the other p
   cluster.kubectl(['set', 'image', 'deployment/web', 'nginx=ngnix:1.28']);
   expect(rowNamed(sceneOf(cluster.graph(), LESSON), 'web')?.pods.slots).toHaveLength(4);
   expect(layout()).toEqual(before);
+});
+
+test('lone pods share a line, and do not turn two Deployments into tiles', () => {
+  const cluster = new AppsCluster();
+  cluster.apply(deployment('db', 1) + service('db', 'db') + AUTOSCALED);
+  for (const name of ['client', 'trial']) cluster.kubectl(['run', name, '--image=nginx:1.27']);
+  for (const room of [{ width: 663, height: 498 }, PROJECTOR]) {
+    const scene = sceneOf(cluster.graph(), room);
+    expect(scene.density).toBe('line');
+    expect(
+      rowsOf(scene)
+        .filter((row) => sharesLine(row, scene.density))
+        .map(({ root }) => root?.name),
+    ).toEqual(['client', 'trial']);
+  }
 });

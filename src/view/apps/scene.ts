@@ -3,7 +3,7 @@ import type { AppObject, AppRole, AppsAnswer } from '../../protocol/index.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, anchorsOf, edgesOf } from './edges.ts';
 import { PITCH } from './pod-slots.ts';
-import { ROW_ROLES, type Row, type Zone, inChainOrder, rowOf, tileOf } from './rows.ts';
+import { ROW_ROLES, type Row, type Zone, inChainOrder, isLonePod, rowOf, tileOf } from './rows.ts';
 
 /** From the most detail to the least. A `tile` groups a workload's objects into one card. */
 export type Density = 'large' | 'card' | 'line' | 'tile';
@@ -19,6 +19,8 @@ export interface Scene {
   readonly isFramed: boolean;
   /** The estimated height that is left over. */
   readonly spareHeight: number;
+  /** Whether tiles have room for the buttons of their workloads and Services. */
+  readonly hasTileControls: boolean;
   /** The number of workloads and loose objects that only the list shows. */
   readonly more: number;
   readonly edges: readonly Edge[];
@@ -36,6 +38,8 @@ const NARROW_BELOW = 590;
 const LOW_BELOW = 400;
 const PADDING = { scene: 24, zoneWidth: 22, zoneHeight: 56 } as const;
 const MIN_TILES = 4;
+const TILE_WITH_CONTROLS = { width: 201, height: 140 } as const;
+const LONE_POD = { width: 130, height: 32 } as const;
 const MAX_ROWS = 48;
 const MAX_LOOSE = 36;
 /** The number of pod dots that the tiles share. */
@@ -128,6 +132,15 @@ function heightOf({ entries, services, pods, unmatched, owners, attachments }: R
   return Math.max(owner, Math.max(...heights[shape]) + Math.ceil(attachments.length / 3) * (isLine ? 44 : 80)) + 10;
 }
 
+/** In a crowded scene, lone pods share a line instead of taking a row each. */
+export const sharesLine = (row: Row, density: Density): boolean => density === 'line' && isLonePod(row);
+
+/** Estimates the height of cards of one size that wrap across a zone. */
+function gridHeight(count: number, card: Room, room: Room): number {
+  const perLine = Math.max(1, Math.floor((room.width - PADDING.scene - PADDING.zoneWidth) / card.width));
+  return Math.ceil(count / perLine) * card.height;
+}
+
 export function sceneOf(graph: AppsAnswer, room: Room): Scene {
   const index = new LinkIndex(graph);
   const groups = [...groupsOf(graph, bandsOf(graph, index))];
@@ -146,21 +159,23 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
     const zones = zonesOf((band) => rowOf(band, { index, space, foldsManager }));
     const isLine = density === 'line';
     const heights = zones.flatMap(({ rows, loose }) => [
-      ...rows.map((row) => heightOf(row, shape, isLine)),
+      ...rows.filter((row) => !sharesLine(row, density)).map((row) => heightOf(row, shape, isLine)),
+      gridHeight(rows.filter((row) => sharesLine(row, density)).length, LONE_POD, room),
       Math.ceil(loose.length / 4) * (isLine ? 36 : 80),
     ]);
     return { density, zones, spareHeight: free - sum(heights) };
   };
-  const workloads = bands.filter(({ root }) => root).length;
   let chosen = attempt('card', free);
+  const workloads = chosen.zones.flatMap(({ rows }) => rows).filter((row) => row.root && !isLonePod(row)).length;
   if (chosen.spareHeight < 0) chosen = attempt('line', Math.max(4 * PITCH.line, free / Math.max(1, workloads)));
   else if (chosen.spareHeight > room.height / 4) chosen = { ...chosen, density: 'large' };
   if (chosen.spareHeight < 0 && workloads >= MIN_TILES) {
     const capacity = Math.max(4, Math.min(16, Math.floor(DOT_BUDGET / kept.size)));
     chosen = { density: 'tile', zones: zonesOf((band) => tileOf(band, capacity)), spareHeight: 0 };
   }
+  const hasTileControls = sum(chosen.zones.map(({ rows }) => gridHeight(rows.length, TILE_WITH_CONTROLS, room))) <= free;
   const anchors = anchorsOf(chosen.zones);
   const more = bands.length - kept.size + sum(groups.map(([, { loose }]) => Math.max(0, loose.length - MAX_LOOSE)));
   const edges = chosen.density === 'tile' ? [] : edgesOf(graph.links, chosen.zones, anchors, index, shape === 'narrow');
-  return { ...chosen, shape, columns, isFramed, more, anchors, edges };
+  return { ...chosen, shape, columns, isFramed, hasTileControls, more, anchors, edges };
 }

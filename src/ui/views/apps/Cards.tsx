@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { ROW_ROLES, type Row, isRetired } from '../../../view/apps/rows.ts';
-import type { Density } from '../../../view/apps/scene.ts';
+import type { Density, Scene } from '../../../view/apps/scene.ts';
 import { formatWait } from '../../../view/apps/schedule.ts';
 import { revisionsOf } from '../../../view/diagram/revisions.ts';
 import { type CardProps, Chip, Note, ObjectCard } from '../../diagram/Card.tsx';
@@ -102,7 +102,7 @@ export function ManagerCard({ object }: Props): React.JSX.Element {
 }
 
 /** A workload and its objects as one card. */
-export function Tile({ row }: { readonly row: Row }): React.JSX.Element {
+export function Tile({ row, scene: { hasTileControls } }: { readonly row: Row; readonly scene: Scene }): React.JSX.Element {
   const format = useFormat();
   const { root, attachments, folded } = row;
   const isNow = useWorld(({ story }) => folded.some((key) => story?.step.focus.includes(key)));
@@ -110,7 +110,9 @@ export function Tile({ row }: { readonly row: Row }): React.JSX.Element {
     object.visitors || object.name === '' ? (
       <AppCard key={object.key} object={object} density="tile" />
     ) : (
-      <BaseCard key={object.key} object={object} size="line" {...(object.name === root?.name && { name: '' })} />
+      <BaseCard key={object.key} object={object} size="line" {...(object.name === root?.name && { name: '' })}>
+        {hasTileControls && object.acceptsVisitors && <SendVisitors object={object} />}
+      </BaseCard>
     ),
   );
   if (root?.role !== 'owner')
@@ -127,6 +129,7 @@ export function Tile({ row }: { readonly row: Row }): React.JSX.Element {
         <Dots row={row} />
         {cards}
       </div>
+      {hasTileControls && !root.isReadOnly && root.controller?.containers && <Controls object={root} />}
     </BaseCard>
   );
 }

@@ -3,13 +3,13 @@ import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppObject } from '../../../protocol/index.ts';
 import type { Row } from '../../../view/apps/rows.ts';
-import { type Density, type Scene, gridOf } from '../../../view/apps/scene.ts';
+import { type Density, type Scene, gridOf, sharesLine } from '../../../view/apps/scene.ts';
 import { inspectObject } from '../../actions/inspect.ts';
 import { Note, Zone } from '../../diagram/Card.tsx';
 import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './Apps.module.css';
 import { AppCard, ManagerCard, Tile } from './Cards.tsx';
-import { Pods } from './Pods.tsx';
+import { Pod, Pods } from './Pods.tsx';
 
 function Cards({
   area,
@@ -49,6 +49,10 @@ function WorkloadRow({ row, scene }: { readonly row: Row; readonly scene: Scene 
   );
 }
 
+function LonePods({ rows }: { readonly rows: readonly Row[] }): React.ReactNode {
+  return rows.length > 0 && <div data-area="loose">{rows.map(({ key, root }) => root && <Pod key={key} object={root} size="line" />)}</div>;
+}
+
 export const Zones = memo(function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const { t } = useTranslation('apps');
   const { zones, density, shape, isFramed } = scene;
@@ -67,11 +71,14 @@ export const Zones = memo(function Zones({ scene }: { readonly scene: Scene }): 
         <Zone key={namespace} label={isFramed && labelOf(namespace)} data-testid={`zone-${namespace}`}>
           {rows.length > 0 && (
             <div className={styles['rows']}>
-              {rows.map((row) => (
-                <Item key={row.key} row={row} scene={scene} />
-              ))}
+              {rows
+                .filter((row) => !sharesLine(row, density))
+                .map((row) => (
+                  <Item key={row.key} row={row} scene={scene} />
+                ))}
             </div>
           )}
+          <LonePods rows={rows.filter((row) => sharesLine(row, density))} />
           <Cards area="loose" objects={loose} density={density} />
           {rows.length + loose.length === 0 && <Note>{t('emptyNamespace')}</Note>}
         </Zone>
