@@ -24,6 +24,12 @@ export interface MapPolicy {
   readonly egress: readonly Opening[] | undefined;
 }
 
+/** The variables with a Service's address that a running container has. It has none if it started before the Service existed. */
+export interface ServiceVariables {
+  readonly service: string;
+  readonly variables: readonly { readonly name: string; readonly value: string }[];
+}
+
 export interface MapPod {
   /** `namespace/name`. */
   readonly key: string;
@@ -32,6 +38,8 @@ export interface MapPod {
   readonly labels: readonly string[];
   /** The keys of the policies that select the pod. */
   readonly policies: readonly string[];
+  /** Present if the query asks for them. */
+  readonly environment?: readonly ServiceVariables[];
 }
 
 export interface MapEndpoint {

@@ -8,7 +8,13 @@ export interface NetworkQuery {
   readonly type: 'network';
   readonly request?: number | undefined;
   /** Asks for the overview. */
-  readonly map?: { readonly showSystem: boolean } | undefined;
+  readonly map?:
+    | {
+        readonly showSystem: boolean;
+        /** The names of the pods or workloads whose Service variables are wanted. */
+        readonly variablesOf?: readonly string[];
+      }
+    | undefined;
   /** Asks for a node's rules for a Service port. '' leaves the choice to the worker. */
   readonly rules?: { readonly node: string; readonly port: string } | undefined;
 }

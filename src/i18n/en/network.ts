@@ -54,6 +54,7 @@ export default {
     noMatch: 'no pod matches',
     noneReady: 'no pod is ready',
     external: 'Not a pod',
+    noVariables: 'No variables for {{service}}',
     others: 'Without a Service',
     noServices: 'No Services yet. A Service gives a set of pods one name and address.',
     moreServices: 'Services not shown: {{count}}',

@@ -54,6 +54,7 @@ export default {
     noMatch: '没有匹配的 Pod',
     noneReady: '没有就绪的 Pod',
     external: '不是 Pod',
+    noVariables: '没有 {{service}} 的环境变量',
     others: '不属于任何 Service',
     noServices: '还没有 Service。Service 为一组 Pod 提供统一的名字和地址。',
     moreServices: '未显示的 Service：{{count}}',

@@ -9,7 +9,7 @@ cluster:
   nodes: 2
 view:
   name: apps
-  section: objects
+  section: settings
 
 files:
   - name: painter.yaml

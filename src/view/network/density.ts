@@ -26,6 +26,7 @@ const POD_SIZES: readonly PodSize[] = ['card', 'line', 'dot'];
 const PODS_MAX = { card: 6, line: 10, dot: 24 } as const;
 const POD_HEIGHT = { card: 50, line: 26, dot: 4 } as const;
 const LETTER = 7;
+const VARIABLE = { width: 190, height: 34 } as const;
 /** The sizes that go with each size of a Service: its own, the gap beside it, and the columns of doors and routers. */
 const SIZES = {
   card: { height: 104, row: 20, name: 150, letter: 8.5, gap: 36, door: 146, router: 140 },
@@ -53,13 +54,19 @@ function heightOf(enclosure: Enclosure, wanted: PodSize): number {
   const { members, policies } = enclosure;
   const pods = Math.max(24, Math.min(members.length, PODS_MAX.dot) * POD_HEIGHT[podSizeOf(enclosure, wanted)]);
   const wall = sum(policies.map(({ ingress = [], egress = [] }) => 22 + 28 * (ingress.length + egress.length)));
-  return pods + (wall && wall + 44);
+  const variableRows = sum(members.flatMap(({ environment }) => environment.map(({ variables }) => Math.max(1, variables.length))));
+  return pods + variableRows * VARIABLE.height + (wall && wall + 44);
 }
 
 function widthOf(enclosure: Enclosure, wanted: PodSize): number {
   const size = podSizeOf(enclosure, wanted);
   const names = size === 'dot' ? [] : enclosure.members.map(({ id }) => 34 + LETTER * shortPodName(id.replace(/.*\//, '')).length);
-  const pods = Math.max(size === 'card' ? 135 : size === 'dot' ? Math.min(DOTS_WIDTH, 24 * enclosure.members.length) : 0, ...names);
+  const variables = enclosure.members.some(({ environment }) => environment.length > 0) ? VARIABLE.width : 0;
+  const pods = Math.max(
+    variables,
+    size === 'card' ? 135 : size === 'dot' ? Math.min(DOTS_WIDTH, 24 * enclosure.members.length) : 0,
+    ...names,
+  );
   return enclosure.policies.length > 0 ? Math.max(170, pods + 28) : pods;
 }
 
@@ -72,7 +79,7 @@ function sizeOfRows(rows: readonly ServiceRow[], { service, pod }: Level): Room 
     return Math.max(cards, sum(enclosures.map((each) => heightOf(each, pod))));
   });
   const names = rows.flatMap(({ services }) =>
-    services.map((each) => Math.max(name, (service === 'card' ? 24 : 56) + letter * each.name.length)),
+    services.map((each) => Math.max(name, (service === 'card' ? 24 : 74) + letter * each.name.length)),
   );
   const pods = rows.flatMap(({ enclosures }) => (enclosures.length > 0 ? enclosures.map((each) => widthOf(each, pod)) : 100));
   return { width: Math.max(0, ...names) + gap + Math.max(0, ...pods), height: sum(heights) };

@@ -1,11 +1,12 @@
 // Arranges the Network view's overview: the ways in, then Services, then pods inside the walls of their NetworkPolicies.
-import type { MapEndpoint, MapPod, MapPolicy, MapRouter, MapService, NetworkMap } from '../../protocol/index.ts';
+import type { MapEndpoint, MapPod, MapPolicy, MapRouter, MapService, NetworkMap, ServiceVariables } from '../../protocol/index.ts';
 
 /** A pod or an outside address. A pod behind two different Services is drawn twice, so each drawing has its own anchor. */
 export interface Member extends MapEndpoint {
   readonly anchor: string;
   /** The labels that fit on a card. */
   readonly labels: readonly string[];
+  readonly environment: readonly ServiceVariables[];
   readonly workload: string | undefined;
 }
 
@@ -104,11 +105,12 @@ function enclosuresOf(owner: string, endpoints: readonly MapEndpoint[], pods: Re
     anchor: `${owner} wall ${keys}`,
     policies: map.policies.filter(({ key }) => keys.split(',').includes(key)),
     members: group.map((each) => {
-      const { labels = [], workload } = pods.get(each.id) ?? {};
+      const { labels = [], environment = [], workload } = pods.get(each.id) ?? {};
       return {
         ...each,
         anchor: `${owner} ${each.id}`,
         labels: labels.filter(({ length }) => length <= LABEL_LENGTH).slice(0, LABELS_MAX),
+        environment,
         workload,
       };
     }),

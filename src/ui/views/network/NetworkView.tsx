@@ -5,6 +5,7 @@ import { NETWORK_PICTURES, useViews } from '../../../state/views.ts';
 import { isOldRequest } from '../../../view/network/requests.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Segments, ViewHeader } from '../../diagram/ViewHeader.tsx';
+import { variableTargets } from '../../../view/network/variables.ts';
 import { showPicture } from './actions.ts';
 import { KubeProxy } from './KubeProxy.tsx';
 import styles from './Network.module.css';
@@ -30,7 +31,8 @@ export function NetworkView(): React.JSX.Element {
   const [rules, setRules] = useState({ node: '', port: '' });
   const [problem, setProblem] = useState('');
   const request = picked?.given === given ? picked.id : undefined;
-  const wanted = { overview: { map: { showSystem } }, path: {}, 'kube-proxy': { rules } }[picture];
+  const variablesOf = useMemo(() => variableTargets(inputs), [inputs]);
+  const wanted = { overview: { map: { showSystem, variablesOf } }, path: {}, 'kube-proxy': { rules } }[picture];
   const answer = useAnswer({ type: 'network', request, ...wanted }, true);
   const path = answer?.path;
   const isOld = path !== undefined && isOldRequest(path, inputs);

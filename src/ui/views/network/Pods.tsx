@@ -1,7 +1,7 @@
 // Pods, and the walls that NetworkPolicies put around them.
 import { createContext, use } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MapPolicy, Opening } from '../../../protocol/index.ts';
+import type { MapPolicy, Opening, ServiceVariables } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { type PodSize, drawnMembers, podSizeOf } from '../../../view/network/density.ts';
 import type { Mark } from '../../../view/network/overview-links.ts';
@@ -64,6 +64,27 @@ export function Pod({ id, size = 'card', detail, ...rest }: PodProps): React.JSX
   );
 }
 
+function Variables({ environment }: { readonly environment: readonly ServiceVariables[] }): React.JSX.Element {
+  const { t } = useTranslation('network');
+  const missing = environment.filter(({ variables }) => variables.length === 0);
+  return (
+    <div className={styles['variables']} data-testid="network-variables">
+      {environment
+        .flatMap(({ variables }) => variables)
+        .map(({ name, value }) => (
+          <Row key={name}>
+            <code>{name}</code> <b>{value}</b>
+          </Row>
+        ))}
+      {missing.map(({ service }) => (
+        <Row key={service} tone="warn">
+          {t('overview.noVariables', { service })}
+        </Row>
+      ))}
+    </div>
+  );
+}
+
 interface GroupProps {
   readonly enclosure: Enclosure;
   readonly size: PodSize;
@@ -79,15 +100,17 @@ export function PodGroup({ enclosure, size: wanted, hasLabels }: GroupProps): Re
   const drawn = drawnMembers(enclosure, (member) => marks.has(member.anchor));
   const pods = (
     <div className={styles['pods']} data-size={size} data-anchor={policies.length > 0 ? undefined : anchor}>
-      {drawn.map(({ id, anchor: own, labels }) => (
+      {drawn.map(({ id, anchor: own, labels, environment }) => (
         <Pod
           key={id}
           id={id}
-          size={size}
+          size={size === 'dot' && environment.length > 0 ? 'line' : size}
           {...markOf(marks, own)}
           detail={hasLabels && labels.length > 0 ? labels.map((label) => <div key={label}>{label}</div>) : undefined}
           aside={tally.has(id) && size !== 'dot' ? <Note tone="now">×{tally.get(id)}</Note> : undefined}
-        />
+        >
+          {environment.length > 0 && <Variables environment={environment} />}
+        </Pod>
       ))}
       {drawn.length < members.length && <Note>{t('morePods', { count: members.length - drawn.length })}</Note>}
       {members.length === 0 && (

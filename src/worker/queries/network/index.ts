@@ -45,7 +45,7 @@ export function networkAnswer(kernel: Kernel, query: NetworkQuery): NetworkAnswe
     targets: targetsOf(state),
     requests: listed.map(summaryOf),
     path,
-    map: query.map && mapOf(state, query.map.showSystem, path && !path.isBackground ? path.services : []),
+    map: query.map && mapOf(state, query.map, path && !path.isBackground ? path.services : []),
     rules: query.rules && portRulesOf(state, query.rules),
   };
 }

@@ -1,6 +1,6 @@
 // Reads the Services, pods and NetworkPolicies that the Network view's overview draws.
 import { isSystemNamespace, workloadOf } from '../../../base/workload.ts';
-import type { MapEndpoint, MapPod, MapPolicy, MapService, NetworkMap, Opening } from '../../../protocol/index.ts';
+import type { MapEndpoint, MapPod, MapPolicy, MapService, NetworkMap, NetworkQuery, Opening } from '../../../protocol/index.ts';
 import type {
   EndpointSlice,
   LabelSelector,
@@ -16,6 +16,7 @@ import { SERVICE_NAME } from '../../../sim/client/service-slices.ts';
 import { POD_NETWORK_STYLES } from '../../../sim/node/network/pod-networks.ts';
 import { type NetworkState, keyOf } from './cluster.ts';
 import { routersOf } from './routers.ts';
+import { environmentOf } from './variables.ts';
 
 const SERVICES_MAX = 60;
 /** Labels that Kubernetes adds to pods. */
@@ -25,7 +26,11 @@ const podKeyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadat
 const selectorText = (selector: LabelSelector | undefined): string => formatSelector(selectorOf(selector ?? {}));
 
 /** `wanted` has the keys of Services that are included even in a system namespace or a long list. */
-export function mapOf(state: NetworkState, showSystem: boolean, wanted: readonly string[]): NetworkMap {
+export function mapOf(
+  state: NetworkState,
+  { showSystem, variablesOf = [] }: NonNullable<NetworkQuery['map']>,
+  wanted: readonly string[],
+): NetworkMap {
   const isShown = ({ metadata: { namespace = '' } }: ApiObject): boolean => showSystem || !isSystemNamespace(namespace);
   const isWanted = (service: Service): boolean => wanted.includes(keyOf('services', service));
   const all = state.list<Service>('services/specs');
@@ -38,13 +43,17 @@ export function mapOf(state: NetworkState, showSystem: boolean, wanted: readonly
   // With a shortened list of Services, a pod that is behind none of them may still have one.
   const pods = live.filter((pod) => behind.has(podKeyOf(pod)) || (isShown(pod) && shown.length === listed.length));
   const policies = state.list<NetworkPolicy>('networkpolicies').filter(isShown);
+  const asked = variablesOf.flatMap(
+    (name) => pods.find(({ metadata }) => metadata.name === name) ?? pods.find((pod) => workloadOf(pod).endsWith(`/${name}`)) ?? [],
+  );
+  const environments = new Map(asked.map((pod) => [podKeyOf(pod), { environment: environmentOf(state.kernel, pod, services) }]));
   return {
     services,
     hiddenServices: listed.length - shown.length,
     routers: routersOf(state, new Set(all.map((each) => keyOf('services', each)))),
     policies: policies.map(policyOf),
     enforcesPolicy: POD_NETWORK_STYLES[state.podNetwork].enforcesPolicy,
-    pods: podsOf(pods, policies),
+    pods: podsOf(pods, policies).map((pod) => ({ ...pod, ...environments.get(pod.key) })),
   };
 }
 

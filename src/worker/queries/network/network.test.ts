@@ -9,6 +9,7 @@ import { PageCluster, pod, service } from '../../../testing/page-cluster.ts';
 import { PROXY_CHOICES, proxyChoiceOf, proxyModeCommand, requestCommand } from '../../../view/network/commands.ts';
 import { wiringOf } from '../../../view/network/overview-links.ts';
 import { overviewOf } from '../../../view/network/overview.ts';
+import { variableTargets } from '../../../view/network/variables.ts';
 
 const CLIENT: RequestSender = { namespace: 'default', name: 'client', hasClient: true };
 const server = (name: string, nodeName: string, labels: object = {}) => ({
@@ -303,4 +304,22 @@ describe('the pictures of the cluster at rest', () => {
     expect(targetsOn('node-2')).toEqual([]);
     expect(cluster.query({ type: 'network', map: { showSystem: false } }).map?.services[0]).toMatchObject({ name: 'web', endpoints: [] });
   });
+});
+
+it('draws the Service variables of the pods in which the user has printed them', () => {
+  const cluster = clusterWith('bridge', [server('a', 'node-2')]);
+  cluster.apply([service('my-web', 'web', 8080)], 5);
+  cluster.apply([{ ...client, metadata: { name: 'late' } }], 20);
+  const lines = ['exec client -- env', 'exec -n default -it pod/late -- printenv', 'exec a -- ls', 'set env pod/a --list'];
+  const variablesOf = variableTargets(lines.map((line) => ({ input: { type: 'kubectl', args: line.split(' '), files: [] } })));
+  const { map } = cluster.query({ type: 'network', map: { showSystem: false, variablesOf } });
+  const variables = [
+    { name: 'MY_WEB_SERVICE_HOST', value: map?.services[0]?.clusterIp },
+    { name: 'MY_WEB_SERVICE_PORT', value: '80' },
+  ];
+  expect(map?.pods.map(({ key, environment }) => [key, environment])).toEqual([
+    ['default/a', undefined],
+    ['default/client', [{ service: 'my-web', variables: [] }]],
+    ['default/late', [{ service: 'my-web', variables }]],
+  ]);
 });

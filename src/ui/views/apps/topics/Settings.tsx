@@ -15,12 +15,20 @@ import { Topic, TopicPod } from './Topic.tsx';
 const MASK = '••••••';
 const TONES = { current: undefined, unknown: undefined, updated: 'now', stale: 'warn', missing: 'bad' } as const;
 
-function Copies({ pod, group }: { readonly pod: string; readonly group: CopyGroup }): React.JSX.Element {
+interface CopiesProps {
+  readonly pod: string;
+  readonly group: CopyGroup;
+  /** Says when the copies are updated. Before a value has changed, that would give away what a student is to predict. */
+  readonly hasRule: boolean;
+}
+
+function Copies({ pod, group, hasRule }: CopiesProps): React.JSX.Element {
   const { t } = useTranslation('apps');
   const { form, container, path, copies } = group;
+  const rule = t(`settings.${form}Rule`);
   return (
-    <ObjectCard size="line" kind={container} name={t(`settings.${form}`, { path })} data-part="copies">
-      <Note>{t(`settings.${form}Rule`)}</Note>
+    <ObjectCard size="line" kind={container} name={t(`settings.${form}`, { path })} title={rule} data-part="copies">
+      {hasRule && <Note>{rule}</Note>}
       {copies.map((copy) => {
         const { name, source, value, state } = copy;
         const isMasked = source.startsWith('secrets/') && state !== 'missing' && state !== 'unknown';
@@ -43,6 +51,8 @@ export function Settings(): React.ReactNode {
   const reveal = isRevealed && canReveal;
   const answer = useAnswer({ type: 'appSettings', showSystem: useViews((state) => state.showSystem), reveal }, true);
   if (!answer?.sources.length) return answer && <Empty picture="settings" />;
+  const copies = answer.pods.flatMap(({ groups }) => groups.flatMap((group) => group.copies));
+  const hasChanged = copies.some(({ state }) => state === 'stale' || state === 'updated');
   return (
     <Topic picture="settings" links={settingLinks(answer)} more={answer.more}>
       <div>
@@ -68,7 +78,7 @@ export function Settings(): React.ReactNode {
         {answer.pods.map(({ key, count, groups }) => (
           <TopicPod key={key} podKey={key} count={count} size="large">
             {groups.map((group) => (
-              <Copies key={group.container + group.path} pod={key} group={group} />
+              <Copies key={group.container + group.path} pod={key} group={group} hasRule={hasChanged} />
             ))}
           </TopicPod>
         ))}
