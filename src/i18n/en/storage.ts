@@ -58,7 +58,7 @@ export default {
     cephfs: { name: 'Shared file system (Ceph style)', rule: 'All nodes at once' },
     glusterfs: { name: 'Shared file system (GlusterFS style)', rule: 'All nodes at once' },
     network: { name: 'Network disk', rule: 'Attaches in any zone' },
-    hostPath: { name: 'hostPath directory', rule: 'Only the files of {{place}}' },
+    hostPath: { name: 'hostPath directory', rule: 'Only on {{place}}' },
     other: { name: 'External storage', rule: 'Not simulated' },
   },
 } as const;

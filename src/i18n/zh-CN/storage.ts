@@ -48,7 +48,7 @@ export default {
     cephfs: { name: '共享文件系统（Ceph 风格）', rule: '所有节点可同时使用' },
     glusterfs: { name: '共享文件系统（GlusterFS 风格）', rule: '所有节点可同时使用' },
     network: { name: '网络磁盘', rule: '可挂接到任何可用区' },
-    hostPath: { name: 'hostPath 目录', rule: '只有 {{place}} 自己的文件' },
+    hostPath: { name: 'hostPath 目录', rule: '只在 {{place}} 上' },
     other: { name: '外部存储', rule: '未模拟' },
   },
 } as const;

@@ -35,6 +35,10 @@ export class LinkIndex {
     return this.outgoing.get(key) ?? [];
   }
 
+  hasLinks({ key }: AppObject): boolean {
+    return [this.outgoing, this.incoming].some((links) => links.get(key)?.length);
+  }
+
   targets({ key }: AppObject, ...types: readonly AppLink['type'][]): readonly AppObject[] {
     return (this.outgoing.get(key) ?? []).flatMap(({ to, type }) => (types.includes(type) && this.objects.get(to)) || []);
   }

@@ -6,6 +6,8 @@ import { type PodSlots, podSlotsOf } from './pod-slots.ts';
 export interface Row {
   readonly key: string;
   readonly root: AppObject | undefined;
+  /** The row is a single pod that is linked to no other object. */
+  readonly isLonePod: boolean;
   readonly entries: readonly AppObject[];
   readonly services: readonly AppObject[];
   readonly pods: PodSlots;
@@ -40,11 +42,6 @@ export const inChainOrder = (objects: readonly AppObject[]): readonly AppObject[
 /** Whether an object is a ReplicaSet of an earlier revision that wants no pods. */
 export const isRetired = ({ outdated, controller }: AppObject): boolean => outdated === true && controller?.plannedPods === 0;
 
-/** Whether a row is a single pod that no other object refers to. */
-export function isLonePod({ root, entries, services, owners, attachments }: Row): boolean {
-  return root?.role === 'pod' && [entries, services, owners, attachments].every((cards) => cards.length === 0);
-}
-
 interface RowOptions {
   readonly index: LinkIndex;
   /** The height that the pods may take. */
@@ -66,6 +63,7 @@ export function rowOf({ root, members }: Band, { index, space, foldsManager }: R
   return {
     key: root?.key ?? members[0]?.key ?? '',
     root,
+    isLonePod: root?.role === 'pod' && !index.hasLinks(root),
     entries: withRole('entry'),
     services: withRole('service'),
     pods,
@@ -85,6 +83,7 @@ export function tileOf({ root, members }: Band, capacity: number): Row {
   return {
     key: root?.key ?? members[0]?.key ?? '',
     root,
+    isLonePod: false,
     entries: [],
     services: [],
     pods: { height: 0, slots: [], dots: { pods, capacity } },

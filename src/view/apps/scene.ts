@@ -3,7 +3,7 @@ import type { AppObject, AppRole, AppsAnswer } from '../../protocol/index.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, anchorsOf, edgesOf } from './edges.ts';
 import { PITCH } from './pod-slots.ts';
-import { ROW_ROLES, type Row, type Zone, inChainOrder, isLonePod, rowOf, tileOf } from './rows.ts';
+import { ROW_ROLES, type Row, type Zone, inChainOrder, rowOf, tileOf } from './rows.ts';
 
 /** From the most detail to the least. A `tile` groups a workload's objects into one card. */
 export type Density = 'large' | 'card' | 'line' | 'tile';
@@ -133,7 +133,7 @@ function heightOf({ entries, services, pods, unmatched, owners, attachments }: R
 }
 
 /** In a crowded scene, lone pods share a line instead of taking a row each. */
-export const sharesLine = (row: Row, density: Density): boolean => density === 'line' && isLonePod(row);
+export const sharesLine = (row: Row, density: Density): boolean => density === 'line' && row.isLonePod;
 
 /** Estimates the height of cards of one size that wrap across a zone. */
 function gridHeight(count: number, card: Room, room: Room): number {
@@ -166,7 +166,7 @@ export function sceneOf(graph: AppsAnswer, room: Room): Scene {
     return { density, zones, spareHeight: free - sum(heights) };
   };
   let chosen = attempt('card', free);
-  const workloads = chosen.zones.flatMap(({ rows }) => rows).filter((row) => row.root && !isLonePod(row)).length;
+  const workloads = chosen.zones.flatMap(({ rows }) => rows).filter((row) => row.root && !row.isLonePod).length;
   if (chosen.spareHeight < 0) chosen = attempt('line', Math.max(4 * PITCH.line, free / Math.max(1, workloads)));
   else if (chosen.spareHeight > room.height / 4) chosen = { ...chosen, density: 'large' };
   if (chosen.spareHeight < 0 && workloads >= MIN_TILES) {

@@ -20,8 +20,8 @@ describe('the short name of a pod', () => {
 });
 
 it('shortens a pod name by its hash, then its suffix, then its application', () => {
-  const names = [27, 26, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
-  expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice-…', 'cartser…']);
+  const names = [27, 26, 17, 13, 8].map((letters) => fittedPodName('cartservice-5d8f9c7b6-k2x8p', letters));
+  expect(names).toEqual(['cartservice-5d8f9c7b6-k2x8p', 'cartservice-…-k2x8p', 'cartservice…k2x8p', 'cartservice-…', 'cartser…']);
   expect(fittedPodName('elasticsearch-2', 10)).toBe('elastic…-2');
 });
 

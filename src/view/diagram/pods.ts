@@ -21,7 +21,8 @@ export const shortPodName = (name: string): string => name.replace(HASH, '-…')
  */
 export function fittedPodName(name: string, room: number, widthOf = (text: string): number => text.length): string {
   const fits = (text: string): boolean => widthOf(text) <= room;
-  const withSuffix = [name, shortPodName(name)].find(fits);
+  const short = shortPodName(name);
+  const withSuffix = [name, short, short.replace('-…-', '…')].find(fits);
   if (withSuffix !== undefined) return withSuffix;
   const ordinal = ORDINAL.exec(name)?.[0] ?? '';
   let start = name.replace(HASH, '').replace(SUFFIX, '-').replace(ORDINAL, '');

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import { taintsBox } from './taints.ts';
+import { areaAboveTaints } from './taints.ts';
 
-test('taints go below the pods of a node, and give way when the pods need the room', () => {
-  const area = { x: 10, y: 70, width: 260, height: 100 };
-  expect(taintsBox(area, 1)).toEqual({ x: 10, y: 152, width: 260, height: 18 });
-  expect(taintsBox(area, 2)).toBeUndefined();
+test.each([
+  { height: 100, taints: 0, pods: 2, left: 100 },
+  { height: 100, taints: 1, pods: 20, left: 82 },
+  { height: 24, taints: 1, pods: 0, left: 6 },
+  { height: 24, taints: 1, pods: 1, left: 24 },
+])('$taints taints leave $left of $height px to $pods pods', ({ height, taints, pods, left }) => {
+  expect(areaAboveTaints({ x: 10, y: 70, width: 260, height }, taints, pods).height).toBe(left);
 });

@@ -1,11 +1,12 @@
 import type { Box } from '../diagram/curve.ts';
-import { podGridFor } from './density.ts';
 
-const ROW = { width: 120, height: 18 } as const;
+export const TAINTS_HEIGHT = 18;
+const MIN_WIDTH = 120;
+const POD_HEIGHT = 16;
 
-/** Returns the row for a node's taints at the bottom of its pods' area, or undefined if the pods need that room. */
-export function taintsBox(area: Box, podCount: number): Box | undefined {
-  const podsHeight = podCount === 0 ? 0 : podGridFor(podCount, area).usedHeight;
-  if (area.width < ROW.width || podsHeight + ROW.height > area.height) return undefined;
-  return { ...area, y: area.y + area.height - ROW.height, height: ROW.height };
+/** Takes a row for a node's taints from the bottom of its pods' area. A small tile keeps the whole area for its pods. */
+export function areaAboveTaints(area: Box, taintCount: number, podCount: number): Box {
+  const height = area.height - TAINTS_HEIGHT;
+  const fits = area.width >= MIN_WIDTH && height >= (podCount > 0 ? POD_HEIGHT : 0);
+  return taintCount > 0 && fits ? { ...area, height } : area;
 }

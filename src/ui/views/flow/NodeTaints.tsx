@@ -3,28 +3,28 @@ import type { NodeSummary } from '../../../protocol/index.ts';
 import type { Box } from '../../../view/diagram/curve.ts';
 import { Chip } from '../../diagram/Card.tsx';
 import { drawnTaints } from '../../../view/diagram/pods.ts';
-import { taintsBox } from '../../../view/flow/taints.ts';
+import { TAINTS_HEIGHT } from '../../../view/flow/taints.ts';
 import styles from './NodeTaints.module.css';
 
 interface NodeTaintsProps {
   readonly summary: NodeSummary | undefined;
-  /** The area of the node's pods, relative to its tile. */
+  /** The area that pods and taints share, and the part of it that the pods have. Both are relative to the tile. */
   readonly area: Box;
-  readonly podCount: number;
+  readonly podBox: Box;
 }
 
 /** Shows a node's first taint below its pods, and counts the others. */
-export function NodeTaints({ summary, area, podCount }: NodeTaintsProps): React.ReactNode {
+export function NodeTaints({ summary, area, podBox }: NodeTaintsProps): React.ReactNode {
   const { t } = useTranslation('stage');
   const taints = drawnTaints(summary);
   const [first, ...others] = taints;
-  const box = first && taintsBox(area, podCount);
-  if (!box) return undefined;
+  const hasOwnRow = podBox.height === area.height - TAINTS_HEIGHT;
+  if (!first || !hasOwnRow) return undefined;
   return (
     <Chip
       tone="warn"
       className={styles['taints']}
-      style={{ left: box.x - 1, top: box.y + 1, maxWidth: box.width }}
+      style={{ left: area.x - 1, top: area.y + podBox.height + 1, maxWidth: area.width }}
       title={taints.join('\n')}
       data-testid="node-taints"
     >

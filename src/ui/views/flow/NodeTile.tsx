@@ -93,7 +93,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       ) : (
         <PodList pods={listed} grid={grid} box={podBox} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
       )}
-      {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={podBox} podCount={pods.length} />}
+      {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={tile.pods} podBox={podBox} />}
       {status && !hasVerdict && !isNear && <MachineStatus {...status} />}
     </NodeFrame>
   );

@@ -93,7 +93,7 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
           {pod === '' && <option value="">{t('title')}</option>}
           {keys.map((key) => (
             <option key={key} value={key}>
-              {shortPodName(key.replace(/^default\//, ''))}
+              {optionName(key)}
             </option>
           ))}
         </select>
@@ -195,4 +195,12 @@ function PaneButtons(): React.JSX.Element {
       <IconButton small icon="close" label={t('close')} data-testid="scheduling-close" onClick={close} />
     </>
   );
+}
+
+/** The number of letters that the closed menu of pods shows. */
+const MENU_LETTERS = 24;
+
+function optionName(key: string): string {
+  const name = key.replace(/^default\//, '');
+  return name.length <= MENU_LETTERS ? name : shortPodName(name);
 }

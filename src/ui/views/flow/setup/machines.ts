@@ -4,9 +4,10 @@ import type { NodeSummary } from '../../../../protocol/index.ts';
 import type { MachineSummary, SetupFacts } from '../../../../protocol/setup.ts';
 import { useWorld } from '../../../../state/store.ts';
 import type { Box } from '../../../../view/diagram/curve.ts';
-import { nodeState } from '../../../../view/diagram/pods.ts';
+import { drawnTaints, nodeState } from '../../../../view/diagram/pods.ts';
 import type { NodeState } from '../../../../view/diagram/pods.ts';
 import type { TileLayout } from '../../../../view/flow/tile.ts';
+import { areaAboveTaints } from '../../../../view/flow/taints.ts';
 
 /** The height of the row of settings, and the least height that a row of pods needs above it. */
 const SETTINGS_HEIGHT = 18;
@@ -32,7 +33,10 @@ interface MachineTile {
 
 export function useMachineTile(node: string, summary: NodeSummary | undefined, tile: TileLayout, podCount: number): MachineTile {
   const machine = useWorld(({ model }) => model.facts.setup?.machines.find(({ name }) => name === node));
-  if (!machine) return { state: nodeState(summary), podBox: tile.pods, stopped: summary?.stopped ?? [], absent: [], controlled: summary };
+  if (!machine) {
+    const podBox = areaAboveTaints(tile.pods, drawnTaints(summary).length, podCount);
+    return { state: nodeState(summary), podBox, stopped: summary?.stopped ?? [], absent: [], controlled: summary };
+  }
   const height = tile.pods.height - SETTINGS_HEIGHT;
   const hasSettings = machine.isOn && tile.style !== 'open' && tile.style !== 'strip' && (podCount === 0 || height >= PODS_HEIGHT);
   return {
