@@ -12,6 +12,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
     node('node-3', { disk: 'ssd' }),
   ];
   await apply(page, [...nodes, pod('web', '1500m', { nodeSelector: { disk: 'ssd' } })], 'pod/web created');
+  await expect(page.getByTestId('node-node-1').getByTestId('node-taints')).toHaveText('taint gpu:NoSchedule');
   await page.getByTestId('open-scheduling-card').click();
   await page.getByTestId('scheduling-pod').selectOption('default/web');
   await expect(page.getByTestId('decision-pod')).toContainText('disk=ssd');

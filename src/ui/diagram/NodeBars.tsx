@@ -10,7 +10,7 @@ import { isWatching } from '../../state/watch.ts';
 
 const NO_PODS: readonly PodSummary[] = [];
 /** The minimum tile width for each part. */
-const SHOWN_FROM = { cpuMilli: 200, names: 262, memoryBytes: 330, pods: 450 } as const;
+const SHOWN_FROM = { cpuMilli: 218, names: 280, memoryBytes: 348, pods: 468 } as const;
 
 /** Shows how much of a node its pods request, including hidden system pods, above how much of it is in use. */
 export function NodeBars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {

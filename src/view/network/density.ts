@@ -102,7 +102,9 @@ export function densityOf({ doors, nodePorts, routers, others, rows }: Overview,
   const entries = 64 * nodePorts.length + sum(routers.map(({ rules }) => 70 + 46 * rules.flatMap(({ backends }) => backends).length));
   const othersHeight = (size: PodSize): number => sum(others.map((each) => heightOf(each, size)));
   const othersWidth = (size: PodSize): number => Math.max(0, ...others.map((each) => widthOf(each, size)));
-  const othersMax = rows.length > 0 ? room.width / (isPortrait ? 2 : 3.5) : room.width / 2;
+  const othersShare = rows.length > 0 ? room.width / (isPortrait ? 2 : 3.5) : room.width / 2;
+  // A pod that shows its variables is equally wide at every size.
+  const othersMax = Math.max(othersShare, othersWidth('dot'));
   const other = POD_SIZES.find((size) => entries + othersHeight(size) < free - 20 && othersWidth(size) <= othersMax) ?? 'dot';
   const widthLeft = ({ service }: Level): number => {
     const { gap, door, router } = SIZES[service];
