@@ -1,5 +1,6 @@
 // Parses a script into a tree of lists, pipelines, loops, conditions and simple commands.
 import type { Dialect } from './dialect.ts';
+import { withoutDollarQuotes } from './dollar-quotes.ts';
 import { ShellSyntaxError } from './syntax.ts';
 import type { Redirects, ShellNode } from './syntax.ts';
 import { isUnfinished, tokenize } from './tokens.ts';
@@ -273,7 +274,7 @@ export type ParsedLine =
 /** Parses the text typed into the page's terminal. */
 export function parseLine(text: string): ParsedLine {
   try {
-    return { kind: 'script', script: new Parser(text, 'bash').script() };
+    return { kind: 'script', script: new Parser(withoutDollarQuotes(text), 'bash').script() };
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     return error.token === undefined ? { kind: 'unfinished' } : { kind: 'invalid', near: error.token };

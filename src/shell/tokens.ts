@@ -28,7 +28,7 @@ function conditionTokens(text: string, dialect: Dialect): readonly string[] {
   return ['[[', ...words.flatMap((word) => (word === '&&' || word === '||' ? [']]', word, '[['] : [word])), ']]'];
 }
 
-const singleQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+export const singleQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 /** Quotes a word so that the shell reads it back unchanged. */
 export function quote(word: string): string {
