@@ -21,7 +21,7 @@ export default {
     title: 'This is a bug in Wheelhouse, not your mistake.',
     removedCommand: '“{{command}}” was undone. Your files and your other actions are kept.',
     removedAction: 'The action that ran into it was undone. Your files and your other actions are kept.',
-    unchanged: 'The last step could not be completed. The cluster and your files are unchanged.',
+    unchanged: 'The last step could not be completed. Your files and your earlier actions are kept.',
     report: 'The report for the maintainers holds this cluster’s commands and applied files.',
     copy: 'Copy the report',
   },

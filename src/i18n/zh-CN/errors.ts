@@ -20,7 +20,7 @@ export default {
     title: '这是 Wheelhouse 的缺陷，不是你的错。',
     removedCommand: '已撤销“{{command}}”。你的文件和其他操作都还在。',
     removedAction: '已撤销触发它的那一步操作。你的文件和其他操作都还在。',
-    unchanged: '刚才这一步没能完成。集群和你的文件都没有变。',
+    unchanged: '刚才这一步没能完成。你的文件和之前的操作都还在。',
     report: '给维护者的报告里有这个集群的命令和应用过的文件。',
     copy: '复制报告',
   },

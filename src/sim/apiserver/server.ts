@@ -1,4 +1,5 @@
 // The API server's state and shared helpers: sending requests to etcd, responding to clients and notifying watchers.
+import { SERVER_PANIC } from '../../base/server-panic.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -201,7 +202,7 @@ export function guard(server: Server, call: Call, ctx: Context, work: () => void
     if (error instanceof RetryLater && call.tries + 1 < error.attempts) retryLater(server, call, error.delayUs, ctx);
     else if (error instanceof StatusError || error instanceof RetryLater) rejectCall(server, call, error.status, REJECTION_US, ctx);
     else if (error instanceof NoSuchPath) finish(server, call, 404, NOT_FOUND_TEXT, REJECTION_US, ctx);
-    else rejectCall(server, call, internalError(`This request caused apiserver to panic: ${String(error)}`), REJECTION_US, ctx);
+    else rejectCall(server, call, internalError(`${SERVER_PANIC}: ${String(error)}`), REJECTION_US, ctx);
   }
 }
 
