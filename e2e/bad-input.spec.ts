@@ -83,6 +83,14 @@ test(
       await page.getByTestId('apply').click();
       await expect(page.getByTestId('answer')).toContainText('service/web configured');
     },
+    'an accepted file that loses an object gets advice': async (page) => {
+      await applied(page, GOOD.replace('settings', 'lost') + GOOD);
+      await expect(page.getByTestId('answer-advice')).toContainText('Another object begins on line 7');
+      await expectAccessible(page, '[data-testid=answer]');
+      await page.getByTestId('answer-advice').getByRole('button', { name: 'Fix' }).click();
+      await page.getByTestId('apply').click();
+      await expect(page.getByTestId('answer')).toContainText('configmap/lost created');
+    },
     'each kind of error names its place': async (page) => {
       for (const { name, text, says } of REFUSED) {
         await test.step(name, async () => {
@@ -91,6 +99,20 @@ test(
         });
       }
       await expectAlive(page);
+    },
+    'the terminal offers a corrected line, and does not run it': async (page) => {
+      await page.getByRole('button', { name: 'Terminal' }).click();
+      const prompt = page.getByTestId('terminal-input');
+      const entry = page.getByTestId('terminal-entry').last();
+      await prompt.fill('$ kubectl get configmap "setings”');
+      for (const corrected of ['kubectl get configmap "setings"', 'kubectl get configmap "settings"']) {
+        await prompt.press('Enter');
+        await entry.getByRole('button', { name: 'Fix' }).click();
+        await expect(prompt).toHaveValue(corrected);
+        await expect(prompt).toBeFocused();
+      }
+      await expect(entry).toContainText('(NotFound)');
+      await expectAccessible(page, '[data-testid=terminal]');
     },
   }),
 );
@@ -132,6 +154,12 @@ test.describe('with a bug in the simulator', () => {
     await expectAccessible(page, '[data-testid="internal-error"]');
     await banner.getByRole('button', { name: 'Copy the report' }).click();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/injected bug.*poison: b/s);
+    await page.getByRole('button', { name: 'Terminal' }).click();
+    await page.getByTestId('terminal-input').fill('kubectl create configmap served --from-literal=poison=b');
+    await page.keyboard.press('Enter');
+    // This time the exception is in the API server, which refuses the request.
+    await expect(banner).toContainText('could not be completed');
+    await page.getByTestId('terminal-close').click();
     await expectAlive(page);
   });
 });

@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
 import { configOf } from '../kubectl/config.ts';
 import { commandName, readFlagFile, reportError } from './cli-errors.ts';
+import { adviceOnFile } from './file-advice.ts';
 import { type KubectlInvocation, KubectlCluster } from './kubectl-cluster.ts';
 import { readTokens, tokenUsers } from './users.ts';
 import { readState } from './state-file.ts';
@@ -16,13 +17,18 @@ import { unknownImagesOptions } from './unknown-images.ts';
 import { readTextFile } from './read-text-file.ts';
 
 const FILE_FLAG = /^(?:-f|--(?:filename|from-file|from-env-file|patch-file|cert|key))(?:=?(.*))$/;
+const MANIFEST_FLAG = /^(?:-f|--filename)(?:=?(.*))$/;
 
-/** Reads the files and directories that the arguments name. kubectl itself reports the missing ones. */
-function filesOf(args: readonly string[]): Readonly<Record<string, string>> {
-  const named = args.flatMap((arg, i) => {
-    const value = FILE_FLAG.exec(arg)?.[1];
+function valuesOf(args: readonly string[], flag: RegExp): readonly string[] {
+  return args.flatMap((arg, i) => {
+    const value = flag.exec(arg)?.[1];
     return value === undefined ? [] : (value || (args[i + 1] ?? '')).split(',');
   });
+}
+
+/** Reads the files and directories that the arguments name. kubectl itself reports the missing ones. */
+function filesOf(args: readonly string[], flag: RegExp): Readonly<Record<string, string>> {
+  const named = valuesOf(args, flag);
   const isDeep = args.includes('-R') || args.includes('--recursive');
   // `--from-file` may name the key before the file.
   return Object.fromEntries(named.flatMap((name) => filesAt(name.replace(/^[^=/]*=/, ''), isDeep)));
@@ -46,9 +52,12 @@ async function answerLines(cluster: KubectlCluster): Promise<void> {
 
 function runOnce(cluster: KubectlCluster, args: readonly string[]): void {
   const stdin = args.includes('-') ? readTextFile(0) : '';
-  const { stdout, stderr, exitCode } = cluster.run({ args, stdin, files: filesOf(args) });
+  const { stdout, stderr, exitCode } = cluster.run({ args, stdin, files: filesOf(args, FILE_FLAG) });
   process.stdout.write(stdout);
   process.stderr.write(stderr);
+  const manifests = { ...filesOf(args, MANIFEST_FLAG), ...(valuesOf(args, MANIFEST_FLAG).includes('-') && { STDIN: stdin }) };
+  for (const [name, text] of Object.entries(manifests))
+    if (/\.ya?ml$|^STDIN$/.test(name) || args.includes(name)) process.stderr.write(adviceOnFile(name, text));
   process.exitCode = exitCode;
 }
 

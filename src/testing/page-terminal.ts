@@ -29,7 +29,7 @@ export class PageTerminal {
   /** A mock of the web: texts by the URL that the page would request. */
   readonly web = new Map<string, string>();
   private readonly state = new ShellState();
-  private readonly around: TerminalEnvironment;
+  readonly around: TerminalEnvironment;
   /** The inputs that were left running, newest last. */
   private readonly running: number[] = [];
   private readonly outputs = new Map<number, CommandOutput>();

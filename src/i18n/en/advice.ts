@@ -1,10 +1,9 @@
-// Advice on fixing problems in a manifest.
+// Advice on fixing problems in a manifest or a command.
 export default {
   slip: {
     copied: 'Line {{line}} comes from the page you copied and is not part of the manifest.',
     tab: 'Line {{line}} is indented with a tab. YAML requires spaces.',
     space: 'Line {{line}} has a character that only looks like a space. This is common in pasted text.',
-    sign: 'Line {{line}} has a full-width “{{found}}”. YAML requires the ASCII character, followed by a space.',
     quotes: 'Line {{line}} has curly quotes. YAML requires straight ones.',
     template: 'Line {{line}} is part of a template, such as a Helm chart. Render it first: helm template prints the manifest.',
     gap: 'Line {{line}} needs a space after the “{{found}}”.',
@@ -15,6 +14,14 @@ export default {
     column: 'Line {{line}} starts in column {{found}}. All fields of an object must have the same indentation.',
     mend: 'Fix',
     mendTitle: 'Changes the text. You can undo it.',
+    fullWidth: 'Line {{line}} has a full-width “{{found}}”. Switch the input method to English and type the ASCII character.',
+    invisible: 'Line {{line}} has an invisible, zero-width character. This is common in pasted text.',
+    longDash: 'Line {{line}} has a long dash, “{{found}}”, in place of the keyboard’s “-”.',
+    lineEnds: 'Line {{line}} ends with a carriage return (CR) alone. Save the file with LF or CRLF line ends.',
+    lineNumbers: 'From line {{line}} on, the lines begin with the line numbers of the page you copied.',
+    star: 'Put {{found}} on line {{line}} in quotes. YAML reads a leading * as a reference to another value.',
+    separator: 'Another object begins on line {{line}} without a line of --- before it, so it overwrites the object above.',
+    otherLines: '{{sentence}} Other lines to change: {{lines}}.',
   },
   remedy: {
     stopped: 'The API server is stopped. Start it under Faults, then apply again.',
@@ -22,8 +29,20 @@ export default {
     namespace: 'Create the namespace first: kubectl create namespace {{what}}',
     unknownField: 'There is no field {{what}}. In the editor, Ctrl+Space lists the fields allowed at the cursor.',
     asText: 'YAML reads this value as a number or a boolean. Put it in quotes to make it a string.',
-    asNumber: 'A number is expected here. Write it without quotes.',
+    asNumber: 'A whole number is expected here. Write it in digits, without quotes.',
     name: 'Give the object a name under metadata.',
+    asBoolean: 'Write true or false here, without quotes.',
+    asValue: 'A single string is expected here, and not a list, fields or a number. Write it after the colon, in quotes.',
+    asList: 'A list is expected here. Start each item with a dash and a space.',
+    asFields: 'Fields are expected here. Write each as “name: value” on an indented line of its own, without a dash.',
+    otherShape:
+      'This value has the wrong form. Check its dashes, its indentation and the space after each colon; kubectl explain shows what the field takes.',
+    mergeKey: 'Every item of this list needs the field {{what}}. A dash starts a new item, so check for one too many.',
+    quantity: 'Write a number and a unit without a space: 128Mi or 1Gi for memory and storage, and 500m or 2 for CPU.',
+    subdomain: 'Use only lower-case letters, digits, “-” and “.”, with a letter or digit at both ends.',
+    dnsLabel: 'Use only lower-case letters, digits and “-”. Start with a letter, and end with a letter or digit.',
+    labelText: 'Use only English letters, digits, “-”, “_” and “.”, with a letter or digit at both ends.',
+    pattern: 'This field allows only certain characters. Check the value for spaces, capitals and punctuation.',
   },
   misfit: {
     meant: 'Did you mean {{meant}} instead of {{found}}?',
@@ -34,8 +53,37 @@ export default {
     inList: '{{found}} is a list: put its value in square brackets.',
     pairs: 'Each item in {{found}} needs a name and a value.',
     fields: '{{found}} is not a list: write its fields without dashes.',
-    extraDash: 'The dash before {{found}} starts a new item in {{meant}}. Remove it, so that {{found}} belongs to the item above.',
     version: '{{found}} needs the line apiVersion: {{meant}}',
+    dotted: '{{found}} is a path, as documentation writes it. In YAML, each part goes on a line of its own, indented under the one before.',
+  },
+  finding: {
+    flat: 'The indentation is lost from line {{line}} on, as often happens in copying. YAML needs it to tell what belongs under what. Check the nesting once it is restored.',
+    shifted: 'Line {{line}} has the wrong indentation: {{found}} belongs under {{meant}}.',
+    shiftedTop: 'Line {{line}} has the wrong indentation: {{found}} belongs at the top level.',
+    missingDash: 'Line {{line}} needs a dash before {{found}}, because it starts an item of the list {{meant}}.',
+    extraDash:
+      'The dash before {{found}} on line {{line}} starts a new item in {{meant}}. Remove it, so that {{found}} belongs to the item above.',
+    notAList: 'Remove the dash on line {{line}}: {{found}} is a field, and not an item of a list.',
+    serviceSelector:
+      'A Service’s selector has no matchLabels, unlike a Deployment’s. Remove it on line {{line}}, and write the labels directly under selector.',
+    equals: '{{found}} on line {{line}} is the form for the command line. In YAML, write “{{meant}}” on a line of its own.',
+    command:
+      'The command on line {{line}} is one string, and no shell splits it into words. Write the program and each argument as an item: {{meant}}.',
+    memoryMilli: 'In {{found}} on line {{line}}, m means thousandths of a byte. Did you mean {{meant}}?',
+    memoryBytes: '{{found}} on line {{line}} has no unit, so it means bytes. Did you mean {{meant}}?',
+    memoryUnit: 'Kubernetes does not know the unit of {{found}} on line {{line}}. Did you mean {{meant}}?',
+    image: 'The image {{found}} on line {{line}} looks misspelt. Did you mean {{meant}}?',
+  },
+  command: {
+    prompt: '“{{found}}” is the prompt of the page you copied, and not part of the command.',
+    fullWidth: '{{word}} has a full-width “{{found}}”. Switch the input method to English and type the ASCII character.',
+    quotes: '{{word}} has curly quotes, which the shell reads as ordinary text. Use straight ones.',
+    longDash: '{{word}} has a long dash in place of the keyboard’s “-” or “--”.',
+    invisible: '{{word}} has an invisible, zero-width character. This is common in pasted text.',
+    space: '{{word}} has a character that only looks like a space.',
+    shortName: '{{found}} is only part of a name. kubectl needs all of it: {{meant}}',
+    similarNames: 'Nothing is named exactly {{found}}. Similar names: {{meant}}',
+    createdImage: 'The image {{found}} looks misspelt. If you meant {{meant}}, change it with kubectl set image.',
   },
   mark: {
     type: 'Expected here: {{what}}',

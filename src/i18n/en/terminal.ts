@@ -11,6 +11,8 @@ export default {
   reads: 'This command reads what you type. Ctrl+D ends it.',
   fullScreen: 'Press q to leave this program.',
   seeEditor: 'The problem is shown under the file.',
+  fix: 'Fix',
+  fixTitle: 'Puts the corrected command at the prompt, without running it',
   undone: 'undone',
   waiting: 'runs when the command above finishes',
   held: 'The cluster is paused. The command continues when you press Play.',

@@ -11,6 +11,8 @@ export default {
   reads: '这条命令会读取你输入的内容，按 Ctrl+D 结束。',
   fullScreen: '按 q 退出这个程序。',
   seeEditor: '问题已显示在文件下方。',
+  fix: '修正',
+  fixTitle: '把改好的命令填到命令行，不会直接执行',
   undone: '已撤销',
   waiting: '等上面的命令结束后运行',
   held: '集群已暂停。继续播放后，命令才会往下执行。',

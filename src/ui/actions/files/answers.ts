@@ -22,11 +22,18 @@ export interface ShownAnswer {
   readonly problems: readonly LocatedProblem[];
 }
 
+export interface Note {
+  readonly sentence: string;
+  readonly range: TextRange;
+}
+
 interface AnswersState {
   readonly pending: 'apply' | 'dryRun' | undefined;
   /** The pending command's progress through the file's objects. */
   readonly progress: Progress | undefined;
   readonly answer: ShownAnswer | undefined;
+  /** The mistakes that the editor has found in the answer's file, whether or not kubectl accepted it. */
+  readonly notes: readonly Note[];
   /** Counts commands, so that a late response to an earlier command does not replace a newer response. */
   readonly turn: number;
   /** A range to scroll to and select. Each request is a new object. */
@@ -37,6 +44,7 @@ export const useAnswers = create<AnswersState>()(() => ({
   pending: undefined,
   progress: undefined,
   answer: undefined,
+  notes: [],
   turn: 0,
   reveal: undefined,
 }));
@@ -96,7 +104,7 @@ export async function applyFile(dryRun: boolean): Promise<void> {
     return;
   }
   const turn = useAnswers.getState().turn + 1;
-  useAnswers.setState({ turn, pending: dryRun ? 'dryRun' : 'apply', progress: undefined, answer: undefined });
+  useAnswers.setState({ turn, pending: dryRun ? 'dryRun' : 'apply', progress: undefined, answer: undefined, notes: [] });
   const isCurrent = (): boolean => useAnswers.getState().turn === turn;
   try {
     const onProgress = (progress: Progress): void => {

@@ -2,6 +2,13 @@
 import { create } from 'zustand';
 import type { ProgramOutput } from './output.ts';
 
+/** An explanation of a mistake in a command line, in the user's language. */
+export interface CommandAdvice {
+  readonly sentence: string;
+  /** The corrected line. Absent if it cannot be inferred. */
+  readonly fixed?: string;
+}
+
 export interface Entry {
   readonly id: number;
   readonly typed: string;
@@ -11,12 +18,16 @@ export interface Entry {
   readonly state: 'waiting' | 'running' | 'ended';
   /** The command changed the cluster, and the change was undone. */
   readonly undone: boolean;
+  readonly advice?: CommandAdvice | undefined;
 }
 
 /** Older entries are dropped. */
 const ENTRIES_MAX = 200;
 
 export const useLog = create<{ readonly entries: readonly Entry[] }>()(() => ({ entries: [] }));
+
+/** A line for the prompt to take over. Each offer is a new object. */
+export const useOfferedLine = create<{ readonly text: string }>()(() => ({ text: '' }));
 
 let lastId = 0;
 

@@ -2,12 +2,14 @@
 import i18next from 'i18next';
 import { create } from 'zustand';
 import { isStrict } from '../../../base/strict-mode.ts';
+import { appearanceOf } from '../../../base/look-alikes.ts';
 import { parseLine } from '../../../shell/parser.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { WorldFailure } from '../../../state/worker-client.ts';
 import { activateFile, activeFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../files/files.ts';
 import { failureText } from '../session/failures.ts';
+import { lazyModule } from '../../kit/lazy.tsx';
 import { reasonOf } from '../../kit/notices.ts';
 import { kubectl, entryInputMode, stopCommand, typeInto } from './commands.ts';
 import { Directory, HOME } from './directory.ts';
@@ -97,8 +99,24 @@ function messageOf(error: unknown): string {
   return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
 }
 
+const adviser = lazyModule(() => import('../advice/command.ts'));
+
+/** Longer lines are scripts or data, and some patterns would be slow on them. */
+const ADVISED_LENGTH_MAX = 10_000;
+
+/** Adds advice below an entry's output. The output is complete without it, so a failed download or query is ignored. */
+function advise(entry: number, typed: string, said: readonly ProgramOutput[]): void {
+  if (typed.length > ADVISED_LENGTH_MAX) return;
+  const stderr = said.map((output) => output.stderr).join('');
+  adviser
+    .load()
+    .then(() => adviser.value?.adviseOnCommand(typed, stderr, environmentFor(entry, { isTyped: false })))
+    .then((advice) => changeEntry(entry, { advice }))
+    .catch(() => undefined);
+}
+
 /** Resolves when the next line may run: when this one ends, or as soon as it is only following output. */
-function run(entry: number, script: ShellNode, origin: Origin): Promise<void> {
+function run(entry: number, typed: string, script: ShellNode, origin: Origin): Promise<void> {
   const control = new AbortController();
   running.set(entry, control);
   changeEntry(entry, { state: 'running' });
@@ -119,6 +137,7 @@ function run(entry: number, script: ShellNode, origin: Origin): Promise<void> {
         running.delete(entry);
         useDirectory.setState({ path: state.directory });
         changeEntry(entry, { state: 'ended' });
+        if (origin.isTyped) advise(entry, typed, last);
         free();
       });
   });
@@ -156,7 +175,10 @@ export function submit(text: string): boolean {
   if (pressKey(text)) return true;
   // A full-screen program would swallow the line, so it is ended first.
   if (text !== '' && fullScreenEntry()?.said.some(isReading)) pressKey(QUIT);
-  return typeInto(`${text}\n`) || enqueue(text, { isTyped: true });
+  if (!typeInto(`${text}\n`)) return enqueue(text, { isTyped: true });
+  const reader = useLog.getState().entries.at(-1);
+  if (reader && entryInputMode(reader.id) === 'terminal') advise(reader.id, text, []);
+  return true;
 }
 
 /**
@@ -169,12 +191,16 @@ export function start(text: string, onlyFiles?: readonly string[]): boolean {
 
 function enqueue(text: string, origin: Origin): boolean {
   const parsed = parseLine(text);
-  if (parsed.kind === 'unfinished') return false;
+  // A straight quote that is closed by a curly one would wait for more lines for ever.
+  const isMisquoted = parsed.kind === 'unfinished' && parseLine(appearanceOf(text)).kind === 'script';
+  if (parsed.kind === 'unfinished' && !isMisquoted) return false;
   addToHistory(text);
-  if (parsed.kind === 'invalid') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
-  else {
+  if (parsed.kind !== 'script') {
+    const near = parsed.kind === 'invalid' ? parsed.near : (/[“”‘’]/.exec(text)?.[0] ?? '');
+    advise(addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near })}\n`, exitCode: 2 }]), text, []);
+  } else {
     const entry = addEntry(text, 'waiting');
-    lineQueue = lineQueue.then(() => run(entry, parsed.script, origin));
+    lineQueue = lineQueue.then(() => run(entry, text, parsed.script, origin));
   }
   return true;
 }

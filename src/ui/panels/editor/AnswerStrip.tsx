@@ -6,8 +6,10 @@ import { clearAnswer, isSameField, type LocatedProblem, revealRange, MAX_PROBLEM
 import { lazyComponent } from '../../kit/lazy.tsx';
 import type { FieldProblem } from '../../actions/session/editor-port.ts';
 import styles from './AnswerStrip.module.css';
+import { type Review, useReview } from './useReview.ts';
 
 const Advice = lazyComponent(async () => (await import('./advice/Advice.tsx')).Advice);
+const Mistakes = lazyComponent(async () => (await import('./advice/Advice.tsx')).Mistakes);
 const Remedy = lazyComponent(async () => (await import('./advice/Advice.tsx')).Remedy);
 
 /** kubectl's line numbers are relative to the document and often off by one. They are removed, and the file position is shown instead. */
@@ -33,9 +35,10 @@ interface ProblemProps {
   /** The next problem in the list. If several problems concern one value, only the last shows the advice. */
   readonly next: LocatedProblem | undefined;
   readonly fileId: string;
+  readonly review: Review | undefined;
 }
 
-function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
+function Problem({ located, next, fileId, review }: ProblemProps): React.JSX.Element {
   const { t } = useTranslation('editor');
   const { problem, range } = located;
   const isLast = next === undefined || !isSameField(problem, next.problem);
@@ -47,7 +50,9 @@ function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
       <span className={styles['said']}>
         {problem.object !== '' && <span className={styles['object']}>{problem.object}</span>}
         {problemText(problem)}
-        {isLast && (range ? <Advice fileId={fileId} range={range} problem={problem} /> : <Remedy said={problem.message} />)}
+        {isLast &&
+          review &&
+          (range ? <Advice fileId={fileId} range={range} problem={problem} review={review} /> : <Remedy said={problem.message} />)}
       </span>
       {range !== undefined && (
         <Button small look="outlined" hint={t('problem.goTo', { line: range.startLine })} onClick={() => revealRange(fileId, range)}>
@@ -81,7 +86,7 @@ function otherLines({ lines, problems }: ShownAnswer): ShownAnswer['lines'] {
   });
 }
 
-function AnswerLines({ answer }: { readonly answer: ShownAnswer }): React.JSX.Element {
+function AnswerLines({ answer, review }: { readonly answer: ShownAnswer; readonly review: Review | undefined }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const { problems } = answer;
   const others = useMemo(() => otherLines(answer), [answer]);
@@ -89,7 +94,7 @@ function AnswerLines({ answer }: { readonly answer: ShownAnswer }): React.JSX.El
   return (
     <ul className={styles['lines']}>
       {problems.slice(0, MAX_PROBLEMS).map((located, index) => (
-        <Problem key={index} located={located} next={problems[index + 1]} fileId={answer.fileId} />
+        <Problem key={index} located={located} next={problems[index + 1]} fileId={answer.fileId} review={review} />
       ))}
       {others.slice(0, MAX_PROBLEMS).map((line, index) => (
         <li key={index} className={line.problem ? styles['problem'] : styles['line']} data-testid="answer-line">
@@ -110,6 +115,7 @@ function AnswerLines({ answer }: { readonly answer: ShownAnswer }): React.JSX.El
 /** Shows the API server's response verbatim. Problems link to their lines. */
 export function AnswerStrip({ answer }: { readonly answer: ShownAnswer }): React.JSX.Element {
   const { t } = useTranslation('editor');
+  const review = useReview(answer);
   return (
     <div className={styles['strip']} data-testid="answer">
       <div className={styles['head']}>
@@ -119,7 +125,8 @@ export function AnswerStrip({ answer }: { readonly answer: ShownAnswer }): React
         </h2>
         <IconButton small icon="close" label={t('outcome.clear')} onClick={clearAnswer} />
       </div>
-      <AnswerLines answer={answer} />
+      <AnswerLines answer={answer} review={review} />
+      {review && review.mistakes.length > 0 && <Mistakes fileId={answer.fileId} review={review} />}
     </div>
   );
 }

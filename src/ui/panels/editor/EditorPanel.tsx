@@ -136,6 +136,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   useHiddenFiles();
   const file = useFiles(activeFile);
   const answer = useAnswers((state) => state.answer);
+  const hasNotes = useAnswers(({ notes }) => notes.length > 0);
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
   const openSamples = useCallback(() => setDialog('samples'), []);
   const openDiff = useCallback(() => setDialog('diff'), []);
@@ -143,7 +144,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   useEditorKeys(openDiff);
   const isCovered = useLayout((state) => state.tool === 'terminal') && terminal === 'tab';
   // A terminal below has the same output. Problems stay here, where they link to their lines.
-  const isInTerminal = terminal === 'below' && answer?.dryRun === false && !answer.lines.some(({ problem }) => problem);
+  const isInTerminal = terminal === 'below' && answer?.dryRun === false && !hasNotes && !answer.lines.some(({ problem }) => problem);
   return (
     <div className={styles['panel']}>
       <FileTabs terminal={terminal} isCovered={isCovered} onSamples={openSamples} />

@@ -5,7 +5,7 @@ import { translateHints } from '../../../i18n/hints.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
-import { type Entry, isFullScreen, isReading } from '../../actions/terminal/log.ts';
+import { type CommandAdvice, type Entry, isFullScreen, isReading, useOfferedLine } from '../../actions/terminal/log.ts';
 import { namesIn } from '../../actions/terminal/names.ts';
 import { stop } from '../../actions/terminal/session.ts';
 import { type ProgramOutput, inPrintedOrder } from '../../actions/terminal/output.ts';
@@ -102,6 +102,20 @@ function Running({ entry }: { readonly entry: Entry }): React.JSX.Element | null
   );
 }
 
+function Advice({ advice: { sentence, fixed } }: { readonly advice: CommandAdvice }): React.JSX.Element {
+  const { t } = useTranslation('terminal');
+  return (
+    <p className={cx(styles['note'], styles['advice'])} data-testid="terminal-advice">
+      <span>{sentence}</span>
+      {fixed !== undefined && (
+        <Button small look="outlined" hint={t('fixTitle')} onClick={() => useOfferedLine.setState({ text: fixed })}>
+          {t('fix')}
+        </Button>
+      )}
+    </p>
+  );
+}
+
 interface LogEntryProps {
   readonly entry: Entry;
   /** An error that the editor shows above the terminal, and that is not repeated here. */
@@ -131,6 +145,7 @@ export const LogEntry = memo(function LogEntry({ entry, inEditor }: LogEntryProp
           <Output key={index} said={each} />
         ),
       )}
+      {entry.advice && <Advice advice={entry.advice} />}
       {state === 'running' && <Running entry={entry} />}
     </div>
   );

@@ -7,7 +7,7 @@ import { TerminalKeys } from './TerminalKeys.tsx';
 import { HOME, baseName } from '../../actions/terminal/directory.ts';
 import { draft, saveDraft, addToHistory, historyEntry } from '../../actions/terminal/history.ts';
 import { completionSources } from './completion-sources.ts';
-import { isInputCaptured, useLog } from '../../actions/terminal/log.ts';
+import { isInputCaptured, useLog, useOfferedLine } from '../../actions/terminal/log.ts';
 import { endInput, interrupt, pressKey, submit, useDirectory } from '../../actions/terminal/session.ts';
 import styles from './Terminal.module.css';
 
@@ -113,6 +113,14 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   useEffect(() => {
     if (wantsFocus && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
   }, [wantsFocus]);
+  useEffect(() =>
+    useOfferedLine.subscribe(({ text }) => {
+      // The line that was being typed stays in the history.
+      addToHistory(line.text);
+      line.type(text);
+      field.current?.focus();
+    }),
+  );
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
     if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();
   };

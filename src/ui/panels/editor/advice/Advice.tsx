@@ -1,13 +1,16 @@
-import './texts.ts';
+import '../../../actions/advice/texts.ts';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../kit/Button.tsx';
 import styles from '../AnswerStrip.module.css';
-import { fixProblem, revealRange } from '../../../actions/files/answers.ts';
+import { clearAnswer, fixProblem, revealRange } from '../../../actions/files/answers.ts';
 import type { FieldProblem } from '../../../actions/session/editor-port.ts';
-import { useFiles } from '../../../actions/files/files.ts';
+import { setText, useFiles } from '../../../actions/files/files.ts';
 import type { TextRange } from '../../../../base/text-range.ts';
+import { Icon } from '../../../kit/Icon.tsx';
+import type { Review } from '../useReview.ts';
 import { adviceAt } from './advice.ts';
-import { remedyFor } from './remedies.ts';
+import { type Mistake, mistakeAt } from './mistakes.ts';
+import { remedyFor } from '../../../actions/advice/remedies.ts';
 
 /** Shows a remedy for an error that has no position in the text. */
 export function Remedy({ said }: { readonly said: string }): React.JSX.Element | null {
@@ -23,13 +26,15 @@ interface AdviceProps {
   readonly fileId: string;
   readonly range: TextRange;
   readonly problem: FieldProblem;
+  readonly review: Review;
 }
 
 /** Shows a likely fix for a problem whose message gives none, for as long as the mistake is still in the text. */
-export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Element | null {
+export function Advice({ fileId, range, problem, review }: AdviceProps): React.JSX.Element | null {
   const { t } = useTranslation('advice');
   const { message: said, field } = problem;
   const text = useFiles((state) => state.files.find((file) => file.id === fileId)?.text ?? '');
+  if (mistakeAt(review.mistakes, review.text, range)) return null;
   const advice = adviceAt(text, range, said, field);
   const sentence = advice?.sentence ?? remedyFor(said);
   if (sentence === undefined) return null;
@@ -48,5 +53,44 @@ export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Eleme
         </Button>
       )}
     </span>
+  );
+}
+
+/** Brings the cause into sight below a long list of its symptoms. `scrollIntoView` would also scroll a page that embeds this one. */
+function scrollIntoStrip(list: HTMLElement | null): void {
+  const strip = list?.parentElement;
+  if (strip) strip.scrollTop = strip.scrollHeight - list.offsetHeight;
+}
+
+/** Lists the mistakes in a file, below kubectl's output. */
+export function Mistakes({ fileId, review }: { readonly fileId: string; readonly review: Review }): React.JSX.Element {
+  const { t } = useTranslation(['advice', 'editor']);
+  const isCurrent = useFiles((state) => state.files.find((file) => file.id === fileId)?.text === review.text);
+  const applyFix = ({ range, mended }: Mistake): void => {
+    if (mended) setText(fileId, mended());
+    if (review.mistakes.length === 1) clearAnswer();
+    revealRange(fileId, { ...range, endColumn: range.startColumn });
+  };
+  return (
+    <ul ref={scrollIntoStrip} className={styles['mistakes']} data-advice>
+      {review.mistakes.map((mistake) => (
+        <li key={mistake.sentence} className={styles['mistake']} data-testid="answer-advice">
+          <span className={styles['mark']}>
+            <Icon name="alert" />
+          </span>
+          <span className={styles['advice']}>
+            {mistake.sentence}
+            {mistake.mended && isCurrent && (
+              <Button small look="outlined" hint={t('slip.mendTitle')} onClick={() => applyFix(mistake)}>
+                {t('slip.mend')}
+              </Button>
+            )}
+            <Button small look="outlined" onClick={() => revealRange(fileId, mistake.range)}>
+              {t('editor:problem.line', { line: mistake.range.startLine })}
+            </Button>
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }

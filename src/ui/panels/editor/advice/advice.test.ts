@@ -1,11 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { startTranslations } from '../../../../i18n/index.ts';
 import { customKinds } from '../customKinds.ts';
-import { type ApiSchema, editorSchema } from '../schema.ts';
+import { editorSchema } from '../schema.ts';
 import { rangeOf } from '../../../../base/text-range.ts';
 import { adviceAt } from './advice.ts';
 import { setSchema } from './documents.ts';
+import { startAdvice } from './testing.ts';
 
 const POD = `apiVersion: v1
 kind: Pod
@@ -48,13 +47,7 @@ spec:
   replicas: 2
 `;
 
-beforeAll(async () => {
-  startTranslations();
-  await import('./texts.ts');
-  const file = new URL('../../../../sim/api/generated/schemas.json', import.meta.url);
-  const { schemas } = JSON.parse(readFileSync(file, 'utf8')) as { schemas: Record<string, ApiSchema> };
-  setSchema(editorSchema(schemas, {}));
-});
+beforeAll(startAdvice);
 
 /** Returns the advice for a problem at `place`, and the fixed text too if it differs from `meant`. */
 function adviceFor(text: string, place: string, meant: string): string {

@@ -4,10 +4,11 @@ import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { kindsOf } from '../schema.ts';
 import { offsetsOf, rangeOf, type TextRange } from '../../../../base/text-range.ts';
-import { applyEdits, insert } from './edits.ts';
+import { applyEdits } from '../../../../base/text-edits.ts';
+import { insert } from './edits.ts';
 import { explainKind, type KnownKind } from './kinds.ts';
 import { isText, type SchemaError, DocumentChecker, spanOf } from './schema-errors.ts';
-import { nearest } from './spelling.ts';
+import { nearest } from '../../../../base/spelling.ts';
 import type { Resolve } from './field-locations.ts';
 
 const DEFINITIONS = '#/definitions/';
@@ -40,6 +41,13 @@ let known: KnownSchema | undefined;
 export function setSchema(schema: JSONSchema): void {
   known = new KnownSchema(schema);
   errorCache.clear();
+}
+
+export const hasSchema = (): boolean => known !== undefined;
+
+/** `schema` is undefined for a kind that the cluster does not serve. */
+export function schemaOfKind(kind: KnownKind): { readonly schema: JSONSchema | undefined; readonly resolve: Resolve } {
+  return { schema: known?.contentOf(kind), resolve: known?.resolve ?? (() => ({})) };
 }
 
 const IDENTITY = ['apiVersion', 'kind'] as const;
@@ -97,7 +105,7 @@ function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError
 }
 
 /** Longer documents are not written by hand, and parsing them would block the page. */
-const MAX_DOCUMENT_LENGTH = 50_000;
+export const MAX_DOCUMENT_LENGTH = 50_000;
 
 /** Caches findings by language and document text, for reuse across a document's problems and while other documents are edited. */
 const errorCache = new Map<string, readonly SchemaError[]>();
@@ -109,6 +117,23 @@ function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaE
   if (errorCache.size >= CACHE_SIZE) errorCache.clear();
   errorCache.set(key, schemaErrors);
   return schemaErrors;
+}
+
+/** Nests the dotted keys one at a time, because each may create the parent of the next. */
+function nestDottedKeys(text: string, schema: KnownSchema): string {
+  const nestInDocument = (document: string): string => {
+    const mended =
+      document.length > MAX_DOCUMENT_LENGTH
+        ? undefined
+        : schemaErrorsOf(document, schema)
+            .find(({ isDotted, mend }) => isDotted && mend)
+            ?.mend?.();
+    return mended === undefined ? document : nestInDocument(mended);
+  };
+  return text
+    .split(/^(?=---)/m)
+    .map(nestInDocument)
+    .join('');
 }
 
 /** A suggested fix for an error. */
@@ -139,10 +164,11 @@ export function suggestionAt(text: string, range: TextRange, field: string): Adv
     schemaErrors.find(({ within }) => from < start + within[1] && to > start + within[0]) ??
     schemaErrors.find((each) => explainsMissingField(each, field.replaceAll(/\[[^\]]*\]/g, '')));
   if (schemaError === undefined) return undefined;
-  const { at, sentence, mend } = schemaError;
+  const { at, sentence, mend, isDotted } = schemaError;
+  const schema = known;
   return {
     sentence,
     range: rangeOf(text, [start + at[0], start + at[1]]),
-    ...(mend && { mended: () => text.slice(0, start) + mend() + text.slice(end) }),
+    ...(mend && { mended: () => (isDotted ? nestDottedKeys(text, schema) : text.slice(0, start) + mend() + text.slice(end)) }),
   };
 }

@@ -1,18 +1,6 @@
 // Text edits that preserve the rest of the document.
 import { isMap, isScalar, type YAMLMap } from 'yaml';
-
-export interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
-
-/** Applies non-overlapping edits to a text. */
-export function applyEdits(text: string, edits: readonly Edit[]): string {
-  return edits
-    .toSorted((a, b) => b.start - a.start)
-    .reduce((all, { start, end, text: put }) => all.slice(0, start) + put + all.slice(end), text);
-}
+import type { Edit } from '../../../../base/text-edits.ts';
 
 interface TextPosition {
   readonly line: number;
@@ -114,3 +102,26 @@ export function withoutDashes(text: string, entries: readonly unknown[]): readon
 }
 
 export const insert = (at: number, text: string): Edit => ({ start: at, end: at, text });
+
+/** Rewrites `a.b: 1` as nested fields. If `a` is already there, `b` moves into it. */
+export function nestDottedKey(text: string, offset: number, key: string, owner: YAMLMap): string {
+  const names = key.split('.');
+  let parent = owner;
+  for (let inner = parent.get(names[0]); names.length > 1 && isMap(inner); inner = parent.get(names[0])) {
+    parent = inner;
+    names.shift();
+  }
+  const lines = text.split('\n');
+  const from = positionOf(text, offset);
+  const end = endOfField(lines, from);
+  const beside = parent === owner ? from : positionOf(text, keyStart(parent, -1) ?? offset);
+  const [first = '', ...below] = lines.slice(from.line, end);
+  const indentation = (depth: number): string => ' '.repeat(beside.column + 2 * depth);
+  const nested = names.map((name, depth) => indentation(depth) + name).join(':\n') + first.slice(from.column + key.length);
+  const field = [nested, ...below.map((line) => indentation(names.length - 1) + line.slice(from.column))].join('\n');
+  if (parent === owner)
+    return lines.toSpliced(from.line, end - from.line, first.slice(0, from.column) + field.slice(from.column)).join('\n');
+  const target = endOfField(lines, beside);
+  const rest = lines.toSpliced(from.line, end - from.line);
+  return rest.toSpliced(target > from.line ? target - (end - from.line) : target, 0, field).join('\n');
+}

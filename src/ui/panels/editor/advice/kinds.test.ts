@@ -13,7 +13,7 @@ const SERVED = [
 
 beforeAll(async () => {
   startTranslations();
-  await import('./texts.ts');
+  await import('../../../actions/advice/texts.ts');
 });
 
 const NO_DEFINITION = 'Apply its CustomResourceDefinition first, or add it to this file.';

@@ -1,6 +1,6 @@
 // Suggests the intended kind for one that is not served. The schema's own error would list every kind.
 import i18next from 'i18next';
-import { nearest } from './spelling.ts';
+import { nearest } from '../../../../base/spelling.ts';
 
 /** A kind and the API version that serves it. */
 export interface KnownKind {

@@ -9,12 +9,12 @@ function translatedMessage(message: string, text: string, line = 1, source = 'ya
 
 beforeAll(async () => {
   startTranslations();
-  await import('./texts.ts');
+  await import('../../../actions/advice/texts.ts');
 });
 
 test("shows a syntax hint before the parser's error, which uses kubectl's wording", () => {
   expect(translatedMessage('Implicit keys need to be on a single line', 'kind：Pod\na: b', 1, 'YAML')).toBe(
-    "Line 1 has a full-width “：”. YAML requires the ASCII character, followed by a space.\nyaml: could not find expected ':'",
+    "Line 1 has a full-width “：”. Switch the input method to English and type the ASCII character.\nyaml: could not find expected ':'",
   );
   expect(translatedMessage('Unresolved alias', 'a: b', 1, 'YAML')).toBe('yaml: Unresolved alias');
 });

@@ -3,6 +3,7 @@ import i18next from 'i18next';
 import { MAX_PROBLEMS } from '../../../actions/files/answers.ts';
 import { adviceAt } from './advice.ts';
 import type { Advice } from './documents.ts';
+import { type Mistake, findMistakes, mistakeAt } from './mistakes.ts';
 
 /** The marker fields that this module uses. Lines and columns are 1-based. */
 export interface EditorMarker {
@@ -37,14 +38,20 @@ const syntax: readonly (readonly [RegExp, string])[] = [
 /** kubectl's wording for a value of the wrong type, which a syntax mistake can cause. */
 const WRONG_TYPE = 'cannot unmarshal';
 
-function translateMarker<M extends EditorMarker>(mark: M, text: string, lines: readonly string[] | undefined): TranslatedMarker<M> {
+function translateMarker<M extends EditorMarker>(
+  mark: M,
+  text: string,
+  lines: readonly string[] | undefined,
+  mistakes: readonly Mistake[],
+): TranslatedMarker<M> {
   const { message, startLineNumber: startLine, startColumn, endLineNumber: endLine, endColumn } = mark;
   const isOfSyntax = mark.source === SYNTAX_SOURCE;
   const [pattern, key] = fields.find(([each]) => each.test(message)) ?? [];
   const said = isOfSyntax ? `yaml: ${syntax.find(([each]) => each.test(message))?.[1] ?? message}` : key === 'type' ? WRONG_TYPE : '';
   const what = pattern?.exec(message)?.[1] ?? '';
   const field = key === 'missing' || key === 'type' ? what : '';
-  const advice = lines && adviceAt(text, { startLine, startColumn, endLine, endColumn }, said, field, lines);
+  const marked = { startLine, startColumn, endLine, endColumn };
+  const advice = lines && (mistakeAt(mistakes, text, marked) ?? adviceAt(text, marked, said, field, lines));
   const plain = { ...mark, source: '', code: '' };
   if (isOfSyntax)
     return { ...plain, message: advice ? `${advice.sentence}\n${said}` : said, ...(advice?.mended && { mended: advice.mended }) };
@@ -69,9 +76,10 @@ export function translateMarkers<M extends EditorMarker>(marks: readonly M[], te
   if (marks.length === 0) return marks;
   const whole = text();
   const lines = whole.split('\n');
+  const mistakes = findMistakes(whole, true);
   const reported = new Set<string>();
   return marks
-    .map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined))
+    .map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined, mistakes))
     .filter(({ message, startLineNumber, startColumn }) => {
       const said = `${startLineNumber}:${startColumn} ${message}`;
       const isNew = !reported.has(said);

@@ -2,8 +2,9 @@
 import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { isMap, isNode, isScalar, isSeq, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
-import { asEntry, asPairs, type Edit, applyEdits, insert, withoutDashes } from './edits.ts';
-import { nearest, findByWordParts } from './spelling.ts';
+import { type Edit, applyEdits } from '../../../../base/text-edits.ts';
+import { asEntry, asPairs, insert, nestDottedKey, withoutDashes } from './edits.ts';
+import { nearest, findByWordParts } from '../../../../base/spelling.ts';
 import { fieldsOf, fits, has, findFieldParent, pathIn, type Resolve, type ObjectLocation, typesOf } from './field-locations.ts';
 
 /** Start and end offsets in the text. */
@@ -17,6 +18,8 @@ export interface SchemaError {
   readonly sentence: string;
   /** The field that is missing as a result of this error. */
   readonly misses?: string;
+  /** The key is a field path, such as `metadata.name`. */
+  readonly isDotted?: true;
   /** Returns the corrected document. Absent if the fix cannot be inferred. */
   readonly mend?: () => string;
 }
@@ -44,7 +47,7 @@ export class DocumentChecker {
   }
 
   private add(
-    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields' | 'extraDash',
+    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
     [at, within]: readonly [Span, Span],
     values: { readonly found: string; readonly meant?: string },
     mend?: readonly Edit[] | (() => string),
@@ -87,6 +90,8 @@ export class DocumentChecker {
   private unknown(pair: Pair, found: string, spot: ObjectLocation): void {
     const at = spanOf(pair.key);
     const spans = [at, [at[0], Math.max(at[1], spanOf(pair.value)[1])]] as const;
+    if (found.includes('.') && Object.hasOwn(spot.schema.properties ?? {}, found.split('.', 1)[0] ?? ''))
+      return this.dotted(spans, found, spot);
     const free = fieldsOf(spot.schema)
       .filter(([name, field]) => !has(spot, name) && fits(pair.value, this.resolve(field)))
       .map(([name]) => name);
@@ -99,24 +104,22 @@ export class DocumentChecker {
     this.add('meant', spans, { found, meant }, [{ start: at[0], end: at[1], text: meant }], pathIn(spot, meant));
   }
 
+  private dotted([at, within]: readonly [Span, Span], found: string, spot: ObjectLocation): void {
+    const { map } = spot;
+    const parent = map?.get(found.split('.', 1)[0], true);
+    const isBlock = parent === undefined || (isMap(parent) && !parent.flow);
+    const canNest = map && !map.flow && isBlock && /^\w+(?:\.\w+)+$/.test(this.text.slice(...at));
+    const sentence = i18next.t('misfit.dotted', { ns: 'advice', found });
+    const fix = canNest && { mend: () => nestDottedKey(this.text, at[0], found, map) };
+    this.found.push({ at, within, sentence, isDotted: true, misses: pathIn(spot, found), ...fix });
+  }
+
   private list(list: YAMLSeq, schema: JSONSchema, field: Field): void {
     if (typeof schema.items === 'object') {
       for (const item of list.items) this.value(item, schema.items as JSONSchema, { ...field, from: spanOf(item)[0], inList: true });
-      if (!list.flow) this.splitItems(list, this.resolve(schema.items as JSONSchema), field);
     } else if (typesOf(schema).includes('object')) {
       const edits = list.flow ? undefined : withoutDashes(this.text, list.items);
       this.add('fields', [spanOf(list), [field.from, spanOf(list)[1]]], { found: field.name }, edits);
-    }
-  }
-
-  /** Reports an item that continues the one above it: they share no field, and one of them lacks a required field. */
-  private splitItems({ items }: YAMLSeq, { required = [] }: JSONSchema, { name }: Field): void {
-    for (const [index, item] of items.entries()) {
-      const above = items[index - 1];
-      if (!isMap(item) || !isMap(above) || required.every((key) => item.has(key) === above.has(key))) continue;
-      const edits = withoutDashes(this.text, [above, item])?.slice(1);
-      const key = item.items[0]?.key;
-      if (edits) this.add('extraDash', [spanOf(key), [spanOf(above)[0], spanOf(item)[1]]], { found: String(key), meant: name }, edits);
     }
   }
 

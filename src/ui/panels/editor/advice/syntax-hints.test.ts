@@ -26,11 +26,6 @@ function hintFor(text: string): string {
 
 describe("common syntax mistakes are found at kubectl's error line and fixed", () => {
   test.each([
-    ['a tab', '  name: web', '\tname: web', 'tab 4 : mended'],
-    ['spaces of a web page', '  name: web', '\u00a0\u00a0name: web', 'space 4 : mended'],
-    ['a space of a Chinese keyboard', '  name: web', '\u3000name: web', 'space 4 : mended'],
-    ['an invisible character', 'name: web', 'name: \u200bweb', 'space 4 : mended'],
-    ['a full-width colon', 'kind: Service', 'kind：Service', 'sign 2 ：: mended'],
     ['no space after a colon', 'name: web', 'name:web', 'gap 4 :: mended'],
     ['no space after a dash', '- port', '-port', 'gap 9 -: mended'],
     ['no colon', 'metadata:', 'metadata', 'noColon 3 metadata: mended'],
@@ -40,27 +35,17 @@ describe("common syntax mistakes are found at kubectl's error line and fixed", (
     expect(hintFor(SERVICE.replace(right, wrong))).toBe(expected);
   });
 
-  test('removes code fences, prompts and line numbers copied from a web page', () => {
-    expect(hintFor(`\`\`\`yaml\n${SERVICE}\`\`\`\n`)).toBe('copied 1 ```: mended');
-    expect(hintFor(`$ kubectl apply -f - <<EOF\n${SERVICE}EOF\n`)).toBe('copied 1 $ : mended');
-    const numbered = SERVICE.trimEnd().replaceAll(/^/gm, '1 ');
-    expect(hintFor(`${numbered}\n`)).toBe('copied 4 1: mended');
-  });
-
   test.each([
     ['label: "web', 'openQuote 1 ": label: "web"'],
     ['user: @web', 'reserved 1 @: user: "@web"'],
     ['note: web: one', 'colon 1 :: note: "web: one"'],
-    ['a: {b: 1， c: 2}', 'sign 1 ，: a: {b: 1, c: 2}'],
   ])('%s', (text, expected) => {
     expect(hintFor(text)).toBe(expected);
   });
 });
 
-test("for text that parses, reports only lookalike characters on the error's own line", () => {
+test('gives no hint for text that parses', () => {
   const refused = 'Invalid value: "“web”"';
-  expect(findSyntaxHint(['app: “web”'], 1, refused)?.mended?.()).toBe('app: "web"');
-  expect(findSyntaxHint(['app: “web”', 'image: nginx'], 2, refused)).toBeUndefined();
   expect(findSyntaxHint(['args:', '  - key:value'], 2, refused)).toBeUndefined();
 });
 

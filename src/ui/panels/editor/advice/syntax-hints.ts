@@ -1,19 +1,7 @@
-// Detects and fixes common mistakes in typed or pasted YAML. kubectl reports only a parser error, often for the following line.
+// Detects and fixes mistakes that only a parser error reveals. kubectl often reports it for the following line.
 import i18next from 'i18next';
 
-export type SyntaxHintKind =
-  | 'copied'
-  | 'tab'
-  | 'space'
-  | 'sign'
-  | 'quotes'
-  | 'template'
-  | 'gap'
-  | 'reserved'
-  | 'colon'
-  | 'noColon'
-  | 'openQuote'
-  | 'column';
+export type SyntaxHintKind = 'template' | 'gap' | 'reserved' | 'colon' | 'noColon' | 'openQuote' | 'column';
 
 export interface SyntaxHint {
   readonly kind: SyntaxHintKind;
@@ -30,54 +18,20 @@ interface Rule {
   readonly pattern: RegExp;
   /** The rule applies only if kubectl's error matches, because such a line can otherwise be valid. */
   readonly said?: RegExp;
-  /** Returns the corrected line, or undefined to delete it. */
-  readonly mend?: (line: string) => string | undefined;
-  /** This mistake is usually repeated, so the fix applies to every line. */
-  readonly everywhere?: true;
-  /** The YAML still parses, so the API server reports the error: on this line (`here`), or on a nearby one if a field is lost (`near`). */
-  readonly readable?: 'here' | 'near';
+  /** Returns the corrected line. */
+  readonly mend?: (line: string) => string;
 }
 
-/** Characters that look like spaces but are not YAML whitespace. They come from web pages and Chinese or Japanese input methods. */
-const ODD_SPACE = /[\u00a0\u1680\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/;
 const KEY = String.raw` *(?:- +)*[\w./-]+`;
-const BEFORE_VALUE = new RegExp(String.raw`^(?:[ -]|${ODD_SPACE.source})*(?:[\w./-]+:?(?: |${ODD_SPACE.source})*)?`, 'u');
-
-const plainSpace = (space: string): string => (space === '\u3000' ? '  ' : /[\u200b-\u200d\u2060\ufeff]/.test(space) ? '' : ' ');
-const asciiPunctuation: Readonly<Record<string, string>> = { '：': ': ', '，': ', ' };
 
 const quoted = (line: string): string =>
   line.replace(/^([ -]*[\w./-]+: +)(.*?)\s*$/, (_, key: string, value: string) => `${key}${JSON.stringify(value)}`);
 
 const rules: readonly Rule[] = [
-  { kind: 'copied', pattern: /^\s*(?<found>`{3}|\$ |(?:kubectl|cat) )|^(?<other>EOF)\s*$/, mend: () => undefined, everywhere: true },
-  { kind: 'copied', pattern: /^ *(?<found>\d+)(?: |$)/, mend: (line) => line.replace(/^ *\d+ ?/, ''), everywhere: true },
-  { kind: 'tab', pattern: /^ *\t/, mend: (line) => line.replace(/^[ \t]+/, (start) => start.replaceAll('\t', '  ')), everywhere: true },
-  {
-    kind: 'space',
-    pattern: new RegExp(`^[ -]*${ODD_SPACE.source}|^${KEY}:? *${ODD_SPACE.source}`, 'u'),
-    mend: (line) => line.replace(BEFORE_VALUE, (start) => start.replaceAll(new RegExp(ODD_SPACE, 'gu'), plainSpace)),
-    everywhere: true,
-    readable: 'near',
-  },
-  {
-    kind: 'sign',
-    pattern: new RegExp(`^${KEY}(?<found>：)|[[{][^"']*(?<other>[：，])`),
-    mend: (line) => line.replaceAll(/([：，]) */g, (_, sign: string) => asciiPunctuation[sign] ?? sign).trimEnd(),
-    everywhere: true,
-    readable: 'here',
-  },
-  {
-    kind: 'quotes',
-    pattern: /[:[{,-] *(?<found>[“”„‘’])/,
-    mend: (line) => line.replaceAll(/[“”„]/g, '"').replaceAll(/[‘’]/g, "'"),
-    everywhere: true,
-    readable: 'here',
-  },
   { kind: 'template', pattern: /(?<found>\{\{)/ },
   { kind: 'gap', pattern: /^ *(?<found>-)[A-Za-z]/, mend: (line) => line.replace('-', '- ') },
   { kind: 'gap', pattern: new RegExp(String.raw`^${KEY}(?<found>:)[^\s:/]`), mend: (line) => line.replace(':', ': ') },
-  { kind: 'reserved', pattern: /: +(?<found>[@`%]|\*(?=\s*$))/, mend: quoted },
+  { kind: 'reserved', pattern: /: +(?<found>[@`%])/, mend: quoted },
   { kind: 'colon', pattern: new RegExp(String.raw`^${KEY}: +[^"'[{|>\s].*?(?<found>:)(?: |$)`), mend: quoted, said: /mapping values/ },
   { kind: 'noColon', pattern: /^[ -]*(?<found>[A-Za-z][\w./-]*)\s*$/, mend: (line) => `${line.trimEnd()}:`, said: /expected ':'/ },
 ];
@@ -95,13 +49,12 @@ const MAX_LINE_LENGTH = 1000;
 
 const matchOf = (pattern: RegExp, line = ''): RegExpExecArray | null => (line.length > MAX_LINE_LENGTH ? null : pattern.exec(line));
 
-function hintInLine(lines: readonly string[], line: number, { kind, pattern, mend, everywhere }: Rule): SyntaxHint | undefined {
+function hintInLine(lines: readonly string[], line: number, { kind, pattern, mend }: Rule): SyntaxHint | undefined {
   const match = matchOf(pattern, lines[line - 1]);
   if (!match) return undefined;
   const hint = { kind, line, found: match.groups?.['found'] ?? match.groups?.['other'] ?? '' };
   if (!mend) return hint;
-  const isMeant = (text: string, at: number): boolean => at !== line - 1 && !(everywhere && matchOf(pattern, text));
-  return { ...hint, mended: () => lines.flatMap((text, at) => (isMeant(text, at) ? [text] : (mend(text) ?? []))).join('\n') };
+  return { ...hint, mended: () => lines.with(line - 1, mend(lines[line - 1] ?? '')).join('\n') };
 }
 
 /** Matches parse errors. Any other error means that the text was parsed. */
@@ -117,10 +70,10 @@ export function findSyntaxHint(lines: readonly string[], line: number, said: str
     const opened = lines.findIndex((each) => matchOf(OPEN_QUOTE.pattern, each));
     return opened < 0 ? undefined : hintInLine(lines, opened + 1, OPEN_QUOTE);
   }
-  const isUnreadable = PARSE_ERROR.test(said);
+  if (!PARSE_ERROR.test(said)) return undefined;
   for (const rule of rules) {
-    if ((!isUnreadable && !rule.readable) || (rule.said && !rule.said.test(said))) continue;
-    for (const place of isUnreadable || rule.readable === 'near' ? [line, line - 1, line + 1] : [line]) {
+    if (rule.said && !rule.said.test(said)) continue;
+    for (const place of [line, line - 1, line + 1]) {
       const hint = hintInLine(lines, place, rule);
       if (hint) return hint;
     }

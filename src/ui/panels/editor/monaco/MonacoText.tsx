@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { usePreferences } from '../../../kit/preferences.ts';
-import { applyFile, type LocatedProblem, useAnswers } from '../../../actions/files/answers.ts';
+import { applyFile, type LocatedProblem, type Note, useAnswers } from '../../../actions/files/answers.ts';
 import { type EditorFile, flushEdits, useFiles } from '../../../actions/files/files.ts';
 import { type PlainView, takePlainView } from '../plainView.ts';
 import { LARGE_BYTES, modelOf, releaseClosed, SERVER_MARKS } from './models.ts';
@@ -60,6 +60,13 @@ function restoreView(editor: CodeEditor, model: monaco.editor.ITextModel, view: 
   if (view.focused) editor.focus();
 }
 
+const NOTE_MARKS = 'advice';
+
+function noteMarkerOf({ sentence, range }: Note): monaco.editor.IMarkerData {
+  const { startLine: startLineNumber, startColumn, endLine: endLineNumber, endColumn } = range;
+  return { severity: monaco.MarkerSeverity.Warning, message: sentence, startLineNumber, startColumn, endLineNumber, endColumn };
+}
+
 function markerOf({ problem, range }: LocatedProblem): monaco.editor.IMarkerData[] {
   if (range === undefined) return [];
   return [
@@ -115,6 +122,11 @@ function useAnswerMarks(editor: CodeEditor | undefined, file: EditorFile): void 
     const problems = answer?.fileId === file.id ? answer.problems : [];
     monaco.editor.setModelMarkers(model, SERVER_MARKS, problems.flatMap(markerOf));
   }, [editor, answer, file.id]);
+  const notes = useAnswers((state) => (state.answer?.fileId === file.id ? state.notes : undefined));
+  useEffect(() => {
+    const model = editor?.getModel();
+    if (model) monaco.editor.setModelMarkers(model, NOTE_MARKS, notes?.map(noteMarkerOf) ?? []);
+  }, [editor, notes, file.id]);
   useEffect(() => {
     const model = editor?.getModel();
     const listening = model?.onDidChangeContent(({ changes }) => {

@@ -1,23 +1,17 @@
 // Runs the Kubernetes language services (schema, completion, hover and validation) in a separate worker.
-import '../advice/texts.ts';
+import '../../../actions/advice/texts.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import type { Language } from '../../../../i18n/index.ts';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { setSchema } from '../advice/documents.ts';
 import { translateMarkers } from '../advice/marker-messages.ts';
+import { loadSchemas } from '../loadSchemas.ts';
 import { type ApiSchema, type EditorKind, editorSchema, type FieldTexts } from '../schema.ts';
 import { followCustomKinds } from './customKinds.ts';
 import { fixAt, whenValidated, offerFixes } from './fixes.ts';
 
 const SCHEMA_URI = 'wheelhouse://schemas/kubernetes.json';
-
-/** Fetches the API server's schemas, which are served as a static file. */
-async function loadSchemas(): Promise<Readonly<Record<string, ApiSchema>>> {
-  const response = await fetch(new URL('../../../../sim/api/generated/schemas.json', import.meta.url));
-  const { schemas } = (await response.json()) as { readonly schemas: Readonly<Record<string, ApiSchema>> };
-  return schemas;
-}
 
 async function loadTexts(language: Language): Promise<FieldTexts> {
   switch (language) {

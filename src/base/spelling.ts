@@ -1,5 +1,5 @@
 // Finds the intended word among candidates.
-import { editDistance } from '../../../../base/edit-distance.ts';
+import { editDistance } from './edit-distance.ts';
 
 /**
  * Ignores case, hyphens and underscores, which are often misremembered (`image_pull_policy`), and full-width letters from Chinese input

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { startTranslations } from '../../../../i18n/index.ts';
+import { startTranslations } from '../../../i18n/index.ts';
 import { remedyFor } from './remedies.ts';
 
 beforeAll(async () => {

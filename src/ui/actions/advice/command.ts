@@ -1,0 +1,51 @@
+// Explains a command line's mistake below its real output. A fix is only ever offered, never run.
+import './texts.ts';
+import i18next from 'i18next';
+import { nearest } from '../../../base/spelling.ts';
+import { findYamlSlips } from '../../../base/yaml-slips.ts';
+import { lookUpImage } from '../../../catalog/images/lookup.ts';
+import type { CommandAdvice } from '../terminal/log.ts';
+import { type NameSource, adviseOnNames } from './command-names.ts';
+import { adviseOnText } from './command-text.ts';
+import { isPartOfLesson } from './lesson-faults.ts';
+import { explainJargon } from './remedies.ts';
+
+const IMAGE =
+  /(?:--image[= ]|\bset image .*?\s[\w*][\w-]*=|\bdocker (?:pull|run(?: -[dit]+| --rm| -[\w-]+[= ]\S+)*) )([\w][\w./:@-]*)(?!\S)/;
+
+function adviseOnImage(typed: string, stderr: string): CommandAdvice | undefined {
+  const { 0: match = '', 1: found } = IMAGE.exec(typed) ?? [];
+  // Docker runs an image that was built here under any name.
+  if (found === undefined || isPartOfLesson(found) || (match.startsWith('docker') && stderr === '')) return undefined;
+  const image = lookUpImage(found);
+  const meant = 'suggestion' in image ? image.suggestion : undefined;
+  if (meant === undefined) return undefined;
+  // Running `create` or `run` again would fail, because the object exists by now.
+  if (match.startsWith('--image')) return { sentence: i18next.t('command.createdImage', { ns: 'advice', found, meant }) };
+  return {
+    sentence: i18next.t('misfit.meant', { ns: 'advice', found, meant }),
+    fixed: typed.replace(match, match.slice(0, -found.length) + meant),
+  };
+}
+
+function adviseOnProgram(typed: string, stderr: string): CommandAdvice | undefined {
+  const found = /\S+/.exec(typed)?.[0] ?? '';
+  const meant = nearest(found, ['kubectl', 'kubeadm', 'kubelet', 'kubectx', 'docker', 'minikube']);
+  if (meant === undefined || meant === found || !stderr.includes(found)) return undefined;
+  return { sentence: i18next.t('misfit.meant', { ns: 'advice', found, meant }), fixed: typed.replace(found, meant) };
+}
+
+/** The editor offers the fix, because it changes the file. */
+function adviseOnFile(typed: string, { files }: NameSource): CommandAdvice | undefined {
+  const name = /\b(?:apply|create|replace)\b.* -f +(?:\.\/)?(\S+)/.exec(typed)?.[1];
+  const [slip] = findYamlSlips(files.all().find((file) => file.name === name)?.text ?? '');
+  return slip && { sentence: `${name}: ${i18next.t(`slip.${slip.kind}`, { ns: 'advice', line: slip.line, found: slip.found })}` };
+}
+
+export async function adviseOnCommand(typed: string, stderr: string, source: NameSource): Promise<CommandAdvice | undefined> {
+  const advice =
+    adviseOnText(typed) ?? adviseOnProgram(typed, stderr) ?? (await adviseOnNames(typed, stderr, source)) ?? adviseOnFile(typed, source);
+  if (advice) return advice;
+  const sentence = explainJargon(stderr);
+  return sentence === undefined ? adviseOnImage(typed, stderr) : { sentence };
+}

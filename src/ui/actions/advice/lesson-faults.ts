@@ -1,0 +1,11 @@
+import { useLesson } from '../../../lessons/state.ts';
+
+/** Whether the open lesson has this wrong value on purpose, so that advice would give away the exercise. */
+export function isPartOfLesson(value: string): boolean {
+  const { source = '', files, before } = useLesson.getState().lesson ?? {};
+  const text = source + JSON.stringify([files, before]);
+  return text
+    .split(value)
+    .slice(1)
+    .some((after) => !/^\w/.test(after));
+}
