@@ -1,5 +1,5 @@
 // Maps a field path from an API error to its position in the user's YAML.
-import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
+import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
 import { parseFieldPath, type PathStep } from './field-path.ts';
 import { rangeOf, type TextRange } from './text-range.ts';
 
@@ -131,16 +131,37 @@ export interface LocatedObject {
   readonly lines: Lines;
   /** The pod template of a workload. */
   readonly template: Lines | undefined;
+  /** The object as plain data; undefined if one of its aliases is invalid. */
+  readonly value: unknown;
+  /** Returns the lines of a field, or of the alias that stands for it. */
+  readonly linesOf: (fieldPath: string) => Lines | undefined;
 }
 
-const TEMPLATE_PATHS = ['spec.template', 'spec.jobTemplate.spec.template'].map(parseFieldPath);
+const TEMPLATE_PATHS = ['spec.template', 'spec.jobTemplate.spec.template'];
+
+function findField(root: Node, fieldPath: string): NodeMatch | undefined {
+  let found: NodeMatch | undefined = { node: root };
+  for (const next of parseFieldPath(fieldPath)) {
+    if (found && !isAlias(found.node)) found = step(found.node, next);
+  }
+  return found;
+}
+
+function plainValue(node: Node, document: Document): unknown {
+  try {
+    return node.toJS(document);
+  } catch {
+    return undefined;
+  }
+}
 
 /** Lists the objects that a file defines, including the items of a List. */
 export function locateObjects(text: string): readonly LocatedObject[] {
   return splitDocuments(text).flatMap((slice) => {
     if (slice.end - slice.start > PARSE_LIMIT) return [];
     const source = text.slice(slice.start, slice.end);
-    const contents: unknown = parseDocument(source, { logLevel: 'silent', uniqueKeys: false }).contents;
+    const document = parseDocument(source, { logLevel: 'silent', uniqueKeys: false });
+    const contents: unknown = document.contents;
     const lineAt = (offset: number): number => rangeOf(text, [slice.start + offset, slice.start + offset]).startLine;
     const linesOf = ({ node, key }: NodeMatch): Lines => ({
       start: lineAt((key ?? node)?.range?.[0] ?? 0),
@@ -151,15 +172,18 @@ export function locateObjects(text: string): readonly LocatedObject[] {
       if (!isMap(node)) return [];
       const [kind, name, namespace] = [['kind'], ['metadata', 'name'], ['metadata', 'namespace']].map((path) => node.getIn(path));
       if (typeof kind !== 'string' || typeof name !== 'string') return [];
-      const template = TEMPLATE_PATHS.map((path) =>
-        path.reduce<NodeMatch | undefined>((found, next) => found && step(found.node, next), { node }),
-      ).find((found) => found !== undefined);
+      const linesOfField = (fieldPath: string): Lines | undefined => {
+        const field = findField(node, fieldPath);
+        return field && linesOf(field);
+      };
       return {
         kind,
         name,
         namespace: typeof namespace === 'string' ? namespace : undefined,
         lines: linesOf({ node }),
-        template: template && linesOf(template),
+        template: TEMPLATE_PATHS.map(linesOfField).find((lines) => lines !== undefined),
+        value: plainValue(node, document),
+        linesOf: linesOfField,
       };
     });
   });

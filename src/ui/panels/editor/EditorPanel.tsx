@@ -1,14 +1,16 @@
-import { type ComponentType, useCallback, useEffect, useState } from 'react';
+import { type ComponentType, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Language } from '../../../i18n/index.ts';
+import { useWorld } from '../../../state/store.ts';
 import { downloadLater } from '../../actions/defer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { isImeKey } from '../../kit/ime.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { lazyComponent, preloadLazyModules } from '../../kit/lazy.tsx';
-import { usePreferences } from '../../kit/preferences.ts';
+import { usePreferences, useUiScale } from '../../kit/preferences.ts';
 import { useTouchScreen } from '../../kit/screen.ts';
 import { listShortcuts } from '../../kit/shortcuts.ts';
+import { useSize } from '../../kit/useSize.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { AnswerStrip } from './AnswerStrip.tsx';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
@@ -19,13 +21,17 @@ import { FileTabs } from './FileTabs.tsx';
 import type { MonacoText } from './monaco/MonacoText.tsx';
 import { PlainText } from './PlainText.tsx';
 import { ProgressStrip } from './ProgressStrip.tsx';
+import { StoredFields } from './story/StoredFields.tsx';
 
 const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
 const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
+const PlainFieldMarks = lazyComponent(async () => (await import('./story/PlainFieldMarks.tsx')).PlainFieldMarks);
 const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
 /** Above this size, the full editor disables its language services. */
 const LARGE_BYTES = 1_000_000;
+/** From this height of the panel, the stored fields leave the file about fifteen lines. */
+const STORED_FIELDS_FROM_PX = { mouse: 560, touch: 840 };
 
 listShortcuts([
   { group: 'editor', keys: ['Mod+Enter'], text: 'apply' },
@@ -95,10 +101,12 @@ function useEditorKeys(onDiff: () => void): void {
 
 /** Monaco does not support on-screen keyboards, so a touch screen gets the browser's own text field. */
 function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
+  const hasStory = useWorld((state) => state.model.inputs.length > 0);
   return (
     <>
-      <div className={styles['text']}>
-        <PlainText key={file.id} file={file} />
+      <div key={file.id} className={styles['text']}>
+        <PlainText file={file} />
+        {hasStory && <PlainFieldMarks text={file.text} />}
       </div>
       <EditorKeys file={file} />
     </>
@@ -140,13 +148,16 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
   const openSamples = useCallback(() => setDialog('samples'), []);
   const openDiff = useCallback(() => setDialog('diff'), []);
-  const Editor = useTouchScreen() ? TouchText : Text;
+  const isTouch = useTouchScreen();
+  const Editor = isTouch ? TouchText : Text;
   useEditorKeys(openDiff);
   const isCovered = useLayout((state) => state.tool === 'terminal') && terminal === 'tab';
   // A terminal below has the same output. Problems stay here, where they link to their lines.
   const isInTerminal = terminal === 'below' && answer?.dryRun === false && !hasNotes && !answer.lines.some(({ problem }) => problem);
+  const panel = useRef<HTMLDivElement>(null);
+  const hasRoom = useSize(panel).height >= STORED_FIELDS_FROM_PX[isTouch ? 'touch' : 'mouse'] * useUiScale();
   return (
-    <div className={styles['panel']}>
+    <div ref={panel} className={styles['panel']}>
       <FileTabs terminal={terminal} isCovered={isCovered} onSamples={openSamples} />
       <div className={styles['body']} inert={isCovered}>
         {file === undefined ? (
@@ -166,6 +177,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         ) : (
           <Editor file={file} />
         )}
+        {hasRoom && <StoredFields />}
         <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
           {answer !== undefined && <AnswerStrip answer={answer} />}
         </div>

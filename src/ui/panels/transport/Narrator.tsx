@@ -9,7 +9,7 @@ import { Button } from '../../kit/Button.tsx';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { BackToStory, CaptionSign, CaptionText, ResultSign, StoryActions } from './StoryCaption.tsx';
 import { Tour } from './Tour.tsx';
-import { useFrame } from './useFrame.ts';
+import { useFrame } from '../../actions/useFrame.ts';
 import { useSentence } from '../../actions/sentence.ts';
 import styles from './Narrator.module.css';
 
@@ -62,14 +62,19 @@ function useVisibleFrame(): StoryFrame | undefined {
   return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
 }
 
+interface NarratorProps {
+  /** A button that suggests what to do after a story. */
+  readonly offer?: React.ReactNode;
+}
+
 /** The caption of the current beat, with buttons to explain it and to go to its cause. */
-export function Narrator(): React.JSX.Element {
+export function Narrator({ offer }: NarratorProps): React.JSX.Element {
   const isIntroductory = useLesson(({ lesson, at }) => lesson?.introductory === true && at === 0);
   const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
   const sequence = useToldSequence();
   const isWell = useWorld(isResponsive);
   if (sequence && isWell) return <SequenceCaption sequence={sequence} />;
-  return isIntroductory && fresh ? <Tour /> : <Caption />;
+  return isIntroductory && fresh ? <Tour /> : <Caption offer={offer} />;
 }
 
 function SequenceCaption({ sequence: { names, step, caption, result, testId } }: { readonly sequence: Sequence }): React.JSX.Element {
@@ -86,7 +91,7 @@ function SequenceCaption({ sequence: { names, step, caption, result, testId } }:
   );
 }
 
-function Caption(): React.JSX.Element {
+function Caption({ offer }: NarratorProps): React.JSX.Element {
   const { t } = useTranslation('narrator');
   const { text, message } = useCaptionState();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
@@ -110,7 +115,7 @@ function Caption(): React.JSX.Element {
         </Button>
       )}
       <FirstLesson />
-      {frame && <StoryActions frame={frame} />}
+      {frame && <StoryActions offer={offer} frame={frame} />}
       {message && !frame && (
         <div className={styles['ways']}>
           <Button small look="outlined" onClick={() => inspectMessage(message.messageId)} data-testid="why">

@@ -6,7 +6,7 @@ import { useWorld } from '../../../state/store.ts';
 import { openInspector } from '../../actions/layout.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import styles from './Rail.module.css';
-import { useFrame } from './useFrame.ts';
+import { useFrame } from '../../actions/useFrame.ts';
 
 /** The step number of each stage. The controllers' stage has none in the documented flow. */
 const NUMBERS: Readonly<Record<RailStage, string>> = {

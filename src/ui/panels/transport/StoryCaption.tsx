@@ -57,7 +57,7 @@ export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame
 }
 
 /** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
-export function StoryActions({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
+export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; readonly offer: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation(['story', 'narrator']);
   const explain = (): void => {
     world.pause();
@@ -66,6 +66,7 @@ export function StoryActions({ frame }: { readonly frame: StoryFrame }): React.J
   };
   return (
     <div className={styles['ways']}>
+      {offer}
       {frame.messageId > 0 && (
         <Button small look="outlined" onClick={explain} data-testid="why">
           {t('narrator:why')}

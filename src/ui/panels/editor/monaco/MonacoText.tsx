@@ -1,11 +1,13 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { applyFile, type LocatedProblem, type Note, useAnswers } from '../../../actions/files/answers.ts';
 import { type EditorFile, flushEdits, useFiles } from '../../../actions/files/files.ts';
 import { type PlainView, takePlainView } from '../plainView.ts';
+import { FieldMarks } from '../story/FieldMarks.tsx';
 import { LARGE_BYTES, modelOf, releaseClosed, SERVER_MARKS } from './models.ts';
 import { monaco } from './setup.ts';
+import { surfaceOf } from './surface.ts';
 import { fontOptions } from './theme.ts';
 import { useSelectionLink } from './useSelectionLink.ts';
 import styles from './MonacoText.module.css';
@@ -184,5 +186,11 @@ export function MonacoText({ file }: { readonly file: EditorFile }): React.JSX.E
   useModel(editor, file);
   useAnswerMarks(editor, file);
   useSelectionLink(editor, file);
-  return <div ref={place} className={styles['editor']} data-testid="monaco-editor" />;
+  const surface = useMemo(() => editor && surfaceOf(editor), [editor]);
+  return (
+    <>
+      <div ref={place} className={styles['editor']} data-testid="monaco-editor" />
+      {surface && <FieldMarks text={file.text} surface={surface} />}
+    </>
+  );
 }

@@ -74,13 +74,13 @@ const COLORS: Readonly<Record<string, string>> = {
   'diffEditor.unchangedRegionBackground': '--surface-sunk',
   'diffEditor.unchangedRegionForeground': '--text-soft',
 };
-/** Keys, values and comments use three shades of one colour, so that they do not compete with the phase colours. */
+/** Maps Monaco's token types to design tokens. YAML keys have the type `type`. */
 const TOKENS: readonly (readonly [string, string])[] = [
   ['', '--code-value'],
   ['type', '--code-key'],
-  ['string', '--code-value'],
-  ['number', '--code-value'],
-  ['keyword', '--code-value'],
+  ['string', '--code-string'],
+  ['number', '--code-literal'],
+  ['keyword', '--code-literal'],
   ['comment', '--code-comment'],
   ['delimiter', '--code-mark'],
   ['operators', '--code-mark'],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { AppsCluster } from '../../../testing/apps-cluster.ts';
-import { deployment, service } from '../../../testing/apps-manifests.ts';
-import { EMPTY_MODEL, applyUpdate } from '../../../view/model.ts';
-import { keyAtLine, linesOfObject } from './objectLines.ts';
+import { AppsCluster } from '../../testing/apps-cluster.ts';
+import { deployment, service } from '../../testing/apps-manifests.ts';
+import { EMPTY_MODEL, applyUpdate } from '../model.ts';
+import { keyAtLine, linesOfObject } from './object-lines.ts';
 
 test('maps objects to lines and back, and a pod to its template', () => {
   const text = `# Comment\n${deployment('web', 1)}${service('web', 'web')}`;

@@ -1,6 +1,6 @@
 // Matches the documents of a file to the objects in the cluster.
-import type { Model } from '../../../view/model.ts';
-import { type LocatedObject, locateObjects } from '../../../base/locate-field.ts';
+import type { Model } from '../model.ts';
+import { type LocatedObject, locateObjects } from '../../base/locate-field.ts';
 
 type Objects = Pick<Model, 'pods' | 'objects'>;
 
@@ -17,7 +17,7 @@ function pick<T>(matches: readonly T[], namespaceOf: (match: T) => string | unde
   return matches.find((match) => namespaceOf(match) === preferred) ?? matches[0];
 }
 
-function defines(document: LocatedObject, { kind, namespace, name }: Omit<Identity, 'owner'>): boolean {
+export function defines(document: LocatedObject, { kind, namespace, name }: Omit<Identity, 'owner'>): boolean {
   return document.kind === kind && document.name === name && (namespace === '' || (document.namespace ?? namespace) === namespace);
 }
 
@@ -32,17 +32,22 @@ function ownerOf({ owner, namespace }: Identity, { objects }: Objects): Identity
 
 const MAX_OWNERS = 5;
 
-/** Returns the lines that define an object. If a controller created it, returns its owner's lines, such as the pod template. */
-export function linesOfObject(text: string, key: string, model: Objects): LocatedObject['lines'] | undefined {
-  const documents = locateObjects(text);
+/** Returns the document that defines an object, or else its nearest owner. */
+export function documentOfObject(documents: readonly LocatedObject[], key: string, model: Objects): LocatedObject | undefined {
   let object = identityOf(key, model);
   for (let depth = 0; object && depth <= MAX_OWNERS; depth++, object = ownerOf(object, model)) {
     const wanted = object;
     const matches = documents.filter((document) => defines(document, wanted));
     const found = pick(matches, ({ namespace }) => namespace, wanted.namespace);
-    if (found) return depth > 0 && key.startsWith('pods/') ? (found.template ?? found.lines) : found.lines;
+    if (found) return found;
   }
   return undefined;
+}
+
+/** Returns the lines that define an object. If a controller created it, returns its owner's lines, such as the pod template. */
+export function linesOfObject(text: string, key: string, model: Objects): LocatedObject['lines'] | undefined {
+  const document = documentOfObject(locateObjects(text), key, model);
+  return key.startsWith('pods/') ? (document?.template ?? document?.lines) : document?.lines;
 }
 
 /** Returns the key of the object that a line belongs to, if the cluster has it. */

@@ -1,6 +1,6 @@
-import { useLesson } from '../../../lessons/state.ts';
-import type { StoryFrame } from '../../../protocol/index.ts';
-import { useWorld } from '../../../state/store.ts';
+import { useLesson } from '../../lessons/state.ts';
+import type { StoryFrame } from '../../protocol/index.ts';
+import { useWorld } from '../../state/store.ts';
 
 /** Returns the story step at the playhead. A lesson's setup is hidden, because it may give away the solution. */
 export function useFrame(): StoryFrame | undefined {
