@@ -1,5 +1,5 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
-import { type ClusterInfo, type Moment, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
+import { type ClusterInfo, type LessonProgress, type Moment, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
 import { setGuide } from '../state/playback.ts';
@@ -92,10 +92,17 @@ async function afterStep(isAtRest: boolean): Promise<Verdict> {
   return verdict;
 }
 
-/** Returns the cluster in which the user last worked on a lesson, unless they finished it there. */
+/** Returns the cluster in which the user last worked on a lesson. */
+export function lastCluster(lesson: Lesson, clusters: readonly ClusterInfo[]): ClusterInfo | undefined {
+  return lastChanged(clusters.filter((info) => hasId(lesson, info.lesson?.id)));
+}
+
+export const isFinished = (progress: LessonProgress): boolean => progress.task >= (lessonFor(progress)?.tasks.length ?? 0);
+
+/** Like `lastCluster`, unless the user finished the lesson there. */
 export function unfinishedCluster(lesson: Lesson, clusters: readonly ClusterInfo[]): ClusterInfo | undefined {
-  const last = lastChanged(clusters.filter((info) => hasId(lesson, info.lesson?.id)));
-  return last?.lesson && last.lesson.task < (lessonFor(last.lesson)?.tasks.length ?? 0) ? last : undefined;
+  const last = lastCluster(lesson, clusters);
+  return last?.lesson && !isFinished(last.lesson) ? last : undefined;
 }
 
 /** Starts a lesson in a new cluster and runs its set-up. Returns false if the cluster or an action of the set-up failed. */

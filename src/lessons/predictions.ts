@@ -6,27 +6,9 @@ import type { Prediction } from './lesson.ts';
 import { currentContext, currentRecord, record } from './progress.ts';
 import { notePrediction } from './review/store.ts';
 import { useLesson } from './state.ts';
+import { GENERAL_OUTCOMES, REPLACED_CODES } from './format/step-names.ts';
 
 const UNANSWERED = -1;
-/** Lesson files may name these codes where the outcome now has a more specific one, so they stand for any outcome. */
-const GENERAL_OUTCOMES: ReadonlySet<Prediction['before']> = new Set([
-  'doneStored',
-  'doneNoPods',
-  'doneDeleted',
-  'doneUpdated',
-  'doneUpdatedLossy',
-  'doneUpdatedLossless',
-  'doneCompleted',
-  'doneService',
-  'settled',
-  'partStopped',
-  'stuckService',
-  'request_refused',
-  'request_timeout',
-  'request_unresolved',
-  'container_command',
-  'container_commandRuns',
-]);
 
 export function isAbout({ before }: Pick<Prediction, 'before'>, { lessonNumber, caption, rail, result }: StoryFrame): boolean {
   const stage = RAIL_STAGES.findIndex((name) => name === before);
@@ -35,7 +17,8 @@ export function isAbout({ before }: Pick<Prediction, 'before'>, { lessonNumber, 
   if (before === 'init' && caption.code === 'sidecar') return true;
   if (before === 'start' && caption.code === 'startMany') return true;
   if (typeof before === 'number') return before === lessonNumber;
-  return before === caption.code || (result !== undefined && GENERAL_OUTCOMES.has(before));
+  if (REPLACED_CODES.get(String(before))?.includes(caption.code)) return true;
+  return before === caption.code || (result !== undefined && GENERAL_OUTCOMES.has(String(before)));
 }
 
 const isUnanswered = (index: number): boolean => (currentRecord().predictions?.[index] ?? UNANSWERED) === UNANSWERED;

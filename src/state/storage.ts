@@ -72,3 +72,9 @@ export function requestPersistentStorage(): void {
   const manager = globalThis.navigator?.storage as Partial<StorageManager> | undefined;
   manager?.persist?.().catch(() => undefined);
 }
+
+/** Whether the browser has promised not to evict this site's data. */
+export async function isStoragePersistent(): Promise<boolean> {
+  const manager = globalThis.navigator?.storage as Partial<StorageManager> | undefined;
+  return (await manager?.persisted?.().catch(() => false)) === true;
+}

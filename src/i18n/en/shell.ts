@@ -35,7 +35,7 @@ export default {
       fromStart: 'From the start',
       fromStartExplain: 'For a class. Each student does every task, without your cluster or your answers.',
       whereIAm: 'Where I am',
-      whereIAmExplain: 'To continue elsewhere or ask for help. It opens your task, with your cluster and your answers so far.',
+      whereIAmExplain: 'To continue elsewhere or ask for help. It opens your task, with your cluster, files and answers so far.',
     },
   },
   language: { switchTo: '切换到中文', name: '中文' },

@@ -34,7 +34,7 @@ export default {
       fromStart: '从头开始',
       fromStartExplain: '适合发给全班。每位学生自己完成全部任务，链接不含你的集群和答案。',
       whereIAm: '我的当前进度',
-      whereIAmExplain: '适合换设备继续或向别人求助。打开后就是你正在做的任务，带有你的集群和已有的答案。',
+      whereIAmExplain: '适合换设备继续或向别人求助。打开后就是你正在做的任务，带有你的集群、文件和已有的答案。',
     },
   },
   language: { switchTo: 'Switch to English', name: 'English' },

@@ -1,6 +1,5 @@
 // The lesson file. This schema validates it and is published as JSON Schema.
 import * as z from 'zod';
-import story from '../../i18n/en/story.ts';
 import { RAIL_STAGES, VIEW_NAMES } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { LEVELS } from '../../state/level.ts';
@@ -11,6 +10,7 @@ import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word 
 import { INCLUDES } from './includes.ts';
 import { requestSchema } from './request.ts';
 import { variablesSchema } from './variables.ts';
+import { STEP_NAMES } from './step-names.ts';
 
 export const NODES_MAX = 100;
 
@@ -127,8 +127,6 @@ const options = z
     else if (!list.some(({ right }) => right)) report(context, { path: [], code: 'noRightOption' });
   })
   .meta({ id: 'options' });
-
-const STEP_NAMES: ReadonlySet<string> = new Set([...RAIL_STAGES, ...Object.keys(story.say).map((key) => key.split('_')[0] ?? '')]);
 
 const prediction = z.strictObject({
   before: z

@@ -16,6 +16,6 @@ test('reads what it wrote', () => {
 });
 
 test('says why a file is refused', () => {
-  const files = ['[]', text.slice(0, 60), text.replace('first-pod', 'two ids'), text.replace('"version":2', '"version":3')];
+  const files = ['[]', text.slice(0, 60), text.replace('first-pod', 'two ids'), text.replace('"version":3', '"version":4')];
   expect(files.map(parseProgress)).toEqual(['notProgress', 'damaged', 'damaged', 'newer']);
 });

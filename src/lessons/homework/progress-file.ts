@@ -1,4 +1,4 @@
-// A learner's progress as a file: the finished lessons and drills, the clusters of those under way, and the review cards.
+// A learner's progress as a file: the finished lessons and drills, the last cluster of each, the review cards and the editor's files.
 // See docs/formats.md.
 import { isObject } from '../../base/is-object.ts';
 import type { SavedSession } from '../../protocol/index.ts';
@@ -6,9 +6,10 @@ import type { LessonProgress } from '../../state/clusters/cluster.ts';
 import { checkProgress } from '../../state/clusters/progress.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import { type Card, checkCards } from '../review/cards.ts';
+import { type SavedFile, checkFiles, savedFileOf } from '../saved-files.ts';
 
 const FORMAT = 'wheelhouse-progress';
-const VERSION = 2;
+const VERSION = 3;
 const FINISHED_MAX = 10_000;
 const STARTED_MAX = 500;
 
@@ -21,10 +22,12 @@ export interface CourseProgress {
   readonly finished: readonly string[];
   readonly started: readonly StartedLesson[];
   readonly review: readonly Card[];
+  /** Missing before version 3. */
+  readonly files?: readonly SavedFile[];
 }
 
-export function formatProgress({ finished, started, review }: CourseProgress): string {
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, finished, started, review })}\n`;
+export function formatProgress({ finished, started, review, files }: CourseProgress): string {
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, finished, started, review, files: files?.map(savedFileOf) })}\n`;
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w.-]{1,100}$/.test(value);
@@ -48,5 +51,7 @@ export function parseProgress(text: string): CourseProgress | 'notProgress' | 'd
     if (session === 'broken' || !progress) return 'damaged';
     started.push({ progress, session });
   }
-  return { finished, started, review: checkCards(value['review']) };
+  const files = checkFiles(value['files']);
+  if (!files && value['files'] !== undefined) return 'damaged';
+  return { finished, started, review: checkCards(value['review']), ...(files && { files }) };
 }

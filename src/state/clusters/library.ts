@@ -15,6 +15,7 @@ import {
   validSession,
 } from './schema.ts';
 import { anchorProgress } from './solved-moments.ts';
+import { type Journal, type Playhead, sessionAt, takeJournal, writeJournal } from './journal.ts';
 
 /** A cluster in this tab's memory. Only the library changes it. */
 export interface Cluster {
@@ -53,6 +54,7 @@ export class ClusterLibrary {
   private readonly pending = new Map<Cluster, { readonly change: Change }>();
   private selected: Cluster | undefined;
   private writing: Promise<void> = Promise.resolve();
+  private writtenRevision: string | undefined;
   private migration: Promise<void> | undefined;
 
   constructor(storage: WebStorage, events: LibraryEvents) {
@@ -74,6 +76,8 @@ export class ClusterLibrary {
     const [id, v1Lesson] = [tab.get(OPEN), tab.get(V1_LESSON)];
     const cluster = await this.find(id);
     tab.set(V1_LESSON, undefined);
+    const journal = takeJournal(tab);
+    if (journal && journal.info.id === id) return this.recover(journal, cluster);
     if (id === undefined || !cluster) return this.findOwn();
     if (v1Lesson !== undefined) {
       tab.set(LAST_OWN_CLUSTER, v1OwnKey(id));
@@ -207,11 +211,28 @@ export class ClusterLibrary {
     await this.flush();
   }
 
-  /** Saves the playhead to sessionStorage. Call it when the page is closing and cannot wait for the database. */
-  leave(playhead?: Pick<SavedSession, 'inputs' | 'position' | 'nowUs'>): void {
+  /** Saves the playhead and any unsaved change to sessionStorage. Call it when the page is closing and cannot wait for the database. */
+  leave(playhead?: Playhead): void {
     const note = playhead && [playhead.inputs.length, playhead.position, playhead.nowUs, this.selected?.info.revision].join();
     this.storage.tab.set(PLAYHEAD, note);
+    writeJournal(this.storage.tab, this.selected && playhead && this.journalOf(this.selected, playhead));
     this.lease.release();
+  }
+
+  private journalOf(cluster: Cluster, playhead: Playhead): Journal | undefined {
+    const { info, config, session } = cluster;
+    const hasOtherInputs = playhead.inputs.length !== (session?.inputs.length ?? 0);
+    const change = hasOtherInputs ? 'work' : (this.pending.get(cluster)?.change ?? 'playhead');
+    if (change === 'playhead' || info.lesson?.task === PREPARING) return undefined;
+    return { info, session: sessionAt(playhead, config, session), change, writtenRevision: this.writtenRevision };
+  }
+
+  /** Stores a journal like any other change, so it becomes a copy if another tab has changed the cluster. */
+  private recover({ info, session, change, writtenRevision }: Journal, stored: Cluster | undefined): Cluster {
+    const revision = stored && stored.info.revision === writtenRevision ? writtenRevision : info.revision;
+    const cluster: Cluster = { info: { ...info, revision }, session, config: session.config };
+    void this.update(cluster, change, { session });
+    return cluster;
   }
 
   private withSavedPlayhead(session: SavedSession, revision: string): SavedSession {
@@ -252,7 +273,9 @@ export class ClusterLibrary {
     try {
       await this.migrate();
       const isShared = this.lease.isHeldElsewhere(info.id);
-      const stored = await this.database.transact((transaction) => store(transaction, { info, session }, entry.change, isShared));
+      const revision = randomId();
+      this.writtenRevision = revision;
+      const stored = await this.database.transact((transaction) => store(transaction, { info, session }, entry.change, isShared, revision));
       if (this.pending.get(cluster) === entry) this.pending.delete(cluster);
       if (stored) this.acknowledge(cluster, stored);
       return undefined;
@@ -293,6 +316,7 @@ async function store(
   { info, session }: StoredCluster,
   change: Change,
   isShared: boolean,
+  revision: string,
 ): Promise<ClusterInfo | undefined> {
   const clusters = transaction.objectStore('clusters');
   const existing = await clusters.get(info.id);
@@ -309,14 +333,7 @@ async function store(
         ? { ...info, id: randomId(), origin: 'copy', number: next.number, changeOrder: 0 }
         : (existing ?? { ...info, number: next.number });
     const changeOrder = change === 'work' ? next.changeOrder : base.changeOrder;
-    record = {
-      ...base,
-      summary: info.summary,
-      ...(info.lesson && { lesson: info.lesson }),
-      savedAt: Date.now(),
-      changeOrder,
-      revision: randomId(),
-    };
+    record = { ...base, summary: info.summary, ...(info.lesson && { lesson: info.lesson }), savedAt: Date.now(), changeOrder, revision };
   }
   await transaction.objectStore('sessions').put(session, record.id);
   await clusters.put(record);

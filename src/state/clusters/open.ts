@@ -240,3 +240,16 @@ export async function deleteCluster(id: string): Promise<void> {
   void forgetPicture(id);
   if (isOpen) await openOwnCluster();
 }
+
+/** Resolves once no cluster is being opened. */
+export function whenOpened(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (useWorld.getState().status === 'opening' && !useWorld.getState().failure) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = useWorld.subscribe(check);
+    check();
+  });
+}

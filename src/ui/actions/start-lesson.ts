@@ -6,7 +6,7 @@ import { LESSON_IDS } from '../../lessons/content/course.ts';
 import { rightAnswer } from '../../lessons/goals/check.ts';
 import { type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '../../lessons/lesson.ts';
 import { latestLessonFor, lessonFor } from '../../lessons/lookup.ts';
-import { begin, giveAnswer, next, showClusterLesson, unfinishedCluster } from '../../lessons/player.ts';
+import { begin, giveAnswer, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
 import { record } from '../../lessons/progress.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
@@ -20,28 +20,29 @@ import {
   activateFile,
   addFile,
   discardFile,
-  type EditorFile,
+  fileWithId,
+  shownFiles,
   fileNamed,
   flushEdits,
   freeName,
   hideFiles,
   renameFile,
   setText,
+  showFile,
   useFiles,
 } from './files/files.ts';
 import { filesLoaded } from './files/persistence.ts';
 import { failureText } from './session/failures.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { closeInspector } from './layout.ts';
+import { lessonFileId, type SavedFile } from '../../lessons/saved-files.ts';
 
 /** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
 const DISPLACED = 'lessons.displaced';
 const readDisplaced = (): URLSearchParams => new URLSearchParams(readStored(DISPLACED));
 const writeDisplaced = (names: URLSearchParams): void => void writeStored(DISPLACED, names.toString() || undefined);
 
-/** A lesson's files have fixed ids, so that it finds them again when it is continued. */
-const fileIdOf = (lesson: Lesson, name: string): string => `lesson-${lesson.id}-${name.replaceAll('/', '-')}`;
-const fileWithId = (id: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.id === id);
+const fileIdOf = (lesson: Lesson, name: string): string => lessonFileId(lesson.id, name);
 
 /** Whether `text` is the lesson's own version of this file at any task. */
 function isLessonText(lesson: Lesson, name: string, text: string): boolean {
@@ -75,7 +76,7 @@ function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boo
     addFile(earlier.name, earlier.text);
   }
   const same = fileNamed(name);
-  if (same?.text === text && lesson.builtIn) return activateFile(same.id);
+  if (same?.text === text && lesson.builtIn && isLessonText(lesson, name, text)) return activateFile(same.id);
   freeUpName(name, id);
   addFile(name, text, id);
 }
@@ -140,6 +141,18 @@ async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): 
 /** Starts a lesson at its first task, in a new cluster. */
 export async function restartLesson(lesson: Lesson): Promise<void> {
   await prepareEditor(lesson, 0, false);
+  await beginOrLeave(lesson);
+}
+
+/** Like `restartLesson`, but leaves the editor's files as they are, and only adds those that are missing. */
+export async function resetLesson(lesson: Lesson): Promise<void> {
+  closeInspector();
+  closeScheduling();
+  for (const file of lesson.files) if (!fileNamed(file.name)) openLessonFile(lesson, file, true);
+  await beginOrLeave(lesson);
+}
+
+async function beginOrLeave(lesson: Lesson): Promise<void> {
   if (await begin(lesson)) return;
   const { failure } = useWorld.getState();
   const reason = failure ? failureText(failure) : '';
@@ -149,22 +162,67 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
 }
 
 /** Opens the files of a saved cluster's lesson, if it has one. */
-export async function restoreLessonFiles({ lesson: progress }: ClusterInfo): Promise<void> {
+export async function restoreLessonFiles({ lesson: progress }: Pick<ClusterInfo, 'lesson'>): Promise<void> {
   const lesson = lessonFor(progress);
   if (lesson && progress) await prepareEditor(lesson, progress.task, true);
 }
 
-/** Continues a lesson where the user left it, or starts it. */
+/** Returns the files that the student has added or edited in the open lesson. */
+export function ownLessonFiles(): readonly FileText[] {
+  flushEdits();
+  const { lesson, at } = useLesson.getState();
+  const given = lesson ? filesBefore(lesson, at) : [];
+  const shown = shownFiles(useFiles.getState()).map(({ name, text }) => ({ name, text }));
+  return shown.filter((file) => !given.some(({ name, text }) => name === file.name && text === file.text));
+}
+
+/** Shows the files that came with a lesson's link. A file that the user had edited here moves to another name. */
+export async function adoptLessonFiles(progress: LessonProgress, files: readonly FileText[]): Promise<void> {
+  await filesLoaded;
+  flushEdits();
+  followCluster();
+  const lesson = lessonFor(progress);
+  hideOtherFiles(lesson);
+  const given = lesson ? filesBefore(lesson, progress.task) : [];
+  for (const file of files) if (!given.some(({ name }) => name === file.name)) showFile(file.name, file.text);
+  if (!lesson) return;
+  for (const file of given) {
+    const saved = files.find(({ name }) => name === file.name) ?? file;
+    openLessonFile(lesson, saved, fileWithId(fileIdOf(lesson, file.name))?.text === saved.text);
+  }
+}
+
+/** Adds saved files to the editor. The `continued` lessons go on with the saved version of their files; an edited one here is kept too. */
+export async function importFiles(files: readonly SavedFile[], continued: readonly LessonProgress[]): Promise<void> {
+  await filesLoaded;
+  flushEdits();
+  const placed = new Set<SavedFile>();
+  for (const lesson of continued.flatMap((progress) => lessonFor(progress) ?? [])) {
+    for (const { name } of lesson.files) {
+      const id = fileIdOf(lesson, name);
+      const saved = files.find((file) => file.id === id);
+      if (!saved) continue;
+      placed.add(saved);
+      const own = fileWithId(id);
+      if (own && own.text !== saved.text && !isLessonText(lesson, name, own.text)) addFile(own.name, own.text);
+      if (own) setText(id, saved.text);
+      else addFile(saved.name, saved.text, id);
+    }
+  }
+  for (const file of files) if (!placed.has(file)) showFile(file.name, file.text, file.id);
+}
+
+/** Opens a lesson where the user left or finished it, or starts it. */
 export async function startLesson(lesson: Lesson): Promise<void> {
-  const saved = unfinishedCluster(lesson, await library.list());
-  if (!saved) return restartLesson(lesson);
+  const saved = lastCluster(lesson, await library.list());
+  if (!saved?.lesson || !lessonFor(saved.lesson)) return restartLesson(lesson);
   await restoreLessonFiles(saved);
   const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
   // After a failed download the saved cluster is still good, so the lesson does not start again.
   if (outcome === 'missing' || outcome === 'failed') return restartLesson(lesson);
-  const hasProgress = (saved.lesson?.task ?? 0) > 0 || saved.summary.inputs > lesson.before.length;
+  const hasProgress = saved.lesson.task > 0 || saved.summary.inputs > lesson.before.length;
   if (outcome === 'opened' && hasProgress)
-    notify(i18next.t('lesson.continued', { ns: 'work' }), {
+    notify(i18next.t(isFinished(saved.lesson) ? 'lesson.reopened' : 'lesson.continued', { ns: 'work' }), {
       action: { label: i18next.t('lesson.restart', { ns: 'work' }), run: () => void restartLesson(lesson) },
     });
 }

@@ -3,7 +3,7 @@ import { POD_NETWORK_OPTION, podNetworkOf } from '../../base/pod-network.ts';
 import i18next from 'i18next';
 import { memberCountOf } from '../../base/federation.ts';
 import { useCluster } from '../../state/clusters/current.ts';
-import { library, saveCluster } from '../../state/clusters/open.ts';
+import { isReplaying, library, saveCluster, whenOpened } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
 import {
   configFromAddress,
@@ -46,7 +46,9 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 }
 
 async function share(): Promise<string> {
-  const address = await linkTo(withoutDetour(await world.save()), useCluster.getState().info?.lesson);
+  const lesson = useCluster.getState().info?.lesson;
+  const files = lesson && (await lessons()).ownLessonFiles();
+  const address = await linkTo(withoutDetour(await world.save()), lesson, files);
   addStepParameters(address);
   return address.href;
 }
@@ -62,9 +64,7 @@ async function startOver(
 ): Promise<void> {
   const { lesson } = useLesson.getState();
   const clusters = withMemberClusters(withControlPlanes(world.config, controlPlanes), memberClusters);
-  await (lesson
-    ? (await lessons()).restartLesson(lesson)
-    : world.reset(withPodNetwork(withEtcdMembers(clusters, etcdMembers), podNetwork)));
+  await (lesson ? (await lessons()).resetLesson(lesson) : world.reset(withPodNetwork(withEtcdMembers(clusters, etcdMembers), podNetwork)));
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */
@@ -146,25 +146,12 @@ function followClusters(shown: Promise<void>): void {
 function saveOnLeaving(): void {
   globalThis.addEventListener('pagehide', () => {
     const { status, model } = useWorld.getState();
-    library.leave(status === 'ready' ? model : undefined);
+    library.leave(status === 'ready' && !isReplaying() ? model : undefined);
   });
   globalThis.addEventListener('pageshow', () => library.renewLease());
   setInterval(() => library.renewLease(), LEASE_RENEW_MS);
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') void saveCluster('playhead');
-  });
-}
-
-/** Resolves once no cluster is being opened. */
-function whenOpened(): Promise<void> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      if (useWorld.getState().status === 'opening' && !useWorld.getState().failure) return;
-      unsubscribe();
-      resolve();
-    };
-    const unsubscribe = useWorld.subscribe(check);
-    check();
   });
 }
 

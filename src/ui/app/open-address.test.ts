@@ -195,3 +195,122 @@ test('an address with a later task does not skip a question', async () => {
   await visit(`/#lesson=${encodeText(QUIZ_LESSON)}`);
   expect((await visit(`/?lesson=${lesson.id}&task=2`)).progress()?.task).toBe(0);
 });
+
+const CHALLENGE = `
+id: own
+title: Own
+cluster: {nodes: 1, addons: []}
+files: [{name: work.yaml, text: '# Write here'}]
+tasks:
+  - {ask: Which?, options: [{text: No}, {text: Yes, right: true}]}
+`;
+const MANIFEST = '{apiVersion: v1, kind: ConfigMap, metadata: {name: mine}}';
+
+/** The modules of the page that is open now. */
+const modules = async () => ({
+  ...(await import('../actions/start-lesson.ts')),
+  ...(await import('../actions/files/files.ts')),
+  ...(await import('../actions/ports.ts')),
+  ...(await import('../features/course/transfer.ts')),
+  ...(await import('../../lessons/player.ts')),
+  ...(await import('../../state/store.ts')),
+  ...(await import('../../state/clusters/open.ts')),
+});
+
+describe('the files, commands and answers of a finished lesson', () => {
+  let page: Page;
+
+  async function everythingMade(): Promise<object> {
+    await vi.dynamicImportSettled();
+    const { fileNamed } = await modules();
+    const files = ['work.yaml', 'notes.txt'].map((name) => fileNamed(name)?.text);
+    return { files, inputs: (await page.save()).inputs.length, progress: page.progress() };
+  }
+  const MADE = {
+    files: [`${MANIFEST} # not applied`, 'My notes'],
+    inputs: 1,
+    progress: { task: 1, source: CHALLENGE, records: [{ choices: [1] }] },
+  };
+
+  async function leaveAndReturn(): Promise<void> {
+    const { startLesson } = await modules();
+    await startLesson(lesson);
+    await vi.dynamicImportSettled();
+    await startLesson(parseLesson(CHALLENGE));
+  }
+
+  async function moveToAnotherBrowser(link = '/'): Promise<void> {
+    await (await import('../actions/files/persistence.ts')).saveFiles();
+    await closePage?.();
+    closePage = undefined;
+    clearStorage();
+    page = await visit(link);
+  }
+
+  async function downloadOf(save: () => Promise<void>): Promise<File> {
+    const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('');
+    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+    await save();
+    return new File([createUrl.mock.lastCall?.[0] as Blob], 'saved.json');
+  }
+
+  beforeEach(async () => {
+    page = await visit(`/#lesson=${encodeText(CHALLENGE)}`);
+    await vi.dynamicImportSettled();
+    const { world, writeFile, choose, goOn } = await modules();
+    await world.input({ type: 'kubectl', args: ['apply', '-f', 'work.yaml'], files: [{ name: 'work.yaml', text: MANIFEST }] }, false);
+    writeFile('work.yaml', `${MANIFEST} # not applied`);
+    writeFile('notes.txt', 'My notes');
+    choose(1);
+    goOn();
+  });
+
+  test('are there after another lesson', async () => {
+    await leaveAndReturn();
+    expect(await everythingMade()).toMatchObject(MADE);
+    expect(page.messages()).toContain('This is your finished attempt');
+  });
+
+  test('travel in a link', async () => {
+    await moveToAnotherBrowser(await page.share());
+    expect(await everythingMade()).toMatchObject(MADE);
+  });
+
+  test('travel in a session file', async () => {
+    const file = await downloadOf((await import('../actions/files/download.ts')).downloadSession);
+    await moveToAnotherBrowser();
+    await (await import('./open-files.ts')).openFiles([file]);
+    await (await modules()).saveCluster('work');
+    await leaveAndReturn();
+    expect(await everythingMade()).toMatchObject(MADE);
+  });
+
+  test('travel in a progress file, which can be imported twice', async () => {
+    const file = await downloadOf((await modules()).exportProgress);
+    await moveToAnotherBrowser();
+    const { importProgress, useFiles } = await modules();
+    await importProgress(file);
+    await importProgress(file);
+    expect(await page.clusterCount()).toBe(1);
+    expect(useFiles.getState().files.map(({ name }) => name)).toEqual(['web.yaml', 'work.yaml', 'notes.txt']);
+    await leaveAndReturn();
+    expect(await everythingMade()).toMatchObject(MADE);
+  });
+
+  test('keep the files through Reset', async () => {
+    await (await modules()).usePorts.getState().shell?.reset();
+    expect(await everythingMade()).toMatchObject({ files: MADE.files, inputs: 0, progress: { task: 0 } });
+  });
+
+  test('survive a reload that comes before the database has the last command', async () => {
+    const { world, library, useWorld } = await modules();
+    await library.flush();
+    library.flush = () => Promise.resolve();
+    await world.input({ type: 'kubectl', args: ['create', 'configmap', 'last'], files: [] }, false);
+    library.leave(useWorld.getState().model);
+    library.leave = () => undefined;
+    page = await visit();
+    expect(await everythingMade()).toMatchObject({ inputs: 2, progress: MADE.progress });
+    expect(await page.clusterCount()).toBe(1);
+  });
+});

@@ -21,8 +21,8 @@ async function addToEditor(files: SessionFile['files']): Promise<void> {
   await filesLoaded;
   flushEdits();
   let first: string | undefined;
-  for (const { name, text } of files) {
-    showFile(name, text);
+  for (const { name, text, id } of files) {
+    showFile(name, text, id);
     first ??= useFiles.getState().activeId;
   }
   if (first !== undefined) activateFile(first);
@@ -30,11 +30,12 @@ async function addToEditor(files: SessionFile['files']): Promise<void> {
 }
 
 /** Adds all clusters to the library and opens the first. */
-async function openClusters([first, ...others]: SessionFile['clusters']): Promise<void> {
+async function openClusters([first, ...others]: SessionFile['clusters'], hasLessonFiles: boolean): Promise<void> {
   if (!first) return;
   for (const { session, ...about } of others) library.add(session, { ...about, origin: 'file' });
   const { session, ...about } = first;
   const outcome = await importCluster(session, { ...about, origin: 'file' });
+  if (outcome === 'opened' && about.lesson && hasLessonFiles) await (await import('../actions/start-lesson.ts')).restoreLessonFiles(about);
   if (outcome === 'opened' && session.demo?.marks.length && !session.demo.prepared) await startDemo();
 }
 
@@ -81,13 +82,20 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const snapshots = read.files.filter(isFromCluster);
   if (snapshots.some(hasNodes) && snapshots.length === read.files.length && read.refused.length + read.sessions.length === 0)
     return (await import('../actions/open-snapshot.ts')).openSnapshotTexts(snapshots);
-  await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);
+  await addToEditor(read.files);
+  const lesson = read.sessions[0]?.clusters[0]?.lesson;
+  const savedFiles = read.sessions.flatMap(({ files }) => files);
+  if (lesson) await (await import('../actions/start-lesson.ts')).importFiles(savedFiles, [lesson]);
+  else await addToEditor(savedFiles);
   const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });
   else if (snapshots.length > 0) (await import('../actions/open-snapshot.ts')).offerSnapshot(snapshots);
   else notify(describe(read));
   // If the replay fails or diverges, its notice replaces the one above.
-  await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
+  await openClusters(
+    read.sessions.flatMap(({ clusters }) => clusters),
+    savedFiles.some(({ id }) => id !== undefined),
+  );
 }
 
 export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {

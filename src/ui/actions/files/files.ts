@@ -64,7 +64,8 @@ export const useFiles = create<FilesState>()(() => ({ files: [], activeId: undef
 /** The files that have no tab, because they do not belong to the open lesson. They stay saved. */
 export const useHiddenFiles = create<{ readonly ids: ReadonlySet<string> }>(() => ({ ids: new Set() }));
 
-const shownFiles = ({ files }: FilesState): readonly EditorFile[] => files.filter(({ id }) => !useHiddenFiles.getState().ids.has(id));
+export const shownFiles = ({ files }: FilesState): readonly EditorFile[] =>
+  files.filter(({ id }) => !useHiddenFiles.getState().ids.has(id));
 
 /** Hides exactly these files. */
 export function hideFiles(ids: readonly string[]): void {
@@ -95,6 +96,8 @@ export function setText(id: string, text: string): void {
 }
 
 export const fileNamed = (name: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.name === name);
+
+export const fileWithId = (id: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.id === id);
 
 /** Writes the file with this name, creating it if necessary. */
 export function writeFile(name: string, text: string): void {
@@ -162,8 +165,9 @@ export function reopenFile(entry: ClosedFile): void {
   });
 }
 
-/** Activates the file that has this name and text, adding it if there is none. */
-export function showFile(name: string, text: string): void {
+/** Activates the file that has this name and text, adding it if there is none. It gets `id` if no file has that yet. */
+export function showFile(name: string, text: string, id?: string): void {
+  if (id !== undefined && !fileWithId(id)) return void addFile(name, text, id);
   const same = useFiles.getState().files.filter((file) => file.text === text);
   const existing = same.find((file) => file.name === name) ?? same.find((file) => isNumberedCopy(file.name, name));
   if (existing) activateFile(existing.id);

@@ -3,7 +3,8 @@ import { isObject } from '../../../base/is-object.ts';
 import type { LessonProgress } from '../../../state/clusters/cluster.ts';
 import { checkProgress } from '../../../state/clusters/progress.ts';
 import { checkSession } from '../../../state/saved-session.ts';
-import type { FileText, SavedSession } from '../../../protocol/index.ts';
+import type { SavedSession } from '../../../protocol/index.ts';
+import { type SavedFile, checkFiles, savedFileOf } from '../../../lessons/saved-files.ts';
 
 const FORMAT = 'wheelhouse-session';
 const VERSION = 1;
@@ -17,20 +18,17 @@ export interface ExportedCluster {
 
 export interface SessionFile {
   readonly clusters: readonly ExportedCluster[];
-  readonly files: readonly FileText[];
+  readonly files: readonly SavedFile[];
 }
 
 export function formatSessionFile({ clusters, files }: SessionFile): string {
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, clusters, files: files.map(({ name, text }) => ({ name, text })) })}\n`;
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, clusters, files: files.map(savedFileOf) })}\n`;
 }
 
 /** Recognises a session file, even if it was renamed or truncated. */
 export function isSessionFile(name: string, text: string): boolean {
   return name.endsWith(SESSION_FILE_EXTENSION) || (/^\s*\{/.test(text) && new RegExp(String.raw`"format"\s*:\s*"${FORMAT}"`).test(text));
 }
-
-const isFileText = (value: unknown): value is FileText =>
-  isObject(value) && typeof value['name'] === 'string' && typeof value['text'] === 'string';
 
 function parseJson(text: string): unknown {
   try {
@@ -44,9 +42,10 @@ function parseJson(text: string): unknown {
 export function parseSessionFile(text: string): SessionFile | 'damaged' | 'newer' {
   const value = parseJson(text);
   if (!isObject(value) || value['format'] !== FORMAT) return 'damaged';
-  const { version, clusters: listed, files } = value;
+  const { version, clusters: listed } = value;
+  const files = checkFiles(value['files']);
   if (typeof version === 'number' && version > VERSION) return 'newer';
-  if (version !== VERSION || !Array.isArray(listed) || !Array.isArray(files) || !files.every(isFileText)) return 'damaged';
+  if (version !== VERSION || !Array.isArray(listed) || !files) return 'damaged';
   const clusters: ExportedCluster[] = [];
   for (const entry of listed as readonly unknown[]) {
     if (!isObject(entry)) return 'damaged';

@@ -5,12 +5,14 @@ import { type OpenOutcome, importCluster } from '../../../state/clusters/open.ts
 import type { LessonProgress } from '../../../state/clusters/cluster.ts';
 import { checkProgress } from '../../../state/clusters/progress.ts';
 import { releasedAddress } from '../../../state/address.ts';
-import type { SavedSession } from '../../../protocol/index.ts';
+import type { FileText, SavedSession } from '../../../protocol/index.ts';
 import { activateFile, addFile, useFiles } from '../files/files.ts';
 import { filesLoaded } from '../files/persistence.ts';
 import { notify } from '../../kit/notices.ts';
+import { checkFiles } from '../../../lessons/saved-files.ts';
 
 const LINK_PREFIX = '#s=';
+const FILES_MAX = 1_000;
 
 /** Compression needs a library, which loads on demand. */
 const codec = () => import('../../../state/share.ts');
@@ -18,18 +20,20 @@ const codec = () => import('../../../state/share.ts');
 export interface Link {
   readonly session: SavedSession;
   readonly lesson?: LessonProgress;
+  /** The files that the student added or edited in the lesson. Links of earlier releases have none. */
+  readonly files?: readonly FileText[];
 }
 
 type LinkProblem = 'broken' | 'version' | 'tooLarge';
 
-/** A link in a lesson has the records of its tasks beside the session's fields, because marking needs them. */
-type LinkedSession = SavedSession & { readonly records?: unknown };
+/** A link in a lesson has the records of its tasks and the student's files beside the session's fields. */
+type LinkedSession = SavedSession & { readonly records?: unknown; readonly files?: unknown };
 
-export async function linkTo(session: SavedSession, lesson?: LessonProgress): Promise<URL> {
+export async function linkTo(session: SavedSession, lesson?: LessonProgress, files?: readonly FileText[]): Promise<URL> {
   const { encodeSession, encodeText } = await codec();
   const address = releasedAddress();
   setLessonInAddress(address, lesson);
-  const linked: LinkedSession = { ...session, records: lesson?.records };
+  const linked: LinkedSession = { ...session, records: lesson?.records, files };
   const source = lesson?.source === undefined ? '' : `&${LESSON_FRAGMENT}${encodeText(lesson.source)}`;
   address.hash = `s=${encodeSession(linked)}${source}`;
   return address;
@@ -45,11 +49,13 @@ export async function readLink(): Promise<Link | LinkProblem | undefined> {
   const [encodedSession = '', encodedSource] = address.hash.slice(LINK_PREFIX.length).split(`&${LESSON_FRAGMENT}`);
   const decoded: LinkedSession | LinkProblem = decodeSession(encodedSession);
   if (typeof decoded === 'string') return decoded;
-  const { records, ...session }: LinkedSession = decoded;
+  const { records, files: listed, ...session }: LinkedSession = decoded;
   const source = encodedSource === undefined ? undefined : decodeText(encodedSource);
   if (encodedSource !== undefined && source === undefined) return 'broken';
   const lesson = checkProgress({ ...lessonInAddress(address), source, records });
-  return { session, ...(lesson && { lesson }) };
+  const files = checkFiles(listed);
+  if (files && files.length > FILES_MAX) return 'tooLarge';
+  return { session, ...(lesson && { lesson }), ...(files && { files }) };
 }
 
 export function reportBadLink(problem: LinkProblem): void {
@@ -67,8 +73,10 @@ async function showLastFile({ inputs }: SavedSession): Promise<void> {
 }
 
 /** Opens a link's session as a new cluster. */
-export async function openLink({ session, ...about }: Link): Promise<OpenOutcome> {
+export async function openLink({ session, files, ...about }: Link): Promise<OpenOutcome> {
   const outcome = await importCluster(session, { ...about, origin: 'link' });
-  if (outcome === 'opened') await showLastFile(session);
+  if (outcome !== 'opened') return outcome;
+  if (files && about.lesson) await (await import('../start-lesson.ts')).adoptLessonFiles(about.lesson, files);
+  else await showLastFile(session);
   return outcome;
 }

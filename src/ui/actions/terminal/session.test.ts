@@ -12,6 +12,8 @@ import { complete } from '../../panels/terminal/complete.ts';
 import { completionSources } from '../../panels/terminal/completion-sources.ts';
 import { type Entry, clearLog, isFullScreen, useLog } from './log.ts';
 import { interrupt, pressKey, start, submit } from './session.ts';
+import { importCluster } from '../../../state/clusters/open.ts';
+import { useCluster } from '../../../state/clusters/current.ts';
 
 startTranslations();
 await import('./texts.ts');
@@ -240,3 +242,17 @@ it('shows commands submitted by buttons, and strikes out undone ones', async () 
   await world.undo();
   expect(entries()).toMatchObject([{ undone: true }]);
 }, 60_000);
+
+it('shows a line that was typed during a replay below the replayed commands, with its answer', async () => {
+  await type('kubectl create configmap first');
+  const opening = importCluster(await world.save(), { origin: 'link' });
+  const unsubscribe = useCluster.subscribe(({ generation }, before) => {
+    if (generation === before.generation) return;
+    clearLog();
+    submit('kubectl create configmap second');
+  });
+  await opening;
+  unsubscribe();
+  await untilEnded(2);
+  expect(entries().map(entryText)).toEqual(['configmap/first created\n', 'configmap/second created\n']);
+});

@@ -16,11 +16,13 @@ import { Directory, HOME } from './directory.ts';
 import { environmentOf, terminalText as t } from './environment.ts';
 import { addToHistory } from './history.ts';
 import { ShellState, runScript } from './host.ts';
-import { type Entry, addEntry, changeEntry, clearLog, isFullScreen, isInputCaptured, isReading, useLog } from './log.ts';
+import { type Entry, addEntry, changeEntry, clearLog, isFullScreen, isInputCaptured, isReading, useLog, removeEntry } from './log.ts';
 import { LimitError } from './limits.ts';
 import type { TerminalEnvironment } from './process.ts';
 import type { ProgramOutput } from './output.ts';
 import type { Web } from './web/requests.ts';
+import { currentCluster, isReplaying, whenOpened } from '../../../state/clusters/open.ts';
+import type { Cluster } from '../../../state/clusters/library.ts';
 
 const files: TerminalEnvironment['files'] = {
   all() {
@@ -189,6 +191,13 @@ export function start(text: string, onlyFiles?: readonly string[]): boolean {
   return enqueue(text, { isTyped: false, onlyFiles });
 }
 
+/** A replay adds its commands to the log, so a line that was typed during it moves below them. It is dropped if another cluster opens. */
+async function runAfterReplay(cluster: Cluster, entry: number, text: string, runLine: (entry: number) => Promise<void>): Promise<void> {
+  await whenOpened();
+  removeEntry(entry);
+  if (currentCluster() === cluster) await runLine(addEntry(text, 'waiting'));
+}
+
 function enqueue(text: string, origin: Origin): boolean {
   const parsed = parseLine(text);
   // A straight quote that is closed by a curly one would wait for more lines for ever.
@@ -200,7 +209,9 @@ function enqueue(text: string, origin: Origin): boolean {
     advise(addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near })}\n`, exitCode: 2 }]), text, []);
   } else {
     const entry = addEntry(text, 'waiting');
-    lineQueue = lineQueue.then(() => run(entry, text, parsed.script, origin));
+    const runLine = (shown: number): Promise<void> => run(shown, text, parsed.script, origin);
+    const replayed = isReplaying() ? currentCluster() : undefined;
+    lineQueue = lineQueue.then(() => (replayed ? runAfterReplay(replayed, entry, text, runLine) : runLine(entry)));
   }
   return true;
 }

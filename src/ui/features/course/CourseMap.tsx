@@ -15,6 +15,7 @@ import { usePreferences } from '../../kit/preferences.ts';
 import styles from './Course.module.css';
 import { Definitions } from './GlossaryList.tsx';
 import { ProgressTransfer } from './ProgressTransfer.tsx';
+import { StorageNote } from './StorageNote.tsx';
 
 interface Progress {
   readonly finished: ReadonlySet<string>;
@@ -170,9 +171,11 @@ export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { r
   const refresh = (): void => void library.list().then((clusters) => setProgress({ finished: finishedLessons(), clusters }));
   useEffect(refresh, []);
   const map: MapProps = { progress, next: nextLesson(progress), onStart };
+  const hasProgress = progress.finished.size > 0 || progress.clusters.some(({ lesson }) => lesson !== undefined);
   return (
     <>
       <Summary {...map} />
+      {hasProgress && <StorageNote />}
       <Overview {...map} />
       <p className={styles['note']}>{t('corePath', { lessons: CORE_PATH.length })}</p>
       <div className={styles['row']}>

@@ -1,7 +1,7 @@
 // Exports and imports the learner's progress. An import never removes existing progress.
 import { type StartedLesson, formatProgress, parseProgress } from '../../../lessons/homework/progress-file.ts';
 import { lessonFor } from '../../../lessons/lookup.ts';
-import { finishedLessons, unfinishedCluster } from '../../../lessons/player.ts';
+import { finishedLessons, isFinished, lastCluster } from '../../../lessons/player.ts';
 import { merged } from '../../../lessons/review/cards.ts';
 import { storeCards, storedCards } from '../../../lessons/review/store.ts';
 import { FINISHED } from '../../../lessons/state.ts';
@@ -10,18 +10,51 @@ import { writeStored } from '../../../state/storage.ts';
 import { downloadText } from '../../actions/files/download.ts';
 import { MAX_TOTAL_MB } from '../../actions/files/read-files.ts';
 import { readText } from '../../../state/read-text.ts';
+import { type SavedFile, lessonFileId } from '../../../lessons/saved-files.ts';
+import type { ClusterInfo } from '../../../state/clusters/cluster.ts';
+import { flushEdits, useFiles } from '../../actions/files/files.ts';
+import { importFiles } from '../../actions/start-lesson.ts';
+
+const byChange = (a: ClusterInfo, b: ClusterInfo): number => a.changeOrder - b.changeOrder;
+
+/** Returns the last cluster of each lesson, and the last finished one if another attempt is under way. The latest comes last. */
+function clustersToExport(clusters: readonly ClusterInfo[]): readonly ClusterInfo[] {
+  const latest = new Map<string, ClusterInfo>();
+  for (const info of clusters.toSorted(byChange)) if (info.lesson) latest.set(`${info.lesson.id} ${isFinished(info.lesson)}`, info);
+  return [...latest.values()].toSorted(byChange);
+}
 
 export async function exportProgress(): Promise<void> {
   await saveCluster('playhead');
   await library.flush();
-  const clusters = await library.list();
   const started: StartedLesson[] = [];
-  for (const info of clusters) {
-    const lesson = lessonFor(info.lesson);
-    const cluster = lesson && unfinishedCluster(lesson, clusters) === info ? await library.find(info.id) : undefined;
-    if (cluster?.session && info.lesson) started.push({ progress: info.lesson, session: cluster.session });
+  for (const { id } of clustersToExport(await library.list())) {
+    const cluster = await library.find(id);
+    if (cluster?.session && cluster.info.lesson) started.push({ progress: cluster.info.lesson, session: cluster.session });
   }
-  downloadText('wheelhouse-progress.json', formatProgress({ finished: [...finishedLessons()], started, review: storedCards() }));
+  flushEdits();
+  const { files } = useFiles.getState();
+  downloadText('wheelhouse-progress.json', formatProgress({ finished: [...finishedLessons()], started, review: storedCards(), files }));
+}
+
+/** Whether an imported attempt has got further than the one here. Finished and unfinished attempts are compared separately. */
+function isFurther({ progress, session }: StartedLesson, clusters: readonly ClusterInfo[]): boolean {
+  const lesson = lessonFor(progress);
+  if (!lesson) return false;
+  const comparable = clusters.filter((info) => info.lesson && isFinished(info.lesson) === isFinished(progress));
+  const own = lastCluster(lesson, comparable);
+  if (!own?.lesson) return true;
+  return progress.task === own.lesson.task ? session.inputs.length > own.summary.inputs : progress.task > own.lesson.task;
+}
+
+/** A progress file of an earlier release has no files, but its sessions have the versions that were last applied. */
+function appliedLessonFiles({ progress, session }: StartedLesson): readonly SavedFile[] {
+  const lesson = lessonFor(progress);
+  const applied = session.inputs.slice(lesson?.before.length).flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
+  return (lesson?.files ?? []).flatMap(({ name }) => {
+    const file = applied.findLast((each) => each.name === name);
+    return file ? { ...file, id: lessonFileId(progress.id, name) } : [];
+  });
 }
 
 export type ImportResult =
@@ -37,12 +70,10 @@ export async function importProgress(file: Blob): Promise<ImportResult> {
   if (finished.size > before.size && !writeStored(FINISHED, [...finished].join(' '))) return { code: 'notStored' };
   if (read.review.length > 0 && !storeCards(merged(storedCards(), read.review))) return { code: 'notStored' };
   const clusters = await library.list();
-  const further = read.started.filter(({ progress }) => {
-    const lesson = lessonFor(progress);
-    return lesson && (unfinishedCluster(lesson, clusters)?.lesson?.task ?? -1) < progress.task;
-  });
+  const further = read.started.filter((started) => isFurther(started, clusters));
   // Mark each cluster as changed, because a lesson continues in its most recently changed cluster.
-  for (const { progress, session } of further)
-    await library.update(library.create(session.config, { origin: 'lesson', lesson: progress }), 'work', { session });
-  return { code: 'imported', finished: finished.size - before.size, started: further.length };
+  for (const { progress, session } of further) await library.update(library.add(session, { origin: 'lesson', lesson: progress }), 'work');
+  const continued = further.map(({ progress }) => progress);
+  await importFiles(read.files ?? further.flatMap(appliedLessonFiles), continued);
+  return { code: 'imported', finished: finished.size - before.size, started: continued.filter((progress) => !isFinished(progress)).length };
 }

@@ -16,7 +16,7 @@ import { usePreferences } from '../../../kit/preferences.ts';
 import { useTabbed } from '../../../kit/screen.ts';
 import { closeInspector, PANEL_IDS, showTaskTools, useLayout } from '../../../actions/layout.ts';
 import styles from './Lessons.module.css';
-import { goOn, leaveLesson, startLesson } from '../../../actions/start-lesson.ts';
+import { goOn, leaveLesson, restartLesson, startLesson } from '../../../actions/start-lesson.ts';
 import { Checklist } from './Checklist.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '../../../actions/lesson-view.ts';
@@ -80,7 +80,7 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
 }
 
 function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
-  const { t } = useTranslation('lessons');
+  const { t } = useTranslation(['lessons', 'work']);
   const language = usePreferences((state) => state.language);
   const seed = seedOf(lesson.id);
   const index = LESSON_IDS.indexOf(lesson.id);
@@ -109,6 +109,9 @@ function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
             {t('nextCore', { title: core.title[language] })}
           </Button>
         )}
+        <Button look="outlined" data-testid="lesson-again" onClick={() => void restartLesson(builtInLesson(lesson.id) ?? lesson)}>
+          {t('work:lesson.restart')}
+        </Button>
         <Button look="outlined" onClick={() => void leaveLesson()}>
           {t('leave')}
         </Button>
