@@ -15,6 +15,3 @@ export function podNetworkOf(options: Readonly<Record<string, string>>): PodNetw
 
 /** Overrides the cluster's pod CIDR. The default has room for 1,023 nodes. */
 export const POD_RANGE_OPTION = 'network.pod-range';
-
-/** With `true`, the first request through a node does not need the API server. Sessions saved without it replay as they ran. */
-export const WARM_CACHES_OPTION = 'network.warm-caches';

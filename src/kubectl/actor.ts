@@ -1,5 +1,4 @@
 // kubectl as a simulation actor: it takes command lines as inputs and talks to the API server like the real one.
-import { isStrict } from '../base/strict-mode.ts';
 import type { ApiRequest, WatchEnd, WatchStop } from '../sim/wire/api.ts';
 import { ApiClient } from '../sim/client/client.ts';
 import type { ClientMessage, Identity } from '../sim/client/client.ts';
@@ -18,6 +17,7 @@ import type { End, Run } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
 import type { MachineKubectl } from '../sim/wire/setup.ts';
 import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
+import { hasRule } from '../base/compat/rules.ts';
 
 /** Identifies the run that a response belongs to. */
 interface Tag {
@@ -67,7 +67,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
   kind: 'kubectl',
   init(_id, args) {
     const { options = {} } = (args ?? {}) as { readonly options?: Readonly<Record<string, string>> };
-    const strict = isStrict(options) && { strict: strictnessOf(DEFAULT_CONFIG) };
+    const strict = hasRule(options, 'kubectlChecks') && { strict: strictnessOf(DEFAULT_CONFIG) };
     return { client: new ApiClient<Tag>(IDENTITY), runs: new Map(), config: DEFAULT_CONFIG, ...strict };
   },
   receive(state, message, ctx) {

@@ -16,7 +16,7 @@ export const configFileName = ({ flags, strict }: { readonly flags: Flags; reado
 /** Where kubectl connects if the kubeconfig names no server. */
 export const DEFAULT_SERVER = 'http://localhost:8080';
 
-/** The user of a kubeconfig entry in a cluster that is not strict. An entry without a token is the administrator. */
+/** The user of a kubeconfig entry in a cluster before version 4. An entry without a token is the administrator. */
 function userOf({ token }: UserEntry): User {
   return typeof token === 'string' ? { user: '', groups: [], token } : ADMINISTRATOR;
 }

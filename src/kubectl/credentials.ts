@@ -1,4 +1,4 @@
-// How a strict cluster treats each kubeconfig field and global flag, and which user a request is sent as.
+// How a current cluster treats each kubeconfig field and global flag, and which user a request is sent as.
 import { decodeUtf8 } from '../sim/api/utf8.ts';
 import { ROOT_CA } from '../sim/controllers/rootca.ts';
 import type { Context } from './config.ts';

@@ -14,7 +14,7 @@ export const DEFAULT_CONFIG: KubeConfig = {
 /** The requesting user. With `token`, the API server determines the identity. */
 export type User = Credentials;
 
-/** Present in a strict cluster, where a kubeconfig is checked as the real kubectl checks it. */
+/** Present, where a kubeconfig is checked as the real kubectl checks it. */
 export interface Strictness {
   /** The addresses of the simulated API servers. */
   readonly servers: readonly string[];

@@ -1,11 +1,11 @@
 // Kubeconfig users, env files and kubectl cp, typed into the page's terminal.
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { STRICT_OPTION } from '../base/strict-mode.ts';
 import { DEFAULT_CONFIG, configOf, withMemberClusters } from '../state/config.ts';
 import { PageTerminal } from '../testing/page-terminal.ts';
 import { GLOBAL_FLAGS } from './command.ts';
 import { CLUSTER_FIELDS, CONTEXT_FIELDS, USER_FIELDS } from './commands/config/fields.ts';
 import { SETTINGS } from './credentials.ts';
+import { withBehavior } from '../base/compat/versions.ts';
 
 const terminal = new PageTerminal();
 const type = (line: string): Promise<string> => terminal.type(line);
@@ -142,7 +142,7 @@ it('copies files and folders out of a pod, and back', async () => {
 });
 
 it('keeps the earlier results in a cluster that is not strict', async () => {
-  const { [STRICT_OPTION]: _, ...options } = DEFAULT_CONFIG.options;
+  const { options } = withBehavior(DEFAULT_CONFIG, 3);
   const earlier = new PageTerminal({ ...DEFAULT_CONFIG, options });
   for (const [name, text] of Object.entries(SHOP)) earlier.files.set(name, text);
   expect(await earlier.type(INTERN)).toContain('yes\n');

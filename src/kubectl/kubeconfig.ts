@@ -20,7 +20,7 @@ export interface KubeconfigSource {
 const EMPTY = configOf({});
 const MAPS = ['clusters', 'users', 'contexts'] as const;
 
-/** A cluster that is not strict takes `.kube/config` under any directory for the default file. */
+/** A cluster before version 4 takes `.kube/config` under any directory for the default file. */
 const isDefaultPath = (path: string, { isStrict }: KubeconfigSource): boolean =>
   isStrict ? [CONFIG_FILE, '~/.kube/config', '.kube/config'].includes(path) : path.endsWith('.kube/config');
 

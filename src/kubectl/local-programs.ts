@@ -10,6 +10,7 @@ import { KubectlError } from './errors.ts';
 import type { RunCommand } from './messages.ts';
 import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
+import { RULES } from '../base/compat/rules.ts';
 
 const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
@@ -55,7 +56,7 @@ export function* runLocalProgram(program: NonNullable<RunCommand['program']>, ar
   const startedUnixUs = shell.unixUs;
   const heard = new Map<number, DialRecord>();
   const { NO_MACHINE, runCommand } = nodeShell.get();
-  const machine = { ...NO_MACHINE, isStrict: shell.strict !== undefined };
+  const machine = { ...NO_MACHINE, ...(shell.strict && { behavior: RULES.httpOptions }) };
   for (;;) {
     const run = runCommand([program, ...args], {
       startUs: 0,

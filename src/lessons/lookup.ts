@@ -1,5 +1,5 @@
 import type { LessonProgress } from '../state/clusters/cluster.ts';
-import { builtInLesson } from './content/built-in.ts';
+import { builtInLesson, loadEarlierRevisions } from './content/built-in.ts';
 import { drillWithId } from './drills/drill.ts';
 import { parseLesson } from './format/parse.ts';
 import { LessonError } from './format/problems.ts';
@@ -29,6 +29,16 @@ export function lessonFor(progress: LessonProgress | undefined): Lesson | undefi
   const { id, revision = 1, source } = progress;
   const lesson = source === undefined ? (builtInLesson(id, revision) ?? drillWithId(id)) : fromSource(source, id);
   return lesson?.id === id ? lesson : undefined;
+}
+
+/** Downloads the earlier revisions if saved work names one. Until then, `lessonFor` does not find them. */
+export async function loadRevisions(named: readonly (Pick<LessonProgress, 'id' | 'revision'> | undefined)[]): Promise<void> {
+  if (named.some((each) => each && (each.revision ?? 1) < (builtInLesson(each.id)?.revision ?? 0))) await loadEarlierRevisions();
+}
+
+export async function loadLessonFor(progress: LessonProgress | undefined): Promise<Lesson | undefined> {
+  await loadRevisions([progress]);
+  return lessonFor(progress);
 }
 
 /** Like `lessonFor`, but returns the latest revision, with which new work starts. */

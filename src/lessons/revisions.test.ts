@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { markingDigest } from '../testing/course-rules.ts';
-import { builtInLesson } from './content/built-in.ts';
+import { builtInLesson, loadEarlierRevisions } from './content/built-in.ts';
 import { LESSONS } from './content/index.ts';
 
 const RECORDED = readFileSync(new URL('content/revisions.txt', import.meta.url), 'utf8')
   .trim()
   .split('\n');
+
+beforeAll(loadEarlierRevisions);
 
 test('every recorded revision of a lesson is still marked by the same rules', () => {
   const found = RECORDED.map((line) => {

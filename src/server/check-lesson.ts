@@ -11,6 +11,7 @@ import { problemText, solveProblemText } from '../lessons/messages.ts';
 import { solveLesson } from '../lessons/run/solve.ts';
 import { hostDriver } from './host-driver.ts';
 import { UsageError } from './users.ts';
+import { CURRENT_BEHAVIOR, behaviorOf } from '../base/compat/versions.ts';
 
 const USAGE = `Usage: wheelhouse check [--lang en|zh-CN] FILE...
 
@@ -19,18 +20,25 @@ Every goal must fail when its task begins and hold after the solution.
 The experiment of a question must prove its right option.
 Exits with 0 if all lessons pass, 1 if one does not, and 2 if a file cannot be read.`;
 
-/** Returns a lesson's problems, or else the line that says what was checked. */
-async function check(file: string, t: TFunction<'lessons'>): Promise<readonly string[] | string> {
+interface Report {
+  readonly isPassed: boolean;
+  readonly lines: readonly string[];
+}
+
+async function check(file: string, t: TFunction<'lessons'>): Promise<Report> {
   try {
     const lesson = await readLesson(new Blob([readFileSync(file)]));
     if (!lesson) throw new UsageError(t('open.notText', { name: file }));
     const { problems } = await solveLesson(lesson, hostDriver());
-    if (problems.length > 0) return problems.map((problem) => solveProblemText(problem, t));
+    const version = behaviorOf(lesson.config.options);
+    const advice = version < CURRENT_BEHAVIOR ? [t('solve.olderVersion', { version, current: CURRENT_BEHAVIOR })] : [];
+    if (problems.length > 0) return { isPassed: false, lines: [...problems.map((problem) => solveProblemText(problem, t)), ...advice] };
     const answers = lesson.tasks.flatMap(experimentsOf).length;
-    return t(answers > 0 ? 'solve.proved' : 'solve.passed', { tasks: lesson.tasks.length, answers });
+    const summary = t(answers > 0 ? 'solve.proved' : 'solve.passed', { tasks: lesson.tasks.length, answers });
+    return { isPassed: true, lines: [summary, ...advice] };
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
-    return error.problems.map((problem) => problemText(problem, t));
+    return { isPassed: false, lines: error.problems.map((problem) => problemText(problem, t)) };
   }
 }
 
@@ -53,10 +61,10 @@ export async function checkLessons(args: string[], print: (line: string) => void
   const t = i18n.getFixedT(language, 'lessons');
   let exitCode = 0;
   for (const file of positionals) {
-    const result = await check(file, t);
+    const { isPassed, lines } = await check(file, t);
     // Replace control characters, so that a lesson's text cannot send escape sequences to the terminal.
-    for (const line of [result].flat()) print(`${file}: ${line.replaceAll(/\p{Cc}/gu, ' ')}`);
-    if (typeof result !== 'string') exitCode = 1;
+    for (const line of lines) print(`${file}: ${line.replaceAll(/\p{Cc}/gu, ' ')}`);
+    if (!isPassed) exitCode = 1;
   }
   return exitCode;
 }

@@ -1,12 +1,12 @@
 import '../worker/all-modules.ts';
 import { OptionError } from '../base/option-error.ts';
 import type { ClusterDriver } from '../lessons/run/driver.ts';
-import type { Command, Reply, Update } from '../protocol/index.ts';
+import type { Command, Divergence, Reply, Update } from '../protocol/index.ts';
 import { WorldFailure } from '../state/worker-client.ts';
 import { WorldHost } from '../worker/host.ts';
 
-/** Runs lessons on a simulator in this process. */
-export function hostDriver(): ClusterDriver {
+/** Runs lessons on a simulator in this process. `onRestored` sees each saved session that has been opened. */
+export function hostDriver(onRestored?: (host: WorldHost, divergence: Divergence | undefined) => void): ClusterDriver {
   let host: WorldHost | undefined;
   async function send<R extends Reply>(command: Exclude<Command, { readonly type: 'open' }>): Promise<R> {
     const reply = host?.handle(command) ?? { type: 'failure', what: 'notOpen', detail: '' };
@@ -17,6 +17,7 @@ export function hostDriver(): ClusterDriver {
     try {
       host = new WorldHost(config);
       const divergence = session && host.restore(session);
+      if (session) onRestored?.(host, divergence);
       return { ...host.fullUpdate(), ...(divergence && { divergence }) };
     } catch (error) {
       throw error instanceof OptionError ? new WorldFailure({ type: 'failure', what: 'crashed', detail: error.message }) : error;

@@ -15,6 +15,8 @@ import { readTokens, tokenUsers } from './users.ts';
 import { readState } from './state-file.ts';
 import { unknownImagesOptions } from './unknown-images.ts';
 import { readTextFile } from './read-text-file.ts';
+import { behaviorOptions } from './behavior-version.ts';
+import { NOTES_OPTIONS } from '../base/simulation-notes.ts';
 
 const FILE_FLAG = /^(?:-f|--(?:filename|from-file|from-env-file|patch-file|cert|key))(?:=?(.*))$/;
 const MANIFEST_FLAG = /^(?:-f|--filename)(?:=?(.*))$/;
@@ -66,6 +68,7 @@ const WRAPPER_OPTIONS = {
   kubeconfig: { type: 'string' },
   token: { type: 'string', multiple: true },
   'unknown-images': { type: 'string' },
+  'behavior-version': { type: 'string' },
   'stdio-json': { type: 'boolean' },
 } as const;
 
@@ -74,7 +77,7 @@ function countWrapperArgs(argv: readonly string[]): number {
   let length = 0;
   for (let arg = argv[0]; arg !== undefined && arg !== '--stdio-json'; arg = argv[length]) {
     // Any other option written with `=` belongs to kubectl.
-    if (arg.startsWith('--unknown-images=')) length += 1;
+    if (/^--(?:unknown-images|behavior-version)=/.test(arg)) length += 1;
     else if (arg.slice(2) in WRAPPER_OPTIONS) length += 2;
     else break;
   }
@@ -84,10 +87,10 @@ function countWrapperArgs(argv: readonly string[]): number {
 function main(argv: readonly string[]): Promise<void> | void {
   const length = countWrapperArgs(argv);
   const {
-    values: { state, kubeconfig, token, 'unknown-images': unknownImages, 'stdio-json': isStream },
+    values: { state, kubeconfig, token, 'unknown-images': unknownImages, 'behavior-version': behavior, 'stdio-json': isStream },
   } = parseArgs({ args: argv.slice(0, length), options: WRAPPER_OPTIONS });
   const cluster = new KubectlCluster({
-    options: unknownImagesOptions(unknownImages),
+    options: { ...behaviorOptions(behavior), ...NOTES_OPTIONS, ...unknownImagesOptions(unknownImages) },
     ...(state !== undefined && { state: readFlagFile('--state', state, readState) }),
     ...(kubeconfig !== undefined && { config: readFlagFile('--kubeconfig', kubeconfig, (file) => configOf(parse(readTextFile(file)))) }),
     ...(token && { tokens: tokenUsers(readTokens(token)) }),

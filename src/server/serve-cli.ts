@@ -23,6 +23,8 @@ import { unknownImagesOptions } from './unknown-images.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
 import { readTextFile } from './read-text-file.ts';
+import { behaviorOptions } from './behavior-version.ts';
+import { CURRENT_BEHAVIOR } from '../base/compat/versions.ts';
 
 const OWN_COMPONENTS: readonly Component[] = ['apiserver', 'controller-manager', 'scheduler', 'nodes'];
 const DEFAULT_COMPONENTS: readonly Component[] = [...OWN_COMPONENTS, 'coredns'];
@@ -41,6 +43,7 @@ const USAGE = `${commandName('serve')} [OPTIONS]
   --clock real|manual             manual: time passes only for requests
   --seed 1                        random seed for names and timings
   --unknown-images fail|stand-in  stand-in: run a small web server for an unknown image
+  --behavior-version ${CURRENT_BEHAVIOR}            an older version gives the results of an earlier release
   --tls                           serve HTTPS with certificates, like a real cluster
   --user NAME[=GROUP,...]         with --tls: a client certificate (repeatable)
   --token TOKEN=NAME[=GROUP,...]  a bearer token (repeatable)
@@ -161,6 +164,7 @@ async function main(): Promise<void> {
       seed: { type: 'string', default: '1' },
       nodes: { type: 'string', default: '3' },
       'unknown-images': { type: 'string' },
+      'behavior-version': { type: 'string' },
       set: { type: 'string', multiple: true, default: [] },
     },
   });
@@ -174,7 +178,8 @@ async function main(): Promise<void> {
   const components = values.components === undefined ? (state ? OWN_COMPONENTS : DEFAULT_COMPONENTS) : readComponents(values.components);
   const { files, options: given } = splitFiles(readSettings(values.set));
   const tokens = [...readTokenFile(files.tokens ?? ''), ...readTokens(values.token)];
-  const options = { ...addressFlags(values), ...state?.options, ...unknownImagesOptions(values['unknown-images']), ...given };
+  const simulation = { ...behaviorOptions(values['behavior-version']), ...unknownImagesOptions(values['unknown-images']) };
+  const options = { ...addressFlags(values), ...state?.options, ...simulation, ...given };
   const ownAddress = kubernetesServiceIp(withFlags(DEFAULT_CONFIG, { flags: flagsFor(API_SERVER, options) }));
   const access = values.tls
     ? await makeAccess([values.host, ownAddress], [ADMIN, ...values.user.map((text) => parseUser(text, 'user'))], files)

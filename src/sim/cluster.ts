@@ -30,7 +30,6 @@ import { internalIpOf } from './node/args.ts';
 import type { NetDial } from './wire/network.ts';
 import { NO_ROUTE, UNKNOWN_NAME, errorChunk } from './wire/streams.ts';
 import type { LoginMessage } from './wire/streams.ts';
-import { isStrict } from '../base/strict-mode.ts';
 import { dockerDaemon } from './node/docker/lazy-modules.ts';
 import { DEFAULT_MACHINE } from './wire/docker.ts';
 import type { RegisterImage, UserImage } from './wire/docker.ts';
@@ -41,6 +40,7 @@ import { MACHINE } from '../base/control-plane.ts';
 import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts';
 import { controlPlaneMachines } from './lazy-modules.ts';
 import type { SchedulerConfigure } from './wire/scheduler.ts';
+import { hasRule } from '../base/compat/rules.ts';
 
 export type Component =
   | 'apiserver'
@@ -367,7 +367,7 @@ function removeMachine(state: ClusterState, node: string, ctx: Context): void {
 /** Routes an external connection to the node with that address, or else to the load balancer. */
 function carry({ machines, boot }: ClusterState, message: NetDial, ctx: Context): void {
   const { host } = message.dial;
-  if (isStrict(boot?.options ?? {}) && (host === DEFAULT_MACHINE || host === '0.0.0.0'))
+  if (hasRule(boot?.options ?? {}, 'localAddresses') && (host === DEFAULT_MACHINE || host === '0.0.0.0'))
     return carryToDefault(machines, { ...message, isToLocalhost: true }, ctx);
   if (host === DEFAULT_MACHINE) return carryToDefault(machines, message, ctx);
   for (const [name, { index }] of machines) if (internalIpOf(index) === message.dial.host) return send(ctx, cniId(name), message);

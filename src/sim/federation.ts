@@ -1,5 +1,4 @@
 // The infrastructure of a federation: it starts the host and the members, and cuts a member off.
-import { STRICT_OPTION, isStrict } from '../base/strict-mode.ts';
 import { HOST_CLUSTER, zoneOfMember } from '../base/federation.ts';
 import { karmadaControllerManager } from './addons/karmada/controller-manager.ts';
 import { karmadaDefinitions } from './addons/karmada/definitions.ts';
@@ -13,6 +12,9 @@ import { FederatedKernel } from './kernel/federated-kernel.ts';
 import type { KernelConfig } from './kernel/kernel.ts';
 import { API_SERVER, CLUSTER, VISITORS } from './wire/actors.ts';
 import { FEDERATION, GLOBAL_VISITORS, KARMADA_CONTROLLER_MANAGER, KARMADA_SCHEDULER } from './wire/federation.ts';
+import { VERSION_OPTIONS, behaviorOf } from '../base/compat/versions.ts';
+import { hasRule } from '../base/compat/rules.ts';
+import { NOTES_OPTIONS, hasNotes } from '../base/simulation-notes.ts';
 
 export interface CutMember {
   readonly type: 'cluster-cut' | 'cluster-restore';
@@ -41,9 +43,13 @@ export function hostBoot(members: readonly string[], options: Boot['options']): 
     type: 'boot',
     components: ['apiserver', 'controller-manager'],
     nodes: [],
-    // The host starts the kubectl that all clusters share, so it is strict if they are.
-    options: { 'controller-manager.controllers': HOST_CONTROLLERS, ...(isStrict(options) && { [STRICT_OPTION]: 'true' }) },
-    addons: [...karmadaDefinitions(isStrict(options)), ...namespaces],
+    // The host starts the kubectl that all clusters share, so it has their behaviour version.
+    options: {
+      'controller-manager.controllers': HOST_CONTROLLERS,
+      ...VERSION_OPTIONS[behaviorOf(options)],
+      ...(hasNotes(options) && NOTES_OPTIONS),
+    },
+    addons: [...karmadaDefinitions(hasRule(options, 'karmadaDefaults')), ...namespaces],
   };
 }
 

@@ -1,12 +1,12 @@
 // The configuration of a new cluster, including URL parameters.
 import { MEMBERS_OPTION, MEMBER_COUNTS, memberCountOf } from '../base/federation.ts';
-import { POD_NETWORKS, POD_NETWORK_OPTION, POD_RANGE_OPTION, WARM_CACHES_OPTION, podNetworkOf } from '../base/pod-network.ts';
+import { POD_NETWORKS, POD_NETWORK_OPTION, POD_RANGE_OPTION, podNetworkOf } from '../base/pod-network.ts';
 import { CONTROL_PLANES_OPTION } from '../base/control-plane.ts';
 import type { PodNetwork } from '../base/pod-network.ts';
-import { DOCKER_STORE_OPTION, ENTRYPOINTS_OPTION, STAND_IN_OPTIONS } from '../catalog/images/option.ts';
+import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 import { BARE_MACHINES_OPTION, FOLLOWS_APT_OPTION, hasBareMachines } from '../base/bare-machines.ts';
-import { STRICT_OPTION } from '../base/strict-mode.ts';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../base/compat/versions.ts';
 
 const ZONES = ['a', 'b', 'c'];
 const BARE_MACHINES_MAX = 6;
@@ -61,9 +61,6 @@ export function withMemberClusters(config: WorldConfig, members: number): WorldC
   return { ...config, options: members === 0 ? options : { ...options, [MEMBERS_OPTION]: String(members) } };
 }
 
-/** New clusters have these options on. Hand-ins from earlier releases lack them, and are marked without them. */
-export const LATER_SWITCHES: readonly string[] = [DOCKER_STORE_OPTION, ENTRYPOINTS_OPTION, WARM_CACHES_OPTION, STRICT_OPTION];
-
 /** Configures identical machines spread over three zones. Zero nodes is allowed. */
 export function configOf(nodes: number, seed = 1): WorldConfig {
   const count = Math.min(NODES_MAX, Math.max(0, Math.round(nodes)));
@@ -78,12 +75,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
-    options: {
-      ...STAND_IN_OPTIONS,
-      'metrics-server.removable': 'true',
-      ...Object.fromEntries(LATER_SWITCHES.map((name) => [name, 'true'])),
-      ...optionsForSize(count),
-    },
+    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true', ...VERSION_OPTIONS[CURRENT_BEHAVIOR], ...optionsForSize(count) },
     addons: ['metrics-server', 'cloud-controller-manager', 'kube-proxy', 'coredns'],
   };
 }

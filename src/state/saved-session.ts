@@ -1,6 +1,7 @@
 import { isObject } from '../base/is-object.ts';
 import type { SavedSession } from '../protocol/index.ts';
 import { checkDemo } from './saved-demo.ts';
+import { isNewerBehavior } from '../base/compat/versions.ts';
 
 const NEWEST_FORMAT = 2;
 
@@ -10,6 +11,7 @@ export function checkSession(value: unknown): SavedSession | 'broken' | 'version
   const { version, config, inputs, position, nowUs, savedAt, failed } = value as Partial<Record<keyof SavedSession, unknown>>;
   if (typeof version === 'number' && version > NEWEST_FORMAT) return 'version';
   if (!isObject(config) || version !== (config['format'] ?? 1)) return 'broken';
+  if (isObject(config['options']) && isNewerBehavior(config['options'])) return 'version';
   if (failed !== undefined && !(Array.isArray(failed) && failed.every(isCount))) return 'broken';
   const fits =
     (version === 1 || version === 2) &&

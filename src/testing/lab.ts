@@ -1,6 +1,5 @@
 // Runs commands on machines as a student does, and checks that every caption is complete. The machines start bare by default.
-import { STRICT_OPTION } from '../base/strict-mode.ts';
-import type { UserInput, WorldConfig } from '../protocol/index.ts';
+import type { UserInput } from '../protocol/index.ts';
 import { bareConfigOf } from '../state/config.ts';
 import { StoryPlayer, captionText } from './story.ts';
 
@@ -44,10 +43,4 @@ export class Lab extends StoryPlayer {
   get nodes(): Readonly<Record<string, string>> {
     return Object.fromEntries([...this.model.nodes].map(([name, { ready }]) => [name, ready]));
   }
-}
-
-/** Returns the configuration of a cluster that was saved before programs checked their input. */
-export function withoutStrictMode(config: WorldConfig): WorldConfig {
-  const { [STRICT_OPTION]: _, ...options } = config.options;
-  return { ...config, options };
 }

@@ -1,4 +1,3 @@
-import { FORMAT_1_OPTIONS } from '../sim/wire/format.ts';
 import { memberCountOf } from '../base/federation.ts';
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { apiServerActor } from '../sim/apiserver/actor.ts';
@@ -33,7 +32,6 @@ import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, describePlayhead, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
-import { WARM_CACHES_OPTION } from '../base/pod-network.ts';
 import { withSystemPods } from './system-pods.ts';
 import { LiveStory } from './story/live-story.ts';
 import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './terminal.ts';
@@ -57,6 +55,9 @@ import type {
 } from '../protocol/index.ts';
 import { isPartlySimulated } from './unsimulated.ts';
 import { snapshotLoader } from './real-cluster/lazy-modules.ts';
+import { VERSION_OPTIONS } from '../base/compat/versions.ts';
+import { hasRule } from '../base/compat/rules.ts';
+import { NOTES_OPTIONS } from '../base/simulation-notes.ts';
 
 /** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
@@ -252,7 +253,8 @@ export class WorldHost {
   private boot(): Session {
     const { seed, format } = this.config;
     const traceLimit = this.config.nodes.length < LARGE_CLUSTER.nodes ? TRACE_LIMIT : LARGE_CLUSTER.traceLimit;
-    const warmCaches = this.config.options[WARM_CACHES_OPTION] === 'true';
+    const options = { ...this.config.options, ...NOTES_OPTIONS, ...(format !== 2 && VERSION_OPTIONS[1]) };
+    const warmCaches = hasRule(options, 'warmCaches');
     const kernel = createWorld({ seed, stableRandom: format === 2, warmCaches, extraActors: ACTORS, traceLimit });
     const members = memberCountOf(this.config.options);
     this.federation = members > 0 ? new (federationModule.get().Federation)(kernel.config, members) : undefined;
@@ -261,7 +263,7 @@ export class WorldHost {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...(this.config.addons ?? [])],
       nodes: this.config.nodes,
-      options: format === 2 ? this.config.options : { ...this.config.options, ...FORMAT_1_OPTIONS },
+      options,
     };
     session.input(this.federation ? FEDERATION : CLUSTER, withSystemPods(boot, true));
     session.hurry(() => stepForward(session, 'quiet', false, BOOT_QUIET_US));

@@ -8,9 +8,3 @@ export const STAND_IN_OPTIONS: Readonly<Record<string, string>> = { [OPTION]: 's
 export function hasStandIns(options: Readonly<Record<string, string>>): boolean {
   return options[OPTION] === STAND_IN_OPTIONS[OPTION];
 }
-
-/** With `true`, Docker has an image store of its own. In sessions saved without it, Docker and containerd share one. */
-export const DOCKER_STORE_OPTION = 'docker.own-images';
-
-/** With `true`, a server's command line begins with its image's entrypoint. In sessions saved without it, it has only the arguments. */
-export const ENTRYPOINTS_OPTION = 'processes.entrypoints';

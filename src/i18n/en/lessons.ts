@@ -140,6 +140,8 @@ export default {
     nearMissPasses: '{{where}}: near miss {{entry}} reaches the goal. Add a condition that rejects it.',
     nearMissItem: '{{where}}: near miss {{entry}} first fails item {{condition}}. Correct its fails field or its actions.',
     passed: 'OK. Tasks solved: {{tasks}}.',
+    olderVersion:
+      'Note: this lesson runs on behaviour version {{version}}. Unless students already have the file, set cluster.behaviorVersion to {{current}}.',
     proved: 'OK. Tasks solved: {{tasks}}. Answers proved: {{answers}}.',
   },
   make: {

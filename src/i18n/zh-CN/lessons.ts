@@ -131,6 +131,7 @@ export default {
     nearMissPasses: '{{where}}：第 {{entry}} 种错误解法也达到了目标。请加上能排除它的条件。',
     nearMissItem: '{{where}}：第 {{entry}} 种错误解法最先未满足的是第 {{condition}} 项。请修改它的 fails 字段或操作。',
     passed: '通过。已完成 {{tasks}} 个任务。',
+    olderVersion: '提示：本课程使用行为版本 {{version}}。如果还没有发给学生，建议把 cluster.behaviorVersion 设为 {{current}}。',
     proved: '通过。已完成 {{tasks}} 个任务，验证了 {{answers}} 个答案。',
   },
   make: {

@@ -160,9 +160,7 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
   for (const field of Object.keys(object)) {
     if (UNSUPPORTED_FIELDS.has(field))
       throw new KubectlError(
-        shell.strict
-          ? `the field ${JSON.stringify(field)} of a kustomization is not simulated. Build it with a real kustomize, and apply the result.`
-          : `this kubectl does not support the field ${JSON.stringify(field)} in a kustomization`,
+        `the field ${JSON.stringify(field)} of a kustomization is not simulated. Build it with a real kustomize, and apply the result.`,
       );
     if (!BUILT.has(field)) throw new KubectlError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`);
   }

@@ -1,6 +1,5 @@
 // Writes a lesson file from a recording and the teacher's choices.
 import { Document } from 'yaml';
-import { STRICT_OPTION } from '../../base/strict-mode.ts';
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
 import { configOf } from '../../state/config.ts';
 import { formatCommand } from '../format/command.ts';
@@ -8,6 +7,7 @@ import type { ActionDocument, LessonDocument } from '../format/schema.ts';
 import type { LessonView } from '../lesson.ts';
 import { type Fact, goalsOf } from './facts.ts';
 import type { RecordedAction, Recording } from './recording.ts';
+import { CURRENT_BEHAVIOR, isVersionOption } from '../../base/compat/versions.ts';
 
 export interface Choices {
   readonly title: string;
@@ -31,8 +31,9 @@ const writable = ({ taints, ...machine }: WorldConfig['nodes'][number]): Exclude
 
 function clusterOf({ nodes, seed, options, addons = [] }: WorldConfig): Cluster {
   const standard = configOf(nodes.length);
-  const own = Object.entries(options).filter(([name, value]) => name === STRICT_OPTION || standard.options[name] !== value);
+  const own = Object.entries(options).filter(([name, value]) => !isVersionOption(name) && standard.options[name] !== value);
   return {
+    behaviorVersion: CURRENT_BEHAVIOR,
     nodes: isSame(nodes, standard.nodes) ? nodes.length : nodes.map(writable),
     ...(seed !== standard.seed && { seed }),
     ...(own.length > 0 && { options: Object.fromEntries(own) }),

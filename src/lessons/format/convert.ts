@@ -1,5 +1,4 @@
 // Converts a valid document to a Lesson: fills in defaults and the missing language.
-import { STRICT_OPTION } from '../../base/strict-mode.ts';
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '../../state/config.ts';
 import { httpRequestOf } from '../../view/explorers/http.ts';
@@ -7,6 +6,7 @@ import type { Act, Choice, Hint, Lesson, LessonView, Task, Text } from '../lesso
 import { INCLUDES } from './includes.ts';
 import { draftOf } from './request.ts';
 import type { ValidDocument } from './schema.ts';
+import { CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, withBehavior } from '../../base/compat/versions.ts';
 
 type Written<Key extends keyof ValidDocument> = NonNullable<ValidDocument[Key]>;
 type WrittenTask = Written<'tasks'>[number];
@@ -26,13 +26,14 @@ function machineOf({ cpu, memory, ...rest }: WrittenMachine, index: number): Mac
   return { ...standard, ...rest, cpu: String(cpu ?? standard.cpu), memory: String(memory ?? standard.memory) };
 }
 
-/** A teacher's file may rely on something that a strict cluster refuses, such as curl in busybox. It is strict only if it sets that option. */
+/** A teacher's file may rely on something that a later version refuses, such as curl in busybox, so it never gets one unasked. */
 function clusterOf(
-  { nodes = 3, controlPlanes = 1, etcdMembers = 1, seed, options = {}, addons }: Written<'cluster'>,
+  { behaviorVersion, nodes = 3, controlPlanes = 1, etcdMembers = 1, seed, options = {}, addons }: Written<'cluster'>,
   builtIn: boolean,
 ): WorldConfig {
   const standard = withEtcdMembers(withControlPlanes(configOf(typeof nodes === 'number' ? nodes : 0, seed), controlPlanes), etcdMembers);
-  const defaults = Object.entries(standard.options).filter(([name]) => builtIn || name !== STRICT_OPTION);
+  const version = behaviorVersion ?? (builtIn ? CURRENT_BEHAVIOR : UNNAMED_LESSON_BEHAVIOR);
+  const defaults = Object.entries(withBehavior(standard, version).options);
   return {
     ...standard,
     nodes: typeof nodes === 'number' ? standard.nodes : nodes.map(machineOf),

@@ -11,6 +11,7 @@ import { INCLUDES } from './includes.ts';
 import { requestSchema } from './request.ts';
 import { variablesSchema } from './variables.ts';
 import { STEP_NAMES } from './step-names.ts';
+import { BEHAVIOR_VERSIONS, CURRENT_BEHAVIOR } from '../../base/compat/versions.ts';
 
 export const NODES_MAX = 100;
 
@@ -23,16 +24,15 @@ const text = z
 const label = z.union([z.number(), text]);
 
 const cluster = z.strictObject({
+  behaviorVersion: z
+    .literal(BEHAVIOR_VERSIONS)
+    .optional()
+    .describe(`The simulator's behaviour. Write ${CURRENT_BEHAVIOR} in a new lesson.`),
   nodes: z.union([z.int().min(0).max(NODES_MAX), z.array(machine).max(NODES_MAX)]).optional(),
   controlPlanes: z.literal([1, 3]).optional(),
   etcdMembers: z.literal([1, 3]).optional(),
   seed: z.int().min(0).optional(),
-  options: z
-    .record(word, scalar)
-    .optional()
-    .describe(
-      'Component flags, such as controller-manager.node-monitor-grace-period. simulation.strict: true gives the checks of a new cluster.',
-    ),
+  options: z.record(word, scalar).optional().describe('Component flags, such as controller-manager.node-monitor-grace-period.'),
   addons: z
     .array(z.enum([...(DEFAULT_CONFIG.addons ?? [])]))
     .optional()

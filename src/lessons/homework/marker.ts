@@ -2,13 +2,13 @@
 import { isObject } from '../../base/is-object.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
-import { LATER_SWITCHES } from '../../state/config.ts';
 import { type Lesson, hasId } from '../lesson.ts';
 import type { ClusterDriver } from '../run/driver.ts';
 import { type Marked, markSession } from '../run/mark.ts';
 import { setUp } from '../run/solve.ts';
 import type { Attempt, FileProblem } from './attempt.ts';
 import { isNotDownloaded } from '../../state/worker-client.ts';
+import { isVersionOption } from '../../base/compat/versions.ts';
 
 /** A replay could not get this far within the time limit, so such a file is rejected immediately. */
 const POSITION_MAX = 20_000_000;
@@ -61,7 +61,7 @@ function isEqual(a: unknown, b: unknown): boolean {
 
 /** Returns the lesson with the cluster that it had in the release which made a session. */
 function asReleased(lesson: Lesson, { config }: SavedSession): Lesson {
-  const options = Object.entries(lesson.config.options).filter(([name]) => name in config.options || !LATER_SWITCHES.includes(name));
+  const options = Object.entries(lesson.config.options).filter(([name]) => name in config.options || !isVersionOption(name));
   return { ...lesson, config: { ...lesson.config, options: Object.fromEntries(options) } };
 }
 
@@ -115,7 +115,7 @@ export class Marker {
   private readonly references = new Map<string, SavedSession>();
   private readonly lesson: Lesson;
   private readonly createDriver: () => ClosableDriver;
-  private readonly revisionOf: (revision: number) => Lesson | undefined;
+  private readonly revisionOf: (revision: number) => Lesson | undefined | Promise<Lesson | undefined>;
 
   /** `revisionOf` finds the other revisions of a built-in lesson. */
   constructor(lesson: Lesson, createDriver: () => ClosableDriver, revisionOf: Marker['revisionOf'] = () => undefined) {
@@ -126,8 +126,9 @@ export class Marker {
 
   async mark(attempt: Attempt): Promise<Marks | MarkProblem> {
     const { id, revision } = attempt.progress;
-    const revised = this.lesson.builtIn && (revision ?? 1) !== this.lesson.revision ? this.revisionOf(revision ?? 1) : this.lesson;
     if (!hasId(this.lesson, id)) return 'otherLesson';
+    const revised = await this.lessonIn(revision ?? 1).catch(() => 'notDownloaded' as const);
+    if (revised === 'notDownloaded') return revised;
     if (!revised) return 'newer';
     const lesson = asReleased(revised, attempt.session);
     if (!isEqual(attempt.session.config, lesson.config)) return 'otherCluster';
@@ -146,6 +147,10 @@ export class Marker {
   close(): void {
     this.driver?.close();
     this.driver = undefined;
+  }
+
+  private async lessonIn(revision: number): Promise<Lesson | undefined> {
+    return this.lesson.builtIn && revision !== this.lesson.revision ? this.revisionOf(revision) : this.lesson;
   }
 
   private async replay(lesson: Lesson, attempt: Attempt): Promise<Marks | 'otherCluster'> {

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { isStrict } from '../../base/strict-mode.ts';
+import { beforeAll, expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
-import { builtInLesson } from '../content/built-in.ts';
+import { builtInLesson, loadEarlierRevisions } from '../content/built-in.ts';
 import type { Lesson } from '../lesson.ts';
 import { lessonFor } from '../lookup.ts';
 import { solveLesson } from '../run/solve.ts';
@@ -11,6 +10,7 @@ import { Marker } from './marker.ts';
 import { parseProgress } from './progress-file.ts';
 import { parseLesson } from '../format/parse.ts';
 import { QUIZ_LESSON } from '../../testing/example-lesson.ts';
+import { behaviorOf } from '../../base/compat/versions.ts';
 
 const read = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
 
@@ -21,6 +21,8 @@ async function marksOf(name: string, change: Partial<Attempt['progress']> = {}):
   const marker = new Marker(builtInLesson(id) as Lesson, newDriver, (revision) => builtInLesson(id, revision));
   return marker.mark({ ...attempt, progress: { ...attempt.progress, ...change } });
 }
+
+beforeAll(loadEarlierRevisions);
 
 test('a hand-in of version 1 is marked by revision 1 of its lesson', async () => {
   expect(await marksOf('version-1.attempt.json')).toMatchObject({ solved: 4, outOf: 4, hints: 0, solutionsShown: 0, wrongChoices: 1 });
@@ -72,5 +74,10 @@ tasks:
     solution: {run: kubectl run box --image=busybox --restart=Never -- curl web}
 `;
   expect((await solveLesson(parseLesson(source), hostDriver())).problems).toEqual([]);
-  expect(isStrict(parseLesson(`${source}cluster: {options: {simulation.strict: true}}`).config.options)).toBe(true);
+  expect(behaviorOf(parseLesson(`${source}cluster: {options: {simulation.strict: true}}`).config.options)).toBe(4);
+});
+
+test('a lesson file may name its behaviour version', () => {
+  const sources = [QUIZ_LESSON, QUIZ_LESSON.replace('nodes:', 'behaviorVersion: 4, nodes:')];
+  expect(sources.map((source) => behaviorOf(parseLesson(source).config.options))).toEqual([3, 4]);
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkLessons } from '../../server/check-lesson.ts';
 import { hostDriver } from '../../server/host-driver.ts';
-import { EXAMPLE_LESSON, EXAMPLE_QUESTION } from '../../testing/example-lesson.ts';
+import { EXAMPLE_LESSON, EXAMPLE_QUESTION, QUIZ_LESSON } from '../../testing/example-lesson.ts';
 import { recordingOf, replayRecording } from '../author/recording.ts';
 import { writeLesson } from '../author/write.ts';
 import { deployment } from '../demos/script.ts';
@@ -178,6 +178,7 @@ test('a lesson is made from a session, and a goal that holds at the start is rep
 });
 
 test('wheelhouse check passes the manual’s example and explains other files', async () => {
+  expect(await check(QUIZ_LESSON)).toMatch(/^0 OK.*\n.*set cluster.behaviorVersion to 4/);
   expect(await check(EXAMPLE_LESSON)).toBe('0 OK. Tasks solved: 2.');
   expect(await check(EXAMPLE_LESSON.replace('view:', 'veiw:'))).toMatch(/^1 Line 3, veiw: There is no such field/);
   expect(await check(EXAMPLE_LESSON.replace('view:', 'veiw:'), '--lang=zh-CN')).toMatch(/^1 第 3 行，veiw：没有这个字段/);

@@ -189,7 +189,7 @@ function tr(args: readonly string[], text: string): FilterResult {
   return ok(options.includes('s') ? changed.replaceAll(/(.)\1+/gs, (run, one: string) => (isSqueezed(one) ? one : run)) : changed);
 }
 
-/** tr in a cluster that is not strict. It lacks -c, most classes, and -s together with a translation. */
+/** tr in a cluster before version 4. It lacks -c, most classes, and -s together with a translation. */
 function firstTr(args: readonly string[], text: string): FilterResult {
   const [from = '', to = ''] = args.filter((word) => !/^-[a-z]+$/.test(word));
   const [old, young] = [setOf(from), setOf(to)];
@@ -284,7 +284,7 @@ export const filters: Readonly<Record<string, Filter | undefined>> = {
   rev: (_, text) => ok(join(linesOf(text).map((line) => Array.from(line).reverse().join('')))),
 };
 
-/** The filters of a cluster that is not strict, in which grep reads only its last pattern and sort ignores -h. */
+/** The filters of a cluster before version 4, in which grep reads only its last pattern and sort ignores -h. */
 export const firstFilters: typeof filters = {
   ...filters,
   grep: (args, text) => grep(args, text, false),

@@ -1,7 +1,4 @@
 // The server's configuration, equivalent to the flags of kube-apiserver.
-import { isStrict } from '../../base/strict-mode.ts';
-import { formatOf } from '../wire/format.ts';
-import type { SessionFormat } from '../wire/format.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import { OptionError } from '../../base/option-error.ts';
 import type { Catalog } from './catalog.ts';
@@ -9,6 +6,8 @@ import type { Credentials } from '../wire/api.ts';
 import type { ServiceRange } from '../net/service-range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import { VERSION, customVersion } from '../api/version.ts';
+import { CURRENT_BEHAVIOR, behaviorOf, type BehaviorVersion } from '../../base/compat/versions.ts';
+import { hasNotes } from '../../base/simulation-notes.ts';
 
 /** Builds the OpenAPI document for a path; undefined if there is none. Optional, because the documents are large. */
 export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;
@@ -34,8 +33,8 @@ export interface ServerConfig {
   readonly seats: number;
   /** The Kubernetes distribution. OpenShift adds a few objects and defaults. */
   readonly distribution: Distribution;
-  readonly format: SessionFormat;
-  readonly isStrict: boolean;
+  readonly behavior: BehaviorVersion;
+  readonly hasNotes: boolean;
   /** Reported by /version. */
   readonly gitVersion: string;
 }
@@ -60,8 +59,8 @@ export const DEFAULT_CONFIG: ServerConfig = {
   tokens: {},
   seats: seatsOf({}),
   distribution: 'kubernetes',
-  format: 2,
-  isStrict: false,
+  behavior: CURRENT_BEHAVIOR,
+  hasNotes: false,
   gitVersion: VERSION.gitVersion,
 };
 
@@ -103,8 +102,8 @@ export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
       distribution: oneOf(DISTRIBUTIONS, distribution, `distribution ${JSON.stringify(distribution)} is not known`),
     }),
     ...(version !== undefined && { gitVersion: customVersion(version) }),
-    format: formatOf(options),
-    isStrict: isStrict(options),
+    behavior: behaviorOf(options),
+    hasNotes: hasNotes(options),
     ...accessFlags(config, flags),
     seats: seatsOf(flags),
   };

@@ -35,7 +35,7 @@ export function documentAt(
   from: DocumentSource,
 ): Document | undefined {
   if (path.includes('//')) return PAGE_NOT_FOUND;
-  if (from.config.isStrict && UNSIMULATED_PATH.test(path)) {
+  if (from.config.hasNotes && UNSIMULATED_PATH.test(path)) {
     const { status, text } = unsimulatedEndpoint(path);
     return { code: status, body: { plainText: text } };
   }

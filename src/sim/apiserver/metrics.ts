@@ -42,7 +42,7 @@ function serverMetrics(server: Server): string {
     ),
     buildInfo(),
     featureMetrics(),
-    server.config.isStrict ? PARTIAL_METRICS : '',
+    server.config.hasNotes ? PARTIAL_METRICS : '',
   ].join('');
 }
 

@@ -1,9 +1,9 @@
 // Routes the messages of a node's runtime through the code for bare machines or for administrators, which is loaded on first use.
 import { hasBareMachines } from '../../base/bare-machines.ts';
-import { isStrict } from '../../base/strict-mode.ts';
 import type { Actor, Body, Context } from '../kernel/actor.ts';
 import type { RuntimeState } from './runtime/state.ts';
 import { HOST } from './shell/files.ts';
+import { hasRule } from '../../base/compat/rules.ts';
 
 type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 type Wrapper = (state: RuntimeState, message: Body, ctx: Context, receive: Receive) => void;
@@ -12,7 +12,7 @@ type Wrapper = (state: RuntimeState, message: Body, ctx: Context, receive: Recei
 function isAdministered({ args, volumes }: RuntimeState, message: Body): boolean {
   const { type } = message;
   const mayStart = type === 'switch-service' || type === 'power-on';
-  return (type === 'login' ? !('docker' in message) : mayStart && volumes.has(HOST)) && isStrict(args.options);
+  return (type === 'login' ? !('docker' in message) : mayStart && volumes.has(HOST)) && hasRule(args.options, 'nodeAdministration');
 }
 
 export function withMachines(runtime: Actor<RuntimeState>, bare: () => Wrapper, administered: () => Wrapper): Actor<RuntimeState> {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { STRICT_OPTION } from '../../base/strict-mode.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { PageCluster, pod } from '../../testing/page-cluster.ts';
+import { withBehavior } from '../../base/compat/versions.ts';
 
 const POLICIES = ['Always', 'OnFailure', 'Never'];
 const STATE = '{.status.phase},{.status.containerStatuses[0].restartCount},{.status.containerStatuses[0].image}';
@@ -42,7 +42,7 @@ it('ends a pod with restartPolicy Never whose new image cannot be pulled, and pu
 });
 
 it('leaves the container stopped in a cluster that is not strict', () => {
-  const cluster = new PageCluster({ ...DEFAULT_CONFIG, options: { ...DEFAULT_CONFIG.options, [STRICT_OPTION]: 'false' } });
+  const cluster = new PageCluster(withBehavior(DEFAULT_CONFIG, 3));
   cluster.apply([shop('Never')], 30);
   cluster.run(['set', 'image', 'pod/never', 'app=httpd:2.4.62'], 20);
   expect(stateOf(cluster, 'never')).toBe('Succeeded,0,httpd:2.4.58');

@@ -28,8 +28,8 @@ export class WritableLayer implements Mount {
 
   /** An image that only holds a program, such as those of the cluster's own pods, has no layout to load. */
   get layout(): Mount['layout'] {
-    const { isStrict, baseImage, image } = this.#config;
-    return isStrict && (baseImage !== undefined || !pulledImage(image).entrypoint)
+    const { hasImageContents, baseImage, image } = this.#config;
+    return hasImageContents && (baseImage !== undefined || !pulledImage(image).entrypoint)
       ? imageLayouts.get().layoutOf(baseImage ?? image)
       : undefined;
   }

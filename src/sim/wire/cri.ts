@@ -116,9 +116,9 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly fileVariables?: readonly FileVariable[];
   /** The files that a built image adds to its base, which `image` then names. Set by the runtime. */
   readonly imageFiles?: readonly FileEvent[];
-  /** The container has only the paths and programs of its real image (see base/strict-mode.ts). Set by the runtime. */
-  readonly isStrict?: boolean;
-  /** In a strict container of a built image, the public image at its bottom. `image` may name a stand-in instead. */
+  /** The container has only the paths and programs of its real image (the rule `imageContents`). Set by the runtime. */
+  readonly hasImageContents?: boolean;
+  /** In a container of a built image, the public image at its bottom. `image` may name a stand-in instead. */
   readonly baseImage?: string;
   /** Why a built image cannot start, such as a USER that it lacks. */
   readonly startProblem?: string;

@@ -102,7 +102,7 @@ export interface NetworkSpec {
   readonly labels: Labels;
 }
 
-/** The flags of `docker run` that only strict sessions have. */
+/** The flags of `docker run` that only current sessions have. */
 export interface RunOptions {
   readonly endpoints: readonly EndpointSpec[];
   readonly restart: RestartPolicy;
@@ -212,7 +212,7 @@ export interface SessionOutput {
 
 export type PortMap = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>>;
 
-/** The optional fields of containers and images exist only in strict sessions. */
+/** The optional fields of containers and images exist only in current sessions. */
 export interface ContainerDetails {
   readonly name: string;
   readonly image: string;

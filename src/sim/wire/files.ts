@@ -56,7 +56,7 @@ export interface Mount {
   readonly isPublished?: boolean;
   /** Set for the layer of a well-known image, in which only system directories may contain files that the simulator does not list. */
   readonly image?: 'busybox' | 'public';
-  /** Set for the layer of a well-known image in a strict container. It takes precedence over `image`. */
+  /** Set for the layer of a well-known image in a container. It takes precedence over `image`. */
   readonly layout?: ImageLayout | undefined;
 }
 

@@ -18,8 +18,6 @@ export type ProgramKind =
 
 /** The arguments that a program actor is spawned with. */
 export interface ProgramArgs {
-  /** See base/strict-mode.ts. */
-  readonly isStrict?: boolean;
   readonly containerId: string;
   readonly namespace: string;
   readonly pod: string;

@@ -1,4 +1,4 @@
-import { lessonFor } from '../../lessons/lookup.ts';
+import { loadLessonFor } from '../../lessons/lookup.ts';
 import { isInSample, testRecordings } from './corpus-suite.ts';
 
-testRecordings((recording) => !isInSample(recording), lessonFor);
+testRecordings((recording) => !isInSample(recording), loadLessonFor);

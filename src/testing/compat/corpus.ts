@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Marks } from '../../lessons/homework/marker.ts';
+import type { CommandLine } from '../../protocol/index.ts';
 
 export interface Recording {
   readonly name: string;
@@ -11,8 +12,8 @@ export interface Recording {
   readonly marks?: Partial<Pick<Marks, 'tasks' | 'solved' | 'outOf'>>;
   /** The result of `describeObjects` at the saved playhead. */
   readonly objects: readonly string[];
-  /** The output of commands that ran after saving. They show files and containers, which are not API objects. */
-  readonly outputs?: readonly (readonly [command: readonly string[], stdout: string])[];
+  /** A command that ran after saving. Its output shows files or containers, which are not API objects. */
+  readonly probe?: { readonly command: CommandLine; readonly stdout: string };
 }
 
 const FOLDER = new URL('releases/', import.meta.url);

@@ -4,9 +4,14 @@ import type { Attempt } from '../../lessons/homework/attempt.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import { decodeSession } from '../../state/share.ts';
-import { WorldHost } from '../../worker/host.ts';
 import type { Recording } from './corpus.ts';
 import { describeObjects } from './objects.ts';
+import { Marker, type Marks } from '../../lessons/homework/marker.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import type { ClusterDriver } from '../../lessons/run/driver.ts';
+import { hostDriver } from '../../server/host-driver.ts';
+import type { LessonProgress } from '../../state/clusters/cluster.ts';
+import { runCommand } from './rule-scenarios.ts';
 
 export function accepted<T extends object>(value: T | string): T {
   if (typeof value === 'string') throw new Error(`the saved work was refused: ${value}`);
@@ -17,13 +22,27 @@ export const attemptIn = async (text: string): Promise<Attempt> => accepted(awai
 
 export const sessionInLink = (link: string): SavedSession => accepted(decodeSession(/#s=([\w-]*)/.exec(link)?.[1] ?? ''));
 
-export interface Reopened extends Pick<Recording, 'objects' | 'outputs'> {
-  readonly warns: boolean;
+/** The parts of a recording that opening it must give again, and whether the page would warn. */
+export type Result = Partial<Pick<Recording, 'objects' | 'probe' | 'marks'>> & { readonly warns?: boolean };
+
+/** Only Vite can load the built-in lessons, so the test file passes this in. */
+export type FindLesson = (progress: LessonProgress) => Promise<Lesson | undefined>;
+
+export const expectedOf = ({ objects, probe, marks }: Recording): Result => ({ warns: false, objects, probe, marks });
+
+export async function marksOf(text: string, findLesson: FindLesson, driver: ClusterDriver = hostDriver()): Promise<Marks> {
+  const attempt = await attemptIn(text);
+  const lesson = accepted((await findLesson(attempt.progress)) ?? 'its lesson is unknown');
+  return accepted(await new Marker(lesson, () => ({ ...driver, close: () => undefined })).mark(attempt));
 }
 
-export async function reopen({ attempt, link = '' }: Recording): Promise<Reopened> {
-  const session = attempt === undefined ? sessionInLink(link) : (await attemptIn(attempt)).session;
-  const host = new WorldHost(session.config);
-  const warns = host.restore(session) !== undefined;
-  return { warns, objects: describeObjects(etcdIn(host['session'].kernel)) };
+/** Opens a link or marks a hand-in. */
+export async function reopen({ attempt, link = '', probe }: Recording, findLesson: FindLesson): Promise<Result> {
+  let opened: Result = {};
+  const driver = hostDriver((host, divergence) => {
+    opened = { warns: divergence !== undefined, objects: describeObjects(etcdIn(host['session'].kernel)) };
+  });
+  if (attempt === undefined) await driver.open(sessionInLink(link).config, sessionInLink(link));
+  const marks = attempt === undefined ? undefined : await marksOf(attempt, findLesson, driver);
+  return { ...opened, marks, probe: probe && { ...probe, stdout: await runCommand(probe.command, driver) } };
 }

@@ -5,7 +5,7 @@ import { builtInLesson } from '../../lessons/content/built-in.ts';
 import { LESSON_IDS } from '../../lessons/content/course.ts';
 import { rightAnswer } from '../../lessons/goals/check.ts';
 import { type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '../../lessons/lesson.ts';
-import { latestLessonFor, lessonFor } from '../../lessons/lookup.ts';
+import { latestLessonFor, lessonFor, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
 import { begin, giveAnswer, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
 import { record } from '../../lessons/progress.ts';
 import { useLesson } from '../../lessons/state.ts';
@@ -109,7 +109,8 @@ function removeLessonFiles(lesson: Lesson): void {
 }
 
 /** Shows the lesson of the cluster that has just been opened, or ends the previous one. */
-export function followCluster(): void {
+export async function followCluster(): Promise<void> {
+  await loadRevisions([useCluster.getState().info?.lesson]);
   const { lesson } = useLesson.getState();
   if (lesson && lesson.id !== useCluster.getState().info?.lesson?.id) removeLessonFiles(lesson);
   showClusterLesson();
@@ -163,7 +164,7 @@ async function beginOrLeave(lesson: Lesson): Promise<void> {
 
 /** Opens the files of a saved cluster's lesson, if it has one. */
 export async function restoreLessonFiles({ lesson: progress }: Pick<ClusterInfo, 'lesson'>): Promise<void> {
-  const lesson = lessonFor(progress);
+  const lesson = await loadLessonFor(progress);
   if (lesson && progress) await prepareEditor(lesson, progress.task, true);
 }
 
@@ -180,7 +181,7 @@ export function ownLessonFiles(): readonly FileText[] {
 export async function adoptLessonFiles(progress: LessonProgress, files: readonly FileText[]): Promise<void> {
   await filesLoaded;
   flushEdits();
-  followCluster();
+  await followCluster();
   const lesson = lessonFor(progress);
   hideOtherFiles(lesson);
   const given = lesson ? filesBefore(lesson, progress.task) : [];
@@ -195,6 +196,7 @@ export async function adoptLessonFiles(progress: LessonProgress, files: readonly
 /** Adds saved files to the editor. The `continued` lessons go on with the saved version of their files; an edited one here is kept too. */
 export async function importFiles(files: readonly SavedFile[], continued: readonly LessonProgress[]): Promise<void> {
   await filesLoaded;
+  await loadRevisions(continued);
   flushEdits();
   const placed = new Set<SavedFile>();
   for (const lesson of continued.flatMap((progress) => lessonFor(progress) ?? [])) {
@@ -215,7 +217,7 @@ export async function importFiles(files: readonly SavedFile[], continued: readon
 /** Opens a lesson where the user left or finished it, or starts it. */
 export async function startLesson(lesson: Lesson): Promise<void> {
   const saved = lastCluster(lesson, await library.list());
-  if (!saved?.lesson || !lessonFor(saved.lesson)) return restartLesson(lesson);
+  if (!saved?.lesson || !(await loadLessonFor(saved.lesson))) return restartLesson(lesson);
   await restoreLessonFiles(saved);
   const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
   // After a failed download the saved cluster is still good, so the lesson does not start again.
@@ -287,6 +289,7 @@ function firstUnanswered(progress: LessonProgress): number {
 
 /** Opens the lesson that the address named when the page loaded. */
 export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
+  await loadRevisions([useCluster.getState().info?.lesson]);
   const open = useCluster.getState().info?.lesson;
   const saved = open?.id === asked.id ? open : (await library.list()).find(({ lesson }) => lesson?.id === asked.id)?.lesson;
   const lesson = latestLessonFor(saved ?? asked);

@@ -37,6 +37,7 @@ import { reportReplayProblems } from '../actions/session/replay-problems.ts';
 import { CONTROL_PLANES_OPTION } from '../../base/control-plane.ts';
 import { editClusterAddress } from '../../state/address.ts';
 import { openAddress, openPastedLink } from './open-address.ts';
+import { reportFailure as reportError } from '../actions/files/actions.ts';
 
 async function containersOf(namespace: string, pod: string): Promise<readonly string[]> {
   const answer = await world.query({ type: 'object', key: `pods/${namespace}/${pod}` });
@@ -139,7 +140,11 @@ function followClusters(shown: Promise<void>): void {
     if (generation === before.generation) return;
     if (before.info) useLog.setState({ entries: [] });
     dropShapeFromAddress();
-    if (info?.lesson || before.info?.lesson) void shown.then(lessons).then(({ followCluster }) => followCluster());
+    if (info?.lesson || before.info?.lesson)
+      void shown
+        .then(lessons)
+        .then(({ followCluster }) => followCluster())
+        .catch(reportError);
   });
 }
 

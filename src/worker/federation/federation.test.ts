@@ -4,7 +4,7 @@ import type { FederationAnswer, RunOutput, StoryFrame, UserInput } from '../../p
 import { configOf, withMemberClusters } from '../../state/config.ts';
 import { StoryPlayer, apply, captionText } from '../../testing/story.ts';
 import { WorldHost } from '../host.ts';
-import { STRICT_OPTION } from '../../base/strict-mode.ts';
+import { withBehavior } from '../../base/compat/versions.ts';
 
 const CONFIG = withMemberClusters(configOf(1), 3);
 const EXAMPLE = federationExample(['member1', 'member2', 'member3']).text;
@@ -135,7 +135,7 @@ describe('a federation', () => {
 });
 
 test('a federation saved without the strict option still refuses propagateDeps: false', () => {
-  const { [STRICT_OPTION]: _, ...options } = CONFIG.options;
+  const { options } = withBehavior(CONFIG, 3);
   player = new StoryPlayer({ ...CONFIG, options });
   const { stderr } = tryOut('apply -f app.yaml', EXAMPLE.replace('  placement:', '  propagateDeps: false\n  placement:'));
   expect(stderr).toContain('Wheelhouse does not simulate propagateDeps');

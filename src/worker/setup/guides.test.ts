@@ -2,8 +2,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { FOLLOWS_APT_OPTION } from '../../base/bare-machines.ts';
 import { COMMANDS } from '../../sim/node/setup/kubeadm/command-line.ts';
 import { bareConfigOf } from '../../state/config.ts';
-import { INIT, Lab, PREPARE, withoutStrictMode } from '../../testing/lab.ts';
+import { INIT, Lab, PREPARE } from '../../testing/lab.ts';
 import { command } from '../../testing/story.ts';
+import { withBehavior } from '../../base/compat/versions.ts';
 
 const MIRROR = 'registry.aliyuncs.com/google_containers';
 const COPY_KUBECONFIG =
@@ -225,7 +226,7 @@ describe('a cluster that is set up with the flags of a guide', () => {
 });
 
 test('a cluster that is not strict refuses the flags and programs that it did not have', () => {
-  const lab = new Lab(withoutStrictMode(bareConfigOf(1)));
+  const lab = new Lab(withBehavior(bareConfigOf(1), 3));
   expect(lab.ssh('cp-1', `${INIT} --image-repository ${MIRROR}`).text).toContain('"--image-repository" is unknown');
   expect(lab.ssh('cp-1', 'modprobe overlay').text).toContain('modprobe: command not found');
   expect(lab.init()).toContain('kubeadm join 172.18.0.2:6443');

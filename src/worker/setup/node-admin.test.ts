@@ -4,10 +4,11 @@ import { FIELDS_BY_FLAG, decodeKubeletConfig } from '../../sim/node/admin/kubele
 import { MISSING_PROGRAMS } from '../../sim/node/admin/missing-programs.ts';
 import { fieldsOf } from '../../sim/node/admin/yaml-fields.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
-import { Lab, withoutStrictMode } from '../../testing/lab.ts';
+import { Lab } from '../../testing/lab.ts';
 import { PageTerminal } from '../../testing/page-terminal.ts';
 import { command } from '../../testing/story.ts';
 import { WorldHost } from '../host.ts';
+import { withBehavior } from '../../base/compat/versions.ts';
 
 const CONFIG = '/var/lib/kubelet/config.yaml';
 const DROP_IN = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
@@ -30,7 +31,7 @@ describe('the kubelet’s configuration', () => {
   });
 
   test('a cluster that is not strict ignores it', () => {
-    const lab = new Lab(withoutStrictMode(DEFAULT_CONFIG));
+    const lab = new Lab(withBehavior(DEFAULT_CONFIG, 3));
     expect(lab.ssh('node-2', `${LOSE_CA}; systemctl is-active kubelet`).text).toBe('active\n');
   });
 
@@ -163,7 +164,7 @@ describe('the programs of a node', () => {
 
   test('in a cluster that is not strict, grep reads only its last pattern and sort ignores -h', () => {
     const line = 'seq 3 | grep -e 1 -e 3; seq 3 | grep -e1 -e2; echo 2K 1M | tr " " "\\n" | sort -h';
-    expect(new Lab(withoutStrictMode(DEFAULT_CONFIG)).ssh('node-1', line).text).toBe('3\n2\n1M\n2K\n');
+    expect(new Lab(withBehavior(DEFAULT_CONFIG, 3)).ssh('node-1', line).text).toBe('3\n2\n1M\n2K\n');
   });
 
   test('a login runs ~/.bashrc', async () => {

@@ -97,7 +97,7 @@ const view: Command = {
     const { flags, words, config } = shell;
     if (words.length > 0) throw usageError('config view', `unexpected arguments: [${words.join(' ')}]`);
     const printer = printerOf(shell, { isTyped: true });
-    if (flags.text('merge') === 'false' && !(shell.strict && flags.has('kubeconfig')))
+    if (flags.text('merge') === 'false' && !flags.has('kubeconfig'))
       throw new KubectlError('if merge==false a precise file must be specified');
     const shown = flags.on('minify') ? minify(config, flags.text('context')) : config;
     if (shell.strict && flags.on('flatten')) requireNoFiles(shown);

@@ -1,63 +1,15 @@
-id: a-full-disk
-title:
-  en: A full disk
-  zh-CN: 磁盘满了
-about:
-  en: What a node does when its disk fills up, and how to stop one pod from affecting the others.
-  zh-CN: 节点的磁盘快满时会做什么，以及怎样不让一个 Pod 拖累其他 Pod。
-cluster:
-  nodes: 3
-view: flow
-
-files:
-  - name: cache.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: cache
-      spec:
-        selector:
-          matchLabels:
-            app: cache
-        template:
-          metadata:
-            labels:
-              app: cache
-          spec:
-            containers:
-              - name: cache
-                image: busybox:1.36
-                command: [sleep, infinity]
-                volumeMounts:
-                  - name: files
-                    mountPath: /cache
-            volumes:
-              - name: files
-                emptyDir: {}
-
-setup:
-  - apply: cache.yaml
-
+same: id title about cluster view files setup
 tasks:
-  - ask:
-      en: 'This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it: `kubectl exec deploy/cache -- fallocate -l 90G /cache/big`. Then watch its node.'
+  - from: 1
+    same: goal solution learned
+    ask:
+      en: "This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it: `kubectl exec deploy/cache -- fallocate -l 90G /cache/big`. Then watch its node."
       zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是它所在节点的磁盘上：100 GiB，大家共用。让它几乎占满：`kubectl exec deploy/cache -- fallocate -l 90G /cache/big`，然后留意它的节点。
     hint:
       en: The kubelet checks free disk space every ten seconds. Let time pass.
       zh-CN: kubelet 每十秒看一次还剩多少空间。让时间走一会儿。
-    goal:
-      output:
-        of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.reason}'
-        equals: Evicted
-    solution:
-      run: kubectl exec deploy/cache -- fallocate -l 90G /cache/big
-    learned:
-      en: First the kubelet looked for dead containers and unused images to remove. That freed too little, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows the attempt and the eviction.
-      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了写得最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
-
   - ask:
-      en: 'The disk has free space again, but a taint still keeps new pods off the node: `kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key`. Why?'
+      en: "The disk has free space again, but a taint still keeps new pods off the node: `kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key`. Why?"
       zh-CN: 磁盘已经腾出了空间，节点却还带着污点，不让新的 Pod 进来：`kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key`。为什么？
     options:
       - text:
@@ -85,35 +37,33 @@ tasks:
         - run: sleep 160
         - run: sleep 160
       goal:
-        - ran: { command: get nodes, output: { equals: node.kubernetes.io/disk-pressure } }
-        - objects: { kind: nodes, where: { spec.taints: { exists: true } }, count: 0 }
-        - objects: { kind: pods, where: { status.reason: Evicted } }
-
-  - ask:
-      en: 'One pod should not put a whole node at risk. Limit the volume: set `emptyDir: {sizeLimit: 1Gi}` in `cache.yaml`, and apply it.'
-      zh-CN: '一个 Pod 不该让整个节点陷入麻烦。给这个卷设一个上限：在 `cache.yaml` 里写上 `emptyDir: {sizeLimit: 1Gi}`，然后应用。'
-    goal:
-      output:
-        of: kubectl get pods --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.volumes[*].emptyDir.sizeLimit}'
-        equals: 1Gi
-    solution:
-      apply: cache.yaml
-      replace:
-        - from: 'emptyDir: {}'
-          to: 'emptyDir: {sizeLimit: 1Gi}'
+        - ran:
+            command: get nodes
+            output:
+              equals: node.kubernetes.io/disk-pressure
+        - objects:
+            kind: nodes
+            where:
+              spec.taints:
+                exists: true
+            count: 0
+        - objects:
+            kind: pods
+            where:
+              status.reason: Evicted
+  - from: 3
+    same: goal solution
+    ask:
+      en: "One pod should not put a whole node at risk. Limit the volume: set `emptyDir: {sizeLimit: 1Gi}` in `cache.yaml`, and apply it."
+      zh-CN: "一个 Pod 不该让整个节点陷入麻烦。给这个卷设一个上限：在 `cache.yaml` 里写上 `emptyDir: {sizeLimit: 1Gi}`，然后应用。"
     learned:
-      en: 'No space is reserved: the limit only sets the point at which the pod is evicted.'
+      en: "No space is reserved: the limit only sets the point at which the pod is evicted."
       zh-CN: 这并没有预留任何空间：上限只是规定用量超过多少就驱逐 Pod。
-
-  - ask:
-      en: 'Try it: `kubectl exec deploy/cache -- fallocate -l 2G /cache/big`'
+  - from: 4
+    same: goal solution
+    ask:
+      en: "Try it: `kubectl exec deploy/cache -- fallocate -l 2G /cache/big`"
       zh-CN: 试试看：`kubectl exec deploy/cache -- fallocate -l 2G /cache/big`
-    goal:
-      output:
-        of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.message}'
-        contains: exceeds the limit "1Gi"
-    solution:
-      run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
       en: The write itself succeeded; the kubelet measured the volume a moment later and evicted the pod. The node stays healthy, and so do its other pods.
       zh-CN: 写入本身成功了；稍后 kubelet 量了卷的大小，驱逐了这个 Pod。节点安然无恙，上面的其他 Pod 也一样。

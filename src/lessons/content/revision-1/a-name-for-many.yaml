@@ -1,14 +1,7 @@
-id: a-name-for-many
-title:
-  en: One name for many pods
-  zh-CN: 多个 Pod，一个名字
+same: id title cluster view
 about:
-  en: 'What a Service is: a stable name for pods that come and go.'
+  en: "What a Service is: a stable name for pods that come and go."
   zh-CN: Service 是什么：Pod 来来去去，名字不变。
-cluster:
-  nodes: 3
-view: {name: network, section: overview}
-
 files:
   - name: shop.yaml
     text: |
@@ -49,47 +42,38 @@ files:
           - name: shell
             image: busybox:1.36
             command: [sleep, infinity]
-
 tasks:
-  - ask:
-      en: '`shop.yaml` has a Service, three pods behind it, and a pod that plays the customer. Apply it.'
-      zh-CN: '`shop.yaml` 里有一个 Service、它背后的三个 Pod，还有一个扮演顾客的 Pod。应用它。'
+  - from: 1
+    same: learned
+    ask:
+      en: "`shop.yaml` has a Service, three pods behind it, and a pod that plays the customer. Apply it."
+      zh-CN: "`shop.yaml` 里有一个 Service、它背后的三个 Pod，还有一个扮演顾客的 Pod。应用它。"
     goal:
       output:
         of: kubectl get pods,endpointslices -o 'jsonpath={.items[*].status.phase}/{.items[*].endpoints[*].conditions.ready}'
         matches: ^(?:Running ?){4}/(?:true ?){4}$
     solution:
       apply: shop.yaml
-    learned:
-      en: A Service is not a process. It is a name, a virtual IP address and a selector. A controller finds the pods with the label `app=shop` and lists them in an EndpointSlice.
-      zh-CN: Service 不是进程，只是一个名字、一个虚拟 IP 地址和一个选择算符。控制器找出带有标签 `app=shop` 的 Pod，列进 EndpointSlice。
-
-  - ask:
-      en: 'Act as the customer and connect to the shop by name: `kubectl exec customer -- wget -qO- http://shop`'
+  - from: 2
+    same: goal solution
+    ask:
+      en: "Act as the customer and connect to the shop by name: `kubectl exec customer -- wget -qO- http://shop`"
       zh-CN: 扮演顾客，用名字访问商店：`kubectl exec customer -- wget -qO- http://shop`
-    goal:
-      output:
-        of: kubectl logs -l app=shop --tail=-1
-        contains: 'GET / '
-    solution:
-      run: kubectl exec customer -- wget -qO- http://shop
     learned:
       en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. Packet path shows each hop, with the rule that it used.
       zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。数据包路径会画出每一跳，以及它用到的规则。
-
   - ask:
-      en: 'Close the shop for the night: `kubectl scale deployment shop --replicas=0`'
+      en: "Close the shop for the night: `kubectl scale deployment shop --replicas=0`"
       zh-CN: 今晚打烊：`kubectl scale deployment shop --replicas=0`
     goal:
       output:
         of: kubectl get endpointslices -l kubernetes.io/service-name=shop -o 'jsonpath={.items[*].endpoints[*].conditions.ready}'
-        equals: ''
+        equals: ""
     solution:
       run: kubectl scale deployment shop --replicas=0
     learned:
-      en: 'The name and the cluster IP still exist, but the Service has no endpoints. Try again and the connection is refused: `kubectl exec customer -- wget -qO- http://shop`'
+      en: "The name and the cluster IP still exist, but the Service has no endpoints. Try again and the connection is refused: `kubectl exec customer -- wget -qO- http://shop`"
       zh-CN: 名字和地址都还在，只是已经没有端点了。再访问一次，连接会被拒绝：`kubectl exec customer -- wget -qO- http://shop`
-
   - ask:
       en: The shop reopens with new pods at new IP addresses. What must the customer change?
       zh-CN: 商店重新开门，Pod 是新的，地址也是新的。顾客需要改什么？
@@ -111,18 +95,14 @@ tasks:
       actions:
         run: kubectl scale deployment shop --replicas=3
       goal:
-        output: { of: kubectl exec customer -- wget -qO- http://shop, contains: Welcome to nginx }
-
-  - ask:
-      en: 'Reopen the shop with `kubectl scale deployment shop --replicas=3`. Then press **Send visitors** on the Service’s card, and follow the dots.'
+        output:
+          of: kubectl exec customer -- wget -qO- http://shop
+          contains: Welcome to nginx
+  - from: 4
+    same: view goal solution
+    ask:
+      en: Reopen the shop with `kubectl scale deployment shop --replicas=3`. Then press **Send visitors** on the Service’s card, and follow the dots.
       zh-CN: 用 `kubectl scale deployment shop --replicas=3` 让商店重新开张，再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
-    view: apps
-    goal:
-      - objects: {kind: deployment, name: shop, where: {status.readyReplicas: {min: 2}}}
-      - traffic: {service: shop}
-    solution:
-      - run: kubectl scale deployment shop --replicas=3
-      - visitors: {service: shop, rate: 10}
     learned:
       en: Each dot is a request. All go to the one name, and each node picks a ready pod for them, so every pod gets about the same share.
       zh-CN: 每个圆点是一个请求。它们都发往同一个名字，由节点挑选一个就绪的 Pod，所以每个 Pod 分到的比例大致相同。

@@ -1,73 +1,20 @@
-id: a-reason-per-node
-title:
-  en: A telescope without a roof
-  zh-CN: 望远镜无处安放
+same: id title cluster view files setup
 about:
   en: A pod is Pending, and each node is ruled out for a different reason. Read the message and choose the easiest fix.
   zh-CN: 一个 Pod 在等待，每个节点各有各的理由。读懂消息，选最省事的办法。
-cluster:
-  nodes: 3
-view: scheduling
-
-files:
-  - name: telescope.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: telescope
-      spec:
-        selector:
-          matchLabels:
-            app: telescope
-        template:
-          metadata:
-            labels:
-              app: telescope
-          spec:
-            nodeSelector:
-              roof: open
-            containers:
-              - name: telescope
-                image: redis:7
-                resources:
-                  requests:
-                    cpu: "2"
-  - name: archive.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: archive
-      spec:
-        nodeSelector:
-          kubernetes.io/hostname: node-1
-        containers:
-          - name: archive
-            image: redis:7
-            resources:
-              requests:
-                cpu: "3"
-
-setup:
-  - run: kubectl label nodes node-1 node-2 roof=open
-  - apply: archive.yaml
-  - run: kubectl taint nodes node-2 cleaning=today:NoSchedule
-
 tasks:
   - ask:
-      en: 'Apply `telescope.yaml` and find out why its pod is Pending: `kubectl describe pods -l app=telescope`'
+      en: "Apply `telescope.yaml` and find out why its pod is Pending: `kubectl describe pods -l app=telescope`"
       zh-CN: 应用 `telescope.yaml`，看看它的 Pod 为什么在等：`kubectl describe pods -l app=telescope`
     goal:
       output:
         of: kubectl get pods -l app=telescope -o 'jsonpath={.items[*].status.conditions[?(@.type=="PodScheduled")].message}'
-        matches: '^0/3 nodes are available: 1 .*, 1 .*, 1 '
+        matches: "^0/3 nodes are available: 1 .*, 1 .*, 1 "
     solution:
       apply: telescope.yaml
     learned:
-      en: 'The event’s message, at the far right of the last line, is a tally: each node is counted under the first reason that rules it out. node-1 has too little CPU left, node-2 has a taint, node-3 lacks the label `roof=open`.'
+      en: "The event’s message, at the far right of the last line, is a tally: each node is counted under the first reason that rules it out. node-1 has too little CPU left, node-2 has a taint, node-3 lacks the label `roof=open`."
       zh-CN: 最后一行最右边的事件消息是一份统计：每个节点都计入排除它的第一条理由。node-1 剩余的 CPU 不够，node-2 有污点，node-3 没有标签 `roof=open`。
-
   - ask:
       en: How many of the three problems do you need to fix?
       zh-CN: 三条理由要消除几条？
@@ -89,13 +36,18 @@ tasks:
       actions:
         run: kubectl label node node-3 roof=open
       goal:
-        objects: { kind: deployment, name: telescope, where: { status.readyReplicas: 1 } }
-
-  - ask:
+        objects:
+          kind: deployment
+          name: telescope
+          where:
+            status.readyReplicas: 1
+  - from: 2
+    same: solution
+    ask:
       en: The cleaning of node-2 finished long ago, but the taint was left behind. Remove it.
       zh-CN: node-2 早就打扫完了，只是有人忘了去掉污点。把它去掉。
     hint:
-      en: 'A trailing minus removes a taint: `kubectl taint nodes node-2 cleaning-`'
+      en: "A trailing minus removes a taint: `kubectl taint nodes node-2 cleaning-`"
       zh-CN: 末尾加减号表示删除：`kubectl taint nodes node-2 cleaning-`
     goal:
       objects:
@@ -103,8 +55,6 @@ tasks:
         name: telescope
         where:
           status.readyReplicas: 1
-    solution:
-      run: kubectl taint nodes node-2 cleaning-
     learned:
       en: There was no need to reapply anything. The scheduler watches the nodes and retries a pending pod as soon as a change could help it.
       zh-CN: 什么都不用重新应用。scheduler 一直监视着节点，一旦出现可能有帮助的变化，就再试一次等待中的 Pod。

@@ -1,14 +1,4 @@
-id: a-share-for-the-new
-title:
-  en: A canary release
-  zh-CN: 金丝雀发布
-about:
-  en: 'The Gateway API: an entry point, the routes behind it, and a new version that gets only some of the traffic.'
-  zh-CN: Gateway API：一个入口、入口后的路由，以及只接收部分流量的新版本。
-cluster:
-  nodes: 3
-view: {name: network, section: overview}
-
+same: id title about cluster view setup
 files:
   - name: gateway.yaml
     text: |
@@ -104,27 +94,14 @@ files:
               - name: hello
                 image: gcr.io/google-samples/hello-app:2.0
   - include: nginx-gateway.yaml
-
-setup:
-  - apply: nginx-gateway.yaml
-  - apply: shop.yaml
-
 tasks:
-  - ask:
-      en: 'Two versions of a shop are running and a Gateway API controller is installed, but no traffic can get in yet. `gateway.yaml` defines an entry point: apply it and wait for its address.'
-      zh-CN: 商店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用它，等地址出现。
-    goal:
-      output:
-        of: kubectl get gateway web -o jsonpath={.status.addresses[0].value}
-        matches: ^203\.
-    solution:
-      apply: gateway.yaml
+  - from: 1
+    same: ask goal solution
     learned:
-      en: 'The controller has deployed nginx for this Gateway, with a load balancer in front: `kubectl get deployments,services`. The cluster operator writes this file, so application developers do not have to.'
+      en: "The controller has deployed nginx for this Gateway, with a load balancer in front: `kubectl get deployments,services`. The cluster operator writes this file, so application developers do not have to."
       zh-CN: 控制器为这个 Gateway 创建了一个 nginx，前面还有负载均衡器：`kubectl get deployments,services`。这个文件由集群运维人员编写，应用开发者不必操心。
-
   - ask:
-      en: 'The Gateway has no routes yet: `curl http://203.0.113.2` returns 404. `route.yaml` defines one. Apply it and try again.'
+      en: "The Gateway has no routes yet: `curl http://203.0.113.2` returns 404. `route.yaml` defines one. Apply it and try again."
       zh-CN: Gateway 还没有路由：`curl http://203.0.113.2` 得到 404。路由写在 `route.yaml` 里。应用它，再访问一次。
     goal:
       objects:
@@ -137,9 +114,8 @@ tasks:
     learned:
       en: An HTTPRoute belongs to the team that runs the shop. It names its Gateway under `parentRefs`, and the Gateway decides which routes can attach.
       zh-CN: HTTPRoute 属于负责商店应用的团队。它在 `parentRefs` 里写明关联哪个 Gateway，而 Gateway 决定接受谁的路由。
-
   - ask:
-      en: 'All requests go to version 1. Give the new one a quarter: in `route.yaml`, set the weights to 75 and 25, and apply. Then send a few requests: `curl http://203.0.113.2`'
+      en: "All requests go to version 1. Give the new one a quarter: in `route.yaml`, set the weights to 75 and 25, and apply. Then send a few requests: `curl http://203.0.113.2`"
       zh-CN: 现在所有请求都到版本 1。分四分之一给新版本：把 `route.yaml` 中的权重改为 75 和 25，应用，然后多访问几次：`curl http://203.0.113.2`
     goal:
       output:
@@ -148,14 +124,13 @@ tasks:
     solution:
       apply: route.yaml
       replace:
-        - from: 'weight: 100'
-          to: 'weight: 75'
-        - from: 'weight: 0'
-          to: 'weight: 25'
+        - from: "weight: 100"
+          to: "weight: 75"
+        - from: "weight: 0"
+          to: "weight: 25"
     learned:
-      en: 'No pod was replaced: nginx now picks version 2 at random, about one time in four. Count its answers to 40 requests: `ssh node-1 ''for i in $(seq 40); do curl -s 203.0.113.2; done | grep -c 2.0.0''`'
+      en: "No pod was replaced: nginx now picks version 2 at random, about one time in four. Count its answers to 40 requests: `ssh node-1 'for i in $(seq 40); do curl -s 203.0.113.2; done | grep -c 2.0.0'`"
       zh-CN: 没有 Pod 被替换，只是 nginx 改为按权重随机选择，大约四分之一的请求到达版本 2。数数 40 次请求中它应答了几次：`ssh node-1 'for i in $(seq 40); do curl -s 203.0.113.2; done | grep -c 2.0.0'`
-
   - ask:
       en: Version 2 is losing orders. What is the quickest way back?
       zh-CN: 版本 2 会丢订单。怎样退回最快？
@@ -177,15 +152,27 @@ tasks:
           en: Delete the Gateway
           zh-CN: 删除 Gateway
         because:
-          en: 'Then no traffic gets in at all: its nginx and its load balancer are deleted with it.'
+          en: "Then no traffic gets in at all: its nginx and its load balancer are deleted with it."
           zh-CN: 那样谁也进不来了：它的 nginx 和负载均衡器会一起被删除。
     experiment:
       actions:
         - apply: route.yaml
-          replace: [{ from: 'weight: 25', to: 'weight: 0' }]
+          replace:
+            - from: "weight: 25"
+              to: "weight: 0"
         - run: ssh node-1 'for i in $(seq 30); do curl -s http://203.0.113.2; done | grep -c "Version. 1"'
         - run: kubectl delete gateway web
       goal:
-        - ran: { command: curl, output: { equals: 30 } }
-        - objects: { kind: pods, selector: app=shop-v2, where: { status.phase: Running } }
-        - not: { output: { of: curl -m 3 http://203.0.113.2, exitCode: 0 } }
+        - ran:
+            command: curl
+            output:
+              equals: 30
+        - objects:
+            kind: pods
+            selector: app=shop-v2
+            where:
+              status.phase: Running
+        - not:
+            output:
+              of: curl -m 3 http://203.0.113.2
+              exitCode: 0

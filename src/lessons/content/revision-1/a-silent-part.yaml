@@ -1,63 +1,17 @@
-id: a-silent-part
-title:
-  en: A silent control plane component
-  zh-CN: 失联的控制平面组件
-about:
-  en: Work out which component has failed from what no longer happens.
-  zh-CN: 从“什么不再发生”推断是哪个组件出了问题。
-cluster:
-  nodes: 3
+same: id title about cluster files setup
 view: flow
-
-files:
-  - name: servers.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: web
-      spec:
-        replicas: 3
-        selector:
-          matchLabels:
-            app: web
-        template:
-          metadata:
-            labels:
-              app: web
-          spec:
-            containers:
-              - name: nginx
-                image: nginx:1.27
-                resources:
-                  requests:
-                    cpu: 100m
-                    memory: 64Mi
-
-setup:
-  - apply: servers.yaml
-  - fault: { type: link, a: kube-apiserver, b: kube-scheduler, cut: true, factor: 1, extraUs: 0 }
-
 tasks:
-  - ask:
-      en: 'Something is wrong with this cluster, but users notice nothing: the three web servers still respond. Scale to five and see how far the change gets.'
+  - from: 1
+    same: goal solution
+    ask:
+      en: "Something is wrong with this cluster, but users notice nothing: the three web servers still respond. Scale to five and see how far the change gets."
       zh-CN: 这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常应答。把数量改成五个，看看能走到哪一步。
     hint:
-      en: '`kubectl scale deployment web --replicas=5`'
-      zh-CN: '`kubectl scale deployment web --replicas=5`'
-    goal:
-      objects:
-        kind: deployment
-        name: web
-        where:
-          status.replicas: 5
-          status.readyReplicas: 3
-    solution:
-      run: kubectl scale deployment web --replicas=5
+      en: "`kubectl scale deployment web --replicas=5`"
+      zh-CN: "`kubectl scale deployment web --replicas=5`"
     learned:
       en: Five pods exist, so the API server, etcd and the controllers are working. But two of them have no node, and no event explains why.
       zh-CN: 五个 Pod 都已创建，说明 API server、etcd 和控制器都正常。但有两个没有节点，也没有任何事件说明原因。
-
   - ask:
       en: Two pods are waiting for a node. Which component should act next?
       zh-CN: 两个 Pod 在等节点。现在该轮到谁了？
@@ -66,7 +20,7 @@ tasks:
           en: The ReplicaSet controller
           zh-CN: ReplicaSet 控制器
         because:
-          en: 'It has done its part: the pods are there.'
+          en: "It has done its part: the pods are there."
           zh-CN: 它的活已经干完：Pod 都在。
       - text:
           en: The scheduler
@@ -83,25 +37,26 @@ tasks:
           zh-CN: 它只运行绑定到本节点的 Pod，而这些 Pod 还没有绑定。
     experiment:
       actions:
-        - fault: { type: linkRestore, a: kube-apiserver, b: kube-scheduler }
+        - fault:
+            type: linkRestore
+            a: kube-apiserver
+            b: kube-scheduler
         - run: sleep 60
       goal:
-        objects: { kind: events, where: { reason: Scheduled, reportingComponent: default-scheduler }, count: 5 }
-
-  - ask:
+        objects:
+          kind: events
+          where:
+            reason: Scheduled
+            reportingComponent: default-scheduler
+          count: 5
+  - from: 2
+    same: goal solution
+    ask:
       en: The link between the scheduler and the API server is cut. Restore it and wait a moment.
       zh-CN: scheduler 与 API server 之间的连接断了。把它接好，稍等片刻。
     hint:
       en: “Faults”, then “Restore a link”.
       zh-CN: “故障”→“恢复连接”。
-    goal:
-      objects:
-        kind: deployment
-        name: web
-        where:
-          status.readyReplicas: 5
-    solution:
-      fault: { type: linkRestore, a: kube-apiserver, b: kube-scheduler }
     learned:
       en: Nothing had to be redone. Each component compares the current state with the desired state, so it can always pick up where it left off.
       zh-CN: 什么都不用重做。每个组件都在比较现状与期望，所以随时能从当前状态继续。

@@ -1,34 +1,7 @@
-id: behind-a-node
-title:
-  en: The machine behind a node
-  zh-CN: 节点背后的机器
-about:
-  en: Log in to a node, fix its kubelet, and run a static pod.
-  zh-CN: 登录节点，修好 kubelet，再运行一个静态 Pod。
-cluster:
-  nodes: 3
-view: flow
-
-files:
-  - name: hello.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: hello
-      spec:
-        containers:
-          - name: nginx
-            image: nginx:1.27
-
-setup:
-  - run: kubectl run web --image=nginx:1.27 '--overrides={"spec":{"nodeName":"node-2","tolerations":[{"operator":"Exists"}]}}'
-  - run: ssh node-2 systemctl stop kubelet
-  - run: kubectl wait node node-2 --for=condition=Ready=Unknown --timeout=300s
-
+same: id title about cluster view files setup
 tasks:
   - ask:
-      en: 'node-2 is NotReady. Log in and check its kubelet: `ssh node-2 systemctl status kubelet`. What has happened?'
+      en: "node-2 is NotReady. Log in and check its kubelet: `ssh node-2 systemctl status kubelet`. What has happened?"
       zh-CN: node-2 是 NotReady。登录到那台机器，看看它的 kubelet：`ssh node-2 systemctl status kubelet`。发生了什么？
     options:
       - text:
@@ -52,43 +25,30 @@ tasks:
           zh-CN: 日志的最后几行写着时间。从那以后节点的 Lease 再没有续约，所以集群当它失联了，尽管机器好好的。
     experiment:
       goal:
-        output: { of: ssh node-2 systemctl status kubelet, matches: '(?s)inactive \(dead\).*status=0/SUCCESS' }
-
-  - ask:
-      en: 'Its web server still runs: `ssh node-2 crictl ps` lists the containers running there. Now start the kubelet. Does it leave them alone?'
+        output:
+          of: ssh node-2 systemctl status kubelet
+          matches: (?s)inactive \(dead\).*status=0/SUCCESS
+  - from: 2
+    same: goal solution
+    ask:
+      en: "Its web server still runs: `ssh node-2 crictl ps` lists the containers running there. Now start the kubelet. Does it leave them alone?"
       zh-CN: 它的 Web 服务器仍在运行：`ssh node-2 crictl ps` 会列出那里正在运行的容器。现在启动 kubelet，看它会不会动这些容器。
     hint:
-      en: '`ssh node-2 systemctl start kubelet`'
-      zh-CN: '`ssh node-2 systemctl start kubelet`'
-    goal:
-      objects:
-        kind: node
-        name: node-2
-        where:
-          status.conditions[type=Ready].status: 'True'
-    solution:
-      run: ssh node-2 systemctl start kubelet
+      en: "`ssh node-2 systemctl start kubelet`"
+      zh-CN: "`ssh node-2 systemctl start kubelet`"
     learned:
-      en: 'Yes: the containers run under containerd, which never stopped. The kubelet found them in the desired state and simply reported the node as Ready.'
+      en: "Yes: the containers run under containerd, which never stopped. The kubelet found them in the desired state and simply reported the node as Ready."
       zh-CN: 不会。容器归 containerd 管，它一直在运行。kubelet 发现一切正常，只需告诉 API server：节点恢复了。
-
-  - ask:
-      en: 'The kubelet also watches a directory. Put a manifest there: `ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`'
+  - from: 3
+    same: goal solution
+    ask:
+      en: "The kubelet also watches a directory. Put a manifest there: `ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`"
       zh-CN: kubelet 还监视着一个目录。放一份清单进去：`ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`
-    goal:
-      objects:
-        kind: pods
-        name: hello-node-2
-        where:
-          status.phase: Running
-    solution:
-      run: ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml
     learned:
       en: The kubelet runs any pod defined there as a static pod, without the API server or the scheduler. On many clusters, those two run as static pods themselves.
       zh-CN: 里面有什么，kubelet 就运行什么，这叫静态 Pod。它没有问过 API server，也没有问过 scheduler。在很多集群里，这两个组件自己就是这样启动的。
-
   - ask:
-      en: 'The API shows it as `hello-node-2`. Delete it with `kubectl delete pod hello-node-2` and look again: `kubectl get pods`. Why is it still there?'
+      en: "The API shows it as `hello-node-2`. Delete it with `kubectl delete pod hello-node-2` and look again: `kubectl get pods`. Why is it still there?"
       zh-CN: API 里它叫 `hello-node-2`。在那里删掉它：`kubectl delete pod hello-node-2`，再看一眼：`kubectl get pods`。它为什么还在？
     options:
       - text:
@@ -108,22 +68,27 @@ tasks:
       actions:
         run: kubectl delete pod hello-node-2
       goal:
-        - ran: { command: delete, output: { contains: deleted } }
-        - objects: { kind: pod, name: hello-node-2, where: { 'metadata.ownerReferences[0].kind': Node, status.phase: Running } }
-        - objects: { kind: events, where: { involvedObject.name: hello-node-2, reason: Killing }, count: 0 }
-
-  - ask:
-      en: 'So how do you get rid of it? To look around the machine, open a shell there: `ssh node-2`. Type `exit` to leave.'
+        - ran:
+            command: delete
+            output:
+              contains: deleted
+        - objects:
+            kind: pod
+            name: hello-node-2
+            where:
+              metadata.ownerReferences[0].kind: Node
+              status.phase: Running
+        - objects:
+            kind: events
+            where:
+              involvedObject.name: hello-node-2
+              reason: Killing
+            count: 0
+  - from: 5
+    same: goal solution learned
+    ask:
+      en: "So how do you get rid of it? To look around the machine, open a shell there: `ssh node-2`. Type `exit` to leave."
       zh-CN: 那么怎样才能去掉它？想在那台机器上四处看看，可以打开它的 shell：`ssh node-2`，用 `exit` 离开。
     hint:
-      en: 'The kubelet does what the file says: `ssh node-2 rm /etc/kubernetes/manifests/hello.yaml`'
+      en: "The kubelet does what the file says: `ssh node-2 rm /etc/kubernetes/manifests/hello.yaml`"
       zh-CN: kubelet 只听文件的：`ssh node-2 rm /etc/kubernetes/manifests/hello.yaml`
-    goal:
-      output:
-        of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name
-        matches: .
-    solution:
-      run: ssh node-2 rm /etc/kubernetes/manifests/hello.yaml
-    learned:
-      en: The kubelet stopped the container and then deleted the mirror pod. For a static pod, the source of truth is the file, not etcd.
-      zh-CN: kubelet 结束了容器，再从 API 里撤走镜像 Pod。对静态 Pod 来说，说了算的是文件，不是 etcd。

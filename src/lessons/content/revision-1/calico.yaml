@@ -1,15 +1,10 @@
-id: calico
+same: id cluster view setup
 title:
-  en: 'Calico: routes and isolation'
+  en: "Calico: routes and isolation"
   zh-CN: Calico：路由与隔离
 about:
   en: A pod network without a bridge, which also enforces NetworkPolicy.
   zh-CN: 一种不用网桥、还能执行 NetworkPolicy 的 Pod 网络。
-cluster:
-  options:
-    network.plugin: calico
-view: {name: network, section: path}
-
 files:
   - name: pods.yaml
     text: |
@@ -53,37 +48,20 @@ files:
         podSelector:
           matchLabels: {app: web}
         policyTypes: [Ingress]
-
-setup:
-  - apply: pods.yaml
-
 tasks:
-  - ask:
-      en: '`client` is on node-1 and `web` is on node-2. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`'
-      zh-CN: '`client` 在 node-1 上，`web` 在 node-2 上。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`'
-    goal:
-      ran:
-        command: wget
-        output:
-          contains: Hello
-    solution:
-      run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: There is no bridge on the way. Each pod has its own `cali` device, and each node acts as a router.
-      zh-CN: 沿途没有网桥。每个 Pod 有自己的 `cali` 设备，每个节点都充当路由器。
-
-  - ask:
+  - from: 1
+    same: goal solution learned
+    ask:
+      en: "`client` is on node-1 and `web` is on node-2. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`"
+      zh-CN: "`client` 在 node-1 上，`web` 在 node-2 上。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`"
+  - from: 2
+    same: goal solution
+    ask:
       en: Which gateway does the pod use? `kubectl exec client -- ip route`
       zh-CN: Pod 使用的网关是什么？`kubectl exec client -- ip route`
-    goal:
-      answer:
-        is: 169.254.1.1
-    solution:
-      run: kubectl exec client -- ip route
     learned:
-      en: 'No device has that address: the node answers for it. `ssh node-1 ip route` shows a route for each local pod, and those learned from other nodes by BGP.'
+      en: "No device has that address: the node answers for it. `ssh node-1 ip route` shows a route for each local pod, and those learned from other nodes by BGP."
       zh-CN: 没有哪个设备拥有这个地址，是节点替它应答的。`ssh node-1 ip route` 会显示每个本地 Pod 的路由，以及通过 BGP 从其他节点学到的路由。
-
   - ask:
       en: Apply `deny.yaml`, and send the request again.
       zh-CN: 应用 `deny.yaml`，再发一次请求。

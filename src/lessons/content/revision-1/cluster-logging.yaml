@@ -1,79 +1,49 @@
-id: cluster-logging
-title:
-  en: Logs that outlive their pod
-  zh-CN: Pod 没了，日志还在
-about:
-  en: Fluentd copies every container's output to Elasticsearch, where you can search it.
-  zh-CN: Fluentd 把每个容器的输出送到 Elasticsearch，供你随时搜索。
-cluster:
-  nodes: 2
-view: { name: dashboard, section: logs }
-
-files:
-  - include: logging.yaml
-
-setup:
-  - run: kubectl create deployment shop --image=busybox:1.36 --replicas=2 -- sh -c 'i=0; while true; do i=$((i+1)); echo "order $i paid"; sleep 2; done'
-  - run: kubectl run payment --image=busybox:1.36 --labels=app=payment -- sh -c 'trap exit TERM; echo "card declined, ticket 4711"; while true; do echo "waiting"; sleep 5; done'
-
+same: id title about cluster view files setup
 tasks:
-  - ask:
-      en: 'Whatever a container prints goes into a file on its node. List those files: `ssh node-1 ls /var/log/containers`'
-      zh-CN: '容器打印的所有内容都会写进所在节点上的文件。列出这些文件：`ssh node-1 ls /var/log/containers`'
+  - from: 1
+    same: solution
+    ask:
+      en: "Whatever a container prints goes into a file on its node. List those files: `ssh node-1 ls /var/log/containers`"
+      zh-CN: 容器打印的所有内容都会写进所在节点上的文件。列出这些文件：`ssh node-1 ls /var/log/containers`
     goal:
-      ran: { command: '/var/log/(containers|pods)', output: { contains: default_ } }
-    solution:
-      run: ssh node-1 ls /var/log/containers
+      ran:
+        command: /var/log/(containers|pods)
+        output:
+          contains: default_
     learned:
-      en: 'The logs command of kubectl reads these files. They are deleted with the pod, and lost with the node.'
-      zh-CN: 'kubectl 的 logs 命令读的就是这些文件。Pod 删除时它们随之删除，节点坏了它们也就丢了。'
-
-  - ask:
-      en: Apply `logging.yaml`. It runs Fluentd on every node, and one Elasticsearch. Wait until lines appear in the search.
-      zh-CN: 应用 `logging.yaml`：它在每个节点上运行一个 Fluentd，再运行一个 Elasticsearch。等到搜索结果里出现日志。
-    goal:
-      output:
-        of: kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=declined
-        contains: payment
-    solution:
-      apply: logging.yaml
+      en: The logs command of kubectl reads these files. They are deleted with the pod, and lost with the node.
+      zh-CN: kubectl 的 logs 命令读的就是这些文件。Pod 删除时它们随之删除，节点坏了它们也就丢了。
+  - from: 2
+    same: ask goal solution
     learned:
       en: Fluentd is a DaemonSet because the files are on every node. It adds each pod's name, namespace and labels to the lines.
       zh-CN: 每个节点上都有日志文件，所以 Fluentd 用 DaemonSet 部署。它还会给每行日志加上 Pod 的名字、Namespace 和标签。
-
   - ask:
       en: Delete the pod `payment` with its bin button, or with `kubectl delete pod payment`. Watch its file.
       zh-CN: 点击垃圾桶按钮，或用 `kubectl delete pod payment` 删除 Pod `payment`，留意它的日志文件。
     goal:
-      objects: { kind: pods, name: payment, count: 0 }
+      objects:
+        kind: pods
+        name: payment
+        count: 0
     solution:
       run: kubectl delete pod payment
     learned:
       en: The file is gone, and `kubectl logs payment` now fails.
       zh-CN: 文件没了，`kubectl logs payment` 现在只会报错。
-
-  - ask:
-      en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?
-      zh-CN: '`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的 ticket 编号是多少？'
-    goal:
-      answer: { is: '4711' }
+  - from: 4
+    same: ask goal
     hint:
       en: Type `declined` into the first field under **Search all logs**.
       zh-CN: 在 **搜索全部日志** 下面的第一个输入框里输入 `declined`。
     learned:
       en: Elasticsearch has its own copy. **Run with curl** sends the same query to its HTTP API.
       zh-CN: Elasticsearch 有自己的一份副本。**用 curl 查询** 会把同一个查询发给它的 HTTP API。
-
-  - ask:
+  - from: 5
+    same: goal solution
+    ask:
       en: Click **Stop it** on Elasticsearch, then **Let 30 s pass**. Watch Fluentd's buffers.
       zh-CN: 点击 Elasticsearch 上的 **停止**，再点 **快进 30 秒**，观察 Fluentd 的缓冲区。
-    goal:
-      - objects: { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
-      - ran: { command: sleep }
-    solution:
-      - run: kubectl scale statefulset elasticsearch -n logging --replicas=0
-      - run: sleep 30
-
   - ask:
       en: The shop keeps printing. With this Fluentd’s settings in `logging.yaml`, what happens to its lines if Elasticsearch stays down for hours?
       zh-CN: shop 还在不停地打印。按照 `logging.yaml` 里 Fluentd 的配置，如果 Elasticsearch 连续停机几个小时，这些日志会怎样？
@@ -104,21 +74,18 @@ tasks:
         - run: kubectl scale statefulset elasticsearch -n logging --replicas=1
         - run: sleep 90
       goal:
-        - output: { of: "kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=newest", contains: chatty }
-        - not: { output: { of: "kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=oldest", contains: chatty } }
-
-  - ask:
+        - output:
+            of: kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=newest
+            contains: chatty
+        - not:
+            output:
+              of: kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=oldest
+              contains: chatty
+  - from: 7
+    same: goal solution learned
+    ask:
       en: Click **Start it**, and watch the buffers drain.
       zh-CN: 点击 **启动**，看缓冲区如何清空。
-    goal:
-      - objects: { kind: statefulset, name: elasticsearch, namespace: logging, where: { status.readyReplicas: 1 } }
-      - output: { of: kubectl logs -n logging -l app=fluentd, contains: retry succeeded }
-    solution:
-      run: kubectl scale statefulset elasticsearch -n logging --replicas=1
-    learned:
-      en: The old lines were on the StatefulSet's volume, and the new ones in the buffers.
-      zh-CN: 旧日志保存在 StatefulSet 的卷上，新日志则暂存在缓冲区里。
-
 debrief:
   en: Kubernetes keeps logs only as files on nodes. An agent on each node ships them to a store, so applications just print to stdout.
   zh-CN: Kubernetes 自己只把日志存成节点上的文件。每个节点上的采集程序负责把它们送进存储，应用只需往 stdout 打印。

@@ -1,70 +1,25 @@
-id: data-that-follows
-title:
-  en: Which data follows its pod?
-  zh-CN: 哪些数据能跟着 Pod 走？
-about:
-  en: A local disk, a cloud disk and a shared file system, when their node dies.
-  zh-CN: 节点宕机时，本地磁盘、云盘和共享文件系统各有什么不同。
-cluster:
-  nodes:
-    - { name: node-1, zone: zone-a }
-    - { name: node-2, zone: zone-a }
-    - { name: node-3, zone: zone-b }
-view: storage
-
-files:
-  - include: three-disks.yaml
-  - name: old-ceph.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: old-ceph
-      spec:
-        containers:
-          - name: web
-            image: nginx:1.27
-            volumeMounts:
-              - name: data
-                mountPath: /data
-        volumes:
-          - name: data
-            cephfs:
-              monitors: ['192.0.2.10:6789']
-
+same: id title about cluster view files
 tasks:
-  - ask:
+  - from: 1
+    same: goal solution
+    ask:
       en: Apply `three-disks.yaml`. It starts `cache` on a local disk, `db` on a cloud disk and `photos` on a shared file system. Each pod adds a line to a diary when it starts.
       zh-CN: 应用 `three-disks.yaml`。它会启动三个应用：`cache` 用本地磁盘，`db` 用云盘，`photos` 用共享文件系统。每个 Pod 启动时都会写一行日记。
-    goal:
-      objects: { kind: pods, where: { status.phase: Running }, count: 4 }
-    solution:
-      apply: three-disks.yaml
     learned:
       en: Scroll down, and compare how wide the disks are. One node can use the local disk, one zone the cloud disk, and every node the shared file system, where two pods write to the same diary.
       zh-CN: 向下滚动，比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则所有节点都能用，两个 Pod 写的是同一本日记。
-
-  - ask:
-      en: Power off `node-1` with the switch on its card, and wait until its pods are replaced.
-      zh-CN: 用卡片上的开关关掉 `node-1`，等它上面的 Pod 被替换。
-    hint:
-      en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
-      zh-CN: 也可以在**故障**菜单里关机。Pod 可以容忍节点失联五分钟。
-    goal:
-      objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
-    solution:
-      fault: { type: nodeStop, node: node-1 }
+  - from: 2
+    same: ask hint goal solution
     learned:
-      en: '`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` has a new node, but gets a Multi-Attach error.'
-      zh-CN: '`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 有了新节点，却遇到 Multi-Attach 错误。'
-
+      en: "`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` has a new node, but gets a Multi-Attach error."
+      zh-CN: "`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 有了新节点，却遇到 Multi-Attach 错误。"
   - ask:
       en: Why is the cloud disk still attached to `node-1`?
       zh-CN: 云盘为什么还挂接在 `node-1` 上？
     options:
       - text:
-          en: '`node-2` is in the wrong zone'
-          zh-CN: '`node-2` 所在的可用区不对'
+          en: "`node-2` is in the wrong zone"
+          zh-CN: "`node-2` 所在的可用区不对"
         because:
           en: Both nodes are in `zone-a`. That is why the scheduler chose `node-2` and not `node-3`.
           zh-CN: 两个节点都在 `zone-a`，所以 scheduler 选了 `node-2` 而不是 `node-3`。
@@ -78,43 +33,37 @@ tasks:
     experiment:
       actions:
         - run: kubectl get pods -l app=db -o wide
-        - fault: { type: nodeStart, node: node-1 }
+        - fault:
+            type: nodeStart
+            node: node-1
         - run: sleep 120
       goal:
-        - ran: { command: get pods, output: { matches: 'Terminating .* node-1' } }
-        - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2, status.phase: Running }, every: true }
-
-  - ask:
-      en: 'Remove the old pod without waiting for its kubelet: `kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`'
+        - ran:
+            command: get pods
+            output:
+              matches: Terminating .* node-1
+        - objects:
+            kind: pods
+            selector: app=db
+            where:
+              spec.nodeName: node-2
+              status.phase: Running
+            every: true
+  - from: 3
+    same: goal solution learned
+    ask:
+      en: "Remove the old pod without waiting for its kubelet: `kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`"
       zh-CN: 不等 kubelet 确认，直接删除旧 Pod：`kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`
-    goal:
-      objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 }
-    solution:
-      run: kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force
-    learned:
-      en: A countdown has started. The attach/detach controller gives the node six minutes to unmount the disk, and then detaches it by force.
-      zh-CN: 倒计时开始了。attach/detach 控制器给节点六分钟卸载磁盘，超时就强制解除挂接。
-
-  - ask:
-      en: 'You know that the machine is off, so say so instead of waiting: `kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
+  - from: 4
+    same: goal solution
+    ask:
+      en: "You know that the machine is off, so say so instead of waiting: `kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`"
       zh-CN: 你知道机器已经关了，那就不必等，直接告诉集群：`kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`
-    goal:
-      - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': node.kubernetes.io/out-of-service } }
-      - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2, status.phase: Running } }
-    solution:
-      run: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     learned:
       en: The disk followed its pod to `node-2`, with the old diary on it. The taint alone would have been enough, because it also removes the node’s pods. `cache` must still wait for `node-1`.
       zh-CN: 磁盘带着原来的日记，跟着 Pod 到了 `node-2`。其实只加这个 taint 就够了，它也会清除节点上的 Pod。`cache` 仍然只能等 `node-1` 恢复。
-
-  - ask:
-      en: Older books name Ceph or GlusterFS directly in the pod. Apply `old-ceph.yaml` to see what happens today.
-      zh-CN: 旧教材会在 Pod 里直接写 Ceph 或 GlusterFS。应用 `old-ceph.yaml`，看看现在会怎样。
-    view: flow
-    goal:
-      objects: { kind: pod, name: old-ceph, where: { status.phase: Pending, spec.nodeName: { exists: true } } }
-    solution:
-      apply: old-ceph.yaml
+  - from: 5
+    same: ask view goal solution
     learned:
       en: The API still accepts the field, but the kubelet no longer has the `cephfs`, `rbd` and `glusterfs` plugins. CSI drivers replaced them, so a pod names only a claim, as `photos` does.
       zh-CN: API 仍然接受这个字段，但 kubelet 里已经没有 `cephfs`、`rbd` 和 `glusterfs` 插件了。它们已被 CSI 驱动取代，Pod 只需像 `photos` 那样写出 claim 的名字。

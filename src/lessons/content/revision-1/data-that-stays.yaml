@@ -1,14 +1,4 @@
-id: data-that-stays
-title:
-  en: Persistent data
-  zh-CN: 留得住的数据
-about:
-  en: Why a database can lose its pod and keep its data.
-  zh-CN: 为什么数据库的 Pod 没了，数据还在。
-cluster:
-  nodes: 3
-view: storage
-
+same: id title about cluster view
 files:
   - name: diary.yaml
     text: |
@@ -41,7 +31,6 @@ files:
               resources:
                 requests:
                   storage: 1Gi
-
 tasks:
   - ask:
       en: This StatefulSet’s pod adds a line to its diary whenever it starts. Apply `diary.yaml`, and watch where the volume comes from.
@@ -55,9 +44,8 @@ tasks:
     learned:
       en: With this StorageClass, the PersistentVolumeClaim waited until the scheduler had chosen a node. Only then was a volume provisioned, attached to that node and mounted in the pod.
       zh-CN: 按照这个 StorageClass 的设置，PVC 先等 scheduler 选好节点，之后才创建卷，挂接到该节点，再为 Pod 挂载。
-
   - ask:
-      en: 'Delete the pod: `kubectl delete pod diary-0`. Is its line lost?'
+      en: "Delete the pod: `kubectl delete pod diary-0`. Is its line lost?"
       zh-CN: 删除这个 Pod：`kubectl delete pod diary-0`。它写的那一行会丢吗？
     goal:
       output:
@@ -66,22 +54,20 @@ tasks:
     solution:
       run: kubectl delete pod diary-0
     learned:
-      en: 'There are two lines now: `kubectl logs diary-0`. A StatefulSet recreates its pod with the same name, so it gets the same claim and volume.'
+      en: "There are two lines now: `kubectl logs diary-0`. A StatefulSet recreates its pod with the same name, so it gets the same claim and volume."
       zh-CN: 现在有两行了：`kubectl logs diary-0`。StatefulSet 的 Pod 会以原来的名字回来，并找到属于这个名字的卷。
-
   - ask:
-      en: 'Now delete the whole workload: `kubectl delete statefulset diary`'
+      en: "Now delete the whole workload: `kubectl delete statefulset diary`"
       zh-CN: 现在删除整个工作负载：`kubectl delete statefulset diary`
     goal:
       output:
         of: kubectl get statefulsets,pods -o name
-        equals: ''
+        equals: ""
     solution:
       run: kubectl delete statefulset diary
     learned:
-      en: 'Nothing is running any more, but look: `kubectl get pvc,pv`. The claim is still Bound, and its volume still holds the diary.'
+      en: "Nothing is running any more, but look: `kubectl get pvc,pv`. The claim is still Bound, and its volume still holds the diary."
       zh-CN: 已经没有东西在运行了，不过看看：`kubectl get pvc,pv`。PVC 仍然是 Bound，日记还在卷里。
-
   - ask:
       en: Why does Kubernetes keep the claim and its volume?
       zh-CN: Kubernetes 为什么保留 PVC 和卷？
@@ -103,5 +89,11 @@ tasks:
       actions:
         apply: diary.yaml
       goal:
-        - objects: { kind: statefulset, name: diary, where: { spec.persistentVolumeClaimRetentionPolicy.whenDeleted: Retain } }
-        - output: { of: kubectl logs diary-0, matches: '^(diary-0 was here\n?){3}$' }
+        - objects:
+            kind: statefulset
+            name: diary
+            where:
+              spec.persistentVolumeClaimRetentionPolicy.whenDeleted: Retain
+        - output:
+            of: kubectl logs diary-0
+            matches: ^(diary-0 was here\n?){3}$

@@ -1,16 +1,7 @@
-id: federation
-title:
-  en: One application, three clusters
-  zh-CN: 一个应用，三个集群
+same: id title cluster view setup
 about:
   en: Spread an application over clusters in three zones, and keep it whole when one of them is lost.
   zh-CN: 把应用分发到三个可用区的集群，并在其中一个失联时保住全部副本。
-cluster:
-  nodes: 2
-  options:
-    federation.members: '3'
-view: apps
-
 files:
   - name: policy.yaml
     text: |
@@ -32,11 +23,6 @@ files:
                   weight: 2
                 - targetCluster: {clusterNames: [member2, member3]}
                   weight: 1
-
-setup:
-  - run: kubectl create deployment web --image=nginx:1.27 --replicas=8
-  - run: kubectl expose deployment web --port=80
-
 tasks:
   - ask:
       en: The host stores Deployment `web` with eight replicas, but no pod runs anywhere. Apply `policy.yaml` to say where they go.
@@ -47,76 +33,32 @@ tasks:
     goal:
       output:
         of: kubectl --context karmada get deployment web -o 'jsonpath={.status.readyReplicas}'
-        equals: '8'
+        equals: "8"
     solution:
       apply: policy.yaml
     learned:
       en: The policy selects the template, the ResourceBinding records each cluster’s share, and a Work carries that share to the member.
       zh-CN: 策略选中模板，ResourceBinding 记录每个集群的份额，再由 Work 把份额带到成员集群。
-
-  - ask:
+  - from: 2
+    same: goal learned
+    ask:
       en: Each member is a whole cluster. Click **member2** to enter it, or run `kubectl --context member2 get pods`. How many pods of `web` run there?
       zh-CN: 每个成员都是一个完整的集群。点击 **member2** 进入，或执行 `kubectl --context member2 get pods`。那里运行着几个 `web` 的 Pod？
-    goal:
-      answer: {from: "kubectl --context member2 get deployment web -o 'jsonpath={.spec.replicas}'"}
-    learned:
-      en: The member has an ordinary Deployment, and its own scheduler chose the nodes. Karmada only chooses clusters.
-      zh-CN: 成员里只是一个普通的 Deployment，节点由它自己的调度器选择。Karmada 只负责选集群。
-
-  - ask:
+  - from: 3
+    same: goal solution
+    ask:
       en: Under **All clusters**, press **Send visitors to web**. They come through a load balancer in front of all three members.
       zh-CN: 在**全部集群**中点击**向 web 发送访客**。访客经过三个成员前面的同一个负载均衡器。
-    goal:
-      traffic: {service: web}
-    solution:
-      visitors: {service: web, rate: 2}
-
-  - ask:
-      en: A whole zone can fail. Press **Cut off** on member1, and watch until Karmada has noticed.
-      zh-CN: 整个可用区都可能出故障。点击 member1 上的**断开**，观察到 Karmada 发现为止。
-    goal:
-      output:
-        of: kubectl --context karmada get cluster member1 --no-headers
-        contains: 'False'
-    solution:
-      fault: {type: clusterCut, member: member1}
+  - from: 4
+    same: ask goal solution
     learned:
       en: The load balancer avoids member1 within seconds. But half of the replicas are out of reach, and by default Karmada leaves them there.
       zh-CN: 负载均衡器几秒内就绕开了 member1。但一半副本已无法访问，而 Karmada 默认不会迁走它们。
-
-  - ask:
-      en: Switch **Failover** on, so that all eight replicas run in the clusters that are left.
-      zh-CN: 打开**故障转移**，让八个副本全部运行在剩下的集群里。
+  - from: 5
+    same: ask goal solution learned
     hint:
       en: The switch is at the top of the host. member1 must still be cut off.
       zh-CN: 开关在主控面的右上方。member1 必须仍处于断开状态。
-    goal:
-      - output:
-          of: kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].name}'
-          equals: member2 member3
-      - output:
-          of: kubectl --context karmada get deployment web -o 'jsonpath={.status.readyReplicas}'
-          equals: '8'
-    solution:
-      run: kubectl apply -f failover.yaml --context karmada
-      files:
-        - name: failover.yaml
-          text: |
-            apiVersion: policy.karmada.io/v1alpha1
-            kind: ClusterTaintPolicy
-            metadata:
-              name: failover
-            spec:
-              addOnConditions:
-                - { conditionType: Ready, operator: NotIn, statusValues: ["True"] }
-              removeOnConditions:
-                - { conditionType: Ready, operator: In, statusValues: ["True"] }
-              taints:
-                - { key: cluster.karmada.io/not-ready, effect: NoExecute }
-    learned:
-      en: The switch applies a ClusterTaintPolicy. Its NoExecute taint evicts the workload from a cluster, as a node’s taint evicts pods. Real Karmada also needs two flags to allow that.
-      zh-CN: 这个开关应用了一条 ClusterTaintPolicy。它的 NoExecute 污点把工作负载逐出集群，就像节点污点驱逐 Pod 一样。真实的 Karmada 还需要开启两个参数才会这样做。
-
   - ask:
       en: member1 still shows four pods. Why?
       zh-CN: member1 里仍然有四个 Pod。为什么？
@@ -137,12 +79,18 @@ tasks:
     experiment:
       actions:
         - run: kubectl --context karmada get works -n karmada-es-member1 -o 'jsonpath={.items[*].metadata.deletionTimestamp}'
-        - fault: { type: clusterRestore, member: member1 }
+        - fault:
+            type: clusterRestore
+            member: member1
         - run: sleep 60
       goal:
-        - ran: { command: get works, output: { matches: '^\d{4}-' } }
-        - output: { of: kubectl --context member1 get pods -o name, equals: '' }
-
+        - ran:
+            command: get works
+            output:
+              matches: ^\d{4}-
+        - output:
+            of: kubectl --context member1 get pods -o name
+            equals: ""
 debrief:
   en: A federation does for clusters what a cluster does for nodes. Failover is off by default, because a cluster that looks dead may still be running your application.
   zh-CN: 联邦之于集群，正如集群之于节点。故障转移默认关闭，因为看似宕机的集群可能仍在运行你的应用。

@@ -1,40 +1,10 @@
-id: high-availability
-title:
-  en: High availability
-  zh-CN: 高可用
-about:
-  en: Three control-plane machines, their leaders, and what happens when one or two fail.
-  zh-CN: 三台控制平面机器、它们的 leader，以及坏掉一台或两台时会发生什么。
-cluster:
-  controlPlanes: 3
-view: flow
-
-setup:
-  - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
-  - run: kubectl expose deployment web --port=80
-  - visitors: { service: web, rate: 10 }
-
+same: id title about cluster view setup
 tasks:
-  - ask:
+  - from: 1
+    same: hint goal solution learned
+    ask:
       en: Each machine runs a scheduler, but only the one with the star works. Select the scheduler on **cp-1** and click **Cut off from the API server**. Watch its Lease.
       zh-CN: 每台机器上都有 scheduler，但只有带星号的那个在工作。选中 **cp-1** 上的 scheduler，切断它与 API server 的连接，留意它的 Lease。
-    hint:
-      en: Or use “Faults”, then “Cut a link”, and choose the link to kube-scheduler/cp-1.
-      zh-CN: 也可以打开“故障”菜单，切断通向 kube-scheduler/cp-1 的连接。
-    goal:
-      objects:
-        kind: lease
-        namespace: kube-system
-        name: kube-scheduler
-        where:
-          spec.holderIdentity: { matches: '^cp-[23]_' }
-    solution:
-      - fault: { type: link, a: kube-apiserver, b: kube-scheduler/cp-1, cut: true }
-      - run: sleep 20
-    learned:
-      en: The leader could not renew its Lease and stopped itself. A few seconds later the Lease expired, and a standby took it.
-      zh-CN: leader 无法为 Lease 续约，便自行停止。几秒后 Lease 过期，由待命的实例接手。
-
   - ask:
       en: The old leader was healthy. Why did it stop itself?
       zh-CN: 原来的 leader 本身没有坏，为什么要自行停止？
@@ -55,63 +25,81 @@ tasks:
           zh-CN: 两个 scheduler 可能把同一块空闲资源分给不同的 Pod，所以 leader 会赶在 Lease 过期之前退出。
     experiment:
       actions:
-        - fault: { type: linkRestore, a: kube-apiserver, b: kube-scheduler/cp-1 }
-        - fault: { type: componentStop, component: kube-scheduler/cp-2 }
-        - fault: { type: componentStop, component: kube-scheduler/cp-3 }
+        - fault:
+            type: linkRestore
+            a: kube-apiserver
+            b: kube-scheduler/cp-1
+        - fault:
+            type: componentStop
+            component: kube-scheduler/cp-2
+        - fault:
+            type: componentStop
+            component: kube-scheduler/cp-3
         - run: sleep 30
         - run: kubectl get lease kube-scheduler -n kube-system -o 'jsonpath={.spec.holderIdentity} {.spec.leaseTransitions}'
-        - fault: { type: link, a: kube-apiserver, b: kube-scheduler/cp-1, cut: true }
+        - fault:
+            type: link
+            a: kube-apiserver
+            b: kube-scheduler/cp-1
+            cut: true
         - run: sleep 20
-        - fault: { type: linkRestore, a: kube-apiserver, b: kube-scheduler/cp-1 }
+        - fault:
+            type: linkRestore
+            a: kube-apiserver
+            b: kube-scheduler/cp-1
         - run: sleep 30
-      # No other scheduler runs, so a further transition means that cp-1 stopped by itself and came back as a new candidate.
       goal:
-        - ran: { command: get lease, output: { matches: '^cp-1_\w+ 2$' } }
-        - objects: { kind: lease, namespace: kube-system, name: kube-scheduler, where: { spec.leaseTransitions: 3 } }
-
+        - ran:
+            command: get lease
+            output:
+              matches: ^cp-1_\w+ 2$
+        - objects:
+            kind: lease
+            namespace: kube-system
+            name: kube-scheduler
+            where:
+              spec.leaseTransitions: 3
   - ask:
       en: Now lose a whole machine. Click the power switch of **cp-1**.
       zh-CN: 现在让一整台机器出故障：点击 **cp-1** 的电源开关。
     goal:
-      - fault: { type: componentStop, component: control-plane/cp-1 }
+      - fault:
+          type: componentStop
+          component: control-plane/cp-1
       - objects:
           kind: lease
           namespace: kube-system
           name: kube-controller-manager
           where:
-            spec.holderIdentity: { matches: '^cp-[23]_' }
+            spec.holderIdentity:
+              matches: ^cp-[23]_
     solution:
-      - fault: { type: componentStop, component: control-plane/cp-1 }
+      - fault:
+          type: componentStop
+          component: control-plane/cp-1
       - run: sleep 30
     learned:
       en: The load balancer moved cp-1’s clients to the other API servers, and a standby controller manager took over.
       zh-CN: 负载均衡器把 cp-1 的客户端转到了其他 API server，待命的 controller manager 也接替了工作。
-
   - ask:
-      en: 'Does the cluster still work? Try `kubectl scale deployment web --replicas=4`'
-      zh-CN: '集群还能工作吗？试试 `kubectl scale deployment web --replicas=4`'
+      en: Does the cluster still work? Try `kubectl scale deployment web --replicas=4`
+      zh-CN: 集群还能工作吗？试试 `kubectl scale deployment web --replicas=4`
     goal:
-      objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
+      objects:
+        kind: deployment
+        name: web
+        where:
+          status.readyReplicas: 4
     solution:
       run: kubectl scale deployment web --replicas=4
     learned:
       en: Two etcd members of three are a quorum, so every write was stored.
       zh-CN: 三个 etcd 成员中有两个就构成法定人数（quorum），所以每次写入都成功了。
-
-  - ask:
-      en: 'Power off **cp-2** as well. Then try `kubectl scale deployment web --replicas=5`'
-      zh-CN: '把 **cp-2** 也关掉，再试试 `kubectl scale deployment web --replicas=5`'
-    goal:
-      - fault: { type: componentStop, component: control-plane/cp-2 }
-      - ran: { command: scale, exitCode: 1 }
-    solution:
-      - fault: { type: componentStop, component: control-plane/cp-2 }
-      - run: sleep 30
-      - run: kubectl scale deployment web --replicas=5
-    learned:
-      en: cp-3 still runs every component, but one etcd member is no quorum. It cannot tell whether the other two are dead or carrying on without it.
-      zh-CN: cp-3 上的组件都还在运行，但一个 etcd 成员构不成法定人数。它无从判断另外两个是停了，还是撇下它继续在工作。
-
+  - from: 4
+    same: goal solution learned
+    ask:
+      en: Power off **cp-2** as well. Then try `kubectl scale deployment web --replicas=5`
+      zh-CN: 把 **cp-2** 也关掉，再试试 `kubectl scale deployment web --replicas=5`
   - ask:
       en: Visitors have been using `web` all along. What happens to their requests now?
       zh-CN: 一直有访客在访问 `web`。他们的请求现在怎么样了？
@@ -135,23 +123,19 @@ tasks:
         - run: kubectl scale deployment web --replicas=6
         - run: sleep 60
       goal:
-        - ran: { command: scale, exitCode: 1 }
-        - traffic: { service: web, failed: { max: 0 }, seconds: 120 }
-
-  - ask:
-      en: 'Power one machine on again, and repeat `kubectl scale deployment web --replicas=5`'
-      zh-CN: '重新开启一台机器，再执行一次 `kubectl scale deployment web --replicas=5`'
-    view: flow
-    goal:
-      objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
-    solution:
-      - fault: { type: componentStart, component: control-plane/cp-2 }
-      - run: sleep 40
-      - run: kubectl scale deployment web --replicas=5
-    learned:
-      en: With a quorum, etcd accepted writes again and new leaders took the Leases. Nothing that had been stored was lost.
-      zh-CN: 有了法定人数，etcd 恢复写入，新的 leader 接过了 Lease。已经写入的数据一条也没丢。
-
+        - ran:
+            command: scale
+            exitCode: 1
+        - traffic:
+            service: web
+            failed:
+              max: 0
+            seconds: 120
+  - from: 6
+    same: view goal solution learned
+    ask:
+      en: Power one machine on again, and repeat `kubectl scale deployment web --replicas=5`
+      zh-CN: 重新开启一台机器，再执行一次 `kubectl scale deployment web --replicas=5`
 debrief:
   en: All API servers work at once, behind a load balancer. Controller managers and schedulers each elect one leader through a Lease, and the others stand by. etcd needs a majority, so three machines survive the loss of one.
   zh-CN: 多个 API server 在负载均衡器后面同时工作；controller manager 和 scheduler 各自通过 Lease 选出一个 leader，其余的待命；etcd 需要多数成员，所以三台机器可以坏掉一台。

@@ -1,14 +1,4 @@
-id: kube-proxy-modes
-title:
-  en: The kube-proxy modes
-  zh-CN: kube-proxy 的几种模式
-about:
-  en: See how iptables, IPVS and nftables spread the same traffic over the same pods.
-  zh-CN: 看看 iptables、IPVS 和 nftables 如何把同样的流量分给同一组 Pod。
-cluster:
-  nodes: 3
-view: {name: network, section: kube-proxy}
-
+same: id title about cluster view setup
 files:
   - name: shop.yaml
     text: |
@@ -51,53 +41,25 @@ files:
           apiVersion: kubeproxy.config.k8s.io/v1alpha1
           kind: KubeProxyConfiguration
           mode: iptables
-
-setup:
-  - apply: shop.yaml
-
 tasks:
-  - ask:
-      en: Four pods stand behind the Service. Press **Send visitors** on its card, and watch the share of requests that each pod gets.
-      zh-CN: Service 后面有四个 Pod。点击它卡片上的**发送访客流量**，观察每个 Pod 分到的请求比例。
-    goal:
-      traffic: {service: shop}
-    solution:
-      visitors: {service: shop, rate: 10}
+  - from: 1
+    same: ask goal solution
     learned:
       en: kube-proxy has written iptables rules on every node. They pick a pod at random for each connection, so the shares are only roughly equal.
       zh-CN: kube-proxy 在每个节点上写好了 iptables 规则。每个连接都随机挑选一个 Pod，所以各自的比例只是大致相等。
-
-  - ask:
-      en: 'In `kube-proxy.yaml`, set the mode to `ipvs` and apply it. kube-proxy reads its mode only at start: `kubectl -n kube-system rollout restart daemonset/kube-proxy`'
+  - from: 2
+    same: goal solution
+    ask:
+      en: "In `kube-proxy.yaml`, set the mode to `ipvs` and apply it. kube-proxy reads its mode only at start: `kubectl -n kube-system rollout restart daemonset/kube-proxy`"
       zh-CN: 在 `kube-proxy.yaml` 中把 mode 改为 `ipvs` 并应用。kube-proxy 只在启动时读取模式，所以要重启：`kubectl -n kube-system rollout restart daemonset/kube-proxy`
-    goal:
-      - output: {of: ssh node-1 sudo ipvsadm -Ln, contains: ':80 rr'}
-      - output: {of: ssh node-2 sudo ipvsadm -Ln, contains: ':80 rr'}
-      - output: {of: ssh node-3 sudo ipvsadm -Ln, contains: ':80 rr'}
-    solution:
-      - apply: kube-proxy.yaml
-        replace: [{from: 'mode: iptables', to: 'mode: ipvs'}]
-      - run: kubectl -n kube-system rollout restart daemonset/kube-proxy
     learned:
-      en: 'IPVS takes the pods in turn, so each gets a quarter: `ssh node-1 sudo ipvsadm -Ln`. In the Apps view, **Compare two futures** plays both modes side by side. This mode is deprecated since 1.35, in favour of nftables.'
+      en: "IPVS takes the pods in turn, so each gets a quarter: `ssh node-1 sudo ipvsadm -Ln`. In the Apps view, **Compare two futures** plays both modes side by side. This mode is deprecated since 1.35, in favour of nftables."
       zh-CN: IPVS 轮流选择 Pod，所以各分到四分之一：`ssh node-1 sudo ipvsadm -Ln`。应用视图中的**对比两种未来**可以并排播放两种模式。IPVS 模式从 1.35 起已弃用，由 nftables 接替。
-
-  - ask:
-      en: Now switch to `nftables` in the same way, and watch the shares again.
-      zh-CN: 再用同样的方法切换到 `nftables`，观察比例的变化。
+  - from: 3
+    same: ask goal solution learned
     hint:
-      en: 'Change the mode, apply the file, and then run `kubectl -n kube-system rollout restart daemonset/kube-proxy`.'
+      en: Change the mode, apply the file, and then run `kubectl -n kube-system rollout restart daemonset/kube-proxy`.
       zh-CN: 修改 mode，应用文件，然后执行 `kubectl -n kube-system rollout restart daemonset/kube-proxy`。
-    goal:
-      output: {of: ssh node-1 sudo nft list ruleset, contains: numgen random}
-    solution:
-      - apply: kube-proxy.yaml
-        replace: [{from: 'mode: ipvs', to: 'mode: nftables'}]
-      - run: kubectl -n kube-system rollout restart daemonset/kube-proxy
-    learned:
-      en: nftables picks at random, like iptables. It finds a Service in a map instead of trying rule after rule, which matters with thousands of Services.
-      zh-CN: nftables 和 iptables 一样随机选择。不同的是它通过映射表查找 Service，而不是逐条尝试规则，Service 成千上万时差别很大。
-
   - ask:
       en: kube-proxy was restarted twice on every node. While it was not running, requests were still answered. Why?
       zh-CN: 每个节点上的 kube-proxy 都重启了两次。它不在运行的时候，请求照样得到响应。为什么？
@@ -120,5 +82,12 @@ tasks:
         - run: kubectl delete daemonset kube-proxy -n kube-system
         - run: sleep 30
       goal:
-        - objects: { kind: pods, namespace: kube-system, selector: k8s-app=kube-proxy, count: 0 }
-        - traffic: { service: shop, failed: { max: 0 } }
+        - objects:
+            kind: pods
+            namespace: kube-system
+            selector: k8s-app=kube-proxy
+            count: 0
+        - traffic:
+            service: shop
+            failed:
+              max: 0

@@ -1,16 +1,7 @@
-id: labels-and-selectors
-title:
-  en: Labels and selectors
-  zh-CN: 标签与选择算符
+same: id title cluster view setup
 about:
   en: A controller counts the pods that match its selector, whoever created them.
   zh-CN: 控制器只数符合它的选择算符的 Pod，不管是谁创建的。
-cluster:
-  nodes: 2
-view:
-  name: apps
-  section: labels
-
 files:
   - name: pods.yaml
     text: |
@@ -78,12 +69,10 @@ files:
             containers:
               - name: nginx
                 image: nginx:1.27
-
-setup:
-  - apply: pods.yaml
-
 tasks:
-  - ask:
+  - from: 1
+    same: solution learned
+    ask:
       en: 'Three pods have labels: `kubectl get pods --show-labels`. Select some by a set of values: `kubectl get pods -l "track in (stable,canary)"`'
       zh-CN: 三个 Pod 都带着标签：`kubectl get pods --show-labels`。用一组取值来选出其中几个：`kubectl get pods -l "track in (stable,canary)"`
     goal:
@@ -91,64 +80,26 @@ tasks:
         command: track in
         output:
           contains: canary
-    solution:
-      run: kubectl get pods -l "track in (stable,canary)"
-    learned:
-      en: A selector tests labels for equality, as in `track=stable`, or against a set, with `in`, `notin` or a bare key.
-      zh-CN: 选择算符可以判断相等，如 `track=stable`；也可以按集合判断，用 `in`、`notin` 或者只写键名。
-
-  - ask:
-      en: '`replicaset.yaml` wants three pods with that selector. Apply it, and count how many pods it creates.'
-      zh-CN: '`replicaset.yaml` 用这个选择算符要求三个 Pod。应用它，数一数它新建了几个 Pod。'
-    goal:
-      objects:
-        kind: replicaset
-        name: shop
-        where:
-          status.readyReplicas: 3
-    solution:
-      apply: replicaset.yaml
+  - from: 2
+    same: goal solution
+    ask:
+      en: "`replicaset.yaml` wants three pods with that selector. Apply it, and count how many pods it creates."
+      zh-CN: "`replicaset.yaml` 用这个选择算符要求三个 Pod。应用它，数一数它新建了几个 Pod。"
     learned:
       en: Only one. It adopted `stable` and `canary`, because they match and had no owner.
       zh-CN: 只有一个。`stable` 和 `canary` 符合选择算符，又没有属主，所以被它接管了。
-
-  - ask:
-      en: 'Take a pod out of the set without deleting it: `kubectl label pod canary track=debug --overwrite`'
-      zh-CN: 不删除 Pod，把它移出这个集合：`kubectl label pod canary track=debug --overwrite`
-    goal:
-      - objects:
-          kind: pod
-          name: canary
-          where:
-            metadata.ownerReferences:
-              exists: false
-      - objects:
-          kind: pods
-          selector: track in (stable,canary)
-          count: 3
-          where:
-            status.conditions[type=Ready].status: 'True'
-    solution:
-      run: kubectl label pod canary track=debug --overwrite
-    learned:
-      en: The ReplicaSet released it and created a replacement. The old pod still runs, so you can examine it in peace.
-      zh-CN: ReplicaSet 放开了它，并补建了一个。旧的 Pod 还在运行，你可以慢慢检查它。
-
-  - ask:
+  - from: 3
+    same: ask goal solution learned
+  - from: 5
+    same: goal
+    ask:
       en: Older texts use a ReplicationController for the same job. Apply `controller.yaml`, and compare its `selector`.
       zh-CN: 较早的教材用 ReplicationController 做同样的事。应用 `controller.yaml`，比较一下它的 `selector`。
-    goal:
-      objects:
-        kind: replicationcontroller
-        name: blog
-        where:
-          status.readyReplicas: 2
     solution:
       apply: controller.yaml
     learned:
       en: It keeps a count in the same way. Today you write a Deployment, which manages ReplicaSets for you.
       zh-CN: 它同样负责维持数量。如今通常写 Deployment，由它替你管理 ReplicaSet。
-
   - ask:
       en: Could a ReplicationController select `track in (stable,canary)`?
       zh-CN: ReplicationController 能使用 `track in (stable,canary)` 这样的选择算符吗？
@@ -169,6 +120,18 @@ tasks:
     experiment:
       actions:
         apply: controller.yaml
-        replace: [{ from: 'name: blog', to: 'name: both' }, { from: "selector:\n    app: blog", to: "selector:\n    track: [stable, canary]" }]
+        replace:
+          - from: "name: blog"
+            to: "name: both"
+          - from: |-
+              selector:
+                  app: blog
+            to: |-
+              selector:
+                  track: [stable, canary]
       goal:
-        ran: { command: apply, output: { matches: 'selector.* of type string' }, exitCode: 1 }
+        ran:
+          command: apply
+          output:
+            matches: selector.* of type string
+          exitCode: 1

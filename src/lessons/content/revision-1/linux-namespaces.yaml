@@ -1,56 +1,25 @@
-id: linux-namespaces
-title:
-  en: Linux namespaces
-  zh-CN: Linux 命名空间
-about:
-  en: A container is an ordinary process with its own view of the machine. Enter that view, then make one yourself.
-  zh-CN: 容器只是一个普通进程，但它看到的机器与众不同。先进入它的视角，再亲手创建一个。
-cluster:
-  nodes: 1
-view: node
-
-setup:
-  - run: kubectl run web --image=nginx:1.27
-  - run: kubectl wait pod web --for=condition=Ready --timeout=120s
-
+same: id title about cluster view setup
 tasks:
-  - ask:
-      en: 'Pod web runs nginx, which is PID 1 inside its container. Which PID does the node give it? Ask the node: `ssh node-1 pgrep -o nginx`'
-      zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。节点给它的 PID 是多少？问问节点：`ssh node-1 pgrep -o nginx`
-    goal:
-      answer:
-        from: ssh node-1 pgrep -o nginx
+  - from: 1
+    same: ask goal
     learned:
       en: One process has two numbers. Its pid namespace hides the node's other processes and counts from 1 again.
       zh-CN: 同一个进程有两个编号。pid 命名空间隐藏了节点上的其他进程，并从 1 重新编号。
-
-  - ask:
-      en: 'Log in with `ssh node-1` and list the network namespaces: `lsns -t net`. Then run a command in the one of nginx: `nsenter -t $(pgrep -o nginx) -n ip addr`'
+  - from: 3
+    same: goal solution
+    ask:
+      en: "Log in with `ssh node-1` and list the network namespaces: `lsns -t net`. Then run a command in the one of nginx: `nsenter -t $(pgrep -o nginx) -n ip addr`"
       zh-CN: 用 `ssh node-1` 登录，列出网络命名空间：`lsns -t net`。然后在 nginx 的网络命名空间里运行命令：`nsenter -t $(pgrep -o nginx) -n ip addr`
-    goal:
-      ran:
-        command: nsenter .*(-n|--net).* ip a
-    solution:
-      run: ssh node-1 'nsenter -t $(pgrep -o nginx) -n ip addr'
     learned:
       en: You saw the pod's eth0 and IP address without kubectl. The exec command of kubectl works the same way, and enters all of the container's namespaces.
       zh-CN: 不用 kubectl，你也看到了 Pod 的 eth0 和 IP 地址。kubectl 的 exec 命令原理相同，只是它会进入容器的全部命名空间。
-
-  - ask:
-      en: 'Now give a process a network namespace of its own. On the node, run `unshare -fn sleep 3600 &`, then `lsns -t net` again.'
+  - from: 6
+    same: goal solution learned
+    ask:
+      en: Now give a process a network namespace of its own. On the node, run `unshare -fn sleep 3600 &`, then `lsns -t net` again.
       zh-CN: 现在让一个进程拥有自己的网络命名空间。在节点上运行 `unshare -fn sleep 3600 &`，再运行一次 `lsns -t net`。
-    goal:
-      output:
-        of: ssh node-1 lsns -t net
-        matches: unshare|sleep
-    solution:
-      run: ssh node-1 'unshare -fn sleep 3600 &'
-    learned:
-      en: That is the first step of making a container. The namespace lasts as long as a process is in it.
-      zh-CN: 这就是创建容器的第一步。只要还有进程在里面，命名空间就一直存在。
-
   - ask:
-      en: 'Look inside it: `nsenter -t $(pgrep unshare) -n ip addr`. Why does it have no eth0, when the pod has one?'
+      en: "Look inside it: `nsenter -t $(pgrep unshare) -n ip addr`. Why does it have no eth0, when the pod has one?"
       zh-CN: 进去看看：`nsenter -t $(pgrep unshare) -n ip addr`。Pod 有 eth0，它为什么没有？
     options:
       - text:
@@ -76,6 +45,12 @@ tasks:
       actions:
         run: kubectl run sleeper --image=busybox:1.36 -- sleep 3600
       goal:
-        - output: { of: kubectl exec sleeper -- ip addr, contains: eth0 }
-        - output: { of: ssh node-1 'nsenter -t $(pgrep unshare) -n ip link', matches: '^1: lo:.*\n.*loopback.*$' }
-        - output: { of: ssh node-1 'test "$(nsenter -t $(pgrep unshare) -n uname -r)" = "$(uname -r)"', exitCode: 0 }
+        - output:
+            of: kubectl exec sleeper -- ip addr
+            contains: eth0
+        - output:
+            of: ssh node-1 'nsenter -t $(pgrep unshare) -n ip link'
+            matches: "^1: lo:.*\\n.*loopback.*$"
+        - output:
+            of: ssh node-1 'test "$(nsenter -t $(pgrep unshare) -n uname -r)" = "$(uname -r)"'
+            exitCode: 0

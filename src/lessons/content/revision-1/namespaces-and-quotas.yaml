@@ -1,14 +1,4 @@
-id: namespaces-and-quotas
-title:
-  en: Namespaces, quotas and LimitRange
-  zh-CN: 命名空间、配额与 LimitRange
-about:
-  en: Give a team its own names, permissions and share of the cluster.
-  zh-CN: 让一个团队拥有自己的名字、权限和一份集群资源。
-cluster:
-  nodes: 2
-view: apps
-
+same: id title about cluster view setup
 files:
   - name: quota.yaml
     text: |
@@ -32,30 +22,14 @@ files:
           - type: Container
             defaultRequest: {cpu: 250m}
             max: {cpu: 500m}
-
-setup:
-  - run: kubectl create deployment web --image=nginx:1.27
-
 tasks:
+  - from: 1
+    same: goal solution learned
+    ask:
+      en: "The name `web` is taken in the namespace `default`. Use it again in another: `kubectl create namespace team`, then `kubectl create deployment web -n team --image=nginx:1.27`"
+      zh-CN: "`web` 这个名字在 `default` 命名空间里已被占用。换个命名空间再用一次：`kubectl create namespace team`，然后 `kubectl create deployment web -n team --image=nginx:1.27`"
   - ask:
-      en: 'The name `web` is taken in the namespace `default`. Use it again in another: `kubectl create namespace team`, then `kubectl create deployment web -n team --image=nginx:1.27`'
-      zh-CN: '`web` 这个名字在 `default` 命名空间里已被占用。换个命名空间再用一次：`kubectl create namespace team`，然后 `kubectl create deployment web -n team --image=nginx:1.27`'
-    goal:
-      objects:
-        kind: deployment
-        name: web
-        namespace: team
-        where:
-          status.readyReplicas: 1
-    solution:
-      - run: kubectl create namespace team
-      - run: kubectl create deployment web -n team --image=nginx:1.27
-    learned:
-      en: A name only has to be unique within its namespace. The pods of both still share the same nodes.
-      zh-CN: 名字只需要在命名空间内唯一。两边的 Pod 仍然共用同一批节点。
-
-  - ask:
-      en: 'Let the user mei work in `team`: `kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`'
+      en: "Let the user mei work in `team`: `kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`"
       zh-CN: 允许用户 mei 在 `team` 里工作：`kubectl create rolebinding mei -n team --clusterrole=edit --user=mei`
     goal:
       output:
@@ -66,24 +40,14 @@ tasks:
     learned:
       en: Her permissions end at the namespace. Compare `kubectl get pods -n team --as=mei` with `kubectl get pods --as=mei`.
       zh-CN: 她的权限只限于这个命名空间。比较一下 `kubectl get pods -n team --as=mei` 和 `kubectl get pods --as=mei`。
-
-  - ask:
-      en: 'Give the team one CPU: apply `quota.yaml`. Then ask for more pods: `kubectl scale deployment web -n team --replicas=7`'
+  - from: 3
+    same: goal solution
+    ask:
+      en: "Give the team one CPU: apply `quota.yaml`. Then ask for more pods: `kubectl scale deployment web -n team --replicas=7`"
       zh-CN: 给这个团队一个 CPU：应用 `quota.yaml`。然后要求更多的 Pod：`kubectl scale deployment web -n team --replicas=7`
-    goal:
-      objects:
-        kind: deployment
-        name: web
-        namespace: team
-        where:
-          status.conditions[type=ReplicaFailure].status: 'True'
-    solution:
-      - apply: quota.yaml
-      - run: kubectl scale deployment web -n team --replicas=7
     learned:
       en: Every new pod is refused. A quota on CPU requests admits only pods that say how much they request.
       zh-CN: 新的 Pod 全被拒绝了。有了 CPU 请求的配额，只有写明请求量的 Pod 才会被准入。
-
   - ask:
       en: A LimitRange fills in missing requests. Apply `defaults.yaml`, and wait for the ReplicaSet to try again.
       zh-CN: LimitRange 可以补上缺少的请求量。应用 `defaults.yaml`，等 ReplicaSet 再次尝试。
@@ -93,7 +57,7 @@ tasks:
         namespace: team
         count: 4
         where:
-          status.conditions[type=Ready].status: 'True'
+          status.conditions[type=Ready].status: "True"
           spec.containers[0].resources.requests.cpu: 250m
     solution:
       apply: defaults.yaml

@@ -1,12 +1,7 @@
-id: network-policy
-title:
-  en: NetworkPolicy
-  zh-CN: NetworkPolicy
+same: id title view setup
 about:
   en: Close a pod to everyone, then let chosen clients in.
   zh-CN: 先让 Pod 拒绝所有入站连接，再放行指定的客户端。
-view: {name: network, section: overview}
-
 files:
   - name: deny.yaml
     text: |
@@ -85,28 +80,17 @@ files:
         ports:
           - port: 80
             targetPort: 8080
-
-setup:
-  - apply: pods.yaml
-
 tasks:
-  - ask:
+  - from: 1
+    same: goal solution learned
+    ask:
       en: By default any pod can reach any other. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`
       zh-CN: 默认情况下，任何 Pod 都能访问其他 Pod。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`
-    goal:
-      ran:
-        command: wget
-        output:
-          contains: Hello
-    solution:
-      run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: No policy selects `web-a`, so it accepts every connection.
-      zh-CN: 没有策略选中 `web-a`，所以它接受所有连接。
-
-  - ask:
-      en: '`deny.yaml` selects the web pod and allows no incoming connection. Apply it, and send the request again.'
-      zh-CN: '`deny.yaml` 选中 web Pod，并且不放行任何入站连接。应用它，再发一次请求。'
+  - from: 2
+    same: learned
+    ask:
+      en: "`deny.yaml` selects the web pod and allows no incoming connection. Apply it, and send the request again."
+      zh-CN: "`deny.yaml` 选中 web Pod，并且不放行任何入站连接。应用它，再发一次请求。"
     goal:
       - objects:
           kind: networkpolicies
@@ -117,15 +101,10 @@ tasks:
     solution:
       - apply: deny.yaml
       - run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: The packet got as far as node-2 and was dropped in front of the pod. Nobody tells the client, so it times out.
-      zh-CN: 数据包一直走到 node-2，在 Pod 门口被丢弃。没有谁通知客户端，所以它只能等到超时。
-
-  - ask:
-      en: Apply `allow.yaml`. Then let `client` in, but not `stranger`, without changing a policy, and send the request again.
-      zh-CN: 应用 `allow.yaml`。然后在不修改策略的前提下，放行 `client`，但不放行 `stranger`，再发一次请求。
+  - from: 3
+    same: ask solution learned
     hint:
-      en: 'The policy allows pods by their label: `kubectl label pod client role=frontend`'
+      en: "The policy allows pods by their label: `kubectl label pod client role=frontend`"
       zh-CN: 策略按标签放行 Pod：`kubectl label pod client role=frontend`
     goal:
       - output:
@@ -134,14 +113,6 @@ tasks:
       - output:
           of: kubectl exec stranger -- wget -qO- -T 3 web
           exitCode: 1
-    solution:
-      - apply: allow.yaml
-      - run: kubectl label pod client role=frontend
-      - run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: 'Policies only add up: one rule that allows a connection is enough. Send a request from `stranger` too, and compare the two paths.'
-      zh-CN: 策略只做加法：只要有一条规则允许，连接就能通过。再从 `stranger` 发一次请求，比较两条路径。
-
   - ask:
       en: The client calls port 80. Why does the policy allow port 8080?
       zh-CN: 客户端访问的是 80 端口，为什么策略放行的却是 8080？
@@ -151,17 +122,21 @@ tasks:
           zh-CN: 检查策略之前，端口已被改写
         right: true
         because:
-          en: 'Policies know pods, not Services. They also need a pod network that enforces them: Flannel ignores them.'
+          en: "Policies know pods, not Services. They also need a pod network that enforces them: Flannel ignores them."
           zh-CN: 策略只认 Pod，不认 Service。此外还需要 Pod 网络来执行策略：Flannel 会忽略它们。
       - text:
           en: Port 80 is always open
           zh-CN: 80 端口总是开放的
         because:
-          en: 'No port is special. Look at the order of the hops: the address is translated first.'
+          en: "No port is special. Look at the order of the hops: the address is translated first."
           zh-CN: 没有哪个端口是特殊的。看看各跳的顺序：地址转换在前。
     experiment:
       actions:
         apply: allow.yaml
-        replace: [{ from: 'port: 8080', to: 'port: 80' }]
+        replace:
+          - from: "port: 8080"
+            to: "port: 80"
       goal:
-        output: { of: kubectl exec client -- wget -qO- -T 3 web, exitCode: 1 }
+        output:
+          of: kubectl exec client -- wget -qO- -T 3 web
+          exitCode: 1

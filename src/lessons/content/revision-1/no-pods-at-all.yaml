@@ -1,14 +1,4 @@
-id: no-pods-at-all
-title:
-  en: A choir without singers
-  zh-CN: 没有歌手的合唱团
-about:
-  en: A Deployment has no pods, not even pending ones. Where is the error reported?
-  zh-CN: Deployment 一个 Pod 都没有，连等待中的也没有。错误记录在哪里？
-cluster:
-  nodes: 2
-view: apps
-
+same: id title about cluster view setup
 files:
   - name: choir.yaml
     text: |
@@ -39,16 +29,12 @@ files:
               - name: singer
                 image: busybox:1.36
                 command: [sh, -c, 'while sleep 5; do echo la; done']
-
-setup:
-  - apply: choir.yaml
-
 tasks:
   - ask:
-      en: '`choir` should have three pods but has none. Find out what tried to create them, and fix what got in the way.'
-      zh-CN: '`choir` 应该有三个 Pod，现在却一个都没有。找出是谁在创建它们，再解决拦路的问题。'
+      en: "`choir` should have three pods but has none. Find out what tried to create them, and fix what got in the way."
+      zh-CN: "`choir` 应该有三个 Pod，现在却一个都没有。找出是谁在创建它们，再解决拦路的问题。"
     hint:
-      en: 'A Deployment creates pods through a ReplicaSet. Check there: `kubectl describe replicasets -l app=choir`'
+      en: "A Deployment creates pods through a ReplicaSet. Check there: `kubectl describe replicasets -l app=choir`"
       zh-CN: Deployment 把创建 Pod 的事交给 ReplicaSet。问问它：`kubectl describe replicasets -l app=choir`
     goal:
       output:
@@ -59,19 +45,14 @@ tasks:
     learned:
       en: The API server rejected every pod because the ServiceAccount `singer` did not exist. The ReplicaSet controller gets the error, records an event and retries with increasing back-off.
       zh-CN: API server 拒绝了每一个 Pod，因为没有叫 `singer` 的 ServiceAccount。收到错误的是 ReplicaSet 控制器：它记录事件，再重试，间隔一次比一次长。
-
-  - ask:
+  - from: 2
+    same: goal
+    ask:
       en: Two are singing. What keeps the third one off the stage? Fix that too, and wait for the pod.
       zh-CN: 两个已经开唱了。第三个为什么上不了台？把这个问题也解决掉，再等 Pod 出现。
     hint:
       en: The ReplicaSet reports this too, as does `kubectl describe quota`. The limit is set in `choir.yaml`.
       zh-CN: ReplicaSet 同样知道，`kubectl describe quota` 也看得到。那个数字写在 `choir.yaml` 里。
-    goal:
-      objects:
-        kind: deployment
-        name: choir
-        where:
-          status.readyReplicas: 3
     solution:
       apply: choir.yaml
       replace:
@@ -80,7 +61,6 @@ tasks:
     learned:
       en: A ResourceQuota rejects new objects that would exceed it and leaves existing ones alone. The ReplicaSet’s events report it. After many failures, the controller’s next attempt can be a quarter of an hour away.
       zh-CN: ResourceQuota 只拒绝会超出限额的新对象，不动已有的。ReplicaSet 的事件里记着这件事。失败多次之后，控制器可能要过一刻钟才会再试。
-
   - ask:
       en: Suppose a pod does exist, but stays Pending with no node. Which component knows why?
       zh-CN: 换个情形：Pod 存在，却一直是 Pending，也没有节点。谁知道原因？
@@ -96,7 +76,7 @@ tasks:
           zh-CN: scheduler
         right: true
         because:
-          en: 'It found no node and recorded why in the pod’s status and events: `kubectl describe pod` shows them.'
+          en: "It found no node and recorded why in the pod’s status and events: `kubectl describe pod` shows them."
           zh-CN: 它没找到合适的节点，把理由写进了 Pod：`kubectl describe pod` 就能看到。
       - text:
           en: The kubelet
@@ -111,6 +91,23 @@ tasks:
         - run: kubectl delete pods --all --wait=false
         - run: sleep 60
       goal:
-        - objects: { kind: pods, where: { status.phase: Pending, 'status.conditions[type=PodScheduled].message': { contains: unschedulable } } }
-        - objects: { kind: events, where: { message: { contains: unschedulable }, reportingComponent: default-scheduler } }
-        - objects: { kind: events, where: { message: { contains: unschedulable }, reportingComponent: { not: default-scheduler } }, count: 0 }
+        - objects:
+            kind: pods
+            where:
+              status.phase: Pending
+              status.conditions[type=PodScheduled].message:
+                contains: unschedulable
+        - objects:
+            kind: events
+            where:
+              message:
+                contains: unschedulable
+              reportingComponent: default-scheduler
+        - objects:
+            kind: events
+            where:
+              message:
+                contains: unschedulable
+              reportingComponent:
+                not: default-scheduler
+            count: 0

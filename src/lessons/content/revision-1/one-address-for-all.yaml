@@ -1,14 +1,4 @@
-id: one-address-for-all
-title:
-  en: One address for all
-  zh-CN: 共用一个地址
-about:
-  en: 'What an Ingress does, and what implements it: requests are routed to Services by host and path.'
-  zh-CN: Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。
-cluster:
-  nodes: 3
-view: {name: network, section: overview}
-
+same: id title about cluster view setup
 files:
   - name: ingress.yaml
     text: |
@@ -87,10 +77,6 @@ files:
             containers:
               - name: hello
                 image: gcr.io/google-samples/hello-app:1.0
-
-setup:
-  - apply: apps.yaml
-
 tasks:
   - ask:
       en: A shop and a blog run in the cluster. `ingress.yaml` says that requests for example.com go to the shop. Apply it.
@@ -102,41 +88,27 @@ tasks:
     solution:
       apply: ingress.yaml
     learned:
-      en: 'The API server has stored it, and nothing else has happened: `kubectl get ingress web` shows no address. An Ingress has no effect without an ingress controller.'
+      en: "The API server has stored it, and nothing else has happened: `kubectl get ingress web` shows no address. An Ingress has no effect without an ingress controller."
       zh-CN: API server 把它存了下来，此外什么也没发生：`kubectl get ingress web` 没有地址。没有 Ingress 控制器，Ingress 不会生效。
-
-  - ask:
-      en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.
-      zh-CN: 安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。
-    goal:
-      output:
-        of: kubectl get ingress web -o jsonpath={.status.loadBalancer.ingress[0].ip}
-        matches: ^203\.
-    solution:
-      apply: ingress-nginx.yaml
+  - from: 2
+    same: ask goal solution
     learned:
       en: The controller is an ordinary pod. It watches Ingresses, generates an nginx configuration from them, and writes its address to each Ingress’s status. This one was retired in March 2026, so do not use it in a new cluster.
       zh-CN: 控制器就是一个普通的 Pod：监视 Ingress，据此生成 nginx 配置，并在每个 Ingress 的 status 里写上访问地址。这个控制器已于 2026 年 3 月停止维护，新集群不要再用它。
-
-  - ask:
-      en: 'No DNS record points example.com here, so set the Host header yourself: `curl -H Host:example.com http://203.0.113.2/`'
+  - from: 3
+    same: goal solution
+    ask:
+      en: "No DNS record points example.com here, so set the Host header yourself: `curl -H Host:example.com http://203.0.113.2/`"
       zh-CN: 没有 DNS 记录把 example.com 指到这里，所以手动指定 Host 请求头：`curl -H Host:example.com http://203.0.113.2/`
-    goal:
-      output:
-        of: kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1
-        matches: \[default-shop-80\]
-    solution:
-      run: curl -H Host:example.com http://203.0.113.2/
     learned:
-      en: 'Load balancer, node, then nginx, which read the Host header and proxied the request to a shop pod. Without that host name no rule matches: 404.'
+      en: "Load balancer, node, then nginx, which read the Host header and proxied the request to a shop pod. Without that host name no rule matches: 404."
       zh-CN: 负载均衡器、节点、nginx：nginx 读取 Host 请求头，把请求转发给商店的一个 Pod。不指定这个域名，就没有规则匹配：404。
-
   - ask:
-      en: 'Serve the blog at example.com/blog. Copy the path in `ingress.yaml`, change it to `/blog` and `name: blog`, and apply. Then try it: `curl -H Host:example.com http://203.0.113.2/blog`'
-      zh-CN: '让博客出现在 example.com/blog。在 `ingress.yaml` 中复制那段路径，改成 `/blog` 和 `name: blog`，应用后访问：`curl -H Host:example.com http://203.0.113.2/blog`'
+      en: "Serve the blog at example.com/blog. Copy the path in `ingress.yaml`, change it to `/blog` and `name: blog`, and apply. Then try it: `curl -H Host:example.com http://203.0.113.2/blog`"
+      zh-CN: "让博客出现在 example.com/blog。在 `ingress.yaml` 中复制那段路径，改成 `/blog` 和 `name: blog`，应用后访问：`curl -H Host:example.com http://203.0.113.2/blog`"
     hint:
-      en: 'Copy the seven lines from `- path: /` to the end, and paste them below.'
-      zh-CN: '复制从 `- path: /` 到末尾的七行，粘贴在下面。'
+      en: "Copy the seven lines from `- path: /` to the end, and paste them below."
+      zh-CN: "复制从 `- path: /` 到末尾的七行，粘贴在下面。"
     goal:
       output:
         of: kubectl get ingress web -o 'jsonpath={.spec.rules[*].http.paths[*].backend.service.name}'
@@ -190,10 +162,9 @@ tasks:
     learned:
       en: Two Services, one address, one load balancer to pay for. The blog does not need its own entry point.
       zh-CN: 两个 Service，一个地址，只为一个负载均衡器付费。博客不需要单独的入口。
-
   - ask:
-      en: 'Both paths match `/blog/today`: `/` and `/blog`. Which Service gets the request?'
-      zh-CN: '`/blog/today` 同时符合 `/` 和 `/blog` 两条路径。请求归谁？'
+      en: "Both paths match `/blog/today`: `/` and `/blog`. Which Service gets the request?"
+      zh-CN: "`/blog/today` 同时符合 `/` 和 `/blog` 两条路径。请求归谁？"
     options:
       - text:
           en: The shop, because its path comes first
@@ -206,13 +177,16 @@ tasks:
           zh-CN: 博客，因为它的路径更长
         right: true
         because:
-          en: 'The longest matching path wins. `/blogger` would go to the shop: Prefix matches whole path segments.'
+          en: "The longest matching path wins. `/blogger` would go to the shop: Prefix matches whole path segments."
           zh-CN: 符合的路径中最长的优先。`/blogger` 则归商店：Prefix 按路径的整段来匹配。
     experiment:
       goal:
-        - output: { of: 'curl -H Host:example.com http://203.0.113.2/blog/today', contains: 'Hostname: blog-' }
-        - output: { of: 'curl -H Host:example.com http://203.0.113.2/blogger', contains: 'Hostname: shop-' }
-
+        - output:
+            of: curl -H Host:example.com http://203.0.113.2/blog/today
+            contains: "Hostname: blog-"
+        - output:
+            of: curl -H Host:example.com http://203.0.113.2/blogger
+            contains: "Hostname: shop-"
 debrief:
   en: ingress-nginx is retired and gets no security fixes. The Ingress API remains, with other controllers, but is frozen. Its successor is the Gateway API, which the next lesson uses.
   zh-CN: ingress-nginx 已停止维护，不再有安全修复。Ingress API 仍可配合其他控制器使用，但不再增加功能。它的继任者是 Gateway API，下一课就会用到。

@@ -1,15 +1,4 @@
-id: packet-between-nodes
-title:
-  en: A packet between nodes
-  zh-CN: 跨节点的数据包
-about:
-  en: How a pod network carries a packet from one node to another, with Flannel as the example.
-  zh-CN: 以 Flannel 为例，看 Pod 网络怎样把数据包从一个节点送到另一个节点。
-cluster:
-  options:
-    network.plugin: flannel
-view: {name: network, section: path}
-
+same: id title about cluster view setup
 files:
   - name: pods.yaml
     text: |
@@ -49,26 +38,20 @@ files:
         ports:
           - port: 80
             targetPort: 8080
-
-setup:
-  - apply: pods.yaml
-
 tasks:
-  - ask:
-      en: '`client` is on node-1 and `web-a` is on node-2. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`'
-      zh-CN: '`client` 在 node-1 上，`web-a` 在 node-2 上。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`'
+  - from: 1
+    same: solution learned
+    ask:
+      en: "`client` is on node-1 and `web-a` is on node-2. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`"
+      zh-CN: "`client` 在 node-1 上，`web-a` 在 node-2 上。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`"
     goal:
       ran:
         command: wget
         output:
           contains: Hello
-    solution:
-      run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: The packet went down through node-1, across the network and up through node-2. Next, find each part of the picture on the machines.
-      zh-CN: 数据包在 node-1 中一路向下，穿过网络，再在 node-2 中一路向上。接下来到机器上找出图中的每个部分。
-
-  - ask:
+  - from: 2
+    same: solution learned
+    ask:
       en: Start in the pod. Where does it send its packets? `kubectl exec client -- ip route`
       zh-CN: 从 Pod 开始。它把数据包发往哪里？`kubectl exec client -- ip route`
     goal:
@@ -76,24 +59,15 @@ tasks:
         command: client.*ip r
         output:
           contains: default via
-    solution:
-      run: kubectl exec client -- ip route
-    learned:
-      en: Everything leaves through eth0. The gateway, 10.244.1.1, is the bridge cni0 on the pod’s node.
-      zh-CN: 所有数据包都从 eth0 发出。网关 10.244.1.1 就是所在节点上的网桥 cni0。
-
-  - ask:
-      en: 'Now the node: `ssh node-1 ip route`. Which device does the route to 10.244.2.0/24, the pods of node-2, use?'
+  - from: 3
+    same: solution learned
+    ask:
+      en: "Now the node: `ssh node-1 ip route`. Which device does the route to 10.244.2.0/24, the pods of node-2, use?"
       zh-CN: 再看节点：`ssh node-1 ip route`。通往 10.244.2.0/24（node-2 的 Pod）的路由使用哪个设备？
     goal:
       answer:
-        is: [flannel.1]
-    solution:
-      run: ssh node-1 ip route
-    learned:
-      en: Each node has a block of pod addresses, and Flannel adds one route for each other node. `flannel.1` is the entrance of a VXLAN tunnel.
-      zh-CN: 每个节点有一段 Pod 地址，Flannel 为其他每个节点各添加一条路由。`flannel.1` 是 VXLAN 隧道的入口。
-
+        is:
+          - flannel.1
   - ask:
       en: Select the tunnel hop. Which addresses does the network between the nodes see?
       zh-CN: 选中隧道那一跳。节点之间的网络看到的是哪些地址？
@@ -102,7 +76,7 @@ tasks:
           en: Those of the two pods
           zh-CN: 两个 Pod 的地址
         because:
-          en: 'They are inside. The network between the nodes does not need to know pod addresses: that is the purpose of the tunnel.'
+          en: "They are inside. The network between the nodes does not need to know pod addresses: that is the purpose of the tunnel."
           zh-CN: 它们被封装在里面。节点之间的网络不必认识 Pod 地址，这正是隧道的用处。
       - text:
           en: Those of the two nodes

@@ -1,14 +1,5 @@
-id: pause-container
-title:
-  en: The pause container
-  zh-CN: pause 容器
-about:
-  en: Every pod has a container that you did not ask for. Find out what its two jobs are.
-  zh-CN: 每个 Pod 里都有一个你没有声明的容器。看看它的两项职责是什么。
-cluster:
-  nodes: 1
+same: id title about cluster setup
 view: node
-
 files:
   - name: alone.yaml
     text: |
@@ -33,47 +24,26 @@ files:
           - name: app
             image: busybox:1.36
             command: [sleep, 1d]
-
-setup:
-  - apply: alone.yaml
-  - run: kubectl wait pod alone --for=condition=Ready --timeout=120s
-
 tasks:
-  - ask:
-      en: '`ssh node-1 lsns -t net -o NS,PID,COMMAND` shows that a /pause holds each pod''s network. Note the IP in `kubectl get pod -o wide`, then kill the app: `ssh node-1 pkill -9 sleep`'
-      zh-CN: '`ssh node-1 lsns -t net -o NS,PID,COMMAND` 显示每个 Pod 的网络都由一个 /pause 持有。记下 `kubectl get pod -o wide` 里的 IP，然后杀死应用：`ssh node-1 pkill -9 sleep`'
-    goal:
-      objects:
-        kind: pods
-        name: alone
-        where:
-          status.containerStatuses[*].restartCount: { min: 1 }
-          status.conditions[type=Ready].status: 'True'
-    solution:
-      run: ssh node-1 pkill -9 sleep
+  - from: 1
+    same: goal solution
+    ask:
+      en: "`ssh node-1 lsns -t net -o NS,PID,COMMAND` shows that a /pause holds each pod's network. Note the IP in `kubectl get pod -o wide`, then kill the app: `ssh node-1 pkill -9 sleep`"
+      zh-CN: "`ssh node-1 lsns -t net -o NS,PID,COMMAND` 显示每个 Pod 的网络都由一个 /pause 持有。记下 `kubectl get pod -o wide` 里的 IP，然后杀死应用：`ssh node-1 pkill -9 sleep`"
     learned:
       en: The container restarted with the same IP address. The pause process kept the namespaces alive, and the new container joined them.
       zh-CN: 容器重启了，IP 地址没有变。pause 进程保住了命名空间，新容器直接加入其中。
-
-  - ask:
+  - from: 2
+    same: goal solution learned
+    ask:
       en: 'Leave an orphan behind in the pod: `kubectl exec alone -- sh -c "sleep 1 &"`. After it ends, look for state Z: `kubectl exec alone -- ps -o pid,ppid,stat,comm`'
       zh-CN: 在 Pod 里留下一个孤儿进程：`kubectl exec alone -- sh -c "sleep 1 &"`。等它结束后，找找状态 Z：`kubectl exec alone -- ps -o pid,ppid,stat,comm`
-    goal:
-      output:
-        of: kubectl exec alone -- ps -o stat
-        matches: (?m)^Z
-    solution:
-      run: kubectl exec alone -- sh -c 'sleep 1 &'
-    learned:
-      en: An orphan goes to PID 1, which must collect its exit code. Here PID 1 is sleep, which never does, so each orphan stays as a zombie.
-      zh-CN: 孤儿进程会被 PID 1 收养，并由它回收退出码。这里的 PID 1 是 sleep，它从不回收，所以每个孤儿都会变成僵尸进程。
-
   - ask:
       en: 'shared.yaml sets `shareProcessNamespace: true`. Apply it, and when the pod runs, leave an orphan there too: `kubectl exec shared -- sh -c "sleep 1 &"`'
       zh-CN: 'shared.yaml 设置了 `shareProcessNamespace: true`。应用它，等 Pod 运行后同样留下一个孤儿进程：`kubectl exec shared -- sh -c "sleep 1 &"`'
     hint:
-      en: '`kubectl apply -f shared.yaml`'
-      zh-CN: '`kubectl apply -f shared.yaml`'
+      en: "`kubectl apply -f shared.yaml`"
+      zh-CN: "`kubectl apply -f shared.yaml`"
     goal:
       ran:
         command: exec .*shared.*&
@@ -84,11 +54,10 @@ tasks:
       - run: kubectl exec shared -- sh -c 'sleep 1 &'
     learned:
       en: The containers of `shared` share one pid namespace. The zombie in the picture is still the one in `alone`.
-      zh-CN: '`shared` 的所有容器共用一个 pid 命名空间。图中的僵尸进程仍是 `alone` 里的那个。'
-
+      zh-CN: "`shared` 的所有容器共用一个 pid 命名空间。图中的僵尸进程仍是 `alone` 里的那个。"
   - ask:
-      en: '`kubectl exec shared -- ps -o pid,ppid,stat,comm` shows no zombie. Why?'
-      zh-CN: '`kubectl exec shared -- ps -o pid,ppid,stat,comm` 里没有僵尸进程。为什么？'
+      en: "`kubectl exec shared -- ps -o pid,ppid,stat,comm` shows no zombie. Why?"
+      zh-CN: "`kubectl exec shared -- ps -o pid,ppid,stat,comm` 里没有僵尸进程。为什么？"
     options:
       - text:
           en: The kubelet removed it
@@ -107,10 +76,19 @@ tasks:
       actions:
         - run: kubectl exec shared -- sh -c 'sleep 60 &'
         - run: kubectl exec shared -- ps -o pid,ppid,args
-        - fault: { type: kubeletStop, node: node-1 }
+        - fault:
+            type: kubeletStop
+            node: node-1
         - run: sleep 60
       goal:
-        - ran: { command: ps, output: { matches: '(?s) 1 +0 /pause.* 1 sleep 60' } }
-        # The one zombie left on the node is the one in the pod `alone`.
-        - output: { of: "ssh node-1 'ps -e -o stat | grep -c Z'", equals: 1 }
-        - not: { output: { of: ssh node-1 ps -ef, contains: sleep 60 } }
+        - ran:
+            command: ps
+            output:
+              matches: (?s) 1 +0 /pause.* 1 sleep 60
+        - output:
+            of: ssh node-1 'ps -e -o stat | grep -c Z'
+            equals: 1
+        - not:
+            output:
+              of: ssh node-1 ps -ef
+              contains: sleep 60

@@ -1,69 +1,21 @@
-id: pods-come-back
-title:
-  en: Pods come back
-  zh-CN: Pod 会回来
+same: id title cluster view files setup
 about:
-  en: 'A container exits, a pod is deleted, an owner is deleted: three different outcomes.'
+  en: "A container exits, a pod is deleted, an owner is deleted: three different outcomes."
   zh-CN: 容器退出、Pod 被删、属主消失：这是三件不同的事。
-cluster:
-  nodes: 3
-view: apps
-
-files:
-  - name: servers.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: web
-      spec:
-        replicas: 3
-        selector:
-          matchLabels:
-            app: web
-        template:
-          metadata:
-            labels:
-              app: web
-          spec:
-            containers:
-              - name: nginx
-                image: nginx:1.27
-                resources:
-                  requests:
-                    cpu: 100m
-                    memory: 64Mi
-
-setup:
-  - apply: servers.yaml
-
 tasks:
-  - ask:
-      en: 'Three web servers are running. Stop the program in one of their containers: `kubectl exec deploy/web -- nginx -s quit`'
+  - from: 1
+    same: goal solution learned
+    ask:
+      en: "Three web servers are running. Stop the program in one of their containers: `kubectl exec deploy/web -- nginx -s quit`"
       zh-CN: 三个 Web 服务器正在运行。结束其中一个容器里的程序：`kubectl exec deploy/web -- nginx -s quit`
-    goal:
-      output:
-        of: kubectl get pods -l app=web -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}'
-        matches: '[1-9]'
-    solution:
-      run: kubectl exec deploy/web -- nginx -s quit
-    learned:
-      en: The kubelet on the pod’s node restarted the container. It is still the same pod, with the same name and IP address. `kubectl get pods` shows one restart.
-      zh-CN: 是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里多了一次重启。
-
-  - ask:
-      en: 'Now delete a whole pod, the one on node-1: `kubectl delete pods --field-selector spec.nodeName=node-1`'
+  - from: 2
+    same: goal solution
+    ask:
+      en: "Now delete a whole pod, the one on node-1: `kubectl delete pods --field-selector spec.nodeName=node-1`"
       zh-CN: 现在把 node-1 上的 Pod 整个删掉：`kubectl delete pods --field-selector spec.nodeName=node-1`
-    goal:
-      output:
-        of: kubectl get events --field-selector reason=SuccessfulCreate -o name
-        matches: (?:event\S+\s*){4}
-    solution:
-      run: kubectl delete pods --field-selector spec.nodeName=node-1
     learned:
-      en: 'The ReplicaSet controller counted two pods instead of the desired three and created another. It has a new name: the old pod is gone for good.'
+      en: "The ReplicaSet controller counted two pods instead of the desired three and created another. It has a new name: the old pod is gone for good."
       zh-CN: ReplicaSet 控制器发现应有三个却只剩两个，于是新建了一个。新 Pod 有自己的名字：旧的那个不会再回来。
-
   - ask:
       en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. What happens if somebody deletes the ReplicaSet?
       zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。如果有人删掉这个 ReplicaSet，会怎样？
@@ -85,29 +37,29 @@ tasks:
           zh-CN: 会出现新的 ReplicaSet 和新的 Pod
         right: true
         because:
-          en: 'The Deployment controller notices that its ReplicaSet is missing, and creates another. Try it, if you like: `kubectl delete replicasets -l app=web`'
+          en: "The Deployment controller notices that its ReplicaSet is missing, and creates another. Try it, if you like: `kubectl delete replicasets -l app=web`"
           zh-CN: Deployment 控制器发现 ReplicaSet 不见了，就会再建一个。可以试试：`kubectl delete replicasets -l app=web`
     experiment:
       actions:
         - run: kubectl label replicasets,pods -l app=web old=yes
         - run: kubectl delete replicasets -l app=web
       goal:
-        - ran: { command: label, exitCode: 0 }
-        - objects: { kind: 'replicasets,pods', selector: old, count: 0 }
-        - objects: { kind: replicasets, where: { status.readyReplicas: 3 } }
-
-  - ask:
+        - ran:
+            command: label
+            exitCode: 0
+        - objects:
+            kind: replicasets,pods
+            selector: old
+            count: 0
+        - objects:
+            kind: replicasets
+            where:
+              status.readyReplicas: 3
+  - from: 4
+    same: goal solution learned
+    ask:
       en: So how do you get rid of them for good? Delete the top-level owner.
       zh-CN: 那么怎样才能彻底去掉它们？删除最顶层的属主。
     hint:
-      en: 'Everything here belongs to the Deployment: `kubectl delete deployment web`'
+      en: "Everything here belongs to the Deployment: `kubectl delete deployment web`"
       zh-CN: 这里的一切都属于这个 Deployment：`kubectl delete deployment web`
-    goal:
-      output:
-        of: kubectl get deployments,replicasets,pods -o name
-        equals: ''
-    solution:
-      run: kubectl delete deployment web
-    learned:
-      en: 'Nothing asks for pods any more. The garbage collector followed the owner references: it deleted the ReplicaSet first, then its pods.'
-      zh-CN: 现在没有谁再需要这些 Pod。垃圾收集器沿着属主引用往下清理：先是 ReplicaSet，然后是它的 Pod。

@@ -1,86 +1,14 @@
-id: ports-and-selectors
-title:
-  en: Ports and selectors
-  zh-CN: 端口与选择算符
-about:
-  en: The selector says which pods a Service reaches, and targetPort says on which port.
-  zh-CN: 选择算符决定 Service 通向哪些 Pod，targetPort 决定通向哪个端口。
-view: {name: network, section: overview}
-
-files:
-  - name: service.yaml
-    text: |
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: web
-      spec:
-        selector:
-          app: website
-        ports:
-          - port: 80
-            targetPort: 80
-  - name: pods.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: client
-      spec:
-        nodeName: node-1
-        containers:
-          - name: shell
-            image: busybox:1.36
-            command: [sleep, infinity]
-      ---
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: web-a
-        labels:
-          app: web
-      spec:
-        nodeName: node-2
-        containers:
-          - name: hello
-            image: gcr.io/google-samples/hello-app:1.0
-            ports:
-              - name: http
-                containerPort: 8080
-      ---
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: web-b
-        labels:
-          app: web
-      spec:
-        nodeName: node-3
-        containers:
-          - name: hello
-            image: gcr.io/google-samples/hello-app:1.0
-            ports:
-              - name: http
-                containerPort: 8080
-
-setup:
-  - apply: pods.yaml
-  - apply: service.yaml
-
+same: id title about view files setup
 tasks:
-  - ask:
+  - from: 1
+    same: solution learned
+    ask:
       en: The Service `web` has two mistakes. Press Send, or run `kubectl exec client -- wget -qO- -T 3 web`, and see where the request stops.
       zh-CN: Service `web` 有两处错误。点击“发送”，或运行 `kubectl exec client -- wget -qO- -T 3 web`，看看请求停在哪里。
     goal:
       ran:
         command: wget.*web
         exitCode: 1
-    solution:
-      run: kubectl exec client -- wget -qO- -T 3 web
-    learned:
-      en: 'DNS knows the name, but the Service has no endpoints: its selector matches no pod. The request never leaves node-1.'
-      zh-CN: DNS 认得这个名字，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求没能离开 node-1。
-
   - ask:
       en: Make the selector in `service.yaml` match the pods, apply it, and send the request again.
       zh-CN: 修改 `service.yaml` 的选择算符，使它匹配这些 Pod，应用后再发一次请求。
@@ -96,15 +24,14 @@ tasks:
     solution:
       apply: service.yaml
       replace:
-        - from: 'app: website'
-          to: 'app: web'
+        - from: "app: website"
+          to: "app: web"
     learned:
       en: Now a request reaches a pod, but on port 80, where nothing listens.
       zh-CN: 现在请求能到达 Pod 了，但到的是 80 端口，那里没有程序监听。
-
   - ask:
-      en: 'The pods listen on 8080, and call that port `http`. Set `targetPort: http`, apply it, and send again.'
-      zh-CN: 'Pod 监听的是 8080，并把这个端口命名为 `http`。改成 `targetPort: http`，应用后再发一次。'
+      en: "The pods listen on 8080, and call that port `http`. Set `targetPort: http`, apply it, and send again."
+      zh-CN: "Pod 监听的是 8080，并把这个端口命名为 `http`。改成 `targetPort: http`，应用后再发一次。"
     goal:
       output:
         of: kubectl exec client -- wget -qO- -T 3 web
@@ -112,12 +39,11 @@ tasks:
     solution:
       apply: service.yaml
       replace:
-        - from: 'targetPort: 80'
-          to: 'targetPort: http'
+        - from: "targetPort: 80"
+          to: "targetPort: http"
     learned:
-      en: 'The Service now turns its port 80 into the pods’ port `http`, which is 8080. With a named targetPort, each pod may use a different number.'
+      en: The Service now turns its port 80 into the pods’ port `http`, which is 8080. With a named targetPort, each pod may use a different number.
       zh-CN: Service 现在把自己的端口 80 转到 Pod 的 `http` 端口，也就是 8080。targetPort 使用名字时，每个 Pod 可以使用不同的端口号。
-
   - ask:
       en: What happens to a request for `web:8080`?
       zh-CN: 访问 `web:8080` 会怎样？
@@ -139,4 +65,8 @@ tasks:
       actions:
         run: kubectl exec client -- wget -qO- -T 3 web:8080
       goal:
-        ran: { command: wget, output: { contains: timed out }, exitCode: 1 }
+        ran:
+          command: wget
+          output:
+            contains: timed out
+          exitCode: 1

@@ -1,14 +1,8 @@
-id: priority
-title:
-  en: Priority and preemption
-  zh-CN: 优先级与抢占
+same: id title cluster setup
 about:
   en: See an important pod take the place of a less important one.
   zh-CN: 看一个重要的 Pod 如何取代不那么重要的 Pod。
-cluster:
-  nodes: 3
 view: scheduling
-
 files:
   - name: preemption.yaml
     text: |
@@ -91,24 +85,19 @@ files:
               requests:
                 cpu: "3"
                 memory: 3Gi
-
-setup:
-  - apply: preemption-setup.yaml
-
 tasks:
-  - ask:
+  - from: 1
+    same: solution
+    ask:
       en: No node has 2 CPUs free, but `shop` has a high priority. Apply `preemption.yaml`, then follow the decision.
       zh-CN: 没有节点还剩 2 个 CPU，但 `shop` 的优先级很高。应用 `preemption.yaml`，然后观察这次决策。
     goal:
       output:
         of: kubectl get pod shop -o jsonpath={.spec.nodeName}
         matches: ^node-2
-    solution:
-      apply: preemption.yaml
     learned:
       en: The first attempt found no room, so the scheduler preempted `batch`. Once that had terminated, another attempt chose node-2.
       zh-CN: 第一次尝试找不到空间，于是 scheduler 抢占了 `batch`。等它终止后，再次尝试选中了 node-2。
-
   - ask:
       en: Why was `batch` the victim?
       zh-CN: 为什么被抢占的是 `batch`？
@@ -130,14 +119,41 @@ tasks:
       actions:
         - run: kubectl delete pod db
         - apply: preemption.yaml
-          replace: [{ from: 'name: shop', to: 'name: small' }, { from: high, to: low }, { from: 'spec:', to: "spec:\n  nodeName: node-1" }]
+          replace:
+            - from: "name: shop"
+              to: "name: small"
+            - from: high
+              to: low
+            - from: "spec:"
+              to: |-
+                spec:
+                  nodeName: node-1
         - apply: preemption.yaml
-          replace: [{ from: 'name: small', to: 'name: large' }, { from: "nodeName: node-1\n  priorityClassName: low", to: 'priorityClassName: high' }, { from: 'cpu: "2"', to: 'cpu: "3"' }]
+          replace:
+            - from: "name: small"
+              to: "name: large"
+            - from: |-
+                nodeName: node-1
+                  priorityClassName: low
+              to: "priorityClassName: high"
+            - from: 'cpu: "2"'
+              to: 'cpu: "3"'
       goal:
-        - objects: { kind: events, where: { reason: Preempted, involvedObject.name: small } }
-        - objects: { kind: pods, where: { metadata.name: { matches: ^(auth|large)$ }, status.phase: Running }, count: 2 }
-
-  - ask:
+        - objects:
+            kind: events
+            where:
+              reason: Preempted
+              involvedObject.name: small
+        - objects:
+            kind: pods
+            where:
+              metadata.name:
+                matches: ^(auth|large)$
+              status.phase: Running
+            count: 2
+  - from: 2
+    same: solution
+    ask:
       en: 'In `preemption.yaml`, rename the pod to `shop-2`, set `cpu: "3"`, and apply it.'
       zh-CN: '在 `preemption.yaml` 里把 Pod 改名为 `shop-2`，并改成 `cpu: "3"`，再应用。'
     goal:
@@ -146,13 +162,6 @@ tasks:
         name: shop-2
         where:
           status.conditions[type=PodScheduled].reason: Unschedulable
-    solution:
-      apply: preemption.yaml
-      replace:
-        - from: 'name: shop'
-          to: 'name: shop-2'
-        - from: 'cpu: "2"'
-          to: 'cpu: "3"'
     learned:
-      en: 'It stays Pending: no pod of lower priority is left. Priority decides who gets the room; it does not create any.'
+      en: "It stays Pending: no pod of lower priority is left. Priority decides who gets the room; it does not create any."
       zh-CN: 它一直 Pending：已经没有优先级更低的 Pod 了。优先级只决定空间归谁，并不能创造空间。

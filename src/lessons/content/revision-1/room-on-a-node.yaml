@@ -1,14 +1,7 @@
-id: room-on-a-node
-title:
-  en: Which node, and why
-  zh-CN: 选哪个节点，为什么
+same: id title cluster view
 about:
   en: Read one of the scheduler’s decisions, and help a pending pod find a node.
   zh-CN: 读懂 scheduler 的一次决策，帮一个正在等待的 Pod 找到节点。
-cluster:
-  nodes: 3
-view: flow
-
 files:
   - name: report.yaml
     text: |
@@ -55,39 +48,24 @@ files:
                   requests:
                     cpu: 100m
                     memory: 64Mi
-
 setup:
   - apply: servers.yaml
-
 tasks:
-  - ask:
-      en: Every node has 4 CPUs. The pod in `report.yaml` requests 6. Apply it.
-      zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 要 6 个。应用它。
-    goal:
-      output:
-        of: kubectl get pods -l app=report -o 'jsonpath={.items[*].status.conditions[?(@.type=="PodScheduled")].message}'
-        contains: Insufficient cpu
-    solution:
-      apply: report.yaml
+  - from: 1
+    same: ask goal solution
     learned:
       en: The pod stays Pending, because none of the 3 nodes is big enough. The scheduler records why in the pod’s status and waits for something to change.
       zh-CN: Pod 停在 Pending：3 个节点都不够大。scheduler 把原因写进了 Pod，等情况有变再试。
-
-  - ask:
-      en: 'Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the inspector.'
+  - from: 2
+    same: look hint learned
+    ask:
+      en: "Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the inspector."
       zh-CN: 看看这次决策本身：点击 scheduler 方框里等待的 Pod，再点检查器里的“调度”。
-    look: decision
-    hint:
-      en: The pod is the small card with a ring. “Decisions” above it leads there, too.
-      zh-CN: Pod 就是那张带圆环的小卡片。它上方的“调度决策”也能到那里。
-    learned:
-      en: Each card is a node, and names the plugin that rejected it. One rejection is enough to rule a node out. “Details” goes through the decision in full.
-      zh-CN: 每张卡片是一个节点，上面写着拒绝它的插件。只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。
-
-  - ask:
+  - from: 3
+    same: view solution
+    ask:
       en: 'Does the report really need so much? Set `cpu: "2"` in `report.yaml` and apply it again.'
       zh-CN: '这个报表真的需要这么多吗？在 `report.yaml` 里改成 `cpu: "2"`，再应用一次。'
-    view: flow
     goal:
       objects:
         kind: deployment
@@ -95,15 +73,9 @@ tasks:
         where:
           status.readyReplicas: 1
           status.replicas: 1
-    solution:
-      apply: report.yaml
-      replace:
-        - from: 'cpu: "6"'
-          to: 'cpu: "2"'
     learned:
       en: The template has changed, so the Deployment replaced the old pod. The scheduler counts what pods request, not what they use.
       zh-CN: 模板变了，于是 Deployment 用新 Pod 换掉了旧的。scheduler 计算的是 Pod 请求的量，而不是实际用量。
-
   - ask:
       en: This time all three nodes had room. How did the scheduler choose?
       zh-CN: 这次三个节点都放得下。scheduler 是怎么选的？
@@ -140,5 +112,11 @@ tasks:
         - run: sleep 30
         - run: kubectl run new --image=nginx:1.27
       goal:
-        - output: { of: kubectl top nodes --sort-by=cpu --no-headers, matches: ^node-3 }
-        - objects: { kind: pod, name: new, where: { spec.nodeName: node-3 } }
+        - output:
+            of: kubectl top nodes --sort-by=cpu --no-headers
+            matches: ^node-3
+        - objects:
+            kind: pod
+            name: new
+            where:
+              spec.nodeName: node-3

@@ -1,106 +1,36 @@
-id: sidecar-and-init
+same: id about cluster view files
 title:
   en: A pod with a sidecar and an init container
   zh-CN: 带 sidecar 和 init 容器的 Pod
-about:
-  en: Three containers share one pod. One prepares, one serves, and one helps.
-  zh-CN: 三个容器共用一个 Pod：一个做准备，一个提供服务，一个当帮手。
-cluster:
-  nodes: 1
-view: node
-
-files:
-  - name: shop.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: shop
-      spec:
-        initContainers:
-          - name: prepare
-            image: busybox:1.36
-            command: [sh, -c, 'sleep 10; echo Noodles today > /site/index.html']
-            volumeMounts:
-              - name: site
-                mountPath: /site
-          - name: log-reader
-            image: busybox:1.36
-            restartPolicy: Always # makes it a sidecar
-            command: [sh, -c, 'touch /logs/access.log; tail -f /logs/access.log']
-            volumeMounts:
-              - name: logs
-                mountPath: /logs
-        containers:
-          - name: web
-            image: nginx:1.27
-            volumeMounts:
-              - name: site
-                mountPath: /usr/share/nginx/html
-              - name: logs
-                mountPath: /var/log/nginx
-        volumes:
-          - name: site
-            emptyDir: {}
-          - name: logs
-            emptyDir: {}
-  - name: twins.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: twins
-      spec:
-        containers:
-          - name: first
-            image: nginx:1.27
-          - name: second
-            image: nginx:1.27
-
 tasks:
-  - ask:
-      en: Apply `shop.yaml`, and watch the order in which its three containers start.
-      zh-CN: 应用 `shop.yaml`，观察它的三个容器按什么顺序启动。
-    goal:
-      objects:
-        kind: pods
-        name: shop
-        where:
-          status.conditions[type=Ready].status: 'True'
-    solution:
-      apply: shop.yaml
+  - from: 1
+    same: ask goal solution
     learned:
       en: The init container `prepare` had to finish first. The sidecar `log-reader` only had to start, and keeps running beside `web`. That is why `kubectl get pods` shows 2/2.
       zh-CN: init 容器 `prepare` 必须先运行结束。sidecar `log-reader` 只需启动，之后一直和 `web` 一起运行，所以 `kubectl get pods` 显示 2/2。
-
-  - ask:
-      en: 'Ask nginx for its page from inside the sidecar: `kubectl exec shop -c log-reader -- wget -qO- localhost`'
-      zh-CN: '在 sidecar 里向 nginx 请求页面：`kubectl exec shop -c log-reader -- wget -qO- localhost`'
-    goal:
-      output:
-        of: kubectl logs shop -c log-reader
-        contains: '"GET / HTTP/1.1" 200'
-    solution:
-      run: kubectl exec shop -c log-reader -- wget -qO- localhost
+  - from: 2
+    same: goal solution
+    ask:
+      en: "Ask nginx for its page from inside the sidecar: `kubectl exec shop -c log-reader -- wget -qO- localhost`"
+      zh-CN: 在 sidecar 里向 nginx 请求页面：`kubectl exec shop -c log-reader -- wget -qO- localhost`
     learned:
-      en: '`localhost` works because the containers share a network namespace. Volumes carry the rest: `prepare` wrote the page, and `kubectl logs shop -c log-reader` shows the line that nginx wrote.'
-      zh-CN: '容器共用一个 network namespace，所以 `localhost` 能通。其余靠卷传递：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。'
-
+      en: "`localhost` works because the containers share a network namespace. Volumes carry the rest: `prepare` wrote the page, and `kubectl logs shop -c log-reader` shows the line that nginx wrote."
+      zh-CN: 容器共用一个 network namespace，所以 `localhost` 能通。其余靠卷传递：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
   - ask:
-      en: '`twins.yaml` puts two nginx containers in one pod. Apply it, and wait until one of them restarts.'
-      zh-CN: '`twins.yaml` 在一个 Pod 里放了两个 nginx 容器。应用它，等到其中一个重启。'
+      en: "`twins.yaml` puts two nginx containers in one pod. Apply it, and wait until one of them restarts."
+      zh-CN: "`twins.yaml` 在一个 Pod 里放了两个 nginx 容器。应用它，等到其中一个重启。"
     goal:
       objects:
         kind: pods
         name: twins
         where:
-          status.containerStatuses[name=second].restartCount: { min: 1 }
+          status.containerStatuses[name=second].restartCount:
+            min: 1
     solution:
       apply: twins.yaml
-
   - ask:
       en: Why does `second` keep exiting? `kubectl logs twins -c second` has a clue.
-      zh-CN: '`second` 为什么不断退出？`kubectl logs twins -c second` 里有线索。'
+      zh-CN: "`second` 为什么不断退出？`kubectl logs twins -c second` 里有线索。"
     options:
       - text:
           en: A pod cannot run the same image twice.
@@ -125,11 +55,23 @@ tasks:
       actions:
         - run: kubectl delete pod shop
         - apply: twins.yaml
-          replace: [{ from: 'name: twins', to: 'name: again' }]
+          replace:
+            - from: "name: twins"
+              to: "name: again"
         - apply: twins.yaml
           replace:
-            - { from: 'name: again', to: 'name: quiet' }
-            - { from: 'name: second', to: "name: second\n      command: [sleep, infinity]" }
+            - from: "name: again"
+              to: "name: quiet"
+            - from: "name: second"
+              to: |-
+                name: second
+                      command: [sleep, infinity]
       goal:
-        - output: { of: kubectl logs again -c second, contains: Address already in use }
-        - objects: { kind: pod, name: quiet, where: { 'status.conditions[type=Ready].status': 'True' } }
+        - output:
+            of: kubectl logs again -c second
+            contains: Address already in use
+        - objects:
+            kind: pod
+            name: quiet
+            where:
+              status.conditions[type=Ready].status: "True"

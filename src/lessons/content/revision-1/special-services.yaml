@@ -1,12 +1,13 @@
-id: special-services
+same: id setup
 title:
   en: Headless, selector-less and ExternalName
   zh-CN: Headless、无选择算符与 ExternalName
 about:
-  en: 'Three Services that each leave out one part: the cluster IP, the selector, or both.'
+  en: "Three Services that each leave out one part: the cluster IP, the selector, or both."
   zh-CN: 三种 Service 各省去一部分：集群 IP、选择算符，或者两者都省去。
-view: {name: network, section: overview}
-
+view:
+  name: network
+  section: overview
 files:
   - name: services.yaml
     text: |
@@ -91,15 +92,10 @@ files:
             ports:
               - name: http
                 containerPort: 8080
-
-setup:
-  - apply: pods.yaml
-  - apply: services.yaml
-
 tasks:
   - ask:
-      en: '`peers` is headless: it has `clusterIP: None`. Call it: `kubectl exec client -- wget -qO- -T 3 peers:8080`'
-      zh-CN: '`peers` 是 Headless Service：它写着 `clusterIP: None`。访问它：`kubectl exec client -- wget -qO- -T 3 peers:8080`'
+      en: "`peers` is headless: it has `clusterIP: None`. Call it: `kubectl exec client -- wget -qO- -T 3 peers:8080`"
+      zh-CN: "`peers` 是 Headless Service：它写着 `clusterIP: None`。访问它：`kubectl exec client -- wget -qO- -T 3 peers:8080`"
     goal:
       ran:
         command: wget.*peers
@@ -110,10 +106,9 @@ tasks:
     learned:
       en: DNS returned the addresses of both pods, and the client picked one. No rule matched, and no address was rewritten.
       zh-CN: DNS 返回了两个 Pod 的地址，由客户端自己选一个。没有规则参与，也没有地址被改写。
-
   - ask:
-      en: '`legacy` has a cluster IP but no selector. Call it: `kubectl exec client -- wget -qO- -T 3 legacy`'
-      zh-CN: '`legacy` 有集群 IP，但没有选择算符。访问它：`kubectl exec client -- wget -qO- -T 3 legacy`'
+      en: "`legacy` has a cluster IP but no selector. Call it: `kubectl exec client -- wget -qO- -T 3 legacy`"
+      zh-CN: "`legacy` 有集群 IP，但没有选择算符。访问它：`kubectl exec client -- wget -qO- -T 3 legacy`"
     goal:
       ran:
         command: wget.*legacy
@@ -123,58 +118,53 @@ tasks:
     learned:
       en: Without a selector, no controller lists endpoints for a Service. You write them yourself.
       zh-CN: 没有选择算符，就没有控制器为 Service 填写端点，需要你自己写。
-
-  - ask:
-      en: '`endpoints.yaml` points `legacy` at a server outside the cluster. Apply it, and call `legacy` again.'
-      zh-CN: '`endpoints.yaml` 让 `legacy` 指向集群外的一台服务器。应用它，再访问一次 `legacy`。'
+  - from: 2
+    same: learned
+    ask:
+      en: "`endpoints.yaml` points `legacy` at a server outside the cluster. Apply it, and call `legacy` again."
+      zh-CN: "`endpoints.yaml` 让 `legacy` 指向集群外的一台服务器。应用它，再访问一次 `legacy`。"
     goal:
       output:
         of: kubectl exec client -- wget -qO- -T 3 legacy
         contains: info.cern.ch
     solution:
       apply: endpoints.yaml
-    learned:
-      en: The rules now rewrite the cluster IP to the outside address. If that server moves into the cluster, add a selector and delete your EndpointSlice, or it stays in use. Clients change nothing.
-      zh-CN: 现在规则会把集群 IP 改写成外部地址。将来这台服务器搬进集群，就加上选择算符，并删掉手写的 EndpointSlice，否则它仍会分到流量。客户端什么都不用改。
-
-  - ask:
-      en: '`partner` is an ExternalName Service. Call it: `kubectl exec client -- wget -qO- -T 3 partner`'
-      zh-CN: '`partner` 是 ExternalName 类型的 Service。访问它：`kubectl exec client -- wget -qO- -T 3 partner`'
-    goal:
-      ran:
-        command: wget.*partner
-        output:
-          contains: Example Domain
+  - from: 4
+    same: goal learned
+    ask:
+      en: "`partner` is an ExternalName Service. Call it: `kubectl exec client -- wget -qO- -T 3 partner`"
+      zh-CN: "`partner` 是 ExternalName 类型的 Service。访问它：`kubectl exec client -- wget -qO- -T 3 partner`"
     solution:
       run: kubectl exec client -- wget -qO- -T 3 partner
-    learned:
-      en: 'It is only a CNAME record in DNS: another name for example.com. It has no cluster IP, no endpoints and no rules.'
-      zh-CN: 它只是 DNS 中的一条 CNAME 记录，也就是 example.com 的别名。它没有集群 IP，没有端点，也没有规则。
-
   - ask:
       en: For which of the three does kube-proxy write rules?
       zh-CN: kube-proxy 会为这三者中的哪一个写规则？
     options:
       - text:
-          en: '`peers`'
-          zh-CN: '`peers`'
+          en: "`peers`"
+          zh-CN: "`peers`"
         because:
           en: A headless Service has no address for a rule to match. DNS does all the work.
           zh-CN: Headless Service 没有可供规则匹配的地址，全靠 DNS。
       - text:
-          en: '`legacy`'
-          zh-CN: '`legacy`'
+          en: "`legacy`"
+          zh-CN: "`legacy`"
         right: true
         because:
           en: It is the only one with a cluster IP. kube-proxy does not care who wrote the endpoints.
           zh-CN: 只有它有集群 IP。kube-proxy 并不关心端点是谁写的。
       - text:
-          en: '`partner`'
-          zh-CN: '`partner`'
+          en: "`partner`"
+          zh-CN: "`partner`"
         because:
           en: An ExternalName Service exists only in DNS.
           zh-CN: ExternalName Service 只存在于 DNS 中。
     experiment:
       goal:
-        - output: { of: ssh node-1 iptables-save, contains: default/legacy }
-        - not: { output: { of: ssh node-1 iptables-save, matches: default/(peers|partner) } }
+        - output:
+            of: ssh node-1 iptables-save
+            contains: default/legacy
+        - not:
+            output:
+              of: ssh node-1 iptables-save
+              matches: default/(peers|partner)

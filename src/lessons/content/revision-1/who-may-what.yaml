@@ -1,35 +1,15 @@
-id: who-may-what
-title:
-  en: Who can do what
-  zh-CN: 谁可以做什么
+same: id title cluster view setup
 about:
   en: Give a service account exactly the permissions it needs.
   zh-CN: 给一个服务账号刚好够用的权限。
-cluster:
-  nodes: 1
-view:
-  name: apps
-  section: roles
-
-setup:
-  - run: kubectl create deployment web --image=nginx:1.27
-
 tasks:
-  - ask:
-      en: 'A program needs to monitor the pods here. Give it a service account: `kubectl create serviceaccount robot`'
-      zh-CN: 要让一个程序监控这里的 Pod。先给它一个服务账号：`kubectl create serviceaccount robot`
-    goal:
-      output:
-        of: kubectl get serviceaccount robot -o name
-        contains: robot
-    solution:
-      run: kubectl create serviceaccount robot
+  - from: 1
+    same: ask goal solution
     learned:
       en: The account has a name, and nothing else.
       zh-CN: 账号只有一个名字，别的什么都没有。
-
   - ask:
-      en: 'Ask what it can do: `kubectl auth can-i list pods --as=system:serviceaccount:default:robot`. No rule denies the robot anything, so why does the API server say no?'
+      en: "Ask what it can do: `kubectl auth can-i list pods --as=system:serviceaccount:default:robot`. No rule denies the robot anything, so why does the API server say no?"
       zh-CN: 问问它能做什么：`kubectl auth can-i list pods --as=system:serviceaccount:default:robot`。没有谁禁止 robot 做任何事。API server 为什么说不行？
     options:
       - text:
@@ -49,11 +29,14 @@ tasks:
       actions:
         run: kubectl create rolebinding robot-views --clusterrole=view --serviceaccount=default:robot
       goal:
-        - output: { of: 'kubectl auth can-i list pods --as=system:serviceaccount:default:robot', equals: 'yes' }
-        - output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:robot', equals: 'no' }
-
+        - output:
+            of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
+            equals: yes
+        - output:
+            of: kubectl auth can-i delete pods --as=system:serviceaccount:default:robot
+            equals: no
   - ask:
-      en: 'Define a Role that allows reading pods: `kubectl create role reader --verb=get,list,watch --resource=pods`'
+      en: "Define a Role that allows reading pods: `kubectl create role reader --verb=get,list,watch --resource=pods`"
       zh-CN: 定义一个允许读取 Pod 的 Role：`kubectl create role reader --verb=get,list,watch --resource=pods`
     goal:
       output:
@@ -64,19 +47,11 @@ tasks:
     learned:
       en: A Role defines what is allowed in one namespace, but not for whom, so the robot is still denied.
       zh-CN: Role 说明在某个命名空间里可以做什么，但没说谁可以做，所以 robot 仍会被拒绝。
-
-  - ask:
+  - from: 4
+    same: goal solution learned
+    ask:
       en: Bind the Role to the service account so that the robot can list pods.
       zh-CN: 把这个角色绑定到账号上，让 robot 可以列出 Pod。
     hint:
-      en: '`kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`'
-      zh-CN: '`kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`'
-    goal:
-      output:
-        of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
-        equals: yes
-    solution:
-      run: kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot
-    learned:
-      en: 'It can now read pods, but not change them: `kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`'
-      zh-CN: 现在它可以读取 Pod，但不能修改：`kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`
+      en: "`kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`"
+      zh-CN: "`kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`"

@@ -1,14 +1,4 @@
-id: work-that-ends
-title:
-  en: Running to completion
-  zh-CN: 运行到完成的任务
-about:
-  en: A Job counts successes, and knows when to give up.
-  zh-CN: Job 数的是成功次数，也知道什么时候该放弃。
-cluster:
-  nodes: 2
-view: apps
-
+same: id title about cluster view
 files:
   - name: letters.yaml
     text: |
@@ -41,9 +31,10 @@ files:
               - name: stamper
                 image: busybox:1.36
                 command: [sh, -c, 'echo no stamps left; exit 1']
-
 tasks:
-  - ask:
+  - from: 1
+    same: learned
+    ask:
       en: Five letters have to be written, two at a time. Apply `letters.yaml` and watch until all are done.
       zh-CN: 要写五封信，每次两封。应用 `letters.yaml`，一直看到全部写完。
     goal:
@@ -54,10 +45,6 @@ tasks:
           status.succeeded: 5
     solution:
       apply: letters.yaml
-    learned:
-      en: In a Deployment, every container would have been restarted. A Job leaves a successful pod alone and starts the next, until it has five completions.
-      zh-CN: 换成 Deployment，容器一结束就会被重启。Job 则让成功的 Pod 就此结束，再开始下一个，直到数满五个。
-
   - ask:
       en: The five pods are still listed as Completed. Why keep them?
       zh-CN: 那五个 Pod 还列在那里，状态是 Completed。留着有什么用？
@@ -73,14 +60,20 @@ tasks:
           zh-CN: 可以查看它们的输出
         right: true
         because:
-          en: 'Try it: `kubectl logs job/letters`. They are deleted with the Job, which is cleaned up automatically if it sets `ttlSecondsAfterFinished`.'
+          en: "Try it: `kubectl logs job/letters`. They are deleted with the Job, which is cleaned up automatically if it sets `ttlSecondsAfterFinished`."
           zh-CN: 试试：`kubectl logs job/letters`。删除 Job 时它们一起消失；设了 `ttlSecondsAfterFinished` 的 Job 会被自动清理。
     experiment:
       goal:
-        - output: { of: kubectl logs job/letters, equals: a letter }
-        - output: { of: kubectl describe nodes, contains: Non-terminated Pods }
-        - not: { output: { of: kubectl describe nodes, contains: letters- } }
-
+        - output:
+            of: kubectl logs job/letters
+            equals: a letter
+        - output:
+            of: kubectl describe nodes
+            contains: Non-terminated Pods
+        - not:
+            output:
+              of: kubectl describe nodes
+              contains: letters-
   - ask:
       en: Apply `stamps.yaml`. Its pods fail, and the Job retries with increasing back-off. Wait until it gives up.
       zh-CN: 应用 `stamps.yaml`。它的 Pod 会失败，每次重试前等得更久。等到它放弃为止。
@@ -93,5 +86,5 @@ tasks:
     solution:
       apply: stamps.yaml
     learned:
-      en: 'It gave up after three attempts: the first, plus the two retries allowed by `backoffLimit`. A Job that can never succeed should not try forever.'
+      en: "It gave up after three attempts: the first, plus the two retries allowed by `backoffLimit`. A Job that can never succeed should not try forever."
       zh-CN: 它试了三次就放弃：第一次，加上 `backoffLimit` 允许的两次重试。注定失败的 Job 不该永远试下去。

@@ -18,7 +18,7 @@ const SYNC_PER_SERVICE_US = 500;
 const HEALTH_PORT = 10_256;
 const METRICS_PORT = 10_249;
 const ENDPOINTS = [`${HEALTH_PORT}/healthz`, `${HEALTH_PORT}/livez`, `${METRICS_PORT}/metrics`];
-const STRICT_ENDPOINTS = ['proxyMode', 'healthz', 'configz', 'flagz', 'statusz', 'metrics/slis'].map((path) => `${METRICS_PORT}/${path}`);
+const STATUS_ENDPOINTS = ['proxyMode', 'healthz', 'configz', 'flagz', 'statusz', 'metrics/slis'].map((path) => `${METRICS_PORT}/${path}`);
 
 const MODE_WARNINGS: Readonly<Partial<Record<ProxyMode, string>>> = {
   ipvs: 'The ipvs mode is deprecated since Kubernetes 1.35; nftables replaces it',
@@ -97,10 +97,9 @@ function start(state: KubeProxyState, config: ProxyConfig | string, ctx: Context
   const warning = MODE_WARNINGS[config.mode];
   const lines = [`"Using ${config.mode} Proxier"`, ...(warning === undefined ? [] : [`"${warning}"`])];
   notifyRuntime({ type: 'program-prints', containerId, lines }, ctx);
-  const { isStrict } = state.args;
-  const answers = Object.fromEntries([...ENDPOINTS, ...(isStrict ? STRICT_ENDPOINTS : [])].map((endpoint) => [endpoint, 200]));
+  const answers = Object.fromEntries([...ENDPOINTS, ...STATUS_ENDPOINTS].map((endpoint) => [endpoint, 200]));
   const bodies = { [`${METRICS_PORT}/proxyMode`]: config.mode, [`${METRICS_PORT}/healthz`]: 'ok' };
-  notifyRuntime({ type: 'program-serves', containerId, answers, ...(isStrict && { bodies }) }, ctx);
+  notifyRuntime({ type: 'program-serves', containerId, answers, bodies }, ctx);
   ctx.send(API_SERVER, { type: 'api-connect' });
   state.client.watch(ctx, { name: 'services', gvr: SERVICES });
   state.client.watch(ctx, { name: 'endpointslices', gvr: ENDPOINT_SLICES });

@@ -21,6 +21,7 @@ import { asVersion } from '../stored-versions.ts';
 import { encodeContinue, planList } from './list-plan.ts';
 import type { ListPlan } from './list-plan.ts';
 import { updateResponse } from './subresources.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const GET_US = 350;
 const LIST_US = 600;
@@ -159,7 +160,7 @@ function hasNextPage({ config }: Server, call: Call, { limit, scope }: ListPlan,
   const last = selected[limit - 1];
   if (!last || selected.length > limit) return last !== undefined;
   const isSingleKey = scope.name !== '' && (scope.namespace !== '' || !resourceOf(call).kind.namespaced);
-  return config.format > 1 && !isSingleKey && keyOf(last) < lastKey();
+  return hasRule(config.behavior, 'listAndLogOptions') && !isSingleKey && keyOf(last) < lastKey();
 }
 
 function page(server: Server, call: Call, plan: ListPlan, listing: Listing, revision: number, ctx: Context): void {

@@ -1,4 +1,4 @@
-// Administration of a node in a strict cluster: its programs, and the kubelet's own checks of its configuration. Loaded at the
+// Administration of a node: its programs, and the kubelet's own checks of its configuration. Loaded at the
 // first login.
 import type { Body, Context } from '../../kernel/actor.ts';
 import type { RuntimeState } from '../runtime/state.ts';

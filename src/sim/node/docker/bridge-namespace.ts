@@ -1,5 +1,4 @@
 // The network devices of Docker's bridges and containers, which the network plugin knows nothing about.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
 import { dockerContainers } from './call.ts';
 import { bridgeOf, interfacesOf, macOf, networksOf } from './network.ts';
@@ -32,8 +31,7 @@ export function bridgeNamespace(state: RuntimeState, { id, hostNetwork }: Runtim
 }
 
 /** Returns Docker's bridges on the node. They appear with its first container or network. */
-export function nodeBridges(state: RuntimeState): NetworkNamespace | undefined {
-  if (!isStrict(state.args.options)) return undefined;
+export function nodeBridges(state: RuntimeState): NetworkNamespace {
   const bridges = networksOf(state)
     .filter(({ subnet }) => subnet !== '')
     .map((network) => ({ name: bridgeOf(network), address: inSubnet(network.gateway, network.subnet), mac: macOf(network.gateway) }));

@@ -1,4 +1,4 @@
-// COPY, ADD and WORKDIR in a strict cluster.
+// COPY, ADD and WORKDIR.
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { PackedFile } from '../../wire/docker.ts';
 import type { Access, FileEvent } from '../../wire/files.ts';
@@ -44,7 +44,7 @@ const GENERATED =
 const SOURCE_FOLDER = /(?:^|\/)(?:src|lib|conf|config|html|public|static|templates|scripts|tests?)\/?$/;
 
 const processIn = (image: BuiltImage): HostedProcess =>
-  new HostedProcess(isolatedHost(mergeImage({ ...plainConfig(''), isStrict: true }, image)));
+  new HostedProcess(isolatedHost(mergeImage({ ...plainConfig(''), hasImageContents: true }, image)));
 const eventOf = ({ path, is, content, access }: Entry): FileEvent => ({ ...fileFromStart(path.slice(1), content), is, access });
 const unknownFolder = (path: string): Entry => ({ path, is: 'folder', content: undefined, access: ROOT_FOLDER });
 

@@ -1,4 +1,4 @@
-// RUN in a strict cluster. The command runs in the same shell, with the same files and programs, as in a container of the image.
+// RUN. The command runs in the same shell, with the same files and programs, as in a container of the image.
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { FileEvent, Mount } from '../../wire/files.ts';
@@ -27,7 +27,7 @@ export function runStep(
   unixUs: number,
 ): StepResult & { readonly mounted: readonly FileEvent[] } {
   const argv = argvOf(instruction, image.config.shell);
-  const config = mergeImage({ ...plainConfig(''), isStrict: true, command: argv, mounts }, image);
+  const config = mergeImage({ ...plainConfig(''), hasImageContents: true, command: argv, mounts }, image);
   if (config.startProblem !== undefined) throw buildError(instruction, config.startProblem);
   const host = { ...isolatedHost({ ...config, env: mergeVariables(args, config.env) }, unixUs), isBuild: true };
   const fail = (why: string, output = ''): Error =>

@@ -1,6 +1,5 @@
 // Builds and containers in a new cluster, where both see the real contents of the base image.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STRICT_OPTION } from '../../../base/strict-mode.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
 import { outputOf } from '../../../kubectl/actor.ts';
@@ -8,6 +7,7 @@ import type { KubectlState } from '../../../kubectl/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
 import type { RunCommand } from '../../../kubectl/messages.ts';
 import { INSTRUCTIONS } from './build-checks.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -304,7 +304,7 @@ test.each<[string, string, Files, number, string]>([
 });
 
 test('a cluster that is not strict builds as it did', () => {
-  const { [STRICT_OPTION]: _, ...options } = DEFAULT_CONFIG.options;
+  const { options } = withBehavior(DEFAULT_CONFIG, 3);
   const old = new TestCluster(1, 1, undefined, [], options);
   const buildOld = (Dockerfile: string): ReturnType<typeof docker> => docker(['build', '.'], { Dockerfile }, old);
   expect(buildOld('FROM alpine\nRUN apt-get update && npm ci\nVOLUME /a')).toMatchObject({

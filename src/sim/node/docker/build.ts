@@ -1,7 +1,6 @@
 // Builds an image from a Dockerfile, one layer for each instruction. A layer's id is a hash of the layer below it, the instruction and the
 // files that it copies, so a change invalidates the cache from that instruction on.
 import { fnv1a } from '../../../base/prng.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { digestOf, fullName, shortName } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage, Variable } from '../../wire/cri.ts';
 import type { BuildSpec } from '../../wire/docker.ts';
@@ -17,7 +16,6 @@ import type { Source } from './build-copy.ts';
 import { bindMounts, scratchMounts, secretsFor, storeCaches } from './build-mounts.ts';
 import type { Caches } from './build-mounts.ts';
 import { runStep } from './build-run.ts';
-import { copyFiles, makeWorkingDir, runInImage } from './build-steps.ts';
 import type { StepResult } from './build-steps.ts';
 import { buildError, commandOf, expand, expandWords, jsonWords, parseDockerfile, parseError, parseInstruction } from './dockerfile.ts';
 import type { Instruction } from './dockerfile.ts';
@@ -27,12 +25,14 @@ import { checkedTag, findInRegistry } from './images.ts';
 import { DockerError, updateDocker } from './state.ts';
 import type { DockerResult } from './state.ts';
 import type { DockerCall } from './call.ts';
+import { olderBuildSteps } from '../compat/lazy-modules.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const EXPORT_US = 100_000;
 /** The size assumed for a binary or an installed program. */
 const UNKNOWN_FILE_BYTES = 2_000_000;
 const FILE_KEYWORDS = new Set(['FROM', 'RUN', 'COPY', 'ADD', 'WORKDIR']);
-/** In a cluster that is not strict, these instructions are recorded in the image's history but have no effect. */
+/** In a cluster before version 4, these instructions are recorded in the image's history but have no effect. */
 const IGNORED_KEYWORDS = new Set(['VOLUME', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL', 'ONBUILD']);
 
 const UDP = /\/udp$/i;
@@ -66,7 +66,7 @@ class Build {
   private readonly stages: Stage[] = [];
   /** The ARGs before the first FROM. */
   private globalArgs: readonly Variable[];
-  private readonly isStrict: boolean;
+  private readonly hasFullBuilder: boolean;
   private readonly call: DockerCall;
   private readonly spec: BuildSpec;
 
@@ -75,15 +75,15 @@ class Build {
     this.spec = spec;
     this.layers = new Map(call.state.docker.layers);
     this.caches = new Map(spec.noCache ? [] : call.state.docker.caches);
-    this.isStrict = isStrict(call.state.args.options);
-    this.globalArgs = this.isStrict ? PLATFORM_ARGS : [];
+    this.hasFullBuilder = hasRule(call.state.args.options, 'dockerBuild');
+    this.globalArgs = this.hasFullBuilder ? PLATFORM_ARGS : [];
   }
 
   run(): BuiltImage {
     const { dockerfile, target } = this.spec;
-    if (this.isStrict) this.warn(checkDirectives(dockerfile));
-    const all = parseDockerfile(dockerfile, this.isStrict);
-    const used = this.isStrict ? usedInstructions(all, target) : all;
+    if (this.hasFullBuilder) this.warn(checkDirectives(dockerfile));
+    const all = parseDockerfile(dockerfile, this.hasFullBuilder);
+    const used = this.hasFullBuilder ? usedInstructions(all, target) : all;
     // An unused stage keeps its place, because `--from` may name a stage by its number.
     const instructions = all.filter((each) => used.includes(each) || each.keyword === 'FROM');
     const total = used.filter(({ keyword }) => FILE_KEYWORDS.has(keyword)).length;
@@ -102,8 +102,8 @@ class Build {
     const last = this.stages.at(-1);
     if (!last) throw new DockerError('ERROR: failed to build: the Dockerfile has no FROM');
     if (target !== '' && last.name !== target) throw new DockerError(`ERROR: failed to build: target stage "${target}" could not be found`);
-    if (this.isStrict) this.warn(commandWarnings(last.image));
-    return { ...last.image, isStandIn: runsAsStandIn(last.image, this.isStrict) };
+    this.warn(commandWarnings(last.image));
+    return { ...last.image, isStandIn: runsAsStandIn(last.image, this.hasFullBuilder) };
   }
 
   private warn(warnings: readonly string[] = []): void {
@@ -121,7 +121,7 @@ class Build {
 
   /** Substitutes the variables in an instruction's flags, and checks it. Returns it with the warnings about what is not simulated. */
   private checked(given: Instruction, stage: Stage | undefined): readonly [Instruction, readonly string[]] {
-    if (!this.isStrict)
+    if (!this.hasFullBuilder)
       return [given, IGNORED_KEYWORDS.has(given.keyword) ? [`Wheelhouse records ${given.keyword} but does not act on it`] : []];
     const expanded = (value: string): string => expandWords(value, this.variablesOf(stage)).join(' ');
     const flags = new Map([...given.flags].map(([name, value]) => [name, expanded(value)]));
@@ -135,7 +135,7 @@ class Build {
       const [, name = '', fallback] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
       const valueIn = (variables: readonly Variable[]): string | undefined => variables.findLast((each) => each.name === name)?.value;
       const value = valueIn(this.spec.buildArgs) ?? fallback ?? valueIn(this.globalArgs);
-      return value === undefined && this.isStrict ? [] : [{ name, value: value ?? '' }];
+      return value === undefined && this.hasFullBuilder ? [] : [{ name, value: value ?? '' }];
     });
     if (stage) stage.args = mergeVariables(stage.args, declared);
     else this.globalArgs = mergeVariables(this.globalArgs, declared);
@@ -149,9 +149,9 @@ class Build {
     const isLocal = name === SCRATCH || this.stages.some((stage) => stage.name === name);
     this.lines.push(` => ${step} FROM ${isLocal ? name : fullName(name)}`);
     this.warn(this.checked(instruction, undefined)[1]);
-    if (this.isStrict && image.layers.length === 0 && !baseImageOf(image.base))
+    if (image.layers.length === 0 && !baseImageOf(image.base))
       this.warn([`Wheelhouse does not know the contents of ${name}, and assumes that it has whichever files and programs you use.`]);
-    const stage = { name: alias.toLowerCase(), image: this.isStrict ? withBaseConfig(image) : image, args: [], hasCmd: false };
+    const stage = { name: alias.toLowerCase(), image: this.hasFullBuilder ? withBaseConfig(image) : image, args: [], hasCmd: false };
     this.stages.push(stage);
     for (const trigger of (image.config.triggers ?? []).map((text) => parseInstruction(text, instruction.line)))
       if (trigger.keyword === 'ARG') this.declareArgs(trigger, stage);
@@ -179,10 +179,11 @@ class Build {
   private changeFiles(instruction: Instruction, words: readonly string[], stage: Stage, workingDir: string): StepResult | undefined {
     const { keyword, text, flags } = instruction;
     const { image } = stage;
-    if (keyword === 'WORKDIR') return this.isStrict ? makeFolders(image, workingDir) : makeWorkingDir(image, workingDir);
+    if (keyword === 'WORKDIR')
+      return this.hasFullBuilder ? makeFolders(image, workingDir) : olderBuildSteps.get().makeWorkingDir(image, workingDir);
     if (keyword !== 'COPY' && keyword !== 'ADD') return undefined;
     const from = this.sourceOf(instruction, flags.get('from'));
-    if (!this.isStrict) return copyFiles(instruction, jsonWords(text) ?? words, image, from);
+    if (!this.hasFullBuilder) return olderBuildSteps.get().copyFiles(instruction, jsonWords(text) ?? words, image, from);
     return copyIntoImage(instruction, words, image, from, this.variablesOf(stage));
   }
 
@@ -194,25 +195,27 @@ class Build {
     const [instruction, warnings] = this.checked(given, stage);
     const { keyword, source, documents } = instruction;
     const { image, args } = stage;
-    const listed = this.isStrict && keyword === 'VOLUME' ? jsonWords(instruction.text) : undefined;
+    const listed = this.hasFullBuilder && keyword === 'VOLUME' ? jsonWords(instruction.text) : undefined;
     const written = listed?.map((word) => expand(word, this.variablesOf(stage))) ?? this.wordsOf(instruction, stage);
-    const words = this.isStrict && keyword === 'EXPOSE' ? written.flatMap(portsIn) : written;
+    const words = this.hasFullBuilder && keyword === 'EXPOSE' ? written.flatMap(portsIn) : written;
     const config = {
       ...image.config,
-      ...configChange(instruction, this.isStrict && keyword === 'EXPOSE' ? words.filter((word) => !UDP.test(word)) : words, stage),
-      ...(this.isStrict && strictChange(instruction, words, stage)),
+      ...configChange(instruction, this.hasFullBuilder && keyword === 'EXPOSE' ? words.filter((word) => !UDP.test(word)) : words, stage),
+      ...(this.hasFullBuilder && metadataChange(instruction, words, stage)),
     };
     let result = this.changeFiles(instruction, words, stage, config.workingDir);
-    const mounts = this.isStrict ? bindMounts(instruction, image, (name) => this.sourceOf(instruction, name)) : [];
+    const mounts = this.hasFullBuilder ? bindMounts(instruction, image, (name) => this.sourceOf(instruction, name)) : [];
     const inputs = keyword === 'RUN' ? [...args, ...documents, ...mounts] : (result?.files ?? words);
-    const isLinked = this.isStrict && /^(?:|true)$/.test(instruction.flags.get('link') ?? 'false');
+    const isLinked = this.hasFullBuilder && /^(?:|true)$/.test(instruction.flags.get('link') ?? 'false');
     const id = digestOf(`${isLinked ? '' : image.id} ${source} ${fnv1a(JSON.stringify(inputs))}`);
     const cached = this.spec.noCache ? undefined : this.layers.get(id);
     if (FILE_KEYWORDS.has(keyword)) this.lines.push(` => ${cached ? 'CACHED ' : ''}${step} ${source}`);
     this.warn([...warnings, ...(result?.warnings ?? [])]);
     if (keyword === 'RUN' && !cached)
-      result = this.isStrict ? this.runCommand(instruction, stage, mounts) : runInImage(instruction, image, args, this.call.ctx.unixUs);
-    const layer = cached ?? this.addLayer(id, this.isStrict ? historyLine(instruction, words, args) : source, result);
+      result = this.hasFullBuilder
+        ? this.runCommand(instruction, stage, mounts)
+        : olderBuildSteps.get().runInImage(instruction, image, args, this.call.ctx.unixUs);
+    const layer = cached ?? this.addLayer(id, historyLine(instruction, words, args), result);
     stage.hasCmd ||= keyword === 'CMD';
     const imageId = digestOf(`${isLinked ? image.id : ''}${id} ${layer.createdUnixUs}`);
     stage.image = { ...image, id: imageId, config, layers: [...image.layers, layer] };
@@ -290,8 +293,8 @@ function configChange(instruction: Instruction, words: readonly string[], { imag
   }
 }
 
-/** The instructions that only a strict cluster acts on. */
-function strictChange(instruction: Instruction, words: readonly string[], { image: { config } }: Stage): Partial<ImageConfig> {
+/** The instructions that only a current cluster acts on. */
+function metadataChange(instruction: Instruction, words: readonly string[], { image: { config } }: Stage): Partial<ImageConfig> {
   const { keyword, text, line } = instruction;
   if (keyword === 'VOLUME') return { volumes: [...(config.volumes ?? []), ...words.map((path) => absolute(path, '/'))] };
   if (keyword === 'EXPOSE') {

@@ -1,6 +1,5 @@
 // The commands of a Docker course, in a new cluster of the page.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STRICT_OPTION } from '../../../base/strict-mode.ts';
 import type { NodeInternalsAnswer } from '../../../protocol/index.ts';
 import { DOCKER_COMMANDS, DOCKER_SYNTAX, parseFlagList, readDockerLine } from '../../../shell/programs/docker-line.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
@@ -9,6 +8,7 @@ import { PageTerminal } from '../../../testing/page-terminal.ts';
 import { dockerScene } from '../../../view/node/docker.ts';
 import { explainRefusal } from './cli/help.ts';
 import { MISSING_COMMANDS, MISSING_FLAGS } from './cli/not-simulated.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
 let cluster: PageCluster;
 const ONE_NODE = { ...DEFAULT_CONFIG, nodes: DEFAULT_CONFIG.nodes.slice(0, 1) };
@@ -273,7 +273,7 @@ describe('what is not simulated', () => {
 });
 
 test('a cluster that is not strict refuses the newer commands, and its hello-world prints nothing', () => {
-  cluster = new PageCluster({ ...ONE_NODE, options: { ...ONE_NODE.options, [STRICT_OPTION]: 'false' } });
+  cluster = new PageCluster(withBehavior(ONE_NODE, 3));
   expect(sh('docker volume ls')).toMatch(/^docker: unknown command: docker volume\n[^]*\n {2}build {5}Build an image/);
   expect(sh('docker run -d --restart always nginx')).toMatch(/^unknown flag: --restart\n/);
   expect(sh('podman ps')).toContain('podman: command not found');

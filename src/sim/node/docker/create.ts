@@ -1,5 +1,4 @@
 // Creates Docker's containers. They are ordinary records of the runtime that belong to no pod.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
@@ -21,6 +20,7 @@ import { exposedPortsOf, volumePathsOf } from './public-images.ts';
 import { updateDocker } from './state.ts';
 import type { DockerResult } from './state.ts';
 import { createVolume, mountsOf, prepareVolumes, withSourceFolders } from './volumes.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const CREATE_US = 40_000;
 /** The port that `-P` publishes for a stand-in that declares none. */
@@ -37,7 +37,7 @@ function randomName({ docker }: RuntimeState, id: string): string {
 
 /** Adds the mounts of `--volumes-from` and the image's own volumes, and creates the volumes that do not exist yet. */
 function volumesOf(call: DockerCall, { volumes, volumesFrom = [] }: ContainerSpec, image: BuiltImage): readonly VolumeBinding[] {
-  if (!isStrict(call.state.args.options)) return volumes;
+  if (!hasRule(call.state.args.options, 'dockerVolumes')) return volumes;
   const inherited = volumesFrom.flatMap((text) => {
     const [name = '', mode] = text.split(':');
     const mounts = findContainer(call.state, name).spec.volumes.filter(({ tmpfs }) => !tmpfs);
@@ -58,7 +58,7 @@ function configOf(state: RuntimeState, id: string, spec: ContainerSpec, image: R
   const plain: ContainerConfig = {
     // If a public image was given by id, use its name, which determines its simulated behaviour.
     ...plainConfig(image.built ? spec.image : (image.names.at(-1) ?? spec.image)),
-    ...(isStrict(state.args.options) && { isStrict: true }),
+    ...(hasRule(state.args.options, 'imageContents') && { hasImageContents: true }),
     name,
     args,
     env,
@@ -78,11 +78,11 @@ function configOf(state: RuntimeState, id: string, spec: ContainerSpec, image: R
   // An unknown image with an open input would run a shell. One that publishes ports is a server.
   const publishes = spec.ports.length > 0 || spec.publishesAll === true;
   const isServer =
-    plain.isStrict && publishes && pulledImage(plain.image).isStandIn && !image.built && entrypoint === '' && args.length === 0;
+    plain.hasImageContents && publishes && pulledImage(plain.image).isStandIn && !image.built && entrypoint === '' && args.length === 0;
   return {
     ...withUser(image.built ? applyImage(plain, image.built) : plain, spec.user),
     // The image's directory would take the place of `-w /`.
-    ...(plain.isStrict && spec.workingDir !== '' && { workingDir: spec.workingDir }),
+    ...(plain.hasImageContents && spec.workingDir !== '' && { workingDir: spec.workingDir }),
     // A terminal keeps a shell alive even if nothing can be typed into it.
     stdin: (stdin || tty) && !isServer,
   };
@@ -131,7 +131,7 @@ export function createContainer(call: DockerCall, given: ContainerSpec): DockerR
     message: '',
   };
   prepareVolumes(state, spec.volumes, config, ctx);
-  state.containers.set(id, newContainerRecord(container, config.isStrict ? withSourceFolders(state, config, ctx) : config));
+  state.containers.set(id, newContainerRecord(container, config.hasImageContents ? withSourceFolders(state, config, ctx) : config));
   const created = { id, spec, image, endpoints, earlierLog: '', restarts: 0, backoffUs: 0, restartUnixUs: 0, isStoppedByUser: false };
   updateDocker(state, { containers: [...state.docker.containers, created] });
   return { text: id, afterUs: CREATE_US };

@@ -1,5 +1,4 @@
 // Describes containers and images with the fields of `docker inspect`. The CLI derives its lists from these too.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -44,9 +43,8 @@ function withDeclared(
   { base }: BuiltImage,
   entrypoint: readonly string[],
   cmd: readonly string[],
-  isFull: boolean,
 ): Pick<ImageConfig, 'entrypoint' | 'cmd'> {
-  const declared = isFull && entrypoint.length === 0 && base !== SCRATCH ? (declaredBy(base).command ?? []) : [];
+  const declared = entrypoint.length === 0 && base !== SCRATCH ? (declaredBy(base).command ?? []) : [];
   const script = declared.filter((word) => word.endsWith('entrypoint.sh'));
   return { entrypoint: [...entrypoint, ...script], cmd: cmd.length > 0 ? cmd : declared.slice(script.length) };
 }
@@ -79,12 +77,11 @@ function hostConfigOf({ spec, endpoints }: FoundContainer): object {
   };
 }
 
-function mountOf(volume: VolumeBinding, isFull: boolean): object {
+function mountOf(volume: VolumeBinding): object {
   const { source, target, readOnly, options } = volume;
   const type = mountTypeOf(volume);
-  const named = isFull && type === 'volume' && { Name: source, Driver: 'local' };
+  const named = type === 'volume' && { Name: source, Driver: 'local' };
   const place = { Type: type, ...named, Source: source && hostPathOf(source), Destination: target };
-  if (!isFull) return { ...place, RW: !readOnly };
   return { ...place, Mode: options ?? '', RW: !readOnly, Propagation: type === 'bind' ? 'rprivate' : '' };
 }
 
@@ -99,18 +96,19 @@ function networkSettingsOf(state: RuntimeState, found: FoundContainer): object {
     const { ip = '', network } = on(name) ?? {};
     const names = network?.isBuiltIn === false ? dnsNamesOf(found, aliases) : null;
     const more = { NetworkID: network?.id ?? '', MacAddress: ip && macOf(ip), Aliases: orNull(aliases), DNSNames: names };
-    return [name, { ...addressOn(name), ...(isStrict(state.args.options) && more) }] as const;
+    return [name, { ...addressOn(name), ...more }] as const;
   });
   // The fields at the top describe only the default bridge.
   return { ...addressOn('bridge'), Networks: Object.fromEntries(networks) };
 }
 
-function stateOf(found: FoundContainer, status: ContainerDetails['status'], isFull: boolean): object {
+function stateOf(found: FoundContainer, status: ContainerDetails['status']): object {
   const { pid, exitCode, reason, message, startedUnixUs, finishedUnixUs } = found.record.container;
   return {
     Status: status,
     Running: status === 'running' || status === 'restarting',
-    ...(isFull && { Paused: false, Restarting: status === 'restarting' }),
+    Paused: false,
+    Restarting: status === 'restarting',
     OOMKilled: reason === 'OOMKilled',
     Pid: status === 'running' ? pid : 0,
     ExitCode: exitCode,
@@ -125,23 +123,22 @@ function containerDetails(call: DockerCall, found: FoundContainer): ContainerDet
   const { id, spec, record, image, endpoints } = found;
   const { config, container } = record;
   const { exitCode, imageRef, createdUnixUs, startedUnixUs, finishedUnixUs } = container;
-  const isFull = isStrict(state.args.options);
   const status = isRunning(found) ? 'running' : found.restartUnixUs !== 0 ? 'restarting' : startedUnixUs === 0 ? 'created' : 'exited';
   const exposedPorts = portNames([...exposedPortsOf(config), ...(spec.exposed ?? [])], image);
   const ports = interfacesOf(state, found).length === 0 ? {} : portMap(exposedPorts, spec.ports);
   const argv = argvOf(config);
-  const { entrypoint, cmd } = withDeclared(image, config.command, config.args, isFull);
+  const { entrypoint, cmd } = withDeclared(image, config.command, config.args);
   const inspect = {
     Id: id,
     Created: timeOf(createdUnixUs),
     Path: argv[0],
     Args: argv.slice(1),
-    State: stateOf(found, status, isFull),
+    State: stateOf(found, status),
     Image: imageRef.slice(imageRef.indexOf('sha256:')),
     Name: `/${spec.name}`,
-    ...(isFull && { RestartCount: found.restarts }),
+    RestartCount: found.restarts,
     HostConfig: hostConfigOf(found),
-    Mounts: spec.volumes.map((volume) => mountOf(volume, isFull)),
+    Mounts: spec.volumes.map((volume) => mountOf(volume)),
     Config: {
       Hostname: config.hostname,
       User: spec.user,
@@ -153,12 +150,13 @@ function containerDetails(call: DockerCall, found: FoundContainer): ContainerDet
       Image: spec.image,
       WorkingDir: config.workingDir,
       Entrypoint: orNull(entrypoint),
-      ...(isFull && { Labels: labelsOf(found), Volumes: volumesOf(image) }),
+      Labels: labelsOf(found),
+      Volumes: volumesOf(image),
     },
     NetworkSettings: { Ports: ports, ...networkSettingsOf(state, found) },
   };
   const changedUnixUs = status === 'running' ? startedUnixUs : finishedUnixUs;
-  const more = isFull && {
+  const more = {
     labels: labelsOf(found),
     ancestors: [image.id, image.base],
     networks: endpoints.map(({ network }) => network),
@@ -178,15 +176,15 @@ export const listContainers = (call: DockerCall): readonly ContainerDetails[] =>
 
 function imageDetails(state: RuntimeState, image: BuiltImage, names: readonly string[]): ImageDetails {
   const { id, base, config } = image;
-  const isFull = isStrict(state.args.options);
-  const { entrypoint, cmd } = withDeclared(image, config.entrypoint, config.cmd, isFull);
+  const { entrypoint, cmd } = withDeclared(image, config.entrypoint, config.cmd);
   const { author = config.author ?? '', comment = '' } = image.layers.at(-1)?.commit ?? {};
   const createdUnixUs = image.layers.at(-1)?.createdUnixUs ?? 0;
   const sizeBytes = totalBytes(layersOf(image));
   const inspect = {
     Id: id,
     RepoTags: names,
-    ...(isFull && { Author: author, Comment: comment }),
+    Author: author,
+    Comment: comment,
     Created: timeOf(createdUnixUs),
     Config: {
       User: config.user,
@@ -195,8 +193,10 @@ function imageDetails(state: RuntimeState, image: BuiltImage, names: readonly st
       Cmd: orNull(cmd),
       WorkingDir: config.workingDir,
       Entrypoint: orNull(entrypoint),
-      Labels: isFull ? imageLabelsOf(image) : config.labels,
-      ...(isFull && { Volumes: volumesOf(image), OnBuild: orNull(config.triggers ?? []), ...(config.shell && { Shell: config.shell }) }),
+      Labels: imageLabelsOf(image),
+      Volumes: volumesOf(image),
+      OnBuild: orNull(config.triggers ?? []),
+      ...(config.shell && { Shell: config.shell }),
     },
     Architecture: 'amd64',
     Os: 'linux',
@@ -204,7 +204,7 @@ function imageDetails(state: RuntimeState, image: BuiltImage, names: readonly st
     RootFS: { Type: 'layers', Layers: layersOf(image).map((layer) => layer.id) },
   };
   const history = historyOf(image).map((layer) => ({ ...layer, files: undefined }));
-  const more = isFull && {
+  const more = {
     labels: imageLabelsOf(image),
     isUsed: state.docker.containers.some((each) => each.image.id === id),
     isInRegistry: image.layers.length === 0 || state.docker.userImages.some(({ pushed }) => pushed?.id === id),

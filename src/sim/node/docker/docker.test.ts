@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { DOCKER_STORE_OPTION } from '../../../catalog/images/option.ts';
 import { outputOf } from '../../../kubectl/actor.ts';
 import type { KubectlState } from '../../../kubectl/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
@@ -10,6 +9,7 @@ import { PageCluster } from '../../../testing/page-cluster.ts';
 import { runtimeId } from '../../wire/actors.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { imageCacheOf } from './image-cache.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
 type Files = Readonly<Record<string, string>>;
 const filesOf = (files: Files): CommandLine['files'] => Object.entries(files).map(([name, text]) => ({ name, text }));
@@ -238,7 +238,7 @@ describe('docker build', () => {
 });
 
 test('in a session saved with one image store, a built image runs on its own node', () => {
-  const { [DOCKER_STORE_OPTION]: _, ...options } = DEFAULT_CONFIG.options;
+  const { options } = withBehavior(DEFAULT_CONFIG, 2);
   const cluster = new PageCluster({ ...DEFAULT_CONFIG, options });
   cluster.input({ type: 'kubectl', program: 'docker', args: ['build', '-t', 'me/site:v1', '.'], files: filesOf(SITE) });
   cluster.play(5);

@@ -1,5 +1,4 @@
 // The layers of the images on a node. Layers with the same id are stored once.
-import { DOCKER_STORE_OPTION } from '../../../catalog/images/option.ts';
 import { digestOf, fullName, shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
@@ -7,6 +6,7 @@ import type { BuiltImage, ImageConfig, ImageLayer } from '../../wire/built-image
 import { storeKeyOf } from '../runtime/image-store.ts';
 import type { ImageStore } from '../runtime/image-store.ts';
 import type { RuntimeState } from '../runtime/state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 export const SCRATCH = 'scratch';
 
@@ -15,7 +15,7 @@ const ALPINE = { name: 'alpine', sizeBytes: 3_800_000 };
 const DEBIAN = { name: 'debian', sizeBytes: 29_000_000 };
 
 export const dockerStore = ({ args, images, dockerImages }: RuntimeState): ImageStore =>
-  args.options[DOCKER_STORE_OPTION] === 'true' ? dockerImages : images;
+  hasRule(args.options, 'dockerImageStore') ? dockerImages : images;
 
 const NO_CONFIG: ImageConfig = { env: [], entrypoint: [], cmd: [], workingDir: '/', user: '', ports: [], labels: {} };
 

@@ -75,7 +75,7 @@ export function mergeImage(config: ContainerConfig, { base, layers, config: imag
   const merged: ContainerConfig = {
     ...config,
     image: base === SCRATCH ? EMPTY_IMAGE : base,
-    ...(config.isStrict && { baseImage: base }),
+    ...(config.hasImageContents && { baseImage: base }),
     imageFiles: [...folders, ...layers.flatMap(({ files = [] }) => files)],
     ...(base === SCRATCH ? { command: [...command, ...args], args: [] } : { command, args }),
     env: mergeVariables(image.env, config.env),
@@ -88,7 +88,7 @@ export function mergeImage(config: ContainerConfig, { base, layers, config: imag
 /** Applies `USER[:GROUP]`, unless it is ''. */
 export function withUser(config: ContainerConfig, name: string): ContainerConfig {
   if (name === '') return config;
-  const user = config.isStrict ? resolveUser(name, new HostedProcess(isolatedHost(config))) : parseUser(name);
+  const user = config.hasImageContents ? resolveUser(name, new HostedProcess(isolatedHost(config))) : parseUser(name);
   return typeof user === 'string' ? { ...config, startProblem: user } : { ...config, user };
 }
 
@@ -139,12 +139,12 @@ function needsStandIn(config: ContainerConfig, built: BuiltImage): boolean {
   const [program] = argv;
   if (image.isStandIn && !baseImageOf(config.baseImage ?? '')) return true;
   if (program === undefined || (config.command.length === 0 && (image.entrypoint || program.startsWith('-')))) return false;
-  const file = config.isStrict ? undefined : findProgram(config, program);
+  const file = config.hasImageContents ? undefined : findProgram(config, program);
   const path = file ? `/${file.path}` : program;
-  const mayBeInstalled = !config.isStrict && hasUnknownFiles(built);
+  const mayBeInstalled = !config.hasImageContents && hasUnknownFiles(built);
   if (nodeShell.get().execProblem(host.userland, path, new HostedProcess(host)) !== undefined) return !file && mayBeInstalled;
   const { guessedArgs, serving, end } = nodeShell.get().runCommand(argv, host);
-  if (config.isStrict && serving && end) return false;
+  if (config.hasImageContents && serving && end) return false;
   if (serving) return serving.root === undefined && (image.kind !== 'server' || image.isStandIn === true);
   return guessedArgs !== undefined || (end?.exitCode === NOT_FOUND && mayBeInstalled);
 }
@@ -169,11 +169,11 @@ function startError(config: ContainerConfig): string | undefined {
 }
 
 const prepare = (config: ContainerConfig, built: BuiltImage): ContainerConfig =>
-  (config.isStrict ? withEntrypoint : resolveProgram)(mergeImage(config, built));
+  (config.hasImageContents ? withEntrypoint : resolveProgram)(mergeImage(config, built));
 
 /** Whether a container that runs the image's own command is a stand-in. */
-export function runsAsStandIn(built: BuiltImage, isStrict = false): boolean {
-  return needsStandIn(prepare({ ...plainConfig(''), isStrict }, built), built);
+export function runsAsStandIn(built: BuiltImage, hasImageContents = false): boolean {
+  return needsStandIn(prepare({ ...plainConfig(''), hasImageContents }, built), built);
 }
 
 export function applyImage(config: ContainerConfig, built: BuiltImage): ContainerConfig {

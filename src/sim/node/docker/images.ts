@@ -1,5 +1,4 @@
 // The daemon's calls about images: tag, push, pull and remove.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { findRepository } from '../../../catalog/images/aliases.ts';
 import { fullName, parseImage, shortName } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
@@ -11,13 +10,14 @@ import { contentOf, dockerStore, layersOf, missingLayers, runtimeImageOf, totalB
 import { DockerError, daemonError, isInPod } from './state.ts';
 import type { DockerResult } from './state.ts';
 import { baseImageOf } from '../images/base-images.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const shortId = ({ id }: ImageLayer): string => id.slice('sha256:'.length, 'sha256:'.length + 12);
 
 /** Finds an image by its name, its digest or a prefix of its id. */
 export function findImage(state: RuntimeState, name: string): RuntimeImage {
   const images = dockerStore(state);
-  const prefix = `sha256:${name.replace(isStrict(state.args.options) ? /^(?:.*@)?sha256:/ : /^sha256:/, '')}`;
+  const prefix = `sha256:${name.replace(hasRule(state.args.options, 'dockerImages') ? /^(?:.*@)?sha256:/ : /^sha256:/, '')}`;
   const found = images.get(fullName(name)) ?? [...images.values()].find((each) => name !== '' && contentOf(each).id.startsWith(prefix));
   if (!found) throw daemonError(`No such image: ${shortName(fullName(name))}`);
   return found;
@@ -43,7 +43,7 @@ function keepDangling(state: RuntimeState, image: RuntimeImage): void {
 export function storeImage(state: RuntimeState, image: RuntimeImage): void {
   const replaced = dockerStore(state).get(storeKeyOf(image));
   dockerStore(state).set(storeKeyOf(image), image);
-  if (replaced && isStrict(state.args.options)) keepDangling(state, replaced);
+  if (replaced && hasRule(state.args.options, 'dockerImages')) keepDangling(state, replaced);
 }
 
 export function tagImage(state: RuntimeState, source: string, target: string): DockerResult {
@@ -96,7 +96,7 @@ const SAME_IMAGE: ReadonlyMap<string, string> = new Map(
 /** Returns the image that Docker would pull, or why there is none. */
 export function findInRegistry(state: RuntimeState, name: string): RuntimeImage | { readonly message: string } {
   const found = lookUpInRegistry(state, name);
-  if ('code' in found || found.built || !isStrict(state.args.options)) return found;
+  if ('code' in found || found.built || !hasRule(state.args.options, 'dockerImages')) return found;
   if (name.startsWith('mcr.microsoft.com/windows')) return { message: 'no matching manifest for linux/amd64 in the manifest list entries' };
   const version = SAME_IMAGE.get(shortName(fullName(name)));
   const same = version === undefined ? found : lookUpInRegistry(state, version);
@@ -111,7 +111,7 @@ export function pullImage(state: RuntimeState, given: string): DockerResult {
   const { repository, tag, digest, familiar } = reference;
   const image = contentOf(found);
   const isCurrent = dockerStore(state).get(familiar)?.ref === found.ref;
-  const hasContent = isCurrent || (isStrict(state.args.options) && entriesOf(state, image.id).length > 0);
+  const hasContent = isCurrent || entriesOf(state, image.id).length > 0;
   const missing = new Set(missingLayers(dockerStore(state), image).map(({ id }) => id));
   const lines = [
     `${tag || digest}: Pulling from ${repository.slice(repository.indexOf('/') + 1)}`,
@@ -121,14 +121,14 @@ export function pullImage(state: RuntimeState, given: string): DockerResult {
     `Digest: ${image.id}`,
     `Status: ${isCurrent ? 'Image is up to date' : 'Downloaded newer image'} for ${shortName(familiar)}`,
   ];
-  if (isStrict(state.args.options) && !found.built && image.isStandIn && !baseImageOf(given))
+  if (!found.built && image.isStandIn && !baseImageOf(given))
     lines.push(`Wheelhouse does not know ${shortName(familiar)}, and pulls a stand-in HTTP server in its place.`);
   return { text: `${lines.join('\n')}\n`, afterUs: REGISTRY_US + downloadUs(dockerStore(state), found), stored: [found] };
 }
 
 /** Removes one name of an image, or all of them if `name` is its id. An image stays, without a name, while a container needs it. */
 export function removeImage(state: RuntimeState, name: string, force: boolean): DockerResult {
-  if (!isStrict(state.args.options)) return removeImageEntry(state, name, force);
+  if (!hasRule(state.args.options, 'dockerImages')) return removeImageEntry(state, name, force);
   const image = findImage(state, name);
   const { id } = contentOf(image);
   const [entries, isById] = [entriesOf(state, id), !dockerStore(state).has(fullName(name))];
@@ -152,7 +152,7 @@ export function removeImage(state: RuntimeState, name: string, force: boolean): 
   return { text: untagged.join('') + (entriesOf(state, id).length === 0 ? `Deleted: ${id}\n` : '') };
 }
 
-/** Removes an image in a session that is not strict. */
+/** Removes an image in a session before version 4. */
 function removeImageEntry(state: RuntimeState, name: string, force: boolean): DockerResult {
   const image = findImage(state, name);
   const { id } = contentOf(image);

@@ -1,5 +1,4 @@
 // The /etc/hosts and /etc/resolv.conf that Docker writes for a container, and the variables of `--link`.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { PodNames, Variable } from '../../wire/cri.ts';
 import { internalIpOf } from '../args.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
@@ -8,6 +7,7 @@ import { dockerContainers } from './call.ts';
 import type { FoundContainer } from './call.ts';
 import { BRIDGE_GATEWAY, interfacesOf } from './network.ts';
 import { exposedPortsOf } from './public-images.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** The address of the daemon's DNS server in a container on a user-defined network. */
 const EMBEDDED_DNS = '127.0.0.11';
@@ -56,7 +56,7 @@ export function namesOf(state: RuntimeState, found: FoundContainer): PodNames {
   const { spec, endpoints, record } = found;
   const addresses = spec.hostNetwork ? [internalIpOf(state.args.index)] : endpoints.map(({ ip }) => ip).filter(Boolean);
   const names = { ...record.config.names, ip: addresses[0] ?? '' };
-  if (!isStrict(state.args.options)) return names;
+  if (!hasRule(state.args.options, 'dockerNetworks')) return names;
   const { hosts = [], dnsServers = [], dnsSearches = [], dnsOptions = [] } = spec;
   const lines = [
     ...hosts.map(({ name, ip }) => `${ip === 'host-gateway' ? BRIDGE_GATEWAY : ip}\t${name}\n`),

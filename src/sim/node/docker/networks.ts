@@ -1,5 +1,4 @@
 // The daemon's calls about networks, and the addresses and host ports that it assigns to containers.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { containsAddress, formatAddress, rangeOf } from '../../net/addresses.ts';
 import type { EndpointSpec, NetworkSpec, PortBinding } from '../../wire/docker.ts';
 import { internalIpOf } from '../args.ts';
@@ -11,6 +10,7 @@ import { namesOf } from './name-files.ts';
 import { ANY_ADDRESS, containerAt, interfacesOf, networksOf, publishedAddress } from './network.ts';
 import { daemonError, updateDocker } from './state.ts';
 import type { DockerNetwork, DockerResult, Endpoint } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const FIRST_EPHEMERAL_PORT = 32_768;
 /** Docker's default pools, without 172.18.0.0/16, which the nodes are on. */
@@ -142,7 +142,7 @@ function collide(a: PortBinding, b: PortBinding): boolean {
 
 export function checkPortsAreFree(state: RuntimeState, ports: readonly PortBinding[]): void {
   const fail = (why: string): Error => daemonError(`failed to set up container networking: ${why}`);
-  const isExact = isStrict(state.args.options);
+  const isExact = hasRule(state.args.options, 'dockerNetworks');
   const own = [ANY_ADDRESS, internalIpOf(state.args.index), ...networksOf(state).map(({ gateway }) => gateway)];
   const foreign = isExact && ports.find(({ hostIp }) => !own.includes(hostIp) && !/^(?:127\.|::1?$)/.test(hostIp));
   if (foreign) throw fail(`failed to bind host port for ${foreign.hostIp}:${foreign.hostPort}: cannot assign requested address`);

@@ -1,5 +1,4 @@
 // Connections on Docker's networks. Containers reach each other only on a network that they share, and by name only on a user-defined one.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { containsAddress } from '../../net/addresses.ts';
 import { isAddress } from '../../net/names.ts';
@@ -19,6 +18,7 @@ import type { FoundContainer } from './call.ts';
 import { BRIDGE_GATEWAY, containerAt, interfacesOf, networksOf } from './network.ts';
 import type { Interface } from './network.ts';
 import type { DockerDial } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const BRIDGE_US = 100;
 const ACCEPT_US = 300;
@@ -91,10 +91,10 @@ export function routeDial(state: RuntimeState, { sandboxId, request }: DockerDia
   else connect(state, own, request, addresses[addresses.length > 1 ? ctx.random.below(addresses.length) : 0] ?? '', ctx);
 }
 
-/** In a session that is not strict, handles a connection to a container from its own node. Returns whether it did. */
+/** In a session before version 4, handles a connection to a container from its own node. Returns whether it did. */
 export function connectOverBridge(state: RuntimeState, { requestId, dial, client }: NetDial, ctx: Context): boolean {
   const { host, port, asked, protocol } = dial;
-  const found = isStrict(state.args.options) ? undefined : containerAt(state, host);
+  const found = hasRule(state.args.options, 'dockerNetworks') ? undefined : containerAt(state, host);
   if (!found) return false;
   const listener = listenerOf(state, found.record.container.sandboxId, port, ctx.unixUs);
   const server = listener && !isLoopbackOnly(listener.plan, port) ? listener : undefined;

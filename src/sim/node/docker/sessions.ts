@@ -1,6 +1,5 @@
 // Connects docker commands to processes in containers. The daemon opens a runtime stream with itself as the client, buffers the output for
 // the CLI, and forwards input from the login session in which the CLI runs.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { AttachOptions, DockerRequest, SessionOutput } from '../../wire/docker.ts';
@@ -88,7 +87,7 @@ export function attachToMain(call: DockerCall, { id, spec }: FoundContainer, { s
 /** Returns the part of a container's earlier runs that the options select. */
 function earlierLogOf({ state, ctx }: DockerCall, { earlierLog, record }: FoundContainer, options: LogOptions): string {
   const { tailLines, timestamps, sinceUnixUs } = options;
-  if (earlierLog === '' || (!isStrict(state.args.options) && (tailLines !== undefined || timestamps))) return '';
+  if (earlierLog === '') return '';
   const since = formatMicroTime(sinceUnixUs).replace('Z', '');
   const lines = earlierLog.split('\n').filter((line) => line >= since);
   const room = tailLines === undefined ? Infinity : tailLines - filteredLog(state, record, options, ctx).text.split('\n').length + 1;
@@ -168,7 +167,7 @@ export function endSessionOf(state: RuntimeState, client: number, ctx: Context):
   terminateFromInside(state, session.containerId, ctx);
   const record = state.containers.get(session.containerId);
   if (
-    record?.config.isStrict &&
+    record?.config.hasImageContents &&
     record.stopWaiters.length === 0 &&
     HANDLES_SIGINT.test([...record.config.command, ...record.config.args].join(' '))
   )

@@ -66,7 +66,7 @@ export interface DockerSession {
 export interface DockerState {
   readonly containers: readonly DockerContainer[];
   readonly sessions: readonly DockerSession[];
-  /** The user-defined networks, and the volumes. Only strict sessions have any. */
+  /** The user-defined networks, and the volumes. Only current sessions have any. */
   readonly networks: readonly DockerNetwork[];
   readonly volumes: readonly DockerVolume[];
   /** The build cache, by layer id. */

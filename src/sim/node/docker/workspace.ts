@@ -1,5 +1,4 @@
 // The daemon's access to the files of the node and of its containers, and the copy of the editor's files on the node.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { WORKSPACE } from '../../wire/docker.ts';
 import type { Login } from '../../wire/streams.ts';
@@ -10,6 +9,7 @@ import { ROOT_FILE, ROOT_PROGRAM } from '../shell/access.ts';
 import { Files, HOST, absolute } from '../shell/files.ts';
 import { unpackFiles } from './files.ts';
 import { updateDocker } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const DAEMON = 'dockerd';
 /** The usual names of text files without an extension. */
@@ -31,7 +31,7 @@ export function withNodeFiles(state: RuntimeState, ctx: Context, act: (files: Fi
 
 /** The editor has no file modes, so scripts and files without an extension count as executable. */
 function modeOf({ args }: RuntimeState, name: string, text: string): number {
-  const isDocument = isStrict(args.options) && DOCUMENT.test(name);
+  const isDocument = hasRule(args.options, 'dockerBuild') && DOCUMENT.test(name);
   return text.startsWith('#!') || (/(?:^|\/)[^./]+$|\.sh$/.test(name) && !isDocument) ? ROOT_PROGRAM.mode : ROOT_FILE.mode;
 }
 

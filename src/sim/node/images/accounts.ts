@@ -1,4 +1,4 @@
-// The users and groups in a strict container's /etc/passwd and /etc/group.
+// The users and groups in a container's /etc/passwd and /etc/group.
 import type { ProcessUser } from '../../wire/files.ts';
 import { INSTALLED_IN } from '../shell/files.ts';
 import { hasUnknownEntries } from './locate.ts';

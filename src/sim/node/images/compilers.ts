@@ -1,4 +1,4 @@
-// Compilers, build tools and runtimes in a strict container. They check for the files that they need, and leave files of unknown content.
+// Compilers, build tools and runtimes in a container. They check for the files that they need, and leave files of unknown content.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { absolute } from '../shell/files.ts';
 import { parseAddress, runAppServer, serveAt } from './app-servers.ts';

@@ -1,4 +1,4 @@
-// Programs that fetch, unpack, link or fill in files in a strict container. Most leave files whose content is unknown.
+// Programs that fetch, unpack, link or fill in files in a container. Most leave files whose content is unknown.
 import { unpackTar } from '../../../base/tar.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import { absolute } from '../shell/files.ts';

@@ -1,4 +1,4 @@
-// The shell of a strict container, as the programs of its image use it.
+// The shell of a container, as the programs of its image use it.
 import type { Variables } from '../../../shell/variables.ts';
 import type { Userland } from '../shell/host.ts';
 import type { ProgramProcess } from '../shell/process.ts';

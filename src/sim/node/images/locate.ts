@@ -1,4 +1,4 @@
-// Finds the program that a command names in a strict container: a file, a program of the base image, or one that may have been installed.
+// Finds the program that a command names in a container: a file, a program of the base image, or one that may have been installed.
 import { absolute } from '../shell/files.ts';
 import type { Files } from '../shell/files.ts';
 import type { Userland } from '../shell/host.ts';

@@ -1,4 +1,4 @@
-// node, npm, npx, yarn and pnpm in a strict container: the files that they need, the programs that they install, and package scripts.
+// node, npm, npx, yarn and pnpm in a container: the files that they need, the programs that they install, and package scripts.
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { quote } from '../../../shell/tokens.ts';

@@ -1,4 +1,4 @@
-// python and pip in a strict container: the files that they need, and the programs that they install.
+// python and pip in a container: the files that they need, and the programs that they install.
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { runPython } from '../../../shell/programs/python.ts';

@@ -1,8 +1,8 @@
 // The programs of pods in a new cluster.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STRICT_OPTION } from '../../../base/strict-mode.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { PageCluster, pod, service } from '../../../testing/page-cluster.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
 const SLEEP = ['sleep', 'infinity'];
 const STAND_IN = 'student/todo:1';
@@ -115,7 +115,7 @@ describe('a program', () => {
 });
 
 test('a cluster that is not strict runs them as it did', () => {
-  const { [STRICT_OPTION]: _, ...options } = DEFAULT_CONFIG.options;
+  const { options } = withBehavior(DEFAULT_CONFIG, 3);
   const old = new PageCluster({ ...DEFAULT_CONFIG, options });
   old.apply([...todo, pod('busybox', { image: 'busybox', command: SLEEP }), pod('shop', withDatabase('misspelt-db'))], 20);
   expect(old.kubectl('exec busybox -- curl -s todo')).toContain('a stand-in');

@@ -1,4 +1,4 @@
-// Runs a command in a strict container. A program that the real image lacks is not found. One that it has is simulated, or says that it is not.
+// Runs a command in a container. A program that the real image lacks is not found. One that it has is simulated, or says that it is not.
 import { clientOf } from '../network/clients.ts';
 import { SERVER_PROGRAMS } from '../process/server-names.ts';
 import { isOfficialNginx, onlyListens } from '../process/server-start.ts';

@@ -1,4 +1,4 @@
-// apt, apk and yum in a strict container. Only the programs of the packages are recorded.
+// apt, apk and yum in a container. Only the programs of the packages are recorded.
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { INSTALLED_IN } from '../shell/files.ts';

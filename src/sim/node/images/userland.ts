@@ -1,4 +1,4 @@
-// The programs in each image, and runc's errors for those that it cannot execute. A strict container uses base-images.ts instead of these lists.
+// The programs in each image, and runc's errors for those that it cannot execute. A current cluster uses base-images.ts instead of these lists.
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';
@@ -95,13 +95,13 @@ export function promptProgram(image: string): string | undefined {
 }
 
 export function isInstalled(userland: Userland, program: string): boolean {
-  const base = userland.isStrict && !userland.isMachine ? baseOf(userland) : undefined;
+  const base = userland.hasImageContents && !userland.isMachine ? baseOf(userland) : undefined;
   if (base) return base.programs.has(program);
   if (userland.image.bare || lacksProgram(userland, program)) return false;
   return !isPublic(userland) || isSimulated(program) || hasImageProgram(userland, program);
 }
 
-function strictExecProblem(userland: Userland, program: string, process: HostedProcess): string | undefined {
+function imageExecProblem(userland: Userland, program: string, process: HostedProcess): string | undefined {
   const { is } = locate(program, userland, process, process.searchPath);
   if (is === 'file' || is === 'image' || is === 'assumed') return undefined;
   const reasons = { missing: `stat ${program}: no such file or directory`, denied: 'permission denied', folder: 'is a directory' };
@@ -110,8 +110,8 @@ function strictExecProblem(userland: Userland, program: string, process: HostedP
 
 /** Returns runc's error if it cannot execute a program, otherwise undefined. */
 export function execProblem(userland: Userland, program: string, process: HostedProcess): string | undefined {
-  if (process.isInStrictContainer && (!userland.image.bare || userland.base !== undefined))
-    return strictExecProblem(userland, program, process);
+  if (process.hasImageContents && (!userland.image.bare || userland.base !== undefined))
+    return imageExecProblem(userland, program, process);
   const { files, folder, nowUs: atUs } = process;
   const quoted = JSON.stringify(program);
   if (!program.includes('/'))

@@ -1,7 +1,6 @@
 // The kubelet server's health, configuration, pod and stats endpoints (models the other half of pkg/kubelet/server). Requests arrive
 // through the API server at nodes/NAME/proxy, or over the network.
 import { MEDIA_TYPE } from '../../../base/prometheus.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { PARTIAL_METRICS, unsimulatedEndpoint } from '../../net/diagnostics.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -21,6 +20,7 @@ import { isStatic } from './mirror-pods.ts';
 import { respondWith, onServerRequest, toRuntime } from './server.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 import { statsSummary } from './summary.ts';
+import { hasNotes } from '../../../base/simulation-notes.ts';
 
 type EndpointResponse = Pick<KubeletStream, 'status' | 'text' | 'mediaType'>;
 
@@ -31,7 +31,7 @@ const text = (content: string, mediaType?: string): EndpointResponse => ({
 });
 const json = (value: unknown): EndpointResponse => text(JSON.stringify(value), 'application/json');
 const partialMetrics = ({ args }: KubeletState, metrics: string): EndpointResponse =>
-  text(metrics + (isStrict(args.options) ? PARTIAL_METRICS : ''), MEDIA_TYPE);
+  text(metrics + (hasNotes(args.options) ? PARTIAL_METRICS : ''), MEDIA_TYPE);
 const UNSIMULATED_PATH = /^\/(?:flagz|statusz|metrics\/(?:probes|slis)|logs|debug|run|exec|attach|portForward|checkpoint)(?:\/|$)/;
 const NOT_FOUND: EndpointResponse = { status: 404, text: '404 page not found\n' };
 const NOT_ALLOWED: EndpointResponse = { status: 405, text: '405: Method Not Allowed' };
@@ -64,7 +64,7 @@ export function onHttpRequest(state: KubeletState, { requestId, method, path: as
   const [, root, namespace = '', pod = '', container = '', ...rest] = path.split('/');
   const isLog = root === 'containerLogs' && container !== '' && rest.length === 0;
   const known = STATE_ENDPOINTS[path];
-  if (UNSIMULATED_PATH.test(path) && isStrict(state.args.options)) respondWith(state, requestId, unsimulatedEndpoint(path), ctx);
+  if (UNSIMULATED_PATH.test(path) && hasNotes(state.args.options)) respondWith(state, requestId, unsimulatedEndpoint(path), ctx);
   else if (!known && !STATS_ENDPOINTS[path] && !isLog) respondWith(state, requestId, NOT_FOUND, ctx);
   else if (method !== 'GET' && method !== 'HEAD') respondWith(state, requestId, NOT_ALLOWED, ctx);
   else if (isLog) containerLogs(state, requestId, { namespace, pod, container }, query, ctx);

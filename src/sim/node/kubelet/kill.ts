@@ -1,6 +1,5 @@
 // Kills containers: records the Killing event, runs the preStop hook, and sends SIGTERM with the grace period. Sidecars stop last (models
 // kuberuntime killContainer and terminationOrdering).
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
@@ -12,6 +11,7 @@ import { hookSucceeded, runHook } from './hooks.ts';
 import { relistPod } from './pleg.ts';
 import type { KillAction } from './pod-actions.ts';
 import type { ContainerView, KillProgress, KubeletState, PodTimer, PodWorker } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Minimum time for a container to exit after the stop signal (minimumGracePeriodInSeconds). */
 const MINIMUM_GRACE_SECONDS = 2;
@@ -49,7 +49,7 @@ export function killContainer(state: KubeletState, worker: PodWorker, action: Ki
     step: runsHook ? 'preStop' : ordered ? 'ordering' : 'stopping',
     graceSeconds: grace,
     startedUs: ctx.nowUs,
-    restarts: action.restarts === true && isStrict(state.args.options),
+    restarts: action.restarts === true && hasRule(state.args.options, 'kubeletRefresh'),
   });
   if (runsHook) {
     const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'ordering', view: action.view };

@@ -2,7 +2,6 @@
 // /metrics/cadvisor. Only metrics for which the simulated node has data are included.
 import { metricText } from '../../../base/prometheus.ts';
 import type { Sample } from '../../../base/prometheus.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { featureMetrics } from '../../api/feature-metrics.ts';
 import { value } from '../../api/quantity.ts';
 import { buildInfo } from '../../api/version.ts';
@@ -46,7 +45,7 @@ export function kubeletMetrics(state: KubeletState, ctx: Context): string {
     ),
     metricText('counter', 'kubelet_started_pods_total', '[ALPHA] Cumulative number of pods started', [{ labels: {}, value: started.pods }]),
     buildInfo(),
-    isStrict(state.args.options) ? featureMetrics() : '',
+    featureMetrics(),
     metricText('gauge', 'process_start_time_seconds', '[STABLE] Start time of the process since unix epoch in seconds.', [
       { labels: {}, value: seconds(ctx.unixUs - ctx.nowUs + startedUs) },
     ]),

@@ -1,11 +1,11 @@
 // Cache of the objects that pods refer to: ConfigMaps, Secrets, claims and volumes. They are fetched on demand and cached for a minute.
 // Objects that back a volume are watched while it is mounted.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { getRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CachedObject, KubeletState } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const FOUND_TTL_US = 60_000_000;
 /** Shorter than the first retry delay, so that every retry fetches a missing object again. */
@@ -26,7 +26,7 @@ export function watchObject(state: KubeletState, gvr: GroupVersionResource, name
 
 /**
  * Returns the cached object, or requests it and returns 'waiting'. The response resumes the pod's sync.
- * The real kubelet watches every ConfigMap and Secret that a pod refers to, so a strict cluster uses no copy from before `sinceUs`.
+ * The real kubelet watches every ConfigMap and Secret that a pod refers to, so a current cluster uses no copy from before `sinceUs`.
  */
 export function fetchObject(
   state: KubeletState,
@@ -40,7 +40,8 @@ export function fetchObject(
   const key = keyOf(gvr.resource, namespace, name);
   const cached = state.objects.get(key);
   const isFresh = ({ object, fetchedUs }: CachedObject): boolean =>
-    ctx.nowUs - fetchedUs < (object ? FOUND_TTL_US : MISSING_TTL_US) && (fetchedUs >= sinceUs || !isStrict(state.args.options));
+    ctx.nowUs - fetchedUs < (object ? FOUND_TTL_US : MISSING_TTL_US) &&
+    (fetchedUs >= sinceUs || !hasRule(state.args.options, 'kubeletRefresh'));
   if (cached && (state.client.informers.has(key) || isFresh(cached))) return cached;
   const waiters = state.objectWaiters.get(key);
   if (waiters?.includes(uid)) return 'waiting';
@@ -83,7 +84,8 @@ export function onObject(state: KubeletState, request: ApiRequest, response: Api
         };
   // A watch keeps its last copy while the API server is unavailable.
   const last = state.objects.get(key);
-  const isKept = isStrict(state.args.options) && (response.code === 0 || response.code >= 500) && last?.object !== undefined;
+  const isKept =
+    hasRule(state.args.options, 'kubeletRefresh') && (response.code === 0 || response.code >= 500) && last?.object !== undefined;
   state.objects.set(key, isKept ? { ...last, fetchedUs: ctx.nowUs } : found);
   const waiters = state.objectWaiters.get(key) ?? [];
   state.objectWaiters.delete(key);

@@ -1,7 +1,6 @@
 // The status manager caches each pod's status, writes statuses to the API server one at a time, and deletes a pod from the API once it has
 // terminated (models pkg/kubelet/status status_manager.go). Changes made during a write go out with the next one. The real one reads the
 // pod before each write. Here the latest version comes from the watch and the last response.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { mergedStatus, terminatedStatus } from './final-status.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Pod, PodStatus } from '../../api/generated/types.ts';
@@ -20,6 +19,7 @@ import { generatePodStatus, isTerminal } from './pod-status.ts';
 import { withAllocation } from './resources.ts';
 import type { KubeletState, PodWorker, StatusRetryTimer } from './state.ts';
 import { podStatusPatch } from './status-patch.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** The interval of the periodic status sync, which also retries failed writes. */
 const SYNC_PERIOD_US = 10_000_000;
@@ -140,7 +140,8 @@ function resetBackoffs(worker: PodWorker, pod: Pod): void {
 /** Stores a newer version of the pod. Ignores stale versions from a lagging watch. */
 export function adoptVersion(state: KubeletState, worker: PodWorker, pod: Pod): void {
   if (Number(pod.metadata.resourceVersion ?? 0) <= Number(worker.pod.metadata.resourceVersion ?? 0)) return;
-  if (isStrict(state.args.options) && pod.metadata.generation !== worker.pod.metadata.generation) resetBackoffs(worker, pod);
+  if (hasRule(state.args.options, 'kubeletRefresh') && pod.metadata.generation !== worker.pod.metadata.generation)
+    resetBackoffs(worker, pod);
   worker.desired = pod;
   worker.pod = withAllocation(pod, worker.pod);
   // Ephemeral containers are the only ones that can be added.

@@ -2,11 +2,9 @@
 // service account token have no dependencies. configMap and secret need their objects. A claim's volume must be bound, attached by the
 // attach-detach controller (if the driver requires it), staged once per node and published per pod. The real reconciler polls every 100 ms.
 // This one runs on changes.
-import { formatOf } from '../../wire/format.ts';
 import { extend } from '../../../base/extend.ts';
 import { mapPacked } from '../../../base/map-packed.ts';
 import { addonStorageOf, removedPluginOf } from '../../../base/storage-drivers.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import type {
   CSIDriver,
   ConfigMap,
@@ -28,6 +26,7 @@ import { findPath, hostPathProblem } from './host-path.ts';
 import { cachedObject, fetchObject, forgetObject } from './objects.ts';
 import type { FindPathResponse } from '../../wire/cri.ts';
 import type { Call, KubeletState, PodTimer, PodWorker, VolumeView } from './state.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Delay until the reconciler's next pass, plus the time to mount. */
 const MOUNT_US = 60_000;
@@ -178,9 +177,9 @@ function prepare(state: KubeletState, worker: PodWorker, volume: Volume, ctx: Co
   return isBuiltInVolume(volume) || volume.image ? READY : prepareOtherType(state, worker, volume, volume.name);
 }
 
-/** A type that needs a server or a driver fails. Clusters that are not strict mount an empty folder. */
+/** A type that needs a server or a driver fails. Clusters before version 4 mount an empty folder. */
 function prepareOtherType(state: KubeletState, { uid }: PodWorker, source: Volume | PersistentVolumeSpec, name: string): Preparation {
-  if (!isStrict(state.args.options)) return READY;
+  if (!hasRule(state.args.options, 'volumeChecks')) return READY;
   return { kind: 'failed', message: unsimulated.get().mountFailure(source, uid, name), pvName: name };
 }
 
@@ -253,7 +252,9 @@ function prepareClaimVolume(state: KubeletState, worker: PodWorker, inPod: Volum
   const volume = fetchObject(state, ctx, PERSISTENT_VOLUMES, '', pvName, worker.uid);
   if (volume === 'waiting') return WAITING;
   if (!volume.object) return unprocessed(`failed to fetch PV ${pvName} from API server: ${volume.problem}`);
-  const mismatch = isStrict(state.args.options) ? modeMismatch(worker.pod, inPod.name, volume.object as PersistentVolume) : undefined;
+  const mismatch = hasRule(state.args.options, 'volumeChecks')
+    ? modeMismatch(worker.pod, inPod.name, volume.object as PersistentVolume)
+    : undefined;
   return (
     mismatch ??
     preparePersistentVolume(state, worker, volume.object as PersistentVolume, inPod.persistentVolumeClaim?.readOnly === true, ctx)
@@ -283,13 +284,13 @@ function preparePersistentVolume(
   ctx: Context,
 ): Preparation {
   const { csi, local, hostPath, mountOptions = [] } = volume.spec ?? {};
-  const strict = isStrict(state.args.options);
+  const strict = hasRule(state.args.options, 'volumeChecks');
   const readOnly = isClaimReadOnly || (strict && !hostPath && (csi?.readOnly === true || mountOptions.includes('ro')));
   const pvName = volume.metadata.name ?? '';
   if (local) return { kind: 'local', pvName, source: { path: local.path }, readOnly };
   if (hostPath) return strict && hostPath.type ? { kind: 'local', pvName, source: hostPath, readOnly } : READY;
   // Sessions in the first format mounted such volumes, and must replay as they ran.
-  if (removedPluginOf(volume.spec) && formatOf(state.args.options) > 1) return noPlugin(pvName);
+  if (removedPluginOf(volume.spec) && hasRule(state.args.options, 'removedVolumePlugins')) return noPlugin(pvName);
   if (!csi) return prepareOtherType(state, worker, volume.spec ?? {}, pvName);
   const driver = fetchObject(state, ctx, CSI_DRIVERS, '', csi.driver, worker.uid);
   if (driver === 'waiting') return WAITING;

@@ -1,7 +1,6 @@
 // The course's exercises on namespaces, cgroups and the pause container, typed as written. samples/ holds output of the real util-linux.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ENTRYPOINTS_OPTION } from '../../../catalog/images/option.ts';
 import { outputOf } from '../../../kubectl/actor.ts';
 import type { KubectlState } from '../../../kubectl/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
@@ -76,7 +75,7 @@ it.each([
   ['false', '--appendonly yes'],
 ])('with the entrypoints option %s, ps lists a server that has only arguments as %s', (value, listed) => {
   const cache = { containers: [{ name: 'cache', image: 'redis:7', args: ['--appendonly', 'yes'] }] };
-  const lines = new Login(boot({ cache }, { [ENTRYPOINTS_OPTION]: value })).type('ps -e -o args').split('\n');
+  const lines = new Login(boot({ cache }, { 'processes.entrypoints': value })).type('ps -e -o args').split('\n');
   expect(lines).toContain(listed);
 });
 

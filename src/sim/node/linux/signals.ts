@@ -1,5 +1,4 @@
 // Delivers signals and ends processes: orphans go to PID 1 of their namespace, and a process stays a zombie until its parent reaps it.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { endProcess } from '../runtime/containers.ts';
 import { switchService } from '../runtime/services.ts';
@@ -13,6 +12,7 @@ import { IDLE_PLAN } from './state.ts';
 import type { Task } from './state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { SwitchService } from '../../wire/machine.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const SIGNAL_EXIT_CODE = 128;
 /** RestartSec of the kubelet's and containerd's units. */
@@ -107,7 +107,7 @@ export function deliverSignal(
     switchService(state, { verb: 'stop', service: name }, ctx);
     const restart: SwitchService = { type: 'switch-service', verb: 'start', service: name };
     ctx.after(RESTART_US, restart);
-  } else if (role !== 'main' || signal === SIGNALS.STOP || (signal === SIGNALS.HUP && isStrict(state.args.options)))
+  } else if (role !== 'main' || signal === SIGNALS.STOP || (signal === SIGNALS.HUP && hasRule(state.args.options, 'nodeAdministration')))
     return 'Wheelhouse does not simulate this signal for this process';
   return undefined;
 }

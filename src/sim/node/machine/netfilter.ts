@@ -4,6 +4,7 @@ import type { RulesListing } from '../../wire/network.ts';
 import { noEffect } from '../admin/hints.ts';
 import type { ProgramProcess } from '../shell/process.ts';
 import { sendServiceRequest } from './services.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const ONLY_KUBE_PROXY = 'Wheelhouse lists only the rules of kube-proxy, not those of Docker, the firewall or the network plugin.\n';
 const ALL_CHAINS = ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'];
@@ -27,7 +28,7 @@ function withListing(tool: string, listing: RulesListing, process: ProgramProces
   if (!result) return 0;
   if (result.outcome === 'answered') {
     const code = print(result.text);
-    if (listing === 'iptables' && process.machine.isStrict) process.emit(ONLY_KUBE_PROXY, 'err');
+    if (listing === 'iptables' && hasRule(process.machine.behavior, 'nodeAdministration')) process.emit(ONLY_KUBE_PROXY, 'err');
     return code;
   }
   return fail(process, `${tool}: this cluster has no kube-proxy; select a node or a Service on the page to see the rules it would write`);
@@ -51,17 +52,17 @@ export function iptables(given: readonly string[], process: ProgramProcess): num
   const args = readArgs(given, 't', ['table']);
   const isList = args.has('L', 'list');
   if (!isList && !args.has('S', 'list-rules')) return fail(process, 'iptables: Wheelhouse simulates only -L and -S, which list rules');
-  const { isStrict = false } = process.machine;
+  const hasAllOptions = hasRule(process.machine.behavior, 'nodeAdministration');
   const table = args.value('t', 'table') ?? 'filter';
-  const builtIn = isStrict ? BUILT_IN_CHAINS.get(table) : [];
+  const builtIn = hasAllOptions ? BUILT_IN_CHAINS.get(table) : [];
   if (!builtIn) return fail(process, `iptables: table '${table}' does not exist`);
   return withListing('iptables', 'iptables', process, (saved) => {
     const lines = tableOf(saved, table).split('\n');
     const [wanted] = args.words;
     const declared = new Set([...builtIn, ...lines.flatMap((line) => /^:(\S+)/.exec(line)?.[1] ?? [])]);
     const chains = [...declared].filter((chain) => wanted === undefined || chain === wanted);
-    if (isStrict && args.has('v', 'verbose')) process.emit(`${noEffect('iptables -v')}\n`, 'err');
-    const style = { isNumeric: !isStrict || args.has('n', 'numeric'), isNumbered: isStrict && args.has('line-numbers', 'line') };
+    if (hasAllOptions && args.has('v', 'verbose')) process.emit(`${noEffect('iptables -v')}\n`, 'err');
+    const style = { isNumeric: !hasAllOptions || args.has('n', 'numeric'), isNumbered: hasAllOptions && args.has('line-numbers', 'line') };
     if (wanted !== undefined && chains.length === 0) return fail(process, 'iptables: No chain/target/match by that name.');
     const rulesOf = (chain: string): readonly string[] => lines.filter((line) => line.startsWith(`-A ${chain} `));
     if (isList) return emit(process, chains.map((chain) => listChain(chain, rulesOf(chain), lines, style)).join('\n'));

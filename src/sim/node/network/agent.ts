@@ -1,6 +1,5 @@
 // The part of a node's network stack that routes connections. It follows kube-proxy's rules if the cluster has kube-proxy, and otherwise
 // resolves Services itself. It starts watching the cluster at the node's first outgoing connection.
-import { formatOf } from '../../wire/format.ts';
 import { LazyMap } from '../../../base/lazy-map.ts';
 import { podNetworkOf } from '../../../base/pod-network.ts';
 import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from '../../api/generated/types.ts';
@@ -48,6 +47,8 @@ import type { Destination, DnsResult, NetworkSource, NodeProxy, Origin, Route, S
 import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 import { withEndpointCount } from './flows.ts';
+import { behaviorOf } from '../../../base/compat/versions.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const RESOLVE_US = 300;
 /** How many times the userspace proxy tries another endpoint after a refused connection. */
@@ -383,7 +384,7 @@ export class NetworkAgent {
     const open = this.open.get(id);
     if (!open) return;
     ctx.cause = open.cause;
-    const isHidden = formatOf(this.args.options) === 1 && isExternalAlias(answer);
+    const isHidden = !hasRule(this.args.options, 'externalNames') && isExternalAlias(answer);
     const next = afterAnswer(lookup, isHidden ? { ...answer, rcode: 'NXDOMAIN' } : answer);
     if ('names' in next) return this.queryDns(id, next, ctx);
     ctx.cancel(open.timer);
@@ -463,7 +464,7 @@ export class NetworkAgent {
       node: this.node,
       dns: this.dns,
       podNetwork: podNetworkOf(this.args.options),
-      format: formatOf(this.args.options),
+      behavior: behaviorOf(this.args.options),
       proxy: this.table && this.nodeProxy(this.table, ctx),
       service: (namespace, name) => client.informer('services').get(`${namespace}/${name}`) as Service | undefined,
       slices: slicesFrom(client),

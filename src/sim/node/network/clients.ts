@@ -13,6 +13,7 @@ import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 import { listen } from '../process/start-errors.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 type Client = (args: readonly string[], process: ClientProcess) => number | undefined;
 
@@ -135,7 +136,7 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const why = limitationNote(dialled);
   const isVerbose = args.has('v', 'verbose') && printsHeaders(process);
   if (isVerbose && outcome !== 'unresolved') process.emit(`*   Trying ${dialled.addresses[0]}:${url.port}...\n`, 'err');
-  if (quiet && why !== '' && process.machine.isStrict) process.emit(`curl: ${dialled.missing}\n`, 'err');
+  if (quiet && why !== '' && hasRule(process.machine.behavior, 'httpOptions')) process.emit(`curl: ${dialled.missing}\n`, 'err');
   if (outcome === 'unresolved') return end(6, `Could not resolve host: ${url.host}${why}`);
   if (outcome === 'timeout' && seconds > 0) return end(28, `Connection timed out after ${tookMs} milliseconds`);
   if (outcome !== 'answered')
@@ -145,7 +146,7 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
     );
   if (dialled.text === CONNECTION_RESET) return end(url.secure ? 35 : 56, `Recv failure: ${CONNECTION_RESET}`);
   if (url.secure && dialled.secure && !args.has('k', 'insecure') && args.value('cacert') === undefined) return end(60, UNTRUSTED);
-  if (url.secure && dialled.secure && process.isInStrictContainer && isCheckAssumed(args))
+  if (url.secure && dialled.secure && process.hasImageContents && isCheckAssumed(args))
     process.emit('Wheelhouse does not simulate certificates, and assumes that they are valid.\n', 'err');
   if (url.secure && !dialled.secure && dialled.text !== '')
     return end(35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long');
@@ -164,18 +165,19 @@ const remoteName = ({ path }: Url): string => path.split('?')[0]?.split('/').at(
 /** A real client would follow the redirect. */
 function reportRedirect(program: string, { head, status }: HttpResponse, process: ClientProcess): void {
   const [, location] = /^location: *(\S+)/im.exec(head) ?? [];
-  if (process.machine.isStrict && status >= 300 && status < 400 && location !== undefined)
+  if (hasRule(process.machine.behavior, 'httpOptions') && status >= 300 && status < 400 && location !== undefined)
     process.emit(`${program}: Wheelhouse does not follow redirects. Request this address yourself: ${location}\n`, 'err');
 }
 
 /** Prints or saves the response that curl has received. */
 function deliver(args: Args, url: Url, answer: HttpResponse, process: ClientProcess): void {
-  const path = args.value('o', 'output') ?? (process.machine.isStrict && args.has('O', 'remote-name') ? remoteName(url) : '-');
+  const path =
+    args.value('o', 'output') ?? (hasRule(process.machine.behavior, 'httpOptions') && args.has('O', 'remote-name') ? remoteName(url) : '-');
   writeOutput(process, path, `${args.has('I', 'head') || args.has('i', 'include') ? answer.head : ''}${answer.body}`);
   if (args.has('L', 'location')) reportRedirect('curl', answer, process);
 }
 
-const printsHeaders = ({ machine }: ClientProcess): boolean => machine.format > 1;
+const printsHeaders = ({ machine }: ClientProcess): boolean => hasRule(machine.behavior, 'linuxModel');
 
 const headLines = (head: string): readonly string[] => head.split('\r\n').filter((line) => line !== '');
 
@@ -266,7 +268,11 @@ function nc(words: readonly string[], process: ClientProcess): number | undefine
   const { outcome, addresses } = dialled;
   const place = `${host} (${addresses[0]}:${port})`;
   if (outcome === 'unresolved') process.emit(`nc: bad address '${host}'${limitationNote(dialled)}\n`, 'err');
-  else if (outcome === 'refused' && process.machine.isStrict && (dialled.missing !== '' || (args.has('v') && process.machine.node)))
+  else if (
+    outcome === 'refused' &&
+    hasRule(process.machine.behavior, 'httpOptions') &&
+    (dialled.missing !== '' || (args.has('v') && process.machine.node))
+  )
     process.emit(`nc: connect to ${host} port ${port} (tcp) failed: Connection refused${limitationNote(dialled)}\n`, 'err');
   else if (args.has('v')) process.emit(NC_MESSAGES[outcome](place), 'err');
   return outcome === 'answered' ? 0 : 1;

@@ -86,7 +86,7 @@ export function redisCli(words: readonly string[], process: ClientProcess): numb
     return 1;
   }
   const needsPassword = (): boolean => process.machine.processes().some(({ command }) => command.includes('--requirepass'));
-  if (process.isInStrictContainer && (args.has('a') || needsPassword())) process.emit(NO_PASSWORDS, 'err');
+  if (process.hasImageContents && (args.has('a') || needsPassword())) process.emit(NO_PASSWORDS, 'err');
   const say = (line: string): boolean => {
     if (/^(?:quit|exit)$/i.test(line)) return false;
     process.emit(`${formatReply(runRedisCommand(process, line, LOOPBACK.test(host)), isTerminal(process))}\n`);
@@ -124,8 +124,7 @@ function runRedisCommand(process: ClientProcess, line: string, isHere: boolean):
   }
   const store = new Map(Object.entries(JSON.parse(process.files.contentOf(STORE, process.nowUs) ?? '{}') as Record<string, Value>));
   const reply = runDataCommand(store, command, key, values);
-  if (reply === null && process.isInStrictContainer)
-    return { error: `ERR Wheelhouse does not simulate "${name}". Try it with a real Redis.` };
+  if (reply === null && process.hasImageContents) return { error: `ERR Wheelhouse does not simulate "${name}". Try it with a real Redis.` };
   if (reply === null)
     return { error: `ERR unknown command '${name}', with args beginning with: ${given.map((word) => `'${word}' `).join('')}` };
   process.files.write(STORE, JSON.stringify(Object.fromEntries(store)), process.nowUs);
@@ -194,7 +193,7 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
     process.emit(`ERROR ${code} (111)\n`, 'err');
     return 1;
   }
-  if (process.isInStrictContainer && (args.has('p', 'password') || process.environment.has('MYSQL_ROOT_PASSWORD')))
+  if (process.hasImageContents && (args.has('p', 'password') || process.environment.has('MYSQL_ROOT_PASSWORD')))
     process.emit(NO_PASSWORDS, 'err');
   let failures = 0;
   const say = (line: string): boolean => {
@@ -218,7 +217,7 @@ const ADMIN_STATEMENTS = /^(?:alter user|change|create user|flush|grant|reset|se
 function runStatement(statement: string, process: ClientProcess): boolean {
   if (ADMIN_STATEMENTS.test(statement)) return true;
   const [, column] = /^select\s+(\d+|'[^']*')$/i.exec(statement) ?? [];
-  const own = (process.isInStrictContainer ? process.environment.get('MYSQL_DATABASE') : undefined) ?? [];
+  const own = process.environment.get('MYSQL_DATABASE') ?? [];
   const rows = /^show databases$/i.test(statement)
     ? ['Database', ...MYSQL_DATABASES.concat(own).sort()]
     : column === undefined
@@ -262,7 +261,7 @@ export function startZookeeper(words: readonly string[], process: ClientProcess)
     tickTime: of('tick_time', '2000'),
     initLimit: of('init_limit', '10'),
     syncLimit: of('sync_limit', '5'),
-    ...(process.isInStrictContainer && {
+    ...(process.hasImageContents && {
       maxClientCnxns: of('max_client_cnxns', '60'),
       minSessionTimeout: of('min_session_timeout', '4000'),
       maxSessionTimeout: of('max_session_timeout', '40000'),
@@ -275,7 +274,7 @@ export function startZookeeper(words: readonly string[], process: ClientProcess)
     (_, i) => `server.${i + 1}=${name}-${i}${domain}:${of('server_port', '2888')}:${of('election_port', '3888')}\n`,
   );
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
-  if (process.isInStrictContainer) {
+  if (process.hasImageContents) {
     process.files.makeFolder(data, process.nowUs);
     process.unsimulated.push({ kind: 'program', name: process.image });
   }

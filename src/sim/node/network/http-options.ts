@@ -1,10 +1,11 @@
-// Reads the options of curl and wget that shape a request. A cluster that is not strict ignores most of them.
+// Reads the options of curl and wget that shape a request. A cluster before version 4 ignores most of them.
 import { encodeBytes } from '../../../base/base64.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { type Args, readArgs } from '../../../shell/programs/args.ts';
 import { absolute } from '../shell/files.ts';
 import { readAll } from '../shell/text.ts';
 import type { ClientProcess } from './reach.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 export interface HttpOptions {
   readonly args: Args;
@@ -22,7 +23,7 @@ const CURL_VALUES = listOf(
   'output dump-header header request data data-raw data-binary max-time connect-timeout user write-out user-agent retry retry-delay ' +
     'cacert cert key resolve form cookie url',
 );
-const STRICT_CURL_VALUES = listOf('json data-urlencode referer proxy noproxy upload-file cookie-jar range interface limit-rate max-redirs');
+const MORE_CURL_VALUES = listOf('json data-urlencode referer proxy noproxy upload-file cookie-jar range interface limit-rate max-redirs');
 /** The options that are obeyed, or that would change nothing here. */
 const CURL_OBEYED = listOf(
   'o output O remote-name D dump-header H header X request d data data-raw data-binary json u user b cookie m max-time connect-timeout ' +
@@ -57,11 +58,11 @@ function curlBody(args: Args, process: ClientProcess): Pick<HttpOptions, 'body' 
 }
 
 export function readCurlOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  if (!process.machine.isStrict) {
+  if (!hasRule(process.machine.behavior, 'httpOptions')) {
     const args = readArgs(words, 'oDHXdmuwAbFE', CURL_VALUES);
     return { args, headers: args.all('H', 'header'), body: args.value(...CURL_DATA) };
   }
-  const args = readArgs(words, 'oDHXdmuwAbFEexTcr', [...CURL_VALUES, ...STRICT_CURL_VALUES]);
+  const args = readArgs(words, 'oDHXdmuwAbFEexTcr', [...CURL_VALUES, ...MORE_CURL_VALUES]);
   reportIgnored('curl', args, CURL_OBEYED, process);
   if (args.words.length > 1) process.emit('curl: Wheelhouse requests only the first address. Use one command for each.\n', 'err');
   const [user, cookie] = [args.value('u', 'user'), args.value('b', 'cookie')];
@@ -77,10 +78,10 @@ export function readCurlOptions(words: readonly string[], process: ClientProcess
 }
 
 export function readWgetOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  const { isStrict } = process.machine;
-  const args = readArgs(words, 'OTtUPY', isStrict ? [...WGET_VALUES, 'post-file', 'method', 'body-data'] : WGET_VALUES);
+  const obeysOptions = hasRule(process.machine.behavior, 'httpOptions');
+  const args = readArgs(words, 'OTtUPY', obeysOptions ? [...WGET_VALUES, 'post-file', 'method', 'body-data'] : WGET_VALUES);
   const headers = args.all('header');
-  if (!isStrict) return { args, headers, body: undefined };
+  if (!obeysOptions) return { args, headers, body: undefined };
   reportIgnored('wget', args, WGET_OBEYED, process);
   const [path, agent] = [args.value('post-file'), args.value('U', 'user-agent')];
   const body = path === undefined ? args.value('post-data') : readFile(path, process);

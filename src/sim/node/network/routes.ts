@@ -1,5 +1,4 @@
 // Routes a connection to its destination (models the rules of kube-proxy and the routes between nodes).
-import type { SessionFormat } from '../../wire/format.ts';
 import type { PodNetwork } from '../../../base/pod-network.ts';
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
 import { containsAddress, parseAddress } from '../../net/addresses.ts';
@@ -15,6 +14,8 @@ import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
 import type { BalanceContext, ServiceTable } from './service-table.ts';
 import { LOOPBACK } from './reach.ts';
 import { NO_INTERNET, externalHostHint, siteAt, siteNamed } from '../../net/sites.ts';
+import type { BehaviorVersion } from '../../../base/compat/versions.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** A node's kube-proxy, and the rules that it has written. */
 export interface NodeProxy extends Omit<BalanceContext, 'random'> {
@@ -32,7 +33,7 @@ export interface NetworkSource extends NameSource {
   readonly proxy?: NodeProxy | undefined;
   /** Defaults to `bridge`. */
   readonly podNetwork?: PodNetwork;
-  readonly format: SessionFormat;
+  readonly behavior: BehaviorVersion;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
@@ -147,7 +148,7 @@ class RouteFinder {
 
   private lookUp(host: string): ResolvedName | undefined {
     const found = lookUp(host, this.origin.namespace, this.source);
-    return found && this.source.format === 1 && isExternalAlias(found) ? undefined : found;
+    return found && !hasRule(this.source.behavior, 'externalNames') && isExternalAlias(found) ? undefined : found;
   }
 
   private routeResolved(name: string, address: string, { port, protocol }: ConnectionTarget): Route {

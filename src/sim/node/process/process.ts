@@ -119,7 +119,7 @@ export function inputOf({ stdin }: ContainerConfig): ProcessInput {
 
 /** Returns the shell if it is the image's default command. Language REPLs are not simulated. */
 export function defaultShell(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
-  const program = config.isStrict && image.kind === 'shell' ? nodeShell.get().promptProgram(config.image) : undefined;
+  const program = config.hasImageContents && image.kind === 'shell' ? nodeShell.get().promptProgram(config.image) : undefined;
   if (program !== undefined) return [program];
   return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
 }
@@ -129,7 +129,7 @@ export function promptOf(image: CatalogueImage): string {
   return /\/(?:busybox|alpine)$/.test(image.repository) ? '/ # ' : '# ';
 }
 
-/** Whether a program starts the image's default server. One that a strict build installed or copied is run instead. */
+/** Whether a program starts the image's default server. One that a build installed or copied is run instead. */
 function isServerOf(name: string, { isStandIn }: CatalogueImage, { baseImage, imageFiles = NO_FILES }: ContainerConfig): boolean {
   return (
     SERVER_PROGRAMS.has(name) && (baseImage === undefined || !(isStandIn || imageFiles.some(({ path }) => `/${path}`.endsWith(`/${name}`))))
@@ -151,7 +151,8 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   const first = config.command[0];
   if (first !== undefined) {
     const name = first.slice(first.lastIndexOf('/') + 1);
-    const isNamesake = !config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`) && !(config.isStrict && name === 'php');
+    const isNamesake =
+      !config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`) && !(config.hasImageContents && name === 'php');
     const isOwn = isServerOf(name, image, config) || isNamesake;
     return image.kind === 'server' && isOwn && !config.args.includes('-s') ? undefined : [...config.command, ...config.args];
   }
@@ -160,7 +161,7 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   if (argument === undefined && config.stdin)
     return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : defaultShell(image, config);
   if (argument === undefined || image.entrypoint) return undefined;
-  if (argument.startsWith('-')) return config.isStrict ? commandOfOptions(image, config.args) : undefined;
+  if (argument.startsWith('-')) return config.hasImageContents ? commandOfOptions(image, config.args) : undefined;
   return image.kind === 'server' && isServerOf(argument, image, config) ? undefined : config.args;
 }
 
@@ -243,7 +244,7 @@ function planDefaultServer(image: CatalogueImage, config: ContainerConfig, input
 
 /** A stand-in listens on any port that is asked of it, unless its arguments name one. Several declared ports suggest that there are others. */
 function standInSockets(image: CatalogueImage, config: ContainerConfig, args: readonly string[]): Partial<ProcessPlan> {
-  const port = config.isStrict && config.containerPorts.length < 2 ? portFlag(args) : undefined;
+  const port = config.hasImageContents && config.containerPorts.length < 2 ? portFlag(args) : undefined;
   if (port === undefined) return { isStandInServer: true };
   return { ports: portsOf(image, { ...config, command: [], args, containerPorts: [] }), bound: [port] };
 }
@@ -268,8 +269,8 @@ function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly s
 /** The TERM variable that is set when a TTY is allocated. */
 const TERMINAL = { name: 'TERM', value: 'xterm' };
 
-export function userlandOf({ image: name, isStrict, baseImage }: ContainerConfig): Userland {
-  return { image: pulledImage(name), name, ...(isStrict && { isStrict, base: baseImage }) };
+export function userlandOf({ image: name, hasImageContents, baseImage }: ContainerConfig): Userland {
+  return { image: pulledImage(name), name, ...(hasImageContents && { hasImageContents, base: baseImage }) };
 }
 
 /** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
@@ -286,7 +287,7 @@ export function containerEnvironment(
     env: tty ? [...env, TERMINAL] : env,
     folder: config.workingDir,
     ...(capabilities !== undefined && { capabilities }),
-    ...(config.isStrict && { userland: userlandOf(config) }),
+    ...(config.hasImageContents && { userland: userlandOf(config) }),
   };
 }
 
@@ -328,7 +329,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
       listensFromUs: run.serving.atUs + (image.kind === 'server' ? image.startMs * 1000 : 0),
       ...socketsOf(run.serving, image, config),
       // A server in the background ends with the script that started it.
-      exit: run.end && (config.isStrict || isOfficialNginx(image)) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
+      exit: run.end && (config.hasImageContents || isOfficialNginx(image)) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
       root: run.serving.root,
       ...(image.isStandIn &&
         (run.guessedArgs !== undefined || run.serving.ports.length === 0) &&
@@ -342,7 +343,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
 /** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
 function serverPlanOf(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
   const { end, guessedArgs: args } = run;
-  const isCode = config.isStrict && run.unsimulated.at(-1)?.kind === 'code';
+  const isCode = config.hasImageContents && run.unsimulated.at(-1)?.kind === 'code';
   if (!end || !args || !(image.bringsPrograms || isCode) || config.isTask) return run;
   const serving = { atUs: end.atUs, ports: portsOf(image, { ...config, command: [], args }), setup: { loopback: loopbackOf(args) } };
   return { ...run, end: undefined, serving, ...(image.bringsPrograms && { unsimulated: [{ kind: 'program', name: config.image }] }) };

@@ -78,7 +78,7 @@ function parameterOf(path: string, name: string): string {
 }
 
 /** Returns the value of the Server header. */
-export function serverName(image: CatalogueImage, { image: name, isStrict }: ContainerConfig): string {
+export function serverName(image: CatalogueImage, { image: name }: ContainerConfig): string {
   const version = /:v?(\d+(?:\.\d+)*)/.exec(name)?.[1];
   const withVersion = (program: string): string => (version === undefined ? program : `${program}/${version}`);
   switch (image.accessLog) {
@@ -88,7 +88,7 @@ export function serverName(image: CatalogueImage, { image: name, isStrict }: Con
       return `${withVersion('Apache')} (Unix)`;
     default:
       // A client that asks only for the headers must also learn that the status is not the real program's.
-      return isStrict && image.bringsPrograms && !image.actor && !isDemoApp(image) ? `Wheelhouse (a stand-in for ${name})` : '';
+      return image.bringsPrograms && !image.actor && !isDemoApp(image) ? `Wheelhouse (a stand-in for ${name})` : '';
   }
 }
 

@@ -1,5 +1,4 @@
 // Exec and attach streams. Both are re-evaluated when more input arrives or more output is due.
-import { formatOf } from '../../wire/format.ts';
 import { hasQuitKey } from '../../../base/screen.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -27,6 +26,7 @@ import { storeStream, runSinceUs, sendPart, sendOutput } from './stream-parts.ts
 import { commandName, storeFileEvents, storeProcessFileEvents } from './volumes.ts';
 import { capabilitiesOf } from '../capabilities.ts';
 import { HOST } from '../shell/files.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const EXEC_US = 25_000;
 /** How far ahead to simulate when looking for the next output. */
@@ -112,7 +112,7 @@ function runOf(
     input,
     by: commandName(container.id, requestId),
     isWatched: true,
-    ...(formatOf(state.args.options) > 1 && { session: { pid, kills, environmentOf } }),
+    ...(hasRule(state.args.options, 'linuxModel') && { session: { pid, kills, environmentOf } }),
     volumes: state.volumes,
     record: { untilUs: nowUs + LOOK_AHEAD_US },
     heard: past.heard,
@@ -121,7 +121,7 @@ function runOf(
     startedUnixUs: container.startedUnixUs,
     ...environmentAt(state, record, tty),
     ...overrides,
-    ...(container.id === HOST && formatOf(state.args.options) > 1 && { capabilities: capabilitiesOf({ privileged: true }) }),
+    ...(container.id === HOST && hasRule(state.args.options, 'linuxModel') && { capabilities: capabilitiesOf({ privileged: true }) }),
     machine(atUs) {
       const view = sees.get(atUs) ?? look(atUs);
       if (atUs <= nowUs) sees.set(atUs, view);

@@ -1,5 +1,4 @@
 // Container lifecycle: create, start, stop and exit, plus connections from the kubelet.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -41,6 +40,7 @@ import { isLoopbackOnly } from '../process/listeners.ts';
 import { replanLaterBinders } from './ports.ts';
 import { localConnection, passToUpstream } from './proxies.ts';
 import { serveRequest } from './requests.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -92,7 +92,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     message: '',
   };
   const withDevices = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
-  const plain = isStrict(state.args.options) ? { ...withDevices, isStrict: true } : withDevices;
+  const plain = hasRule(state.args.options, 'imageContents') ? { ...withDevices, hasImageContents: true } : withDevices;
   state.containers.set(id, newContainerRecord(container, image.built ? dockerDaemon.get().applyImage(plain, image.built) : plain));
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
   sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
@@ -258,7 +258,7 @@ function serverFor(
   const other = listenerOf(state, own.container.sandboxId, port, unixUs);
   const image = pulledImage(own.config.image);
   // For an unknown program, assume that it listens on the port that the pod names.
-  const isKnown = !image.bringsPrograms || image.ports.length > 0 || (own.config.isStrict === true && own.plan.bound !== undefined);
+  const isKnown = !image.bringsPrograms || image.ports.length > 0 || (own.config.hasImageContents === true && own.plan.bound !== undefined);
   return other ?? (isKnown ? own : { ...own, plan: { ...own.plan, ports: [port] } });
 }
 

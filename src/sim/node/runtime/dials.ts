@@ -1,6 +1,5 @@
 // Outgoing and incoming connections between processes in different pods.
 import { kindOf } from '../../../base/actor-id.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { COREDNS, cniId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { CONNECTION_RESET } from '../../wire/network.ts';
@@ -24,6 +23,7 @@ import { recentLoadAfter } from '../linux/request-load.ts';
 import { networkOf } from '../linux/sessions.ts';
 import { isLoopbackOnly } from '../process/listeners.ts';
 import { reloadServer } from './nginx-sites.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
@@ -57,7 +57,7 @@ export function dialFor(
     reloadServer(state, caller.containerId, wanted.dial.reload, requestId, ctx);
     return { past: asked, dueUs: Infinity };
   }
-  const isLocal = LOOPBACK.test(wanted.dial.host) || (wanted.dial.host === '0.0.0.0' && isStrict(state.args.options));
+  const isLocal = LOOPBACK.test(wanted.dial.host) || (wanted.dial.host === '0.0.0.0' && hasRule(state.args.options, 'localAddresses'));
   // For a hostNetwork pod, localhost is the node: it reaches other hostNetwork pods and Service ports.
   const isInside = network === undefined || (isLocal && sandbox?.hostNetwork === false);
   const dial = isLocal ? { ...wanted.dial, host: LOCALHOST } : wanted.dial;
@@ -90,14 +90,18 @@ function isBetweenBareMachines({ bare }: RuntimeState, { host }: NetDial['dial']
   return bare?.hasSubnet === false && bare.directory?.machines.some(({ name, address }) => name === host || address === host) === true;
 }
 
-/** Whether a bare machine in a strict cluster calls one of its own servers at its address. sshd is not such a server. */
+/** Whether a bare machine in a current cluster calls one of its own servers at its address. sshd is not such a server. */
 function isToOwnPort({ bare, args }: RuntimeState, { host, protocol, port }: NetDial['dial']): boolean {
-  return host === bare?.report?.address && protocol === 'TCP' && port !== SSH_PORT && isStrict(args.options);
+  return host === bare?.report?.address && protocol === 'TCP' && port !== SSH_PORT && hasRule(args.options, 'kubeadmChecks');
 }
 
 /** Whether a bare machine has not joined, or has no API server from which its network plugin could learn the routes. */
 function isWithoutCluster({ bare, args }: RuntimeState): boolean {
-  return bare !== undefined && isStrict(args.options) && !(bare.report?.caHash && bare.directory?.running.includes('kube-apiserver'));
+  return (
+    bare !== undefined &&
+    hasRule(args.options, 'kubeadmChecks') &&
+    !(bare.report?.caHash && bare.directory?.running.includes('kube-apiserver'))
+  );
 }
 
 /** Skips the file lookup if nothing has been written in the container. */

@@ -8,11 +8,11 @@ import { recordAt } from './host.ts';
 import type { RuntimeState } from './state.ts';
 import { endStream, onInput } from './streams.ts';
 import { internalIpOf } from '../args.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { WORKSPACE } from '../../wire/docker.ts';
 import { dockerCli } from '../docker/cli/lazy-modules.ts';
 import { dockerDaemon } from '../docker/lazy-modules.ts';
 import { sendPart } from './stream-parts.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Time for key exchange and authentication. */
 const LOGIN_US = 150_000;
@@ -24,7 +24,7 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
   state.logins.set(requestId, client);
   // A leading dash marks a login shell.
   const words = command === undefined ? ['-bash'] : ['bash', '-c', docker ? `cd ${WORKSPACE}; ${command}` : command];
-  const needs = docker && dockerCli.get().needsOf(docker.args, isStrict(state.args.options));
+  const needs = docker && dockerCli.get().needsOf(docker.args, hasRule(state.args.options, 'dockerCommands'));
   if (needs) dockerDaemon.get().syncWorkspace(state, needs.readsFiles ? docker.files : undefined, ctx);
   const hasTty = needs ? docker.hasTerminal && needs.input === 'terminal' : tty;
   beginCommand(state, machine, { requestId, command: words, stdin, tty: hasTty }, LOGIN_US, ctx);

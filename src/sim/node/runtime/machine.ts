@@ -1,6 +1,4 @@
 // The machine as programs on it see it.
-import { isStrict } from '../../../base/strict-mode.ts';
-import { formatOf } from '../../wire/format.ts';
 import type { MachineView } from '../shell/process.ts';
 import { DISK_BYTES } from '../args.ts';
 import { usedDisk } from './disk.ts';
@@ -10,6 +8,8 @@ import type { ContainerRecord, RuntimeState } from './state.ts';
 import { buildSnapshot } from '../linux/build-snapshot.ts';
 import type { LinuxSnapshot } from '../linux/model.ts';
 import { visibleProcesses } from '../linux/names.ts';
+import { behaviorOf } from '../../../base/compat/versions.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 interface Viewer {
   readonly record: ContainerRecord;
@@ -20,7 +20,7 @@ interface Viewer {
 
 /** Returns the machine as a process sees it. The snapshot of the kernel is built only if a program reads it. */
 export function machineAt(state: RuntimeState, unixUs: number, { record, pid, commandsOf }: Viewer): MachineView {
-  const format = formatOf(state.args.options);
+  const behavior = behaviorOf(state.args.options);
   let snapshot: LinuxSnapshot | undefined;
   const linux = (): LinuxSnapshot => (snapshot ??= buildSnapshot(state, unixUs, commandsOf, record));
   return {
@@ -30,13 +30,12 @@ export function machineAt(state: RuntimeState, unixUs: number, { record, pid, co
     diskBytes: DISK_BYTES,
     diskUsedBytes: usedDisk(state, unixUs),
     bootUnixUs: state.bootUnixUs,
-    format,
-    isStrict: isStrict(state.args.options),
+    behavior,
     processes() {
       const { processes } = linux();
       const self = processes.find((process) => process.pid === pid);
       return self ? visibleProcesses(processes, self) : [];
     },
-    ...(format > 1 && { kernel: { pid, snapshot: linux } }),
+    ...(hasRule(behavior, 'linuxModel') && { kernel: { pid, snapshot: linux } }),
   };
 }

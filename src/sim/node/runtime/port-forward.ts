@@ -1,5 +1,4 @@
 // Port forwarding. Each connection goes to whichever of the pod's containers listens on the port.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isKeepAlive, readHttp } from '../../net/http-text.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -32,7 +31,7 @@ export function onForwarded(
   const isThere = state.sandboxes.get(stream.sandboxId)?.state === 'SANDBOX_READY';
   const record = isThere ? listenerOf(state, stream.sandboxId, port, ctx.unixUs, true) : undefined;
   if (!record) return close(state, requestId, stream, connection, forwardError(stream.sandboxId, port, isThere), ctx);
-  const read = readHttp((stream.connections.get(connection) ?? '') + text, isStrict(state.args.options));
+  const read = readHttp((stream.connections.get(connection) ?? '') + text, true);
   if (!speaksHttp(pulledImage(record.config.image), port) || !read.isHttp) {
     return text === ''
       ? undefined

@@ -1,8 +1,8 @@
 // Derives the commands running in a container from its image and configuration.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { ENTRYPOINTS_OPTION } from '../../../catalog/images/option.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { defaultShell } from '../process/process.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Process titles for servers whose catalogue entry gives only a name. */
 const TITLES: Readonly<Record<string, string>> = {
@@ -33,7 +33,7 @@ export function commandLineOf(
 ): readonly string[] {
   const [first] = args;
   const goesToEntrypoint = command.length === 0 && first !== undefined && (image.entrypoint || first.startsWith('-'));
-  return goesToEntrypoint && image.kind === 'server' && state.args.options[ENTRYPOINTS_OPTION] === 'true'
+  return goesToEntrypoint && image.kind === 'server' && hasRule(state.args.options, 'entrypoints')
     ? [ENTRYPOINTS[nameOf(image)] ?? nameOf(image), ...args]
     : [...command, ...args];
 }
@@ -48,7 +48,8 @@ export const staticCommands: CommandsOf = (state, record, image) => {
   const own = nameOf(image);
   if (/nginx/.test(own) && plan.listensFromUs < Infinity && config.command.length === 0) {
     const workers = Array.from({ length: state.cores }, () => 'nginx: worker process');
-    if (config.isStrict && words[1] === '-c' && words[0] === '/bin/sh') return [words.join(' '), 'nginx: master process nginx', ...workers];
+    if (config.hasImageContents && words[1] === '-c' && words[0] === '/bin/sh')
+      return [words.join(' '), 'nginx: master process nginx', ...workers];
     return [`nginx: master process ${words.length > 0 ? words.join(' ') : 'nginx -g daemon off;'}`, ...workers];
   }
   if (words.length > 0) return [words.join(' ')];

@@ -1,5 +1,4 @@
 // The view that programs in a container have of the node and of other processes.
-import { formatOf } from '../../wire/format.ts';
 import { randomId } from '../../../base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
@@ -18,13 +17,14 @@ import { runSinceUs } from './stream-parts.ts';
 import { isInPod } from '../docker/state.ts';
 import { activeDaemon } from '../docker/lazy-modules.ts';
 import { ZOMBIE_SUFFIX } from '../linux/names.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** `pid` is the calling process's PID on the host. */
 export function machineFrom(state: RuntimeState, record: ContainerRecord, pid: number): (atUs: number) => MachineView {
   return (atUs) => ({
     ...machineAt(state, record.container.startedUnixUs + atUs, { record, pid, commandsOf: runningCommands }),
     ...(record.container.id === HOST && { node: servicesOf(state) }),
-    ...(formatOf(state.args.options) > 1 && { logs: logsAt(state, record.container.startedUnixUs + atUs) }),
+    ...(hasRule(state.args.options, 'linuxModel') && { logs: logsAt(state, record.container.startedUnixUs + atUs) }),
   });
 }
 

@@ -35,7 +35,6 @@ export function startProgram(
   const { id, sandboxId } = record.container;
   const { namespace = '', name = '' } = state.sandboxes.get(sandboxId) ?? {};
   const args: ProgramArgs = {
-    ...(record.config.isStrict && { isStrict: true }),
     containerId: id,
     namespace,
     pod: name,

@@ -1,5 +1,4 @@
 // The container runtime of a node (containerd): images, sandboxes, containers and their processes, behind CRI.
-import { formatOf } from '../../wire/format.ts';
 import { instanceOf } from '../../../base/actor-id.ts';
 import { LazyMap } from '../../../base/lazy-map.ts';
 import { value } from '../../api/quantity.ts';
@@ -61,6 +60,7 @@ import type { SetUserImages } from '../../wire/docker.ts';
 import { accountCpu, needsAccounting } from '../linux/accounting.ts';
 import { bootKernel, runKernel } from '../linux/kernel.ts';
 import { onSystemCall } from '../linux/system-calls.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -149,7 +149,7 @@ const HANDLERS: Handlers = {
   'cri-status': status,
   'cri-list': list,
   'cri-list-container-stats': (state, message, ctx) => {
-    if (formatOf(state.args.options) > 1 && needsAccounting(state, ctx.unixUs)) accountCpu(state, ctx.unixUs);
+    if (hasRule(state.args.options, 'linuxModel') && needsAccounting(state, ctx.unixUs)) accountCpu(state, ctx.unixUs);
     listContainerStats(state, message, ctx);
   },
   'system-call': onSystemCall,

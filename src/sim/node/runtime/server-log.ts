@@ -18,12 +18,12 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
-  if (config.isStrict && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
+  if (config.hasImageContents && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
     return at(plan.exit?.atUs ?? 0, nodeShell.get().HELLO_WORLD.split('\n'));
   const startup = linesOf(plan.startupOutput ?? []);
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
-  const onlyListens = config.isStrict && !image.isStandIn && plan.unsimulated?.some(({ kind }) => kind === 'program');
+  const onlyListens = config.hasImageContents && !image.isStandIn && plan.unsimulated?.some(({ kind }) => kind === 'program');
   const note = `Wheelhouse only partly simulates ${config.image}: it listens, but does none of the real program's work and uses no other server.`;
   return [
     ...startup,
@@ -41,7 +41,7 @@ const SETTINGS_FILE = /\.(?:conf|cnf)$|conf\.d$|initdb\.d(?:\/|$)/;
 
 /** A pod's card lists the settings that its server ignores. A container of Docker has only its log for that. */
 function ignoredSettings({ container, config, plan }: ContainerRecord, image: CatalogueImage): readonly string[] {
-  if (!config.isStrict || container.podUid !== '' || image.isStandIn) return [];
+  if (container.podUid !== '' || image.isStandIn) return [];
   const paths = [...config.mounts.map(({ containerPath }) => containerPath), ...(config.imageFiles ?? []).map(({ path }) => `/${path}`)];
   const directives = (plan.unsimulated ?? []).flatMap(({ kind, name }) => (kind === 'directive' ? [name] : []));
   const names = isOfficialNginx(image) ? directives : paths.filter((path) => SETTINGS_FILE.test(path));

@@ -1,4 +1,4 @@
-// Starts the containers of the control plane in a strict cluster. A component comes up only if its manifest lets it.
+// Starts the containers of the control plane. A component comes up only if its manifest lets it.
 import { klogLine } from '../../../base/klog.ts';
 import { SECOND_US } from '../../../base/time.ts';
 import { goQuote } from '../../../go/format.ts';

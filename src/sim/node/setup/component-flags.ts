@@ -6,7 +6,7 @@ import type { Disk } from '../admin/disk.ts';
 import { goesOnWith, noEffect } from '../admin/hints.ts';
 import { readKubeconfig, serverError } from '../admin/kubeconfig.ts';
 import { isRealFlag } from '../admin/real-flags.ts';
-import { strictFlagsOf } from './kubeadm/manifests.ts';
+import { allFlagsOf } from './kubeadm/manifests.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
@@ -105,7 +105,7 @@ export function planComponentStart(
   const connection = connectionOf(component, flags, disk, machineDisk, bare);
   if (connection.error ?? connection.connectionError) return connection;
   const standard = readFlags(
-    strictFlagsOf(component, { address: bare.report?.address ?? '', podCidr: '', serviceCidr: '' }).map((flag) => `--${flag}`),
+    allFlagsOf(component, { address: bare.report?.address ?? '', podCidr: '', serviceCidr: '' }).map((flag) => `--${flag}`),
   ).flags;
   const isFixed = (name: string): boolean => !EFFECTIVE[component].test(name) && !CONNECTION.test(name);
   const warnings = [...new Set([...flags.keys(), ...standard.keys()])]

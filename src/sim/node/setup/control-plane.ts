@@ -1,6 +1,5 @@
 // Runs each component of the control plane for as long as its static pod's container runs on the machine that has the cluster's CA.
 import { OptionError } from '../../../base/option-error.ts';
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Actor, Context, LinkFault, StartMessage } from '../../kernel/actor.ts';
 import { rangeOf } from '../../net/addresses.ts';
 import { API_SERVER, CSI_CONTROLLER, ETCD, kubeletId, membersOf, runtimeId } from '../../wire/actors.ts';
@@ -9,6 +8,7 @@ import type { MachineDirectory, MachineReport, PlaneComponent, SetupArgs, SetupE
 import { PLANE_COMPONENTS } from './containers.ts';
 import { recordEvent } from './settings.ts';
 import { DEFAULT_SERVICE_RANGE } from '../../net/service-range.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** The time that a component takes to start after the one that it depends on. */
 const START_US = 1_000_000;
@@ -98,10 +98,10 @@ function spawn(state: SetupState, component: PlaneComponent, given: Readonly<Rec
   if (component === ETCD) state.generation++;
   ctx.halt(component);
   try {
-    ctx.spawn(component, { flags: { ...flags[component], ...(isStrict(options) ? given : podNetwork) }, options });
+    ctx.spawn(component, { flags: { ...flags[component], ...(hasRule(options, 'kubeadmChecks') ? given : podNetwork) }, options });
     return true;
   } catch (error) {
-    if (!(error instanceof OptionError) || !isStrict(options)) throw error;
+    if (!(error instanceof OptionError) || !hasRule(options, 'kubeadmChecks')) throw error;
     if (component === API_SERVER) spawnStoppedServer(state, ctx);
     ctx.send(runtimeId(state.controlPlane), { type: 'component-rejected', component, error: error.message });
     return false;
@@ -129,7 +129,7 @@ function cutLinks(state: SetupState, ctx: Context): void {
 function serviceCidrOf(state: SetupState): string {
   const { options } = state.args;
   const configured = options[`apiserver.${SERVICE_RANGE_FLAG}`];
-  if (!isStrict(options)) return configured ?? DEFAULT_SERVICE_RANGE;
+  if (!hasRule(options, 'kubeadmChecks')) return configured ?? DEFAULT_SERVICE_RANGE;
   const flags = state.running.includes(API_SERVER) ? hostOf(state)?.components[API_SERVER] : undefined;
   return flags?.[SERVICE_RANGE_FLAG] ?? configured ?? KUBEADM_SERVICE_RANGE;
 }

@@ -1,5 +1,4 @@
 // Connections between machines before they have a pod network, such as a ping or a check of the API server's port.
-import { isStrict } from '../../../base/strict-mode.ts';
 import { VERSION } from '../../api/version.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -22,18 +21,17 @@ function outcomeOf({ protocol, port }: Dial, target: MachineReport, directory: M
 }
 
 /** The API server lets anonymous clients read only its health and version. */
-function anonymousResponse(path: string, hasVersion: boolean): string {
-  if (hasVersion && path === '/version') return `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(VERSION, undefined, 2)}`;
+function anonymousResponse(path: string): string {
+  if (path === '/version') return `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify(VERSION, undefined, 2)}`;
   return HEALTH_PATH.test(path) ? 'HTTP/1.1 200 OK\r\n\r\nok' : 'HTTP/1.1 403 Forbidden\r\n\r\nforbidden\n';
 }
 
 export function dialMachine(state: RuntimeState, requestId: number, dial: Dial, ctx: Context): void {
   const { directory } = bareOf(state);
-  const isInStrictCluster = isStrict(state.args.options);
   const target = directory?.machines.find(({ name, address }) => name === dial.host || address === dial.host);
   const outcome = directory && target ? outcomeOf(dial, target, directory, state.nodeName) : 'timeout';
   const secure = dial.port === API_PORT;
-  const isUnsimulated = isInStrictCluster && outcome === 'refused' && !secure;
+  const isUnsimulated = outcome === 'refused' && !secure;
   const response: NetDialResponse = {
     type: 'net-dial-response',
     requestId,
@@ -42,7 +40,7 @@ export function dialMachine(state: RuntimeState, requestId: number, dial: Dial, 
     addresses: [target?.address ?? dial.host],
     missing: isUnsimulated ? OTHER_PORTS : '',
     secure,
-    text: outcome === 'answered' && secure && dial.asked ? anonymousResponse(dial.asked.path, isInStrictCluster) : '',
+    text: outcome === 'answered' && secure && dial.asked ? anonymousResponse(dial.asked.path) : '',
   };
   ctx.after(outcome === 'timeout' ? Math.min(dial.timeoutUs, CONNECT_TIMEOUT_US) : ROUND_TRIP_US, response);
 }

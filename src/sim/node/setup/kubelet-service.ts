@@ -1,5 +1,4 @@
 // The kubelet's start on a bare machine.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { applyKubeletStart } from '../admin/kubelet-service.ts';
 import type { KubeletFailure } from '../admin/kubelet-service.ts';
@@ -7,8 +6,9 @@ import { SWAP_ERROR, planKubeletStart } from '../admin/kubelet-start.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { filesOfMachine } from '../runtime/volumes.ts';
 import { KUBELET_CONFIG, KUBELET_KUBECONFIG, bareOf, recordEvent, updateBare } from './settings.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
-/** The only checks in a cluster that is not strict. */
+/** The only checks in a cluster before version 4. */
 function startError(state: RuntimeState, ctx: Context): KubeletFailure | undefined {
   const files = filesOfMachine(state, ctx);
   const config = files.contentOf(`/host${KUBELET_CONFIG}`, 0);
@@ -31,7 +31,7 @@ function startError(state: RuntimeState, ctx: Context): KubeletFailure | undefin
 /** Checks a kubelet that systemd has just started. */
 export function checkKubeletStart(state: RuntimeState, ctx: Context): void {
   const before = bareOf(state).kubeletError;
-  const start = isStrict(state.args.options) ? planKubeletStart(state, ctx) : { failure: startError(state, ctx) };
+  const start = hasRule(state.args.options, 'kubeadmChecks') ? planKubeletStart(state, ctx) : { failure: startError(state, ctx) };
   const kind = start.failure?.kind ?? '';
   updateBare(state, { kubeletError: kind === 'exec' ? 'config' : kind });
   if (kind === '' && before !== '') recordEvent(state.nodeName, 'kubeletStarted', ctx);

@@ -1,5 +1,4 @@
 // A bare machine. It wraps the container runtime's message handler, and adds swap, SELinux, a firewall and the programs that manage them.
-import { isStrict } from '../../../base/strict-mode.ts';
 import type { Body, Context } from '../../kernel/actor.ts';
 import type { Message } from '../../wire/message.ts';
 import { SETUP } from '../../wire/setup.ts';
@@ -25,11 +24,12 @@ import {
   withSelinux,
 } from './containers.ts';
 import { checkKubeletStart } from './kubelet-service.ts';
-import { BARE_PROGRAMS, STRICT_BARE_PROGRAMS } from './programs/index.ts';
+import { BASIC_PROGRAMS, BARE_PROGRAMS } from './programs/index.ts';
 import { API_PORT, bareOf, blocksPort, readConfig, recordEvent, updateBare } from './settings.ts';
 import { dialMachine } from './dials.ts';
 import type { NetDial } from '../../wire/network.ts';
 import { HOST } from '../shell/files.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 type MachineDial = Omit<NetDial, 'type'> & { readonly type: 'machine-dial' };
 type Incoming = Message | MachineDial | SetupCalled | SetupEvent | KubeletRestart | WaitExpired | ProcessExit;
@@ -85,9 +85,9 @@ function dispatch(state: RuntimeState, message: Incoming, ctx: Context, receive:
     case 'cri-create-container':
       return receive(state, withSelinux(state, message), ctx);
     case 'cri-start-container':
-      if (isStrict(state.args.options) && failComponentStart(state, message, ctx)) return;
+      if (hasRule(state.args.options, 'kubeadmChecks') && failComponentStart(state, message, ctx)) return;
       receive(state, message, ctx);
-      if (isStrict(state.args.options)) onComponentStarted(state, message.containerId, ctx);
+      if (hasRule(state.args.options, 'kubeadmChecks')) onComponentStarted(state, message.containerId, ctx);
       return onContainerStarted(state, message.containerId, ctx);
     case 'process-exit':
       receive(state, message, ctx);
@@ -116,10 +116,10 @@ function boot(state: RuntimeState, ctx: Context): void {
   const config = readConfig(state, ctx);
   const isEnabled = state.bare === undefined || state.services.firewalld.isEnabled;
   const { permanentPorts, kubeletError } = bareOf(state);
-  const strict = isStrict(state.args.options);
+  const strict = hasRule(state.args.options, 'kubeadmChecks');
   if (strict && !state.programs) installFiles(state);
   if (strict) loadSettings(state, ctx);
-  state.programs = strict ? STRICT_BARE_PROGRAMS : BARE_PROGRAMS;
+  state.programs = strict ? BARE_PROGRAMS : BASIC_PROGRAMS;
   state.services = {
     ...state.services,
     firewalld: { ...state.services.firewalld, isEnabled, isActive: isEnabled, sinceUnixUs: ctx.unixUs },
@@ -169,7 +169,7 @@ function report(state: RuntimeState, ctx: Context): void {
     ownsCa,
     blocksApiPort: blocksPort(state, API_PORT),
     isKubeletActive: state.services.kubelet.isActive,
-    components: isStrict(state.args.options)
+    components: hasRule(state.args.options, 'kubeadmChecks')
       ? Object.fromEntries(componentContainers(state).map(([name, { componentFlags = {} }]) => [name, componentFlags]))
       : runningComponents(state),
   };

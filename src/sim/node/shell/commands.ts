@@ -31,6 +31,7 @@ import { hasProgramInImage, noteMissingServer, runInImage } from '../images/run.
 import { hasImageProgram, isAbsent, isInstalled, isSimulated, lacksProgram } from '../images/userland.ts';
 import { expandBraces, hasBraces } from '../../../shell/braces.ts';
 import { dialectOf, errorInImage, hasGnuTools, promptInImage } from '../images/wording.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 export const COMMAND_US = 3_000;
 const NOT_FOUND = 127;
@@ -83,21 +84,21 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   constructor(host: ShellHost, files?: KernelFiles) {
     super(host, files);
     // A built image already has the variables of its base.
-    const base = this.isInStrictContainer && this.userland.base === undefined ? baseOf(this.userland) : undefined;
+    const base = this.hasImageContents && this.userland.base === undefined ? baseOf(this.userland) : undefined;
     const { uid } = this.user;
-    const home = uid === 0 ? '/root' : this.isInStrictContainer ? accountWith('/etc/passwd', uid, this)?.home : undefined;
+    const home = uid === 0 ? '/root' : this.hasImageContents ? accountWith('/etc/passwd', uid, this)?.home : undefined;
     this.variables = new Variables([...(base?.env ?? []), ...(host.env ?? [])], this.hostname, home ?? '/');
     if (this.folder === '/') this.folder = base?.workingDir ?? '/';
     this.ahead = host.from?.way;
   }
 
-  /** Only a strict container's programs read this, and such a host always has one. */
+  /** Only a container's programs read this, and such a host always has one. */
   get userland(): Userland {
     return this.host.userland as Userland;
   }
 
   get dialect(): Dialect {
-    return this.isOnStrictMachine ? 'bash' : 'container';
+    return this.isNodeBash ? 'bash' : 'container';
   }
 
   get isBuild(): boolean {
@@ -109,11 +110,11 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   }
 
   get hasGnuTools(): boolean {
-    return this.isInStrictContainer && hasGnuTools(this);
+    return this.hasImageContents && hasGnuTools(this);
   }
 
   reword(message: string): string {
-    return this.isInStrictContainer ? errorInImage(message, this) : message;
+    return this.hasImageContents ? errorInImage(message, this) : message;
   }
 
   simulate(name: string, args: readonly string[]): number | undefined {
@@ -123,7 +124,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   abstract run(node: ShellNode): number;
 
   private runText(script: string): number {
-    return this.run(parseShell(this.isOnStrictMachine ? withoutProcessSubstitution(script) : script, this.dialect));
+    return this.run(parseShell(this.isNodeBash ? withoutProcessSubstitution(script) : script, this.dialect));
   }
 
   /** Runs a simple command. Assignments before the command apply only to it. */
@@ -148,7 +149,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const expanded = words.slice(first).flatMap((word) => (words[first] === '[[' ? [expandText(word, this)] : this.expand(word)));
     if (this.hasFailed()) return EXIT_CODE_SYNTAX;
     // Do not run the command while a `$(docker …)` in its arguments is still waiting for the daemon, or any program on a node.
-    if (this.wanted?.dial.order?.to === 'dockerd' || (this.wanted && this.isOnStrictMachine)) return 0;
+    if (this.wanted?.dial.order?.to === 'dockerd' || (this.wanted && this.isNodeBash)) return 0;
     this.trace(expanded.map(quoted));
     return expanded.length === 0 ? this.lastCode : this.variables.with(given, () => this.command(expanded, noErrors));
   }
@@ -175,8 +176,8 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
 
   /** Expands a word, including unquoted globs. */
   expand(word: string): readonly string[] {
-    if (/^"\$(?:@|\{@\})"$/.test(word) && (this.isInStrictContainer || this.isOnStrictMachine)) return this.variables.arguments;
-    const expandsBraces = (this.isInStrictContainer ? dialectOf(this) === 'bash' : this.isOnStrictMachine) && hasBraces(word);
+    if (/^"\$(?:@|\{@\})"$/.test(word) && (this.hasImageContents || this.isNodeBash)) return this.variables.arguments;
+    const expandsBraces = (this.hasImageContents ? dialectOf(this) === 'bash' : this.isNodeBash) && hasBraces(word);
     const words = expandWord(word, this).flatMap((each) => (expandsBraces ? (expandBraces(each, BRACE_WORDS_MAX) ?? each) : each));
     return isPathPattern(word, this) ? words.flatMap((each) => matchingPaths(each, this)) : words;
   }
@@ -241,14 +242,14 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     // An interactive user gets an error for a missing program. A program given by path may come from a volume.
     const status = body
       ? (this.forkBomb(name, body) ?? this.call(body, args))
-      : ((this.isInStrictContainer ? runInImage(program, args, this) : undefined) ??
+      : ((this.hasImageContents ? runInImage(program, args, this) : undefined) ??
         this.labProgram(program, name, args) ??
         this.execErrorCode(program) ??
         this.scriptAt(program, args) ??
         this.program(program, name, args));
     const code = this.flushFileCalls(name) ? status : 1;
     if (status !== 0) this.hintAtCgroupVersion(args);
-    if (this.isInStrictContainer) noteMissingServer(name, status, this);
+    if (this.hasImageContents) noteMissingServer(name, status, this);
     const untilUs = this.host.record?.untilUs ?? -1;
     if (this.doing.length === before && beganUs <= untilUs && (this.nowUs > untilUs || this.forever)) this.doing.push(words);
     this.muted = outer;
@@ -277,7 +278,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
 
   hasProgram(name: string): boolean {
     const { userland } = this.host;
-    if (this.isInStrictContainer) return hasProgramInImage(name, this);
+    if (this.hasImageContents) return hasProgramInImage(name, this);
     if (this.isOnMachine && this.isSession && isLinuxTool(name)) return true;
     return userland ? isInstalled(userland, name) || this.isAdded(name) : isSimulated(name);
   }
@@ -288,7 +289,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   }
 
   private program(program: string, name: string, args: readonly string[]): number {
-    const isWatched = this.interactive || (this.host.isWatched === true && (!program.includes('/') || this.isOnStrictMachine));
+    const isWatched = this.interactive || (this.host.isWatched === true && (!program.includes('/') || this.isNodeBash));
     const { userland } = this.host;
     if (userland && lacksProgram(userland, name) && !this.isAdded(name)) return notFound(name, this);
     return (
@@ -407,7 +408,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
         return this.xargs(args);
       case '.':
       case 'source':
-        return this.readScript(args[0] ?? '', (text) => this.runText(text), '.: line 0: ') ?? (this.isOnStrictMachine ? 1 : this.exit('2'));
+        return this.readScript(args[0] ?? '', (text) => this.runText(text), '.: line 0: ') ?? (this.isNodeBash ? 1 : this.exit('2'));
       case 'type':
         return this.describeCommands(args, true);
       case 'eval':
@@ -473,7 +474,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const flag = args.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word));
     const [script = '', ...given] = flag < 0 ? [] : args.slice(args[flag + 1] === '--' ? flag + 2 : flag + 1);
     const options = args.slice(0, flag < 0 ? undefined : flag + 1).filter((word) => /^-[a-z]+$/.test(word));
-    const settings = this.isInStrictContainer && args.slice(0, flag).includes('pipefail') ? 'set -o pipefail; ' : '';
+    const settings = this.hasImageContents && args.slice(0, flag).includes('pipefail') ? 'set -o pipefail; ' : '';
     if (flag >= 0) return this.script(settings + script, given[0] ?? 'sh', given.slice(1), options.join(''));
     const [file, ...rest] = args.filter((word) => !/^-\w*$/.test(word));
     return file === undefined ? this.prompt() : (this.readScript(file, (text) => this.script(text, file, rest, options.join(''))) ?? 2);
@@ -493,7 +494,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const isThere = this.files.exists(path, this.nowUs);
     if (isThere && this.files.mayRead(path, this.nowUs)) {
       const text = this.files.contentOf(path, this.nowUs);
-      if (text === undefined && this.isOnStrictMachine) noteUnknownContent(this, path);
+      if (text === undefined && this.isNodeBash) noteUnknownContent(this, path);
       return run(text ?? '');
     }
     this.emit(`sh: ${who}can't open '${file}': ${isThere ? 'Permission denied' : 'No such file or directory'}\n`, 'err');
@@ -504,7 +505,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   private readCommands(): number {
     const outer = this.interactive;
     this.interactive = true;
-    if (this.isOnStrictMachine && this.host.prompt !== undefined && !this.ahead)
+    if (this.isNodeBash && this.host.prompt !== undefined && !this.ahead)
       for (const path of START_FILES) if (this.files.isKnown(path, this.nowUs)) this.runText(`. ${path}`);
     let code = 0;
     for (;;) {
@@ -535,7 +536,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   private asRoot(args: readonly string[]): number {
     const at = args.findIndex((word) => !word.startsWith('-'));
     if (at < 0) return this.shell([]);
-    const hasVariables = ASSIGNMENT.test(args[at] ?? '') && this.machine.isStrict;
+    const hasVariables = ASSIGNMENT.test(args[at] ?? '') && hasRule(this.machine.behavior, 'nodeAdministration');
     return hasVariables ? this.withEnvironment(args.slice(at)) : this.command(args.slice(at));
   }
 
@@ -544,7 +545,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (this.isOnMachine && this.host.prompt !== undefined) this.reportEndedJobs();
     const folder = this.folder.replace(/^\/root(?=\/|$)/, '~');
     if (this.host.prompt !== undefined)
-      this.emit((this.isInStrictContainer ? promptInImage(folder, this) : undefined) ?? this.host.prompt.replace('/', folder));
+      this.emit((this.hasImageContents ? promptInImage(folder, this) : undefined) ?? this.host.prompt.replace('/', folder));
     let text = this.nextLine();
     while (text !== undefined && isUnfinished(text)) {
       if (this.host.prompt !== undefined) this.emit('> ');
@@ -591,7 +592,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const beganUs = this.nowUs;
     const code = this.command(words);
     // The command is waiting for a response, and will be evaluated again.
-    if (this.waiting && this.machine.format > 1) return code;
+    if (this.waiting && hasRule(this.machine.behavior, 'linuxModel')) return code;
     const seconds = (this.nowUs - beganUs) / 1_000_000;
     this.emit(`real\t${Math.floor(seconds / 60)}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`, 'err');
     return code;

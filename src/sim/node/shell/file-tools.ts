@@ -1,6 +1,6 @@
 // Tools that create, copy, move and remove files, and their error messages.
 import { readArgs } from '../../../shell/programs/args.ts';
-import { isInStrictCluster, printError, pathsOf } from './arguments.ts';
+import { hasFullTools, printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
 import type { Tool, ToolProcess } from './process.ts';
@@ -42,10 +42,10 @@ export function changePaths(
   return code;
 }
 
-/** In a strict cluster, a path that only may exist does not stand in the way. With `-p` it becomes a directory that may hold anything. */
+/** In a current cluster, a path that only may exist does not stand in the way. With `-p` it becomes a directory that may hold anything. */
 function isTaken(process: ToolProcess, path: string): boolean {
   const { files, nowUs } = process;
-  if (!isInStrictCluster(process)) return files.exists(path, nowUs);
+  if (!hasFullTools(process)) return files.exists(path, nowUs);
   return files.isKnown(path, nowUs) || files.isFolder(path, nowUs) || files.layout?.kindAt(path.slice(1)) === 'file';
 }
 
@@ -60,7 +60,7 @@ const mkdir: Tool = (args, process, name) => {
       const folders = Array.from(path.matchAll(/[^/]+\/*/g), (part) => path.slice(0, part.index + part[0].length));
       const missing = folders.filter((each) => !isTaken(process, absolute(each, folder)));
       const make = (made: string): void =>
-        isInStrictCluster(process) && files.exists(made, nowUs) ? files.assumeFolder(made, nowUs) : files.makeFolder(made, nowUs);
+        hasFullTools(process) && files.exists(made, nowUs) ? files.assumeFolder(made, nowUs) : files.makeFolder(made, nowUs);
       if (missing.some((each) => changePaths(process, name, [each], make) !== 0)) code = 1;
     } else if (isTaken(process, place)) code = printPathError(process, name, path, 'File exists');
     else code ||= changePaths(process, name, [path], (each) => files.makeFolder(each, nowUs));
@@ -78,7 +78,8 @@ const rmdir: Tool = (args, process, name) => {
       : files.isFolder(place, nowUs)
         ? !place.startsWith(`${CGROUP_MOUNT}/`) && files.list(place, nowUs).length > 0 && 'Directory not empty'
         : 'Not a directory';
-    const refusal = problem || files.writeError(place, nowUs, true);
+    // The kernel checks the permission before it looks at what the path holds.
+    const refusal = (files.exists(place, nowUs) && files.writeError(place, nowUs, true)) || problem || undefined;
     if (refusal === undefined) files.remove(place, nowUs);
     else code = printError(process, `${name}: '${path}': ${refusal}`) ?? 1;
   }
@@ -112,7 +113,7 @@ const tee: Tool = (args, process, name) => {
   const text = readAll(process);
   if (process.over) return 0;
   process.emit(text);
-  const adds = args.includes('-a') || (args.includes('--append') && isInStrictCluster(process));
+  const adds = args.includes('-a') || (args.includes('--append') && hasFullTools(process));
   return changePaths(process, name, pathsOf(args), (path) => {
     if (noteIfIgnored(process, path)) return;
     process.files.write(path, text, process.nowUs, adds);
@@ -121,11 +122,11 @@ const tee: Tool = (args, process, name) => {
 };
 
 /** mv keeps the owner. A new copy gets its source's mode, masked by the default umask. */
-function copyOne({ files, nowUs, isInStrictContainer }: ToolProcess, name: 'cp' | 'mv', from: string, to: string): void {
+function copyOne({ files, nowUs, hasImageContents }: ToolProcess, name: 'cp' | 'mv', from: string, to: string): void {
   const isNewFile = !files.isKnown(to, nowUs) && !files.isFolder(from, nowUs);
   // Unknown files that an unsimulated program left in a directory come along.
-  if (isInStrictContainer && from.includes('*')) return files.assumeFolder(absolute('..', to), nowUs);
-  if (isInStrictContainer && files.isFolder(from, nowUs) && files.exists(`${from}/any file`, nowUs)) files.assumeFolder(to, nowUs);
+  if (hasImageContents && from.includes('*')) return files.assumeFolder(absolute('..', to), nowUs);
+  if (hasImageContents && files.isFolder(from, nowUs) && files.exists(`${from}/any file`, nowUs)) files.assumeFolder(to, nowUs);
   else if (files.isFolder(from, nowUs)) files.makeFolder(to, nowUs);
   else files.write(to, files.contentOf(from, nowUs), nowUs);
   const [source, copy] = [files.accessOf(from, nowUs), files.accessOf(to, nowUs)];
@@ -141,7 +142,7 @@ function copy(process: ToolProcess, name: 'cp' | 'mv', args: readonly string[]):
   const paths = pathsOf(args);
   const target = absolute(paths.at(-1) ?? '', folder);
   const isInto =
-    files.isFolder(target, nowUs) || (process.isInStrictContainer && !!paths.at(-1)?.endsWith('/') && files.exists(target, nowUs));
+    files.isFolder(target, nowUs) || (process.hasImageContents && !!paths.at(-1)?.endsWith('/') && files.exists(target, nowUs));
   const isDeep = name === 'mv' || args.some((word) => /^-\w*[raR]/.test(word));
   let code = 0;
   for (const from of paths.slice(0, -1)) {
@@ -163,7 +164,7 @@ function copy(process: ToolProcess, name: 'cp' | 'mv', args: readonly string[]):
       failed ||= changePaths(process, name, [place + each.slice(source.length)], (path) => copyOne(process, name, each, path));
     }
     // A server's clients stay available without their files.
-    if (name === 'mv' && process.isInStrictContainer && /^\/(?:usr\/)?s?bin\/./.test(source) && !files.isUserProvided(source, nowUs))
+    if (name === 'mv' && process.hasImageContents && /^\/(?:usr\/)?s?bin\/./.test(source) && !files.isUserProvided(source, nowUs))
       process.emit(`Wheelhouse only partly simulates ${process.image}: its processes and files differ from the real ones.\n`, 'err');
     if (failed === 0 && name === 'mv') failed = changePaths(process, name, [from], (path) => files.remove(path, nowUs), true);
     code ||= failed;

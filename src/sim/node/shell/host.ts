@@ -46,7 +46,7 @@ export interface ShellHost {
   readonly by?: string;
   /** Whether a user is waiting for the output, as opposed to a container script or a probe. */
   readonly isWatched?: boolean;
-  /** Whether it runs a step of `docker build` in a strict cluster. */
+  /** Whether it runs a step of `docker build`. */
   readonly isBuild?: boolean;
   /** Set if a terminal is attached, so that shells print this prompt. */
   readonly prompt?: string;
@@ -168,8 +168,8 @@ export class HostedProcess {
     return this.host.userland?.name ?? '';
   }
 
-  get isInStrictContainer(): boolean {
-    return this.host.userland?.isStrict === true && this.host.userland.isMachine !== true;
+  get hasImageContents(): boolean {
+    return this.host.userland?.hasImageContents === true && this.host.userland.isMachine !== true;
   }
 
   /** The PATH that the process starts with, if the container sets one. */
@@ -218,8 +218,8 @@ export interface Userland {
   readonly image: CatalogueImage;
   readonly name: string;
   /** The container has only the programs of its real image. */
-  readonly isStrict?: boolean;
-  /** In a strict container of a built image, the public image at its bottom. */
+  readonly hasImageContents?: boolean;
+  /** In a container of a built image, the public image at its bottom. */
   readonly base?: string | undefined;
   /** True for a node, which has a node's programs instead of an image's. */
   readonly isMachine?: boolean;
@@ -229,7 +229,8 @@ export interface Userland {
 
 /** The default when the host provides no machine view. */
 export const NO_MACHINE: MachineView = {
-  format: 2,
+  // Programs that run without a machine, as in a build, have never had the rules of version 4.
+  behavior: 3,
   cores: 1,
   memoryBytes: 2 ** 30,
   usedBytes: 2 ** 28,

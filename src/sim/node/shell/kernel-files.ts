@@ -10,6 +10,7 @@ import { LOG_PATH, LOG_ROOT, logEntry } from '../linux/log-entries.ts';
 import type { KernelView } from '../linux/model.ts';
 import { Files, HOST, absolute } from './files.ts';
 import type { MachineView } from './process.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 export type FileCall = Extract<SystemCall, { readonly path: string }>;
 
@@ -50,7 +51,7 @@ export class KernelFiles extends Files {
     if (path.startsWith('/proc/') && super.isKnown(path, atUs)) return undefined;
     if (this.pendingCalls.some((each) => each.call === 'mkdir' && each.path === path)) return { is: 'folder', names: [] };
     const view = this.reader?.kernel;
-    return view && kernelEntry(view, path, this.reader?.machine.isStrict);
+    return view && kernelEntry(view, path, this.reader !== undefined && hasRule(this.reader.machine.behavior, 'shellTools'));
   }
 
   private isCgroupPath(path: string): boolean {

@@ -4,7 +4,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
 import type { Access } from '../../wire/files.ts';
-import { isInStrictCluster, printError, unreadablePathError, pathsOf } from './arguments.ts';
+import { hasFullTools, printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import { accountName } from './system.ts';
@@ -64,7 +64,7 @@ export const ls: Tool = (args, process) => {
 function namesIn(path: string, options: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;
   const place = absolute(path, folder);
-  const names = files.list(place, nowUs).filter((name) => !name.startsWith('.') || /[aA]/.test(options) || !isInStrictCluster(process));
+  const names = files.list(place, nowUs).filter((name) => !name.startsWith('.') || /[aA]/.test(options) || !hasFullTools(process));
   return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.hiddenEntriesIn(place, nowUs), ...names] : names;
 }
 
@@ -163,7 +163,7 @@ function statFilesystem(format: string | undefined, [name = '']: readonly string
 export const stat: Tool = (words, process) => {
   const args = readArgs(words, 'c', []);
   const format = args.value('c');
-  if (args.has('f') && isInStrictCluster(process)) return statFilesystem(format, args.words, process);
+  if (args.has('f') && hasFullTools(process)) return statFilesystem(format, args.words, process);
   const failed = printError(process, unreadablePathError(process, 'stat', args.words));
   for (const name of args.words) {
     const path = absolute(name, process.folder);

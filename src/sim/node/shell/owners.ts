@@ -40,17 +40,17 @@ export const chmod: Tool = (args, process, name) => {
   return changeAccess(process, name, args, isAllowed, ({ mode }) => ({ mode: changedMode(mode, wanted) ?? mode }));
 };
 
-/** Outside a strict container, the only known name is root. */
+/** Outside a container with its image's contents, the only known name is root. */
 const idOf = (text: string): number | undefined => (text === 'root' ? 0 : /^\d+$/.test(text) ? Number(text) : undefined);
 
 export const chown: Tool = (args, process, name) => {
   const wanted = args.find((word) => !OPTIONS.test(word)) ?? '';
   const [user = '', group = ''] = name === 'chgrp' ? ['', wanted] : wanted.split(/[:.]/);
   const lookUp = (file: '/etc/passwd' | '/etc/group', text: string): number | undefined =>
-    process.isInStrictContainer && text !== '' ? idIn(file, text, process) : idOf(text);
+    process.hasImageContents && text !== '' ? idIn(file, text, process) : idOf(text);
   const [uid, gid] = [lookUp('/etc/passwd', user), lookUp('/etc/group', group)];
   const unknown = user !== '' && uid === undefined ? `user ${user}` : group !== '' && gid === undefined ? `group ${group}` : undefined;
-  if (process.isInStrictContainer && unknown !== undefined) return printError(process, `${name}: unknown ${unknown}`) ?? 1;
+  if (process.hasImageContents && unknown !== undefined) return printError(process, `${name}: unknown ${unknown}`) ?? 1;
   const isAllowed = (access: Access): boolean =>
     process.isCapable('CHOWN') ||
     ((uid ?? access.uid) === access.uid && (gid ?? access.gid) === access.gid && access.uid === process.user.uid);

@@ -1,7 +1,7 @@
-// Pathname expansion. A cluster that is not strict expands only `*` in a word without quotes, so that its saved sessions replay as before.
+// Pathname expansion. A cluster before version 4 expands only `*` in a word without quotes, so that its saved sessions replay as before.
 import { globOf } from '../../../shell/globs.ts';
 import { LOG_PATH } from '../linux/log-entries.ts';
-import { isInStrictCluster } from './arguments.ts';
+import { hasFullTools } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
@@ -9,13 +9,13 @@ const WILDCARD = /[*?]|\[[^/]+\]/;
 const QUOTED = /\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
 
 function hasWildcard(text: string, process: ToolProcess): boolean {
-  return isInStrictCluster(process) ? WILDCARD.test(text) : text.includes('*');
+  return hasFullTools(process) ? WILDCARD.test(text) : text.includes('*');
 }
 
 /** Whether a word, as typed, is a pattern. A wildcard in quotes makes the whole word literal. */
 export function isPathPattern(word: string, process: ToolProcess): boolean {
   if (!hasWildcard(word, process)) return false;
-  if (!isInStrictCluster(process)) return !/['"\\]/.test(word);
+  if (!hasFullTools(process)) return !/['"\\]/.test(word);
   return WILDCARD.test(word.replaceAll(QUOTED, '')) && !word.match(QUOTED)?.some((part) => WILDCARD.test(part));
 }
 
@@ -23,13 +23,13 @@ function matches(pattern: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;
   const start = pattern.slice(0, pattern.lastIndexOf('/') + 1);
   const last = pattern.slice(start.length);
-  const expandsParents = hasWildcard(start, process) && (isInStrictCluster(process) || LOG_PATH.test(absolute(start, folder)));
+  const expandsParents = hasWildcard(start, process) && (hasFullTools(process) || LOG_PATH.test(absolute(start, folder)));
   const parents = expandsParents
     ? matches(start.slice(0, -1), process).flatMap((path) => (files.isFolder(absolute(path, folder), nowUs) ? `${path}/` : []))
     : [start];
   if (last === '') return parents;
   const glob = globOf(last);
-  const showsHidden = last.startsWith('.') && isInStrictCluster(process);
+  const showsHidden = last.startsWith('.') && hasFullTools(process);
   const isMatch = (name: string): boolean => (showsHidden || !name.startsWith('.')) && glob.test(name);
   return parents.flatMap((parent) =>
     files

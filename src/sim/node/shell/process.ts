@@ -1,5 +1,4 @@
 // The process interface that simulated tools and programs are written against.
-import type { SessionFormat } from '../../wire/format.ts';
 import type { LogFile, LogLine } from '../../wire/logs.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { Dial, DialResult } from '../../wire/network.ts';
@@ -12,6 +11,7 @@ import type { NetworkNamespace } from '../network/ip.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import type { BareMachine } from '../../wire/setup.ts';
+import type { BehaviorVersion } from '../../../base/compat/versions.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -23,7 +23,7 @@ export interface ToolProcess {
   readonly startedUnixUs: number;
   readonly hasTar: boolean;
   /** Whether it runs in a container that has only the paths and programs of its real image. */
-  readonly isInStrictContainer: boolean;
+  readonly hasImageContents: boolean;
   /** Whether that image has GNU's tools and procps in place of busybox. */
   readonly hasGnuTools?: boolean;
   /** Turns an error message of busybox into that of the image's own program. */
@@ -79,9 +79,7 @@ export interface MachineView {
   readonly diskBytes: number;
   readonly diskUsedBytes: number;
   readonly bootUnixUs: number;
-  readonly format: SessionFormat;
-  /** See base/strict-mode.ts. */
-  readonly isStrict?: boolean;
+  readonly behavior: BehaviorVersion;
   /** The processes that the caller sees, with the PIDs that they have there. */
   processes(): readonly LinuxProcess[];
   /** The caller's PID on the host, and the kernel's state. Absent in sessions of format 1. */
@@ -139,7 +137,7 @@ export type ServerProcess = Pick<
   | 'user'
   | 'isCapable'
   | 'guessed'
-  | 'isInStrictContainer'
+  | 'hasImageContents'
   | keyof Connections
 >;
 

@@ -13,6 +13,7 @@ import { runNginx } from '../process/nginx/command.ts';
 import { isOfficialNginx, startNginx, startServer } from '../process/server-start.ts';
 import { listen } from '../process/start-errors.ts';
 import { SERVER_PROGRAMS } from '../process/server-names.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
 /** Suggested alternatives to programs that are not simulated. */
@@ -48,7 +49,7 @@ export function runProgram(
     case 'nginx':
       return nginx(args, process);
     case 'ip':
-      if (isInstalled && process.machine.format > 1) return ip(args, process);
+      if (isInstalled && hasRule(process.machine.behavior, 'linuxModel')) return ip(args, process);
       return isInstalled && args[0]?.startsWith('a') === true
         ? addresses(process)
         : runUnknownProgram(name, args, process, isWatched, isInstalled);

@@ -11,6 +11,7 @@ import { filesFor } from './host.ts';
 import type { FileCall, KernelFiles } from './kernel-files.ts';
 import { ProcessLoad } from './load.ts';
 import { StreamedProcess } from './streams.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Limits how many screens a program draws, because the session is re-evaluated from the start for each one. */
 const SCREENS_MAX = 200;
@@ -37,9 +38,9 @@ export abstract class SessionProcess extends StreamedProcess {
     return this.host.userland?.isMachine === true;
   }
 
-  /** Whether this is the bash of a node in a strict cluster. */
-  get isOnStrictMachine(): boolean {
-    return this.isOnMachine && this.machine.isStrict === true;
+  /** Whether this is the bash of a node. */
+  get isNodeBash(): boolean {
+    return this.isOnMachine && hasRule(this.machine.behavior, 'nodeAdministration');
   }
 
   /** Returns undefined while the call is pending or if it was interrupted. */

@@ -15,7 +15,7 @@ import { closeSink, sinkAt } from './sinks.ts';
 import type { Sink } from './sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
-import { isInStrictCluster, printError } from './arguments.ts';
+import { hasFullTools, printError } from './arguments.ts';
 import { readFileOrStdin } from './text.ts';
 import { noteIfIgnored, noteNetworkSwitch } from './unknown-paths.ts';
 
@@ -424,7 +424,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
   }
 
   private openSink(name: string, adds: boolean): Sink {
-    return sinkAt(noteIfIgnored(this, absolute(name, this.folder)) ? '/dev/null' : name, this.folder, adds, this.isOnStrictMachine);
+    return sinkAt(noteIfIgnored(this, absolute(name, this.folder)) ? '/dev/null' : name, this.folder, adds, this.isNodeBash);
   }
 
   /** Returns why a path cannot be written. */
@@ -454,7 +454,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     const path = absolute(name, this.folder);
     const isThere = this.files.exists(path, this.nowUs);
     if (isThere && this.files.mayRead(path, this.nowUs))
-      return readerOf(isInStrictCluster(this) ? readFileOrStdin(this, path) : (this.files.contentOf(path, this.nowUs) ?? ''), this.nowUs);
+      return readerOf(hasFullTools(this) ? readFileOrStdin(this, path) : (this.files.contentOf(path, this.nowUs) ?? ''), this.nowUs);
     this.emit(`sh: can't open ${name}: ${isThere ? 'Permission denied' : 'no such file'}\n`, 'err');
     return undefined;
   }

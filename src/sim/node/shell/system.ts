@@ -9,7 +9,7 @@ import type { Tool, ToolProcess } from './process.ts';
 import type { LinuxProcess } from '../linux/model.ts';
 import { ZOMBIE_SUFFIX, visibleProcesses } from '../linux/names.ts';
 import { printError } from './arguments.ts';
-import { isOnStrictNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
+import { isOnFullNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
 
 const KIB = 1024;
 const NOT_FOUND = 127;
@@ -140,7 +140,7 @@ function formatBinarySize(bytes: number): string {
 
 const free: Tool = (args, process) => {
   const { machine } = process;
-  const format = process.hasGnuTools || isOnStrictNode(process) ? formatBinarySize : formatSize;
+  const format = process.hasGnuTools || isOnFullNode(process) ? formatBinarySize : formatSize;
   const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
   const unit = KIB ** 'bkmg'.indexOf(letter);
   const cached = Math.min(machine.usedBytes / 2, machine.memoryBytes - machine.usedBytes);
@@ -171,11 +171,11 @@ const uptime: Tool = (_, process) => {
 };
 
 export function accountName(file: AccountFile, number: number, process: ToolProcess): string | undefined {
-  return number === 0 ? 'root' : process.isInStrictContainer ? accountWith(file, number, process)?.name : undefined;
+  return number === 0 ? 'root' : process.hasImageContents ? accountWith(file, number, process)?.name : undefined;
 }
 
 const id: Tool = (args, process) => {
-  const name = process.isInStrictContainer ? args.find((word) => !word.startsWith('-')) : undefined;
+  const name = process.hasImageContents ? args.find((word) => !word.startsWith('-')) : undefined;
   const user = name === undefined ? process.user : resolveUser(name, process);
   if (typeof user === 'string') return printError(process, `id: '${name}': no such user`) ?? 1;
   const { uid, gid, supplementalGroups } = user;

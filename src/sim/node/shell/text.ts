@@ -1,7 +1,7 @@
 // Text tools that read files or stdin and print all or part of them.
 import { filesOf, filters, firstFilters, isInPlace } from '../../../shell/programs/filters.ts';
 import type { FilterResult } from '../../../shell/programs/filters.ts';
-import { isInStrictCluster, printError, unreadablePathError, pathsOf } from './arguments.ts';
+import { hasFullTools, printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { KernelFiles } from './kernel-files.ts';
 import type { ToolProcess } from './process.ts';
@@ -14,14 +14,14 @@ export function readAll(process: ToolProcess): string {
   return text;
 }
 
-const filtersOf = (process: ToolProcess): typeof filters => (isInStrictCluster(process) ? filters : firstFilters);
+const filtersOf = (process: ToolProcess): typeof filters => (hasFullTools(process) ? filters : firstFilters);
 
 /** Reads a file, or stdin for '-'. */
 export function readFileOrStdin(process: ToolProcess, path: string): string {
   if (path === '-') return readAll(process);
   const place = absolute(path, process.folder);
   const text = process.files.contentOf(place, process.nowUs) ?? readProcFile(place, process);
-  if (text === undefined && isInStrictCluster(process)) noteUnknownContent(process, place);
+  if (text === undefined && hasFullTools(process)) noteUnknownContent(process, place);
   return text ?? '';
 }
 
@@ -80,18 +80,18 @@ type Change = (path: string, text: string) => number;
 const withPatterns = (args: readonly string[]): readonly string[] =>
   args.flatMap((word) => (/^-[a-df-zA-Z]+e$/.test(word) ? [word.slice(0, -1), '-e'] : word));
 
-/** `sed -i`. In a strict cluster, an invalid script leaves the file alone, and `-i.bak` keeps a copy. */
+/** `sed -i`. In a current cluster, an invalid script leaves the file alone, and `-i.bak` keeps a copy. */
 function editInPlace(process: ToolProcess, args: readonly string[], path: string, change: Change): number {
   const before = readFileOrStdin(process, path);
   const { text = '', error } = filters['sed']?.(args, before) ?? {};
-  if (!isInStrictCluster(process)) return change(path, text);
+  if (!hasFullTools(process)) return change(path, text);
   const suffix = args.map((word) => /^-(?:[nEr]*i|-in-place=)(.+)/.exec(word)?.[1]).find(Boolean);
   return printError(process, error) ?? ((suffix ? change(path + suffix, before) : 0) || change(path, text));
 }
 
 export function filter(process: ToolProcess, name: string, given: readonly string[], change: Change): number {
   const isGrep = /^e?grep$/.test(name);
-  const args = isGrep && given.includes('-e') && isInStrictCluster(process) ? withPatterns(given) : given;
+  const args = isGrep && given.includes('-e') && hasFullTools(process) ? withPatterns(given) : given;
   const isDeep = isGrep && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
   const named = filesOf(name, args);
   if (BUFFERING_TOOLS.has(name) && named.some((path) => ENDLESS_FILE.test(path))) {

@@ -1,9 +1,10 @@
-// Notes for the paths that a strict cluster knows only in part: most of /proc and /sys, and the system files of images and nodes.
+// Notes for the paths that a current cluster knows only in part: most of /proc and /sys, and the system files of images and nodes.
 import { noEffect } from '../admin/hints.ts';
 import { CGROUP_MOUNT } from '../linux/paths.ts';
-import { isInStrictCluster, printError } from './arguments.ts';
+import { hasFullTools, printError } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 const KERNEL_FILE = /^\/(?:proc|sys)\//;
 const PARTIAL_FILE = /^\/proc\/(?:cpuinfo|meminfo|\w+\/status)$/;
@@ -11,8 +12,8 @@ const DEVICE = /^\/dev\/(?:null|zero|full|u?random|tty|std\w+)$/;
 /** The simulated network forwards pod traffic whatever these parameters say. */
 const NETWORK_SWITCH = /^\/proc\/sys\/net\/(?:ipv4\/ip_forward$|bridge\/)/;
 
-export const isOnStrictNode = ({ machine, isInStrictContainer }: ToolProcess): boolean =>
-  machine.isStrict === true && machine.node !== undefined && !isInStrictContainer;
+export const isOnFullNode = ({ machine, hasImageContents }: ToolProcess): boolean =>
+  hasRule(machine.behavior, 'nodeAdministration') && machine.node !== undefined && !hasImageContents;
 
 export function noteUnknownContent(process: ToolProcess, path: string): void {
   if (!path.startsWith('/dev/') && !process.files.isFolder(path, process.nowUs))
@@ -21,14 +22,14 @@ export function noteUnknownContent(process: ToolProcess, path: string): void {
 
 export function notePartialFiles(process: ToolProcess, names: readonly string[]): void {
   for (const path of names.map((name) => absolute(name, process.folder)))
-    if (PARTIAL_FILE.test(path) && isInStrictCluster(process)) printError(process, `Wheelhouse simulates only some lines of ${path}.`);
+    if (PARTIAL_FILE.test(path) && hasFullTools(process)) printError(process, `Wheelhouse simulates only some lines of ${path}.`);
 }
 
 /** Says that a directory holds more than the listed entries. A search below the system's directories always does. */
 export function noteUnlisted(process: ToolProcess, path: string, isDeep = false): void {
   const { files, nowUs } = process;
-  const isOnNode = isOnStrictNode(process);
-  if (!(isOnNode || process.isInStrictContainer) || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return;
+  const isOnNode = isOnFullNode(process);
+  if (!(isOnNode || process.hasImageContents) || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return;
   const isUnknown =
     KERNEL_FILE.test(path) || isOnNode
       ? files.isFolder(path, nowUs) && (path.startsWith(CGROUP_MOUNT) || files.exists(absolute('any file', path), nowUs))
@@ -40,7 +41,7 @@ export function noteUnlisted(process: ToolProcess, path: string, isDeep = false)
 /** Says so if a path is only assumed to exist, and returns whether it is. */
 export function noteIfAssumed(process: ToolProcess, path: string): boolean {
   const { files, nowUs } = process;
-  const isCovered = isOnStrictNode(process) || (process.isInStrictContainer && KERNEL_FILE.test(path));
+  const isCovered = isOnFullNode(process) || (process.hasImageContents && KERNEL_FILE.test(path));
   if (!isCovered || PARTIAL_FILE.test(path) || DEVICE.test(path)) return false;
   if (files.isKnown(path, nowUs) || files.isFolder(path, nowUs) || !files.exists(path, nowUs)) return false;
   const [, program] = /^(?:\/usr)?\/s?bin\/([^/]+)$/.exec(path) ?? [];
@@ -51,16 +52,16 @@ export function noteIfAssumed(process: ToolProcess, path: string): boolean {
 
 /** Says so if the kernel ignores a write to a path, and returns whether it does. Only cgroups and a node's parameters can be written. */
 export function noteIfIgnored(process: ToolProcess, path: string): boolean {
-  if (!KERNEL_FILE.test(path) || !isInStrictCluster(process)) return false;
+  if (!KERNEL_FILE.test(path) || !hasFullTools(process)) return false;
   const { files, nowUs } = process;
   const isCgroupFile = path.startsWith(`${CGROUP_MOUNT}/`) && (!files.exists(path, nowUs) || files.contentOf(path, nowUs) !== undefined);
-  if (isCgroupFile || (isOnStrictNode(process) && path.startsWith('/proc/sys/') && files.isKnown(path, nowUs))) return false;
+  if (isCgroupFile || (isOnFullNode(process) && path.startsWith('/proc/sys/') && files.isKnown(path, nowUs))) return false;
   printError(process, noEffect(path));
   return true;
 }
 
 /** Warns after a write that has switched off the forwarding of pod traffic. */
 export function noteNetworkSwitch(process: ToolProcess, path: string): void {
-  if (NETWORK_SWITCH.test(path) && isOnStrictNode(process) && process.files.contentOf(path, process.nowUs)?.trim() === '0')
+  if (NETWORK_SWITCH.test(path) && isOnFullNode(process) && process.files.contentOf(path, process.nowUs)?.trim() === '0')
     printError(process, `Wheelhouse forwards pod traffic even with ${path}=0.`);
 }

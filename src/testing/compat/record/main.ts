@@ -7,6 +7,8 @@ import { type Recording, addRecordings, readRecordings } from '../corpus.ts';
 import { lessonsOf, recordHandIns } from './hand-ins.ts';
 import { type FirstRelease, recordLessonLink } from './lesson-links.ts';
 import { hasHandIns, loadRelease } from './release.ts';
+import { RULE_SCENARIOS } from '../rule-scenarios.ts';
+import { recordRuleLink } from './rule-links.ts';
 
 const commit = process.argv[2] ?? '';
 if (!/^[\da-f]{8}$/.test(commit)) throw new Error('Name the released commit by the first eight digits of its hash.');
@@ -29,6 +31,8 @@ try {
     const first = release as FirstRelease;
     for (const lesson of first.LESSONS) await recordIfMissing(lesson.id, () => recordLessonLink(first, lesson));
   }
+  for (const [rule, scenario] of Object.entries(RULE_SCENARIOS))
+    if (scenario.savedBy === commit) await recordIfMissing(`rule ${rule}`, () => recordRuleLink(release, `rule ${rule}`, scenario));
 } finally {
   rmSync(checkout, { recursive: true });
 }

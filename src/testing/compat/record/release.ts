@@ -14,7 +14,7 @@ import type { playLesson } from '../../../lessons/run/play.ts';
 import type { solveLesson } from '../../../lessons/run/solve.ts';
 import type { Command, Reply, SavedSession, Update } from '../../../protocol/index.ts';
 import type { etcdIn } from '../../../sim/etcd/members.ts';
-import type { bareConfigOf, configOf, withEtcdMembers } from '../../../state/config.ts';
+import type { configOf, withEtcdMembers } from '../../../state/config.ts';
 import type { WorldHost } from '../../../worker/host.ts';
 import { describeObjects } from '../objects.ts';
 import type { TaskPlayback } from '../../../lessons/playback-rules.ts';
@@ -24,7 +24,6 @@ export interface Release {
   readonly WorldHost: typeof WorldHost;
   readonly etcdIn: typeof etcdIn;
   readonly configOf: typeof configOf;
-  readonly bareConfigOf?: typeof bareConfigOf;
   readonly withEtcdMembers: typeof withEtcdMembers;
   readonly encodeSession: (session: SavedSession) => string;
   readonly loadDocumentsFor?: (command: Command) => Promise<void>;

@@ -8,6 +8,7 @@ import { exchange } from '../../../server/exchange.ts';
 import { WorldServer } from '../../../server/world-server.ts';
 import type { Answer, RecordedRequest, Scenario, Step } from './scenario.ts';
 import { Comparison, comparable } from './template.ts';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../../../base/compat/versions.ts';
 
 /** Becomes the field manager `parity`. */
 const USER_AGENT = 'parity/1.0';
@@ -29,7 +30,12 @@ export function recordedServer(): WorldServer {
     seed: 1,
     components: ['apiserver'],
     nodes: [],
-    options: { 'apiserver.advertise-address': '127.0.0.1', 'apiserver.secure-port': '27402', 'apiserver.distribution': 'openshift' },
+    options: {
+      ...VERSION_OPTIONS[CURRENT_BEHAVIOR],
+      'apiserver.advertise-address': '127.0.0.1',
+      'apiserver.secure-port': '27402',
+      'apiserver.distribution': 'openshift',
+    },
     unixUs: RECORDED_US,
   });
 }

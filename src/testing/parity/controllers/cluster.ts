@@ -18,6 +18,7 @@ import { RECORDER, recorder } from './recorder.ts';
 import type { RecorderInput, RecorderState } from './recorder.ts';
 import { requestSpec } from './rest.ts';
 import type { RecordedRequest } from './scenario.ts';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../../../base/compat/versions.ts';
 
 /** The flags of the clusters that were recorded, besides those of a scenario's profile. */
 const RECORDED_FLAGS: Readonly<Record<string, string>> = {
@@ -66,7 +67,11 @@ const EVENT_BUDGET = 3_000_000;
 /** `--node-monitor-period=1s` → `controller-manager.node-monitor-period`: `1s` */
 function options(kcmFlags: readonly string[]): Readonly<Record<string, string>> {
   const flags = kcmFlags.map((flag) => /^--([^=]+)=(.*)$/.exec(flag)).filter((match) => match !== null);
-  return { ...RECORDED_FLAGS, ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])) };
+  return {
+    ...VERSION_OPTIONS[CURRENT_BEHAVIOR],
+    ...RECORDED_FLAGS,
+    ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])),
+  };
 }
 
 /** Booted control planes, keyed by seed and flags. Copying one is much faster than booting. */

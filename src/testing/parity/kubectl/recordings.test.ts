@@ -8,6 +8,7 @@ import { type KubectlInvocation, KubectlCluster } from '../../../server/kubectl-
 import { stateOf } from '../../../server/state-file.ts';
 import { explainStructure } from './explain-structure.ts';
 import structures from './fixtures/explain-structure.json';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../../../base/compat/versions.ts';
 
 interface Recording extends KubectlInvocation {
   readonly id: string;
@@ -48,6 +49,7 @@ const unpack = (name: string): unknown =>
   JSON.parse(gunzipSync(readFileSync(new URL(`fixtures/${name}.json.gz`, import.meta.url))).toString());
 const recordings = unpack('cases') as readonly Recording[];
 const cluster = new KubectlCluster({
+  options: VERSION_OPTIONS[CURRENT_BEHAVIOR],
   state: stateOf(unpack('state')),
   config: configOf(unpack('kubeconfig')),
   tokens: {

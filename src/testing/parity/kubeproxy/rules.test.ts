@@ -7,6 +7,7 @@ import { answerCase } from '../../../sim/node/kube-proxy/cases.ts';
 import type { ProxyAnswer, ProxyCase } from '../../../sim/node/kube-proxy/cases.ts';
 import { routeOf } from '../../../sim/node/network/routes.ts';
 import type { NetworkSource } from '../../../sim/node/network/routes.ts';
+import { CURRENT_BEHAVIOR } from '../../../base/compat/versions.ts';
 
 interface Recorded extends ProxyCase {
   readonly id: string;
@@ -70,7 +71,7 @@ function sourceOf({ nodeName, nodeLabels, services, endpointSlices }: ProxyCase)
   return {
     node: nodeName,
     dns: '10.96.0.10',
-    format: 2,
+    behavior: CURRENT_BEHAVIOR,
     nodes: () => [own],
     nodePorts: () => [],
     policies: () => [],

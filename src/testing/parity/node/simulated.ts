@@ -16,6 +16,7 @@ import type { RecorderState } from '../controllers/recorder.ts';
 import type { Driver } from './player.ts';
 import type { ObservedEvent } from './normalise.ts';
 import type { Scenario } from './scenario.ts';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../../../base/compat/versions.ts';
 
 const S = 1_000_000;
 const COMMAND_LIMIT_S = 600;
@@ -54,7 +55,12 @@ export class SimulatedCluster implements Driver {
   }
 
   private boot(nodes: readonly MachineSpec[]): void {
-    const boot: Boot = { type: 'boot', components: ['apiserver', 'controller-manager', 'scheduler', 'nodes'], nodes, options: {} };
+    const boot: Boot = {
+      type: 'boot',
+      components: ['apiserver', 'controller-manager', 'scheduler', 'nodes'],
+      nodes,
+      options: VERSION_OPTIONS[CURRENT_BEHAVIOR],
+    };
     this.kernel.input(CLUSTER, boot);
     this.kernel.runUntil(20 * S);
     this.kernel.input(RECORDER, { type: 'start' });

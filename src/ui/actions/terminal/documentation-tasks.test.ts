@@ -1,11 +1,11 @@
 // Steps of the kind that the tasks on kubernetes.io have, typed into the terminal of a new cluster.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { STRICT_OPTION } from '../../../base/strict-mode.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { pod, service } from '../../../testing/page-cluster.ts';
 import { PageTerminal } from '../../../testing/page-terminal.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
-const OLD_CONFIG = { ...DEFAULT_CONFIG, options: { ...DEFAULT_CONFIG.options, [STRICT_OPTION]: 'false' } };
+const OLD_CONFIG = withBehavior(DEFAULT_CONFIG, 3);
 
 describe('a container gets the current value of a ConfigMap', () => {
   const paint = (COLOUR: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'paint' }, data: { COLOUR } });

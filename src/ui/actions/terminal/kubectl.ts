@@ -7,6 +7,7 @@ import { type Process, asResult, stdinFile } from './process.ts';
 import { merged } from './transcript.ts';
 import { ownWords, verbIndex } from './verbs.ts';
 import { fileUrls } from './web/requests.ts';
+import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Captures the part of a flag's value that comes before the path. */
 const WHOLE = /^()(.*)$/s;
@@ -76,9 +77,9 @@ function homeIndex(args: readonly string[], files: Directory): number {
   return words.findIndex((word, i) => words[i - 1] === '-f' && /^\.\/?$/.test(word));
 }
 
-/** In a cluster that is not strict, `-f .` stands for all of the editor's manifests, in the order of their tabs. */
+/** Before version 4, `-f .` stands for all of the editor's manifests, in the order of their tabs. */
 function withAllManifests(args: readonly string[], { around, files }: Process): readonly string[] {
-  const at = around.isStrict?.() === false ? homeIndex(args, files) : -1;
+  const at = around.behavior && !hasRule(around.behavior(), 'kubectlChecks') ? homeIndex(args, files) : -1;
   const manifests = at < 0 ? [] : around.files.all().filter(({ name }) => fileTypeOf(name) === 'manifest');
   return manifests.length === 0 ? args : args.with(at, manifests.map(({ name }) => name).join(','));
 }

@@ -1,8 +1,8 @@
 // Runs typed lines in order, handles Ctrl+C, and forwards input to commands that read it.
 import i18next from 'i18next';
 import { create } from 'zustand';
-import { isStrict } from '../../../base/strict-mode.ts';
 import { appearanceOf } from '../../../base/look-alikes.ts';
+import { behaviorOf } from '../../../base/compat/versions.ts';
 import { parseLine } from '../../../shell/parser.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import { useWorld, world } from '../../../state/store.ts';
@@ -84,7 +84,7 @@ function environmentFor(entry: number, { isTyped, onlyFiles }: Origin): Terminal
       const { facts, nodes } = useWorld.getState().model;
       return facts.setup?.machines[0]?.name ?? nodes.keys().next().value;
     },
-    isStrict: () => isStrict(world.config.options),
+    behavior: () => behaviorOf(world.config.options),
     kubectl: (line, hear, signal) => kubectl(entry, line, hear, signal),
     async runReadOnly(line) {
       const { output } = await world.query({ ...line, type: 'look' });

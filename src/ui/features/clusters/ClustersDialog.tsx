@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterInfo } from '../../../state/clusters/cluster.ts';
 import { useCluster } from '../../../state/clusters/current.ts';
-import { deleteCluster, library, openSavedCluster, renameCluster } from '../../../state/clusters/open.ts';
+import { deleteCluster, openSavedCluster, renameCluster } from '../../../state/clusters/open.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { world } from '../../../state/store.ts';
 import { pickFiles, reportFailure } from '../../actions/files/actions.ts';
@@ -13,13 +13,14 @@ import { notify } from '../../kit/notices.ts';
 import { ClusterRow } from './ClusterRow.tsx';
 import styles from './Clusters.module.css';
 import { OpenSnapshotButton } from './OpenSnapshotButton.tsx';
+import { listClusters } from '../../../lessons/saved-clusters.ts';
 
 /** Loads the list, newest first, and again whenever the open cluster is replaced or stored. */
 function useClusterList(): readonly [readonly ClusterInfo[] | undefined, () => void] {
   const [clusters, setClusters] = useState<readonly ClusterInfo[]>();
   const revision = useCluster(({ info }) => `${info?.id} ${info?.revision}`);
   const refresh = useCallback(() => {
-    void library.list().then((list) => setClusters(list.toSorted((a, b) => b.savedAt - a.savedAt)));
+    void listClusters().then((list) => setClusters(list.toSorted((a, b) => b.savedAt - a.savedAt)));
   }, []);
   useEffect(refresh, [refresh, revision]);
   return [clusters, refresh];

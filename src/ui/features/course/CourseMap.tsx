@@ -8,7 +8,6 @@ import { finishedLessons, unfinishedCluster } from '../../../lessons/player.ts';
 import { findLessons, searchGlossary } from '../../../lessons/search/search.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import { type ClusterInfo, lastChanged } from '../../../state/clusters/cluster.ts';
-import { library } from '../../../state/clusters/open.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -16,6 +15,7 @@ import styles from './Course.module.css';
 import { Definitions } from './GlossaryList.tsx';
 import { ProgressTransfer } from './ProgressTransfer.tsx';
 import { StorageNote } from './StorageNote.tsx';
+import { listClusters } from '../../../lessons/saved-clusters.ts';
 
 interface Progress {
   readonly finished: ReadonlySet<string>;
@@ -168,7 +168,7 @@ export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { r
   const { t } = useTranslation('course');
   const [progress, setProgress] = useState<Progress>(() => ({ finished: finishedLessons(), clusters: [] }));
   const [search, setSearch] = useState('');
-  const refresh = (): void => void library.list().then((clusters) => setProgress({ finished: finishedLessons(), clusters }));
+  const refresh = (): void => void listClusters().then((clusters) => setProgress({ finished: finishedLessons(), clusters }));
   useEffect(refresh, []);
   const map: MapProps = { progress, next: nextLesson(progress), onStart };
   const hasProgress = progress.finished.size > 0 || progress.clusters.some(({ lesson }) => lesson !== undefined);

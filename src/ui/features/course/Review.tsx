@@ -1,18 +1,19 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lesson, Prediction } from '../../../lessons/lesson.ts';
-import { latestLessonFor, lessonFor } from '../../../lessons/lookup.ts';
+import { latestLessonFor, lessonFor, loadRevisions } from '../../../lessons/lookup.ts';
 import { type Card, keyOf } from '../../../lessons/review/cards.ts';
 import { noteReview, storedCards } from '../../../lessons/review/store.ts';
 import { variantId } from '../../../lessons/variant.ts';
 import type { ClusterInfo } from '../../../state/clusters/cluster.ts';
-import { library } from '../../../state/clusters/open.ts';
 import { Button } from '../../kit/Button.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import styles from './Course.module.css';
 import lessonStyles from './lessons/Lessons.module.css';
 import { Options, Verdict } from './lessons/TaskPanels.tsx';
 import { Words } from './lessons/Words.tsx';
+import { listClusters } from '../../../lessons/saved-clusters.ts';
+import { reportFailure } from '../../actions/files/actions.ts';
 
 type Start = (lesson: Lesson) => void;
 
@@ -73,7 +74,10 @@ export function Review({ onStart }: { readonly onStart: Start }): React.JSX.Elem
   const { t } = useTranslation('course');
   const [cards] = useState(() => storedCards().toSorted((a, b) => a.dueAt - b.dueAt));
   const [clusters, setClusters] = useState<readonly ClusterInfo[]>([]);
-  useEffect(() => void library.list().then(setClusters), []);
+  useEffect(() => {
+    const named = cards.map(({ lesson, revision }) => ({ id: lesson, revision }));
+    void loadRevisions(named).catch(reportFailure).then(listClusters).then(setClusters);
+  }, [cards]);
   const sourceOf = (card: Card): string | undefined => clusters.find(({ lesson }) => lesson?.id === card.lesson)?.lesson?.source;
   return (
     <div className={styles['review']} data-testid="review">

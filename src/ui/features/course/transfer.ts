@@ -1,6 +1,6 @@
 // Exports and imports the learner's progress. An import never removes existing progress.
 import { type StartedLesson, formatProgress, parseProgress } from '../../../lessons/homework/progress-file.ts';
-import { lessonFor } from '../../../lessons/lookup.ts';
+import { lessonFor, loadRevisions } from '../../../lessons/lookup.ts';
 import { finishedLessons, isFinished, lastCluster } from '../../../lessons/player.ts';
 import { merged } from '../../../lessons/review/cards.ts';
 import { storeCards, storedCards } from '../../../lessons/review/store.ts';
@@ -14,6 +14,7 @@ import { type SavedFile, lessonFileId } from '../../../lessons/saved-files.ts';
 import type { ClusterInfo } from '../../../state/clusters/cluster.ts';
 import { flushEdits, useFiles } from '../../actions/files/files.ts';
 import { importFiles } from '../../actions/start-lesson.ts';
+import { listClusters } from '../../../lessons/saved-clusters.ts';
 
 const byChange = (a: ClusterInfo, b: ClusterInfo): number => a.changeOrder - b.changeOrder;
 
@@ -28,7 +29,7 @@ export async function exportProgress(): Promise<void> {
   await saveCluster('playhead');
   await library.flush();
   const started: StartedLesson[] = [];
-  for (const { id } of clustersToExport(await library.list())) {
+  for (const { id } of clustersToExport(await listClusters())) {
     const cluster = await library.find(id);
     if (cluster?.session && cluster.info.lesson) started.push({ progress: cluster.info.lesson, session: cluster.session });
   }
@@ -65,11 +66,12 @@ export async function importProgress(file: Blob): Promise<ImportResult> {
   const decoded = await readText(file, MAX_TOTAL_MB * 1024 * 1024);
   const read = typeof decoded === 'string' ? 'notProgress' : parseProgress(decoded.text);
   if (typeof read === 'string') return { code: read };
+  await loadRevisions(read.started.map(({ progress }) => progress));
   const before = finishedLessons();
   const finished = new Set([...before, ...read.finished]);
   if (finished.size > before.size && !writeStored(FINISHED, [...finished].join(' '))) return { code: 'notStored' };
   if (read.review.length > 0 && !storeCards(merged(storedCards(), read.review))) return { code: 'notStored' };
-  const clusters = await library.list();
+  const clusters = await listClusters();
   const further = read.started.filter((started) => isFurther(started, clusters));
   // Mark each cluster as changed, because a lesson continues in its most recently changed cluster.
   for (const { progress, session } of further) await library.update(library.add(session, { origin: 'lesson', lesson: progress }), 'work');

@@ -9,6 +9,7 @@ import { isLoopbackOnly } from '../../../sim/node/process/listeners.ts';
 import { listeningPorts, runningContainers } from '../apps-ports.ts';
 import { storedAnswer } from '../stored.ts';
 import { NetworkState, addressOf } from './cluster.ts';
+import { CURRENT_BEHAVIOR } from '../../../base/compat/versions.ts';
 
 /** An address for a client outside the cluster, from a range that is reserved for examples. */
 const OUTSIDE: Origin = { address: '198.51.100.1', pod: '', namespace: '', isOutside: true };
@@ -19,7 +20,7 @@ function sourceOf(state: NetworkState, pods: readonly Pod[], node: string): Netw
     node,
     dns: services.find(({ metadata }) => metadata.name === 'kube-dns')?.spec?.clusterIP ?? '',
     podNetwork: state.podNetwork,
-    format: 2,
+    behavior: CURRENT_BEHAVIOR,
     service: (namespace, name) => services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
     slices: (namespace, name) =>
       state

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { withoutStrictMode } from '../../../testing/lab.ts';
 import { STORAGE_ADDONS, STORAGE_SAMPLE } from '../../../catalog/addons/storage.ts';
 import type { StorageAnswer, StorageRow, UserInput, WorldConfig } from '../../../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { StoryPlayer, apply, captionText } from '../../../testing/story.ts';
 import { deleteArgs, outOfServiceArgs, writeArgs } from '../../../view/storage/commands.ts';
+import { withBehavior } from '../../../base/compat/versions.ts';
 
 const TWO_IN_ZONE_A: WorldConfig = {
   ...DEFAULT_CONFIG,
@@ -152,7 +152,7 @@ ${claim('storageClassName: old, accessModes: [ReadWriteOnce]')}${pod()}`;
 
   it('still mounts through a PersistentVolume in a session of the first format', () => {
     const { format: _, ...firstFormat } = DEFAULT_CONFIG;
-    const { run, links } = cluster(withoutStrictMode(firstFormat));
+    const { run, links } = cluster(withBehavior(firstFormat, 3));
     run(apply(volume));
     expect(Object.values(links('data'))).toEqual(['mounted']);
   });

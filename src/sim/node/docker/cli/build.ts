@@ -9,16 +9,17 @@ import { packFiles, pathPattern } from '../files.ts';
 import { CliError, Suspended, call, checkPlatform, lastValue, splitPair, variablesOf } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 const buildFailure = (why: string): CliError => new CliError(`ERROR: failed to build: ${why}`);
 
 /** Applies .dockerignore, or the Dockerfile's `own` file of that kind. The last matching pattern decides. */
-function withoutIgnored(files: readonly PackedFile[], own: string | undefined, isStrict = false): readonly PackedFile[] {
+function withoutIgnored(files: readonly PackedFile[], own: string | undefined, hasFullBuilder = false): readonly PackedFile[] {
   const lines = (own ?? files.find(({ path }) => path === '.dockerignore')?.content)?.split('\n') ?? [];
   const rules = lines
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => ({ keeps: line.startsWith('!'), pattern: pathPattern(line.replace(/^!/, ''), isStrict) }));
+    .map((line) => ({ keeps: line.startsWith('!'), pattern: pathPattern(line.replace(/^!/, ''), hasFullBuilder) }));
   return files.filter(({ path }) => rules.findLast(({ pattern }) => pattern.test(path))?.keeps ?? true);
 }
 
@@ -32,21 +33,22 @@ function dockerfileFromInput(process: ProgramProcess): string {
 
 function sourcesOf(line: DockerLine, process: ProgramProcess): Pick<BuildSpec, 'dockerfile' | 'context'> {
   const { files, folder, nowUs } = process;
-  const { isStrict } = process.machine;
+  const hasFullBuilder = hasRule(process.machine.behavior, 'dockerBuild');
   const [path = '', name] = [line.words[0], lastValue(line, 'file')];
   const remote = [path, name ?? ''].find((each) => /^(?:\w+:\/\/|git@)/.test(each));
-  if (isStrict && remote !== undefined) throw new CliError(notSimulated(`"docker build ${remote}"`, ADVICE.context));
-  if (isStrict && path === '-' && name !== undefined) throw new CliError(notSimulated('"docker build --file FILE -"', ADVICE.context));
-  if (isStrict && path === '-') return { dockerfile: dockerfileFromInput(process), context: [] };
+  if (hasFullBuilder && remote !== undefined) throw new CliError(notSimulated(`"docker build ${remote}"`, ADVICE.context));
+  if (hasFullBuilder && path === '-' && name !== undefined)
+    throw new CliError(notSimulated('"docker build --file FILE -"', ADVICE.context));
+  if (hasFullBuilder && path === '-') return { dockerfile: dockerfileFromInput(process), context: [] };
   const root = absolute(path, folder);
   if (!files.isFolder(root, nowUs)) throw buildFailure(`unable to prepare context: path "${path}" not found`);
   const all = packFiles(files, root, nowUs) ?? [];
-  if (isStrict && name === '-') return { dockerfile: dockerfileFromInput(process), context: withoutIgnored(all, undefined, true) };
+  if (hasFullBuilder && name === '-') return { dockerfile: dockerfileFromInput(process), context: withoutIgnored(all, undefined, true) };
   const candidates = name === undefined ? ['Dockerfile', 'dockerfile'].map((each) => absolute(each, root)) : [absolute(name, folder)];
   const found = candidates.find((each) => files.isKnown(each, nowUs) && !files.isFolder(each, nowUs));
   if (found === undefined) throw buildFailure(`failed to read dockerfile: open ${name ?? 'Dockerfile'}: no such file or directory`);
-  const own = isStrict ? files.contentOf(`${found}.dockerignore`, nowUs) : undefined;
-  return { dockerfile: files.contentOf(found, nowUs) ?? '', context: withoutIgnored(all, own, isStrict) };
+  const own = hasFullBuilder ? files.contentOf(`${found}.dockerignore`, nowUs) : undefined;
+  return { dockerfile: files.contentOf(found, nowUs) ?? '', context: withoutIgnored(all, own, hasFullBuilder) };
 }
 
 /** Reads a value of `--secret`. Without a source, the id names a variable if that is set, and otherwise a file. */
@@ -66,7 +68,7 @@ function secretOf(text: string, { environment, files, folder, nowUs }: ProgramPr
 
 function progressOf(line: DockerLine, { machine }: ProgramProcess): string {
   if (line.flags.has('quiet')) return 'quiet';
-  const mode = (machine.isStrict && lastValue(line, 'progress')) || 'auto';
+  const mode = (hasRule(machine.behavior, 'dockerBuild') && lastValue(line, 'progress')) || 'auto';
   if (mode === 'rawjson') throw new CliError(notSimulated('--progress rawjson'));
   if (!/^(?:auto|tty|plain|quiet|none)$/.test(mode)) throw buildFailure(`invalid progress mode ${mode}`);
   return mode;
@@ -93,8 +95,7 @@ function runBuild(spec: BuildSpec, progress: string, process: ProgramProcess): v
   }
   if (progress !== 'quiet' && progress !== 'none') return process.emit(shown(report));
   if (progress === 'quiet') process.emit(`${/writing image (\S+)/.exec(report)?.[1]}\n`);
-  if (process.machine.isStrict)
-    for (const [note] of report.matchAll(/^.*(?:WARN: |\bassumes\b|stand-in|does not run).*\n/gm)) process.emit(note, 'err');
+  for (const [note] of report.matchAll(/^.*(?:WARN: |\bassumes\b|stand-in|does not run).*\n/gm)) process.emit(note, 'err');
 }
 
 export const build: CliCommand = (line, process) => {

@@ -6,7 +6,6 @@ import { build } from './build.ts';
 import { CliError, Suspended } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { attach, commit, cp, diff, exec, kill, logs, rename, restart, rm, start, stop, update, wait } from './containers.ts';
-import { FIRST_SYNTAX } from './first-syntax.ts';
 import { explainRefusal, refuseSurplus } from './help.ts';
 import type { DockerMessage } from './help.ts';
 import { login, logout, pull, push, rmi, search, tag } from './images.ts';
@@ -16,6 +15,8 @@ import { prune } from './prune.ts';
 import { create, run } from './run.ts';
 import { diskUsage, info, shortVersion, stats, top, version } from './system.ts';
 import { createVolume, listVolumes, removeVolumes } from './volumes.ts';
+import { olderDockerSyntax } from '../../compat/lazy-modules.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 const EXIT_CODE_NOT_FOUND = 127;
 
@@ -73,9 +74,9 @@ const COMMANDS: Readonly<Record<DockerCommand, CliCommand>> = {
   'system df': diskUsage,
 };
 
-const syntaxOf = (isStrict: boolean): DockerSyntax => (isStrict ? DOCKER_SYNTAX : FIRST_SYNTAX);
+const syntaxOf = (hasAllCommands: boolean): DockerSyntax => (hasAllCommands ? DOCKER_SYNTAX : olderDockerSyntax.get().FIRST_SYNTAX);
 
-export const needsOf = (args: readonly string[], isStrict: boolean): DockerNeeds => dockerNeeds(args, syntaxOf(isStrict));
+export const needsOf = (args: readonly string[], hasAllCommands: boolean): DockerNeeds => dockerNeeds(args, syntaxOf(hasAllCommands));
 
 /** Returns the simulated command that a line runs, if any. */
 export function commandOf(program: string, args: readonly string[]): DockerCommand | undefined {
@@ -90,13 +91,14 @@ function print({ text, exitCode }: DockerMessage, process: ProgramProcess): numb
 
 /** Runs docker, or `program` if that is one of its aliases. */
 export function docker(program: string, given: readonly string[], process: ProgramProcess): number {
-  const { isStrict = false } = process.machine;
-  if (program !== 'docker' && !isStrict) return print({ text: `${process.missing(program)}\n`, exitCode: EXIT_CODE_NOT_FOUND }, process);
+  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
+  if (program !== 'docker' && !hasAllCommands)
+    return print({ text: `${process.missing(program)}\n`, exitCode: EXIT_CODE_NOT_FOUND }, process);
   const args = dockerArguments(program, given);
-  const syntax = syntaxOf(isStrict);
-  const line = readDockerLine(isStrict && args[0] === 'help' ? [...args.slice(1), '--help'] : args, syntax);
+  const syntax = syntaxOf(hasAllCommands);
+  const line = readDockerLine(hasAllCommands && args[0] === 'help' ? [...args.slice(1), '--help'] : args, syntax);
   if ('refusal' in line) return print(explainRefusal(line, syntax), process);
-  const surplus = isStrict ? refuseSurplus(line) : undefined;
+  const surplus = hasAllCommands ? refuseSurplus(line) : undefined;
   if (surplus) return print(surplus, process);
   try {
     return COMMANDS[line.command](line, process);

@@ -110,14 +110,13 @@ export function explainRefusal(refused: DockerRefusal, syntax: DockerSyntax): Do
   if (refused.refusal === 'command') return refuseCommand(refused.words, syntax);
   const { refusal, of: command, flag = '' } = refused;
   const usage = usageOf(command, syntax);
-  const isStrict = syntax === DOCKER_SYNTAX;
-  if (refusal === 'help' || (isStrict && refusal === 'flag' && flag === '-h')) return { text: usage, exitCode: 0 };
+  if (refusal === 'help' || (refusal === 'flag' && flag === '-h')) return { text: usage, exitCode: 0 };
   if (refusal === 'arguments') {
     const [required] = syntax.commands[command] ?? [];
     return { text: `docker: 'docker ${command}' requires ${required} argument${required === 1 ? '' : 's'}\n\n${usage}`, exitCode: 1 };
   }
   if (refusal === 'boolean') return { text: `invalid argument for "${flag}" flag: use true or false\n`, exitCode: EXIT_CODE_DOCKER_ERROR };
-  const missing = isStrict && refusal === 'flag' ? findFlag(MISSING_FLAGS[command], flag) : undefined;
+  const missing = refusal === 'flag' ? findFlag(MISSING_FLAGS[command], flag) : undefined;
   if (missing !== undefined)
     return { text: `docker: ${notSimulated(`--${missing}`, adviceForFlag(missing))}\n`, exitCode: EXIT_CODE_DOCKER_ERROR };
   return {

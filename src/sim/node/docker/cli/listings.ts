@@ -11,6 +11,7 @@ import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { filterBy, formatLabels, hasLabel, idOf, isTrue, matchesName, printRows, render } from './tables.ts';
 import type { Filters, Row } from './tables.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 const containersOf = (process: ProgramProcess): readonly ContainerDetails[] => query(process, { call: 'list-containers' });
 const imagesOf = (process: ProgramProcess): readonly ImageDetails[] => query(process, { call: 'list-images' });
@@ -57,7 +58,7 @@ const FIRST_FILTERS: Filters<ContainerDetails> = {
 
 function filterContainers(line: DockerLine, all: readonly ContainerDetails[], { machine }: ProgramProcess): readonly ContainerDetails[] {
   const given = line.flags.get('filter') ?? [];
-  if (!machine.isStrict) {
+  if (!hasRule(machine.behavior, 'dockerCommands')) {
     const unknown = given.find((filter) => !/^(?:name|id|status|ancestor)=/.test(filter));
     if (unknown !== undefined) throw new CliError(`invalid filter '${unknown}': Wheelhouse simulates name=, id=, status= and ancestor=`);
     return filterBy(line, all, FIRST_FILTERS);
@@ -110,13 +111,12 @@ function containerRow(line: DockerLine, process: ProgramProcess, each: Container
       .flatMap(([inner, bound]) => bound?.map(({ HostIp, HostPort }) => `${socketOf(HostIp, HostPort)}->${inner}`) ?? inner)
       .join(', '),
     Names: each.name,
-    ...(process.machine.isStrict && {
-      CreatedAt: dateOf(each.createdUnixUs),
-      Labels: formatLabels(labels),
-      Mounts: mounts.map(({ source }) => shorten(line, source, 15)).join(','),
-      Networks: networks.join(','),
-      Size: `${formatSize(layerBytes)} (virtual ${formatSize(layerBytes + imageBytes)})`,
-    }),
+
+    CreatedAt: dateOf(each.createdUnixUs),
+    Labels: formatLabels(labels),
+    Mounts: mounts.map(({ source }) => shorten(line, source, 15)).join(','),
+    Networks: networks.join(','),
+    Size: `${formatSize(layerBytes)} (virtual ${formatSize(layerBytes + imageBytes)})`,
   };
 }
 
@@ -127,7 +127,7 @@ export const ps: CliCommand = (line, process) => {
   const count = Number(last) > 0 ? Number(last) : undefined;
   const isAll = flags.has('all') || count !== undefined || (flags.get('filter') ?? []).some((filter) => filter.startsWith('status='));
   const found = filterContainers(line, containersOf(process), process).filter(({ status }) => isAll || /running|restarting/.test(status));
-  if (process.machine.isStrict && flags.has('quiet') && flags.has('format'))
+  if (flags.has('quiet') && flags.has('format'))
     process.emit('WARNING: Ignoring custom format, because both --format and --quiet are set.\n', 'err');
   const rows = found.slice(0, count).map((each) => containerRow(line, process, each));
   return printRows(
@@ -188,7 +188,7 @@ function isOnlyBase({ createdUnixUs, isUsed, history: own }: ImageDetails, all: 
 
 export const images: CliCommand = (line, process) => {
   const [wanted] = line.words;
-  const { isStrict = false } = process.machine;
+  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
   const all = imagesOf(process);
   const named = all.flatMap((image) =>
     (image.names.length > 0 ? image.names : ['<none>:<none>']).map((name): NamedImage => {
@@ -197,26 +197,26 @@ export const images: CliCommand = (line, process) => {
     }),
   );
   const rows = filterBy(line, named, imageFilters(line, all), 'until')
-    .filter((image) => wanted === undefined || matchesReference(image, wanted, isStrict))
+    .filter((image) => wanted === undefined || matchesReference(image, wanted, hasAllCommands))
     .map(({ repository, tag, inspect: { Id }, createdUnixUs, sizeBytes, isInRegistry }) => ({
       Repository: repository,
       Tag: tag,
       ID: idOf(line, Id),
       CreatedSince: ageOf(process, createdUnixUs),
       Size: formatSize(sizeBytes),
-      ...(isStrict && { Digest: isInRegistry ? Id : '<none>', CreatedAt: dateOf(createdUnixUs) }),
+      Digest: isInRegistry ? Id : '<none>',
+      CreatedAt: dateOf(createdUnixUs),
     }));
   printRows(line, process, IMAGE_TITLES, `Repository Tag ${line.flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size`, rows);
-  if (isStrict && rows.length > 0 && !line.flags.has('quiet') && /Size|Created/.test(lastValue(line, 'format') ?? 'Size'))
+  if (rows.length > 0 && !line.flags.has('quiet') && /Size|Created/.test(lastValue(line, 'format') ?? 'Size'))
     process.emit('Wheelhouse knows no age for public images, and only one rough download size for all of their tags.\n', 'err');
-  if (isStrict && line.words.length + line.flags.size === 0 && all.some((image) => isOnlyBase(image, all)))
+  if (line.words.length + line.flags.size === 0 && all.some((image) => isOnlyBase(image, all)))
     process.emit('Wheelhouse also lists the base images that builds have pulled.\n', 'err');
   return 0;
 };
 
 export const history: CliCommand = (line, process) => {
   const image = requireImage(imagesOf(process), line.words[0] ?? '');
-  const { isStrict } = process.machine;
   const rows = image.history
     .toReversed()
     .map(({ createdBy, createdUnixUs, sizeBytes, commit }, index) => ({
@@ -224,10 +224,10 @@ export const history: CliCommand = (line, process) => {
       CreatedSince: ageOf(process, createdUnixUs),
       CreatedBy: shorten(line, createdUnixUs === 0 ? `# the files of ${createdBy}` : createdBy.replaceAll(/\s+/g, ' '), 45),
       Size: formatSize(sizeBytes),
-      ...(isStrict && { Comment: commit?.comment ?? '' }),
+      Comment: commit?.comment ?? '',
     }));
   const titles = { ID: 'IMAGE', CreatedSince: 'CREATED', CreatedBy: 'CREATED BY', Size: 'SIZE', Comment: 'COMMENT' };
-  return printRows(line, process, titles, `ID CreatedSince CreatedBy Size${isStrict ? ' Comment' : ''}`, rows);
+  return printRows(line, process, titles, 'ID CreatedSince CreatedBy Size Comment', rows);
 };
 
 export const port: CliCommand = ({ words: [name = '', wanted] }, process) => {
@@ -236,7 +236,7 @@ export const port: CliCommand = ({ words: [name = '', wanted] }, process) => {
     .flatMap(
       ([inner, bound]) => bound?.map(({ HostIp, HostPort }) => `${wanted ? '' : `${inner} -> `}${socketOf(HostIp, HostPort)}\n`) ?? [],
     );
-  if (wanted !== undefined && lines.length === 0 && process.machine.isStrict)
+  if (wanted !== undefined && lines.length === 0 && hasRule(process.machine.behavior, 'dockerCommands'))
     throw new CliError(`no public port '${wanted}' published for ${name}`);
   for (const text of lines) process.emit(text);
   return 0;
@@ -250,25 +250,25 @@ const NOT_FOUND: Readonly<Record<string, (name: string) => string>> = {
 };
 
 function inspectObjects(type: string | undefined, line: DockerLine, process: ProgramProcess): number {
-  const { isStrict } = process.machine;
-  if (isStrict && type !== undefined && !Object.hasOwn(NOT_FOUND, type))
+  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
+  if (hasAllCommands && type !== undefined && !Object.hasOwn(NOT_FOUND, type))
     throw new CliError(notSimulated(`--type ${type}`, ADVICE.leaveOut));
   const wants = (kind: string): boolean => type === undefined || type === kind;
-  const containers = (isStrict ? wants('container') : type !== 'image') ? containersOf(process) : [];
-  const stored = (isStrict ? wants('image') : type !== 'container') ? imagesOf(process) : [];
-  const networks = isStrict && wants('network') ? query(process, { call: 'list-networks' }) : [];
-  const volumes = isStrict && wants('volume') ? query(process, { call: 'list-volumes' }) : [];
+  const containers = (hasAllCommands ? wants('container') : type !== 'image') ? containersOf(process) : [];
+  const stored = (hasAllCommands ? wants('image') : type !== 'container') ? imagesOf(process) : [];
+  const networks = hasAllCommands && wants('network') ? query(process, { call: 'list-networks' }) : [];
+  const volumes = hasAllCommands && wants('volume') ? query(process, { call: 'list-volumes' }) : [];
   const format = lastValue(line, 'format');
   const found: JsonObject[] = [];
   const exitCode = forEachWord(line, process, (word) => {
     const object =
       findNamed(containers, word) ?? findImage(stored, word) ?? findNamed(networks, word) ?? volumes.find(({ name }) => name === word);
-    const problem = isStrict && type !== undefined ? NOT_FOUND[type]?.(word) : undefined;
+    const problem = type !== undefined ? NOT_FOUND[type]?.(word) : undefined;
     if (!object) throw new CliError(problem ? `Error response from daemon: ${problem}` : `Error: No such object: ${word}`);
-    if (isStrict && stored.some((each) => each === object && each.createdUnixUs === 0))
+    if (stored.some((each) => each === object && each.createdUnixUs === 0))
       process.emit(`Wheelhouse knows only some of the settings of the public image ${word}.\n`, 'err');
     if (format === undefined) found.push(object.inspect);
-    else process.emit(`${render(format, object.inspect, process)}\n`);
+    else process.emit(`${render(format, object.inspect)}\n`);
   });
   if (format === undefined) process.emit(`${JSON.stringify(found, undefined, 4)}\n`);
   return exitCode;

@@ -26,6 +26,7 @@ import { startContainer } from './containers.ts';
 import { mountsOf } from './mounts.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { parseAddressFlag, parseCpus, parseMemory, parseMemorySwap, parsePorts, parseRestart, parseSeconds, warnOfSwap } from './values.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 const valuesOf = ({ flags }: DockerLine, ...names: readonly string[]): readonly string[] => names.flatMap((name) => flags.get(name) ?? []);
 
@@ -97,22 +98,23 @@ function runOptionsOf(line: DockerLine, process: ProgramProcess): RunOptions {
 
 function specOf(line: DockerLine, process: ProgramProcess): ContainerSpec {
   const { flags, words } = line;
-  const { isStrict } = process.machine;
+  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
   const [image = '', ...command] = words;
   const text = (name: string): string => lastValue(line, name) ?? '';
   const network = text('network') || text('net') || 'bridge';
-  if (!isStrict && network !== 'bridge' && network !== 'host')
+  if (!hasAllCommands && network !== 'bridge' && network !== 'host')
     throw new CliError(`Wheelhouse simulates the networks bridge and host, not ${network}`);
   const reference = parseImage(image);
   if (typeof reference === 'string') throw new CliError(reference);
-  if (isStrict && /^[^/]/.test(text('workdir')))
+  if (hasAllCommands && /^[^/]/.test(text('workdir')))
     throw new CliError(
       `Error response from daemon: the working directory '${text('workdir')}' is invalid, it needs to be an absolute path`,
     );
   checkPlatform(line, process);
   // An empty --entrypoint removes the image's, so that the first argument is the program.
-  const [entrypoint = '', ...args] = isStrict && lastValue(line, 'entrypoint') === '' ? command : [text('entrypoint'), ...command];
-  if (isStrict && line.flags.has('entrypoint') && entrypoint === '') throw new CliError('Error response from daemon: no command specified');
+  const [entrypoint = '', ...args] = hasAllCommands && lastValue(line, 'entrypoint') === '' ? command : [text('entrypoint'), ...command];
+  if (hasAllCommands && line.flags.has('entrypoint') && entrypoint === '')
+    throw new CliError('Error response from daemon: no command specified');
   return {
     image,
     args,
@@ -130,7 +132,7 @@ function specOf(line: DockerLine, process: ProgramProcess): ContainerSpec {
     tty: flags.has('tty'),
     memoryLimitBytes: parseMemory(lastValue(line, 'memory')),
     cpuLimitMilli: parseCpus(lastValue(line, 'cpus'), process),
-    ...(isStrict && runOptionsOf(line, process)),
+    ...(hasAllCommands && runOptionsOf(line, process)),
   };
 }
 
@@ -181,7 +183,7 @@ function withNewContainer(line: DockerLine, process: ProgramProcess, then: (id: 
   try {
     const spec = specOf(line, process);
     const id = pullAndCreate(line, spec, process);
-    for (const warning of process.machine.isStrict ? warningsOf(spec, process) : []) process.emit(`${warning}\n`, 'err');
+    for (const warning of warningsOf(spec, process)) process.emit(`${warning}\n`, 'err');
     warnOfSwap(line, process);
     then(id, spec);
   } catch (error) {

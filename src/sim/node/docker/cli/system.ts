@@ -11,6 +11,7 @@ import type { CliCommand } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 import { idOf, printRows, render } from './tables.ts';
 import type { Row } from './tables.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 const VERSION = '28.5.1';
 const API_VERSION = '1.51';
@@ -19,7 +20,7 @@ const SCREENS_MAX = 60;
 
 function printReport(line: DockerLine, process: ProgramProcess, fields: JsonObject, text: string): number {
   const format = lastValue(line, 'format');
-  process.emit(`${format === undefined ? text : render(format, fields, process)}\n`);
+  process.emit(`${format === undefined ? text : render(format, fields)}\n`);
   return 0;
 }
 
@@ -29,7 +30,7 @@ export const shortVersion: CliCommand = (_, process) => {
 };
 
 export const version: CliCommand = (line, process) => {
-  if (!process.machine.isStrict) return shortVersion(line, process);
+  if (!hasRule(process.machine.behavior, 'dockerCommands')) return shortVersion(line, process);
   // The server's half needs a running daemon.
   query(process, { call: 'disk-usage' });
   const side = { Version: VERSION, ApiVersion: API_VERSION, APIVersion: API_VERSION, Os: 'linux', Arch: 'amd64' };

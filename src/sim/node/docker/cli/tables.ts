@@ -11,9 +11,8 @@ import { CliError, lastValue, splitPair } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 
 const TABLE_STYLE = { minWidth: 10, padding: 3 };
-const JSON_FUNCTION: TemplateFunctions = { json: { least: 1, most: 1, run: ([value]) => JSON.stringify(value ?? null) } };
 const FUNCTIONS: TemplateFunctions = {
-  ...JSON_FUNCTION,
+  json: { least: 1, most: 1, run: ([value]) => JSON.stringify(value ?? null) },
   lower: { least: 1, most: 1, run: ([value]) => goValue(value).toLowerCase() },
   upper: { least: 1, most: 1, run: ([value]) => goValue(value).toUpperCase() },
   split: { least: 2, most: 2, run: ([value, separator]) => goValue(value).split(goValue(separator)) },
@@ -22,16 +21,14 @@ const FUNCTIONS: TemplateFunctions = {
 };
 const FIELDS_HINT = 'Wheelhouse has only the fields that --format json prints.';
 
-export function render(format: string, value: JsonObject, { machine: { isStrict } }: ProgramProcess): string {
+export function render(format: string, value: JsonObject): string {
   try {
-    const text = goTemplate(format === 'json' ? '{{json .}}' : format, false, isStrict ? FUNCTIONS : JSON_FUNCTION)(value);
+    const text = goTemplate(format === 'json' ? '{{json .}}' : format, false, FUNCTIONS)(value);
     // The values in Docker's sets of ports and volumes are empty structs, not maps.
-    return isStrict ? text.replaceAll(/(?<=\/[\w.-]+:)map\[\]/g, '{}') : text;
+    return text.replaceAll(/(?<=\/[\w.-]+:)map\[\]/g, '{}');
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
-    throw new CliError(
-      `template parsing error: ${error.message}${isStrict && error.message.includes('no entry') ? `\n${FIELDS_HINT}` : ''}`,
-    );
+    throw new CliError(`template parsing error: ${error.message}${error.message.includes('no entry') ? `\n${FIELDS_HINT}` : ''}`);
   }
 }
 
@@ -41,13 +38,12 @@ export type Row = Readonly<Record<string, string>>;
 export function printRows(line: DockerLine, process: ProgramProcess, titles: Row, columns: string, rows: readonly Row[]): number {
   const usual = `table ${columns.replaceAll(/\w+/g, '{{.$&}}').replaceAll(' ', '\t')}`;
   // Only docker ps prefers --quiet to a format.
-  const isQuiet = line.flags.has('quiet') && (line.command === 'ps' || !line.flags.has('format') || !process.machine.isStrict);
+  const isQuiet = line.flags.has('quiet') && (line.command === 'ps' || !line.flags.has('format'));
   const given = isQuiet ? `{{.${'ID' in titles ? 'ID' : 'Name'}}}` : lastValue(line, 'format');
   const format = given === undefined || given === 'table' ? usual : given.replaceAll('\\t', '\t').replaceAll('\\n', '\n');
   const [, table] = /^table\s*(.*)$/s.exec(format) ?? [];
-  const cells = (row: Row): readonly string[] => render(table ?? '', row, process).split('\t');
-  const lines =
-    table === undefined ? rows.map((row) => render(format, row, process)) : alignCells([titles, ...rows].map(cells), TABLE_STYLE);
+  const cells = (row: Row): readonly string[] => render(table ?? '', row).split('\t');
+  const lines = table === undefined ? rows.map((row) => render(format, row)) : alignCells([titles, ...rows].map(cells), TABLE_STYLE);
   process.emit(lines.map((text) => `${text}\n`).join(''));
   return 0;
 }

@@ -56,17 +56,17 @@ const NO_KEY = 'PEM_read_bio_PrivateKey() failed (SSL: error:1E08010C:DECODER ro
 
 /** Checks that the files exist and have a PEM block of the right type. What the block encodes is not read. */
 function checkCertificates(process: ServerProcess, http: readonly NginxDirective[]): void {
-  const { files, nowUs, isInStrictContainer } = process;
+  const { files, nowUs, hasImageContents } = process;
   for (const { name, args } of allDirectives(http)) {
     const path = absolute(args[0] ?? '', NGINX_PREFIX);
     if (!/^ssl_certificate(?:_key)?$/.test(name) || path.includes('$')) continue;
     const isKey = name.endsWith('_key');
     const failure = (reason: string): NginxError => new NginxError(`cannot load certificate${isKey ? ' key' : ''} "${path}": ${reason}`);
     if (!files.isUserProvided(path, nowUs)) throw failure(NO_FILE);
-    const text = isInStrictContainer ? files.contentOf(path, nowUs) : undefined;
+    const text = hasImageContents ? files.contentOf(path, nowUs) : undefined;
     const start = isKey ? /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m : /^-----BEGIN [A-Z ]*CERTIFICATE-----/m;
     if (text !== undefined && !start.test(text)) throw failure(isKey ? NO_KEY : NO_CERTIFICATE);
-    if (isInStrictContainer && !isKey) process.emit(`Wheelhouse does not check whether the certificate in ${path} is valid.\n`, 'err');
+    if (hasImageContents && !isKey) process.emit(`Wheelhouse does not check whether the certificate in ${path} is valid.\n`, 'err');
   }
 }
 

@@ -1,4 +1,4 @@
-// kubeadm's command line in a strict cluster. Every command and flag of the real kubeadm takes effect or says that it is not simulated.
+// kubeadm's command line. Every command and flag of the real kubeadm takes effect or says that it is not simulated.
 import { readArgs } from '../../../../shell/programs/args.ts';
 import type { Args } from '../../../../shell/programs/args.ts';
 import { goesOnWith, leaveOut, noEffect } from '../../admin/hints.ts';
@@ -11,7 +11,7 @@ import { flagsFromConfig, printDefaults } from './config-file.ts';
 import { listImages, pullImages } from './images.ts';
 import { init } from './init.ts';
 import { join } from './join.ts';
-import { version } from './kubeadm.ts';
+import { version } from './version.ts';
 import { reset } from './reset.ts';
 import { KubeadmError, Run, exitCodeOf } from './run.ts';
 import { token } from './tokens.ts';
@@ -116,7 +116,7 @@ function checkValues({ args, process, name }: Run, registersNode: boolean): void
   if (format !== 'short') throw new KubeadmError(leaveOut(`--output=${format}`));
 }
 
-export function strictKubeadm(given: readonly string[], process: ProgramProcess): number {
+export function kubeadm(given: readonly string[], process: ProgramProcess): number {
   const { words } = parse(given);
   const line = `${words.join(' ')} `;
   const found = Object.entries(COMMANDS).find(([name]) => line.startsWith(`${name} `));

@@ -1,4 +1,4 @@
-// The certificates and kubeconfig files that kubeadm init writes in a strict cluster.
+// The certificates and kubeconfig files that kubeadm init writes.
 import { bytesOfText } from '../../../../base/byte-text.ts';
 import { encodeBytes } from '../../../../base/base64.ts';
 import { ETCD_CA, PKI, certificateOf, keyOf } from '../../admin/certificates.ts';

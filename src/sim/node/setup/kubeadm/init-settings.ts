@@ -52,7 +52,7 @@ function serviceCidrOf(text: string, address: string): string {
   }
 }
 
-function strictSettings(run: Run, standard: InitSettings): InitSettings {
+function checkedSettings(run: Run, standard: InitSettings): InitSettings {
   const { args, address, name } = run;
   const dualStack = ['pod-network-cidr', 'service-cidr'].find((flag) => args.value(flag)?.includes(':'));
   if (dualStack) throw new KubeadmError(leaveOut(`--${dualStack}=${args.value(dualStack)}`));
@@ -76,21 +76,21 @@ function strictSettings(run: Run, standard: InitSettings): InitSettings {
 }
 
 export function settingsOf(run: Run): InitSettings {
-  const { args, address, name, isStrict } = run;
+  const { args, address, name, hasChecks } = run;
   const [podCidr, serviceCidr] = [args.value('pod-network-cidr') ?? '', run.machine.directory?.serviceCidr ?? ''];
   const endpoint = `${address}:${API_PORT}`;
-  const standard = { isStrict, address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, endpoint, skippedPhases: [] };
-  if (!isStrict)
+  const standard = { hasChecks, address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, endpoint, skippedPhases: [] };
+  if (!hasChecks)
     requireValues(run, {
       'apiserver-advertise-address': [address],
       'control-plane-endpoint': [address, endpoint, name, `${name}:${API_PORT}`],
       'service-cidr': [serviceCidr],
       'kubernetes-version': [VERSION, VERSION.slice(1), 'stable', 'stable-1'],
     });
-  const settings = isStrict ? strictSettings(run, standard) : standard;
+  const settings = hasChecks ? checkedSettings(run, standard) : standard;
   const problem = podCidr === '' ? undefined : podCidrProblem(podCidr, [address, settings.serviceCidr]);
   // The real kubeadm accepts an overlap, and traffic then goes astray.
-  if (isStrict && problem?.startsWith(OVERLAPS))
+  if (hasChecks && problem?.startsWith(OVERLAPS))
     throw new KubeadmError(alternativeHint(`--pod-network-cidr=${podCidr} (${problem})`, '--pod-network-cidr=10.244.0.0/16'));
   if (problem) throw new KubeadmError(`networking.podSubnet: Invalid value: "${podCidr}": ${problem}`);
   return settings;

@@ -53,14 +53,14 @@ export function init(run: Run): void {
   if (!runs('show-join-command')) return;
   run.print(
     '\nYour Kubernetes control-plane has initialized successfully!\n',
-    `To start using your cluster, ${run.isStrict ? COPY_KUBECONFIG : ''}you can run:\n\n  export KUBECONFIG=${ADMIN_KUBECONFIG}\n`,
+    `To start using your cluster, ${COPY_KUBECONFIG}you can run:\n\n  export KUBECONFIG=${ADMIN_KUBECONFIG}\n`,
     'You should now deploy a pod network to the cluster.\n',
     'Then you can join any number of worker nodes by running the following on each as root:\n',
     joinCommand(run, showsToken ? token : '<value withheld>'),
   );
 }
 
-/** Writes the files of a cluster that is not strict, in which nothing reads them. */
+/** Writes the files of a cluster before version 4, in which nothing reads them. */
 function writePlaceholders(run: Run, endpoint: string, caHash: string): void {
   if (!run.machine.ownsCa) run.write(CA_CERT, certificateOf(caHash));
   for (const path of [CA_KEY, '/etc/kubernetes/pki/apiserver.crt', '/etc/kubernetes/pki/apiserver.key']) run.write(path);
@@ -69,7 +69,7 @@ function writePlaceholders(run: Run, endpoint: string, caHash: string): void {
 
 function writeFiles(run: Run, settings: InitSettings): void {
   const hasCa = run.machine.ownsCa;
-  (run.isStrict ? writeCredentials : writePlaceholders)(run, settings.endpoint, hasCa ? run.machine.caHash : uniqueHex(run, 'ca'));
+  (run.hasChecks ? writeCredentials : writePlaceholders)(run, settings.endpoint, hasCa ? run.machine.caHash : uniqueHex(run, 'ca'));
   run.print(
     hasCa ? '[certs] Using existing ca certificate authority' : '[certs] Generating "ca" certificate and key',
     '[certs] Generating "apiserver" certificate and key',

@@ -85,7 +85,7 @@ export function join(run: Run): void {
       `discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. ${HINT}`,
     );
   preflight(run, 'join', [KUBELET_KUBECONFIG, CA_CERT]);
-  const caHash = discover(run, { host: run.isStrict ? resolveHost(processDisk(run.process), host) : host, port: Number(port) });
+  const caHash = discover(run, { host: run.hasChecks ? resolveHost(processDisk(run.process), host) : host, port: Number(port) });
   verify(run, token, pins, caHash);
   run.write(CA_CERT, certificateOf(caHash));
   startKubelet(run, `${host}:${port}`, run.machine.directory?.serviceCidr ?? '', 'kubelet-wait-bootstrap');

@@ -14,7 +14,7 @@ interface Networks {
 }
 
 export interface PlaneSettings extends Networks {
-  readonly isStrict: boolean;
+  readonly hasChecks: boolean;
   readonly repository: string;
 }
 
@@ -51,8 +51,8 @@ function flagsOf(component: PlaneComponent, { address, podCidr, serviceCidr }: N
   }
 }
 
-/** Adds the flags that name certificates, which the components of a strict cluster check. */
-export function strictFlagsOf(component: PlaneComponent, networks: Networks): readonly string[] {
+/** Adds the flags that name certificates, which the components of a current cluster check. */
+export function allFlagsOf(component: PlaneComponent, networks: Networks): readonly string[] {
   const added = {
     etcd: [
       `cert-file=${PKI}/etcd/server.crt`,
@@ -110,14 +110,14 @@ spec:
   containers:
   - command:
     - ${component}
-${(settings.isStrict ? strictFlagsOf : flagsOf)(component, settings)
+${(settings.hasChecks ? allFlagsOf : flagsOf)(component, settings)
   .map((flag) => `    - --${flag}\n`)
   .join('')}    image: ${imageOf(component, settings.repository)}
     name: ${component}
     resources:
       requests:
         cpu: ${CPU_REQUESTS[component]}
-${settings.isStrict ? mountsOf(component) : ''}  hostNetwork: true
+${settings.hasChecks ? mountsOf(component) : ''}  hostNetwork: true
   priority: 2000001000
   priorityClassName: system-node-critical
-${settings.isStrict ? volumesOf(component) : ''}`;
+${settings.hasChecks ? volumesOf(component) : ''}`;

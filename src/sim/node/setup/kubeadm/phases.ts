@@ -52,7 +52,7 @@ function preflightChecks(run: Run, isInit: boolean, files: readonly string[]): {
       ),
       ...files.flatMap((path) => failedIf(run.exists(path), `FileAvailable-${path.replaceAll('/', '-')}`, `${path} already exists`)),
       ...failedIf(
-        run.isStrict && processDisk(run.process).read(IP_FORWARD)?.trim() !== '1',
+        run.hasChecks && processDisk(run.process).read(IP_FORWARD)?.trim() !== '1',
         `FileContent-${IP_FORWARD.replaceAll('/', '-')}`,
         `${IP_FORWARD} contents are not set to 1`,
       ),
@@ -83,7 +83,7 @@ export function preflight(run: Run, command: 'init' | 'join', files: readonly st
 export function startKubelet(run: Run, server: string, serviceCidr: string, phase: string): void {
   run.systemctl('stop', 'kubelet');
   run.write(KUBELET_KUBECONFIG, kubeletKubeconfig(server));
-  if (run.isStrict) run.write('/var/lib/kubelet/pki/kubelet-client-current.pem');
+  if (run.hasChecks) run.write('/var/lib/kubelet/pki/kubelet-client-current.pem');
   run.write('/var/lib/kubelet/kubeadm-flags.env', 'KUBELET_KUBEADM_ARGS=""\n');
   run.write(KUBELET_CONFIG, kubeletConfig(dnsAddressIn(serviceCidr), false));
   run.print(`[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG}"`, '[kubelet-start] Starting the kubelet');

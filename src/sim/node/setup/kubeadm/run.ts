@@ -7,6 +7,7 @@ import { exitWith } from '../../admin/output.ts';
 import { sendServiceRequest } from '../../machine/services.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
 import { callMachine, machineOf } from '../programs/call.ts';
+import { hasRule } from '../../../../base/compat/rules.ts';
 
 export const VERSION = 'v1.36.2';
 
@@ -48,8 +49,8 @@ export class Run {
     return machineOf(this.process);
   }
 
-  get isStrict(): boolean {
-    return this.process.machine.isStrict === true;
+  get hasChecks(): boolean {
+    return hasRule(this.process.machine.behavior, 'kubeadmChecks');
   }
 
   get name(): string {

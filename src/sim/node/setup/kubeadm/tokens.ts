@@ -40,7 +40,7 @@ export function ttlOf(run: Run, flag: string): number {
   const text = run.args.value(flag);
   if (text === undefined) return DEFAULT_TTL_US;
   const duration = parseGoDuration(text);
-  const ttlUs = run.isStrict || text === '0' ? (duration.ok ? duration.us : undefined) : parseDurationUs(text);
+  const ttlUs = run.hasChecks || text === '0' ? (duration.ok ? duration.us : undefined) : parseDurationUs(text);
   if (ttlUs === undefined) throw new KubeadmError(`invalid argument "${text}" for "--${flag}" flag: expected a duration such as 2h`);
   return ttlUs;
 }
@@ -71,7 +71,7 @@ export function isValidToken(run: Run, token: string): boolean {
 }
 
 export function joinCommand(run: Run, token: string): string {
-  const configured = run.isStrict ? /server: https:\/\/(\S+)/.exec(processDisk(run.process).read(ADMIN_KUBECONFIG) ?? '')?.[1] : undefined;
+  const configured = run.hasChecks ? /server: https:\/\/(\S+)/.exec(processDisk(run.process).read(ADMIN_KUBECONFIG) ?? '')?.[1] : undefined;
   const endpoint = configured ?? `${run.address}:${API_PORT}`;
   return `kubeadm join ${endpoint} --token ${token} --discovery-token-ca-cert-hash sha256:${run.machine.caHash}`;
 }

@@ -4,14 +4,14 @@ import { terminalHint } from '../../admin/hints.ts';
 import { exitWith } from '../../admin/output.ts';
 import { NODE_PROGRAMS } from '../../admin/programs.ts';
 import type { MachineProgram, MachinePrograms, ProgramProcess } from '../../shell/process.ts';
-import { strictKubeadm } from '../kubeadm/command-line.ts';
-import { kubeadm } from '../kubeadm/kubeadm.ts';
+import { kubeadm } from '../kubeadm/command-line.ts';
 import { SELINUX_CONFIG, hasSwapEntry, selinuxModeIn } from '../settings.ts';
 import { callMachine, machineOf, readText } from './call.ts';
 import { fetchFile } from './downloads.ts';
 import { firewallCmd } from './firewall-cmd.ts';
 import { kubectl } from './kubectl.ts';
 import { UBUNTU_PROGRAMS } from './ubuntu.ts';
+import { olderKubeadm } from '../../compat/lazy-modules.ts';
 
 const SWAP_FILE = '/swapfile';
 
@@ -73,10 +73,10 @@ const noKubectl = (_args: readonly string[], process: ProgramProcess): number =>
     1,
   );
 
-export const BARE_PROGRAMS: MachinePrograms = new Map([
+export const BASIC_PROGRAMS: MachinePrograms = new Map([
   ['firewall-cmd', firewallCmd],
   ['getenforce', getenforce],
-  ['kubeadm', kubeadm],
+  ['kubeadm', (args, process) => olderKubeadm.get().kubeadm(args, process)],
   ['kubectl', noKubectl],
   ['reboot', reboot],
   ['sestatus', sestatus],
@@ -85,13 +85,13 @@ export const BARE_PROGRAMS: MachinePrograms = new Map([
   ['swapon', (args, process) => switchSwap('swapon', args, process)],
 ]);
 
-export const STRICT_BARE_PROGRAMS: MachinePrograms = new Map<string, MachineProgram>([
+export const BARE_PROGRAMS: MachinePrograms = new Map<string, MachineProgram>([
   ...NODE_PROGRAMS,
-  ...BARE_PROGRAMS,
+  ...BASIC_PROGRAMS,
   ...UBUNTU_PROGRAMS,
   ['curl', (args, process) => fetchFile('curl', args, process)],
   ['hostname', hostname],
-  ['kubeadm', strictKubeadm],
+  ['kubeadm', kubeadm],
   ['kubectl', kubectl],
   ['watch', (args, process) => (/\bkubectl\b/.test(args.join(' ')) ? exitWith(process, terminalHint('watch kubectl'), 1) : undefined)],
   ['wget', (args, process) => fetchFile('wget', args, process)],

@@ -9,7 +9,7 @@ import { LessonError } from '../../../../lessons/format/problems.ts';
 import { type Attempt, readAttempt } from '../../../../lessons/homework/attempt.ts';
 import { type MarkProblem, Marker, type Marks } from '../../../../lessons/homework/marker.ts';
 import { type Lesson, hasId } from '../../../../lessons/lesson.ts';
-import { latestLessonFor, lessonFor } from '../../../../lessons/lookup.ts';
+import { latestLessonFor, loadLessonFor } from '../../../../lessons/lookup.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { importCluster, library, openSavedCluster } from '../../../../state/clusters/open.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
@@ -69,7 +69,7 @@ async function markRows(lesson: Lesson | undefined, given: readonly Row[]): Prom
   useMarking.setState({ lesson, rows, isRunning: lesson !== undefined });
   if (!lesson) return;
   const mine = turn;
-  const own = (marker = new Marker(lesson, backgroundCluster, (revision) => lessonFor({ id: lesson.id, revision, task: 0 })));
+  const own = (marker = new Marker(lesson, backgroundCluster, (revision) => loadLessonFor({ id: lesson.id, revision, task: 0 })));
   for (const [index, row] of rows.entries()) {
     if (row.result) continue;
     const attempt = await readAttempt(row.file.blob);

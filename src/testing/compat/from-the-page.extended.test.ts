@@ -1,13 +1,12 @@
 // Links, files and hand-ins that the pages of released commits saved, with the results that those pages showed.
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { lessonFor } from '../../lessons/lookup.ts';
+import { loadLessonFor } from '../../lessons/lookup.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import { parseSessionFile } from '../../ui/actions/files/session-file.ts';
 import { PageTerminal } from '../page-terminal.ts';
 import { changeSimulator } from './change-simulator.ts';
-import { marksOf } from './corpus-suite.ts';
-import { accepted, attemptIn, sessionInLink } from './reopen.ts';
+import { accepted, attemptIn, marksOf, sessionInLink } from './reopen.ts';
 
 interface Expected {
   readonly outputs: Readonly<Record<string, readonly string[]>>;
@@ -37,8 +36,8 @@ test.each(NAMES)('%s opens whole', async (name) => {
 });
 
 test.each(NAMES.filter((name) => expectedOf(name).marks))('%s keeps its marks, also in a changed simulator', async (name) => {
-  const marks = await marksOf(read(name), lessonFor);
+  const marks = await marksOf(read(name), loadLessonFor);
   expect(`${marks.solved} / ${marks.outOf}`).toBe(expectedOf(name).marks?.solved);
   changeSimulator();
-  expect(await marksOf(read(name), lessonFor)).toEqual(marks);
+  expect(await marksOf(read(name), loadLessonFor)).toEqual(marks);
 });

@@ -1,12 +1,13 @@
-// kubeadm's command line in a cluster that is not strict. See command-line.ts for the others.
-import { readArgs } from '../../../../shell/programs/args.ts';
-import type { ProgramProcess } from '../../shell/process.ts';
-import { exitWith } from '../../admin/output.ts';
-import { init } from './init.ts';
-import { join } from './join.ts';
-import { reset } from './reset.ts';
-import { Run, VERSION, exitCodeOf } from './run.ts';
-import { token } from './tokens.ts';
+// kubeadm's command line in a cluster before version 4. See command-line.ts for the others.
+import { readArgs } from '../../../shell/programs/args.ts';
+import type { ProgramProcess } from '../shell/process.ts';
+import { exitWith } from '../admin/output.ts';
+import { init } from '../setup/kubeadm/init.ts';
+import { join } from '../setup/kubeadm/join.ts';
+import { reset } from '../setup/kubeadm/reset.ts';
+import { Run, exitCodeOf } from '../setup/kubeadm/run.ts';
+import { token } from '../setup/kubeadm/tokens.ts';
+import { version } from '../setup/kubeadm/version.ts';
 
 interface Command {
   readonly usage: string;
@@ -56,11 +57,6 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map([
   ],
   ['version', { usage: 'version', run: version, words: 0, values: ['o', 'output'], switches: [] }],
 ]);
-
-export function version(run: Run): void {
-  const isShort = run.args.value('o', 'output') === 'short';
-  run.print(isShort ? VERSION : `kubeadm version: &version.Info{Major:"1", Minor:"36", GitVersion:"${VERSION}", Platform:"linux/amd64"}`);
-}
 
 function usageOf({ usage, values, switches }: Command): string {
   const flags = [...values, ...switches].filter((flag) => flag.length > 1).map((flag) => `\n    --${flag}`);

@@ -1,0 +1,66 @@
+// The corrections that older saved work must not get, because it would end with other objects, files or marks.
+import { type BehaviorVersion, type ClusterOptions, behaviorOf } from './versions.ts';
+
+/** The first version of each rule. The comments describe the versions before it. src/testing/compat/rule-scenarios.ts relies on each. */
+export const RULES = {
+  /** Containers and machines lack the tools of the Linux model, `ip` prints only an address, and curl and wget print no headers. */
+  linuxModel: 2,
+  /** An ExternalName Service resolves only to names in the cluster. */
+  externalNames: 2,
+  /** A page of a list has a continue token only if another match follows, and log options are not checked. */
+  listAndLogOptions: 2,
+  /** Volumes of removed in-tree plugins are mounted. */
+  removedVolumePlugins: 2,
+  /** Network plugins list their objects when they start. */
+  warmCaches: 3,
+  /** Docker and containerd share one image store. */
+  dockerImageStore: 3,
+  /** A server's command line has only its arguments, so `pkill` and `pgrep` do not find it by its entrypoint. */
+  entrypoints: 3,
+  /** Every image has the same programs, and any system path may exist in it. */
+  imageContents: 4,
+  /** Only `*` is expanded, mkdir finds that system folders exist, and the file and text tools ignore some flags. */
+  shellTools: 4,
+  /** A node has the shell of a container and few programs, and its kubelet does not check its configuration. */
+  nodeAdministration: 4,
+  /** curl and wget ignore most options. */
+  httpOptions: 4,
+  /** 0.0.0.0 is not a local address. */
+  localAddresses: 4,
+  /** docker has fewer commands and flags, and accepts some invalid values. */
+  dockerCommands: 4,
+  /** Docker's containers have one bridge, and may publish a port on any address. */
+  dockerNetworks: 4,
+  /** A replaced image disappears, and `docker rmi` removes one name at a time. */
+  dockerImages: 4,
+  /** An image's own volumes are not created, and mounts are not checked. */
+  dockerVolumes: 4,
+  /** A build runs unused stages, and ignores most flags and some instructions. */
+  dockerBuild: 4,
+  /** kubeadm has fewer flags and checks, and the components do not read the files that it writes. */
+  kubeadmChecks: 4,
+  /** A container may start with a ConfigMap or Secret that is a minute old, and a changed pod keeps its back-offs. */
+  kubeletRefresh: 4,
+  /** A volume that needs a server is an empty folder, and a volume's mode and mount options are not checked. */
+  volumeChecks: 4,
+  /** A user without a token is the administrator, kubeconfig files and generators are not checked, and `--applyset` is unknown. */
+  kubectlChecks: 4,
+  /** Karmada's policies refuse some fields even with their default values. */
+  karmadaDefaults: 4,
+} satisfies Record<string, BehaviorVersion>;
+
+export type Rule = keyof typeof RULES;
+
+/** A lesson file or `--set` may switch these rules singly. */
+const SWITCHES: Partial<Record<Rule, string>> = {
+  warmCaches: 'network.warm-caches',
+  dockerImageStore: 'docker.own-images',
+  entrypoints: 'processes.entrypoints',
+};
+
+/** Whether a cluster, given by its version or its options, has a correction. */
+export function hasRule(cluster: BehaviorVersion | ClusterOptions, rule: Rule): boolean {
+  if (typeof cluster === 'number') return cluster >= RULES[rule];
+  const switched = cluster[SWITCHES[rule] ?? ''];
+  return switched === undefined ? behaviorOf(cluster) >= RULES[rule] : switched === 'true';
+}

@@ -1,0 +1,37 @@
+// A cluster keeps the behaviour version with which it was made (docs/formats.md). Saved work records it as cluster options.
+
+export const BEHAVIOR_VERSIONS = [1, 2, 3, 4] as const;
+export type BehaviorVersion = (typeof BEHAVIOR_VERSIONS)[number];
+
+export const CURRENT_BEHAVIOR: BehaviorVersion = 4;
+/** The version of a teacher's lesson file that names none. */
+export const UNNAMED_LESSON_BEHAVIOR: BehaviorVersion = 3;
+
+export type ClusterOptions = Readonly<Record<string, string | undefined>>;
+
+const VERSION_3 = { 'docker.own-images': 'true', 'processes.entrypoints': 'true', 'network.warm-caches': 'true' };
+
+/** The options that stand for each version. Released pages read these, so they must not change. */
+export const VERSION_OPTIONS: Readonly<Record<BehaviorVersion, Readonly<Record<string, string>>>> = {
+  1: { 'network.legacy-clients': 'true' },
+  2: {},
+  3: VERSION_3,
+  4: { ...VERSION_3, 'simulation.strict': 'true' },
+};
+
+export function behaviorOf(options: ClusterOptions): BehaviorVersion {
+  if (options['network.legacy-clients'] === 'true') return 1;
+  if (options['simulation.strict'] === 'true') return 4;
+  return options['network.warm-caches'] === undefined ? 2 : 3;
+}
+
+/** Versions after 4 are recorded by number, so that this release can refuse them. */
+export const isNewerBehavior = (options: Readonly<Record<string, unknown>>): boolean =>
+  Number(options['simulation.version']) > CURRENT_BEHAVIOR;
+
+export const isVersionOption = (name: string): boolean => Object.hasOwn(VERSION_OPTIONS[CURRENT_BEHAVIOR], name);
+
+export function withBehavior<T extends { readonly options: Readonly<Record<string, string>> }>(config: T, version: BehaviorVersion): T {
+  const others = Object.entries(config.options).filter(([name]) => !isVersionOption(name));
+  return { ...config, options: { ...Object.fromEntries(others), ...VERSION_OPTIONS[version] } };
+}

@@ -1,0 +1,19 @@
+// Removes from each newly copied revision of a lesson what the next one repeats: `npx tsx src/testing/compat/revisions/main.ts`.
+import { deepStrictEqual } from 'node:assert';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { parse } from 'yaml';
+import { expandRevision, shrinkRevision } from '../../../lessons/content/revision-format.ts';
+
+const CONTENT = new URL('../../../lessons/content/', import.meta.url);
+const read = (path: string): string => readFileSync(new URL(path, CONTENT), 'utf8');
+
+for (const path of readdirSync(CONTENT, { recursive: true, encoding: 'utf8' })) {
+  const revision = Number(/^revision-(\d+).+\.yaml$/.exec(path)?.[1]);
+  if (!revision || read(path).startsWith('same:')) continue;
+  const next = read(basename(path));
+  if (!next.includes(`\nrevision: ${revision + 1}\n`)) throw new Error(`${basename(path)} must have "revision: ${revision + 1}".`);
+  const shrunk = shrinkRevision(read(path), next);
+  deepStrictEqual(parse(expandRevision(shrunk, next)), parse(read(path)));
+  writeFileSync(new URL(path, CONTENT), shrunk);
+}

@@ -1,0 +1,117 @@
+// For each rule, commands whose result relies on the behaviour before it. The release in `savedBy` records them as a link.
+import type { Rule } from '../../base/compat/rules.ts';
+import type { ClusterDriver } from '../../lessons/run/driver.ts';
+import type { CommandLine } from '../../protocol/index.ts';
+
+export interface RuleScenario {
+  readonly savedBy: string;
+  readonly options?: Readonly<Record<string, string>>;
+  readonly commands: readonly CommandLine[];
+  /** Runs after saving, and prints a result that is not an API object. */
+  readonly probe?: CommandLine;
+}
+
+const FIRST = '6ebe6288';
+const SECOND = 'b4d9b032';
+
+const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
+const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
+const ssh = (script: string): CommandLine => ({ program: 'ssh', args: ['node-1', script], files: [] });
+const runOnce = (script: string): CommandLine => kubectl('run box --image=busybox --restart=Never -- sh -c', script);
+const pod = (name: string, container: string, spec = ''): CommandLine =>
+  apply(
+    `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {restartPolicy: Never, containers: [{name: main, ${container}}], ${spec}}}`,
+  );
+const podWithVolume = (source: string): CommandLine =>
+  pod('web', 'image: nginx, volumeMounts: [{name: data, mountPath: /data}]', `volumes: [{name: data, ${source}}]`);
+
+const WEB = kubectl('run web --image=nginx --port=80 --expose');
+const RESULT = ssh('cat /root/result');
+const CONTAINERS = ssh('docker ps --format {{.Names}}');
+const IMAGES = ssh('docker images --format {{.Repository}}');
+const WANTS_RED = `image: busybox, envFrom: [{configMapRef: {name: paint}}], command: [sh, -c, 'test $COLOR = red']`;
+const CLAIM = 'storageClassName: "", accessModes: [ReadWriteOnce]';
+
+export const RULE_SCENARIOS: Readonly<Record<Rule, RuleScenario>> = {
+  linuxModel: { savedBy: FIRST, commands: [WEB, runOnce('wget -S -O /dev/null web 2>&1 | grep HTTP/')] },
+  externalNames: {
+    savedBy: FIRST,
+    commands: [kubectl('create service externalname site --external-name=example.com'), runOnce('wget -T 2 -O- site')],
+  },
+  listAndLogOptions: { savedBy: FIRST, commands: [WEB, kubectl('get --raw /api/v1/namespaces/default/pods/web/log?tailLines=-5')] },
+  removedVolumePlugins: {
+    savedBy: FIRST,
+    commands: [
+      apply(`{apiVersion: v1, kind: PersistentVolume, metadata: {name: old},
+        spec: {${CLAIM}, capacity: {storage: 1Gi}, glusterfs: {endpoints: gluster, path: data}}}`),
+      apply(
+        `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: old}, spec: {${CLAIM}, resources: {requests: {storage: 1Gi}}}}`,
+      ),
+      podWithVolume('persistentVolumeClaim: {claimName: old}'),
+    ],
+  },
+  warmCaches: { savedBy: FIRST, commands: [WEB, runOnce('wget -O- web'), kubectl('create deployment shop --image=nginx')] },
+  dockerImageStore: { savedBy: SECOND, commands: [WEB, ssh('docker tag nginx mine')], probe: IMAGES },
+  entrypoints: {
+    savedBy: SECOND,
+    commands: [pod('cache', 'image: "redis:7", args: [--appendonly, "yes"]'), ssh('ps -e -o args | grep -c ^redis-server > /root/result')],
+    probe: RESULT,
+  },
+  imageContents: { savedBy: SECOND, commands: [WEB, runOnce('curl web')] },
+  shellTools: { savedBy: SECOND, commands: [ssh('echo a > /root/result; echo b | tee --append /root/result')], probe: RESULT },
+  nodeAdministration: { savedBy: SECOND, commands: [ssh('echo {a,b} > /root/result')], probe: RESULT },
+  httpOptions: { savedBy: SECOND, commands: [WEB, runOnce('cd /tmp; curl -s -O web/index.html | grep nginx')] },
+  localAddresses: {
+    savedBy: SECOND,
+    commands: [WEB, kubectl('exec web -- sh -c', 'curl -m 2 0.0.0.0; echo $? > /tmp/result')],
+    probe: kubectl('exec web -- cat /tmp/result'),
+  },
+  dockerCommands: {
+    savedBy: SECOND,
+    commands: [ssh('docker run -d --name one -w app nginx; docker run -d --name two --restart=always nginx')],
+    probe: CONTAINERS,
+  },
+  dockerNetworks: { savedBy: SECOND, commands: [ssh('docker run -d --name one -p 192.0.2.1:80:80 nginx')], probe: CONTAINERS },
+  dockerImages: { savedBy: SECOND, commands: [ssh('docker pull busybox; docker pull alpine; docker tag alpine busybox')], probe: IMAGES },
+  dockerVolumes: { savedBy: SECOND, commands: [ssh('docker run -d --name one -v data:/data:readonly nginx')], probe: CONTAINERS },
+  dockerBuild: {
+    savedBy: SECOND,
+    commands: [ssh('cd /root; echo FROM busybox > Dockerfile; echo SHELL bash >> Dockerfile; docker build -t mine .')],
+    probe: IMAGES,
+  },
+  kubeadmChecks: {
+    savedBy: SECOND,
+    options: { 'machine.bare': 'true' },
+    commands: [ssh('swapoff -a; setenforce 0; kubeadm init'), ssh('sleep 1'), ssh('ls /etc/kubernetes/pki > /root/result')],
+    probe: RESULT,
+  },
+  kubeletRefresh: {
+    savedBy: SECOND,
+    commands: [
+      kubectl('create configmap paint --from-literal=COLOR=red'),
+      pod('first', WANTS_RED),
+      kubectl('patch configmap paint -p {"data":{"COLOR":"green"}}'),
+      pod('second', WANTS_RED),
+    ],
+  },
+  volumeChecks: { savedBy: SECOND, commands: [podWithVolume('nfs: {server: files.example.com, path: /}')] },
+  kubectlChecks: { savedBy: SECOND, commands: [kubectl('config set-context --current --user=nobody'), kubectl('create configmap made')] },
+  karmadaDefaults: {
+    savedBy: SECOND,
+    options: { 'federation.members': '2' },
+    commands: [
+      apply(`{apiVersion: policy.karmada.io/v1alpha1, kind: PropagationPolicy, metadata: {name: web},
+        spec: {propagateDeps: false, resourceSelectors: [{apiVersion: apps/v1, kind: Deployment}], placement: {}}}`),
+    ],
+    probe: kubectl('get propagationpolicies -o name'),
+  },
+};
+
+const COMMAND_US = 20_000_000;
+
+/** Runs a command, lets the cluster settle, and returns the command's standard output. */
+export async function runCommand(command: CommandLine, cluster: ClusterDriver): Promise<string> {
+  await cluster.update({ type: 'input', input: { type: 'kubectl', ...command } });
+  const { outputs } = await cluster.update({ type: 'advance', us: COMMAND_US, maxMessages: Infinity });
+  return outputs.at(-1)?.stdout ?? '';
+}
