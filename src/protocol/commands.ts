@@ -32,7 +32,14 @@ export type Command =
   | { readonly type: 'show'; readonly state: 'told' | 'exact' }
   /** Plays in real time: advances virtual time by `us`, but stops after `maxMessages` foreground messages. */
   | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
-  | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }
+  | {
+      readonly type: 'seek';
+      readonly to:
+        | { readonly position: number }
+        | { readonly timeUs: number }
+        | { readonly messageId: number }
+        | { readonly beforeInput: number };
+    }
   /** Discards the history after the playhead, so that a different one can follow. */
   | { readonly type: 'fork' }
   /** Continue after a pause at the memory budget. */

@@ -88,8 +88,13 @@ function federationActor(members: readonly string[]): Actor<FederationState, Boo
 function bootingOnStart(actor: Actor): Actor {
   return {
     ...actor,
-    init: (id, boot) => ({ ...(actor.init(id, undefined) as ClusterState), boot }),
-    receive: (state, message, ctx) => actor.receive(state, (message.type === 'start' && (state as ClusterState).boot) || message, ctx),
+    init: (id, boot) => ({ ...(actor.init(id, undefined) as ClusterState), boot, isBootDue: true }),
+    receive(state, message, ctx) {
+      const cluster = state as ClusterState & { isBootDue?: boolean };
+      const boot = message.type === 'start' && cluster.isBootDue ? cluster.boot : undefined;
+      if (boot) cluster.isBootDue = false;
+      actor.receive(state, boot ?? message, ctx);
+    },
   };
 }
 

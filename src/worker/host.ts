@@ -433,7 +433,13 @@ export class WorldHost {
     this.failed.truncate(this.inputs.length);
   }
 
-  private seek(to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number }): void {
+  private seek(to: Extract<Command, { readonly type: 'seek' }>['to']): void {
+    if ('beforeInput' in to) {
+      const { position = 0, atUs = 0 } = this.inputs[to.beforeInput] ?? {};
+      // A seek to the input's own position would deliver it.
+      this.session.seek(position - 1);
+      return this.session.advanceTo(position, atUs);
+    }
     if ('position' in to) {
       const { session } = this;
       session.seek(to.position);

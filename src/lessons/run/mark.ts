@@ -46,13 +46,15 @@ function matches(lesson: Lesson, { config, inputs }: SavedSession): boolean {
 interface Target {
   readonly position: number;
   readonly atUs?: number;
+  /** The index of an input at that position, which is not to be delivered. */
+  readonly beforeInput?: number;
 }
 
 const isBefore = (a: Target, b: Moment): boolean => (a.atUs === undefined || a.atUs === b.atUs ? a.position < b.position : a.atUs < b.atUs);
 
 /** The time decides. The position chooses among the deliveries at that time. */
-async function goTo({ position, atUs }: Target, driver: ClusterDriver): Promise<void> {
-  const { nowUs } = await driver.update({ type: 'seek', to: { position } });
+async function goTo({ position, atUs, beforeInput }: Target, driver: ClusterDriver): Promise<void> {
+  const { nowUs } = await driver.update({ type: 'seek', to: beforeInput === undefined ? { position } : { beforeInput } });
   if (atUs !== undefined && nowUs !== atUs) await driver.update({ type: 'seek', to: { timeUs: atUs } });
 }
 
@@ -108,15 +110,15 @@ async function isSetUp(lesson: Lesson, { session, start }: Replayed, reference: 
 }
 
 /**
- * Returns the moments to check. A seek also delivers the inputs at its position, which may undo the goal, so the previous moment is
- * included.
+ * Returns the moments to check. A seek also delivers the inputs at its position, which may undo the goal, so the moment before
+ * them comes first.
  */
 function momentsNear(claimed: Moment | undefined, { session, end, isExact }: Replayed): readonly Target[] {
   if (!claimed || claimed.atUs > end.atUs + LATEST_US) return [];
   const { position, atUs } = claimed;
-  const isAtInput = session.inputs.some((input) => input.position === position && (isExact || input.atUs === atUs));
+  const beforeInput = session.inputs.findIndex((input) => input.position === position && input.atUs === atUs);
   const nearby = isExact ? [] : NEARBY_US.map((us) => ({ position, atUs: atUs + us }));
-  return [...(isAtInput ? [{ position: position - 1 }] : []), claimed, ...nearby];
+  return [...(beforeInput >= 0 ? [{ position, beforeInput }] : []), claimed, ...nearby];
 }
 
 /** Whether a difference in the replay may be the reason why a goal does not hold. It cannot be if the student did nothing. */

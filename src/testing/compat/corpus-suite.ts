@@ -11,7 +11,8 @@ export const isInSample = ({ name }: Recording): boolean => SAMPLE.has(name);
 export function testRecordings(isIncluded: (recording: Recording) => boolean, findLesson: FindLesson): void {
   describe.each(recordedCommits())('saved by %s', (commit) => {
     for (const recording of readRecordings(commit).filter(isIncluded)) {
-      const { name, attempt, marks } = recording;
+      const { name, attempt } = recording;
+      const { marks } = expectedOf(recording);
       test(`${name} opens whole`, async () => {
         expect(await reopen(recording, findLesson)).toMatchObject(expectedOf(recording));
       });

@@ -28,7 +28,22 @@ export type Result = Partial<Pick<Recording, 'objects' | 'probe' | 'marks'>> & {
 /** Only Vite can load the built-in lessons, so the test file passes this in. */
 export type FindLesson = (progress: LessonProgress) => Promise<Lesson | undefined>;
 
-export const expectedOf = ({ objects, probe, marks }: Recording): Result => ({ warns: false, objects, probe, marks });
+/**
+ * Every recorded claim is true. The releases could not confirm one if the next input came at the same moment and undid the goal, and such
+ * a task now gets its mark.
+ */
+function withTrueClaims(marks: Recording['marks']): Recording['marks'] {
+  if (!marks?.tasks?.includes('unconfirmed')) return marks;
+  const tasks = marks.tasks.map((mark) => (mark === 'unconfirmed' ? 'solved' : mark));
+  return { ...marks, tasks, solved: tasks.filter((mark) => mark === 'solved').length };
+}
+
+export const expectedOf = ({ objects, probe, marks }: Recording): Result => ({
+  warns: false,
+  objects,
+  probe,
+  marks: withTrueClaims(marks),
+});
 
 export async function marksOf(text: string, findLesson: FindLesson, driver: ClusterDriver = hostDriver()): Promise<Marks> {
   const attempt = await attemptIn(text);
