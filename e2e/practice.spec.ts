@@ -31,6 +31,10 @@ test(
     },
     'the progress is exported and imported': async (page) => {
       await page.getByTestId('lessons-tab-course').click();
+      await expect(page.getByTestId('storage-note')).toContainText('may delete your progress');
+      await expectAccessible(page, '[data-testid=storage-note]');
+      await downloadWith(page, 'storage-note-export');
+      await expect(page.getByTestId('storage-note')).toHaveCount(0);
       const progress = await downloadWith(page, 'progress-export');
       await page.evaluate(() => localStorage.removeItem('wheelhouse.lessons.finished'));
       await page.getByTestId('progress-import').setInputFiles({ ...progress, buffer: progress.buffer.subarray(0, 40) });

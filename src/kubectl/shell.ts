@@ -15,6 +15,8 @@ import { fileNamed } from './paths.ts';
 import type { Task } from './program.ts';
 import { exchangeLines } from './request-log.ts';
 
+const LOOPBACK_URL = /^https?:\/\/(?:127\.0\.0\.1|localhost):/;
+
 export class Shell {
   /** The positional arguments after the command name. */
   readonly words: readonly string[];
@@ -92,8 +94,10 @@ export class Shell {
 
   private connect(): User {
     const { context, flags, strict } = this;
-    if (strict && context.server !== DEFAULT_SERVER) requireSimulatedServer(context.server, strict.servers);
-    checkConnection(strict ? context.server !== DEFAULT_SERVER : hasServer(this.config, context.server), context, flags, this.unixUs);
+    const isClosedPort = LOOPBACK_URL.test(flags.global('server')) && !strict?.servers.includes(context.server);
+    const isRefused = context.server === DEFAULT_SERVER || isClosedPort;
+    if (strict && !isRefused) requireSimulatedServer(context.server, strict.servers);
+    checkConnection(strict ? !isRefused : hasServer(this.config, context.server), context, flags, this.unixUs);
     return strict ? strictUserOf(context, flags, (line) => this.printStderr(line)) : context.user;
   }
 

@@ -32,7 +32,7 @@ async function check(file: string, t: TFunction<'lessons'>): Promise<Report> {
     const { problems } = await solveLesson(lesson, hostDriver());
     const version = behaviorOf(lesson.config.options);
     const advice = version < CURRENT_BEHAVIOR ? [t('solve.olderVersion', { version, current: CURRENT_BEHAVIOR })] : [];
-    if (problems.length > 0) return { isPassed: false, lines: [...problems.map((problem) => solveProblemText(problem, t)), ...advice] };
+    if (problems.length > 0) return { isPassed: false, lines: problems.map((problem) => solveProblemText(problem, t)) };
     const answers = lesson.tasks.flatMap(experimentsOf).length;
     const summary = t(answers > 0 ? 'solve.proved' : 'solve.passed', { tasks: lesson.tasks.length, answers });
     return { isPassed: true, lines: [summary, ...advice] };

@@ -113,7 +113,10 @@ test('-k applies the build output', () => {
 
 test.each([
   ['resorces: []', 'error: invalid Kustomization: json: unknown field "resorces"\n'],
-  ['helmCharts: []', 'error: this kubectl does not support the field "helmCharts" in a kustomization\n'],
+  [
+    'helmCharts: []',
+    'error: the field "helmCharts" of a kustomization is not simulated. Build it with a real kustomize, and apply the result.\n',
+  ],
   [
     'patches: [{patch: "{apiVersion: v1, kind: Pod, metadata: {name: q}}"}]',
     'error: no resource matches strategic merge patch "Pod.v1.[noGrp]/q.[noNs]": no matches for Id Pod.v1.[noGrp]/q.[noNs]; failed to find unique target for patch Pod.v1.[noGrp]/q.[noNs]\n',

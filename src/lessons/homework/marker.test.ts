@@ -45,6 +45,8 @@ test('confirms each goal at its own moment, and counts the help', async () => {
 test('an attempt that only claims success fails', async () => {
   const claimed = withSession({ inputs: honest.session.inputs.slice(0, 1) });
   expect(await marker.mark(claimed)).toMatchObject({ tasks: ['unmarked', 'unconfirmed', 'unconfirmed'], solved: 0 });
+  const shortened = withSession({ inputs: honest.session.inputs.slice(0, -1) });
+  expect(await marker.mark(shortened)).toMatchObject({ tasks: ['unmarked', 'solved', 'unconfirmed'] });
 });
 
 test('a task whose replay differs from the student’s run is reported as not verified', async () => {

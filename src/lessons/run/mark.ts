@@ -76,13 +76,14 @@ interface Replayed {
   readonly end: Moment;
   /** Whether the simulator sent the same messages as the student's. */
   readonly isExact: boolean;
+  /** Whether it did so at least until the last input. */
+  readonly hasSameInputs: boolean;
   /** Whether the workloads, or the success of a command, differ from the student's. */
   readonly hasDiverged: boolean;
 }
 
-function historyOf({ inputs, position }: SavedSession): string {
-  return [position, ...inputs.flatMap((input) => [input.position, input.atUs, input.fingerprint])].join();
-}
+const historyOf = ({ inputs }: SavedSession): string =>
+  inputs.flatMap(({ position, atUs, fingerprint }) => [position, atUs, fingerprint]).join();
 
 async function replay(lesson: Lesson, saved: SavedSession, driver: ClusterDriver): Promise<Replayed> {
   const opened = await driver.open(saved.config, saved);
@@ -90,8 +91,9 @@ async function replay(lesson: Lesson, saved: SavedSession, driver: ClusterDriver
   // The student may have gone back in time before saving, so a task may have been solved after the playhead.
   const end: Moment = { position: opened.endPosition, atUs: opened.endUs };
   const hasDiverged = opened.divergence !== undefined;
-  const isExact = !hasDiverged && historyOf(session) === historyOf(saved);
-  return { session, start: await startOf(lesson, session, end, driver), end, isExact, hasDiverged };
+  const hasSameInputs = historyOf(session) === historyOf(saved);
+  const isExact = hasSameInputs && !hasDiverged && session.position === saved.position;
+  return { session, start: await startOf(lesson, session, end, driver), end, isExact, hasSameInputs, hasDiverged };
 }
 
 /**
@@ -113,18 +115,20 @@ async function isSetUp(lesson: Lesson, { session, start }: Replayed, reference: 
  * Returns the moments to check. A seek also delivers the inputs at its position, which may undo the goal, so the moment before
  * them comes first.
  */
-function momentsNear(claimed: Moment | undefined, { session, end, isExact }: Replayed): readonly Target[] {
+function momentsNear(claimed: Moment | undefined, { session, end }: Replayed, mayHaveMoved: boolean): readonly Target[] {
   if (!claimed || claimed.atUs > end.atUs + LATEST_US) return [];
   const { position, atUs } = claimed;
   const beforeInput = session.inputs.findIndex((input) => input.position === position && input.atUs === atUs);
-  const nearby = isExact ? [] : NEARBY_US.map((us) => ({ position, atUs: atUs + us }));
+  const nearby = mayHaveMoved ? NEARBY_US.map((us) => ({ position, atUs: atUs + us })) : [];
   return [...(beforeInput >= 0 ? [{ position, beforeInput }] : []), claimed, ...nearby];
 }
 
-/** Whether a difference in the replay may be the reason why a goal does not hold. It cannot be if the student did nothing. */
-function isInDoubt(task: Deed, isClaimed: boolean, { session, start, isExact, hasDiverged }: Replayed): boolean {
-  const wasTried = task.solution.length === 0 || session.inputs.some(({ position }) => position >= start.position);
-  return wasTried && (isClaimed ? !isExact : hasDiverged && task.checklist !== undefined);
+/** Whether the session lacks the input on which a claim rests. No change to the simulator explains that. */
+function lacksInput(task: Deed, records: readonly TaskRecord[], index: number, { session, start, hasSameInputs }: Replayed): boolean {
+  const lastInputOf = (record: TaskRecord | undefined): number => record?.solvedAt?.after?.input ?? -1;
+  if (lastInputOf(records[index]) >= session.inputs.length) return true;
+  const firstOwn = hasSameInputs ? Math.max(-1, ...records.slice(0, index).map(lastInputOf)) + 1 : 0;
+  return task.solution.length > 0 && !session.inputs.slice(firstOwn).some(({ position }) => position >= start.position);
 }
 
 /** `reference` is the session at the end of the lesson's set-up in this simulator. */
@@ -140,7 +144,8 @@ export async function markSession(
   const replayed = await replay(lesson, saved, driver);
   if (reference && !(await isSetUp(lesson, replayed, reference, driver)))
     return replayed.isExact ? { matchesLesson: false, solved } : { matchesLesson: true, solved, isUnverified: true };
-  const claimed = locateRecords(anchorProgress(progress, saved.inputs).records ?? [], replayed.session.inputs);
+  const { records = [] } = anchorProgress(progress, saved.inputs);
+  const claimed = locateRecords(records, replayed.session.inputs);
   let earliest = replayed.start;
   const verified: TaskRecord[] = [];
   for (const [index, task] of lesson.tasks.entries()) {
@@ -153,8 +158,9 @@ export async function markSession(
       if (solved[index]) continue;
       break;
     }
+    const isPlausible = !lacksInput(task, records, index, replayed);
     let items: readonly boolean[] = [];
-    for (const moment of [...momentsNear(solvedAt, replayed), replayed.end]) {
+    for (const moment of [...momentsNear(solvedAt, replayed, isPlausible && !replayed.isExact), replayed.end]) {
       await goTo(isBefore(moment, earliest) ? earliest : moment, driver);
       const check = await checkTask(task, driver, contextOf(lesson, verified, index));
       items = check.items.map(({ holds }) => holds);
@@ -165,7 +171,8 @@ export async function markSession(
       break;
     }
     if (solved[index]) continue;
-    const isUnverified = isInDoubt(task, isClaimed, replayed);
+    const isInDoubt = isClaimed ? !replayed.isExact : replayed.hasDiverged && task.checklist !== undefined;
+    const isUnverified = isInDoubt && isPlausible;
     return { matchesLesson: true, solved, ...(items.length > 0 && { items }), ...(isUnverified && { isUnverified }) };
   }
   return { matchesLesson: true, solved };

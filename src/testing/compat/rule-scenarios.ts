@@ -1,12 +1,12 @@
 // For each rule, commands whose result relies on the behaviour before it. The release in `savedBy` records them as a link.
 import type { Rule } from '../../base/compat/rules.ts';
 import type { ClusterDriver } from '../../lessons/run/driver.ts';
-import type { CommandLine } from '../../protocol/index.ts';
+import type { CommandLine, UserInput } from '../../protocol/index.ts';
 
 export interface RuleScenario {
   readonly savedBy: string;
   readonly options?: Readonly<Record<string, string>>;
-  readonly commands: readonly CommandLine[];
+  readonly commands: readonly (CommandLine | UserInput)[];
   /** Runs after saving, and prints a result that is not an API object. */
   readonly probe?: CommandLine;
 }
@@ -50,7 +50,15 @@ export const RULE_SCENARIOS: Readonly<Record<Rule, RuleScenario>> = {
       podWithVolume('persistentVolumeClaim: {claimName: old}'),
     ],
   },
-  warmCaches: { savedBy: FIRST, commands: [WEB, runOnce('wget -O- web'), kubectl('create deployment shop --image=nginx')] },
+  warmCaches: {
+    savedBy: FIRST,
+    commands: [
+      WEB,
+      runOnce('sleep 22; wget -T 3 -O- web'),
+      { type: 'componentStop', component: 'kube-apiserver' },
+      { type: 'componentStart', component: 'kube-apiserver' },
+    ],
+  },
   dockerImageStore: { savedBy: SECOND, commands: [WEB, ssh('docker tag nginx mine')], probe: IMAGES },
   entrypoints: {
     savedBy: SECOND,
@@ -110,8 +118,8 @@ export const RULE_SCENARIOS: Readonly<Record<Rule, RuleScenario>> = {
 const COMMAND_US = 20_000_000;
 
 /** Runs a command, lets the cluster settle, and returns the command's standard output. */
-export async function runCommand(command: CommandLine, cluster: ClusterDriver): Promise<string> {
-  await cluster.update({ type: 'input', input: { type: 'kubectl', ...command } });
+export async function runCommand(command: CommandLine | UserInput, cluster: ClusterDriver): Promise<string> {
+  await cluster.update({ type: 'input', input: 'type' in command ? command : { type: 'kubectl', ...command } });
   const { outputs } = await cluster.update({ type: 'advance', us: COMMAND_US, maxMessages: Infinity });
   return outputs.at(-1)?.stdout ?? '';
 }
