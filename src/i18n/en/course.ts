@@ -22,7 +22,7 @@ export default {
   glossaryHint: 'In lessons and captions, point at or tap a word with a dotted underline to see its meaning.',
   export: 'Export progress',
   import: 'Import progress',
-  mayBeDeleted: 'This browser may delete your progress. Safari does so after seven days without a visit. Export it to keep a copy.',
+  mayBeDeleted: 'This browser may delete your progress. Safari can do so after seven days without a visit. Export it to keep a copy.',
   understood: 'Got it',
   transfer: {
     imported: 'Progress imported. Newly finished: {{finished}}. Ready to continue: {{started}}.',

@@ -21,7 +21,7 @@ export default {
   glossaryHint: '在课程和解说里，把鼠标移到带虚线的词上（或轻点它），即可查看释义。',
   export: '导出进度',
   import: '导入进度',
-  mayBeDeleted: '这个浏览器可能会清除你的进度，比如 Safari 会在七天未访问后清除。请导出进度，留一份备份。',
+  mayBeDeleted: '这个浏览器可能会清除你的进度，比如 Safari 在七天未访问后就可能清除。请导出进度，留一份备份。',
   understood: '知道了',
   transfer: {
     imported: '进度已导入。新增完成 {{finished}} 项，可继续 {{started}} 项。',

@@ -81,3 +81,10 @@ test('a lesson file may name its behaviour version', () => {
   const sources = [QUIZ_LESSON, QUIZ_LESSON.replace('nodes:', 'behaviorVersion: 4, nodes:')];
   expect(sources.map((source) => behaviorOf(parseLesson(source).config.options))).toEqual([3, 4]);
 });
+
+test('a progress file of version 3 has a finished attempt and its files', () => {
+  expect(parseProgress(read('version-3.progress.json'))).toMatchObject({
+    started: [{ progress: { id: 'challenge-shop', task: 1 } }],
+    files: expect.arrayContaining([expect.objectContaining({ id: 'lesson-challenge-shop-shop.yaml' })]) as unknown,
+  });
+});

@@ -212,7 +212,6 @@ export interface SessionOutput {
 
 export type PortMap = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>>;
 
-/** The optional fields of containers and images exist only in current sessions. */
 export interface ContainerDetails {
   readonly name: string;
   readonly image: string;

@@ -284,11 +284,11 @@ function preparePersistentVolume(
   ctx: Context,
 ): Preparation {
   const { csi, local, hostPath, mountOptions = [] } = volume.spec ?? {};
-  const strict = hasRule(state.args.options, 'volumeChecks');
-  const readOnly = isClaimReadOnly || (strict && !hostPath && (csi?.readOnly === true || mountOptions.includes('ro')));
+  const hasChecks = hasRule(state.args.options, 'volumeChecks');
+  const readOnly = isClaimReadOnly || (hasChecks && !hostPath && (csi?.readOnly === true || mountOptions.includes('ro')));
   const pvName = volume.metadata.name ?? '';
   if (local) return { kind: 'local', pvName, source: { path: local.path }, readOnly };
-  if (hostPath) return strict && hostPath.type ? { kind: 'local', pvName, source: hostPath, readOnly } : READY;
+  if (hostPath) return hasChecks && hostPath.type ? { kind: 'local', pvName, source: hostPath, readOnly } : READY;
   // Sessions in the first format mounted such volumes, and must replay as they ran.
   if (removedPluginOf(volume.spec) && hasRule(state.args.options, 'removedVolumePlugins')) return noPlugin(pvName);
   if (!csi) return prepareOtherType(state, worker, volume.spec ?? {}, pvName);

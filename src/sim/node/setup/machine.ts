@@ -116,10 +116,10 @@ function boot(state: RuntimeState, ctx: Context): void {
   const config = readConfig(state, ctx);
   const isEnabled = state.bare === undefined || state.services.firewalld.isEnabled;
   const { permanentPorts, kubeletError } = bareOf(state);
-  const strict = hasRule(state.args.options, 'kubeadmChecks');
-  if (strict && !state.programs) installFiles(state);
-  if (strict) loadSettings(state, ctx);
-  state.programs = strict ? BARE_PROGRAMS : BASIC_PROGRAMS;
+  const hasChecks = hasRule(state.args.options, 'kubeadmChecks');
+  if (hasChecks && !state.programs) installFiles(state);
+  if (hasChecks) loadSettings(state, ctx);
+  state.programs = hasChecks ? BARE_PROGRAMS : BASIC_PROGRAMS;
   state.services = {
     ...state.services,
     firewalld: { ...state.services.firewalld, isEnabled, isActive: isEnabled, sinceUnixUs: ctx.unixUs },
