@@ -18,6 +18,7 @@ import { TERMINAL, receiveInTerminal } from './terminal.ts';
 import type { MachineKubectl } from '../sim/wire/setup.ts';
 import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
 import { hasRule } from '../base/compat/rules.ts';
+import { behaviorOf } from '../base/compat/versions.ts';
 
 /** Identifies the run that a response belongs to. */
 interface Tag {
@@ -67,7 +68,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
   kind: 'kubectl',
   init(_id, args) {
     const { options = {} } = (args ?? {}) as { readonly options?: Readonly<Record<string, string>> };
-    const strict = hasRule(options, 'kubectlChecks') && { strict: strictnessOf(DEFAULT_CONFIG) };
+    const strict = hasRule(options, 'kubectlChecks') && { strict: strictnessOf(DEFAULT_CONFIG, behaviorOf(options)) };
     return { client: new ApiClient<Tag>(IDENTITY), runs: new Map(), config: DEFAULT_CONFIG, ...strict };
   },
   receive(state, message, ctx) {
@@ -77,7 +78,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         return;
       case 'kubectl-configure':
         state.config = message.config;
-        if (state.strict) state.strict = strictnessOf(message.config);
+        if (state.strict) state.strict = strictnessOf(message.config, state.strict.behavior);
         return;
       case 'kubectl-run': {
         const run = new (commands.get().Run)(ctx.messageId, message, state.config, ctx.unixUs, state.strict);

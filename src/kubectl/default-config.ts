@@ -1,4 +1,5 @@
 // The shape of a kubeconfig, and the one with which kubectl starts.
+import { type BehaviorVersion, CURRENT_BEHAVIOR } from '../base/compat/versions.ts';
 import type { Credentials } from '../sim/wire/api.ts';
 
 /** The default user: a member of system:masters, as kubeadm sets one up. */
@@ -18,9 +19,13 @@ export type User = Credentials;
 export interface Strictness {
   /** The addresses of the simulated API servers. */
   readonly servers: readonly string[];
+  readonly behavior: BehaviorVersion;
 }
 
-export const strictnessOf = ({ clusters }: KubeConfig): Strictness => ({ servers: Object.values(clusters).map(({ server }) => server) });
+export const strictnessOf = ({ clusters }: KubeConfig, behavior = CURRENT_BEHAVIOR): Strictness => ({
+  behavior,
+  servers: Object.values(clusters).map(({ server }) => server),
+});
 
 /** Entries are keyed by name, in insertion order. */
 export interface KubeConfig {

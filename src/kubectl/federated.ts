@@ -72,7 +72,7 @@ export function federatedKubectl(clusters: readonly string[]): Actor<FederatedSt
     init: (id, args) => ({
       ...single.init(id, args),
       config: federationConfig(clusters),
-      ...(single.init(id, args).strict && { strict: strictnessOf(federationConfig(clusters)) }),
+      ...(single.init(id, args).strict && { strict: strictnessOf(federationConfig(clusters), single.init(id, args).strict?.behavior) }),
       clients: new Map(clusters.map((cluster) => [cluster, single.init(id, args).client])),
       targets: new Map(),
     }),

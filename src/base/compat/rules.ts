@@ -47,6 +47,10 @@ export const RULES = {
   kubectlChecks: 4,
   /** Karmada's policies refuse some fields even with their default values. */
   karmadaDefaults: 4,
+  /** kubectl sends the resourceVersion of a saved object when it creates it, which the API server refuses. */
+  recreateSavedObjects: 5,
+  /** A mutating admission policy on a scale subresource fails the request. */
+  scaleMutations: 5,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

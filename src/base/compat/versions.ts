@@ -1,9 +1,9 @@
 // A cluster keeps the behaviour version with which it was made (docs/formats.md). Saved work records it as cluster options.
 
-export const BEHAVIOR_VERSIONS = [1, 2, 3, 4] as const;
+export const BEHAVIOR_VERSIONS = [1, 2, 3, 4, 5] as const;
 export type BehaviorVersion = (typeof BEHAVIOR_VERSIONS)[number];
 
-export const CURRENT_BEHAVIOR: BehaviorVersion = 4;
+export const CURRENT_BEHAVIOR: BehaviorVersion = 5;
 /** The version of a teacher's lesson file that names none. */
 export const UNNAMED_LESSON_BEHAVIOR: BehaviorVersion = 3;
 
@@ -17,11 +17,12 @@ export const VERSION_OPTIONS: Readonly<Record<BehaviorVersion, Readonly<Record<s
   2: {},
   3: VERSION_3,
   4: { ...VERSION_3, 'simulation.strict': 'true' },
+  5: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '5' },
 };
 
 export function behaviorOf(options: ClusterOptions): BehaviorVersion {
   if (options['network.legacy-clients'] === 'true') return 1;
-  if (options['simulation.strict'] === 'true') return 4;
+  if (options['simulation.strict'] === 'true') return options['simulation.version'] === '5' ? 5 : 4;
   return options['network.warm-caches'] === undefined ? 2 : 3;
 }
 

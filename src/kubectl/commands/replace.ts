@@ -62,7 +62,7 @@ const AWAIT_REMOVAL: Round = {
 
 const CREATE: Round = {
   when: AWAIT_REMOVAL.when,
-  write: (shell, item) => ({ request: withWriteOptions(shell, creationOf(item, manifestOf(shell, item))), preview: item.object }),
+  write: (shell, item) => ({ request: withWriteOptions(shell, creationOf(shell, item, manifestOf(shell, item))), preview: item.object }),
   word: 'replaced',
 };
 

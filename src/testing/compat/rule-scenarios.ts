@@ -13,6 +13,7 @@ export interface RuleScenario {
 
 const FIRST = '6ebe6288';
 const SECOND = 'b4d9b032';
+const THIRD = 'a36b8a91';
 
 const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
 const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
@@ -112,6 +113,24 @@ export const RULE_SCENARIOS: Readonly<Record<Rule, RuleScenario>> = {
         spec: {propagateDeps: false, resourceSelectors: [{apiVersion: apps/v1, kind: Deployment}], placement: {}}}`),
     ],
     probe: kubectl('get propagationpolicies -o name'),
+  },
+  recreateSavedObjects: {
+    savedBy: THIRD,
+    commands: [apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: saved, resourceVersion: "99999"}}')],
+  },
+  scaleMutations: {
+    savedBy: THIRD,
+    commands: [
+      kubectl('create deployment web --image=nginx'),
+      apply(`{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicy, metadata: {name: two}, spec: {
+        matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments/scale]}]},
+        reinvocationPolicy: Never,
+        mutations: [{patchType: JSONPatch, jsonPatch: {expression: '[JSONPatch{op: "replace", path: "/spec/replicas", value: 2}]'}}]}}`),
+      apply(
+        '{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicyBinding, metadata: {name: two}, spec: {policyName: two}}',
+      ),
+      kubectl('scale deployment web --replicas=5'),
+    ],
   },
 };
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
+import { PageTerminal } from '../../../testing/page-terminal.ts';
 import { DEFAULT_CONFIG } from '../../default-config.ts';
 import { Run } from '../../run.ts';
 
@@ -74,4 +75,13 @@ test('apply reports a last-applied annotation that is not JSON', () => {
   cluster.kubectl(['annotate', 'service/web', 'kubectl.kubernetes.io/last-applied-configuration=oops']);
   expect(cluster.kubectl(['apply', '-f', 'file.yaml'], SERVICE).stderr).toContain('for:: invalid JSON document');
   expect(cluster.kubectl(['apply', 'view-last-applied', 'service/web']).stdout).toBe('oops\n');
+});
+
+test('apply, create and replace --force re-create what get -o yaml has saved', async () => {
+  const terminal = new PageTerminal();
+  await terminal.type('kubectl create deployment web --image=nginx; kubectl get deployment web -o yaml > web.yaml');
+  for (const verb of ['apply', 'create'])
+    expect(await terminal.type(`kubectl delete deployment web; kubectl ${verb} -f web.yaml`)).toContain('deployment.apps/web created');
+  expect(await terminal.type('kubectl replace --force -f web.yaml')).toContain('deployment.apps/web replaced');
+  expect(await terminal.type('kubectl replace -f web.yaml')).toContain('(Conflict)');
 });

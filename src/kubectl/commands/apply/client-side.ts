@@ -37,7 +37,7 @@ export function* liveObject(shell: Shell, item: Item): Task<JsonObject | undefin
 }
 
 export const creation = (shell: Shell, item: Item, object: JsonObject, options?: RequestOptions): Write => ({
-  request: withWriteOptions(shell, creationOf(item, object), options),
+  request: withWriteOptions(shell, creationOf(shell, item, object), options),
   preview: object,
   refusal: errorWhen('creating', item.file),
 });

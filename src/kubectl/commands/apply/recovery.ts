@@ -68,13 +68,13 @@ function rowFor({ shell, item, live, options }: Job, state: State): Row {
     case 'recreate':
       return {
         waitsFor: 'deletion',
-        request: withWriteOptions(shell, creationOf(item, withLastApplied(item.object))),
+        request: withWriteOptions(shell, creationOf(shell, item, withLastApplied(item.object))),
         refused: (response) => ({ name: 'restore', error: serverError(response, replacementContext(item)) }),
       };
     case 'restore': {
       const { resourceVersion: _version, uid: _uid, ...metadata } = live['metadata'] as JsonObject;
       return {
-        request: withWriteOptions(shell, creationOf(item, { ...live, metadata })),
+        request: withWriteOptions(shell, creationOf(shell, item, { ...live, metadata })),
         accepted: () => state.error,
         refused: () => state.error,
       };

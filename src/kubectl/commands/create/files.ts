@@ -17,7 +17,7 @@ export const create: Command = objectCommand({
   propose(shell, item) {
     const preview = withChangeCause(shell, shell.flags.on('save-config') ? withLastApplied(item.object) : item.object);
     return {
-      request: withWriteOptions(shell, creationOf(item, preview)),
+      request: withWriteOptions(shell, creationOf(shell, item, preview)),
       preview,
       refusal: errorWhen('creating', item.file),
       word: 'created',

@@ -4,6 +4,14 @@ import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { StatusError, internalError, notFound } from '../../api/status.ts';
 
+export const scaleKind = {
+  group: 'autoscaling',
+  version: 'v1',
+  kind: 'Scale',
+  plural: 'scales',
+  schema: 'io.k8s.api.autoscaling.v1.Scale',
+};
+
 type ScaleRules = NonNullable<Kind['scale']>;
 
 /** The Scale of an object. Throws StatusError: 404 for kinds without one, 500 for a custom resource that lacks the field. */

@@ -18,18 +18,11 @@ import { validatingAdmission } from '../stages/validating-admission.ts';
 import { StatusError, badRequest, invalid, success } from '../../api/status.ts';
 import { inNamespace } from './create.ts';
 import { checkSameObject } from './preconditions.ts';
-import { currentScale, scalePath, scaleOf, scaleRulesOf } from './scale.ts';
+import { currentScale, scaleKind, scalePath, scaleOf, scaleRulesOf } from './scale.ts';
 import type { Kind } from '../../api/kind.ts';
 import { boundPod, checkBinding } from './binding.ts';
 
 export const bindingKind = { group: '', version: 'v1', kind: 'Binding', schema: 'io.k8s.api.core.v1.Binding' };
-export const scaleKind = {
-  group: 'autoscaling',
-  version: 'v1',
-  kind: 'Scale',
-  plural: 'scales',
-  schema: 'io.k8s.api.autoscaling.v1.Scale',
-};
 
 /** Applies a Binding to the pod. Throws StatusError. */
 export function applyBinding(server: Server, call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {

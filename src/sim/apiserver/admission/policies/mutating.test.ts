@@ -3,6 +3,7 @@ import type { Pod } from '../../../api/generated/types.ts';
 import { allKinds } from '../../../api/kinds/index.ts';
 import { PODS } from '../../../api/resources.ts';
 import { createRequest } from '../../../client/requests.ts';
+import { PageCluster } from '../../../../testing/page-cluster.ts';
 import { TestWorld } from '../../testing.ts';
 
 const gvr = (resource: string): { group: string; version: string; resource: string } => ({
@@ -70,6 +71,19 @@ describe('MutatingAdmissionPolicy', () => {
     expect(metadata.labels).toEqual({ 'a/b': 'x', team: 'red' });
     expect(spec?.containers).toMatchObject([{ name: 'app', image: 'nginx:1', imagePullPolicy: 'Always' }]);
   });
+
+  it.each([apply('Object{spec: Object.spec{replicas: 2}}'), patch('[JSONPatch{op: "replace", path: "/spec/replicas", value: 2}]')])(
+    'changes the replicas of a Scale (case %#)',
+    (mutation) => {
+      const cluster = new PageCluster();
+      const resourceRules = [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments/scale'] }];
+      const binding = { apiVersion, kind: 'MutatingAdmissionPolicyBinding', metadata: { name: 'all' }, spec: { policyName: 'change' } };
+      cluster.apply([policy([mutation], { matchConstraints: { resourceRules } }), binding], 2);
+      cluster.run(['create', 'deployment', 'web', '--image=nginx']);
+      expect(cluster.run(['scale', 'deployment/web', '--replicas=5'])).toBe('deployment.apps/web scaled\n');
+      expect(cluster.kubectl('get deployment/web -o jsonpath={.spec.replicas}')).toBe('2');
+    },
+  );
 
   it('applies a JSON patch unless its test operation fails', () => {
     const escaped = 'JSONPatch{op: "replace", path: "/metadata/labels/" + jsonpatch.escapeKey("a/b"), value: "y"}';

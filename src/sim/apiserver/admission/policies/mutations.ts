@@ -1,8 +1,16 @@
 // The mutations of admission policies. Each turns an object into another object or into a fault, and a fault leaves the object as it was.
+import { hasRule } from '../../../../base/compat/rules.ts';
 import { firstOf } from '../../../../base/first-of.ts';
 import type { CelCompilation } from '../../../api/cel/expression.ts';
 import { decodeValue } from '../../../api/decode.ts';
-import type { Json, JsonObject, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation } from '../../../api/generated/types.ts';
+import type {
+  Json,
+  JsonObject,
+  MutatingAdmissionPolicy,
+  MutatingAdmissionPolicyBinding,
+  Mutation,
+  Scale,
+} from '../../../api/generated/types.ts';
 import { cel } from '../../../api/lazy-modules.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { PatchError, applyJsonPatch } from '../../../api/patch/patch.ts';
@@ -13,6 +21,7 @@ import { merge } from '../../managed-fields/merge.ts';
 import { membersOf, typeOf } from '../../managed-fields/typed.ts';
 import type { TypeRef } from '../../managed-fields/typed.ts';
 import { atomicsIn, schemaErrorMessage } from '../../managed-fields/validate.ts';
+import { scaleKind, scaleRulesOf } from '../../storage/scale.ts';
 import { asStored, asVersion } from '../../stored-versions.ts';
 import { meetsConditions, run } from './evaluation.ts';
 import { inputOf } from './input.ts';
@@ -89,7 +98,9 @@ function invoke(
   const input = inputOf({ ...subject, object }, resource, params);
   const activation = cel.get().activationOf(compiled.variables, input);
   const answer = meetsConditions(spec, compiled, activation);
-  const schema = schemaOf(resource.kind.schema);
+  const { call, server } = subject.attributes;
+  const isScale = call.request.subresource === 'scale' && hasRule(server.config.behavior, 'scaleMutations');
+  const schema = schemaOf(isScale ? scaleKind.schema : resource.kind.schema);
   const faults = typeof answer === 'string' ? [answer] : [];
   const first = input.object ?? object;
   const last = (answer === true ? (spec.mutations ?? []) : []).reduce((seen, mutation, at) => {
@@ -104,10 +115,13 @@ function invoke(
     }
     const decoded = result === document ? undefined : decodeValue(result, schema, false);
     if (decoded && !decoded.ok) throw new StatusError(internalError(decoded.message));
-    return resource.kind.applyDefaults(decoded ? (decoded.value as unknown as ApiObject) : seen);
+    const next = decoded ? (decoded.value as unknown as ApiObject) : seen;
+    return isScale ? next : resource.kind.applyDefaults(next);
   }, first);
-  const own = resourceOf(subject.attributes.call);
-  return { object: last === first ? object : own === resource ? last : asVersion(own, asStored(resource, last)), faults };
+  if (last === first) return { object, faults };
+  const own = resourceOf(call);
+  if (isScale) return { object: scaleRulesOf(own.kind, object).withReplicas(object, (last as Scale).spec?.replicas ?? 0), faults };
+  return { object: own === resource ? last : asVersion(own, asStored(resource, last)), faults };
 }
 
 function denial({ policy, binding }: { readonly policy: Policy; readonly binding?: Binding }, fault: string): string {
