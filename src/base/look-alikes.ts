@@ -41,12 +41,12 @@ export function findLookAlikes(text: string): readonly LookAlike[] {
 }
 
 /** Matches one letter, or a common group of short options. */
-const SHORT_OPTIONS = /^(?:[a-zA-Z]|it|ti|rf|la|ef|o(?:yaml|json|wide|name))(?![a-zA-Z-])/;
+const SHORT_OPTIONS = /^(?:[a-zA-Z]|it|ti|rf|la|ef|[a-z]+[A-Z][a-zA-Z]*-?|o(?:yaml|json|wide|name))(?![a-zA-Z-])/;
 
 /** A word processor turns both `-` and `--` into one long dash, so the option's name decides between them. */
 function withOptionDashes(found: LookAlike, value: string): LookAlike {
   const name = value.slice(found.end);
-  const isLongOption = found.kind === 'longDash' && /^["'“‘]?$/.test(value.slice(0, found.start)) && /^[a-z]/.test(name);
+  const isLongOption = found.kind === 'longDash' && /^["'“‘]?$| $/.test(value.slice(0, found.start)) && /^[a-z]/.test(name);
   return isLongOption && !SHORT_OPTIONS.test(name) ? { ...found, text: '--' } : found;
 }
 
@@ -60,5 +60,11 @@ export function findLookAlikesInValue(value: string): readonly LookAlike[] {
   if (!isProse) return all.map((found) => withOptionDashes(found, value));
   const isQuoted = /^(["']).*\1$/.test(appearance);
   const isAtEdge = ({ start, end }: LookAlike): boolean => start === 0 || end === value.length;
-  return all.filter((found) => (isQuoted && isAtEdge(found)) || (isAscii && (found.kind === 'invisible' || found.kind === 'fullWidth')));
+  const startsOption = ({ kind, start, end }: LookAlike): boolean =>
+    kind === 'longDash' && /^ .[a-z]$/i.test(value.slice(start - 1, end + 1));
+  const options = isAscii ? all.filter(startsOption).map((found) => withOptionDashes(found, value)) : [];
+  const others = all.filter(
+    (found) => (isQuoted && isAtEdge(found)) || (isAscii && (found.kind === 'invisible' || found.kind === 'fullWidth')),
+  );
+  return [...options, ...others].toSorted((a, b) => a.start - b.start);
 }

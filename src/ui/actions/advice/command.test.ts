@@ -42,6 +42,7 @@ test.each([
   ['kubectl patch deploy web -p ‘{“spec”: {}}’', 'curly', `kubectl patch deploy web -p '{"spec": {}}'`],
   ['kubectl get\u200b pods', 'zero-width', 'kubectl get pods'],
   ['kubectl apply -f - <<EOF\napiVersion：v1\nEOF', 'full-width', 'kubectl apply -f - <<EOF\napiVersion: v1\nEOF'],
+  ["ssh node-1 'wget –qO- –timeout=1 web'", 'long dash', "ssh node-1 'wget -qO- --timeout=1 web'"],
   ['kubeclt get pods', 'Did you mean', 'kubectl get pods'],
   ['kubectl get deploy wbe', 'Did you mean', 'kubectl get deploy web'],
   ['kubectl get deplyoment', 'Did you mean', 'kubectl get deployment'],

@@ -18,6 +18,8 @@ export interface OutlineLine {
 const LINE = /^(?<spaces> *)(?<dash>- +)?(?:(?<key>[\w./-]+|"[^"]*"|'[^']*') *:(?: +|$))?(?<rest>.*)$/;
 /** The start of a list item that may have lost its dash. */
 const ITEM_VALUE = /^(?:\{.*\}|\|)/;
+/** A list in a list, or a field without a space after its colon. */
+const UNREADABLE_ITEM = /^(?:- |[a-zA-Z]+:[^\s/])/;
 
 const isBlockScalar = (value: string): boolean => /^[|>]/.test(value);
 const isOpen = (value: string): boolean => /^(?:[[{](?!.*[\]}]$)|"[^"]*$|'[^']*$)/.test(value);
@@ -33,7 +35,7 @@ export function readOutline(text: string): readonly OutlineLine[] | undefined {
     if (isBare && (rest.trim() === '' || written.startsWith('---'))) continue;
     if (last && continues(last, indent, isBare && !rest.startsWith('#'))) last.continuations.push({ start, indent });
     else if (isBare && rest.startsWith('#')) continue;
-    else if ((isBare && !ITEM_VALUE.test(rest)) || (key === undefined && rest.startsWith('- '))) return undefined;
+    else if ((isBare && !ITEM_VALUE.test(rest)) || (key === undefined && UNREADABLE_ITEM.test(rest))) return undefined;
     else {
       const value = (/^["'[{].*["'\]}](?=\s*$|\s+#)/.exec(rest)?.[0] ?? rest.replace(/(?:^| )#.*/, '')).replace(/^&\S+/, '').trim();
       lines.push({
