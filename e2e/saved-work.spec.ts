@@ -164,6 +164,8 @@ test('a failed save is reported, and the download restores the work', async ({ p
   await expectAccessible(page, '[data-testid=save-failed]');
   const work = await downloaded(page, () => page.getByTestId('save-download').click());
   page.on('dialog', (dialog) => void dialog.accept());
+  // A reload would bring the work back from sessionStorage, which a closed tab loses.
+  await page.addInitScript(() => sessionStorage.clear());
   await openWorld(page);
   await expect(pods(page, 'Running')).toHaveCount(0);
   await pick(page, 'open-files', work);
