@@ -112,10 +112,12 @@ export function withoutUnrelatedWorkloads(milestones: readonly Milestone[]): rea
     if (milestone.type === 'ready' && milestone.params['owner'] !== 'Job') recovered.add(subject);
     else if (milestone.type === 'notReady') recovered.delete(subject);
   }
+  // A failing pod is evicted and replaced like any other.
   const evicted = new Set(milestones.filter(({ type }) => type === 'evict').map(subjectOf));
+  const replacements = new Set(milestones.filter(({ type, workload }) => type === 'create' && evicted.has(workload)).map(({ key }) => key));
   return milestones.filter((milestone) => {
     const subject = subjectOf(milestone);
-    if (evicted.has(subject) && !RECURRING.has(milestone.type)) return true;
+    if (milestone.type === 'evict' || replacements.has(milestone.key)) return true;
     const { type, params } = first.get(subject) ?? milestone;
     return recovered.has(subject) || !(RECURRING.has(type) || (type === 'create' && params['owner'] === 'Job'));
   });

@@ -98,13 +98,16 @@ function stagesShown(player: StoryPlayer) {
   });
 }
 
-function countFaults(player: StoryPlayer, { caption: { code, params }, step }: StoryFrame) {
+function countFaults(player: StoryPlayer, { caption: { code, params, workloads: named }, step }: StoryFrame, oldUids: Set<string>) {
   const pods = ownPods(player);
   const objects = [...player.model.objects.values()].filter(({ namespace }) => namespace === 'default');
   const faults: string[] = [];
   const isCounted = COUNTED.find(([codes]) => codes.test(code))?.[1];
   const drawn = pods.filter((pod) => step.focus.includes(`pods/${pod.key}`) && isCounted?.(pod)).length;
   if (isCounted && drawn !== params['count']) faults.push(`says ${params['count']} pods, and shows ${drawn}`);
+  const newReady = pods.filter((pod) => named.includes(pod.workload) && !oldUids.has(pod.uid) && pod.phase === 'Running').length;
+  const countsNew = /^round(?:Replace|Last)$/.test(code) && params['variant'] !== 'named';
+  if (countsNew && newReady !== params['count']) faults.push(`says ${params['count']} new pods are ready, and shows ${newReady}`);
   const readyOf = (workload: string) => pods.filter((pod) => pod.workload === workload && pod.ready >= pod.containers).length;
   if (code === 'endpoints' && readyOf(`default/${params['name']}`) !== params['count']) faults.push(`says ${params['count']} endpoints`);
   for (const pod of pods) {
@@ -125,6 +128,7 @@ function countFaults(player: StoryPlayer, { caption: { code, params }, step }: S
 
 function faultsOfStory(player: StoryPlayer, input: UserInput) {
   const seen = new Set(stagesShown(player).map(({ id }) => id));
+  const oldUids = new Set(ownPods(player).map(({ uid }) => uid));
   const codes: string[] = [];
   const faults: string[] = [];
   const layouts = [false];
@@ -138,7 +142,7 @@ function faultsOfStory(player: StoryPlayer, input: UserInput) {
     );
     for (const { id } of early) seen.add(id);
     faults.push(
-      ...[...early.slice(0, 2).map(({ id }) => id), ...countFaults(player, frame), ...captionFaults([frame])].map(
+      ...[...early.slice(0, 2).map(({ id }) => id), ...countFaults(player, frame, oldUids), ...captionFaults([frame])].map(
         (fault) => `${codes.length} ${codes.at(-1)}: ${fault}`,
       ),
     );
