@@ -44,7 +44,8 @@ async function flow(page: Page, language: Language): Promise<void> {
   await page.getByTestId('apply').click();
   await page.locator('[data-testid=play][data-playing=true]').click();
   await page.keyboard.press('Escape');
-  while ((await page.locator('[data-testid^=node-] [data-testid^=pod-]').count()) === 0) await step(page, 'ArrowRight');
+  while ((await page.locator('[data-step=network]').count()) === 0) await step(page, 'ArrowRight');
+  await page.locator('[data-testid=story-arrow]:not([data-moving])').waitFor();
   await save(page, 'flow', language);
 }
 

@@ -192,6 +192,7 @@ export default {
     sandboxHint: 'The sandbox is the pod’s shared network and namespaces. A pause container holds them open.',
     sandbox: { absent: 'no sandbox yet', present: 'sandbox', stopped: 'sandbox stopped' },
     addressReleased: 'IP released',
+    ready: 'Ready',
     notReady: 'not Ready',
     inService: 'endpoint of {{name}}',
     outOfService: 'removed from {{name}}',

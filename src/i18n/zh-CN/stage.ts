@@ -183,6 +183,7 @@ export default {
     sandbox: { absent: '还没有沙箱', present: '沙箱', stopped: '沙箱已停止' },
     addressReleased: 'IP 已释放',
     notReady: '未就绪',
+    ready: '已就绪',
     inService: '{{name}} 的端点',
     outOfService: '已移出 {{name}}',
     kind: { init: 'Init', sidecar: '边车', ephemeral: '调试' },

@@ -18,6 +18,7 @@ import type { ContainerView, KillProgress, KubeletState, PodWorker } from '../..
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { kubeletId, runtimeId } from '../../sim/wire/actors.ts';
 import type { RuntimeContainer } from '../../sim/wire/cri.ts';
+import { containerStatusesOf } from '../story/pod-milestones.ts';
 import { reasonOf } from '../story/reasons.ts';
 import { ClusterReader } from './diagnosis/cluster-reader.ts';
 
@@ -73,10 +74,13 @@ function deadlineOf({ cluster }: PodSources, view: ContainerView, kill: KillProg
 
 function containerProblem(
   { pod }: PodSources,
-  { waiting, kind }: ContainerView,
+  { name, waiting: latest, kind }: ContainerView,
   run: RuntimeContainer | undefined,
 ): PartProblem | undefined {
   if (run?.state === 'CONTAINER_RUNNING' || pod.metadata.deletionTimestamp) return undefined;
+  // The kubelet has often moved on to a back-off when it reports the error, so prefer the reason in the pod's status.
+  const reported = containerStatusesOf(pod).find((status) => status.name === name)?.state?.waiting;
+  const waiting = latest && reported?.message ? { reason: reported.reason ?? '', message: reported.message } : latest;
   if (waiting) return START_ERRORS.has(waiting.reason) ? problemOf(waiting, 'containerConfig') : waiting;
   // A sidecar is killed when the pod's work is done.
   if (kind === 'sidecar' && pod.status?.phase === 'Succeeded') return undefined;

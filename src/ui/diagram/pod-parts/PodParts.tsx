@@ -15,6 +15,8 @@ interface PodPartsProps {
   readonly parts: Parts | undefined;
   /** The part that the story's step is about. */
   readonly active?: PodPart | undefined;
+  /** The pod's node is powered off, whatever the API server reports. */
+  readonly isDown?: boolean;
   /** Also names the pause container and the token volume, which every pod has. */
   readonly isComplete?: boolean;
 }
@@ -29,8 +31,9 @@ function isActive(container: ContainerPart, all: readonly ContainerPart[], activ
 }
 
 /** Fills its parent, which must have a size. */
-export function PodParts({ pod, parts, active, isComplete = false }: PodPartsProps): React.JSX.Element {
+export function PodParts({ pod, parts, active, isDown, isComplete = false }: PodPartsProps): React.JSX.Element {
   const { t } = useTranslation('stage');
+  const status = pod.status === 'Running' ? t(pod.phase === 'Running' ? 'pod.ready' : 'pod.notReady') : pod.status;
   const volumes = parts?.volumes.filter(({ isToken }) => isComplete || !isToken) ?? [];
   return (
     <div className={styles['frame']} data-testid="pod-parts" data-part={active}>
@@ -38,13 +41,14 @@ export function PodParts({ pod, parts, active, isComplete = false }: PodPartsPro
         pod={pod}
         objectKey={undefined}
         onSelect={() => inspectObject(`pods/${pod.key}`)}
+        isDown={isDown}
         size="line"
         className={cx(styles['pod'], 'nowheel')}
         highlight={active === 'sandbox' ? 'now' : undefined}
         data-subject="now"
         data-sandbox={parts?.sandbox ?? 'absent'}
         data-testid={`pod-${pod.name}`}
-        aside={pod.phase === 'Running' ? <Note tone="good">Ready</Note> : pod.phase === 'NotReady' ? t('pod.notReady') : pod.status}
+        aside={isDown ? t('pod.believed', { status }) : <Note tone={pod.phase === 'Running' ? 'good' : undefined}>{status}</Note>}
       >
         {parts && <Sandbox parts={parts} active={active} isComplete={isComplete} isEnding={pod.phase === 'Terminating'} />}
         <div className={styles['containers']}>

@@ -7,7 +7,7 @@ import { explorerOf } from '../../actions/open-explorer.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
 import { cx } from '../../kit/classNames.ts';
 import styles from './Card.module.css';
-import { iconOf } from './component-icons.tsx';
+import { ActorIcon } from '../../diagram/icons.tsx';
 import { useHighlight } from './focus.ts';
 import { inspectComponent } from '../../actions/inspect.ts';
 
@@ -42,7 +42,7 @@ export function Card({ actor, title, hint, purpose, aside, children }: CardProps
   return (
     <ObjectCard
       size="line"
-      icon={iconOf(kind)}
+      icon={<ActorIcon actor={actor} />}
       name={<span title={hint}>{name}</span>}
       className={cx(styles['card'], 'nopan')}
       highlight={highlight}

@@ -15,7 +15,7 @@ import { Edge, EdgeLayer } from '../../diagram/Edge.tsx';
 import { PodParts } from '../../diagram/pod-parts/PodParts.tsx';
 import { IconButton } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
-import { iconOf } from './component-icons.tsx';
+import { ActorIcon } from '../../diagram/icons.tsx';
 import { useFocus, useHighlight } from './focus.ts';
 import styles from './OpenNode.module.css';
 import { usePodsOn } from './PodList.tsx';
@@ -62,7 +62,7 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
         <Component key={kind} kind={kind as NodeComponent} node={tile.node} box={box} isStopped={isOff || stopped.includes(kind)} />
       ))}
       <div style={placed(tile.pod)}>
-        <PodParts key={pod.uid} pod={pod} parts={parts} active={active} />
+        <PodParts key={pod.uid} pod={pod} parts={parts} active={active} isDown={isOff} />
       </div>
     </div>
   );
@@ -86,7 +86,7 @@ function Component({ kind, node, box, isStopped }: ComponentProps): React.JSX.El
     <ObjectCard
       size="line"
       name={partName(kind)}
-      icon={box.width >= 72 && iconOf(kind)}
+      icon={box.width >= 72 && <ActorIcon actor={actor} />}
       aside={hasRole && t(isStopped ? 'node.stopped' : `role.${kind}`)}
       className={styles['component']}
       style={placed(box)}

@@ -11,6 +11,7 @@ import { endTravel, useFocus } from './focus.ts';
 import type { Traveller } from './focus.ts';
 import styles from './PodList.module.css';
 import { PodCard } from '../../diagram/PodCard.tsx';
+import { useMachineTile } from './setup/machines.ts';
 import { usePodsOn } from './PodList.tsx';
 import { useWorld } from '../../../state/store.ts';
 
@@ -41,14 +42,16 @@ function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): 
     return () => clearTimeout(timer);
   }, [traveller, delayMs, durationMs]);
   const leader = useWorld(({ model }) => model.facts.controlPlane?.leaders.find((id) => kindOf(id) === 'kube-scheduler'));
+  const summary = useWorld(({ model }) => model.nodes.get(pod.node));
+  const area = useMachineTile(pod.node, summary, scene.tile, neighbours.length).podBox;
   const scheduler = anchorOf(scene, leader ?? 'kube-scheduler')?.box;
   const tile = scene.tileOf.get(pod.node)?.box;
   const place = neighbours.findIndex(({ key }) => key === pod.key);
   if (!scheduler || !tile || place < 0) return null;
   const tray = trayOf(scene, scheduler);
   const from = podBox(queueGridFor(count, tray), tray, index);
-  const grid = podGridFor(neighbours.length, scene.tile.pods);
-  const to = scene.shown === 'dots' ? tile : inScene(podBox(grid, scene.tile.pods, place), tile, scene.nearness);
+  const grid = podGridFor(neighbours.length, area);
+  const to = scene.shown === 'dots' ? tile : inScene(podBox(grid, area, place), tile, scene.nearness);
   const isNamed = scene.nearness === 1 && (grid.density === 'card' || grid.density === 'line');
   const style = {
     width: isNamed ? to.width : 20,

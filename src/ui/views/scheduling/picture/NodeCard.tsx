@@ -1,7 +1,6 @@
 import { type ComponentProps, Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { blockName, blocksOf } from '../../../../view/scheduling/blocks.ts';
-import { amountText } from '../../../../view/scheduling/requests.ts';
 import type { SceneNode, SceneStep } from '../../../../view/scheduling/scene.ts';
 import { factsOf, type Tally } from '../../../../view/scheduling/scores.ts';
 import { countedPods, nodeTags } from '../../../../view/scheduling/tags.ts';
@@ -9,6 +8,7 @@ import { Chip, Note, Row } from '../../../diagram/Card.tsx';
 import { Gauge } from '../../../diagram/Gauge.tsx';
 import { NodeFrame } from '../../../diagram/NodeFrame.tsx';
 import { PodCard } from '../../../diagram/PodCard.tsx';
+import { rejectionText } from '../../../diagram/rejection-text.ts';
 import { Column, type Ghost } from './Columns.tsx';
 import { useLabel } from './labels.ts';
 import { Tags } from './Tags.tsx';
@@ -65,17 +65,10 @@ function Residents({ scene, ghost, step }: Props): React.JSX.Element {
 
 function Stamp({ scene: { rejection }, step }: Omit<Props, 'ghost'>): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const label = useLabel();
-  const { code = '', params: { resource, wanted, key, used = 0, capacity } = {} } = rejection?.collision ?? {};
-  const reason = (): string => {
-    if (code === 'nodeSelector') return t('picture.needs', { text: `${key}=${wanted}`.replace(/^[^=]*\//, '') });
-    if (resource !== 'cpu' && resource !== 'memory') return label('reason', code, rejection?.reason);
-    return t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
-  };
   const isNow = step?.kind === 'filter' && (!rejection || rejection.plugin === step.plugin);
   return (
     <Row className={styles['stamp']} tone={rejection ? 'bad' : 'good'} data-subject={isNow ? 'now' : undefined}>
-      <b>{rejection ? `✕ ${reason()}` : `✓ ${t('picture.passes')}`}</b>
+      <b>{rejection ? `✕ ${rejectionText(rejection, t)}` : `✓ ${t('picture.passes')}`}</b>
       {rejection?.plugin}
     </Row>
   );
