@@ -30,7 +30,8 @@ export interface ContainerPart {
   readonly name: string;
   readonly kind: ContainerKind;
   readonly image: string;
-  readonly imageState: 'absent' | 'pulling' | 'pulled' | 'cached';
+  readonly imageState: 'absent' | 'pulling' | 'failed' | 'pulled' | 'cached';
+  readonly failedPulls: number;
   readonly pulledBytes: number;
   readonly state: 'waiting' | 'running' | 'preStop' | 'stopping' | 'exited';
   /** The exit code of the last run that has ended. */

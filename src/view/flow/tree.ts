@@ -140,7 +140,7 @@ const NAME_PX = { letter: 6.9, rest: 32, frame: 24 } as const;
 
 /** Lets a group of workloads name its members, if they fit in `room` lines of `width` px. */
 function withNames(row: TreeRow, roots: readonly Item[], width: number, room: number): TreeRow {
-  if (row.type !== 'group' || !WORKLOADS.includes(row.kind)) return row;
+  if (width === 0 || row.type !== 'group' || !WORKLOADS.includes(row.kind)) return row;
   const named = roots.flatMap(({ kind, content }) => (kind === row.kind && content.type === 'object' ? content.object : []));
   let [lines, left] = [1, width - NAME_PX.frame];
   for (const { length } of [`${row.kind} ×${row.count} `, ...named.map(({ name }) => name)]) {

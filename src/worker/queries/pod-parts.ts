@@ -93,7 +93,13 @@ function containerState(run: RuntimeContainer | undefined, kill: KillProgress | 
   return isExited(run) ? 'exited' : 'running';
 }
 
-function imageState({ worker }: PodSources, { pulledBytes }: ContainerView, index: number, hasRun: boolean): ContainerPart['imageState'] {
+function imageState(
+  { worker }: PodSources,
+  { pulledBytes, pullError }: ContainerView,
+  index: number,
+  hasRun: boolean,
+): ContainerPart['imageState'] {
+  if (pullError) return 'failed';
   if (pulledBytes) return 'pulled';
   if (pulledBytes === 0 || hasRun) return 'cached';
   return worker?.start?.step === 'pullingImage' && worker.start.queue[0] === index ? 'pulling' : 'absent';
@@ -112,6 +118,7 @@ function containerPart(sources: PodSources, view: ContainerView, index: number):
     kind: view.kind,
     image: specOf(sources.pod, view).image ?? '',
     imageState: imageState(sources, view, index, run !== undefined),
+    failedPulls: view.failedPulls ?? 0,
     pulledBytes: view.pulledBytes ?? 0,
     state,
     exitCode: lastExit?.exitCode,

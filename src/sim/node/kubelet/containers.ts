@@ -30,6 +30,7 @@ export function newViews(pod: Pod): ContainerView[] {
     restartBackoff: undefined,
     pullBackoff: undefined,
     pullError: '',
+    failedPulls: 0,
     pulledBytes: undefined,
     probes: NO_PROBES,
   });

@@ -73,7 +73,11 @@ function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: num
     case 'pullFailed':
       return {
         ...failure('Failed', 'ErrImagePull', `Failed to pull image "${news.image}": ${news.problem}`, news.problem),
-        view: { pullBackoff: nextBackoff(view.pullBackoff, unixUs, unixUs), pullError: `ErrImagePull: ${news.problem}` },
+        view: {
+          failedPulls: (view.failedPulls ?? 0) + 1,
+          pullBackoff: nextBackoff(view.pullBackoff, unixUs, unixUs),
+          pullError: `ErrImagePull: ${news.problem}`,
+        },
       };
     case 'pulled':
       return {

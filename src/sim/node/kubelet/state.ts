@@ -71,6 +71,7 @@ export interface ContainerView {
   readonly pullBackoff: BackoffEntry | undefined;
   /** The last pull error, used in the back-off message. */
   readonly pullError: string;
+  readonly failedPulls?: number;
   /** The size of the image that was pulled for the latest start; 0 if the node already had it. Undefined until the image is there. */
   readonly pulledBytes?: number | undefined;
   readonly probes: readonly ProbeState[];

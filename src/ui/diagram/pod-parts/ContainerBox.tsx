@@ -109,7 +109,9 @@ export function ContainerBox({ container, active }: ContainerProps): React.JSX.E
         </span>
         <span className={styles['imageName']}>{image.replace(/^.*\//, '').replace(/@.*/, '@…')}</span>
         {imageState !== 'absent' && (
-          <Note tone={active === 'image' ? 'now' : undefined}>{t(`pod.image.${imageState}`, { size: formatBytes(pulledBytes) })}</Note>
+          <Note tone={imageState === 'failed' ? 'bad' : active === 'image' ? 'now' : undefined}>
+            {t(`pod.image.${imageState}`, { size: formatBytes(pulledBytes), times: container.failedPulls })}
+          </Note>
         )}
       </span>
       <span className={styles['facts']}>
