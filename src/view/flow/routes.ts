@@ -64,7 +64,7 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
       return toStore(scene, api, to.box);
     case 'addon':
     case 'occasional':
-      return scene.open && !scene.isStacked ? vertical(api, to.box) : toChip(api, to.box);
+      return scene.open && !scene.isStacked && !scene.plane ? vertical(api, to.box) : toChip(api, to.box);
     case undefined:
       return scene.isStacked ? alongGutter(scene, { box: api, role: 'api' }, to) : toNode(scene, rightOf(api), to);
     default:

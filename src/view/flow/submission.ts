@@ -10,11 +10,11 @@ const TITLE_WIDTH = 104;
 
 /** Returns the points that the centre of a card of this width passes in one step. */
 export function submissionPath(
-  { slots: { client, api, store }, variant }: Scene,
+  { slots: { client, api, store }, variant, plane }: Scene,
   { state, stage }: Submission,
   width: number,
 ): readonly Point[] {
-  const y = api.y + (variant === 'low' ? 11 : 17);
+  const y = (plane?.balancer ?? api).y + (variant === 'low' || plane ? 11 : 17);
   const rightmost = api.x + api.width - width / 2 - 6;
   const leftmost = Math.min(rightmost, api.x + TITLE_WIDTH + (variant === 'low' ? 0 : 16) + width / 2);
   const above = (phase: number): Point => ({ x: clamp(api.x + (api.width * (phase + 0.5)) / PHASES.length, leftmost, rightmost), y });
