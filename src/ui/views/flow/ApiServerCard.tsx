@@ -36,8 +36,7 @@ function useMessageAt(actor: string): number | undefined {
   return useWorld(({ story, flight, frame }) => {
     // Shorter beats are too fast to read, and querying their stages would slow the worker.
     if (!story) return (flight?.durationMs ?? 0) >= READABLE_MS ? markId : undefined;
-    // The object passes the stages in the step after its arrival.
-    if (story.step.submission) return story.step.submission.state === 'sent' ? undefined : frame?.messageId;
+    if (story.step.submission) return frame?.messageId;
     const hops = story.step.waves.slice(0, arrived).flat();
     const refusal = hops.find(({ from, to, failed }) => failed && (from === actor || to === actor));
     return (refusal ?? hops.find(({ to, kind }) => to === actor && kind === 'read'))?.messageId;
@@ -46,6 +45,8 @@ function useMessageAt(actor: string): number | undefined {
 
 function useRequest(actor: string): Request | undefined {
   const messageId = useMessageAt(actor);
+  // The object passes the stages in the step after its arrival. Asking early loads the worker's code for that step.
+  const isArriving = useWorld(({ story }) => story?.step.submission?.state === 'sent');
   const [request, setRequest] = useState<Request>();
   useEffect(() => {
     let current = true;
@@ -58,8 +59,8 @@ function useRequest(actor: string): Request | undefined {
     return () => {
       current = false;
     };
-  }, [messageId]);
-  return messageId === undefined ? undefined : request;
+  }, [messageId, isArriving]);
+  return messageId === undefined || isArriving ? undefined : request;
 }
 
 /** The API server, with the stages that the request on screen has passed. */
