@@ -61,6 +61,7 @@ export interface PodDecision {
   /** The pod's object key. */
   readonly key: string;
   readonly node: string;
+  /** The attempt to draw on the nodes; 0 if an earlier step has done so. */
   readonly messageId: number;
 }
 
@@ -70,6 +71,7 @@ export interface StepDrawing {
   /** Pods that are stored, but of which the scheduler has yet to hear. */
   readonly unnoticed?: readonly string[];
   readonly decisions?: readonly PodDecision[];
+  readonly disks?: { readonly change: 'attach' | 'detach'; readonly nodes: readonly string[] } | undefined;
   /** The pods that can be followed in this step. The first is the default. */
   readonly pods?: readonly string[];
   /** The followed pod's node is drawn open. */

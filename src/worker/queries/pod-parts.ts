@@ -32,7 +32,7 @@ interface PodSources {
   readonly warnings: readonly Event[];
 }
 
-const PROBE_TYPES = ['startup', 'readiness', 'liveness'] as const;
+const PROBE_TYPES = ['startup', 'liveness', 'readiness'] as const;
 const VOLUME_WARNINGS: ReadonlySet<string> = new Set(['FailedMount', 'FailedAttachVolume']);
 const START_ERRORS: ReadonlySet<string> = new Set(['CreateContainerConfigError', 'RunContainerError']);
 

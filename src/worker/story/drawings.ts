@@ -74,6 +74,12 @@ function decisionsOf({ kind, members }: Group): readonly PodDecision[] {
   return [...latest].map(([key, params]) => ({ key, node: String(params['node'] ?? ''), messageId: Number(params['attempt'] ?? 0) }));
 }
 
+function disksOf({ kind, members }: Group): StepDrawing['disks'] {
+  return kind === 'attach' || kind === 'detach'
+    ? { change: kind, nodes: distinct(members.map(({ params }) => params['node'])) }
+    : undefined;
+}
+
 /** Returns the object that a step sends, stores or refuses. */
 export function submissionOf({ kind, members }: Group, { code, params }: Caption, episode: readonly Milestone[]): Submission | undefined {
   const describe = (state: Submission['state'], object: Caption['params']): Submission => ({
@@ -103,6 +109,9 @@ export function drawingsOf(groups: readonly Group[]): readonly StepDrawing[] {
     const notice = groups.slice(index + 1).find(({ kind }) => kind === 'notice');
     const isScheduling = groups.slice(0, index + 1).some(({ kind }) => kind === 'preempt' || kind === 'unschedulable');
     const unnoticed = notice && !isScheduling ? podsOf(notice) : [];
-    return { opensNode, part, pods: pods.slice(0, MAX_PODS), decisions: decisionsOf(group), unnoticed };
+    // The chosen nodes stay in view while the pods wait for their volumes.
+    const previous = group.kind === 'provision' ? groups[index - 1] : undefined;
+    const decisions = previous?.kind === 'schedule' ? decisionsOf(previous).map((each) => ({ ...each, messageId: 0 })) : decisionsOf(group);
+    return { opensNode, part, pods: pods.slice(0, MAX_PODS), decisions, disks: disksOf(group), unnoticed };
   });
 }

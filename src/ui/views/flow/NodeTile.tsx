@@ -9,6 +9,7 @@ import { partName, verdictLayoutOf } from '../../../view/flow/tile.ts';
 import { tileLayoutOf } from '../../../view/flow/scene.ts';
 import { useOpenPod } from '../../../state/followed-pod.ts';
 import { useDecision } from './decision.ts';
+import { NodeDisks } from './NodeDisks.tsx';
 import { OpenNode } from './OpenNode.tsx';
 import { PodDetails } from './PodDetail.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
@@ -95,6 +96,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       )}
       {!isNear && !status && !open && !hasVerdict && <NodeTaints summary={summary} area={tile.pods} podBox={podBox} />}
       {status && !hasVerdict && !isNear && <MachineStatus {...status} />}
+      {hasParts && !open && <NodeDisks node={node} />}
     </NodeFrame>
   );
 }

@@ -7,6 +7,7 @@ import { useWorld } from '../../../state/store.ts';
 import { useViews } from '../../../state/views.ts';
 import { objectTree } from '../../../view/flow/tree.ts';
 import type { TreeRow } from '../../../view/flow/tree.ts';
+import type { Model } from '../../../view/model.ts';
 import { cx } from '../../kit/classNames.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
@@ -31,6 +32,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
   const focus = useFocus((state) => state.objects);
   // While one pod is followed, the other workloads are only counted.
   const followed = useFollowedPod();
+  const isSubmitting = useWorld(({ story }) => story?.step.submission !== undefined);
   const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
   const room = Math.floor(height / least);
@@ -48,7 +50,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     const row = list.current?.children[firstFocused];
     if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - pitch, behavior: 'smooth' });
   }, [overflows, firstFocused, pitch]);
-  if (rows.length === 0) return <p className={styles['empty']}>{height >= least && t('tree.empty')}</p>;
+  if (rows.length === 0) return <p className={styles['empty']}>{height >= least && !isSubmitting && t('tree.empty')}</p>;
   return (
     <ul
       ref={list}
@@ -133,6 +135,12 @@ function Row({
 /** First cells that mean nothing without their column's name: counts, `<none>`, timestamps, address families. */
 const UNINFORMATIVE = /^\d+$|^<.*>$|^\d{4}-\d\d-|^IPv\d$/;
 
+function countReady(pods: Model['pods'], workload: string): number {
+  let count = 0;
+  for (const pod of pods.values()) if (pod.workload === workload && pod.owner !== '' && pod.phase === 'Running') count++;
+  return count;
+}
+
 function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: boolean }): string {
   const { t } = useTranslation('stage');
   const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
@@ -140,6 +148,10 @@ function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: b
     row.kind === 'PersistentVolume'
       ? [...model.objects.values()].find(({ attached }) => attached?.volume === nameOf(row))?.attached?.node
       : undefined,
+  );
+  // During a story, count the pods that are drawn, because a workload's status lags behind them.
+  const readyPods = useWorld(({ model, story }) =>
+    story && row.type === 'object' && row.object.replicas ? countReady(model.pods, row.workload) : undefined,
   );
   if (attachedTo) return isNarrow ? attachedTo : t('tree.attached', { node: attachedTo });
   if (row.type === 'group') {
@@ -158,6 +170,7 @@ function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: b
   if (address) return address;
   if (readyEndpoints !== undefined) return t('tree.endpoints', { ready: readyEndpoints });
   if (!replicas) return UNINFORMATIVE.test(brief) ? '' : brief;
-  if (owner === '' || row.kind !== 'ReplicaSet') return ready(replicas.ready, replicas.desired);
+  if (owner === '' || row.kind !== 'ReplicaSet') return ready(readyPods ?? replicas.ready, replicas.desired);
+  if (replicas.desired + replicas.current === 0 && row.isOlder) return t('tree.noPods');
   return image.slice(Math.max(image.lastIndexOf('/'), isNarrow ? image.lastIndexOf(':') : -1) + 1);
 }

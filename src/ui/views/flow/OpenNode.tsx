@@ -81,6 +81,9 @@ const ROLE_FROM = { width: 96, height: 40 } as const;
 function Component({ kind, node, box, isStopped }: ComponentProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
+  const highlight = useHighlight(actor);
+  // A step on the node without any call is the kubelet's own work or wait. A failed call is not the kubelet's failure.
+  const actsAlone = useWorld(({ story }) => story?.step.part !== undefined && story.step.waves.length === 0);
   const hasRole = box.width >= ROLE_FROM.width && box.height >= ROLE_FROM.height;
   return (
     <ObjectCard
@@ -90,7 +93,7 @@ function Component({ kind, node, box, isStopped }: ComponentProps): React.JSX.El
       aside={hasRole && t(isStopped ? 'node.stopped' : `role.${kind}`)}
       className={styles['component']}
       style={placed(box)}
-      highlight={useHighlight(actor)}
+      highlight={kind === 'kubelet' && (actsAlone || highlight === 'refused') ? 'now' : highlight}
       isAbsent={isStopped}
       title={t(`part.${kind}`)}
       data-stopped={isStopped || undefined}

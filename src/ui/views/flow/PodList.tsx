@@ -94,10 +94,13 @@ const LINE_PX = { letter: 6.9, glyph: 27, badge: 36 } as const;
 
 const Pod = memo(function Pod({ pod, density, width, height, isDown, isFollowed }: PodProps): React.JSX.Element {
   const isTravelling = useFocus(({ travellers }) => travellers.some((each) => each.pod.key === pod.key));
-  const isStuck = useWorld(({ model }) => pod.node === '' && model.facts.scheduler.unschedulable.includes(pod.key));
+  const isStuck = useWorld(
+    ({ model, story }) =>
+      pod.node === '' && !story?.step.focus.includes(`pods/${pod.key}`) && model.facts.scheduler.unschedulable.includes(pod.key),
+  );
   const key = `pods/${pod.key}`;
   const decision = useWorld(({ story }) => story?.step.decisions?.find((each) => each.key === key));
-  const choice = decision && (decision.node ? `→ ${decision.node}` : '✕');
+  const choice = decision?.node ? `→ ${decision.node}` : decision || isStuck ? pod.status : undefined;
   const [reason, setReason] = useState('');
   const askReason = (): void => {
     if (pod.node !== '') return;

@@ -6,11 +6,16 @@ import { useInject } from '../../actions/useInject.ts';
 import { Zone } from '../../diagram/Card.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { Chip } from './ComponentCard.tsx';
+import { fittedPodName } from '../../../view/diagram/pods.ts';
+import { useDecision } from './decision.ts';
 import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
 import { anotherNode } from '../../actions/faults.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { ZoneTitle } from './setup/lazy.ts';
+
+/** The number of letters of a pod's name that fit beside the workers' title. */
+const POD_LETTERS = 20;
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -21,6 +26,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const actors = useFocus((state) => state.actors);
   const isBare = useWorld(({ model }) => model.facts.setup !== undefined);
   const hiddenNodes = useWorld(({ model }) => model.nodes.size) - scene.tiles.length;
+  const decision = useDecision();
   const title = { height: scene.titleHeight };
   // Components with the same role share one position, so draw only the first.
   const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
@@ -35,6 +41,7 @@ export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
         <p style={title}>
           {isWatching ? t('shell:facts.nodes') : isBare ? <ZoneTitle zone="workers" /> : t('zone.workers')}
           {scene.open && hiddenNodes > 0 && ` · ${t('follow.moreNodes', { nodes: hiddenNodes })}`}
+          {decision && !scene.open && ` · ${t('verdict.about', { pod: fittedPodName(decision.key.split('/')[2] ?? '', POD_LETTERS) })}`}
           {/* Small tiles have no room for a countdown. */}
           {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
         </p>
