@@ -203,7 +203,7 @@ export default {
     kind: { init: 'init', sidecar: 'sidecar', ephemeral: 'debug' },
     image: { pulling: 'pulling', failed: 'failed pulls: {{times}}', pulled: 'pulled {{size}}', cached: 'already on the node' },
     probe: { startup: 'startup probe', readiness: 'readiness probe', liveness: 'liveness probe' },
-    until: { retry: 'no retry for', kill: 'SIGKILL in' },
+    until: { retry: '{{seconds}} s back-off ends in', kill: 'SIGKILL in' },
     waiting: 'not started',
     preStop: 'running preStop',
     stopping: 'SIGTERM sent',

@@ -193,7 +193,7 @@ export default {
     kind: { init: 'Init', sidecar: '边车', ephemeral: '调试' },
     image: { pulling: '拉取中', failed: '拉取失败 {{times}} 次', pulled: '已拉取 {{size}}', cached: '节点上已有' },
     probe: { startup: '启动探针', readiness: '就绪探针', liveness: '存活探针' },
-    until: { retry: '至少再等', kill: '距 SIGKILL' },
+    until: { retry: '退避 {{seconds}} 秒，还剩', kill: '距 SIGKILL' },
     waiting: '尚未启动',
     preStop: '正在执行 preStop',
     stopping: '已发送 SIGTERM',

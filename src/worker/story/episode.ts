@@ -98,6 +98,11 @@ function detailedDrafts(kernel: Kernel, groups: readonly Group[], { milestones, 
   const heldBack = planHeldBack(groups, writes);
   return groups.map((group, index) => {
     const draft = { ...draftOf(kernel, group, milestones), ...drawings[index] };
+    if (group.kind === 'crashAgain' || group.kind === 'pullFailedAgain') {
+      // Count the failures of the pod that is drawn.
+      const members = group.members.filter(({ key }) => key === draft.pods?.[0]);
+      draft.caption = captionOf({ ...group, members }, milestones);
+    }
     return { ...draft, caption: captionBesideFollowed(draft), heldBack: heldBack[index], isUncounted: isDetailOnly(group, groups) };
   });
 }

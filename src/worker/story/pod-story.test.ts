@@ -115,6 +115,13 @@ it.each([
   expect(partsAt(player, code)).toMatchObject(parts);
 });
 
+it('times the wait for a second pull by that pull, and not by its report', () => {
+  const player = new StoryPlayer();
+  player.submitInput('run a --image=ngnix');
+  expect(stepTo(player, 'wait_pullBackOff').caption.params['seconds']).toBeLessThanOrEqual(16);
+  expect(partsAt(player, 'pullFailedAgain')?.containers[0]).toMatchObject({ failedPulls: 2, deadline: { totalUs: 20e6 } });
+});
+
 it('stops a refused object at the stage that refuses it', () => {
   const player = new StoryPlayer();
   player.submitInput('create configmap a --as=bob');

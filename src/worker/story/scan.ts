@@ -176,6 +176,9 @@ class Scanner {
   /** Adds the parameters that come from earlier messages. */
   private withContext({ type, key, params }: Finding, entry: TraceEntry, position: number): Finding['params'] {
     if (type === 'schedule' || type === 'unschedulable') return { ...params, ...this.attempts.get(key) };
+    // A pod's status reports a failed pull only at the next sync, long after the back-off has ended.
+    const pull = type === 'pullFailed' && nearestCause(this.kernel, entry, 'cri-pull-image');
+    if (pull) return { ...params, untilUs: pull.deliverUs };
     const call = type === 'stop' ? entry : type === 'teardown' && nearestCause(this.kernel, entry, 'cri-stop-pod-sandbox');
     if (!call) return params;
     // The wait before a call ends with the message during which the kubelet makes it.

@@ -69,7 +69,7 @@ function Deadline({ container: { deadline }, active }: ContainerProps): React.Re
       </span>
     );
   if (!deadline) return undefined;
-  const label = t(`pod.until.${deadline.until}`);
+  const label = t(`pod.until.${deadline.until}`, { seconds: Math.round(deadline.totalUs / 1e6) });
   return (
     <span className={styles['deadline']}>
       {label} <CountdownRing left={deadline.leftUs / deadline.totalUs} seconds={Math.round(deadline.leftUs / 1e6)} title={label} />
