@@ -104,6 +104,8 @@ export type CaptionCode =
   | 'multiAttach'
   | 'wait_unmount'
   | `stuck_${VolumeProblemCode}`
+  | 'problem_open'
+  | 'problem_hidden'
   | 'nodeLost'
   | 'nodeUnhealthy'
   | 'nodeReady'

@@ -1,9 +1,13 @@
-// The inspector's queries for an object's health and logs, and their results.
+// The queries for the cluster's faults and an object's health and logs, and their results.
 import type { Unsimulated } from '../base/unsimulated.ts';
 
 export type DiagnosisQuery =
   /** An object's problems and images. */
   | { readonly type: 'diagnosis'; readonly key: string }
+  /** The faults of the whole cluster. */
+  | { readonly type: 'findings' }
+  /** Whether applying this file would remove a finding. */
+  | { readonly type: 'checkFix'; readonly finding: string; readonly text: string }
   /** Requests the log of a pod, or of one of a workload's pods. Uses the default pod or container if the named one does not exist. */
   | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
 
@@ -108,4 +112,88 @@ export interface LogsAnswer {
   readonly truncated: boolean;
   /** Why there is no log to read. */
   readonly unavailable?: 'noPod' | 'notStarted' | 'nodeOff' | 'removed';
+}
+
+export type CauseCode =
+  | 'ingressPort'
+  | 'ingressClass'
+  | 'ingressNoClass'
+  | 'ingressNoController'
+  | 'targetPort'
+  | 'loopback'
+  | 'otherNamespace'
+  | 'probeStatus'
+  | 'probePort'
+  | 'memoryMilli'
+  | 'memoryBytes'
+  | 'commandQuotes'
+  | 'commandString'
+  | 'nodeLabel'
+  | 'noClaim'
+  | 'noClass'
+  | 'volumeMismatch'
+  | 'volumeTaken'
+  | 'noRole'
+  | 'ruleGroup'
+  | 'ruleResource'
+  | 'callNamespace'
+  | 'callUnknown'
+  | 'callPort'
+  | 'callDnsDenied'
+  | 'callDenied'
+  | 'noAccount'
+  | 'volumeUnused'
+  | 'secretNewline'
+  | 'unsimulated';
+
+/** A root cause that no component reports. Its sentence is in `i18n/en/story-causes.ts`. */
+export interface Cause {
+  readonly code: CauseCode;
+  readonly params: Problem['params'];
+}
+
+export interface ObjectName {
+  /** The page's key, such as `deployments.apps/default/web`. */
+  readonly key: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export interface FieldName extends ObjectName {
+  readonly path: string;
+}
+
+/** One fault, followed from its symptom to the fields that cause it. It has a symptom, a cause, or both. */
+export interface Finding {
+  /** Stays the same for as long as the fault lasts. */
+  readonly id: string;
+  /** The object at fault. */
+  readonly subject: ObjectName;
+  /** The other objects that fail because of it. */
+  readonly affected: readonly ObjectName[];
+  /** The state is legal, and may be intended. */
+  readonly isNote?: boolean;
+  /** The cluster's own report, with its evidence. */
+  readonly symptom?: Problem;
+  readonly cause?: Cause;
+  /** The field at fault, then the other end of the mismatch. */
+  readonly fields: readonly FieldName[];
+  /** A likely value for the first field. It is offered only after a `checkFix` query has confirmed it. */
+  readonly fix?: string | number | undefined;
+  /** The commands that reveal the cause on a real cluster. */
+  readonly commands: readonly string[];
+}
+
+export interface FindingsAnswer {
+  readonly type: 'findings';
+  /** Problems come before notes. */
+  readonly findings: readonly Finding[];
+}
+
+export interface CheckFixAnswer {
+  readonly type: 'checkFix';
+  readonly works: boolean;
+  /** The command to run before applying the file, if the field is immutable. */
+  readonly deleteCommand?: string;
 }

@@ -8,7 +8,7 @@ import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { PodPartsAnswer } from './pod-parts.ts';
 import type { DashboardAnswer, DashboardQuery, NodeUsageAnswer } from './dashboard.ts';
-import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
+import type { CheckFixAnswer, DiagnosisAnswer, DiagnosisQuery, FindingsAnswer, LogsAnswer } from './diagnosis.ts';
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
 import type { FederationAnswer } from './federation.ts';
@@ -251,6 +251,8 @@ export type Answer =
   | ObjectAnswer
   | HistoryAnswer
   | DiagnosisAnswer
+  | FindingsAnswer
+  | CheckFixAnswer
   | DashboardAnswer
   | NodeUsageAnswer
   | PodPartsAnswer

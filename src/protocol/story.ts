@@ -1,4 +1,5 @@
 // The Story level of playback: a chapter (one user action and all its effects) shown in a few steps.
+import type { Cause } from './diagnosis.ts';
 import type { CaptionCode } from './caption-codes.ts';
 import type { MessageKind } from './marks.ts';
 
@@ -101,6 +102,12 @@ export interface Caption {
   readonly params: CaptionParams;
   /** The workloads that the sentence is about, as `namespace/name`. */
   readonly workloads: readonly string[];
+  /** The root cause of a problem, which is told in place of its symptom. */
+  readonly cause?: Cause;
+  /** Follows the sentence of a success. */
+  readonly note?: Cause;
+  /** The number of problems that are open although the action succeeded. */
+  readonly openProblems?: number;
 }
 
 /** The seven documented steps of a deployment, plus a `controllers` stage after the second. */

@@ -23,6 +23,7 @@ import { federationModule } from './federation/lazy-modules.ts';
 import { openApiDocuments, queries } from './lazy-modules.ts';
 import { setupFacts } from './lazy-setup.ts';
 import { dashboardQueries } from './queries/dashboard/lazy-modules.ts';
+import { findingsModule } from './queries/diagnosis/lazy-modules.ts';
 import { explorers } from './queries/explorers/lazy-modules.ts';
 import { loggingQueries } from './queries/logging/lazy-modules.ts';
 import { storageQueries } from './queries/storage/lazy-modules.ts';
@@ -50,6 +51,7 @@ const BY_QUERY: Table<Query['type']> = {
   dashboardParse: [queries, dashboardQueries],
   dashboardSend: [queries, dashboardQueries, sim.dashboard],
   dashboardTable: [queries, dashboardQueries],
+  findings: [queries, findingsModule],
   kindExport: [queries, kindExport],
   logPipeline: [queries, loggingQueries],
   logSearch: [queries, loggingQueries],
@@ -168,10 +170,12 @@ export function needsOf(command: Command): Needs {
       return [
         ...configNeeds(command.config),
         ...(command.session ? olderDockerNeeds(command.session) : []),
-        ...(command.session?.inputs ?? []).flatMap(({ input }) => [imageLayouts, ...inputNeeds(input)]),
+        ...(command.session?.inputs ?? []).flatMap(({ input }) => [imageLayouts, findingsModule, ...inputNeeds(input)]),
       ];
     case 'input':
       return inputNeeds(command.input);
+    case 'story':
+      return [findingsModule];
     case 'request':
       return requestNeeds(command.http);
     case 'query':

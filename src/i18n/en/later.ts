@@ -11,6 +11,7 @@ export { default as drills } from './drills.ts';
 export { default as explorers } from './explorers.ts';
 export { default as hints } from './hints.ts';
 export { default as homework } from './homework.ts';
+export { default as findings } from './findings.ts';
 export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';
 export { default as logging } from './logging.ts';

@@ -151,6 +151,7 @@ export default {
   request_answered: 'Done: {{host}} answered.',
   request_resolved: 'Done: {{host}} resolves to {{address}}.',
   request_serverError: '{{host}} was reached, but answered with the error {{status}}.',
+request_podError: 'The request reached pod {{pod}}, which answered with the error {{status}}.', request_proxyNoRule: 'The proxy itself answered 404: no {{kind}} rule matches the host and path of {{request}}.', request_proxyNoEndpoints: 'The proxy itself answered 503: the {{kind}} rule {{rule}} leads to no ready pod.',
   request_someFailed: '{{failed}} of {{total}} requests failed, and the others were answered.',
   request_refused: 'The connection to {{host}} was refused: nothing listens on the port that it leads to.',
   request_reset: 'Docker accepted the connection to {{host}} and reset it: the container does not listen on that port at its own address.',

@@ -128,6 +128,7 @@ export default {
   ingress_noClass: 'No controller has taken Ingress {{name}}. Set its ingressClassName to {{classes}}.',
   ingress_noAddress: 'Ingress {{name}} has no address, because the controller of its class has not reported one.',
   ingress_noService: 'Ingress {{name}} sends requests to Service {{service}}, which does not exist.',
+problem_open: '{{kind}} {{name}} still has a problem. Select it to see why.', problem_hidden: 'Something in the cluster still does not work.', problem_hidden_request: 'The request failed.', problem_hidden_app: 'Stuck: {{app}} is not running as it should.', ingress_routes_unpublished: 'Done: Ingress {{name}} routes requests to {{services}}. Its controller has yet to publish the address.',
   ingress_routes: 'Done: Ingress {{name}} takes requests at {{address}}, and routes them to {{services}}.',
   gateway_listens: 'Done: Gateway {{name}} listens at {{address}}. Its routes decide where requests go.',
   gateway_unattached: '{{kind}} {{name}} has no effect yet, because no Gateway has accepted it.',

@@ -1,5 +1,6 @@
 import federation from './federation-story.ts';
 
+import cause from './story-causes.ts';
 import machines from './story-machines.ts';
 import outcomes from './story-outcomes.ts';
 import reasons from './story-reasons.ts';
@@ -335,6 +336,8 @@ export default {
     lease: 'Lease',
     timeout: 'Timeout',
   },
+  cause,
+stuckBecause: 'Stuck: ', note: 'Note: ', openProblems_one: '{{count}} problem is still open.', openProblems_other: '{{count}} problems are still open.',
   why: {
     ...reasons,
     volumePlace: 'no available node can reach its disk',

@@ -151,6 +151,7 @@ export default {
   request_answered: '完成：{{host}} 有应答。',
   request_resolved: '完成：{{host}} 解析为 {{address}}。',
   request_serverError: '请求到达了 {{host}}，但它返回了错误 {{status}}。',
+request_podError: '请求到达了 Pod {{pod}}，它返回了错误 {{status}}。', request_proxyNoRule: '404 是代理自己返回的：没有 {{kind}} 规则匹配 {{request}} 的主机名和路径。', request_proxyNoEndpoints: '503 是代理自己返回的：{{kind}} 规则 {{rule}} 后面没有就绪的 Pod。',
   request_someFailed: '{{total}} 个请求中有 {{failed}} 个失败，其余得到了应答。',
   request_refused: '到 {{host}} 的连接被拒绝：它最终到达的端口上没有程序监听。',
   request_reset: 'Docker 接受了到 {{host}} 的连接，随即又重置了它：容器没有在自己的地址上监听那个端口。',

@@ -111,6 +111,7 @@ export default {
   ingress_noClass: '没有控制器接手 Ingress {{name}}。请把它的 ingressClassName 设为 {{classes}}。',
   ingress_noAddress: 'Ingress {{name}} 没有地址，因为对应的 Ingress 控制器还没有上报。',
   ingress_noService: 'Ingress {{name}} 把请求发往 Service {{service}}，但这个 Service 不存在。',
+problem_open: '{{kind}} {{name}} 仍有问题，选中它可以查看原因。', problem_hidden: '集群里仍有地方不能正常工作。', problem_hidden_request: '请求失败了。', problem_hidden_app: '卡住了：{{app}} 没有正常运行。', ingress_routes_unpublished: '完成：Ingress {{name}} 把请求转发给 {{services}}，控制器稍后才会公布地址。',
   ingress_routes: '完成：Ingress {{name}} 在 {{address}} 接收请求，并转发给 {{services}}。',
   gateway_listens: '完成：Gateway {{name}} 在 {{address}} 监听，请求的去向由路由决定。',
   gateway_unattached: '{{kind}} {{name}} 暂时不起作用，因为没有 Gateway 接受它。',

@@ -1,5 +1,6 @@
 import federation from './federation-story.ts';
 
+import cause from './story-causes.ts';
 import machines from './story-machines.ts';
 import outcomes from './story-outcomes.ts';
 import reasons from './story-reasons.ts';
@@ -299,6 +300,8 @@ export default {
     stabilization: '稳定窗口',
     timeout: '超时',
   },
+  cause,
+stuckBecause: '卡住了：', note: '注意：', openProblems_other: '还有 {{count}} 个问题没有解决。',
   why: {
     ...reasons,
     volumePlace: '可用的节点都访问不到它的磁盘',

@@ -71,6 +71,7 @@ const CHECKS: Partial<Readonly<Record<CaptionCode, Check>>> = {
   stuckUnschedulable: (claim) => claim.pods.filter((pod) => isLive(pod) && !pod.spec?.nodeName).length >= Number(claim.params['count']),
   stuckBlocked: (claim) => isShort(claim) && refusalHolds(claim),
   pod_retry: isShort,
+  problem_open: ({ cluster, params }) => params['kind'] === 'Node' && !isNodeReady(cluster, params['name']),
   stuckImage: ({ pods, params }) =>
     pods.some(
       (pod) =>

@@ -2,6 +2,7 @@
 import type { i18n as I18n } from 'i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type en from '../../i18n/en/story.ts';
+import type { Cause } from '../../protocol/diagnosis.ts';
 import type { Caption, CaptionCode } from '../../protocol/index.ts';
 import { fittedCaption } from '../diagram/pods.ts';
 import { formatBytes, formatCpu } from '../node/units.ts';
@@ -28,7 +29,9 @@ const ACTOR_PARAMS = ['component', 'part', 'a', 'b', 'client'];
 const nameOf = (workload: string): string => workload.slice(workload.indexOf('/') + 1);
 const mark = (index: number): string => `${OPEN}${index}${CLOSE}`;
 
-export function captionParts({ code, params, workloads }: Caption, i18n: I18n): readonly CaptionPart[] {
+export const causeText = ({ code, params }: Cause, i18n: I18n): string => i18n.t(`cause.${code}`, { ns: 'story', replace: params });
+
+export function captionParts({ code, params, workloads, cause, note }: Caption, i18n: I18n): readonly CaptionPart[] {
   const t = i18n.t as unknown as (key: string, values?: object) => string;
   const values: Record<string, string | number> = { ...params };
   const names = workloads.slice(0, workloads.length === NAMED_WORKLOADS + 1 ? undefined : NAMED_WORKLOADS).map((_, index) => mark(index));
@@ -50,7 +53,10 @@ export function captionParts({ code, params, workloads }: Caption, i18n: I18n): 
   }
   if (typeof params['bytes'] === 'number') values['size'] = formatBytes(params['bytes']);
   if (typeof params['milli'] === 'number') values['cpu'] = formatCpu(params['milli']);
-  const text = t(`story:say.${keyOf(captionKey(code), params, i18n)}`, { replace: values });
+  const sentence = cause
+    ? t('story:stuckBecause') + causeText(cause, i18n)
+    : t(`story:say.${keyOf(captionKey(code), params, i18n)}`, { replace: values });
+  const text = note ? `${sentence} ${t('story:note')}${causeText(note, i18n)}` : sentence;
   return fittedCaption(tidy(text))
     .split(MARKED)
     .map((piece, index): CaptionPart => {

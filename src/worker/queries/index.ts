@@ -27,6 +27,9 @@ import { settingsAnswer } from './apps-settings.ts';
 import { appsAnswer } from './apps.ts';
 import { dashboardQueries } from './dashboard/lazy-modules.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
+import { checkFixAnswer } from './diagnosis/check-fix.ts';
+import { ClusterReader } from './diagnosis/cluster-reader.ts';
+import { findingsModule } from './diagnosis/lazy-modules.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
 import { drillCausesAnswer } from './drill-causes.ts';
 import { explorers } from './explorers/lazy-modules.ts';
@@ -72,6 +75,7 @@ const VIEW_QUERIES = [
   'object',
   'objectHistory',
   'diagnosis',
+  'findings',
   'logs',
   'node',
   'network',
@@ -95,6 +99,8 @@ function viewAnswer(kernel: Kernel, picture: Picture, query: ViewQuery): Answer 
       return historyAnswer(kernel, etcdIn(kernel), picture, query.key);
     case 'diagnosis':
       return diagnosisAnswer(kernel, picture.etcdKeyOf(query.key) ?? '');
+    case 'findings':
+      return { type: 'findings', findings: findingsModule.get().findingsIn(new ClusterReader(kernel)) };
     case 'logs':
       return logsAnswer(kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'node':
@@ -122,6 +128,8 @@ function viewAnswer(kernel: Kernel, picture: Picture, query: ViewQuery): Answer 
 export function answer(session: Session, picture: Picture, query: PlayheadQuery, told?: ToldCluster): Answer {
   if (isViewQuery(query)) return viewAnswer(told?.kernel ?? session.kernel, picture, query);
   switch (query.type) {
+    case 'checkFix':
+      return checkFixAnswer(session.kernel, query);
     case 'drillCauses':
       return drillCausesAnswer(session, query);
     case 'explain':

@@ -3,7 +3,7 @@ import { parseTime } from '../../../base/time.ts';
 import { lookUpImage } from '../../../catalog/images/lookup.ts';
 import type { ImageMistake } from '../../../catalog/images/lookup.ts';
 import type { Problem, ProblemCode } from '../../../protocol/diagnosis.ts';
-import { findCondition } from '../../../sim/api/conditions.ts';
+import { findCondition, isPodReady } from '../../../sim/api/conditions.ts';
 import type { ConfigMap, ContainerStateTerminated, ContainerStatus, Event, Node, Pod } from '../../../sim/api/generated/types.ts';
 import type { ClusterState } from '../../../sim/cluster.ts';
 import { CLUSTER } from '../../../sim/wire/actors.ts';
@@ -50,6 +50,10 @@ export function podProblems(cluster: ClusterReader, pod: Pod, withLogs: boolean)
     isSupplied(cluster, pod, problem) ? { code: 'retryPending', params: {} } : problem,
   );
 }
+
+/** A container that was killed from outside and runs again is no trouble. */
+export const isOver = (problem: Problem, pod: Pod): boolean =>
+  isPodReady(pod) && (problem.code === 'killed' || problem.params['exitCode'] === 255);
 
 /** Whether the ConfigMap, Secret or key that the kubelet last missed exists by now. */
 function isSupplied(cluster: ClusterReader, { metadata }: Pod, { code, params }: Problem): boolean {

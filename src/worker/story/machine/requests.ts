@@ -12,7 +12,7 @@ import type { Outcome } from '../outcome.ts';
 import { done, problem } from './command.ts';
 import { CONNECTION_RESET } from '../../../sim/wire/network.ts';
 
-const SERVER_ERROR = /^5/;
+const HTTP_ERROR = /^[45]/;
 
 /** The hops that explain a failure better than the client's own error does. */
 const REASONS: Readonly<Partial<Record<HopCode, CaptionCode>>> = {
@@ -24,6 +24,8 @@ const REASONS: Readonly<Partial<Record<HopCode, CaptionCode>>> = {
   podGone: 'request_podGone',
   ingressDenied: 'request_denied',
   egressDenied: 'request_denied',
+  proxyNoRule: 'request_proxyNoRule',
+  proxyNoEndpoints: 'request_proxyNoEndpoints',
   dnsBlocked: 'request_dnsDenied',
 };
 
@@ -53,16 +55,22 @@ function connectionOutcome({ dial: { host }, result: { outcome, text } }: Exchan
   const status = /^HTTP\/\S+ (\d+.*)/.exec(text)?.[1]?.trim() ?? '';
   if (outcome !== 'answered') return problem(`request_${outcome}`, { host });
   if (text === CONNECTION_RESET) return problem('request_reset', { host });
-  if (SERVER_ERROR.test(status)) return problem('request_serverError', { host, status });
+  if (HTTP_ERROR.test(status)) return problem('request_serverError', { host, status });
   return done(status ? 'request_status' : 'request_answered', { host, status });
 }
 
-/** Says where the network stopped a connection that got no answer, as the Network view does. */
+/** Says where the network stopped a connection or who sent an HTTP error, as the Network view does. */
 function routeFailure(kernel: Kernel, exchange: Exchange | undefined): Outcome | undefined {
-  if (!exchange || exchange.result.outcome === 'answered') return undefined;
+  if (!exchange) return undefined;
+  const { caption } = connectionOutcome(exchange);
+  const isHttpError = caption.code === 'request_serverError';
+  if (exchange.result.outcome === 'answered' && !isHttpError) return undefined;
   const state = new NetworkState(kernel);
   const connection = state.connections.find(({ id }) => id === exchange.id);
-  const hop = connection && pathOf(connection, state).hops.at(-1);
+  const path = connection && pathOf(connection, state);
+  const hop = path?.hops.at(-1);
+  const sender = hop?.code.startsWith('reply') && path?.pods.find(({ name }) => name === hop.params['pod']);
+  if (isHttpError && sender) return problem('request_podError', { ...caption.params, pod: sender.name });
   const code = hop && REASONS[hop.code];
   return code && problem(code, hop.params);
 }

@@ -4,6 +4,7 @@ import { controllerOf } from '../../../sim/api/meta.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { sameTemplate } from '../../../sim/controllers/deployment/templates.ts';
 import type { ClusterReader } from '../../queries/diagnosis/cluster-reader.ts';
+import { WORKLOAD_RESOURCES, ownerOf } from '../../queries/diagnosis/owners.ts';
 import { isActive } from './ending.ts';
 
 export type Replicated = Deployment | StatefulSet | DaemonSet | ReplicaSet | ReplicationController;
@@ -66,31 +67,6 @@ export function censusOf(cluster: ClusterReader, workload: Replicated): Census {
       ? (workload.status?.desiredNumberScheduled ?? 0) + (workload.status?.numberMisscheduled ?? 0)
       : (workload.spec?.replicas ?? 1);
   return { wanted, pods, terminating: all.filter(({ metadata }) => metadata.deletionTimestamp), ...rolloutOf(cluster, workload, pods) };
-}
-
-const WORKLOAD_RESOURCES: Readonly<Record<string, string>> = {
-  'apps/v1 Deployment': 'deployments',
-  'apps/v1 StatefulSet': 'statefulsets',
-  'apps/v1 DaemonSet': 'daemonsets',
-  'batch/v1 CronJob': 'cronjobs',
-  'batch/v1 Job': 'jobs',
-  'apps/v1 ReplicaSet': 'replicasets',
-  'v1 ReplicationController': 'controllers',
-};
-
-/** Returns the built-in workload that controls an object directly. */
-export function ownerOf(cluster: ClusterReader, object: ApiObject): ApiObject | undefined {
-  const { apiVersion, kind, name, uid } = controllerOf(object) ?? {};
-  const owner = cluster.get(`/registry/${WORKLOAD_RESOURCES[`${apiVersion} ${kind}`]}/${object.metadata.namespace}/${name}`);
-  return owner?.metadata.uid === uid ? owner : undefined;
-}
-
-/** Follows controllers up to the last built-in workload, such as from a pod to its Deployment. */
-export function topOwnerOf(cluster: ClusterReader, object: ApiObject): ApiObject {
-  let top = object;
-  // The limit guards against owner references that form a circle.
-  for (let depth = 0; depth < 3; depth++) top = ownerOf(cluster, top) ?? top;
-  return top;
 }
 
 /** Lists the top-level workloads and bare pods that have a name from `workloadOf`. */

@@ -20,6 +20,7 @@ import { apiOutage, lossOf, lostQuorum, redundancyOf, returnOf } from './control
 import { userPods, workloadsOf } from './ending.ts';
 import type { Ending } from './ending.ts';
 import { nodeState } from './nodes.ts';
+import { withFindings } from './open-problems.ts';
 import { combine, statesOf } from './workload-state.ts';
 
 type InputOf<Type extends UserInput['type']> = UserInput & { readonly type: Type };
@@ -100,7 +101,8 @@ export function outcomeOf(kernel: Kernel, { input, ...story }: Story): Outcome {
   const ending: Ending = { ...story, cluster: new ClusterReader(kernel), facts: componentFacts(kernel), states: new Map() };
   const ofInput = input && (INPUTS[input.type] as (ending: Ending, input: UserInput) => Outcome);
   const outcome = ofInput && input ? ofInput(ending, input) : story.scan.fromPosition === 0 ? bootOutcome(ending) : passTime(ending);
-  return withTraffic(outcome, kernel, story.milestones);
+  const told = withTraffic(outcome, kernel, story.milestones);
+  return story.scan.fromPosition === 0 ? told : withFindings(told, ending);
 }
 
 /** Names the lost quorum in the step at which a write fails, if that is the reason. */

@@ -6,7 +6,7 @@ import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { kubeletId } from '../../../sim/wire/actors.ts';
 import { stoppedServices } from '../../component-facts.ts';
-import { podProblems } from '../../queries/diagnosis/pod-problems.ts';
+import { isOver, podProblems } from '../../queries/diagnosis/pod-problems.ts';
 import { about, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import { containerStatusesOf, rejectionOf } from '../pod-milestones.ts';
@@ -105,10 +105,6 @@ const CAPTIONERS: Readonly<Record<ProblemCode, Captioner>> = {
 };
 
 export const problemOutcome = (problem: Problem, pod?: Pod): Outcome => CAPTIONERS[problem.code](problem, pod);
-
-/** A container that was killed from outside and runs again is no trouble. */
-const isOver = (problem: Problem, pod: Pod): boolean =>
-  isPodReady(pod) && (problem.code === 'killed' || problem.params['exitCode'] === 255);
 
 /** Explains a pod that has no diagnosis, because the component that would report one has not acted. */
 function waitOf({ cluster, facts }: Ending, pod: Pod): Outcome {

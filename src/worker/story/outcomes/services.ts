@@ -2,6 +2,7 @@
 import type { EndpointSlice, Ingress, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { ClusterReader } from '../../queries/diagnosis/cluster-reader.ts';
+import { findingsModule } from '../../queries/diagnosis/lazy-modules.ts';
 import { objectProblems } from '../../queries/diagnosis/object-problems.ts';
 import { about, done, listOf, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
@@ -59,10 +60,10 @@ export const ingressMeaning: Meaning<Ingress> = ({ object }, ending) => {
   const wanted = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
   const params = { name: nameOf(object), classes: listOf(classes) };
   if (classes.length === 0) return stuck('ingress_noController', params);
-  if (!address) return stuck(wanted && classes.includes(wanted) ? 'ingress_noAddress' : 'ingress_noClass', params);
+  if (!address && !findingsModule.get().hasController(ending.cluster, object)) return stuck(wanted && classes.includes(wanted) ? 'ingress_noAddress' : 'ingress_noClass', params);
   const backends = [...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? []), spec?.defaultBackend];
   const services = listOf(backends.flatMap((backend) => backend?.service?.name ?? []));
-  return diagnosed(ending, object) ?? done('ingress_routes', { ...params, address, services });
+  return diagnosed(ending, object) ?? done('ingress_routes', { ...params, services, ...(address ? { address } : { variant: 'unpublished' }) });
 };
 
 interface Status {

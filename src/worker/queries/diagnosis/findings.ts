@@ -1,0 +1,69 @@
+// Lists the faults of a cluster. A fault is listed once, at its root, however many objects it affects.
+import { isSystemNamespace } from '../../../base/workload.ts';
+import type { Finding } from '../../../protocol/diagnosis.ts';
+import type { Ingress, PersistentVolumeClaim, Pod, RoleBinding, Secret, Service } from '../../../sim/api/generated/types.ts';
+import { controllerOf } from '../../../sim/api/meta.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { bindingFindings } from './access-findings.ts';
+import { callFindings } from './call-findings.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { findingOf } from './finding.ts';
+import { objectProblems } from './object-problems.ts';
+import { WORKLOAD_RESOURCES, ownerOf, topOwnerOf } from './owners.ts';
+import { secretFindings } from './secret-findings.ts';
+import { ingressFindings, serviceFindings } from './service-findings.ts';
+import { claimFindings } from './storage-findings.ts';
+import { workloadFindings } from './workload-findings.ts';
+
+export { hasController } from './ingress-controllers.ts';
+
+/** Examining a Service or a workload may read every pod of its namespace, so only this many of each are examined. */
+const MAX_EXAMINED = 300;
+
+function userObjects<T extends ApiObject>(cluster: ClusterReader, ...resources: readonly string[]): readonly T[] {
+  return resources.flatMap((each) => cluster.listAll(each) as readonly T[]).filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
+}
+
+function podsByWorkload(cluster: ClusterReader): ReadonlyMap<ApiObject, readonly Pod[]> {
+  const workloads = userObjects(cluster, ...Object.values(WORKLOAD_RESOURCES)).filter((each) => !ownerOf(cluster, each));
+  const groups = new Map<ApiObject, Pod[]>(workloads.map((workload) => [workload, []]));
+  const byController = new Map<string | undefined, ApiObject>();
+  for (const pod of userObjects<Pod>(cluster, 'pods')) {
+    const uid = controllerOf(pod)?.uid;
+    const workload = byController.get(uid) ?? topOwnerOf(cluster, pod);
+    if (workload === pod) groups.set(pod, []);
+    else byController.set(uid, workload);
+    groups.get(workload)?.push(pod);
+  }
+  return groups;
+}
+
+function merged(findings: readonly Finding[]): readonly Finding[] {
+  const byId = new Map<string, Finding>();
+  for (const finding of findings) {
+    const first = byId.get(finding.id) ?? finding;
+    const affected = new Map([...first.affected, ...finding.affected].map((each) => [each.key, each]));
+    byId.set(finding.id, { ...first, affected: [...affected.values()] });
+  }
+  return [...byId.values()];
+}
+
+export function findingsIn(cluster: ClusterReader): readonly Finding[] {
+  const groups = podsByWorkload(cluster);
+  const workloads = [...groups.keys()];
+  const ofWorkloads = merged([...groups].slice(0, MAX_EXAMINED).flatMap(([workload, pods]) => workloadFindings(cluster, workload, pods)));
+  const ofServices = userObjects<Service>(cluster, 'services/specs')
+    .slice(0, MAX_EXAMINED)
+    .flatMap((service) => serviceFindings(cluster, service, workloads, ofWorkloads));
+  const all = merged([
+    ...callFindings(cluster, (pod) => topOwnerOf(cluster, pod)),
+    ...ofWorkloads,
+    ...ofServices,
+    ...userObjects<Ingress>(cluster, 'ingress').flatMap((ingress) => ingressFindings(cluster, ingress, ofServices)),
+    ...userObjects<PersistentVolumeClaim>(cluster, 'persistentvolumeclaims').flatMap((claim) => claimFindings(cluster, claim)),
+    ...userObjects<RoleBinding>(cluster, 'rolebindings', 'clusterrolebindings').flatMap((binding) => bindingFindings(cluster, binding)),
+    ...userObjects<Secret>(cluster, 'secrets').flatMap(secretFindings),
+    ...cluster.listAll('minions').flatMap((node) => objectProblems(cluster, node).map((symptom) => findingOf(node, { symptom }))),
+  ]);
+  return [...all.filter(({ isNote }) => !isNote), ...all.filter(({ isNote }) => isNote)];
+}

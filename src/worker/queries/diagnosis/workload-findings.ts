@@ -1,0 +1,141 @@
+// Follows the problems of a workload's pods to the fields of its template, or to the node or claim that they wait for.
+import type { Finding, Problem } from '../../../protocol/diagnosis.ts';
+import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
+import type { ConfigMap, Job, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { claimsOfPod } from '../../../sim/api/volumes.ts';
+import { unsimulatedIn } from '../../unsimulated.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { containerCause } from './container-causes.ts';
+import { affecting, describeCommand, fieldOf, fieldsWith, findingOf, kubectl, missingTarget, similarName, templateOf } from './finding.ts';
+import type { Details } from './finding.ts';
+import { creationProblem, objectProblems } from './object-problems.ts';
+import { isOver, podProblems } from './pod-problems.ts';
+import { claimFindings } from './storage-findings.ts';
+
+/** Replicas fail alike, so only this many of a workload's pods are examined. */
+const SAMPLED_PODS = 5;
+
+function settingCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, { code, params }: Problem): Details {
+  const resource = params['kind'] === 'Secret' ? 'secrets' : 'configmaps';
+  const name = String(params['name']);
+  const source = cluster.get(`/registry/${resource}/${pod.metadata.namespace}/${name}`) as ConfigMap | undefined;
+  if (code === 'missingKey' && source) {
+    const fields = fieldsWith(workload, /\.key$/, params['entry']);
+    const fix = fields[0] && similarName(String(params['entry']), Object.keys(source.data ?? {}));
+    return { fields: [...fields, fieldOf(source, fix ? `data["${fix}"]` : 'data')], fix, commands: [pod, source].map(describeCommand) };
+  }
+  const fields = fieldsWith(workload, resource === 'secrets' ? /secret\w*\.(?:name|secretName)$/ : /configMap\w*\.name$/, name);
+  return { ...missingTarget(workload, name, cluster.listAll(resource), fields), commands: [describeCommand(pod), `kubectl get ${resource} -A`] };
+}
+
+function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): Details {
+  const { prefix } = templateOf(workload);
+  const commands = [describeCommand(pod), 'kubectl get nodes --show-labels'];
+  for (const [key, value] of Object.entries(pod.spec?.nodeSelector ?? {})) {
+    const values = cluster.listAll('minions').flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
+    if (values.includes(value)) continue;
+    const fields = [fieldOf(workload, `${prefix}spec.nodeSelector["${key}"]`)];
+    return { cause: { code: 'nodeLabel', params: { label: `${key}=${value}` } }, fields, fix: similarName(value, values), commands };
+  }
+  return { fields: [fieldOf(workload, `${prefix}spec.${pod.spec?.nodeSelector ? 'nodeSelector' : 'affinity'}`)], commands };
+}
+
+function requestFields(workload: ApiObject, resource: string): Finding['fields'] {
+  const { spec, prefix } = templateOf(workload);
+  return (spec?.containers ?? []).flatMap(({ name, resources }) => {
+    const list = (['requests', 'limits'] as const).find((each) => resources?.[each]?.[resource] !== undefined);
+    return list ? fieldOf(workload, `${prefix}spec.containers[name="${name}"].resources.${list}["${resource}"]`) : [];
+  });
+}
+
+function causeOf(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Problem): Details | undefined {
+  const { code, params, suggestion } = symptom;
+  if (code === 'imageNeverPull') return { fields: fieldsWith(workload, /imagePullPolicy$/, 'Never'), fix: 'IfNotPresent' };
+  if (code.startsWith('image')) return { fields: fieldsWith(workload, /\.image$/, params['image']), fix: suggestion };
+  if (code === 'missingObject' || code === 'missingKey') return settingCause(cluster, workload, pod, symptom);
+  if (code === 'noMatchingNode') return nodeLabelCause(cluster, workload, pod);
+  if (code === 'noRoom')
+    return { fields: requestFields(workload, String(params['resource'])), commands: [describeCommand(pod), 'kubectl describe nodes'] };
+  if (code === 'mount') return { fields: [fieldOf(workload, `${templateOf(workload).prefix}spec.volumes`)] };
+  return containerCause(cluster, workload, pod, symptom);
+}
+
+function findingsOfClaims(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Problem): readonly Finding[] {
+  return claimsOfPod(pod).flatMap(({ name }) => {
+    const claim = cluster.get(`/registry/persistentvolumeclaims/${pod.metadata.namespace}/${name}`) as PersistentVolumeClaim | undefined;
+    if (!claim) {
+      const target = missingTarget(workload, name, cluster.listAll('persistentvolumeclaims'), fieldsWith(workload, /claimName$/, name));
+      const commands = [describeCommand(pod), 'kubectl get persistentvolumeclaims -A'];
+      return findingOf(workload, { symptom, cause: { code: 'noClaim', params: { claim: name } }, commands, ...target });
+    }
+    const problems = claimFindings(cluster, claim, true).filter(({ isNote }) => !isNote);
+    const suffix = `-${pod.metadata.name}`;
+    if (workload.kind !== 'StatefulSet' || !name.endsWith(suffix)) return problems.map((finding) => affecting(finding, workload));
+    // The claim is in no file, but the template that it was made from is.
+    const templates = (workload as StatefulSet).spec?.volumeClaimTemplates ?? [];
+    const index = templates.findIndex(({ metadata }) => `${metadata?.name}${suffix}` === name);
+    return problems.map((finding) => ({
+      ...affecting(finding, workload),
+      fields: [...finding.fields, fieldOf(workload, `spec.volumeClaimTemplates[${index}].${finding.fields[0]?.path ?? 'spec'}`)],
+    }));
+  });
+}
+
+function follow(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Problem): readonly Finding[] {
+  const { code, params, message = '', logLines } = symptom;
+  const node = code.startsWith('node') && cluster.get(`/registry/minions/${params['node']}`);
+  if (node) return [affecting(findingOf(node, { symptom }), workload)];
+  const waitsForStorage = code === 'waitsForClaim' || code.startsWith('plugin') || message.includes('persistent volumes');
+  const ofClaims = waitsForStorage ? findingsOfClaims(cluster, workload, pod, symptom) : [];
+  if (ofClaims.length > 0) return ofClaims;
+  const logs = logLines ? [kubectl(`logs ${pod.metadata.name} -c ${params['container']}`, pod)] : [];
+  return [findingOf(workload, { symptom, commands: [describeCommand(pod), ...logs], ...causeOf(cluster, workload, pod, symptom) })];
+}
+
+function refusalFinding(cluster: ClusterReader, workload: ApiObject, symptom: Problem): Finding {
+  const { message = '', params } = symptom;
+  const commands = [kubectl('get events --field-selector reason=FailedCreate', workload)];
+  const [, account, priority] = /serviceaccount "([^"]+)" not found|no PriorityClass with name (\S+)/.exec(message) ?? [];
+  const name = account ?? priority;
+  if (name) {
+    const all = cluster.listAll(account ? 'serviceaccounts' : 'priorityclasses');
+    const fields = fieldsWith(workload, /(?:serviceAccount|priorityClass)Name$/, name);
+    return findingOf(workload, { symptom, commands, ...missingTarget(workload, name, all, fields) });
+  }
+  const quota = cluster.get(`/registry/resourcequotas/${workload.metadata.namespace}/${params['quota']}`);
+  const path = symptom.code === 'quota' ? 'spec.replicas' : `${templateOf(workload).prefix}spec.containers`;
+  const fields = symptom.code === 'retryPending' ? [] : [fieldOf(workload, path), ...(quota ? [fieldOf(quota, 'spec.hard')] : [])];
+  return findingOf(workload, { symptom, commands, fields });
+}
+
+function jobFindings(cluster: ClusterReader, job: ApiObject, pods: readonly Pod[]): readonly Finding[] {
+  if (isConditionTrue((job as Job).status?.conditions, 'Complete')) return [];
+  const symptoms = objectProblems(cluster, job);
+  const ofPods = symptoms.flatMap((symptom) => {
+    const pod = pods.find(({ metadata }) => metadata.name === symptom.pods?.name);
+    return pod ? follow(cluster, job, pod, symptom) : [];
+  });
+  if (ofPods.length > 0) return ofPods;
+  return symptoms.map((symptom) => (symptom.code === 'jobFailed' ? findingOf(job, { symptom }) : refusalFinding(cluster, job, symptom)));
+}
+
+/** `workload` is a top-level workload or a bare pod. */
+export function workloadFindings(cluster: ClusterReader, workload: ApiObject, pods: readonly Pod[]): readonly Finding[] {
+  if (workload.kind === 'Job' || workload.kind === 'CronJob') return jobFindings(cluster, workload, pods);
+  // A controller has replaced its failed pods.
+  const current = pods.filter((pod) => pod === workload || pod.status?.phase !== 'Failed');
+  const sample = [...current.filter((pod) => !isPodReady(pod)), ...current.filter(isPodReady)].slice(0, SAMPLED_PODS);
+  const ofPods = sample.flatMap((pod) =>
+    podProblems(cluster, pod, true).flatMap((symptom) => (isOver(symptom, pod) ? [] : follow(cluster, workload, pod, symptom))),
+  );
+  const { spec, status } = workload as StatefulSet;
+  const isComplete = workload.kind === 'Pod' || (spec?.replicas !== undefined && status?.updatedReplicas === spec.replicas);
+  const refusal = isComplete ? undefined : creationProblem(cluster, workload);
+  const [ignored] = unsimulatedIn(cluster.kernel, sample);
+  return [
+    ...(refusal ? [refusalFinding(cluster, workload, refusal)] : []),
+    ...ofPods,
+    ...(ignored ? [findingOf(workload, { isNote: true, cause: { code: 'unsimulated', params: { item: ignored.name } }, commands: [] })] : []),
+  ];
+}
