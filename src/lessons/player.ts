@@ -8,6 +8,9 @@ import { openScheduling, useScheduling } from '../state/scheduling.ts';
 import { useSelection } from '../state/selection.ts';
 import { readStored, writeStored } from '../state/storage.ts';
 import { useWorld, world } from '../state/store.ts';
+import { TROUBLESHOOTING_IDS } from './content/course.ts';
+import { seedOf } from './drills/seed.ts';
+import { splitVariantId } from './variant.ts';
 import { checkGoal } from './goals/check.ts';
 import { hasCondition } from './goals/goal.ts';
 import { type Hint, type Lesson, type Look, type Task, hasId, inputOf, progressAt } from './lesson.ts';
@@ -24,6 +27,8 @@ export const finishedLessons = (): ReadonlySet<string> => new Set(readStored(FIN
 
 const taskOf = ({ lesson, at }: LessonState): Task | undefined => lesson?.tasks[at];
 
+const isTroubleshooting = ({ id }: Lesson): boolean => seedOf(id) !== undefined || TROUBLESHOOTING_IDS.includes(splitVariantId(id).baseId);
+
 /** The playback rules of the open task. */
 let rules: TaskPlayback | undefined;
 
@@ -36,7 +41,8 @@ export function showClusterLesson(): void {
   const task = lesson?.tasks[at];
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
-  useLesson.setState({ lesson, at, ...TASK_START, countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran') });
+  const hidesCauses = lesson !== undefined && at < lesson.tasks.length && isTroubleshooting(lesson);
+  useLesson.setState({ lesson, at, ...TASK_START, hidesCauses, countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran') });
   showOpeningPrediction();
   editClusterAddress((address) => setLessonInAddress(address, lesson && progressAt(lesson, at)));
   checkSoon();
@@ -138,7 +144,19 @@ export function next(): void {
   goToTask(lesson, at + 1);
 }
 
-const seenHints = new Set<Hint>();
+const seenHints = new Set<Hint | 'causes'>();
+
+function countHint(hint: Hint | 'causes'): void {
+  seenHints.add(hint);
+  record({ hints: Math.max(currentRecord().hints ?? 0, seenHints.size) });
+}
+
+/** Shows the causes of the cluster's problems until the task ends. */
+export function askForCauses(): void {
+  if (!taskOf(useLesson.getState())) return;
+  countHint('causes');
+  useLesson.setState({ hidesCauses: false });
+}
 
 /** Shows the first new hint that fits the cluster's state, or else the last one that does. */
 export async function askHint(): Promise<void> {
@@ -149,10 +167,7 @@ export async function askHint(): Promise<void> {
   for (const hint of task.hints) if (!hint.when || (await checkGoal(hint.when, world, currentContext(lesson))).holds) fitting.push(hint);
   if (taskOf(useLesson.getState()) !== task) return;
   const unseen = fitting.find((hint) => !seenHints.has(hint));
-  if (unseen) {
-    seenHints.add(unseen);
-    record({ hints: Math.max(currentRecord().hints ?? 0, seenHints.size) });
-  }
+  if (unseen) countHint(unseen);
   const hasMoreHints = fitting.some((hint) => !seenHints.has(hint));
   useLesson.setState({ hinted: true, hint: (unseen ?? fitting.at(-1))?.text, hasMoreHints });
 }

@@ -17,6 +17,8 @@ export interface LessonState {
   readonly at: number;
   /** Whether the goal depends on the typed commands. If so, even read-only commands are recorded in the session. */
   readonly countsCommands: boolean;
+  /** Finding the fault is the exercise, and the student has not asked for its cause. */
+  readonly hidesCauses: boolean;
   /** The student has asked for a hint. */
   readonly hinted: boolean;
   /** The hint on screen; undefined if none fitted the cluster's state. */
@@ -39,6 +41,7 @@ export interface LessonState {
 
 export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   countsCommands: false,
+  hidesCauses: false,
   hinted: false,
   hint: undefined,
   hasMoreHints: false,

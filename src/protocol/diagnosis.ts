@@ -96,6 +96,8 @@ export interface DiagnosisAnswer {
   readonly type: 'diagnosis';
   /** Sorted with the most important problem first. */
   readonly problems: readonly Problem[];
+  /** The key under which findings name the object. For a pod, it is that of its workload. */
+  readonly ownerKey?: string;
   readonly images: readonly ImageUse[];
   readonly unsimulated: readonly Unsimulated[];
 }

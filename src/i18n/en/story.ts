@@ -337,7 +337,10 @@ export default {
     timeout: 'Timeout',
   },
   cause,
-stuckBecause: 'Stuck: ', note: 'Note: ', openProblems_one: '{{count}} problem is still open.', openProblems_other: '{{count}} problems are still open.',
+  stuckBecause: 'Stuck: ',
+  note: 'Note: ',
+  openProblems_one: '{{count}} problem is still open.',
+  openProblems_other: '{{count}} problems are still open.',
   why: {
     ...reasons,
     volumePlace: 'no available node can reach its disk',

@@ -301,7 +301,9 @@ export default {
     timeout: '超时',
   },
   cause,
-stuckBecause: '卡住了：', note: '注意：', openProblems_other: '还有 {{count}} 个问题没有解决。',
+  stuckBecause: '卡住了：',
+  note: '注意：',
+  openProblems_other: '还有 {{count}} 个问题没有解决。',
   why: {
     ...reasons,
     volumePlace: '可用的节点都访问不到它的磁盘',

@@ -2,6 +2,18 @@
 // lesson, and course.test.ts holds the rules for the course as a whole.
 import type { Text } from '../lesson.ts';
 
+/** In these lessons the student has to find a fault. */
+export const TROUBLESHOOTING_IDS: readonly string[] = [
+  'detective',
+  'no-pods-at-all',
+  'a-reason-per-node',
+  'starts-and-dies',
+  'out-of-reach',
+  'a-lost-name',
+  'a-silent-part',
+  'challenge-repair',
+];
+
 export const COURSE: readonly { readonly title: Text; readonly ids: readonly string[] }[] = [
   {
     title: { en: 'First steps', 'zh-CN': '起步' },
@@ -107,19 +119,7 @@ export const COURSE: readonly { readonly title: Text; readonly ids: readonly str
     title: { en: 'Add-ons and operators', 'zh-CN': '附加组件与 Operator' },
     ids: ['cluster-logging', 'custom-controller', 'federation', 'challenge-operator'],
   },
-  {
-    title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
-    ids: [
-      'detective',
-      'no-pods-at-all',
-      'a-reason-per-node',
-      'starts-and-dies',
-      'out-of-reach',
-      'a-lost-name',
-      'a-silent-part',
-      'challenge-repair',
-    ],
-  },
+  { title: { en: 'Troubleshooting', 'zh-CN': '故障排查' }, ids: TROUBLESHOOTING_IDS },
   { title: { en: 'The last project', 'zh-CN': '结课项目' }, ids: ['challenge-project'] },
 ];
 

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useFindings, useFindingsUpdates } from '../actions/findings.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
 import type { IconName } from '../kit/Icon.tsx';
 import { KeyHint } from '../kit/KeyHint.tsx';
@@ -34,6 +35,7 @@ const ClustersDialog = lazyComponent(async () => (await import('../features/clus
 const AddonsDialog = lazyComponent(async () => (await import('../features/addons/AddonsDialog.tsx')).AddonsDialog);
 const LessonList = lazyComponent(async () => (await import('../features/course/lessons/LessonList.tsx')).LessonList);
 const ManualDialog = lazyComponent(async () => (await import('../features/manual/ManualDialog.tsx')).ManualDialog, { preload: false });
+const ProblemCount = lazyComponent(async () => (await import('./ProblemCount.tsx')).ProblemCount);
 
 const NOTHING = constant(undefined);
 
@@ -167,6 +169,11 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
   );
 }
 
+function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element | null {
+  useFindingsUpdates();
+  return useFindings(({ findings }) => findings.length > 0) ? <ProblemCount isShort={isShort} /> : null;
+}
+
 const NARROW = '(max-width: 999px)';
 
 /** The product name, the lesson, the cluster's counts and the actions on the whole session. */
@@ -203,6 +210,7 @@ export function TopBar(): React.JSX.Element {
             {isPresenting && !isTabbed && <Command />}
           </>
         )}
+        <OpenProblems isShort={isCompact} />
         <Notices />
         <fieldset className={styles['actions']} aria-label={t('topBar')}>
           {hasFaults && <FaultsMenu port={port} />}

@@ -95,7 +95,7 @@ describe('the rail', () => {
     [
       'run a --image=nginx --overrides={"spec":{"nodeSelector":{"disk":"ssd"}}}',
       'schedule',
-      /Pending, because no available node has the labels/,
+      /needs a node with the label disk=ssd/,
     ],
     ['create configmap a --as=bob', 'store', /nothing was stored: bob may not create configmaps/],
     ['apply -f missing.yaml', 'submit', /failed: .*missing\.yaml/],

@@ -1,4 +1,5 @@
 import i18next from 'i18next';
+import { shownCaption } from '../../actions/findings.ts';
 import { useWorld } from '../../../state/store.ts';
 import { captionParts } from '../../../view/story/caption.ts';
 import { PANEL_IDS } from '../../actions/layout.ts';
@@ -12,7 +13,7 @@ function captionOnScreen(): string | undefined {
   const sentence = document.getElementById(PANEL_IDS.narrator)?.querySelector('p');
   const { frame } = useWorld.getState();
   if (!frame || sentence?.dataset['step'] === undefined) return sentence?.textContent;
-  return captionParts(frame.caption, i18next)
+  return captionParts(shownCaption(frame), i18next)
     .map(({ text }) => text)
     .join('');
 }

@@ -1,5 +1,6 @@
 // Records a chapter step by step. Each step gets its reading time in the video, however long the computer takes to draw it.
 import i18next from 'i18next';
+import { shownCaption } from '../../actions/findings.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { captionParts, readingMs } from '../../../view/story/caption.ts';
 import { isAtEnd } from '../../../view/story/stops.ts';
@@ -20,7 +21,7 @@ const delay = (ms: number): Promise<void> => new Promise((resolve) => void setTi
 /** Records the current step: as many frames of its animation as can be captured, then its final state. */
 async function recordStep(video: VideoWriter, camera: Camera): Promise<void> {
   const { frame, story } = useWorld.getState();
-  const parts = frame ? captionParts(frame.caption, i18next) : [];
+  const parts = frame ? captionParts(shownCaption(frame), i18next) : [];
   const caption = parts.map(({ text }) => text).join('');
   const arrivalMs = story ? story.startedMs + story.travelMs : 0;
   let movedMs = 0;

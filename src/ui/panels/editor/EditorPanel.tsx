@@ -1,5 +1,6 @@
 import { type ComponentType, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '../../../i18n/index.ts';
 import { useWorld } from '../../../state/store.ts';
 import { downloadLater } from '../../actions/defer.ts';
@@ -24,6 +25,7 @@ import { ProgressStrip } from './ProgressStrip.tsx';
 import { StoredFields } from './story/StoredFields.tsx';
 
 const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
+const FileFindings = lazyComponent(async () => (await import('./findings/FileFindings.tsx')).FileFindings);
 const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
 const PlainFieldMarks = lazyComponent(async () => (await import('./story/PlainFieldMarks.tsx')).PlainFieldMarks);
 const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
@@ -143,6 +145,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const { t } = useTranslation('editor');
   useHiddenFiles();
   const file = useFiles(activeFile);
+  const hasFindings = useShownFindings().some(({ fields }) => fields.length > 0);
   const answer = useAnswers((state) => state.answer);
   const hasNotes = useAnswers(({ notes }) => notes.length > 0);
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
@@ -181,6 +184,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
           {answer !== undefined && <AnswerStrip answer={answer} />}
         </div>
+        {hasFindings && file && <FileFindings fileId={file.id} hasRoom={terminal === undefined} />}
         <ProgressStrip />
         <ActionBar onDiff={openDiff} />
       </div>

@@ -46,7 +46,7 @@ export function ObjectOverview({ objectKey, hasLogs }: { readonly objectKey: str
   const status = statusOf(answer.object);
   return (
     <>
-      <Problems problems={diagnosis.problems} hasLogs={hasLogs} />
+      <Problems objectKey={objectKey} diagnosis={diagnosis} hasLogs={hasLogs} />
       <StandInNote images={diagnosis.images} />
       <UnsimulatedNote items={diagnosis.unsimulated} />
       {objectKey.startsWith('nodes//') && <NodeFaults node={objectKey.slice('nodes//'.length)} />}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { shownCaption } from '../../actions/findings.ts';
 import { useLesson } from '../../../lessons/state.ts';
 import type { StoryFrame } from '../../../protocol/index.ts';
 import { isEmbedded } from '../../../state/embed.ts';
@@ -18,7 +19,9 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
   const { t, i18n } = useTranslation('story');
   const isFirst = useWorld((state) => state.model.inputs.length === 1);
   const inLesson = useLesson((state) => state.lesson !== undefined);
-  const parts = captionParts(frame.caption, i18n);
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  const { openProblems, note } = frame.caption;
+  const parts = captionParts(shownCaption(frame, hidesCauses), i18n);
   const context = parts.map(({ text }) => text).join('');
   return (
     <>
@@ -31,7 +34,8 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
           </b>
         ),
       )}
-      {isFirst && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
+      {openProblems !== undefined && ` ${t('openProblems', { count: openProblems })}`}
+      {isFirst && !note && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
     </>
   );
 }
@@ -45,7 +49,7 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
         <Countdown shown={shown} />
       </span>
     );
-  return frame.result ? <ResultSign result={frame.result} /> : null;
+  return frame.result ? <ResultSign result={frame.caption.openProblems ? 'problem' : frame.result} /> : null;
 }
 
 export function ResultSign({ result }: { readonly result: NonNullable<StoryFrame['result']> }): React.JSX.Element {

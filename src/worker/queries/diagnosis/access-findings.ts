@@ -19,7 +19,9 @@ function ruleFindings(role: Role, rule: PolicyRule, path: string): readonly Find
     const [resource = '', subresource = ''] = written.split('/');
     const kinds = allKinds.filter(({ plural, kind }) => [plural, kind.toLowerCase()].includes(resource.toLowerCase()));
     const request = { verb: verbs[0] ?? '', subresource, name: resourceNames?.[0] ?? '' };
-    const isGranted = kinds.some(({ group, plural }) => role.rules?.some((each) => ruleAllows(each, { ...request, group, resource: plural })));
+    const isGranted = kinds.some(({ group, plural }) =>
+      role.rules?.some((each) => ruleAllows(each, { ...request, group, resource: plural })),
+    );
     if (!kinds[0] || isGranted) return [];
     const { group, plural } = kinds[0];
     const field = fieldOf(role, `${path}.resources[${index}]`);
@@ -29,7 +31,12 @@ function ruleFindings(role: Role, rule: PolicyRule, path: string): readonly Find
       return findingOf(role, { cause: { code: 'ruleResource', params: { resource, plural } }, fields: [field], fix, commands });
     }
     const params = { resource, group: `"${group}"`, groups: apiGroups.map((each) => `"${each}"`).join(', ') };
-    return findingOf(role, { cause: { code: 'ruleGroup', params }, fields: [fieldOf(role, `${path}.apiGroups[0]`), field], fix: group, commands });
+    return findingOf(role, {
+      cause: { code: 'ruleGroup', params },
+      fields: [fieldOf(role, `${path}.apiGroups[0]`), field],
+      fix: group,
+      commands,
+    });
   });
 }
 

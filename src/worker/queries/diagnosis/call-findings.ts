@@ -13,9 +13,15 @@ import type { Details } from './finding.ts';
 function mentionOf(workload: ApiObject, host: string, replacement?: string): Details {
   const { spec, prefix } = templateOf(workload);
   const wordsOf = (text: string): readonly string[] => text.split(/([^\w.-]+)/);
-  const found = stringsIn(spec, `${prefix}spec`).find(({ path, text }) => /(?:command|args)\[|\.value$/.test(path) && wordsOf(text).includes(host));
+  const found = stringsIn(spec, `${prefix}spec`).find(
+    ({ path, text }) => /(?:command|args)\[|\.value$/.test(path) && wordsOf(text).includes(host),
+  );
   if (!found) return {};
-  const fix = replacement && wordsOf(found.text).map((word) => (word === host ? replacement : word)).join('');
+  const fix =
+    replacement &&
+    wordsOf(found.text)
+      .map((word) => (word === host ? replacement : word))
+      .join('');
   return { fields: [fieldOf(workload, found.path)], fix };
 }
 
@@ -29,7 +35,11 @@ function unknownName(cluster: ClusterReader, workload: ApiObject, host: string):
   const other = service.metadata.namespace ?? '';
   const meant = `${name}.${other}`;
   const { fields = [], fix } = mentionOf(workload, host, meant);
-  return { cause: { code: 'callNamespace', params: { host, other, meant } }, fields: [...fields, fieldOf(service, 'metadata.namespace')], fix };
+  return {
+    cause: { code: 'callNamespace', params: { host, other, meant } },
+    fields: [...fields, fieldOf(service, 'metadata.namespace')],
+    fix,
+  };
 }
 
 function causeOf(cluster: ClusterReader, state: NetworkState, connection: Connection, workload: ApiObject): Details | undefined {
@@ -43,7 +53,11 @@ function causeOf(cluster: ClusterReader, state: NetworkState, connection: Connec
     return details && { ...details, commands: [logs, 'kubectl get services -A'] };
   }
   if (code === 'noServicePort')
-    return { cause: { code: 'callPort', params: { host, port } }, ...mentionOf(workload, host), commands: [logs, 'kubectl get services -A'] };
+    return {
+      cause: { code: 'callPort', params: { host, port } },
+      ...mentionOf(workload, host),
+      commands: [logs, 'kubectl get services -A'],
+    };
   if (code !== 'dnsBlocked' && code !== 'ingressDenied' && code !== 'egressDenied') return undefined;
   const policy = String(params['policy']);
   const isIngress = code === 'ingressDenied';
@@ -70,7 +84,8 @@ export function callFindings(cluster: ClusterReader, workloadOf: (pod: Pod) => A
     const pod = cluster.get(`/registry/pods/${namespace}/${name}`) as Pod | undefined;
     if (pod?.status?.podIP !== client || pod.metadata.deletionTimestamp || pod.status.phase === 'Succeeded') continue;
     const workload = workloadOf(pod);
-    if (pod === workload || pod.status.phase !== 'Failed') latest.set(`${workload.metadata.uid} ${dial.host}:${dial.port}`, [connection, workload]);
+    if (pod === workload || pod.status.phase !== 'Failed')
+      latest.set(`${workload.metadata.uid} ${dial.host}:${dial.port}`, [connection, workload]);
   }
   return [...latest.values()].flatMap(([connection, workload]) => {
     const details = connection.outcome === 'answered' ? undefined : causeOf(cluster, state, connection, workload);

@@ -38,10 +38,10 @@ export function checkFixAnswer(kernel: Kernel, { finding: id, text }: DiagnosisQ
   if (deletion && (runToEnd(copy, deletion, []).exitCode !== 0 || !apply())) return FAILS;
   const others = new Set(before.map((each) => each.id).filter((each) => each !== id));
   const roundUs = (ROUND_SECONDS + longestProbeDelay(cluster, field.namespace)) * SECOND_US;
-  const lastPosition = copy.position + MAX_DELIVERIES;
+  const lastPosition = copy.delivered + MAX_DELIVERIES;
   for (let round = 0; round < MAX_ROUNDS; round++) {
     copy.run(copy.nowUs + roundUs, lastPosition);
-    if (copy.position >= lastPosition) break;
+    if (copy.delivered >= lastPosition) break;
     const isFixed = findingsIn(new ClusterReader(copy)).every((each) => others.has(each.id) || (each.isNote && each.id !== id));
     if (isFixed) return { type: 'checkFix', works: true, ...(deletion && { deleteCommand: `kubectl ${deletion.join(' ')}` }) };
   }

@@ -16,7 +16,11 @@ function probeCause(container: Container, probe: ProbeName, message: string, lis
   const status = /statuscode: (\d+)/.exec(message)?.[1];
   if (httpGet && status) {
     const params = { probe, path: httpGet.path ?? '/', port: httpGet.port, status };
-    return { cause: { code: 'probeStatus', params }, fields: [at(`${probe}.httpGet.path`)], fix: status === '404' && params.path !== '/' ? '/' : undefined };
+    return {
+      cause: { code: 'probeStatus', params },
+      fields: [at(`${probe}.httpGet.path`)],
+      fix: status === '404' && params.path !== '/' ? '/' : undefined,
+    };
   }
   const number = container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port);
   if (port === undefined || listening.includes(number) || !message.includes('refused')) return { fields: [at(probe)] };

@@ -2,6 +2,8 @@ import type { DiagnosisAnswer } from '../../../protocol/diagnosis.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { imageUse, imagesOf } from '../../stand-ins.ts';
 import { ClusterReader } from './cluster-reader.ts';
+import { objectName } from './finding.ts';
+import { topOwnerOf } from './owners.ts';
 import { objectProblems } from './object-problems.ts';
 import { unsimulatedIn } from '../../unsimulated.ts';
 
@@ -15,6 +17,7 @@ export function diagnosisAnswer(kernel: Kernel, etcdKey: string): DiagnosisAnswe
   return {
     type: 'diagnosis',
     problems: objectProblems(cluster, object),
+    ownerKey: objectName(topOwnerOf(cluster, object)).key,
     images: [...images].map((image) => imageUse(kernel, image)),
     unsimulated: unsimulatedIn(kernel, pods),
   };

@@ -23,7 +23,8 @@ export function kubectl(args: string, { metadata: { namespace = 'default' } }: A
   return `kubectl ${args}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
 }
 
-export const describeCommand = (object: ApiObject): string => kubectl(`describe ${object.kind.toLowerCase()} ${object.metadata.name}`, object);
+export const describeCommand = (object: ApiObject): string =>
+  kubectl(`describe ${object.kind.toLowerCase()} ${object.metadata.name}`, object);
 
 /** The cause gets the subject's kind and name as parameters. */
 export function findingOf(object: ApiObject, details: Details): Finding {
@@ -40,7 +41,10 @@ export function findingOf(object: ApiObject, details: Details): Finding {
   };
 }
 
-export const affecting = (finding: Finding, object: ApiObject): Finding => ({ ...finding, affected: [objectName(object), ...finding.affected] });
+export const affecting = (finding: Finding, object: ApiObject): Finding => ({
+  ...finding,
+  affected: [objectName(object), ...finding.affected],
+});
 
 /** Picks the candidate that a name was probably meant to be: a similar one, or one that begins alike. */
 export function similarName(name: string, candidates: readonly string[]): string | undefined {

@@ -21,7 +21,9 @@ export { hasController } from './ingress-controllers.ts';
 const MAX_EXAMINED = 300;
 
 function userObjects<T extends ApiObject>(cluster: ClusterReader, ...resources: readonly string[]): readonly T[] {
-  return resources.flatMap((each) => cluster.listAll(each) as readonly T[]).filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
+  return resources
+    .flatMap((each) => cluster.listAll(each) as readonly T[])
+    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
 }
 
 function podsByWorkload(cluster: ClusterReader): ReadonlyMap<ApiObject, readonly Pod[]> {

@@ -26,4 +26,3 @@ export function topOwnerOf(cluster: ClusterReader, object: ApiObject): ApiObject
   for (let depth = 0; depth < 3; depth++) top = ownerOf(cluster, top) ?? top;
   return top;
 }
-

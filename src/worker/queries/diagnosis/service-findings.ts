@@ -46,7 +46,8 @@ function portCause(cluster: ClusterReader, service: Service, workload: ApiObject
   const { code, params = {} } = problems[index] ?? {};
   const fields = [fieldOf(service, `spec.ports[${index}].targetPort`)];
   const declaring = pod.spec?.containers.find((container) => container.ports);
-  if (workload && declaring) fields.push(fieldOf(workload, `${templateOf(workload).prefix}spec.containers[name="${declaring.name}"].ports[0]`));
+  if (workload && declaring)
+    fields.push(fieldOf(workload, `${templateOf(workload).prefix}spec.containers[name="${declaring.name}"].ports[0]`));
   const commands = [service, pod].map(describeCommand);
   if (code === 'loopbackPort') return { cause: { code: 'loopback', params }, fields, commands };
   const fix = listeningPorts(runningContainers(cluster.kernel, pod))?.[0] ?? declaring?.ports?.[0]?.containerPort;
@@ -54,14 +55,20 @@ function portCause(cluster: ClusterReader, service: Service, workload: ApiObject
 }
 
 /** `known` has the findings of the workloads. */
-export function serviceFindings(cluster: ClusterReader, service: Service, workloads: readonly ApiObject[], known: readonly Finding[]): readonly Finding[] {
+export function serviceFindings(
+  cluster: ClusterReader,
+  service: Service,
+  workloads: readonly ApiObject[],
+  known: readonly Finding[],
+): readonly Finding[] {
   const [symptom] = objectProblems(cluster, service);
   if (!symptom) return [];
   if (symptom.code === 'finalizers') return [findingOf(service, { symptom })];
   const selected = workloads.filter(
     (each) => each.metadata.namespace === service.metadata.namespace && hasLabels(labelsOf(each), service.spec?.selector ?? {}),
   );
-  if (symptom.code === 'portName' || symptom.code === 'closedPort') return [findingOf(service, { symptom, ...portCause(cluster, service, selected[0]) })];
+  if (symptom.code === 'portName' || symptom.code === 'closedPort')
+    return [findingOf(service, { symptom, ...portCause(cluster, service, selected[0]) })];
   // The selector is right. Its workload is at fault, is still starting, or was scaled to zero.
   if (selected.length > 0 || symptom.code === 'noReadyPods') return inherited(known, selected, service);
   const commands = [describeCommand(service), kubectl('get pods --show-labels', service)];
@@ -98,12 +105,18 @@ export function ingressFindings(cluster: ClusterReader, ingress: Ingress, known:
     const wanted = port?.name ?? port?.number ?? '';
     const member = port?.name === undefined ? 'port' : 'name';
     if (ports.length === 0 || ports.some((each) => each[member] === wanted)) return inherited(known, [service], ingress);
-    const index = Math.max(0, ports.findIndex(({ targetPort }) => targetPort === wanted));
+    const index = Math.max(
+      0,
+      ports.findIndex(({ targetPort }) => targetPort === wanted),
+    );
     const offered = ports.map((each) => each[member] ?? each.port).join(', ');
     return [
       findingOf(ingress, {
         cause: { code: 'ingressPort', params: { service: name, port: wanted, ports: offered } },
-        fields: [fieldOf(ingress, `${path}.service.port.${member === 'port' ? 'number' : 'name'}`), fieldOf(service, `spec.ports[${index}].${member}`)],
+        fields: [
+          fieldOf(ingress, `${path}.service.port.${member === 'port' ? 'number' : 'name'}`),
+          fieldOf(service, `spec.ports[${index}].${member}`),
+        ],
         fix: ports[index]?.[member],
         commands: [ingress, service].map(describeCommand),
       }),

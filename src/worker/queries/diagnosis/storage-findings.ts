@@ -26,7 +26,8 @@ function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Det
   const [respect] = differences(volume, claim);
   if (respect === 'class') return differ('storageClassName', storageClassOf(claim), storageClassOf(volume));
   if (respect === 'mode') return differ('volumeMode', claim.spec?.volumeMode, volumeMode);
-  if (respect === 'access') return { ...differ('accessModes', claim.spec?.accessModes, accessModes, 'spec.accessModes[0]'), fix: accessModes[0] };
+  if (respect === 'access')
+    return { ...differ('accessModes', claim.spec?.accessModes, accessModes, 'spec.accessModes[0]'), fix: accessModes[0] };
   if (respect === 'size') {
     const wanted = claim.spec?.resources?.requests?.['storage'];
     return differ('storage', wanted, capacity?.['storage'], 'spec.resources.requests.storage', 'spec.capacity.storage');

@@ -26,7 +26,10 @@ function settingCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, { c
     return { fields: [...fields, fieldOf(source, fix ? `data["${fix}"]` : 'data')], fix, commands: [pod, source].map(describeCommand) };
   }
   const fields = fieldsWith(workload, resource === 'secrets' ? /secret\w*\.(?:name|secretName)$/ : /configMap\w*\.name$/, name);
-  return { ...missingTarget(workload, name, cluster.listAll(resource), fields), commands: [describeCommand(pod), `kubectl get ${resource} -A`] };
+  return {
+    ...missingTarget(workload, name, cluster.listAll(resource), fields),
+    commands: [describeCommand(pod), `kubectl get ${resource} -A`],
+  };
 }
 
 function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): Details {
@@ -136,6 +139,8 @@ export function workloadFindings(cluster: ClusterReader, workload: ApiObject, po
   return [
     ...(refusal ? [refusalFinding(cluster, workload, refusal)] : []),
     ...ofPods,
-    ...(ignored ? [findingOf(workload, { isNote: true, cause: { code: 'unsimulated', params: { item: ignored.name } }, commands: [] })] : []),
+    ...(ignored
+      ? [findingOf(workload, { isNote: true, cause: { code: 'unsimulated', params: { item: ignored.name } }, commands: [] })]
+      : []),
   ];
 }

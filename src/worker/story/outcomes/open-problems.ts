@@ -80,7 +80,9 @@ export function withFindings(outcome: Outcome, ending: Ending): Outcome {
   if (outcome.isProblem) return withCause(outcome, problems);
   if (UNEVENTFUL.has(caption.code)) return problems[0] ? outcomeOfFinding(ending, problems[0]) : (silentWait(ending) ?? outcome);
   if (findings.length === 0) return outcome;
-  const touched = new Set([...changesOf(ending), ...lookedUp(ending)].map(({ object }) => `${object.kind} ${namespaceOf(object)}/${nameOf(object)}`));
+  const touched = new Set(
+    [...changesOf(ending), ...lookedUp(ending)].map(({ object }) => `${object.kind} ${namespaceOf(object)}/${nameOf(object)}`),
+  );
   const own = findings.find(({ subject, affected }) =>
     [subject, ...affected].some(({ kind, namespace, name }) => touched.has(`${kind} ${namespace}/${name}`)),
   );

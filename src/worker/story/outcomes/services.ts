@@ -60,10 +60,13 @@ export const ingressMeaning: Meaning<Ingress> = ({ object }, ending) => {
   const wanted = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
   const params = { name: nameOf(object), classes: listOf(classes) };
   if (classes.length === 0) return stuck('ingress_noController', params);
-  if (!address && !findingsModule.get().hasController(ending.cluster, object)) return stuck(wanted && classes.includes(wanted) ? 'ingress_noAddress' : 'ingress_noClass', params);
+  if (!address && !findingsModule.get().hasController(ending.cluster, object))
+    return stuck(wanted && classes.includes(wanted) ? 'ingress_noAddress' : 'ingress_noClass', params);
   const backends = [...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? []), spec?.defaultBackend];
   const services = listOf(backends.flatMap((backend) => backend?.service?.name ?? []));
-  return diagnosed(ending, object) ?? done('ingress_routes', { ...params, services, ...(address ? { address } : { variant: 'unpublished' }) });
+  return (
+    diagnosed(ending, object) ?? done('ingress_routes', { ...params, services, ...(address ? { address } : { variant: 'unpublished' }) })
+  );
 };
 
 interface Status {

@@ -9,6 +9,7 @@ import { LARGE_BYTES, modelOf, releaseClosed, SERVER_MARKS } from './models.ts';
 import { monaco } from './setup.ts';
 import { surfaceOf } from './surface.ts';
 import { fontOptions } from './theme.ts';
+import { useFindingMarks } from './useFindingMarks.ts';
 import { useSelectionLink } from './useSelectionLink.ts';
 import styles from './MonacoText.module.css';
 
@@ -184,6 +185,7 @@ export function MonacoText({ file }: { readonly file: EditorFile }): React.JSX.E
     [editor, presenter, file.name, large, t],
   );
   useModel(editor, file);
+  useFindingMarks(editor, file.id);
   useAnswerMarks(editor, file);
   useSelectionLink(editor, file);
   const surface = useMemo(() => editor && surfaceOf(editor), [editor]);

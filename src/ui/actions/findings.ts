@@ -1,0 +1,44 @@
+// Keeps the cluster's findings as of the last time that it was at rest.
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import { useLesson } from '../../lessons/state.ts';
+import type { Finding } from '../../protocol/diagnosis.ts';
+import type { Caption, StoryFrame } from '../../protocol/index.ts';
+import { useWorld, world } from '../../state/store.ts';
+import { symptomOf } from '../../view/findings/symptom.ts';
+
+const NONE: readonly Finding[] = [];
+/** Playback that is paused only for a moment, as between two steps, asks for nothing. */
+const PAUSE_MS = 300;
+
+export const useFindings = create<{ readonly findings: readonly Finding[]; readonly position: number }>()(() => ({
+  findings: NONE,
+  position: 0,
+}));
+
+/** The findings whose causes the student may see. */
+export function useShownFindings(): readonly Finding[] {
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  return useFindings(({ findings }) => (hidesCauses ? NONE : findings));
+}
+
+export const shownCaption = (frame: StoryFrame, hidesCauses = useLesson.getState().hidesCauses): Caption =>
+  hidesCauses ? symptomOf(frame) : frame.caption;
+
+/** Updates the store. One component of a layout calls it. */
+export function useFindingsUpdates(): void {
+  const position = useWorld((state) => state.model.position);
+  const isUsed = useWorld((state) => state.status === 'ready' && state.model.inputs.length > 0);
+  const rest = useWorld(({ frame, playing }) => (frame?.result ? 'outcome' : frame || playing ? undefined : 'paused'));
+  useEffect(() => {
+    if (!isUsed || position < useFindings.getState().position) useFindings.setState({ findings: NONE, position: 0 });
+    if (!isUsed || !rest) return undefined;
+    const ask = (): void =>
+      void world.query<'findings'>({ type: 'findings' }).then(
+        ({ findings }) => useFindings.setState({ findings, position }),
+        () => undefined,
+      );
+    const timer = setTimeout(ask, rest === 'paused' ? PAUSE_MS : 0);
+    return () => clearTimeout(timer);
+  }, [position, isUsed, rest]);
+}

@@ -1,0 +1,96 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { translateHints } from '../../../i18n/hints.ts';
+import { revealRange } from '../../actions/files/answers.ts';
+import { inspectObject } from '../../actions/inspect.ts';
+import { showEditor } from '../../actions/layout.ts';
+import { Button } from '../../kit/Button.tsx';
+import styles from './Findings.module.css';
+import { Fix } from './Fix.tsx';
+import { wordsOf } from './texts.ts';
+import type { LocatedFinding, Place } from './useLocated.ts';
+
+interface ActionsProps {
+  readonly finding: LocatedFinding;
+  /** The file on screen, whose lines need no file name. */
+  readonly fileId?: string | undefined;
+  /** Closes the dialog that has the card. */
+  readonly onLeave?: (() => void) | undefined;
+}
+
+/** The lines at fault, the commands that find the cause, and the fix. */
+export function FindingActions({ finding, fileId, onLeave }: ActionsProps): React.JSX.Element {
+  const { t } = useTranslation('findings');
+  const [showsCommands, setShowsCommands] = useState(false);
+  const { subject, fields, places, fix, commands } = finding;
+  const faulty = places.find(({ field }) => field === fields[0]);
+  const reveal = ({ file, range }: Place): void => {
+    onLeave?.();
+    showEditor();
+    revealRange(file.id, { ...range });
+  };
+  const inspect = (): void => {
+    onLeave?.();
+    inspectObject(subject.key);
+  };
+  return (
+    <div className={styles['actions']}>
+      {places.map((place) => (
+        <Button key={place.field.key + place.field.path} small look="outlined" data-testid="finding-line" onClick={() => reveal(place)}>
+          {t(place.file.id === fileId ? 'line' : 'fileLine', { file: place.file.name, line: place.range.startLine })}
+        </Button>
+      ))}
+      {onLeave && (
+        <Button small look="outlined" onClick={inspect}>
+          <span className={styles['value']}>{t('inspect', { kind: subject.kind, name: subject.name })}</span>
+        </Button>
+      )}
+      {commands.length > 0 && (
+        <Button
+          small
+          look="outlined"
+          aria-expanded={showsCommands}
+          data-testid="finding-kubectl"
+          onClick={() => setShowsCommands(!showsCommands)}
+        >
+          {t('kubectl')}
+        </Button>
+      )}
+      {faulty && fix !== undefined && <Fix finding={finding} place={faulty} value={fix} />}
+      {showsCommands && (
+        <pre className={styles['output']} data-testid="finding-commands">
+          {commands.join('\n')}
+        </pre>
+      )}
+    </div>
+  );
+}
+
+/** Shows a finding's cause, and the rest when it is opened. A card in a dialog has room for the evidence. */
+export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly startsOpen: boolean }): React.JSX.Element {
+  const { t } = useTranslation('findings');
+  const [isOpen, setOpen] = useState(startsOpen);
+  const { subject, affected, cause, symptom, isNote } = props.finding;
+  const { headline, remedy } = wordsOf(props.finding);
+  const evidence = symptom?.logLines?.join('\n') ?? symptom?.message;
+  const isInDialog = props.onLeave !== undefined;
+  return (
+    <details
+      className={styles['card']}
+      open={isOpen}
+      data-note={isNote || undefined}
+      data-testid="finding"
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>{cause ? headline : `${subject.kind} ${subject.name} · ${headline}`}</summary>
+      <p>{remedy}</p>
+      {isInDialog && affected.length > 0 && (
+        <p>{t('affects', { objects: affected.map(({ kind, name }) => `${kind} ${name}`).join(', ') })}</p>
+      )}
+      {isOpen && <FindingActions {...props} />}
+      {evidence && (isInDialog || (!cause && props.finding.fix === undefined)) && (
+        <pre className={styles['output']}>{translateHints(evidence)}</pre>
+      )}
+    </details>
+  );
+}

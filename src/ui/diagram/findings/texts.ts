@@ -1,0 +1,16 @@
+import i18next from 'i18next';
+import en from '../../../i18n/en/findings.ts';
+import type { Finding } from '../../../protocol/diagnosis.ts';
+import { causeText } from '../../../view/story/caption.ts';
+import '../../kit/texts/inspector.ts';
+
+i18next.addResourceBundle('en', 'findings', en);
+
+/** Puts a finding into words, in the current language. */
+export function wordsOf({ cause, symptom }: Finding): { readonly headline: string; readonly remedy: string } {
+  if (cause)
+    return { headline: causeText(cause, i18next), remedy: i18next.t(`remedy.${cause.code}`, { ns: 'findings', replace: cause.params }) };
+  const say = (part: 'what' | 'fix'): string =>
+    symptom ? i18next.t(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params }) : '';
+  return { headline: say('what'), remedy: say('fix') };
+}

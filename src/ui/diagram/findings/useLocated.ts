@@ -1,0 +1,47 @@
+import { useMemo } from 'react';
+import type { TextRange } from '../../../base/text-range.ts';
+import type { FieldName, Finding } from '../../../protocol/diagnosis.ts';
+import { useWorld } from '../../../state/store.ts';
+import { appliedFiles, locateFieldName } from '../../../view/findings/fields.ts';
+import { type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
+import { useShownFindings } from '../../actions/findings.ts';
+
+export interface Place {
+  readonly field: FieldName;
+  readonly file: EditorFile;
+  readonly range: TextRange;
+}
+
+export interface LocatedFinding extends Finding {
+  readonly places: readonly Place[];
+}
+
+/** The fields are searched for after every edit, so the work is limited. */
+const MAX_LOCATED = 20;
+const MAX_CHARACTERS = 200_000;
+
+function placeOf(field: FieldName, files: readonly EditorFile[]): Place | undefined {
+  for (const file of files) {
+    const range = locateFieldName(file.text, field);
+    if (range) return { field, file, range };
+  }
+  return undefined;
+}
+
+/** Returns the findings, each with the places of its fields in the open files. */
+export function useLocated(): readonly LocatedFinding[] {
+  const findings = useShownFindings();
+  const files = useFiles((state) => state.files);
+  const hidden = useHiddenFiles((state) => state.ids);
+  const inputs = useWorld((state) => state.model.inputs);
+  return useMemo(() => {
+    const applied = appliedFiles(
+      files.filter(({ id, text }) => !hidden.has(id) && text.length <= MAX_CHARACTERS),
+      inputs,
+    );
+    return findings.map((finding, index) => ({
+      ...finding,
+      places: index < MAX_LOCATED ? finding.fields.flatMap((field) => placeOf(field, applied) ?? []) : [],
+    }));
+  }, [findings, files, hidden, inputs]);
+}

@@ -1,0 +1,18 @@
+import { useTranslation } from 'react-i18next';
+import { FindingCard } from '../../../diagram/findings/FindingCard.tsx';
+import { useLocated } from '../../../diagram/findings/useLocated.ts';
+import styles from './FileFindings.module.css';
+
+/** Lists the findings that have a field in a file. With `hasRoom`, the first is open. */
+export function FileFindings({ fileId, hasRoom }: { readonly fileId: string; readonly hasRoom: boolean }): React.JSX.Element | null {
+  const { t } = useTranslation('findings');
+  const findings = useLocated().filter(({ places }) => places.some(({ file }) => file.id === fileId));
+  if (findings.length === 0) return null;
+  return (
+    <section className={styles['list']} aria-label={t('inFile')} data-testid="file-findings">
+      {findings.map((finding, index) => (
+        <FindingCard key={finding.id} finding={finding} fileId={fileId} startsOpen={hasRoom && index === 0} />
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { wordsOf } from '../../../diagram/findings/texts.ts';
+import { useLocated } from '../../../diagram/findings/useLocated.ts';
+import { monaco } from './setup.ts';
+
+const OWNER = 'findings';
+
+/** Underlines the fields of the cluster's findings, and scrolls to the first. */
+export function useFindingMarks(editor: monaco.editor.IStandaloneCodeEditor | undefined, fileId: string): void {
+  const { language } = useTranslation().i18n;
+  const findings = useLocated();
+  useEffect(() => {
+    const model = editor?.getModel();
+    if (!model) return;
+    const markers = findings.flatMap((finding) =>
+      finding.places
+        .filter(({ file }) => file.id === fileId)
+        .map(({ range }) => ({
+          severity: finding.isNote ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
+          message: wordsOf(finding).headline,
+          startLineNumber: range.startLine,
+          startColumn: range.startColumn,
+          endLineNumber: range.endLine,
+          endColumn: range.endColumn,
+        })),
+    );
+    const isNew = monaco.editor.getModelMarkers({ owner: OWNER, resource: model.uri }).length === 0;
+    monaco.editor.setModelMarkers(model, OWNER, markers);
+    if (isNew && markers[0] && !editor?.hasTextFocus()) editor?.revealLineNearTop(markers[0].startLineNumber);
+  }, [editor, findings, fileId, language]);
+}
