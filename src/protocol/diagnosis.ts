@@ -131,6 +131,7 @@ export type CauseCode =
   | 'commandQuotes'
   | 'commandString'
   | 'nodeLabel'
+  | 'nodeTaint'
   | 'noClaim'
   | 'noClass'
   | 'volumeMismatch'

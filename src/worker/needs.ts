@@ -35,9 +35,9 @@ import { hasRule } from '../base/compat/rules.ts';
 type Needs = readonly LazyModule[];
 type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
 
-const SHELL: Needs = [nodeShell, re2, imageLayouts, machineOutcomes];
+const SHELL: Needs = [nodeShell, re2, imageLayouts, machineOutcomes, findingsModule];
 
-/** A query that is not listed needs only `queries`. */
+/** A query that is not listed needs `queries`, and brings the diagnosis in time for the story's outcome. */
 const BY_QUERY: Table<Query['type']> = {
   look: [],
   nextStep: [],
@@ -51,7 +51,6 @@ const BY_QUERY: Table<Query['type']> = {
   dashboardParse: [queries, dashboardQueries],
   dashboardSend: [queries, dashboardQueries, sim.dashboard],
   dashboardTable: [queries, dashboardQueries],
-  findings: [queries, findingsModule],
   kindExport: [queries, kindExport],
   logPipeline: [queries, loggingQueries],
   logSearch: [queries, loggingQueries],
@@ -116,7 +115,7 @@ function containersOf(object: unknown): readonly Readonly<Record<string, unknown
 
 function containerNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonly<Record<string, unknown>>): Needs {
   const actor = typeof image === 'string' ? pulledImage(image).actor : undefined;
-  if (actor) return BY_ACTOR[actor.kind] ?? [];
+  if (actor) return [findingsModule, ...(BY_ACTOR[actor.kind] ?? [])];
   const hasExecProbe = Object.values(rest).some((field) => isObject(field) && 'exec' in field);
   const runsProgram = typeof image === 'string' && RUNS_PROGRAM.test(image);
   if ([command, args, stdin, lifecycle, hasExecProbe, runsProgram].some(Boolean)) return SHELL;
@@ -142,7 +141,7 @@ function inputNeeds(input: UserInput): Needs {
 }
 
 function queryNeeds(query: Query): Needs {
-  const needs = BY_QUERY[query.type] ?? [queries];
+  const needs = BY_QUERY[query.type] ?? [queries, findingsModule];
   if (query.type === 'apiExchange') return [...needs, ...requestNeeds(query.http)];
   if (query.type === 'forecast') return queryNeeds(query.observe);
   if (query.type === 'observe') return [...needs, ...query.queries.flatMap(queryNeeds), ...(query.after ?? []).flatMap(commandLineNeeds)];
@@ -174,8 +173,6 @@ export function needsOf(command: Command): Needs {
       ];
     case 'input':
       return inputNeeds(command.input);
-    case 'story':
-      return [findingsModule];
     case 'request':
       return requestNeeds(command.http);
     case 'query':

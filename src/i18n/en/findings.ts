@@ -30,6 +30,7 @@ export default {
     commandQuotes: 'Replace them with straight quotes.',
     commandString: 'Make the program and each argument an item of the list.',
     nodeLabel: 'Label a node, or change the nodeSelector.',
+    nodeTaint: 'Add a toleration, or remove the taint from the node.',
     noClaim: 'Create the claim in the same namespace, or correct claimName.',
     noClass: 'Name a class that exists, or leave the field out to get the default class.',
     volumeMismatch: 'A volume needs the claim’s class and modes, and at least its size.',

@@ -28,6 +28,7 @@ export default {
     commandQuotes: '请换成英文直引号。',
     commandString: '把程序和每个参数分别写成列表的一项。',
     nodeLabel: '给节点加上标签，或者修改 nodeSelector。',
+    nodeTaint: '添加容忍度，或者去掉节点上的污点。',
     noClaim: '在同一个命名空间里创建它，或者改正 claimName。',
     noClass: '改用已有的 StorageClass，或者删掉这个字段以使用默认值。',
     volumeMismatch: '卷的 StorageClass 和模式必须与 PVC 相符，容量也不能更小。',

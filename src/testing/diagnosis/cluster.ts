@@ -7,7 +7,7 @@ import { StoryPlayer, apply } from '../story.ts';
 const CONTROLLERS: Readonly<Record<string, string>> = { ingress: 'ingressController', gateway: 'gatewayController' };
 
 /** The samples that demonstrate a fault. */
-export const FAULTY_SAMPLES: readonly string[] = ['badImage', 'crashLoop', 'tooLarge'];
+export const FAULTY_SAMPLES: readonly string[] = ['badImage', 'crashLoop', 'taints', 'tooLarge'];
 
 export class DiagnosedCluster extends StoryPlayer {
   /** Installs the controller that a sample needs. */

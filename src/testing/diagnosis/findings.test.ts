@@ -39,6 +39,7 @@ const CASES: readonly { says: string; text: string; lines: string[]; fix?: strin
   },
   { says: '/alive on port 80 answers 404', text: read('probe-wrong-path'), lines: ['/alive'], fix: '/' },
   { says: 'they are in "batch"', text: read('role-wrong-group'), lines: ['apiGroups', 'jobs'], fix: 'batch' },
+  { says: 'does not tolerate', text: SAMPLES.find(({ id }) => id === 'taints')!.manifest, lines: ['nodeSelector', 'taints'] },
   { says: 'thousandths of a byte', text: read('memory-milli'), lines: ['400m'], fix: '400Mi' },
   { says: 'shelf is unused', text: OWN_VOLUME, lines: ['spec:', 'name: shelf'], isNote: true },
   { says: 'newline at the end of word', text: read('secret-newline-mysql'), lines: ['word:'], fix: btoa('example'), isNote: true },

@@ -16,8 +16,11 @@ import { findMistakes, mistakeAt } from '../../ui/panels/editor/advice/mistakes.
 import { startAdvice } from '../../ui/panels/editor/advice/testing.ts';
 import { SAMPLES } from '../../ui/panels/editor/samples/index.ts';
 import { sampleText } from '../../ui/panels/editor/samples/sample.ts';
+import { locateFieldName } from '../../view/findings/fields.ts';
+import { DiagnosedCluster } from '../diagnosis/cluster.ts';
 import { PageTerminal } from '../page-terminal.ts';
 import { StoryPlayer, apply } from '../story.ts';
+import { type BrokenReference, brokenReferences } from './references.ts';
 import { type Draw, type Mutation, mutateCommand, mutateFile } from './slips.ts';
 
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['MUTATION_SEEDS'] ?? '1-5').split('-').map(Number);
@@ -132,6 +135,41 @@ test('no slip in a command throws, and the fix restores nine in ten', { timeout:
     }
   }
   const report = [`${missed.length} of ${count} commands are not restored`, ...missed].join('\n');
+  await annotate(report);
+  expect(missed.length / count, `${report}`).toBeLessThanOrEqual(0.1);
+});
+
+/** Applies and undoes a broken reference. Returns whether its line is marked, or undefined if nothing fails. */
+async function isReferenceMarked(cluster: DiagnosedCluster, { text, line }: BrokenReference): Promise<boolean | undefined> {
+  const refusals = problemsOf(cluster, text);
+  const { result } = cluster.move('stay');
+  const fields = cluster.findings.flatMap((finding) => finding.fields);
+  cluster.send({ type: 'undo' });
+  // An update of an immutable field is refused whatever its value.
+  if (result === 'done' || refusals.some(({ message }) => /immutable|Forbidden|cannot change/.test(message))) return undefined;
+  return [...(await markedLines(text, refusals)), ...fields.map((field) => locateFieldName(text, field)?.startLine)].includes(line);
+}
+
+test('no broken reference throws, and nine in ten failures mark the changed line', { timeout: TIMEOUT_MS }, async ({ annotate }) => {
+  const files = FILES.filter(({ text }) => brokenReferences(text).length > 0);
+  const cluster = new DiagnosedCluster('ingress');
+  const missed: string[] = [];
+  let count = 0;
+  for (const seed of SEEDS) {
+    const file = files[seed % files.length] as FileText;
+    const choices = brokenReferences(file.text);
+    const broken = choices[drawFrom(seed)(choices.length)] as BrokenReference;
+    // Some files are broken on purpose, or need their lesson's cluster.
+    const isSound = cluster.outcomeOf(apply(file.text)).result === 'done';
+    const asUpdate = isSound ? await isReferenceMarked(cluster, broken) : undefined;
+    cluster.send({ type: 'undo' });
+    const asNew = isSound ? await isReferenceMarked(cluster, broken) : undefined;
+    for (const isMarked of [asUpdate, asNew]) {
+      if (isMarked !== undefined) count++;
+      if (isMarked === false) missed.push(`${file.name}:${broken.line} ${broken.text.split('\n')[broken.line - 1]?.trim()}`);
+    }
+  }
+  const report = [`${missed.length} of ${count} broken references miss the line`, ...missed].join('\n');
   await annotate(report);
   expect(missed.length / count, `${report}`).toBeLessThanOrEqual(0.1);
 });

@@ -161,7 +161,7 @@ test('says what a request or a command in a pod did', () => {
     ['kubectl create service nodeport web --tcp=80 --node-port=30080', 'Done'],
     ['curl 172.18.0.2:30080', 'Done: 172.18.0.2 answered with 200 OK.'],
     ['curl web', 'Problem: Your terminal is outside the cluster and cannot resolve web'],
-    ['kubectl exec deploy/web -- curl web/missing', 'Done: web answered with 404 Not Found.'],
+    ['kubectl exec deploy/web -- curl web/missing', /^Problem: The request reached pod web-.* 404 Not Found/],
     ['kubectl run box --image=busybox -- sleep 9999', 'Done'],
     ['kubectl exec box -- nslookup web', 'web.default.svc.cluster.local resolves to 10.'],
     ['kubectl exec box -- nslookup absent', 'Problem: The name absent could not be resolved'],

@@ -92,11 +92,7 @@ describe('the rail', () => {
 
   it.each([
     ['run a --image=ngnix', 'run', /image ngnix cannot be pulled/],
-    [
-      'run a --image=nginx --overrides={"spec":{"nodeSelector":{"disk":"ssd"}}}',
-      'schedule',
-      /needs a node with the label disk=ssd/,
-    ],
+    ['run a --image=nginx --overrides={"spec":{"nodeSelector":{"disk":"ssd"}}}', 'schedule', /needs a node with the label disk=ssd/],
     ['create configmap a --as=bob', 'store', /nothing was stored: bob may not create configmaps/],
     ['apply -f missing.yaml', 'submit', /failed: .*missing\.yaml/],
     [

@@ -5,6 +5,7 @@ import { allKinds } from '../../../sim/api/kinds/index.ts';
 import { ruleAllows } from '../../../sim/apiserver/stages/authorization/rules.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { affecting, describeCommand, fieldOf, findingOf, missingTarget } from './finding.ts';
+import { isPreinstalled } from './screening.ts';
 
 /** Older manifests name `extensions`, which no longer has any resources. */
 const BUILT_IN_GROUPS: ReadonlySet<string> = new Set([...allKinds.map(({ group }) => group), 'extensions']);
@@ -53,12 +54,8 @@ function subjectNotes(cluster: ClusterReader, binding: RoleBinding): readonly Fi
   });
 }
 
-const isDefault = ({ metadata }: Role | RoleBinding): boolean =>
-  metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || metadata.name?.startsWith('system:') === true;
-
 /** Also takes a ClusterRoleBinding. */
 export function bindingFindings(cluster: ClusterReader, binding: RoleBinding): readonly Finding[] {
-  if (isDefault(binding)) return [];
   const { kind, name } = binding.roleRef;
   const resource = `${kind.toLowerCase()}s`;
   const role = cluster.get(`/registry/${resource}/${kind === 'Role' ? `${binding.metadata.namespace}/` : ''}${name}`) as Role | undefined;
@@ -67,6 +64,6 @@ export function bindingFindings(cluster: ClusterReader, binding: RoleBinding): r
     const commands = [describeCommand(binding), `kubectl get ${resource} -A`];
     return [findingOf(binding, { cause: { code: 'noRole', params: { role: `${kind} ${name}` } }, commands, ...target })];
   }
-  const ofRules = isDefault(role) ? [] : (role.rules ?? []).flatMap((rule, index) => ruleFindings(role, rule, `rules[${index}]`));
+  const ofRules = isPreinstalled(role) ? [] : (role.rules ?? []).flatMap((rule, index) => ruleFindings(role, rule, `rules[${index}]`));
   return [...ofRules.map((finding) => affecting(finding, binding)), ...subjectNotes(cluster, binding)];
 }

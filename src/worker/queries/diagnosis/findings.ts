@@ -1,5 +1,4 @@
 // Lists the faults of a cluster. A fault is listed once, at its root, however many objects it affects.
-import { isSystemNamespace } from '../../../base/workload.ts';
 import type { Finding } from '../../../protocol/diagnosis.ts';
 import type { Ingress, PersistentVolumeClaim, Pod, RoleBinding, Secret, Service } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
@@ -10,6 +9,7 @@ import type { ClusterReader } from './cluster-reader.ts';
 import { findingOf } from './finding.ts';
 import { objectProblems } from './object-problems.ts';
 import { WORKLOAD_RESOURCES, ownerOf, topOwnerOf } from './owners.ts';
+import { userObjects } from './screening.ts';
 import { secretFindings } from './secret-findings.ts';
 import { ingressFindings, serviceFindings } from './service-findings.ts';
 import { claimFindings } from './storage-findings.ts';
@@ -19,12 +19,6 @@ export { hasController } from './ingress-controllers.ts';
 
 /** Examining a Service or a workload may read every pod of its namespace, so only this many of each are examined. */
 const MAX_EXAMINED = 300;
-
-function userObjects<T extends ApiObject>(cluster: ClusterReader, ...resources: readonly string[]): readonly T[] {
-  return resources
-    .flatMap((each) => cluster.listAll(each) as readonly T[])
-    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
-}
 
 function podsByWorkload(cluster: ClusterReader): ReadonlyMap<ApiObject, readonly Pod[]> {
   const workloads = userObjects(cluster, ...Object.values(WORKLOAD_RESOURCES)).filter((each) => !ownerOf(cluster, each));

@@ -1,8 +1,10 @@
 // Follows the problems of a workload's pods to the fields of its template, or to the node or claim that they wait for.
 import type { Finding, Problem } from '../../../protocol/diagnosis.ts';
 import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
-import type { ConfigMap, Job, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
+import type { ConfigMap, Job, Node, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
+import { hasLabels } from '../../../sim/api/selectors.ts';
+import { tolerationOf } from '../../../sim/api/taints.ts';
 import { claimsOfPod } from '../../../sim/api/volumes.ts';
 import { unsimulatedIn } from '../../unsimulated.ts';
 import type { ClusterReader } from './cluster-reader.ts';
@@ -41,7 +43,17 @@ function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): 
     const fields = [fieldOf(workload, `${prefix}spec.nodeSelector["${key}"]`)];
     return { cause: { code: 'nodeLabel', params: { label: `${key}=${value}` } }, fields, fix: similarName(value, values), commands };
   }
-  return { fields: [fieldOf(workload, `${prefix}spec.${pod.spec?.nodeSelector ? 'nodeSelector' : 'affinity'}`)], commands };
+  const { nodeSelector, affinity, tolerations = [] } = pod.spec ?? {};
+  const fields = [fieldOf(workload, `${prefix}spec.${affinity ? 'affinity' : 'nodeSelector'}`)];
+  const nodes = cluster.listAll('minions') as readonly Node[];
+  const node = nodeSelector && !affinity ? nodes.find(({ metadata }) => hasLabels(metadata.labels ?? {}, nodeSelector)) : undefined;
+  const taint = node?.spec?.taints?.find((each) => each.effect !== 'PreferNoSchedule' && !tolerationOf(tolerations, each));
+  if (!node || !taint) return { fields, commands };
+  return {
+    cause: { code: 'nodeTaint', params: { node: node.metadata.name ?? '', taint: taint.key } },
+    fields: [...fields, fieldOf(node, 'spec.taints')],
+    commands: [pod, node].map(describeCommand),
+  };
 }
 
 function requestFields(workload: ApiObject, resource: string): Finding['fields'] {

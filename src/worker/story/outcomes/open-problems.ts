@@ -3,6 +3,7 @@ import type { Finding } from '../../../protocol/diagnosis.ts';
 import type { Caption, CaptionCode } from '../../../protocol/index.ts';
 import { isPodReady } from '../../../sim/api/conditions.ts';
 import { findingsModule } from '../../queries/diagnosis/lazy-modules.ts';
+import { mayHaveFindings } from '../../queries/diagnosis/screening.ts';
 import { about, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import { isActive, nameOf, namespaceOf, userPods, workloadsOf } from './ending.ts';
@@ -28,7 +29,7 @@ const EXPLAINED_BY: Partial<Readonly<Record<CaptionCode, RegExp>>> = {
   stuckCrash: /^call/,
   stuckFailed: /^call/,
   job_failed: /^command|^memory/,
-  stuckUnschedulable: /^volume|noClaim|noClass|nodeLabel|otherNamespace/,
+  stuckUnschedulable: /^volume|noClaim|noClass|^node|otherNamespace/,
   storage_noVolume: /^volume/,
   storage_noClass: /^volume/,
   stuckService: /./,
@@ -74,6 +75,7 @@ function silentWait(ending: Ending): Outcome | undefined {
 
 /** Adds the root cause to a problem. A success gives way to a problem of its own objects, and counts the problems of others. */
 export function withFindings(outcome: Outcome, ending: Ending): Outcome {
+  if (!mayHaveFindings(ending.cluster)) return outcome;
   const findings = findingsModule.get().findingsIn(ending.cluster);
   const problems = findings.filter(({ isNote }) => !isNote);
   const { caption } = outcome;

@@ -1,0 +1,47 @@
+// A cheap test that spares a sound first application the download of the diagnosis.
+import { isSystemNamespace } from '../../../base/workload.ts';
+import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
+import type { Node, Pod, ReplicaSet } from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { isPartlySimulated } from '../../unsimulated.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { nodeProblems, podProblems } from './pod-problems.ts';
+
+/** Any of the user's objects of these resources calls for a diagnosis. */
+const RESOURCES = [
+  'services/specs',
+  'ingress',
+  'persistentvolumeclaims',
+  'secrets',
+  'rolebindings',
+  'clusterrolebindings',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+  'controllers',
+];
+
+/** Whether an object comes with the cluster. */
+export function isPreinstalled({ kind, metadata: { namespace = '', name = '', labels } }: ApiObject): boolean {
+  if (kind === 'Service' && name === 'kubernetes') return true;
+  return isSystemNamespace(namespace) || labels?.['kubernetes.io/bootstrapping'] !== undefined || /^(?:system|kubeadm):/.test(name);
+}
+
+export function userObjects<T extends ApiObject>(cluster: ClusterReader, ...resources: readonly string[]): readonly T[] {
+  return resources.flatMap((each) => cluster.listAll(each) as readonly T[]).filter((object) => !isPreinstalled(object));
+}
+
+function isSuspect(cluster: ClusterReader, pod: Pod): boolean {
+  const { containers = [], initContainers = [] } = pod.spec ?? {};
+  const mayCallOthers = [...containers, ...initContainers].some(({ command, args, env, envFrom }) => command ?? args ?? env ?? envFrom);
+  return mayCallOthers || !isPodReady(pod) || isPartlySimulated(cluster.kernel, pod) || podProblems(cluster, pod, false).length > 0;
+}
+
+export function mayHaveFindings(cluster: ClusterReader): boolean {
+  return (
+    userObjects(cluster, ...RESOURCES).length > 0 ||
+    userObjects<Pod>(cluster, 'pods').some((pod) => isSuspect(cluster, pod)) ||
+    userObjects<ReplicaSet>(cluster, 'replicasets').some(({ status }) => isConditionTrue(status?.conditions, 'ReplicaFailure')) ||
+    userObjects<Node>(cluster, 'minions').some((node) => nodeProblems(node).length > 0)
+  );
+}
