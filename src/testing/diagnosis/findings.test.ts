@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { UserInput } from '../../protocol/index.ts';
+import type { AppsAnswer, UserInput } from '../../protocol/index.ts';
 import { SAMPLES } from '../../ui/panels/editor/samples/index.ts';
 import { locateFieldName, withFieldValue } from '../../view/findings/fields.ts';
+import { withBrokenLinks, withoutCauses } from '../../view/findings/graph.ts';
 import { symptomOf } from '../../view/findings/symptom.ts';
 import { apply, captionFaults, captionText } from '../story.ts';
 import { DiagnosedCluster, FAULTY_SAMPLES } from './cluster.ts';
@@ -104,5 +105,19 @@ test.each(SAMPLES)('the sample $id has a problem only if it demonstrates one', (
   const cluster = new DiagnosedCluster(id);
   cluster.outcomeOf(apply(manifest));
   const problems = cluster.findings.filter(({ isNote }) => !isNote).map((finding) => finding.id);
-  expect(problems).toEqual(FAULTY_SAMPLES.includes(id) ? [expect.any(String)] : []);
+  expect(problems).toHaveLength(FAULTY_SAMPLES.includes(id) ? 1 : 0);
+});
+
+test('the picture marks the link to an unbound claim, and no link in an exercise', () => {
+  const cluster = new DiagnosedCluster();
+  cluster.outcomeOf(apply(`${read('claim-unknown-class')}---\n${SOUND_INGRESS.split('---').at(-1)}`));
+  const graph = cluster.host.handle({ type: 'query', query: { type: 'apps', showSystem: false } }) as AppsAnswer;
+  const brokenIn = ({ links }: AppsAnswer) => links.filter(({ state }) => state === 'broken').map(({ to }) => to);
+  expect(brokenIn(withBrokenLinks(graph, cluster.findings))).toContain('persistentvolumeclaims/default/notes');
+  expect(brokenIn(withoutCauses(graph))).toEqual([]);
+  expect(
+    withoutCauses(graph)
+      .objects.map(({ name }) => name)
+      .toSorted(),
+  ).toEqual(['diary', 'door', 'notes']);
 });

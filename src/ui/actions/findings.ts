@@ -35,7 +35,7 @@ export function useFindingsUpdates(): void {
     if (!isUsed || !rest) return undefined;
     const ask = (): void =>
       void world.query<'findings'>({ type: 'findings' }).then(
-        ({ findings }) => useFindings.setState({ findings, position }),
+        ({ findings }) => useFindings.setState({ findings: findings.length > 0 ? findings : NONE, position }),
         () => undefined,
       );
     const timer = setTimeout(ask, rest === 'paused' ? PAUSE_MS : 0);

@@ -7,7 +7,7 @@ import '../../kit/texts/inspector.ts';
 i18next.addResourceBundle('en', 'findings', en);
 
 /** Puts a finding into words, in the current language. */
-export function wordsOf({ cause, symptom }: Finding): { readonly headline: string; readonly remedy: string } {
+export function wordsOf({ cause, symptom }: Pick<Finding, 'cause' | 'symptom'>): { readonly headline: string; readonly remedy: string } {
   if (cause)
     return { headline: causeText(cause, i18next), remedy: i18next.t(`remedy.${cause.code}`, { ns: 'findings', replace: cause.params }) };
   const say = (part: 'what' | 'fix'): string =>

@@ -6,6 +6,7 @@ import { showTab } from '../../../state/selection.ts';
 import { ObjectLink } from '../../diagram/explanation/links.tsx';
 import { FindingActions, FindingCard } from '../../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
+import { wordsOf } from '../../diagram/findings/texts.ts';
 import { type LocatedFinding, useLocated } from '../../diagram/findings/useLocated.ts';
 import styles from './Diagnosis.module.css';
 import common from '../../diagram/explanation/Details.module.css';
@@ -30,9 +31,9 @@ export function Problems({ objectKey, diagnosis: { problems, ownerKey }, hasLogs
   const findings = useLocated().filter(({ subject, affected }) => [subject, ...affected].some(({ key }) => key === wanted));
   if (hidesCauses) return problems.length > 0 ? <HiddenCause /> : null;
   // The overview has a section of its own for unsimulated items.
-  const causes = findings.filter(({ cause, subject }) =>
-    cause ? cause.code !== 'unsimulated' : problems.length === 0 && subject.key !== objectKey,
-  );
+  const causes = findings
+    .filter(({ cause, subject }) => (cause ? cause.code !== 'unsimulated' : problems.length === 0 && subject.key !== objectKey))
+    .filter((finding) => !problems.some((problem) => isSymptomOf(finding, problem)));
   return (
     <>
       {causes.map((finding, i) => (
@@ -42,7 +43,7 @@ export function Problems({ objectKey, diagnosis: { problems, ownerKey }, hasLogs
         <ProblemCard
           key={`${i} ${problem.code}`}
           problem={problem}
-          finding={findings.find((each) => !each.cause && isSymptomOf(each, problem))}
+          finding={findings.find((each) => isSymptomOf(each, problem))}
           hasLogs={hasLogs}
         />
       ))}
@@ -58,16 +59,17 @@ interface ProblemCardProps {
 
 function ProblemCard({ problem, finding, hasLogs }: ProblemCardProps): React.JSX.Element {
   const { t } = useTranslation('inspector');
-  const { code, params, message, suggestion, logLines, pods } = problem;
+  const { code, message, suggestion, logLines, pods } = problem;
+  const { headline, remedy } = wordsOf(finding ?? { symptom: problem });
   return (
     <div className={styles['card']} data-tone={WAITS.has(code) ? 'wait' : 'problem'} data-testid="problem" data-code={code}>
-      <p className={styles['headline']}>{t(`problem.${code}.what`, { replace: params })}</p>
+      <p className={styles['headline']}>{headline}</p>
       {suggestion !== undefined && (
         <p>
           {t(code === 'selectsNothing' ? 'nearestLabels' : 'likelyName')} <code data-testid="problem-suggestion">{suggestion}</code>
         </p>
       )}
-      <p>{t(`problem.${code}.fix`, { replace: params })}</p>
+      <p>{remedy}</p>
       {finding && <FindingActions key={finding.id} finding={finding} />}
       {logLines && (
         <>

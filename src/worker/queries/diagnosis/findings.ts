@@ -9,7 +9,7 @@ import type { ClusterReader } from './cluster-reader.ts';
 import { findingOf } from './finding.ts';
 import { objectProblems } from './object-problems.ts';
 import { WORKLOAD_RESOURCES, ownerOf, topOwnerOf } from './owners.ts';
-import { userObjects } from './screening.ts';
+import { isPreinstalled, userObjects } from './screening.ts';
 import { secretFindings } from './secret-findings.ts';
 import { ingressFindings, serviceFindings } from './service-findings.ts';
 import { claimFindings } from './storage-findings.ts';
@@ -24,11 +24,11 @@ function podsByWorkload(cluster: ClusterReader): ReadonlyMap<ApiObject, readonly
   const workloads = userObjects(cluster, ...Object.values(WORKLOAD_RESOURCES)).filter((each) => !ownerOf(cluster, each));
   const groups = new Map<ApiObject, Pod[]>(workloads.map((workload) => [workload, []]));
   const byController = new Map<string | undefined, ApiObject>();
-  for (const pod of userObjects<Pod>(cluster, 'pods')) {
+  for (const pod of cluster.listAll('pods') as readonly Pod[]) {
     const uid = controllerOf(pod)?.uid;
     const workload = byController.get(uid) ?? topOwnerOf(cluster, pod);
-    if (workload === pod) groups.set(pod, []);
-    else byController.set(uid, workload);
+    if (workload !== pod) byController.set(uid, workload);
+    else if (!isPreinstalled(pod)) groups.set(pod, []);
     groups.get(workload)?.push(pod);
   }
   return groups;

@@ -3,6 +3,7 @@ import { isSystemNamespace } from '../../../base/workload.ts';
 import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
 import type { Node, Pod, ReplicaSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
+import { isBuiltIn } from '../../object-summary.ts';
 import { isPartlySimulated } from '../../unsimulated.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { nodeProblems, podProblems } from './pod-problems.ts';
@@ -21,10 +22,11 @@ const RESOURCES = [
   'controllers',
 ];
 
-/** Whether an object comes with the cluster. */
-export function isPreinstalled({ kind, metadata: { namespace = '', name = '', labels } }: ApiObject): boolean {
-  if (kind === 'Service' && name === 'kubernetes') return true;
-  return isSystemNamespace(namespace) || labels?.['kubernetes.io/bootstrapping'] !== undefined || /^(?:system|kubeadm):/.test(name);
+/** Whether an object comes with the cluster. One that has been edited counts as the user's. */
+export function isPreinstalled(object: ApiObject): boolean {
+  const { namespace = '', generation = 1, managedFields = [] } = object.metadata;
+  const isEdited = generation > 1 || managedFields.some(({ manager }) => manager?.startsWith('kubectl'));
+  return !isEdited && (isSystemNamespace(namespace) || isBuiltIn(object));
 }
 
 export function userObjects<T extends ApiObject>(cluster: ClusterReader, ...resources: readonly string[]): readonly T[] {
@@ -40,8 +42,9 @@ function isSuspect(cluster: ClusterReader, pod: Pod): boolean {
 export function mayHaveFindings(cluster: ClusterReader): boolean {
   return (
     userObjects(cluster, ...RESOURCES).length > 0 ||
+    cluster.list('deployments', 'kube-system').some((each) => !isPreinstalled(each)) ||
     userObjects<Pod>(cluster, 'pods').some((pod) => isSuspect(cluster, pod)) ||
     userObjects<ReplicaSet>(cluster, 'replicasets').some(({ status }) => isConditionTrue(status?.conditions, 'ReplicaFailure')) ||
-    userObjects<Node>(cluster, 'minions').some((node) => nodeProblems(node).length > 0)
+    (cluster.listAll('minions') as readonly Node[]).some((node) => nodeProblems(node).length > 0)
   );
 }
