@@ -121,3 +121,14 @@ test('the picture marks the link to an unbound claim, and no link in an exercise
       .toSorted(),
   ).toEqual(['diary', 'door', 'notes']);
 });
+
+test.each(['stuck-then-play', 'probe-wrong-path', 'caller-wrong-namespace'])('fast playback never turns %s into a success', (name) => {
+  const cluster = new DiagnosedCluster();
+  cluster.outcomeOf(apply(read(name)));
+  for (let round = 0; round < 5; round++) {
+    cluster.send({ type: 'advance', us: 47_000_000, maxMessages: 100_000 });
+    const { result, caption } = cluster.move('result');
+    expect(caption.openProblems ? 'problem' : result).toBe('problem');
+    expect(cluster.findings).toHaveLength(1);
+  }
+});
