@@ -180,7 +180,7 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
         ) : (
           <Editor file={file} />
         )}
-        {hasRoom && <StoredFields />}
+        {hasRoom && !hasFindings && <StoredFields />}
         <div className={styles['output']} hidden={isInTerminal} role="log" aria-live="polite" aria-label={t('outcome.heading')}>
           {answer !== undefined && <AnswerStrip answer={answer} />}
         </div>
