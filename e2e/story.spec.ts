@@ -1,5 +1,5 @@
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { expect, expectAccessible, settled } from './support.ts';
 import { openWorld, pause, pods, setSpeed } from './world.ts';
 import type { Page } from '@playwright/test';
 
@@ -35,6 +35,7 @@ test(
       await stepTo(page, 'schedule');
       await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
       await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
+      await settled(page);
       await expectAccessible(page);
       await page.getByTestId('verdict-node-1').click();
       await expect(page).toHaveURL(/view=scheduling.*pod=default/);
@@ -47,6 +48,7 @@ test(
       await expect(page.getByTestId('story-arrow')).toHaveCount(1);
       await expect(page.getByTestId('sandbox-address')).toContainText('10.244.');
       await expect(page.getByTestId('sandbox-container')).toContainText('not started');
+      await settled(page);
       await expectAccessible(page);
     },
     'the student follows another pod': async (page) => {
