@@ -19,7 +19,21 @@ export interface TileData extends DotsData {
 }
 
 function flowNode(id: string, type: string, { x, y, width, height }: Box, data: CardData | DotsData | TileData): Node {
-  return { id, type, position: { x, y }, width, height, data, draggable: false, selectable: false, focusable: false, connectable: false };
+  // A transition of `transform` runs apart from the layout, so a card would move ahead of its change in size and cover its neighbours.
+  const style = { left: x, top: y, transform: 'none' };
+  return {
+    id,
+    type,
+    position: { x, y },
+    style,
+    width,
+    height,
+    data,
+    draggable: false,
+    selectable: false,
+    focusable: false,
+    connectable: false,
+  };
 }
 
 export function flowNodes(scene: Scene, lookInside: (node: string) => void): Node[] {
