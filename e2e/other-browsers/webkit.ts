@@ -13,7 +13,9 @@ const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 /** WebDriver has no events, so the page records its own errors once it has loaded. The record outlasts a reload. */
 const RECORD_ERRORS = `
   const record = (error) => sessionStorage.setItem('journey-errors', (sessionStorage.getItem('journey-errors') ?? '') + error + '\\0');
-  addEventListener('error', (event) => record(event.message));
+  // Monaco rethrows the plain event by which a worker reports a failed download. An exception in a worker is an ErrorEvent instead.
+  const isWorkerDownload = (error) => error?.constructor === Event && error.target instanceof Worker;
+  addEventListener('error', (event) => record(isWorkerDownload(event.error) ? 'Failed to load a worker' : event.message));
   addEventListener('unhandledrejection', (event) => record(event.reason));`;
 const READ_ERRORS = `return (sessionStorage.getItem('journey-errors') ?? '').split('\\0').slice(0, -1)`;
 
