@@ -104,7 +104,8 @@ export default defineConfig({
         // The worker's static imports are one chunk, because workers cannot preload their imports.
         codeSplitting: {
           groups: [
-            { name: 'simulator', tags: ['$initial'], priority: 1 },
+            // The entry stays apart: WebKit runs a worker's entry a second time if a chunk imports it, which starts a second simulator.
+            { name: 'simulator', tags: ['$initial'], test: (id) => !id.endsWith('src/worker/worker.ts'), priority: 1 },
             // So is kubectl: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
             { name: 'kubectl', test: (id) => id.endsWith('src/kubectl/run.ts') },
           ],

@@ -9,7 +9,7 @@ export const WINDOW_SIZE = { width: 1440, height: 900 };
 
 export interface Driver {
   readonly version: string;
-  /** The page's uncaught errors so far. */
+  /** The page's uncaught and logged errors so far. */
   readonly errors: () => Promise<readonly string[]>;
   readonly open: (url: string) => Promise<unknown>;
   readonly reload: () => Promise<unknown>;

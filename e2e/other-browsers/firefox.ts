@@ -17,6 +17,7 @@ export async function startFirefox(): Promise<Driver> {
   const page = await browser.newPage();
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   page.setDefaultTimeout(TIMEOUT_MS);
   return {
     version: await browser.version(),

@@ -16,6 +16,7 @@ const RECORD_ERRORS = `
   // Monaco rethrows the plain event by which a worker reports a failed download. An exception in a worker is an ErrorEvent instead.
   const isWorkerDownload = (error) => error?.constructor === Event && error.target instanceof Worker;
   addEventListener('error', (event) => record(isWorkerDownload(event.error) ? 'Failed to load a worker' : event.message));
+  console.error = (...parts) => record(parts.join(' '));
   addEventListener('unhandledrejection', (event) => record(event.reason));`;
 const READ_ERRORS = `return (sessionStorage.getItem('journey-errors') ?? '').split('\\0').slice(0, -1)`;
 
