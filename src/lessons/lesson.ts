@@ -106,6 +106,8 @@ export interface Deed extends TaskBase {
   readonly kind: 'deed';
   /** With a checklist, the goals of the items that are checked in the cluster itself. */
   readonly goal: Goal;
+  /** The goal in words, shown after an attempt that misses. */
+  readonly wanted?: Text;
   readonly checklist?: readonly Item[];
   readonly predictions: readonly Prediction[];
   /** One way to reach the goal, for learners who are stuck and for checking the lesson. Empty if waiting is enough. */

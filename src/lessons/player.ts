@@ -1,5 +1,5 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
-import { type ClusterInfo, type LessonProgress, type Moment, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
+import { type ClusterInfo, type LessonProgress, type Moment, type TaskRecord, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
 import { setGuide } from '../state/playback.ts';
@@ -7,7 +7,7 @@ import type { Verdict } from '../state/player.ts';
 import { openScheduling, useScheduling } from '../state/scheduling.ts';
 import { useSelection } from '../state/selection.ts';
 import { readStored, writeStored } from '../state/storage.ts';
-import { useWorld, world } from '../state/store.ts';
+import { type WorldState, useWorld, world } from '../state/store.ts';
 import { TROUBLESHOOTING_IDS } from './content/course.ts';
 import { seedOf } from './drills/seed.ts';
 import { splitVariantId } from './variant.ts';
@@ -17,7 +17,8 @@ import { type Hint, type Lesson, type Look, type Task, hasId, inputOf, progressA
 import { lessonFor } from './lookup.ts';
 import { TaskPlayback } from './playback-rules.ts';
 import { showOpeningPrediction, stopForPrediction } from './predictions.ts';
-import { currentContext, currentRecord, record } from './progress.ts';
+import { currentContext, currentRecord, record, records } from './progress.ts';
+import { findUndoneTask, reopenFrom } from './records.ts';
 import { noteFinished } from './review/store.ts';
 import { FINISHED, type LessonState, TASK_START, setLessonInAddress, useLesson } from './state.ts';
 import { editClusterAddress } from '../state/address.ts';
@@ -31,6 +32,8 @@ const isTroubleshooting = ({ id }: Lesson): boolean => seedOf(id) !== undefined 
 
 /** The playback rules of the open task. */
 let rules: TaskPlayback | undefined;
+/** Whether the student has given the cluster an input since the task was opened. */
+let hasActed = false;
 
 /** Shows the lesson and task of the open cluster, or none, on the page and in the address. */
 export function showClusterLesson(): void {
@@ -38,6 +41,7 @@ export function showClusterLesson(): void {
   const lesson = lessonFor(progress);
   const at = Math.min(progress?.task ?? 0, lesson?.tasks.length ?? 0);
   seenHints.clear();
+  hasActed = false;
   const task = lesson?.tasks[at];
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
@@ -55,6 +59,29 @@ function goToTask(lesson: Lesson, task: number): void {
   if ((lesson.tasks[task]?.kind ?? 'deed') === 'deed') resume().catch(() => undefined);
 }
 
+/** Opens a task again after the cluster has gone back. If it is the open one, its hints stay on screen. */
+export function reopenTask(lesson: Lesson, task: number, kept: readonly TaskRecord[]): void {
+  const { at, hinted, hints, hasMoreHints, hidesCauses } = useLesson.getState();
+  const seen = [...seenHints];
+  saveLessonProgress({ ...useCluster.getState().info?.lesson, ...progressAt(lesson, task), records: kept }, 'work');
+  showClusterLesson();
+  if (at === task) {
+    for (const hint of seen) seenHints.add(hint);
+    useLesson.setState({ hinted, hints, hasMoreHints, hidesCauses });
+  }
+  // Going back is not a pause by the student.
+  useWorld.setState({ held: false });
+  resume().catch(() => undefined);
+}
+
+function followUndo(state: WorldState, before: WorldState): void {
+  const { lesson } = useLesson.getState();
+  // While a cluster opens, the earlier model belongs to another history.
+  if (!lesson || before.status !== 'ready' || state.model === before.model) return;
+  const undone = findUndoneTask(lesson, records(), before.model, state.model);
+  if (undone >= 0) reopenTask(lesson, undone, reopenFrom(records(), undone));
+}
+
 /** Whether the student has paused a story, as opposed to the lesson holding it or the cluster being idle. */
 function isPausedByStudent(): boolean {
   const { held, stopped } = useWorld.getState();
@@ -62,7 +89,7 @@ function isPausedByStudent(): boolean {
 }
 
 /** Lets commands start playback again, and starts it if the task asks only for waiting. */
-async function resume(): Promise<void> {
+export async function resume(): Promise<void> {
   if (isPausedByStudent()) return;
   useWorld.setState({ held: false });
   if (useLesson.getState().prediction) return;
@@ -158,18 +185,23 @@ export function askForCauses(): void {
   useLesson.setState({ hidesCauses: false });
 }
 
-/** Shows the first new hint that fits the cluster's state, or else the last one that does. */
-export async function askHint(): Promise<void> {
+/** Returns the hints that fit the cluster's state and are not on screen. It is empty if the task has ended meanwhile. */
+async function newHints(): Promise<readonly Hint[]> {
   const { lesson } = useLesson.getState();
   const task = taskOf(useLesson.getState());
-  if (!lesson || !task) return;
+  if (!lesson || !task) return [];
   const fitting: Hint[] = [];
   for (const hint of task.hints) if (!hint.when || (await checkGoal(hint.when, world, currentContext(lesson))).holds) fitting.push(hint);
-  if (taskOf(useLesson.getState()) !== task) return;
-  const unseen = fitting.find((hint) => !seenHints.has(hint));
-  if (unseen) countHint(unseen);
-  const hasMoreHints = fitting.some((hint) => !seenHints.has(hint));
-  useLesson.setState({ hinted: true, hint: (unseen ?? fitting.at(-1))?.text, hasMoreHints });
+  return taskOf(useLesson.getState()) === task ? fitting.filter((hint) => !seenHints.has(hint)) : [];
+}
+
+/** Adds the first new hint that fits the cluster's state. */
+export async function askHint(): Promise<void> {
+  const asked = rules;
+  const [hint, ...others] = await newHints();
+  if (rules !== asked) return;
+  if (hint) countHint(hint);
+  useLesson.setState(({ hints }) => ({ hinted: true, hints: hint ? [...hints, hint.text] : hints, hasMoreHints: others.length > 0 }));
 }
 
 const CHOICES_MAX = 50;
@@ -208,12 +240,24 @@ async function check(isPlaying: boolean): Promise<void> {
   const task = taskOf(useLesson.getState());
   const { position, nowUs } = useWorld.getState().model;
   if (task?.kind === 'look' && isSeen(task.at)) return showSolved({ position, atUs: nowUs });
+  if (useWorld.getState().status !== 'ready') return;
   if (!useLesson.getState().prediction) await rules?.check(isPlaying, { position, atUs: nowUs });
   if (rules) showCheck(rules);
+  if (isPlaying) return;
+  useLesson.setState({ finding: hasMissed() ? rules?.lastCheck?.finding : undefined });
+  if (useLesson.getState().hinted) useLesson.setState({ hasMoreHints: (await newHints()).length > 0 });
+}
+
+/** Whether the student has acted in this task, and its story has ended. */
+function hasMissed(): boolean {
+  const { model, playing, frame } = useWorld.getState();
+  const isMidStory = playing || (isPausedByStudent() && frame?.result === undefined);
+  if (isMidStory || model.position < model.endPosition) return false;
+  return currentRecord().answer !== undefined || hasActed;
 }
 
 function showCheck({ lastCheck, solvedAt }: TaskPlayback): void {
-  if (lastCheck) useLesson.setState({ items: lastCheck.items, finding: lastCheck.finding });
+  if (lastCheck) useLesson.setState({ items: lastCheck.items });
   showSolved(solvedAt);
 }
 
@@ -247,6 +291,12 @@ function checkSoon(): void {
 
 useWorld.subscribe((state, before) => {
   const { inputs, position } = state.model;
+  followUndo(state, before);
+  if (inputs !== before.model.inputs && before.status === 'ready') {
+    hasActed = inputs.length >= before.model.inputs.length;
+    useLesson.setState({ finding: undefined });
+    checkSoon();
+  }
   if (position < before.model.position || inputs.length < before.model.inputs.length) rules?.forget();
   else if (inputs !== before.model.inputs) rules?.forget(inputs.at(-1)?.input);
   if (state.frame && state.frame !== before.frame && state.model.position > before.model.position) stopForPrediction(state.frame);

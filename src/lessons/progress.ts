@@ -8,7 +8,7 @@ import { useLesson } from './state.ts';
 import { locateRecords } from '../state/clusters/solved-moments.ts';
 import { useWorld } from '../state/store.ts';
 
-const records = (): readonly TaskRecord[] => useCluster.getState().info?.lesson?.records ?? [];
+export const records = (): readonly TaskRecord[] => useCluster.getState().info?.lesson?.records ?? [];
 
 export const currentRecord = (): TaskRecord => records()[useLesson.getState().at] ?? {};
 

@@ -21,11 +21,13 @@ export interface LessonState {
   readonly hidesCauses: boolean;
   /** The student has asked for a hint. */
   readonly hinted: boolean;
-  /** The hint on screen; undefined if none fitted the cluster's state. */
-  readonly hint: Text | undefined;
+  /** The hints on screen, the latest last. */
+  readonly hints: readonly Text[];
   /** A hint that fits the cluster's state has not been shown yet. */
   readonly hasMoreHints: boolean;
-  /** The state that keeps the goal from holding, shown with the last hint. */
+  /** Restart or "Do it for me" is at work. */
+  readonly isBusy: boolean;
+  /** After an attempt that has missed: the state that keeps the goal from holding. */
   readonly finding: Finding | undefined;
   /** The checklist's items, once they have been checked. */
   readonly items: readonly ItemCheck[];
@@ -43,8 +45,9 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   countsCommands: false,
   hidesCauses: false,
   hinted: false,
-  hint: undefined,
+  hints: [],
   hasMoreHints: false,
+  isBusy: false,
   finding: undefined,
   items: [],
   solved: false,
@@ -66,9 +69,11 @@ export const LESSON_FRAGMENT = 'lesson=';
 export const hasLessonLink = (): boolean => globalThis.location.hash.startsWith(`#${LESSON_FRAGMENT}`);
 
 /** Whether the open lesson hides a control. All controls reappear after the last task. */
-export function useIsHidden(control: Control): boolean {
-  return useLesson(({ lesson, at }) => lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control));
+export function isHidden({ lesson, at }: LessonState, control: Control): boolean {
+  return lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control);
 }
+
+export const useIsHidden = (control: Control): boolean => useLesson((state) => isHidden(state, control));
 
 /** The storage key for the space-separated ids of finished lessons. */
 export const FINISHED = 'lessons.finished';

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG, withCurrentDefaults } from './config.ts';
 import { protectDemo, withDemo } from './demo.ts';
 import { dropGoal, pauseForInteraction, playback, player, captionPacer } from './playback.ts';
 import type { WorldClient } from './worker-client.ts';
-import { hooks, run, commitUpdate, useWorld, worker } from './world.ts';
+import { type WorldState, hooks, run, commitUpdate, useWorld, worker } from './world.ts';
 
 export { useWorld } from './world.ts';
 export type { Flight, ReplayProblem, ShownStep, WorldState } from './world.ts';
@@ -23,6 +23,11 @@ hooks.onMoved = () => {
 };
 
 hooks.onRecovered = () => void saveCluster('work');
+
+/** Whether the last change was the restart of a lesson's task. */
+export function isRestartUndoable({ taskRestart, model }: WorldState): boolean {
+  return taskRestart !== undefined && model.inputs.slice(taskRestart.inputCount).every(({ input }) => isQuiet(input));
+}
 
 export const world = {
   ...playback,
@@ -76,6 +81,7 @@ export const world = {
   },
   async undo(): Promise<void> {
     if (isReplaying()) return undoDuringReplay();
+    if (isRestartUndoable(useWorld.getState())) return useWorld.getState().taskRestart?.undo();
     pauseForInteraction();
     protectDemo('undo');
     if (await run(() => worker().update({ type: 'undo' }))) await saveCluster('work');

@@ -94,6 +94,8 @@ export interface WorldState {
   readonly seekProgress: number | undefined;
   /** The virtual time that passed in the last move. */
   readonly skippedUs: number;
+  /** Set after a lesson's task was restarted, which left the session with `inputCount` inputs. */
+  readonly taskRestart?: { readonly inputCount: number; readonly undo: () => Promise<void> };
 }
 
 export const STEP_SHOW_MS = 600;

@@ -16,6 +16,7 @@ export default {
     delete: 'Undo: delete {{name}}',
     fault: 'Undo: {{name}}',
     command: 'Undo: {{name}}',
+    restart: 'Undo the restart of the task',
     other: 'Undo the last change',
     done: 'The last change has been undone',
   },

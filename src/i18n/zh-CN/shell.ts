@@ -16,6 +16,7 @@ export default {
     delete: '撤销：删除 {{name}}',
     fault: '撤销：{{name}}',
     command: '撤销：{{name}}',
+    restart: '撤销：重做本任务',
     other: '撤销上一次更改',
     done: '已回到上一次更改之前',
   },

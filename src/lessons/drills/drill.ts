@@ -19,6 +19,10 @@ function taskOf(app: Application, repair: readonly Step[]): Deed {
       en: `\`${name}\` worked a moment ago, but now \`${visit}\` fails. Find the cause and fix it, so that ${replicas} replicas serve again.`,
       'zh-CN': `\`${name}\` 刚才还好好的，现在 \`${visit}\` 却失败了。找出原因并修复，让 ${replicas} 个副本恢复服务。`,
     },
+    wanted: {
+      en: `${replicas} ready replicas of \`${name}\`, which answer \`customer\`.`,
+      'zh-CN': `\`${name}\` 有 ${replicas} 个就绪的副本，并且能响应 \`customer\`。`,
+    },
     hints: [
       {
         text: {

@@ -93,6 +93,7 @@ function taskOf(written: WrittenTask): Task {
     ...common,
     kind: 'deed',
     goal,
+    wanted: optionalText(written.wanted),
     checklist,
     predictions: predict.map((each) => ({ before: each.before, ask: textOf(each.ask), ...choiceOf(each) })),
     solution: actsOf(written.solution),

@@ -158,6 +158,7 @@ const task = z
     ask: text,
     view: view.optional(),
     goal: goalSchema.optional(),
+    wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
     checklist: z.array(item).min(1).max(12).optional(),
     options: options.optional(),
     shuffle,

@@ -24,6 +24,7 @@ export const answer = defineGoal({
   schema,
   queries: ({ from }) => (from === undefined ? [] : [tryCommand(from)]),
   isSlow: true,
+  finding: (_spec, { typedAnswer }) => ({ code: typedAnswer === undefined ? 'noAnswer' : 'otherAnswer' }),
   holds: (spec, { answers, typedAnswer }) =>
     typedAnswer !== undefined && acceptedAnswers(spec, answers).some((accepted) => normalized(accepted) === normalized(typedAnswer)),
 });

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { ObservedInput } from '../../protocol/index.ts';
 import { command, matchFields, pattern, someOf } from '../format/fields.ts';
-import { excerpt } from './finding.ts';
+import { type Finding, excerpt } from './finding.ts';
 import { defineGoal, outputIn, tryCommand } from './kind.ts';
 
 export const output = defineGoal({
@@ -36,6 +36,19 @@ export const ran = defineGoal({
   schema: z
     .strictObject({ command: pattern, output: z.strictObject(matchFields).optional(), exitCode: z.int().optional() })
     .describe('The student has run a command during this task, in the terminal or in a shell on a node or in a container.'),
+  finding(spec, { inputs, matcher }): Finding {
+    const typed = inputs.flatMap((observed) => {
+      const line = typedLine(observed);
+      return line ? { line, result: observed.output } : [];
+    });
+    const asked = typed.findLast(({ line }) => matcher.satisfies(line, { matches: spec.command }));
+    const last = asked ?? typed.at(-1);
+    if (!last) return { code: 'noCommand' };
+    const { stdout = '', stderr = '', exitCode } = last.result ?? {};
+    const params = { command: excerpt(last.line), text: excerpt(exitCode ? stderr + stdout : stdout + stderr) };
+    if (!asked) return { code: 'otherCommand', params };
+    return { code: params.text === '' ? 'commandSilent' : 'commandPrinted', params };
+  },
   holds: (spec, { inputs, matcher }) =>
     inputs.toReversed().some((observed) => {
       const [line, result] = [typedLine(observed), observed.output];

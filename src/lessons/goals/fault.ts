@@ -21,6 +21,7 @@ export const fault = defineGoal({
       cut: z.boolean().optional(),
     })
     .describe('The student has used the Faults menu during this task. Fields that are left out match anything.'),
+  finding: () => ({ code: 'noFault' }),
   holds: ({ a, b, ...fields }, { inputs }) =>
     inputs.some(({ input }) => {
       // A link has no direction.

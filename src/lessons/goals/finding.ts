@@ -29,6 +29,15 @@ export interface Finding {
     | 'prints'
     | 'silent'
     | 'fails'
+    | 'otherCommand'
+    | 'commandPrinted'
+    | 'commandSilent'
+    | 'noCommand'
+    | 'noAnswer'
+    | 'otherAnswer'
+    | 'noFault'
+    | 'noRequest'
+    | 'otherRequest'
     | 'noVisitors'
     | PlacementFlaw['code']
     | 'visitors';

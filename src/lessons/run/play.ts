@@ -25,12 +25,13 @@ export interface PlayedTask {
   readonly at: number;
   readonly task: Task;
   readonly acts: readonly PlayedAct[];
+  readonly record: TaskRecord;
   /** `early`: the goal held when the task opened. `stalled`: playback stopped without reaching it. `endless`: playback did not stop. */
   readonly problem: 'early' | 'stalled' | 'endless' | undefined;
 }
 
 /** @param isLast whether the student has nothing more to do; otherwise they act again at the first outcome */
-async function playUntilStop(
+export async function playUntilStop(
   input: UserInput | undefined,
   isLast: boolean,
   rules: TaskPlayback,
@@ -73,9 +74,10 @@ async function playDeed(lesson: Lesson, task: Deed, records: TaskRecord[], drive
   }
   records[at] = { answer: await rightAnswer(task.goal, driver) };
   await rules.check(false);
-  records[at] = { ...records[at], solvedAt: rules.solvedAt };
+  const record = { ...records[at], solvedAt: rules.solvedAt };
+  records[at] = record;
   const isEndless = acts.some(({ end }) => end === 'play');
-  return { at, acts, problem: isEarly ? 'early' : isEndless ? 'endless' : rules.solvedAt ? undefined : 'stalled' };
+  return { at, acts, record, problem: isEarly ? 'early' : isEndless ? 'endless' : rules.solvedAt ? undefined : 'stalled' };
 }
 
 /** Yields each task when it is done, with the cluster still at that moment. Questions and `look` tasks leave the cluster as it is. */
@@ -89,6 +91,8 @@ export async function* playLesson(
   for (const [at, task] of lesson.tasks.entries()) {
     await onOpen?.(at);
     records.push({});
-    yield task.kind === 'deed' ? { task, ...(await playDeed(lesson, task, records, driver)) } : { task, at, acts: [], problem: undefined };
+    yield task.kind === 'deed'
+      ? { task, ...(await playDeed(lesson, task, records, driver)) }
+      : { task, at, acts: [], record: {}, problem: undefined };
   }
 }

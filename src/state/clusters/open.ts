@@ -108,6 +108,7 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
     restored: inputs.length > 0,
     failure: undefined,
     internalError: undefined,
+    taskRestart: undefined,
     flight: undefined,
     story: undefined,
   });

@@ -3,11 +3,9 @@ import '../kit/texts/lessons.ts';
 import i18next from 'i18next';
 import { builtInLesson } from '../../lessons/content/built-in.ts';
 import { LESSON_IDS } from '../../lessons/content/course.ts';
-import { rightAnswer } from '../../lessons/goals/check.ts';
-import { type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '../../lessons/lesson.ts';
+import { type Lesson, filesBefore } from '../../lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
-import { begin, giveAnswer, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
-import { record } from '../../lessons/progress.ts';
+import { begin, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
 import { useCluster } from '../../state/clusters/current.ts';
@@ -250,34 +248,22 @@ export async function leaveLesson(): Promise<void> {
   notify(hasOwn ? i18next.t('left', { ns: 'lessons' }) : i18next.t('lesson.leftToEmpty', { ns: 'work' }));
 }
 
-function showInEditor(lesson: Lesson, file: FileText): void {
+/** Puts a text in one of the lesson's files. If that replaces the student's edits, returns the name of the file that keeps them. */
+export function showInEditor(lesson: Lesson, file: FileText): string | undefined {
   flushEdits();
   const open = fileNamed(file.name);
+  const isUnedited = open !== undefined && isLessonText(lesson, file.name, open.text);
   // In a lesson that came from a link, a file of this name may be the user's own.
-  const isLessons = open?.id === fileIdOf(lesson, file.name) || (open && lesson.builtIn && isLessonText(lesson, file.name, open.text));
-  if (!open || !isLessons) return openLessonFile(lesson, file, false);
+  const isLessons = open?.id === fileIdOf(lesson, file.name) || (lesson.builtIn && isUnedited);
+  if (!open || !isLessons) {
+    openLessonFile(lesson, file, false);
+    return undefined;
+  }
+  const hasEdits = !isUnedited && open.text !== file.text;
+  const keptName = hasEdits ? fileWithId(addFile(open.name, open.text))?.name : undefined;
   setText(open.id, file.text);
   activateFile(open.id);
-}
-
-/** Solves the current task in the editor and in the cluster. */
-export async function showSolution(): Promise<void> {
-  const { lesson, at } = useLesson.getState();
-  const task = lesson?.tasks[at];
-  if (!lesson || task?.kind !== 'deed') return;
-  record({ solutionShown: true });
-  const { generation } = useCluster.getState();
-  let files = filesBefore(lesson, at);
-  for (const [index, act] of task.solution.entries()) {
-    if (index > 0) await world.step('quiet');
-    // The remaining actions must not reach a cluster that was opened meanwhile.
-    if (useCluster.getState().generation !== generation) return;
-    for (const file of writtenFiles(act, files)) showInEditor(lesson, file);
-    await world.input(inputOf(act, files), index === task.solution.length - 1);
-    files = filesAfter(files, act);
-  }
-  const answer = await rightAnswer(task.goal, world);
-  if (answer !== undefined) await giveAnswer(answer);
+  return keptName;
 }
 
 /** Returns the next question that has no answer yet. An address must not skip it, because it could never be marked. */

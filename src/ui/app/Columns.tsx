@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
-import { useIsHidden } from '../../lessons/state.ts';
+import { useIsHidden, useLesson } from '../../lessons/state.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { useWorld } from '../../state/store.ts';
 import { IconButton } from '../kit/Button.tsx';
@@ -165,8 +165,10 @@ const VIEW_REM = 37;
 function useToolWidth(activity: Activity, pageWidth: number, hasInspector: boolean): string {
   const { isToolWide, tool, editorFolded, inspectorSettled } = useLayout();
   usePreferences((state) => state.presenter);
+  // In a wide column, help takes fewer lines from the file.
+  const needsHelp = useLesson(({ hinted }) => hinted);
   const rem = remPx();
-  const isWide = activity === 'lesson' ? isToolWide : tool === 'terminal';
+  const isWide = activity === 'lesson' ? isToolWide || needsHelp : tool === 'terminal';
   const wanted = Math.max(COLUMN_REM[isWide ? 'wide' : 'usual'] * rem, (pageWidth * EXPLORING_PERCENT) / 100);
   const inspector = inspectorSettled && !hasInspector ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
   const room = editorFolded && activity === 'lesson' ? 0 : pageWidth - inspector - (inspector > 0 ? VIEW_REM : STAGE_REM) * rem;

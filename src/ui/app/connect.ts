@@ -19,7 +19,7 @@ import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { useLesson } from '../../lessons/state.ts';
-import { useWorld, world, type WorldState } from '../../state/store.ts';
+import { isRestartUndoable, useWorld, world, type WorldState } from '../../state/store.ts';
 import { worker } from '../../state/world.ts';
 import type { SessionInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../actions/files/answers.ts';
@@ -80,11 +80,15 @@ function undoableInputs({ model }: WorldState): readonly SessionInput[] {
   return replayed.length > 0 ? replayed : model.inputs;
 }
 
+const TASK_RESTART = { what: 'restart', name: '' } as const;
+
 const framePort: FramePort = {
   status: liveOf(useWorld, (state) => statusOf(state.status, state.failure?.detail ?? '', state.restored)),
   facts: liveOf(useWorld, clusterFacts),
   // A lesson's setup cannot be undone.
-  undoable: liveOf(useWorld, (state) => lastInput(undoableInputs(state), useLesson.getState().lesson?.before.length ?? 0)),
+  undoable: liveOf(useWorld, (state) =>
+    isRestartUndoable(state) ? TASK_RESTART : lastInput(undoableInputs(state), useLesson.getState().lesson?.before.length ?? 0),
+  ),
   faults: liveOf(useWorld, faultTargets),
   containersOf,
   undo: () => rejectOnFailure(world.undo()),

@@ -20,7 +20,7 @@ export interface ClusterFacts {
 
 /** The input that undo would revert. `name` is its subject: a file, an object or a description of a fault. */
 export interface UndoableInput {
-  readonly what: 'apply' | 'delete' | 'fault' | 'command' | 'other';
+  readonly what: 'apply' | 'delete' | 'fault' | 'command' | 'restart' | 'other';
   readonly name: string;
 }
 

@@ -17,8 +17,16 @@ const LINES_MAX = 10_000;
 /** Object names are not linked in longer output, where it would be slow and of little use. */
 const LINKED_MAX = 40_000;
 
-/** A line with one of Wheelhouse's own hints. A login prints these among its output, which does not wrap. */
-const HINT_LINE = /^((?:hint: |提示：|.*Wheelhouse ).*)$/m;
+/** Output scrolls sideways, except for the lines that hold a sentence. These are their beginnings. */
+const SENTENCE_STARTS = [
+  // Wheelhouse's own hints, which a login prints among its output.
+  /hint: |提示：|.*Wheelhouse /,
+  // Events, node conditions, and fields with their further lines, as `describe` and `events` print them.
+  /.* {2}(?:Normal|Warning) {2}/,
+  / {2}\w+ +(?:True|False|Unknown) +\w{3}, /,
+  / *[A-Z][\w -]*: {2}| {20,}\S/,
+];
+const WRAPPED_LINE = new RegExp(`^((?:${SENTENCE_STARTS.map(({ source }) => source).join('|')}).*)$`, 'm');
 
 function withLinkedNames(text: string): React.ReactNode {
   return namesIn(text, useWorld.getState().model).map(({ text: piece, key }, index) =>
@@ -37,8 +45,8 @@ function Text({ text, isProse }: { readonly text: string; readonly isProse: bool
     <pre className={styles[isProse ? 'prose' : 'out']}>
       {text.length > LINKED_MAX
         ? text
-        : text.split(HINT_LINE).map((part, index) => (
-            <span key={index} className={index % 2 === 1 ? styles['hint'] : undefined}>
+        : text.split(WRAPPED_LINE).map((part, index) => (
+            <span key={index} className={index % 2 === 1 ? styles['wrapped'] : undefined}>
               {withLinkedNames(part)}
             </span>
           ))}

@@ -20,6 +20,8 @@ import { goOn, leaveLesson, restartLesson, startLesson } from '../../../actions/
 import { Checklist } from './Checklist.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '../../../actions/lesson-view.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import { restartTask } from '../../../actions/task-help.ts';
 import { Words } from './Words.tsx';
 
 const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
@@ -39,6 +41,14 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
           <span key={index} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
         ))}
       </div>
+      {lesson.tasks[at] && (
+        <IconButton
+          icon="reset"
+          label={t('restart.label')}
+          data-testid="lesson-restart-task"
+          onClick={() => void restartTask().catch(reportFailure)}
+        />
+      )}
       <HandInButton />
       <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
     </div>
@@ -170,20 +180,21 @@ export function LessonScene(): null {
 export function LessonPanel(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  const { lesson, at, hinted, hint, chosen, solved, prediction } = useLesson();
+  const { lesson, at, hinted, hints, finding, chosen, solved, prediction } = useLesson();
+  const hasMissed = finding !== undefined;
   const isTabbed = useTabbed();
   const task = lesson?.tasks[at];
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In a long task, what has just appeared is at the end.
-    const isNewAtEnd = solved || hint !== undefined || chosen !== undefined || prediction?.chosen !== undefined;
+    const isNewAtEnd = solved || hints.length > 0 || hasMissed || chosen !== undefined || prediction?.chosen !== undefined;
     const region = document.getElementById(PANEL_IDS.lesson);
     region?.scrollTo({ top: isNewAtEnd && !(isTabbed && solved) ? region.scrollHeight : 0 });
-  }, [at, solved, hint, chosen, prediction, isTabbed]);
+  }, [at, solved, hints, hasMissed, chosen, prediction, isTabbed]);
   useEffect(() => {
     // If the focused button was removed, move the focus back to the lesson.
     if (document.activeElement === document.body) place.current?.focus();
-  }, [at, hinted, solved, prediction]);
+  }, [at, hinted, hints, solved, prediction]);
   if (!lesson) return null;
   return (
     <div className={styles['panel']} data-testid="lesson">

@@ -1,23 +1,19 @@
-// The controls below a task: options, the answer box, hints and predictions.
+// The controls below a task: options, the answer box and predictions.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasCondition } from '../../../../lessons/goals/goal.ts';
 import type { Choice, Option, Prediction, Task } from '../../../../lessons/lesson.ts';
-import { askHint, choose, giveAnswer, watchOutcome } from '../../../../lessons/player.ts';
+import { choose, giveAnswer, watchOutcome } from '../../../../lessons/player.ts';
 import { predict } from '../../../../lessons/predictions.ts';
 import { shownOrder } from '../../../../lessons/shuffle.ts';
-import { useIsHidden, useLesson } from '../../../../lessons/state.ts';
+import { useLesson } from '../../../../lessons/state.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { Button } from '../../../kit/Button.tsx';
 import styles from './Lessons.module.css';
-import { showSolution } from '../../../actions/start-lesson.ts';
-import { Found } from './Checklist.tsx';
+import { TaskHelp } from './TaskHelp.tsx';
 import { usePointing } from './pointing.ts';
 import { Words } from './Words.tsx';
-
-/** Other findings are about a goal's own commands, or would only repeat the task. */
-const STATE_FINDINGS: ReadonlySet<string> = new Set(['field', 'unset', 'podState', 'podNotReady']);
 
 interface OptionsProps {
   readonly choice: Choice;
@@ -93,36 +89,6 @@ function AnswerBox(): React.JSX.Element {
   );
 }
 
-/** Offers the solution only after the hints, so that learners can still work it out themselves. */
-function Help({ task }: { readonly task: Task }): React.JSX.Element | null {
-  const { t } = useTranslation('lessons');
-  const { hinted, hint, hasMoreHints, finding } = useLesson();
-  const canSolve = !useIsHidden('solution') && task.kind === 'deed' && (task.solution.length > 0 || hasCondition(task.goal, 'answer'));
-  const hintButton = (
-    <Button look="outlined" data-testid="lesson-hint" onClick={() => void askHint().catch(reportFailure)}>
-      {t(hinted ? 'anotherHint' : 'hint')}
-    </Button>
-  );
-  if (task.hints.length > 0 && !hinted) return <div className={styles['help']}>{hintButton}</div>;
-  if (!hinted && !canSolve) return null;
-  return (
-    <div className={styles['learned']}>
-      {hinted && <p data-testid="lesson-hint-text">{hint ? <Words text={hint} /> : t('noHint')}</p>}
-      {hinted && !hasMoreHints && finding && STATE_FINDINGS.has(finding.code) && (
-        <p>
-          <Found finding={finding} />
-        </p>
-      )}
-      {(hasMoreHints || task.hints.some(({ when }) => when)) && hintButton}
-      {canSolve && !hasMoreHints && (
-        <Button look="outlined" data-testid="lesson-show" onClick={() => void showSolution().catch(reportFailure)}>
-          {t('show')}
-        </Button>
-      )}
-    </div>
-  );
-}
-
 /** The controls of an unsolved task. */
 export function TaskControls({ task }: { readonly task: Task }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -133,7 +99,7 @@ export function TaskControls({ task }: { readonly task: Task }): React.JSX.Eleme
       {task.kind === 'question' && <LessonOptions choice={task} chosen={chosen} testId="lesson-option" onChoose={choose} />}
       {option && <p>{option.because ? <Words text={option.because} /> : t('wrongOption')}</p>}
       {task.kind === 'deed' && hasCondition(task.goal, 'answer') && <AnswerBox />}
-      <Help task={task} />
+      <TaskHelp task={task} />
     </>
   );
 }

@@ -1,0 +1,71 @@
+import type { Page } from '@playwright/test';
+import { test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { openLessonAt, pods, setSpeed } from './world.ts';
+
+async function run(page: Page, command: string) {
+  await page.getByTestId('terminal-toggle').click();
+  await page.getByTestId('terminal-input').fill(command);
+  await page.getByTestId('terminal-input').press('Enter');
+}
+
+test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was deleted', async ({ page }) => {
+  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await setSpeed(page, 'beats 256');
+  const lesson = page.getByTestId('lesson');
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-next').click();
+  await page.getByTestId('undo').click();
+  await expect(lesson).toContainText('Task 1 of');
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-next').click();
+
+  await run(page, 'kubectl describe pod hello');
+  await expect(page.getByTestId('terminal-log').getByText('Successfully pulled image')).toBeInViewport({ ratio: 1 });
+  await page.getByTestId('lesson-option-2').click();
+  await page.getByTestId('lesson-next').click();
+
+  await run(page, 'kubectl delete pod hello');
+  await expect(page.getByTestId('lesson-missed')).toContainText('not found');
+  await expectAccessible(page, '[data-testid=lesson]');
+  await page.getByTestId('lesson-restart-task').click();
+  await expect(pods(page, 'Running')).toHaveCount(1);
+  await expect(page.getByText('The task starts again')).toBeVisible();
+  await expect(page.getByTestId('lesson-missed')).toHaveCount(0);
+  await page.getByTestId('undo').click();
+  await expect(pods(page, 'Running')).toHaveCount(0);
+  await expect(lesson).toContainText('Task 3 of');
+
+  await page.reload();
+  await page.getByTestId('lesson-show').click();
+  await expect(page.getByTestId('lesson-learned')).toContainText('logged your request');
+});
+
+test('hints and an error leave room for the file, and a restart keeps its edits', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openLessonAt(page, '?lesson=a-name-for-many&lang=en');
+  await setSpeed(page, 'beats 256');
+  const editor = page.getByTestId('monaco-editor');
+  await editor.getByText('spec').click();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.insertText('  selector: app=shop');
+  await page.getByTestId('apply').click();
+  await page.getByTestId('lesson-hint').click();
+  await expect(page.getByTestId('lesson-missed')).toBeVisible();
+  for (const testId of ['lesson-restart-task', 'lesson-hint-text', 'lesson-missed'])
+    await expect.soft(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
+  await expect.soft(page.getByTestId('answer').getByRole('button', { name: 'Fix' })).toBeInViewport({ ratio: 1 });
+  const lines = await editor.evaluate((element) => element.clientHeight / (element.querySelector('.view-line')?.clientHeight ?? Infinity));
+  expect.soft(lines).toBeGreaterThanOrEqual(15);
+
+  await page.getByTestId('lesson-hint').click();
+  await expect(page.getByTestId('lesson-earlier-hint')).toContainText('matchLabels');
+  await expect(page.getByTestId('lesson-hint')).toHaveCount(0);
+
+  await page.getByTestId('lesson-missed-restart').click();
+  await expect(page.getByText('Your edits are kept in service-2.yaml')).toBeVisible();
+  await expect(editor).not.toContainText('app=shop');
+  await page.getByTestId('undo').click();
+  await expect(editor).toContainText('app=shop');
+  await expect(page.getByText('service-2.yaml')).toHaveCount(0);
+});
