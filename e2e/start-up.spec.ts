@@ -44,7 +44,7 @@ test('a first visit shows the cluster, takes an edit and queues Apply while the 
   expect(bytes / 1024, needed.join('\n')).toBeLessThanOrEqual(FIRST_APPLY_MAX_KIB);
   // Any other import of kubectl's file would cost a round trip after the cluster has booted.
   const kubectl = readFileSync(`dist${needed.find((path) => path.includes('/kubectl-'))}`, 'utf8');
-  expect(kubectl.match(/(?<=from"\.\/)[a-z]+/g)).toEqual(['worker']);
+  expect(kubectl.match(/(?<=from"\.\/)[a-z]+/g)).toEqual(['simulator']);
   await expect(pods(page, 'Running')).toHaveCount(2);
 
   releaseEditor();
