@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { customSchemas } from './custom.ts';
+import { fieldDescription } from './schemas.ts';
 
 const properties = { maybe: { type: 'string', nullable: true }, inner: { type: 'object', 'x-kubernetes-embedded-resource': true } };
 const versions = [{ name: 'v1', schema: { openAPIV3Schema: { type: 'object', required: ['maybe', 'inner'], properties } } }];
@@ -16,4 +17,10 @@ test.each([
     required,
     properties: { inner: { required: ['kind', 'apiVersion'], properties: { kind: { type: 'string' } } } },
   });
+});
+
+test.each(['apiVersion', 'kind'])('a custom kind describes %s as a built-in kind does', (field) => {
+  const builtIn = fieldDescription({ group: 'apps', version: 'v1' }, 'Deployment', field);
+  expect(builtIn).not.toBe('');
+  expect(customSchemas('a.io', 'v1', [DEFINITION], 3)['io.a.v1.Cat']).toHaveProperty(['properties', field, 'description'], builtIn);
 });

@@ -1,19 +1,14 @@
 // The schemas that the OpenAPI documents publish for custom resources.
 import { isObject } from '../../../base/is-object.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
-import { customName, refTo, refWithDescription } from './schemas.ts';
+import { customName, fieldDescription, refTo, refWithDescription } from './schemas.ts';
 
 const CONVENTIONS = 'https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md';
 const META = { group: '', version: 'v1' };
+/** Every kind describes these two fields in the same words. */
 const TYPE_FIELDS: JsonObject = {
-  apiVersion: {
-    description: `APIVersion defines the versioned schema of this representation of an object. Servers should convert recognized schemas to the latest internal value, and may reject unrecognized values. More info: ${CONVENTIONS}#resources`,
-    type: 'string',
-  },
-  kind: {
-    description: `Kind is a string value representing the REST resource this object represents. Servers may infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. More info: ${CONVENTIONS}#types-kinds`,
-    type: 'string',
-  },
+  apiVersion: { description: fieldDescription(META, 'Status', 'apiVersion'), type: 'string' },
+  kind: { description: fieldDescription(META, 'Status', 'kind'), type: 'string' },
 };
 
 const isOpen = (node: JsonObject): boolean => node['x-kubernetes-preserve-unknown-fields'] === true;

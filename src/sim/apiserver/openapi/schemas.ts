@@ -41,6 +41,12 @@ function nameOf(group: string, version: string, kind: string): string {
   return names.get(`${apiVersionOf(group, version)} ${kind}`) ?? customName(group, version, kind);
 }
 
+/** The generated description of a built-in kind's field. */
+export function fieldDescription({ group, version }: GroupVersion, kind: string, field: string): string {
+  const [, fields = {}] = types[nameOf(group, version, kind)] ?? [];
+  return texts[fields[field] ?? -1] ?? '';
+}
+
 /** A reference with a description of its own. */
 export function refWithDescription(ref: JsonObject, description: string): JsonObject {
   return { description, allOf: [ref] };
