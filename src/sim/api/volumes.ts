@@ -36,12 +36,12 @@ const agreeIn =
     (volume.spec?.[member] ?? ifAbsent) === (claim.spec?.[member] ?? ifAbsent);
 
 const isReserved: Test = ({ spec }, { metadata: { name, namespace, uid } }) => {
-  const holder = spec?.claimRef;
-  return holder ? holder.name === name && holder.namespace === namespace && (!holder.uid || holder.uid === uid) : false;
+  const claimRef = spec?.claimRef;
+  return claimRef ? claimRef.name === name && claimRef.namespace === namespace && (!claimRef.uid || claimRef.uid === uid) : false;
 };
 
-/** The respects in which a volume can suit a claim. */
-const RESPECTS = {
+/** The criteria by which a volume can match a claim. */
+const CRITERIA = {
   access: (volume, claim) => claim.spec?.accessModes?.every((mode) => volume.spec?.accessModes?.includes(mode)) ?? true,
   attributes: agreeIn('volumeAttributesClassName', ''),
   class: (volume, claim) => storageClassOf(volume) === storageClassOf(claim),
@@ -54,16 +54,16 @@ const RESPECTS = {
   untaken: (volume, claim) => !volume.spec?.claimRef || isReserved(volume, claim),
 } satisfies Readonly<Record<string, Test>>;
 
-export type Respect = keyof typeof RESPECTS;
+export type Respect = keyof typeof CRITERIA;
 
-/** What is asked of every volume that a claim could get. */
+/** The criteria for every volume that a claim could get. */
 export const USABLE: readonly Respect[] = ['untaken', 'life', 'mode', 'attributes', 'size'];
-/** What is also asked of a volume that is not reserved for the claim. */
+/** The further criteria for a volume that is not reserved for the claim. */
 export const ON_OFFER: readonly Respect[] = ['phase', 'class', 'selector', 'access'];
 
-export function suits(volume: PersistentVolume, claim: PersistentVolumeClaim, respects: Respect | readonly Respect[]): boolean {
-  if (typeof respects === 'string') return RESPECTS[respects](volume, claim);
-  for (const respect of respects) if (!RESPECTS[respect](volume, claim)) return false;
+export function suits(volume: PersistentVolume, claim: PersistentVolumeClaim, criteria: Respect | readonly Respect[]): boolean {
+  if (typeof criteria === 'string') return CRITERIA[criteria](volume, claim);
+  for (const criterion of criteria) if (!CRITERIA[criterion](volume, claim)) return false;
   return true;
 }
 

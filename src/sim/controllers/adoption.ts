@@ -20,51 +20,57 @@ export interface ClaimRules {
   wrote?(object: ApiObject): void;
 }
 
-/** The move for a candidate whose ownership disagrees with the selector, and the status codes that are no failure. */
-const MOVES = {
-  orphan: { verb: 'adopt', patch: adoptPatch, forgiven: [404] as readonly number[] },
-  owned: { verb: 'release', patch: releasePatch, forgiven: [404, 422] as readonly number[] },
+/** The patch for a candidate whose ownership disagrees with the selector, and the status codes that are no failure. */
+const OWNERSHIP_CHANGES = {
+  orphan: { verb: 'adopt', patch: adoptPatch, ignoredCodes: [404] as readonly number[] },
+  owned: { verb: 'release', patch: releasePatch, ignoredCodes: [404, 422] as readonly number[] },
 } as const;
 
 const isLive = ({ metadata }: ApiObject): boolean => metadata.deletionTimestamp === undefined;
 
 /** The cached owner may be gone by now, and the garbage collector would then delete what it adopts. */
-export function objectionToAdopting(steps: Steps, owner: ApiObject, resource: Resource): string | undefined {
+export function whyCannotAdopt(steps: Steps, owner: ApiObject, resource: Resource): string | undefined {
   const { namespace = '', name = '' } = owner.metadata;
   const answer = steps.attempt(write('recheckOwner', getRequest(resource, namespace, name)));
   return isSuccess(answer) ? adoptionError(owner, answer.body) : `can't recheck DeletionTimestamp: ${errorText(answer)}`;
 }
 
-/** Returns the candidates that are the owner's afterwards, as cached. Throws SyncError once all moves have been tried. */
+/**
+ * Returns the candidates that the owner controls afterwards, as cached. Throws SyncError only once all patches have been tried.
+ *
+ * Example: the owner selects app=web. An orphan labelled app=web is adopted, and an owned pod relabelled app=debug is released.
+ */
 export function claim<T extends ApiObject>(steps: Steps, candidates: readonly T[], rules: ClaimRules): readonly T[] {
   const { owner } = rules;
   const members: T[] = [];
-  const plan: { readonly candidate: T; readonly move: (typeof MOVES)[keyof typeof MOVES] }[] = [];
+  const plan: { readonly candidate: T; readonly change: (typeof OWNERSHIP_CHANGES)[keyof typeof OWNERSHIP_CHANGES] }[] = [];
   for (const candidate of candidates) {
     const isOwned = controllerOf(candidate) !== undefined;
-    const isWanted = (isOwned || (isLive(owner) && isLive(candidate))) && rules.matches(candidate);
+    const isEligible = isOwned || (isLive(owner) && isLive(candidate));
+    const isWanted = isEligible && rules.matches(candidate);
     if (isWanted) members.push(candidate);
-    if (isWanted !== isOwned && isLive(owner)) plan.push({ candidate, move: MOVES[isOwned ? 'owned' : 'orphan'] });
+    if (isWanted && !isOwned) plan.push({ candidate, change: OWNERSHIP_CHANGES.orphan });
+    else if (!isWanted && isOwned && isLive(owner)) plan.push({ candidate, change: OWNERSHIP_CHANGES.owned });
   }
   if (plan.length === 0) return members;
 
-  const firstAdoption = plan.find(({ move }) => move === MOVES.orphan);
-  const missed = new Set<T>();
-  let objection: string | undefined;
+  const firstAdoption = plan.find(({ change }) => change === OWNERSHIP_CHANGES.orphan);
+  const failed = new Set<T>();
+  let ownerError: string | undefined;
   const problems = plan.flatMap((step): readonly string[] => {
-    const { candidate, move } = step;
+    const { candidate, change } = step;
     const { namespace = '', name = '', uid } = candidate.metadata;
-    if (step === firstAdoption) objection = objectionToAdopting(steps, owner, rules.ownerResource);
-    if (move === MOVES.orphan && objection !== undefined)
-      return [`can't adopt ${candidate.kind} ${namespace}/${name} (${uid}): ${objection}`];
-    const purpose = move.verb + candidate.kind;
+    if (step === firstAdoption) ownerError = whyCannotAdopt(steps, owner, rules.ownerResource);
+    if (change === OWNERSHIP_CHANGES.orphan && ownerError !== undefined)
+      return [`can't adopt ${candidate.kind} ${namespace}/${name} (${uid}): ${ownerError}`];
+    const purpose = change.verb + candidate.kind;
     steps.action(purpose, { name });
-    const patch = move.patch(owner, candidate, rules.finalizer);
+    const patch = change.patch(owner, candidate, rules.finalizer);
     const answer = steps.attempt(write(purpose, patchRequest(rules.resource, namespace, name, 'strategic', patch)));
     if (isSuccess(answer)) rules.wrote?.(answer.body);
-    else missed.add(candidate);
-    return isSuccess(answer) || move.forgiven.includes(answer.code) ? [] : [errorText(answer)];
+    else failed.add(candidate);
+    return isSuccess(answer) || change.ignoredCodes.includes(answer.code) ? [] : [errorText(answer)];
   });
   if (problems.length > 0) throw new SyncError(problems.join(', '));
-  return members.filter((member) => !missed.has(member));
+  return members.filter((member) => !failed.has(member));
 }

@@ -7,14 +7,14 @@ import { CLUSTER_ROLES } from '../api/resources.ts';
 import { matchesLabelSelector } from '../api/selectors.ts';
 import { patchRequest } from '../client/requests.ts';
 import type { Scope } from './controller.ts';
-import { judging } from './verdicts.ts';
-import type { JudgingController, Verdict } from './verdicts.ts';
+import { statelessSync } from './stateless.ts';
+import type { StatelessController, Decision } from './stateless.ts';
 import { END, write } from './writes.ts';
 
 const NAME = 'clusterrole-aggregation-controller';
 const rolesIn = (scope: Scope): ClusterRole[] => [...scope.informer('clusterroles').objects.values()] as ClusterRole[];
 
-function verdict(role: ClusterRole, scope: Scope): Verdict {
+function decide(role: ClusterRole, scope: Scope): Decision {
   const { aggregationRule } = role;
   // A role without rules is stored with null.
   const own = role.rules ?? [];
@@ -32,17 +32,20 @@ function verdict(role: ClusterRole, scope: Scope): Verdict {
   const patch = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules };
   const actions = [{ code: 'aggregateRules', params: { name, count: rules.length } }];
   return {
-    send: write('applyRules', { ...patchRequest(CLUSTER_ROLES, '', name, 'apply', patch), options: { fieldManager: NAME, force: true } }),
+    lastRequest: write('applyRules', {
+      ...patchRequest(CLUSTER_ROLES, '', name, 'apply', patch),
+      options: { fieldManager: NAME, force: true },
+    }),
     explanation: { about: 'plan', controller: NAME, key: name, observed: { rules: own.length }, desired: { rules: rules.length }, actions },
   };
 }
 
-export const clusterRoleAggregationController: JudgingController = {
+export const clusterRoleAggregationController: StatelessController = {
   name: NAME,
   watches: ['clusterroles'],
   workers: 5,
   onChange(_change, _state, scope, enqueue) {
     for (const role of rolesIn(scope)) if (role.aggregationRule) enqueue(keyOf(role));
   },
-  ...judging({ of: 'clusterroles', verdict }),
+  ...statelessSync({ informer: 'clusterroles', decide }),
 };

@@ -8,8 +8,8 @@ import { createRequest } from '../client/requests.ts';
 import { errorText } from './api-errors.ts';
 import type { Round, Scope, WriteResult } from './controller.ts';
 import { controllerRef } from './owners.ts';
-import { judging } from './verdicts.ts';
-import type { JudgingController, Verdict } from './verdicts.ts';
+import { statelessSync } from './stateless.ts';
+import type { StatelessController, Decision } from './stateless.ts';
 import { END, write } from './writes.ts';
 
 const ephemeralVolumes = (pod: Pod): readonly Volume[] => pod.spec?.volumes?.filter(({ ephemeral }) => ephemeral) ?? [];
@@ -18,23 +18,24 @@ const claimPrefix = (pod: Pod): string => `${pod.metadata.name}-`;
 const volumeOf = (pod: Pod, { write: { spec } }: WriteResult): string =>
   (spec.body as ApiObject).metadata.name?.slice(claimPrefix(pod).length) ?? '';
 
-function complaint(pod: Pod, volume: string, problem: string): Round<never> {
+function failedBinding(pod: Pod, volume: string, problem: string): Round<never> {
   const message = `ephemeral volume ${volume}: ${problem}`;
   return { events: [{ about: pod, type: 'Warning', reason: 'FailedBinding', message }], error: `pod ${keyOf(pod)}, ${message}` };
 }
 
-function verdictOnVolume(pod: Pod, volume: Volume, scope: Scope): Verdict | undefined {
-  const [name, namespace] = [claimPrefix(pod) + volume.name, pod.metadata.namespace ?? ''];
+function decideForVolume(pod: Pod, volume: Volume, scope: Scope): Decision | undefined {
+  const name = claimPrefix(pod) + volume.name;
+  const namespace = pod.metadata.namespace ?? '';
   const cached = scope.informer('persistentvolumeclaims').get(keyFor(namespace, name));
   const problem = cached && claimOwnerError(pod, cached as PersistentVolumeClaim);
-  if (cached) return problem ? complaint(pod, volume.name, problem) : undefined;
+  if (cached) return problem ? failedBinding(pod, volume.name, problem) : undefined;
   const { metadata: { annotations, labels } = {}, spec } = volume.ephemeral?.volumeClaimTemplate ?? {};
   const metadata = { name, ...(annotations && { annotations }), ...(labels && { labels }), ownerReferences: [controllerRef(pod)] };
   const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec };
-  return { ask: write('createClaim', createRequest(PERSISTENT_VOLUME_CLAIMS, claim, namespace)) };
+  return { request: write('createClaim', createRequest(PERSISTENT_VOLUME_CLAIMS, claim, namespace)) };
 }
 
-export const ephemeralVolumeController: JudgingController = {
+export const ephemeralVolumeController: StatelessController = {
   name: 'ephemeral-volume-controller',
   eventSource: 'ephemeral_volume',
   watches: ['pods', 'persistentvolumeclaims'],
@@ -45,14 +46,15 @@ export const ephemeralVolumeController: JudgingController = {
     if (informer !== 'pods' && type === 'deleted')
       for (const pod of scope.informer('pods').byIndex('claim', keyOf(object))) enqueue(keyOf(pod));
   },
-  ...judging<Pod>({
-    of: 'pods',
-    verdict(pod, scope, answer) {
+  ...statelessSync<Pod>({
+    informer: 'pods',
+    decide(pod, scope, answer) {
       const volumes = pod.metadata.deletionTimestamp === undefined ? ephemeralVolumes(pod) : [];
-      const open = volumes.slice(volumes.findIndex(({ name }) => answer && name === volumeOf(pod, answer)) + 1);
-      return open.map((volume) => verdictOnVolume(pod, volume, scope)).find(Boolean) ?? END;
+      const justCreated = volumes.findIndex(({ name }) => answer && name === volumeOf(pod, answer));
+      const remaining = volumes.slice(justCreated + 1);
+      return remaining.map((volume) => decideForVolume(pod, volume, scope)).find(Boolean) ?? END;
     },
     failure: (pod, answer) =>
-      complaint(pod, volumeOf(pod, answer), `create PVC ${claimPrefix(pod)}${volumeOf(pod, answer)}: ${errorText(answer)}`),
+      failedBinding(pod, volumeOf(pod, answer), `create PVC ${claimPrefix(pod)}${volumeOf(pod, answer)}: ${errorText(answer)}`),
   }),
 };

@@ -7,8 +7,8 @@ import { NO_OPTIONS, listRequest, updateRequest } from '../client/requests.ts';
 import type { Scope, WriteResult } from './controller.ts';
 import { addedFinalizer, isHeld, removedFinalizer } from './finalizers.ts';
 import { isTerminal } from './pods.ts';
-import { judging } from './verdicts.ts';
-import type { JudgingController, Verdict } from './verdicts.ts';
+import { statelessSync } from './stateless.ts';
+import type { StatelessController, Decision } from './stateless.ts';
 import { END, write } from './writes.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
@@ -24,19 +24,21 @@ function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
   );
 }
 
-const saving = (claim: PersistentVolumeClaim | undefined): Verdict =>
-  claim ? { send: write('setFinalizer', updateRequest(PERSISTENT_VOLUME_CLAIMS, claim)) } : END;
+const updateIfChanged = (claim: PersistentVolumeClaim | undefined): Decision =>
+  claim ? { lastRequest: write('setFinalizer', updateRequest(PERSISTENT_VOLUME_CLAIMS, claim)) } : END;
 
-/** The cache may not show a pod that has just been scheduled, so the server's list has the last word before a release. */
-function verdict(claim: PersistentVolumeClaim, scope: Scope, answer?: WriteResult): Verdict {
+/** The cache may not show a pod that has just been scheduled, so the pods are listed from the API server before the finalizer goes. */
+function decide(claim: PersistentVolumeClaim, scope: Scope, answer?: WriteResult): Decision {
   const { deletionTimestamp, namespace = '' } = claim.metadata;
-  if (deletionTimestamp === undefined) return saving(addedFinalizer(claim, FINALIZER));
+  if (deletionTimestamp === undefined) return updateIfChanged(addedFinalizer(claim, FINALIZER));
   const pods = answer ? (answer.body as { readonly items?: readonly Pod[] }).items : scope.informer('pods').byIndex('claim', keyOf(claim));
   if (!isHeld(claim, FINALIZER) || [...(pods ?? [])].some((pod) => uses(pod as Pod, claim))) return END;
-  return answer ? saving(removedFinalizer(claim, FINALIZER)) : { ask: write('listPods', listRequest(PODS, namespace, NO_OPTIONS)) };
+  return answer
+    ? updateIfChanged(removedFinalizer(claim, FINALIZER))
+    : { request: write('listPods', listRequest(PODS, namespace, NO_OPTIONS)) };
 }
 
-export const pvcProtectionController: JudgingController = {
+export const pvcProtectionController: StatelessController = {
   name: 'persistentvolumeclaim-protection-controller',
   serviceAccount: 'pvc-protection-controller',
   watches: [CLAIMS, 'pods'],
@@ -52,5 +54,5 @@ export const pvcProtectionController: JudgingController = {
       }
     }
   },
-  ...judging({ of: CLAIMS, verdict, mayBeGone: 'setFinalizer' }),
+  ...statelessSync({ informer: CLAIMS, decide, ignoreNotFoundFor: 'setFinalizer' }),
 };

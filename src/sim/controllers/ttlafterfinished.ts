@@ -5,8 +5,8 @@ import { keyOf } from '../api/meta.ts';
 import { JOBS } from '../api/resources.ts';
 import { deleteRequest, getRequest } from '../client/requests.ts';
 import { conditionOf } from './job/status.ts';
-import { judging } from './verdicts.ts';
-import type { JudgingController } from './verdicts.ts';
+import { statelessSync } from './stateless.ts';
+import type { StatelessController } from './stateless.ts';
 import { END, write } from './writes.ts';
 
 /** Infinity if the Job never expires. */
@@ -17,7 +17,7 @@ function expiryUs({ metadata, spec, status }: Job): number {
   return (parseTime(end?.lastTransitionTime ?? '') ?? Infinity) + ttlSeconds * SECOND_US;
 }
 
-export const ttlAfterFinishedController: JudgingController = {
+export const ttlAfterFinishedController: StatelessController = {
   name: 'ttl-after-finished-controller',
   watches: ['jobs'],
   workers: 5,
@@ -25,18 +25,23 @@ export const ttlAfterFinishedController: JudgingController = {
   onChange({ type, object }, _state, _scope, enqueue) {
     if (type !== 'deleted' && expiryUs(object as Job) < Infinity) enqueue(keyOf(object));
   },
-  ...judging<Job>({
-    of: 'jobs',
-    mayBeGone: 'getJob',
-    // The TTL may have just been extended, so only the server's copy can condemn a Job.
-    verdict(cached, scope, answer) {
+  ...statelessSync<Job>({
+    informer: 'jobs',
+    ignoreNotFoundFor: 'getJob',
+    // The TTL may have just been extended, so the Job is read from the API server before it is deleted.
+    decide(cached, scope, answer) {
       const job = (answer?.body ?? cached) as Job;
       const { namespace = '', name = '', uid } = job.metadata;
       const leftUs = expiryUs(job) - scope.unixUs;
       if (leftUs > 0) return leftUs === Infinity ? END : { requeueAfterUs: leftUs };
       return answer
-        ? { send: write('deleteJob', deleteRequest(JOBS, namespace, name, { propagationPolicy: 'Foreground', preconditions: { uid } })) }
-        : { ask: write('getJob', getRequest(JOBS, namespace, name)) };
+        ? {
+            lastRequest: write(
+              'deleteJob',
+              deleteRequest(JOBS, namespace, name, { propagationPolicy: 'Foreground', preconditions: { uid } }),
+            ),
+          }
+        : { request: write('getJob', getRequest(JOBS, namespace, name)) };
     },
   }),
 };

@@ -6,31 +6,32 @@ import { PERSISTENT_VOLUMES } from '../api/resources.ts';
 import { storageOf } from '../api/volumes.ts';
 import { getRequest } from '../client/requests.ts';
 import { errorText } from './api-errors.ts';
-import { judging } from './verdicts.ts';
-import type { JudgingController } from './verdicts.ts';
+import { statelessSync } from './stateless.ts';
+import type { StatelessController } from './stateless.ts';
 import { END, write } from './writes.ts';
 
 type Amounts = Parameters<typeof storageOf>[0];
 const exceeds = (a: Amounts, b: Amounts): boolean => compareQuantities(storageOf(a), storageOf(b)) > 0;
 const requested = ({ spec }: PersistentVolumeClaim): Amounts => spec?.resources?.requests;
 
-export const volumeExpansionController: JudgingController = {
+export const volumeExpansionController: StatelessController = {
   name: 'persistentvolume-expander-controller',
   serviceAccount: 'expand-controller',
   eventSource: 'volume_expand',
   watches: ['persistentvolumeclaims'],
   workers: 10,
   onChange({ type, object, old = object }, _state, _scope, enqueue) {
-    const [claim, before] = [object, old] as [PersistentVolumeClaim, PersistentVolumeClaim];
+    const claim = object as PersistentVolumeClaim;
+    const before = old as PersistentVolumeClaim;
     const hasGrown = exceeds(requested(claim), requested(before)) || exceeds(claim.status?.capacity, before.status?.capacity);
     if (claim.status?.phase === 'Bound' && (type === 'added' || (type === 'updated' && hasGrown))) enqueue(keyOf(claim));
   },
-  ...judging<PersistentVolumeClaim>({
-    of: 'persistentvolumeclaims',
-    verdict(claim, _scope, answer) {
-      if (!answer) return { ask: write('getVolume', getRequest(PERSISTENT_VOLUMES, '', claim.spec?.volumeName ?? '')) };
-      const holder = (answer.body as PersistentVolume).spec?.claimRef;
-      if (holder?.namespace !== claim.metadata.namespace || holder?.uid !== claim.metadata.uid)
+  ...statelessSync<PersistentVolumeClaim>({
+    informer: 'persistentvolumeclaims',
+    decide(claim, _scope, answer) {
+      if (!answer) return { request: write('getVolume', getRequest(PERSISTENT_VOLUMES, '', claim.spec?.volumeName ?? '')) };
+      const claimRef = (answer.body as PersistentVolume).spec?.claimRef;
+      if (claimRef?.namespace !== claim.metadata.namespace || claimRef?.uid !== claim.metadata.uid)
         return { error: `persistent Volume is not bound to PVC being updated : ${keyOf(claim)}` };
       const message = 'waiting for an external controller to expand this PVC';
       return exceeds(requested(claim), claim.status?.capacity)

@@ -4,13 +4,13 @@ import { matchesSelector, selectorOf } from '../api/selectors.ts';
 import type { Labels, Selector } from '../api/selectors.ts';
 
 /** Where a term looks for pods: in the named namespaces, in all, or also in those whose labels match. */
-type Scope = { readonly names: readonly string[] } & (
+type NamespaceScope = { readonly names: readonly string[] } & (
   | { readonly type: 'named' | 'all' }
   | { readonly type: 'selected'; readonly selector: Selector }
 );
 
 export interface AffinityTerm {
-  readonly scope: Scope;
+  readonly scope: NamespaceScope;
   readonly selector: Selector;
   readonly topologyKey: string;
   /** 0 for a required term. */
@@ -28,7 +28,7 @@ export function termsOf(rules: PodAffinity | undefined, ownNamespace: string): T
   const terms = all.map(({ weight, podAffinityTerm: { labelSelector, namespaces, namespaceSelector, topologyKey } }): AffinityTerm => {
     const names = namespaces ?? [];
     const selector = selectorOf(namespaceSelector ?? undefined);
-    const scope: Scope =
+    const scope: NamespaceScope =
       selector.requirements.length > 0
         ? { type: 'selected', names, selector }
         : { type: selector.nothing ? 'named' : 'all', names: names.length > 0 ? names : [ownNamespace] };
@@ -37,8 +37,8 @@ export function termsOf(rules: PodAffinity | undefined, ownNamespace: string): T
   return { required: terms.slice(0, required.length), preferred: terms.slice(required.length) };
 }
 
-/** Whether a term is about a pod. `labelsOf` is asked for the labels of the pod's namespace only if they matter. */
-export function isAbout(
+/** Whether a term selects a pod. `labelsOf` is asked for the labels of the pod's namespace only if they matter. */
+export function termSelects(
   { scope, selector }: AffinityTerm,
   { namespace, labels }: { readonly namespace: string; readonly labels: Labels },
   labelsOf: (namespace: string) => Labels | undefined,

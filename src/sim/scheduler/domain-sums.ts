@@ -2,10 +2,10 @@
 import type { PodGroup } from './pod-groups.ts';
 import type { Topology } from './topology-index.ts';
 
-/** A group on at least this many nodes is worth a census of its own. */
-const WIDE = 64;
-/** Each census costs a read for every node that is looked at. */
-const MAX_CENSUSES = 4;
+/** A group on at least this many nodes is read from its own counts by domain, instead of being added up node by node. */
+const LARGE_GROUP_NODES = 64;
+/** Each part costs a read for every node that is looked at. */
+const MAX_PARTS = 4;
 
 interface Part {
   readonly byDomain: Int32Array;
@@ -13,8 +13,8 @@ interface Part {
 }
 
 /**
- * A few wide groups are read from their censuses, which the groups keep up to date, so a large Deployment costs a cycle no more than a
- * small one. Everything else is added up here. The sums are valid until the cache changes.
+ * A few large groups are read from the counts that they keep up to date, so a large Deployment costs a cycle no more than a small one.
+ * Everything else is added up in `rest`. The sums are valid until the cache changes.
  */
 export class DomainSums {
   readonly topology: Topology;
@@ -42,11 +42,11 @@ export class DomainSums {
 
   addGroup(group: PodGroup, weight: number): void {
     const { slots, counts } = group;
-    if (slots.length < WIDE || this.parts.length >= MAX_CENSUSES) {
+    if (slots.length < LARGE_GROUP_NODES || this.parts.length >= MAX_PARTS) {
       for (let i = 0; i < slots.length; i++) this.add(slots[i] ?? 0, counts[i] ?? 0, weight);
       return;
     }
-    const { byDomain, pods } = group.censusOf(this.topology);
+    const { byDomain, pods } = group.totalsFor(this.topology);
     const known = this.parts.find((part) => part.byDomain === byDomain);
     if (known) known.weight += weight;
     else this.parts.push({ byDomain, weight });
@@ -57,7 +57,10 @@ export class DomainSums {
   add(slot: number, pods: number, weight: number): void {
     const id = this.topology.idAt(slot);
     if (id < 0) return;
-    if (!this.rest) this.parts.push({ byDomain: (this.rest = new Int32Array(this.topology.values.length)), weight: 1 });
+    if (!this.rest) {
+      this.rest = new Int32Array(this.topology.values.length);
+      this.parts.push({ byDomain: this.rest, weight: 1 });
+    }
     this.rest[id] = (this.rest[id] ?? 0) + pods * weight;
     this.pods += pods;
   }

@@ -1,4 +1,4 @@
-// A node as the scheduler sees it: what it offers, and what its pods take.
+// A node as the scheduler sees it: its allocatable resources, and its pods with their requests, host ports and claims.
 import type { Node } from '../api/generated/types.ts';
 import { value } from '../api/quantity.ts';
 import { Resources } from '../api/resource-amounts.ts';

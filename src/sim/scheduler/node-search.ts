@@ -1,4 +1,7 @@
-// Searches for the nodes that can take a pod. A search is a series of legs, and ends with the first leg that finds a node.
+// Searches for feasible nodes. The first pass tries the pod's nominated node, if it has one. If that fails, the second tries the cluster.
+//
+// Example: of 1,000 nodes, 50 − 1000 / 125 = 42% are enough. If the search starts at index 900 and has to filter 500 nodes to find 420
+// feasible ones, it wraps around, and the next pod's search starts at index 400.
 import type { FilterRow } from './framework/attempt.ts';
 import type { Cycle } from './framework/cycle.ts';
 import type { Status } from './framework/status.ts';
@@ -22,13 +25,13 @@ export interface Search {
   readonly advance: number | undefined;
 }
 
-/** A ring of nodes, which is walked from `offset` until `quota` of them fit. */
-interface Leg {
+/** Nodes to filter from `offset` on, wrapping around, until `enough` of them are feasible. */
+interface Pass {
   readonly slots: Int32Array;
   readonly offset: number;
-  readonly quota: number;
-  /** A shortcut does not move the next search's start, and reports its rejections to `missShortcut`. */
-  readonly isShortcut: boolean;
+  readonly enough: number;
+  /** Trying the nominated node does not move the next search's start. */
+  readonly isNominated: boolean;
 }
 
 export const NO_SEARCH: Search = { feasible: new Int32Array(0), filterRows: [], failure: undefined, advance: undefined };
@@ -40,19 +43,19 @@ export function feasibleNodesToFind(nodes: number, percentage: number): number {
 }
 
 /** The node on which an earlier attempt made room for the pod. */
-function nominatedLeg({ pod, handle }: Cycle): Leg | undefined {
+function nominatedNodePass({ pod, handle }: Cycle): Pass | undefined {
   const name = pod.pod.status?.nominatedNodeName;
   const node = name ? handle.cache.node(name) : undefined;
-  return node && { slots: Int32Array.of(node.slot), offset: 0, quota: 1, isShortcut: true };
+  return node && { slots: Int32Array.of(node.slot), offset: 0, enough: 1, isNominated: true };
 }
 
 /** The nodes that PreFilter left, from where the last search stopped. */
-function clusterLeg(cycle: Cycle, settings: SearchSettings): Leg {
+function clusterPass(cycle: Cycle, settings: SearchSettings): Pass {
   const { framework } = cycle;
   const slots = candidateSlots(cycle);
   const percentage = framework.percentageOfNodesToScore ?? settings.percentageOfNodesToScore;
-  const quota = framework.score.length === 0 ? 1 : feasibleNodesToFind(slots.length, percentage);
-  return { slots, offset: settings.startNodeIndex % Math.max(slots.length, 1), quota, isShortcut: false };
+  const enough = framework.score.length === 0 ? 1 : feasibleNodesToFind(slots.length, percentage);
+  return { slots, offset: settings.startNodeIndex % Math.max(slots.length, 1), enough, isNominated: false };
 }
 
 function candidateSlots({ candidates, handle: { cache } }: Cycle): Int32Array {
@@ -62,14 +65,14 @@ function candidateSlots({ candidates, handle: { cache } }: Cycle): Int32Array {
   return named.size <= 1 ? Int32Array.from(named) : cache.order().filter((slot) => named.has(slot));
 }
 
-const LEGS = [nominatedLeg, clusterLeg];
+const PASSES = [nominatedNodePass, clusterPass];
 
 /** Call this only after a successful PreFilter. Rejections are recorded in the cycle. */
 export function searchNodes(cycle: Cycle, settings: SearchSettings): Search {
   let search = NO_SEARCH;
-  for (const plan of LEGS) {
-    const leg = search.feasible.length === 0 ? plan(cycle, settings) : undefined;
-    if (leg) search = walk(cycle, leg);
+  for (const plan of PASSES) {
+    const pass = search.feasible.length === 0 ? plan(cycle, settings) : undefined;
+    if (pass) search = runPass(cycle, pass);
   }
   if (cycle.candidates) cycle.absent = unresolvable('', `node(s) didn't satisfy plugin(s) [${cycle.narrowedBy.toSorted().join(' ')}]`);
   return search;
@@ -78,29 +81,29 @@ export function searchNodes(cycle: Cycle, settings: SearchSettings): Search {
 /** Space for the feasible slots, which are valid until the next search. Allocating it would take a large part of each attempt. */
 let scratch = new Int32Array(0);
 
-function walk(cycle: Cycle, { slots, offset, quota, isShortcut }: Leg): Search {
+function runPass(cycle: Cycle, { slots, offset, enough, isNominated }: Pass): Search {
   const { cache } = cycle.handle;
-  if (scratch.length < quota) scratch = new Int32Array(quota);
+  if (scratch.length < enough) scratch = new Int32Array(enough);
   const feasible = scratch;
   const filterRows: FilterRow[] = [];
   let failure: Status | undefined;
   let found = 0;
   let visited = 0;
-  for (let at = offset; visited < slots.length && found < quota && failure === undefined; visited++) {
+  for (let at = offset; visited < slots.length && found < enough && failure === undefined; visited++) {
     const slot = slots[at] ?? 0;
     if (++at === slots.length) at = 0;
     const verdict = cycle.check(slot);
     if (cycle.detail) filterRows.push(filterRow(cycle, cache.at(slot), verdict));
     if (verdict === undefined) feasible[found++] = slot;
     else if (verdict.code === 'Error') failure = verdict;
-    else if (isShortcut) missShortcut(cycle, cache.at(slot), verdict);
+    else if (isNominated) rejectNominatedNode(cycle, cache.at(slot), verdict);
     else cycle.rejectNode(cache.at(slot), verdict);
   }
-  return { feasible: feasible.subarray(0, found), filterRows, failure, advance: isShortcut ? undefined : visited };
+  return { feasible: feasible.subarray(0, found), filterRows, failure, advance: isNominated ? undefined : visited };
 }
 
-/** The next leg visits the node again and records it then, unless PreFilter has ruled it out. */
-function missShortcut(cycle: Cycle, node: NodeInfo, refusal: Status): void {
+/** The next pass visits the node again and records it then, unless PreFilter has ruled it out. */
+function rejectNominatedNode(cycle: Cycle, node: NodeInfo, refusal: Status): void {
   const { candidates, narrowedBy } = cycle;
   if (candidates === undefined) return;
   if (!narrowedBy.includes(refusal.plugin)) narrowedBy.push(refusal.plugin);

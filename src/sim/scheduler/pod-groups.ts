@@ -5,7 +5,7 @@ import { hasAffinity } from './pod-info.ts';
 import type { Topology } from './topology-index.ts';
 
 /** A group's pods, counted by the domains of one revision of a topology. */
-class Census {
+class DomainTotals {
   readonly topology: Topology;
   readonly revision: number;
   readonly byDomain: Int32Array;
@@ -33,23 +33,23 @@ export class PodGroup {
   readonly slots: number[] = [];
   readonly counts: number[] = [];
   private readonly position = new Map<number, number>();
-  private censuses: Census[] | undefined = undefined;
+  private domainTotals: DomainTotals[] | undefined = undefined;
 
   constructor(sample: PodInfo) {
     this.sample = sample;
   }
 
-  /** From the first call on, the census follows the group's pods. It is taken anew once a node has changed its domain. */
-  censusOf(topology: Topology): Census {
-    const known = this.censuses?.find((census) => census.topology === topology);
+  /** From the first call on, the totals follow the group's pods. They are counted anew once a node has changed its domain. */
+  totalsFor(topology: Topology): DomainTotals {
+    const known = this.domainTotals?.find((totals) => totals.topology === topology);
     if (known?.revision === topology.revision) return known;
-    const fresh = new Census(this, topology);
-    this.censuses = [fresh, ...(this.censuses ?? []).filter((census) => census !== known)];
+    const fresh = new DomainTotals(this, topology);
+    this.domainTotals = [fresh, ...(this.domainTotals ?? []).filter((totals) => totals !== known)];
     return fresh;
   }
 
   add(slot: number): void {
-    this.censuses?.forEach((census) => census.add(slot, 1));
+    this.domainTotals?.forEach((totals) => totals.add(slot, 1));
     const at = this.position.get(slot);
     if (at !== undefined) {
       this.counts[at] = (this.counts[at] ?? 0) + 1;
@@ -63,7 +63,7 @@ export class PodGroup {
   remove(slot: number): void {
     const at = this.position.get(slot);
     if (at === undefined) return;
-    this.censuses?.forEach((census) => census.add(slot, -1));
+    this.domainTotals?.forEach((totals) => totals.add(slot, -1));
     const left = (this.counts[at] ?? 0) - 1;
     if (left > 0) {
       this.counts[at] = left;

@@ -1,6 +1,6 @@
-// Preemption as a tender: nodes are asked for offers until there are enough, and the offers are ranked like words in a dictionary, with
-// their merits as the letters.
-import { MERITS, offerOf } from './eviction-offer.ts';
+// Chooses the nominated node of a pod that may preempt. A candidate is a node on which the pod fits once its victims are gone. Nodes are
+// examined until there are enough candidates, and the candidate whose victims matter least is nominated.
+import { CRITERIA, candidateOn } from './preemption-victims.ts';
 import type { Candidate, CandidateDetail, RuleDetail, Victims } from './framework/attempt.ts';
 import { TIES_NAMED_NODES_MAX } from './framework/attempt.ts';
 import type { PostFilterContext } from './framework/plugin.ts';
@@ -8,66 +8,73 @@ import type { Status } from './framework/status.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { DefaultPreemptionArgs } from './plugin-args.ts';
 
-export interface Tender {
-  readonly award?: { readonly nominated: Victims; readonly tied: number; readonly tiedNodes: readonly string[] | undefined };
-  /** By node, in the order of asking. */
+export interface PreemptionResult {
+  readonly nomination?: { readonly nominated: Victims; readonly tied: number; readonly tiedNodes: readonly string[] | undefined };
+  /** The nodes on which preemption does not help, each with the reason, in the order in which they were examined. */
   readonly refusals: readonly (readonly [string, Status])[];
   /** These two are filled only if the attempt records its details. */
   readonly candidates: readonly CandidateDetail[];
   readonly rules: readonly RuleDetail[];
 }
 
-/** Without budgets, an answer depends only on the node, so it holds until the node changes. */
-function askerFor(context: PostFilterContext): (node: NodeInfo) => Candidate | Status {
+/** Without budgets, the result depends only on the node, so it holds until the node changes. */
+function nodeExaminer(context: PostFilterContext): (node: NodeInfo) => Candidate | Status {
   const budgets = context.handle.listers.list('poddisruptionbudgets');
-  if (budgets.length > 0) return (node) => offerOf(context, node, budgets);
+  if (budgets.length > 0) return (node) => candidateOn(context, node, budgets);
   return (node) => {
-    let answer = context.rememberedVictims(node);
-    if (!answer) context.rememberVictims(node, (answer = offerOf(context, node, budgets)));
-    return answer;
+    let result = context.rememberedVictims(node);
+    if (!result) context.rememberVictims(node, (result = candidateOn(context, node, budgets)));
+    return result;
   };
 }
 
-/** Compares the merits of offers. */
+/**
+ * Ranks candidates by `CRITERIA`. The first criterion on which two candidates differ decides between them.
+ *
+ * Example: no budget is violated, and the victims' priorities are [50] on node-1, [10, 10] on node-2 and [10] on node-3. `highestPriority`
+ * rules out node-1, and `sumOfPriorities` then prefers node-3.
+ */
 class Ranking {
-  /** The offers with the best merits. */
-  leaders: Candidate[] = [];
+  /** The best candidates, which tie on every criterion. */
+  best: Candidate[] = [];
   private readonly nowUs: number;
-  private readonly offers: readonly Candidate[];
+  private readonly candidates: readonly Candidate[];
 
-  constructor(offers: readonly Candidate[], nowUs: number) {
+  constructor(candidates: readonly Candidate[], nowUs: number) {
     this.nowUs = nowUs;
-    this.offers = offers;
-    for (const offer of offers) {
-      const best = this.leaders[0] ?? offer;
-      const at = this.agreement(best, offer);
-      if (at === MERITS.length) this.leaders.push(offer);
-      else if (this.merit(offer, at) > this.merit(best, at)) this.leaders = [offer];
+    this.candidates = candidates;
+    for (const candidate of candidates) {
+      const leader = this.best[0] ?? candidate;
+      const criterion = this.tiedCriteria(leader, candidate);
+      if (criterion === CRITERIA.length) this.best.push(candidate);
+      else if (this.score(candidate, criterion) > this.score(leader, criterion)) this.best = [candidate];
     }
   }
 
-  /** The merits at which there was still a choice. */
+  /** Explains the ranking: each criterion at which several candidates remained, with their scores. */
   rules(): readonly RuleDetail[] {
-    return MERITS.flatMap(({ rule }, at) => {
-      const values = this.levelAfter(at).map((offer) => [offer.node, this.merit(offer, at)] as const);
-      return values.length > 1 ? { rule, values: Object.fromEntries(values), kept: this.levelAfter(at + 1).map(({ node }) => node) } : [];
+    return CRITERIA.flatMap(({ rule }, criterion) => {
+      const values = this.remainingAfter(criterion).map((candidate) => [candidate.node, this.score(candidate, criterion)] as const);
+      return values.length > 1
+        ? { rule, values: Object.fromEntries(values), kept: this.remainingAfter(criterion + 1).map(({ node }) => node) }
+        : [];
     });
   }
 
-  /** The offers whose first `count` merits are those of the leaders. */
-  private levelAfter(count: number): readonly Candidate[] {
-    return this.offers.filter((offer) => this.agreement(this.leaders[0] ?? offer, offer) >= count);
+  /** The candidates that tie with the best on the first `count` criteria. */
+  private remainingAfter(count: number): readonly Candidate[] {
+    return this.candidates.filter((candidate) => this.tiedCriteria(this.best[0] ?? candidate, candidate) >= count);
   }
 
-  private merit({ merits }: Candidate, at: number): number {
-    return merits[at] ?? this.nowUs;
+  private score({ scores }: Candidate, criterion: number): number {
+    return scores[criterion] ?? this.nowUs;
   }
 
-  /** The number of leading merits that two offers have in common. */
-  private agreement(a: Candidate, b: Candidate): number {
-    let at = 0;
-    while (at < MERITS.length && this.merit(a, at) === this.merit(b, at)) at++;
-    return at;
+  /** The number of criteria on which two candidates tie before they first differ. */
+  private tiedCriteria(a: Candidate, b: Candidate): number {
+    let criterion = 0;
+    while (criterion < CRITERIA.length && this.score(a, criterion) === this.score(b, criterion)) criterion++;
+    return criterion;
   }
 }
 
@@ -79,27 +86,34 @@ const detailOf = ({ node, pods, reprieved, pdbViolations }: Candidate): Candidat
   highestPriority: pods[0]?.priority ?? 0,
 });
 
-/** Asks the nodes, of which there is at least one, as a ring. There are never enough offers while all of them violate a budget. */
-export function holdTender(context: PostFilterContext, nodes: readonly NodeInfo[], args: DefaultPreemptionArgs): Tender {
+/** Examines `nodes`, which must not be empty, from an offset and wrapping around. It goes on while all candidates violate a budget. */
+export function nominateNode(context: PostFilterContext, nodes: readonly NodeInfo[], args: DefaultPreemptionArgs): PreemptionResult {
   const enough = Math.max(Math.trunc((nodes.length * args.minCandidateNodesPercentage) / 100), args.minCandidateNodesAbsolute);
-  const [ask, start] = [askerFor(context), context.tieBreaker.startOffset(nodes.length)];
-  const [harmless, violating, refusals]: [Candidate[], Candidate[], [string, Status][]] = [[], [], []];
-  for (let i = 0; i < nodes.length && (harmless.length === 0 || harmless.length + violating.length < enough); i++) {
+  const examine = nodeExaminer(context);
+  const start = context.tieBreaker.startOffset(nodes.length);
+  const withinBudgets: Candidate[] = [];
+  const violatingBudgets: Candidate[] = [];
+  const refusals: [string, Status][] = [];
+  for (let i = 0; i < nodes.length; i++) {
+    const hasEnough = withinBudgets.length > 0 && withinBudgets.length + violatingBudgets.length >= enough;
+    if (hasEnough) break;
     const node = nodes[(start + i) % nodes.length] as NodeInfo;
-    const answer = ask(node);
-    if ('merits' in answer) (answer.pdbViolations === 0 ? harmless : violating).push(answer);
-    else refusals.push([node.name, answer]);
+    const result = examine(node);
+    const isCandidate = 'scores' in result;
+    if (!isCandidate) refusals.push([node.name, result]);
+    else if (result.pdbViolations === 0) withinBudgets.push(result);
+    else violatingBudgets.push(result);
   }
-  const offers = harmless.concat(violating);
-  if (offers.length === 0) return { refusals, candidates: [], rules: [] };
-  const ranking = new Ranking(offers, context.handle.unixUs);
-  const finalists = ranking.leaders;
-  const nominated = finalists[context.tieBreaker.pick(finalists.length, (index) => finalists[index]?.node ?? '')] as Candidate;
-  const isNamed = finalists.length > 1 && context.handle.cache.nodeCount <= TIES_NAMED_NODES_MAX;
+  const candidates = withinBudgets.concat(violatingBudgets);
+  if (candidates.length === 0) return { refusals, candidates: [], rules: [] };
+  const ranking = new Ranking(candidates, context.handle.unixUs);
+  const tied = ranking.best;
+  const nominated = tied[context.tieBreaker.pick(tied.length, (index) => tied[index]?.node ?? '')] as Candidate;
+  const listsTiedNodes = tied.length > 1 && context.handle.cache.nodeCount <= TIES_NAMED_NODES_MAX;
   return {
-    award: { nominated, tied: finalists.length, tiedNodes: isNamed ? finalists.map(({ node }) => node) : undefined },
+    nomination: { nominated, tied: tied.length, tiedNodes: listsTiedNodes ? tied.map(({ node }) => node) : undefined },
     refusals,
-    candidates: context.detail ? offers.map(detailOf) : [],
+    candidates: context.detail ? candidates.map(detailOf) : [],
     rules: context.detail ? ranking.rules() : [],
   };
 }

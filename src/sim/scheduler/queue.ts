@@ -1,9 +1,9 @@
 // The pods that wait for a node. Each is in one state, and every change of state is a `move`:
 //
-//   arrives ──► ready ──► taken ── rejected ──► parked ── a helpful event, or five minutes ──► cooling ── backoff over ──► ready
-//                           └───── error ─────────────────────────────────────────────────► coolingAfterError ──────────► ready
+//   arrives ──► active ──► taken ── rejected ──► unschedulable ── a helpful event, or five minutes ──► backoff ──► active
+//                            └───── error ─────────────────────────────────────────────────► backoffAfterError ──► active
 //
-// A pod that a PreEnqueue plugin refuses on its way to ready or cooling is parked as gated instead, and has no timeout.
+// A pod that a PreEnqueue plugin refuses on its way to active or backoff is gated: it waits with the unschedulable pods, with no timeout.
 import { CowMap } from '../../base/cow-map.ts';
 import { extend } from '../../base/extend.ts';
 import { SECOND_US } from '../../base/time.ts';
@@ -18,17 +18,17 @@ import { LazyHeap } from './lazy-heap.ts';
 import type { Less } from './lazy-heap.ts';
 import type { Listers } from './listers.ts';
 import { podInfoOf } from './pod-info.ts';
-import { helpTest } from './queueing-hints.ts';
+import { requeueTestFor } from './queueing-hints.ts';
 
-/** How often the scheduler looks for pods that have been parked for too long. */
+/** How often the scheduler looks for pods that have been unschedulable for too long. */
 export const FLUSH_UNSCHEDULABLE_US = 30 * SECOND_US;
-const MAX_PARKED_US = 300 * SECOND_US;
+const MAX_UNSCHEDULABLE_US = 300 * SECOND_US;
 
 export type Backoff = 'none' | 'ended' | 'cutShort';
 /** The names under which Kubernetes reports the states. */
 type Place = 'active' | 'backoff' | 'unschedulable';
-type Line = 'ready' | 'cooling' | 'coolingAfterError';
-const COOLING = ['cooling', 'coolingAfterError'] as const;
+type QueueName = 'active' | 'backoff' | 'backoffAfterError';
+const BACKOFF_QUEUES = ['backoff', 'backoffAfterError'] as const;
 
 export interface QueueContext {
   readonly unixUs: number;
@@ -63,9 +63,14 @@ const woken = (item: QueuedPod, wokenBy: string, ctx: QueueContext): QueuedPod =
 const profileOf = ({ pod }: QueuedPod, ctx: QueueContext): Framework | undefined =>
   ctx.frameworkOf(pod.spec?.schedulerName ?? 'default-scheduler');
 
-/** The second in which a failed pod's backoff ends. The wait doubles with each failure. */
+/**
+ * The second in which a failed pod's backoff ends. The wait doubles with each failure: by default 1, 2, 4, 8 and then 10 seconds.
+ *
+ * Example: a pod is rejected for the third time at 20.3 s. Its backoff ends in second 24, and counts as over at 25 s.
+ */
 export function backoffEndUs({ timestampUs, errorsInARow, rejections }: QueuedPod, ctx: QueueContext): number {
-  const waitUs = Math.min(ctx.maxBackoffUs, ctx.initialBackoffUs * 2 ** ((errorsInARow || rejections) - 1));
+  const failures = errorsInARow || rejections;
+  const waitUs = Math.min(ctx.maxBackoffUs, ctx.initialBackoffUs * 2 ** (failures - 1));
   return Math.floor((timestampUs + waitUs) / SECOND_US) * SECOND_US;
 }
 
@@ -73,18 +78,18 @@ export function backoffEndUs({ timestampUs, errorsInARow, rejections }: QueuedPo
 const retryUs = (item: QueuedPod, ctx: QueueContext): number =>
   item.errorsInARow + item.rejections === 0 ? 0 : backoffEndUs(item, ctx) + SECOND_US;
 
-function orderOf(line: Line, ctx: QueueContext): Less<QueuedPod> {
+function orderOf(queue: QueueName, ctx: QueueContext): Less<QueuedPod> {
   // All profiles have the same QueueSort plugin.
   let sort: Framework['queueSort'];
   return (a, b) => {
-    const leadUs = line === 'ready' ? 0 : retryUs(b, ctx) - retryUs(a, ctx);
+    const leadUs = queue === 'active' ? 0 : retryUs(b, ctx) - retryUs(a, ctx);
     if (leadUs !== 0) return leadUs > 0;
     sort ??= profileOf(a, ctx)?.queueSort;
     return sort?.less(a, b) || (!sort?.less(b, a) && a.arrival < b.arrival);
   };
 }
 
-function closedGate(item: QueuedPod, ctx: QueueContext): NodeRejection | undefined {
+function preEnqueueRejection(item: QueuedPod, ctx: QueueContext): NodeRejection | undefined {
   for (const plugin of profileOf(item, ctx)?.preEnqueue ?? []) {
     const refusal = plugin.preEnqueue(item.pod, ctx.listers);
     if (refusal) return { plugin: plugin.name, code: refusal.code, reasons: refusal.reasons };
@@ -93,54 +98,56 @@ function closedGate(item: QueuedPod, ctx: QueueContext): NodeRejection | undefin
 }
 
 export class SchedulingQueue {
-  private lines: Readonly<Record<Line, LazyHeap<QueuedPod>>> = {
-    ready: new LazyHeap(),
-    cooling: new LazyHeap(),
-    coolingAfterError: new LazyHeap(),
+  private queues: Readonly<Record<QueueName, LazyHeap<QueuedPod>>> = {
+    active: new LazyHeap(),
+    backoff: new LazyHeap(),
+    backoffAfterError: new LazyHeap(),
   };
-  private parked = new CowMap<QueuedPod>();
+  private unschedulable = new CowMap<QueuedPod>();
   /** The keys of the pods that were taken and are not done yet. */
-  private busy = new CowMap<true>();
+  private inProgress = new CowMap<true>();
   private arrivals = 0;
 
   clone(): SchedulingQueue {
     const copy = new SchedulingQueue();
-    const { ready, cooling, coolingAfterError } = this.lines;
-    copy.lines = { ready: ready.clone(), cooling: cooling.clone(), coolingAfterError: coolingAfterError.clone() };
-    copy.parked = this.parked.clone();
-    copy.busy = this.busy.clone();
+    const { active, backoff, backoffAfterError } = this.queues;
+    copy.queues = { active: active.clone(), backoff: backoff.clone(), backoffAfterError: backoffAfterError.clone() };
+    copy.unschedulable = this.unschedulable.clone();
+    copy.inProgress = this.inProgress.clone();
     copy.arrivals = this.arrivals;
     return copy;
   }
 
   get needsEvents(): boolean {
-    return this.parked.size > 0;
+    return this.unschedulable.size > 0;
   }
 
   /** Whether `take` would return a pod. */
   hasWaiting(): boolean {
-    return this.lines.ready.size + this.lines.cooling.size > 0;
+    return this.queues.active.size + this.queues.backoff.size > 0;
   }
 
   hasBackoff(): boolean {
-    return this.lines.cooling.size + this.lines.coolingAfterError.size > 0;
+    return this.queues.backoff.size + this.queues.backoffAfterError.size > 0;
   }
 
   /** When the next backoff is over. */
   nextBackoffUs(ctx: QueueContext): number | undefined {
-    const firsts = COOLING.flatMap((line) => this.lines[line].peek(orderOf(line, ctx)) ?? []);
+    const firsts = BACKOFF_QUEUES.flatMap((queue) => this.queues[queue].peek(orderOf(queue, ctx)) ?? []);
     return firsts.length > 0 ? Math.min(...firsts.map((item) => retryUs(item, ctx))) : undefined;
   }
 
   list(place: Place): readonly QueuedPod[] {
-    if (place === 'unschedulable') return [...this.parked.values()];
-    return place === 'active' ? this.lines.ready.values() : COOLING.flatMap((line) => this.lines[line].values());
+    if (place === 'unschedulable') return [...this.unschedulable.values()];
+    return place === 'active' ? this.queues.active.values() : BACKOFF_QUEUES.flatMap((queue) => this.queues[queue].values());
   }
 
   find(key: string): { readonly place: Place; readonly item: QueuedPod } | undefined {
-    const line = this.lineOf(key);
-    const item = (line ? this.lines[line] : this.parked).get(key);
-    return item && { place: line === 'ready' ? 'active' : line ? 'backoff' : 'unschedulable', item };
+    const queue = this.queueOf(key);
+    const item = (queue ? this.queues[queue] : this.unschedulable).get(key);
+    if (!item) return undefined;
+    if (!queue) return { place: 'unschedulable', item };
+    return { place: queue === 'active' ? 'active' : 'backoff', item };
   }
 
   add(pod: Pod, ctx: QueueContext): void {
@@ -165,66 +172,68 @@ export class SchedulingQueue {
 
   update(before: Pod, pod: Pod, ctx: QueueContext): void {
     const { key, priority } = podInfoOf(pod, podInfoOf(before));
-    if (this.busy.has(key)) return;
+    if (this.inProgress.has(key)) return;
     const found = this.find(key);
     if (!found) return this.add(pod, ctx);
     const item = changed(found.item, { pod, priority });
-    const line = this.lineOf(key);
-    if (line) return this.lines[line].set(item, orderOf(line, ctx));
-    const event = podUpdateEvents(before, pod).find((each) => helpTest(each, before, pod, ctx.listers)(item, profileOf(item, ctx)));
+    const queue = this.queueOf(key);
+    if (queue) return this.queues[queue].set(item, orderOf(queue, ctx));
+    const event = podUpdateEvents(before, pod).find((each) => requeueTestFor(each, before, pod, ctx.listers)(item, profileOf(item, ctx)));
     if (event) this.move(woken(item, event.label, ctx), ctx);
-    else this.parked.set(key, item);
+    else this.unschedulable.set(key, item);
   }
 
   delete(key: string): void {
-    const line = this.lineOf(key);
-    (line ? this.lines[line] : this.parked).delete(key);
+    const queue = this.queueOf(key);
+    (queue ? this.queues[queue] : this.unschedulable).delete(key);
   }
 
   /** Hands out the next pod. Rather than stand idle, the scheduler cuts short the backoff of a rejected pod. */
   take(ctx: QueueContext): QueuedPod | undefined {
-    const line = this.lines.ready.size > 0 ? 'ready' : 'cooling';
-    const item = this.lines[line].pop(orderOf(line, ctx));
+    const queue = this.queues.active.size > 0 ? 'active' : 'backoff';
+    const item = this.queues[queue].pop(orderOf(queue, ctx));
     if (!item) return undefined;
-    this.busy.set(item.key, true);
-    return changed(item, { attempts: item.attempts + 1, backoff: line === 'ready' ? item.backoff : 'cutShort' });
+    this.inProgress.set(item.key, true);
+    return changed(item, { attempts: item.attempts + 1, backoff: queue === 'active' ? item.backoff : 'cutShort' });
   }
 
   done(key: string): void {
-    this.busy.delete(key);
+    this.inProgress.delete(key);
   }
 
   /** Takes back a pod whose attempt failed: rejected by `plugins`, or with an error if there are none. */
   fail(taken: QueuedPod, plugins: readonly string[], ctx: QueueContext): void {
     const isError = plugins.length === 0;
-    const [rejections, errorsInARow] = isError ? [taken.rejections, taken.errorsInARow + 1] : [taken.rejections + 1, 0];
+    const rejections = isError ? taken.rejections : taken.rejections + 1;
+    const errorsInARow = isError ? taken.errorsInARow + 1 : 0;
     const failed = changed(taken, { timestampUs: ctx.unixUs, rejections, errorsInARow, unschedulablePlugins: plugins });
     const item = woken(failed, 'ScheduleAttemptFailure', ctx);
     this.done(item.key);
     this.move(item, ctx, !isError);
   }
 
-  /** Releases the parked pods that the event may help. */
+  /** Releases the unschedulable pods that the event may help. */
   notify(event: ClusterEvent, before: ApiObject | undefined, after: ApiObject | undefined, ctx: QueueContext): void {
     if (!this.needsEvents) return;
-    const mayHelp = helpTest(event, before, after, ctx.listers);
+    const mayHelp = requeueTestFor(event, before, after, ctx.listers);
     this.release((item) => mayHelp(item, profileOf(item, ctx)), event.label, ctx);
   }
 
-  /** Releases the pods that have been parked for five minutes, in case no plugin reported the event that helps them. */
+  /** Releases the pods that have been unschedulable for five minutes, in case no plugin reported the event that helps them. */
   releaseOverdue(ctx: QueueContext): void {
-    this.release((item) => !item.gatedBy && ctx.unixUs - item.timestampUs > MAX_PARKED_US, 'UnschedulableTimeout', ctx);
+    this.release((item) => !item.gatedBy && ctx.unixUs - item.timestampUs > MAX_UNSCHEDULABLE_US, 'UnschedulableTimeout', ctx);
   }
 
-  /** Releases all parked pods, except those whose gate is not there to be asked again. */
+  /** Releases all unschedulable pods, except those gated by a plugin that their profile no longer has. */
   releaseAll(label: string, ctx: QueueContext): void {
     const hasGate = (item: QueuedPod): boolean => profileOf(item, ctx)?.plugins.some(({ name }) => name === item.gatedBy?.plugin) ?? false;
     this.release((item) => !item.gatedBy || hasGate(item), label, ctx);
   }
 
   endBackoffs(ctx: QueueContext): void {
-    for (const line of COOLING) {
-      const [heap, order] = [this.lines[line], orderOf(line, ctx)];
+    for (const queue of BACKOFF_QUEUES) {
+      const heap = this.queues[queue];
+      const order = orderOf(queue, ctx);
       for (let item = heap.peek(order); item && retryUs(item, ctx) <= ctx.unixUs; item = heap.peek(order))
         this.move(changed(item, { backoff: 'ended' }), ctx);
     }
@@ -232,21 +241,23 @@ export class SchedulingQueue {
 
   private release(isDue: (item: QueuedPod) => boolean, label: string, ctx: QueueContext): void {
     const due: QueuedPod[] = [];
-    this.parked.forEach((item) => isDue(item) && due.push(item));
+    this.unschedulable.forEach((item) => isDue(item) && due.push(item));
     for (const item of due) this.move(woken(item, label, ctx), ctx);
   }
 
   /** Puts a pod in the state that its gates and its backoff call for. */
   private move(item: QueuedPod, ctx: QueueContext, isRejected = false): void {
     this.delete(item.key);
-    if (isRejected) return this.parked.set(item.key, item);
-    const gatedBy = closedGate(item, ctx);
-    if (gatedBy) return this.parked.set(item.key, changed(item, { gatedBy, unschedulablePlugins: [gatedBy.plugin] }));
-    const line = retryUs(item, ctx) <= ctx.unixUs ? 'ready' : item.errorsInARow > 0 ? 'coolingAfterError' : 'cooling';
-    this.lines[line].set(item.gatedBy ? changed(item, { gatedBy }) : item, orderOf(line, ctx));
+    if (isRejected) return this.unschedulable.set(item.key, item);
+    const gatedBy = preEnqueueRejection(item, ctx);
+    if (gatedBy) return this.unschedulable.set(item.key, changed(item, { gatedBy, unschedulablePlugins: [gatedBy.plugin] }));
+    const isBackoffOver = retryUs(item, ctx) <= ctx.unixUs;
+    const backoffQueue = item.errorsInARow > 0 ? 'backoffAfterError' : 'backoff';
+    const queue = isBackoffOver ? 'active' : backoffQueue;
+    this.queues[queue].set(item.gatedBy ? changed(item, { gatedBy }) : item, orderOf(queue, ctx));
   }
 
-  private lineOf(key: string): Line | undefined {
-    return this.lines.ready.get(key) ? 'ready' : COOLING.find((line) => this.lines[line].get(key));
+  private queueOf(key: string): QueueName | undefined {
+    return this.queues.active.get(key) ? 'active' : BACKOFF_QUEUES.find((queue) => this.queues[queue].get(key));
   }
 }

@@ -7,7 +7,7 @@ import type { Framework } from './framework/framework.ts';
 import type { Plugin } from './framework/plugin.ts';
 import type { Listers } from './listers.ts';
 
-type HelpTest = (
+type RequeueTest = (
   waiting: { readonly pod: Pod; readonly unschedulablePlugins: readonly string[] },
   profile: Framework | undefined,
 ) => boolean;
@@ -21,19 +21,26 @@ function hintsOf({ events }: Plugin, { resource, action }: ClusterEvent): readon
     events.filter((each) => each.resource === resource && each.action & bits).map(({ hint }) => hint ?? ALWAYS);
   // A new node is tainted until it is ready, so a plugin that waits for new nodes has to hear of taints too.
   const isTaintChange = resource === 'Node' && action & Action.UpdateNodeTaint;
-  return isTaintChange && hintsFor(Action.Add).length > 0 && hintsFor(Action.UpdateNodeTaint).length === 0 ? [ALWAYS] : hintsFor(action);
+  const awaitsNewNode = isTaintChange && hintsFor(Action.Add).length > 0 && hintsFor(Action.UpdateNodeTaint).length === 0;
+  return awaitsNewNode ? [ALWAYS] : hintsFor(action);
 }
 
 /** Builds the test for one event. It looks up each plugin's hints once, however many pods wait for that plugin. */
-export function helpTest(event: ClusterEvent, before: ApiObject | undefined, after: ApiObject | undefined, listers: Listers): HelpTest {
+export function requeueTestFor(
+  event: ClusterEvent,
+  before: ApiObject | undefined,
+  after: ApiObject | undefined,
+  listers: Listers,
+): RequeueTest {
   const profiles = new Map<Framework, Map<string, readonly HintFunction[]>>();
   return ({ pod, unschedulablePlugins }, profile) => {
     if (!profile) return false;
-    let known = profiles.get(profile);
-    if (!known) profiles.set(profile, (known = new Map()));
+    let hintsByPlugin = profiles.get(profile);
+    if (!hintsByPlugin) profiles.set(profile, (hintsByPlugin = new Map()));
     for (const name of unschedulablePlugins) {
-      let hints = known.get(name);
-      if (!hints) known.set(name, (hints = profile.plugins.flatMap((plugin) => (plugin.name === name ? hintsOf(plugin, event) : []))));
+      let hints = hintsByPlugin.get(name);
+      if (!hints)
+        hintsByPlugin.set(name, (hints = profile.plugins.flatMap((plugin) => (plugin.name === name ? hintsOf(plugin, event) : []))));
       for (const hint of hints) if (hint(pod, before, after, listers)) return true;
     }
     return false;

@@ -10,7 +10,8 @@ interface Scorer {
   explain(node: NodeInfo, amounts: readonly number[]): readonly ScoreTerm[];
 }
 
-interface Gauge extends ResourceSpec {
+/** One resource on the node that is being scored. `used` is requested by the node's pods, and `wanted` by the incoming pod. */
+interface Usage extends ResourceSpec {
   /** Counts only for a pod that asks for it. */
   readonly isOptional: boolean;
   /** 0 if the resource takes no part. */
@@ -19,12 +20,12 @@ interface Gauge extends ResourceSpec {
   wanted: number;
 }
 
-/** Returns a function that measures a node. It reuses its gauges, because it runs for every node and pod. */
-function meter(
+/** Returns a function that measures a node. It reuses its result, because it runs for every node and pod. */
+function usageReader(
   resources: readonly ResourceSpec[],
   usedOn: (node: NodeInfo, resource: string) => number,
-): (node: NodeInfo, amounts: readonly number[]) => readonly Gauge[] {
-  const gauges = resources.map(({ name, weight }): Gauge => ({
+): (node: NodeInfo, amounts: readonly number[]) => readonly Usage[] {
+  const usages = resources.map(({ name, weight }): Usage => ({
     name,
     weight,
     isOptional: isScalarResource(name),
@@ -33,102 +34,119 @@ function meter(
     wanted: 0,
   }));
   return (node, amounts) => {
-    for (let at = 0; at < gauges.length; at++) {
-      const gauge = gauges[at] as Gauge;
-      gauge.wanted = amounts[at] ?? 0;
-      gauge.capacity = gauge.isOptional && gauge.wanted === 0 ? 0 : node.allocatable(gauge.name);
-      gauge.used = usedOn(node, gauge.name);
+    for (let at = 0; at < usages.length; at++) {
+      const usage = usages[at] as Usage;
+      usage.wanted = amounts[at] ?? 0;
+      usage.capacity = usage.isOptional && usage.wanted === 0 ? 0 : node.allocatable(usage.name);
+      usage.used = usedOn(node, usage.name);
     }
-    return gauges;
+    return usages;
   };
 }
 
-const takesPart = ({ capacity }: Gauge): boolean => capacity !== 0;
-const percentFull = ({ used, wanted, capacity }: Gauge): number => Math.trunc((Math.min(used + wanted, capacity) * 100) / capacity);
-const percentFree = ({ used, wanted, capacity }: Gauge): number => Math.trunc((Math.max(0, capacity - (used + wanted)) * 100) / capacity);
+const isScored = ({ capacity }: Usage): boolean => capacity !== 0;
+const percentFull = ({ used, wanted, capacity }: Usage): number => Math.trunc((Math.min(used + wanted, capacity) * 100) / capacity);
+const percentFree = ({ used, wanted, capacity }: Usage): number => Math.trunc((Math.max(0, capacity - (used + wanted)) * 100) / capacity);
 
-/** A strategy reads a percentage from each gauge, and may bend it through the configured shape. */
-const STRATEGIES: Readonly<Record<ScoringStrategyType, { readonly read: (gauge: Gauge) => number; readonly isShaped: boolean }>> = {
+/** A strategy reads a percentage for each resource. RequestedToCapacityRatio maps it to a score through the configured shape. */
+const STRATEGIES: Readonly<Record<ScoringStrategyType, { readonly read: (usage: Usage) => number; readonly isShaped: boolean }>> = {
   LeastAllocated: { read: percentFree, isShaped: false },
   MostAllocated: { read: percentFull, isShaped: false },
   RequestedToCapacityRatio: { read: percentFull, isShaped: true },
 };
 
 /** The shape's score, from 0 to 100, for each whole percentage. */
-function tabulate(shape: readonly UtilizationShapePoint[]): readonly number[] {
+function interpolateShape(shape: readonly UtilizationShapePoint[]): readonly number[] {
   return Array.from({ length: 101 }, (_, percent) => {
     const left = shape.findLast(({ utilization }) => utilization < percent);
     const right = shape.find(({ utilization }) => utilization >= percent);
     if (!left || !right) return 10 * ((left ?? right)?.score ?? 0);
-    return (
-      10 * left.score +
-      Math.trunc((10 * (right.score - left.score) * (percent - left.utilization)) / (right.utilization - left.utilization))
-    );
+    const rise = 10 * (right.score - left.score);
+    const width = right.utilization - left.utilization;
+    return 10 * left.score + Math.trunc((rise * (percent - left.utilization)) / width);
   });
 }
 
 const usedWithDefaults = (node: NodeInfo, resource: string): number =>
   resource === 'cpu' ? node.nonZeroMilliCPU : resource === 'memory' ? node.nonZeroMemory : node.requested(resource);
 
+/**
+ * Scores a node by the weighted mean of its resources' scores.
+ *
+ * Example: with the pod, 25% of the CPU and 50% of the memory are requested. At equal weights, LeastAllocated gives (75 + 50) / 2 = 62 and
+ * MostAllocated (25 + 50) / 2 = 37, both rounded down.
+ */
 export function fitScorer({ type, resources, requestedToCapacityRatio }: ScoringStrategy): Scorer {
   const { read, isShaped } = STRATEGIES[type];
-  const measure = meter(resources, usedWithDefaults);
-  const curve = isShaped ? tabulate(requestedToCapacityRatio?.shape ?? []) : [];
-  const rate = isShaped ? (gauge: Gauge): number => curve[read(gauge)] ?? 0 : read;
+  const measure = usageReader(resources, usedWithDefaults);
+  const curve = isShaped ? interpolateShape(requestedToCapacityRatio?.shape ?? []) : [];
+  const scoreOf = isShaped ? (usage: Usage): number => curve[read(usage)] ?? 0 : read;
   const round = isShaped ? Math.round : Math.trunc;
   return {
     score(node, amounts) {
       let sum = 0;
       let weights = 0;
-      for (const gauge of measure(node, amounts)) {
-        if (!takesPart(gauge)) continue;
-        const score = rate(gauge);
-        sum += score * gauge.weight;
-        if (score > 0 || !isShaped) weights += gauge.weight;
+      for (const usage of measure(node, amounts)) {
+        if (!isScored(usage)) continue;
+        const score = scoreOf(usage);
+        sum += score * usage.weight;
+        if (score > 0 || !isShaped) weights += usage.weight;
       }
       return weights === 0 ? 0 : round(sum / weights);
     },
     explain: (node, amounts) =>
       measure(node, amounts)
-        .filter(takesPart)
-        .map((gauge): ScoreTerm => {
-          const { name: resource, used, wanted, capacity, weight } = gauge;
-          const params = { resource, requested: used + wanted, capacity, weight, score: rate(gauge) };
-          return { code: type, params: isShaped ? { ...params, utilization: read(gauge) } : params };
+        .filter(isScored)
+        .map((usage): ScoreTerm => {
+          const { name: resource, used, wanted, capacity, weight } = usage;
+          const params = { resource, requested: used + wanted, capacity, weight, score: scoreOf(usage) };
+          return { code: type, params: isShaped ? { ...params, utilization: read(usage) } : params };
         }),
   };
 }
 
+/**
+ * Scores a node by how the pod changes its balance. No change scores 75.
+ *
+ * Example: 25% of the CPU and 75% of the memory are requested, a balance of 75. A pod that brings the CPU to 75% raises the balance to 100,
+ * and scores 50 + (50 + 25) / 2 = 87, rounded down.
+ */
 export function balanceScorer(resources: readonly ResourceSpec[]): Scorer {
-  const measure = meter(resources, (node, resource) => node.requested(resource));
+  const measure = usageReader(resources, (node, resource) => node.requested(resource));
   const shares = new Float64Array(resources.length);
   /** 100 if all resources are equally full, less by the standard deviation of their shares. `pods` is 1 with the new pod. */
-  const evenness = (gauges: readonly Gauge[], pods: 0 | 1): number => {
+  const balance = (usages: readonly Usage[], pods: 0 | 1): number => {
     let count = 0;
     let sum = 0;
-    for (const gauge of gauges)
-      if (takesPart(gauge)) sum += shares[count++] = Math.min(1, (gauge.used + pods * gauge.wanted) / gauge.capacity);
+    for (const usage of usages) {
+      if (!isScored(usage)) continue;
+      const share = Math.min(1, (usage.used + pods * usage.wanted) / usage.capacity);
+      shares[count++] = share;
+      sum += share;
+    }
     let squares = 0;
     for (let at = 0; at < count; at++) {
       // Each of two shares is half their distance from the mean. Going through the mean would round differently.
       const distance = count === 2 ? ((shares[0] ?? 0) - (shares[1] ?? 0)) / 2 : (shares[at] ?? 0) - sum / count;
       squares += distance * distance;
     }
-    return Math.trunc((1 - Math.sqrt(squares / Math.max(1, count))) * 100);
+    const standardDeviation = Math.sqrt(squares / Math.max(1, count));
+    return Math.trunc((1 - standardDeviation) * 100);
   };
   return {
     score(node, amounts) {
-      const gauges = measure(node, amounts);
-      return 50 + Math.trunc((50 + evenness(gauges, 1) - evenness(gauges, 0)) / 2);
+      const usages = measure(node, amounts);
+      const improvement = balance(usages, 1) - balance(usages, 0);
+      return 50 + Math.trunc((50 + improvement) / 2);
     },
     explain(node, amounts) {
-      const gauges = measure(node, amounts).filter(takesPart);
+      const usages = measure(node, amounts).filter(isScored);
       return [
-        ...gauges.map(({ name: resource, used, wanted, capacity }): ScoreTerm => ({
+        ...usages.map(({ name: resource, used, wanted, capacity }): ScoreTerm => ({
           code: 'share',
           params: { resource, used, wanted, capacity },
         })),
-        { code: 'balance', params: { before: evenness(gauges, 0), after: evenness(gauges, 1) } },
+        { code: 'balance', params: { before: balance(usages, 0), after: balance(usages, 1) } },
       ];
     },
   };

@@ -46,7 +46,8 @@ export function schedulePod(input: ScheduleInput): Attempt {
   const uid = pod.pod.metadata.uid ?? '';
   const ties = input.tiesByIdentity ? identityTieBreaker(uid) : randomTieBreaker(input.random);
   const cycle = new Cycle(framework, handle, pod, ties, input.detail);
-  const refusal = (cycle.absent = cycle.runPreFilter());
+  const refusal = cycle.runPreFilter();
+  cycle.absent = refusal;
   const search = refusal ? NO_SEARCH : searchNodes(cycle, input);
   const nextStartNodeIndex = search.advance === undefined ? startNodeIndex : (startNodeIndex + search.advance) % nodeCount;
   const decision = decide(cycle, refusal, search);
@@ -112,7 +113,8 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   const columns = scoreColumns(cycle, active, feasible, totals);
   const { best, second } = topScorers(totals);
   const winner = best[cycle.tieBreaker.pick(best.length, (index) => nodeAt(best[index] ?? 0).name)] ?? 0;
-  const next = best.length === 1 ? second : best[0] === winner ? best[1] : best[0];
+  const otherBest = best[0] === winner ? best[1] : best[0];
+  const next = best.length === 1 ? second : otherBest;
   const runnerUp = next === undefined ? undefined : { node: nodeAt(next).name, total: totals[next] ?? 0 };
   const choice = { node: nodeAt(winner), best, total: totals[winner] ?? 0, runnerUp };
   if (!cycle.detail) return choice;

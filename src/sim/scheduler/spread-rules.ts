@@ -25,9 +25,10 @@ export interface SpreadRule {
   readonly minDomains: number;
   readonly topologyKey: string;
   readonly selector: Selector;
-  /** True if `admits` holds for every node that exists, so that nodes need not be loaded. */
-  readonly admitsAll: boolean;
-  admits(node: NodeInfo): boolean;
+  /** True if `isEligible` holds for every node that exists, so that nodes need not be loaded. */
+  readonly areAllEligible: boolean;
+  /** Whether the node counts under `nodeAffinityPolicy` and `nodeTaintsPolicy`. */
+  isEligible(node: NodeInfo): boolean;
 }
 
 /** The pod's own constraints with this action or, if it has none at all, the defaults. */
@@ -38,33 +39,34 @@ export function spreadRules(
   action: TopologySpreadConstraint['whenUnsatisfiable'],
 ): readonly SpreadRule[] {
   const own = pod.spec?.topologySpreadConstraints ?? [];
-  const written = own.length > 0 ? own : args.defaultingType === 'System' ? SYSTEM_DEFAULTS : args.defaultConstraints;
-  let siblings: Selector | undefined;
-  return written.flatMap((constraint, at): readonly SpreadRule[] => {
+  const defaults = args.defaultingType === 'System' ? SYSTEM_DEFAULTS : args.defaultConstraints;
+  const constraints = own.length > 0 ? own : defaults;
+  let siblingSelector: Selector | undefined;
+  return constraints.flatMap((constraint, at): readonly SpreadRule[] => {
     if (constraint.whenUnsatisfiable !== action) return [];
-    if (written !== own) siblings ??= defaultSelector(pod, listers);
-    if (siblings?.requirements.length === 0) return [];
+    if (constraints !== own) siblingSelector ??= defaultSelector(pod, listers);
+    if (siblingSelector?.requirements.length === 0) return [];
     const { maxSkew, minDomains = 1, topologyKey, nodeTaintsPolicy, nodeAffinityPolicy = 'Honor' } = constraint;
-    const mindsTaints = nodeTaintsPolicy === 'Honor';
-    const mindsAffinity = nodeAffinityPolicy === 'Honor' && hasRequiredNodeAffinity(pod);
+    const honorsTaints = nodeTaintsPolicy === 'Honor';
+    const honorsAffinity = nodeAffinityPolicy === 'Honor' && hasRequiredNodeAffinity(pod);
     return [
       {
-        index: siblings ? -1 : at,
+        index: siblingSelector ? -1 : at,
         maxSkew,
         minDomains,
         topologyKey,
-        selector: siblings ?? narrowed(pod, constraint),
-        admitsAll: !mindsTaints && !mindsAffinity,
-        admits: ({ node }) =>
+        selector: siblingSelector ?? selectorWithLabelKeys(pod, constraint),
+        areAllEligible: !honorsTaints && !honorsAffinity,
+        isEligible: ({ node }) =>
           node !== undefined &&
-          !(mindsTaints && hasForbiddingTaint(node.spec?.taints, pod.spec?.tolerations)) &&
-          (!mindsAffinity || requiredNodeAffinityMatches(pod, node)),
+          !(honorsTaints && hasForbiddingTaint(node.spec?.taints, pod.spec?.tolerations)) &&
+          (!honorsAffinity || requiredNodeAffinityMatches(pod, node)),
       },
     ];
   });
 }
 
-function narrowed({ metadata: { labels } }: Pod, { labelSelector, matchLabelKeys }: TopologySpreadConstraint): Selector {
+function selectorWithLabelKeys({ metadata: { labels } }: Pod, { labelSelector, matchLabelKeys }: TopologySpreadConstraint): Selector {
   const shared = (matchLabelKeys ?? []).filter((key) => Object.hasOwn(labels ?? {}, key)).map((key) => [key, labels?.[key] ?? ''] as const);
   const selector = selectorOf(labelSelector);
   return shared.length > 0 ? intersectSelectors(selectorOfLabels(Object.fromEntries(shared)), selector) : selector;

@@ -9,7 +9,7 @@ export const NO_VOLUME = "node(s) didn't find available persistent volumes to bi
 export const NO_SPACE = 'node(s) did not have enough free storage';
 
 /** A claim that waits for its pod's node, and everything about it that does not depend on that node. */
-export interface Demand {
+export interface UnboundClaim {
   readonly claim: PersistentVolumeClaim;
   readonly storageClass: StorageClass;
   /** The node for which provisioning has begun. */
@@ -23,7 +23,7 @@ export interface Demand {
 /** The largest volume that a pool can make, in bytes; −1 if it does not say. */
 export const poolLimit = ({ maximumVolumeSize, capacity }: CSIStorageCapacity): number => value(maximumVolumeSize ?? capacity ?? -1);
 
-export function demandOf(claim: PersistentVolumeClaim, storageClass: StorageClass, listers: Listers): Demand {
+export function unboundClaimOf(claim: PersistentVolumeClaim, storageClass: StorageClass, listers: Listers): UnboundClaim {
   const selectedNode = claim.metadata.annotations?.[SELECTED_NODE];
   const isOfClass = (name: string | undefined): boolean => name === storageClass.metadata.name;
   const volumes =
@@ -48,10 +48,11 @@ export function demandOf(claim: PersistentVolumeClaim, storageClass: StorageClas
 }
 
 /** Claims that have a node come first. Of the others the smallest chooses first. */
-export function byTurn(a: Demand, b: Demand): number {
-  const [isFreeA, isFreeB] = [a.selectedNode === undefined, b.selectedNode === undefined];
-  const size = ({ claim }: Demand) => storageOf(claim.spec?.resources?.requests);
-  return isFreeA && isFreeB ? compareQuantities(size(a), size(b)) : Number(isFreeA) - Number(isFreeB);
+export function byBindingOrder(a: UnboundClaim, b: UnboundClaim): number {
+  const aNeedsNode = a.selectedNode === undefined;
+  const bNeedsNode = b.selectedNode === undefined;
+  const size = ({ claim }: UnboundClaim) => storageOf(claim.spec?.resources?.requests);
+  return aNeedsNode && bNeedsNode ? compareQuantities(size(a), size(b)) : Number(aNeedsNode) - Number(bNeedsNode);
 }
 
 interface Sources {
@@ -61,27 +62,32 @@ interface Sources {
   readonly reason: string | undefined;
 }
 
-export function sourcesOn(node: Node, demands: readonly Demand[]): Sources {
+/**
+ * Gives each claim, in order, the best volume that the node can access and no earlier claim took. The other claims are provisioned.
+ *
+ * Example: claims for 1Gi and 4Gi find volumes of 2Gi and 5Gi. On a node that can access both, each claim gets one. On a node that can
+ * access only the 5Gi volume, the 1Gi claim takes it, and the 4Gi claim needs a provisioner.
+ */
+export function sourcesOn(node: Node, claims: readonly UnboundClaim[]): Sources {
   const taken = new Map<PersistentVolume, PersistentVolumeClaim>();
   const provisioned: PersistentVolumeClaim[] = [];
-  let reason = demands.some(({ selectedNode }) => selectedNode !== undefined && selectedNode !== node.metadata.name)
-    ? NO_VOLUME
-    : undefined;
-  for (const demand of demands) {
-    const { claim, choices } = demand;
+  const isProvisioningElsewhere = claims.some(({ selectedNode }) => selectedNode !== undefined && selectedNode !== node.metadata.name);
+  let reason = isProvisioningElsewhere ? NO_VOLUME : undefined;
+  for (const unbound of claims) {
+    const { claim, choices } = unbound;
     // A claim with a reserved volume takes no other, even where that one is out of reach.
     const choice = choices.find((volume) => !taken.has(volume) && (suits(volume, claim, 'reserved') || volumeFitsNode(volume, node)));
     if (choice && volumeFitsNode(choice, node)) taken.set(choice, claim);
     else {
       provisioned.push(claim);
-      reason ??= provisioningObstacle(demand, node);
+      reason ??= whyNotProvisionable(unbound, node);
     }
   }
   return { taken, provisioned, reason };
 }
 
-function provisioningObstacle(
-  { storageClass: { provisioner, allowedTopologies }, pools }: Demand,
+function whyNotProvisionable(
+  { storageClass: { provisioner, allowedTopologies }, pools }: UnboundClaim,
   { metadata: { labels } }: Node,
 ): string | undefined {
   if (!provisioner || provisioner === 'kubernetes.io/no-provisioner' || !topologyAllowed(allowedTopologies, labels)) return NO_VOLUME;

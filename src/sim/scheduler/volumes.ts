@@ -27,8 +27,10 @@ export function usesOf(pod: Pod, listers: Listers): readonly ClaimUse[] {
   return claimsOfPod(pod).map(({ name, ephemeral }) => {
     const key = keyFor(pod.metadata.namespace, name);
     const claim = listers.get('persistentvolumeclaims', key);
-    const [volumeName, className] = [claim?.spec?.volumeName ?? '', claim ? storageClassOf(claim) : ''];
-    const [volume, storageClass] = [listers.get('persistentvolumes', volumeName), listers.get('storageclasses', className)];
+    const volumeName = claim?.spec?.volumeName ?? '';
+    const className = claim ? storageClassOf(claim) : '';
+    const volume = listers.get('persistentvolumes', volumeName);
+    const storageClass = listers.get('storageclasses', className);
     return {
       name,
       key,

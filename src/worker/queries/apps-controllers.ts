@@ -3,7 +3,7 @@ import { parseTime } from '../../base/time.ts';
 import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { formatSelector, selectorOf, selectorOfLabels } from '../../sim/api/selectors.ts';
-import { nextTime, timetableOf } from '../../sim/controllers/cronjob/timetable.ts';
+import { nextTime, scheduleOf } from '../../sim/controllers/cronjob/scheduled-times.ts';
 import { HASH_LABEL, daemonOf } from '../../sim/controllers/daemonset/daemon.ts';
 import { revisionIn } from '../../sim/controllers/deployment/history.ts';
 import { sameTemplate } from '../../sim/controllers/deployment/templates.ts';
@@ -129,7 +129,7 @@ function describeDaemonSet(stored: Stored, cluster: Cluster): Description {
   const set = stored.object as Api.DaemonSet;
   const nodes = cluster
     .list('Node')
-    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: daemonOf(set).verdict(object as Api.Node).run }))
+    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: daemonOf(set).eligibility(object as Api.Node).mayStart }))
     .sort((a, b) => NODE_ORDER.compare(a.name, b.name));
   const { numberReady: ready = 0, desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0 } = set.status ?? {};
   const canUndo = controllerRevisions(stored, cluster).length > 1;
@@ -157,7 +157,7 @@ function describeJob({ metadata, spec, status }: Api.Job, { kernel }: Cluster): 
 
 function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
   const { schedule, suspend = false, successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
-  const timetable = timetableOf(cronJob);
+  const timetable = scheduleOf(cronJob);
   const comingUs: number[] = [];
   for (let afterUs: number | undefined = cluster.unixUs; timetable && !suspend && comingUs.length < COMING_RUNS;) {
     afterUs = nextTime(timetable, afterUs);

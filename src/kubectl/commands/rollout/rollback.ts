@@ -2,7 +2,7 @@
 import type { Deployment, PodTemplateSpec } from '../../../sim/api/generated/types.ts';
 import { jsonEqual } from '../../../sim/api/patch/patch.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
-import { part } from '../../../sim/controllers/deployment/annotations.ts';
+import { pickAnnotations } from '../../../sim/controllers/deployment/annotations.ts';
 import { TEMPLATE_HASH } from '../../../sim/controllers/deployment/templates.ts';
 import { KubectlError, serverError } from '../../errors.ts';
 import { LAST_APPLIED, lastApplied } from '../../last-applied.ts';
@@ -44,7 +44,10 @@ function restoring({ item, target, workload }: Case): RequestSpec {
   if (target.patch) return patchOf(item, 'strategic', target.patch);
   const values = {
     '/spec/template': withoutHash(target.template),
-    '/metadata/annotations': { ...part('private', workload.metadata.annotations), ...part('shared', target.annotations) },
+    '/metadata/annotations': {
+      ...pickAnnotations('private', workload.metadata.annotations),
+      ...pickAnnotations('shared', target.annotations),
+    },
   };
   return patchOf(
     item,

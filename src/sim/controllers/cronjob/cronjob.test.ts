@@ -6,7 +6,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { INFORMERS } from '../informers.ts';
 import { TestKit } from '../testing/testkit.ts';
 import { cronJobController } from './index.ts';
-import { nextTime } from './timetable.ts';
+import { nextTime } from './scheduled-times.ts';
 
 function next(schedule: string, after: string, zone = ''): string {
   const parsed = parseCron(schedule);

@@ -6,7 +6,7 @@ import type { Controller, Enqueue, Round, Scope } from '../controller.ts';
 import { ownerIn } from '../owners.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
-import { timetableOf, untilNextUs } from './timetable.ts';
+import { scheduleOf, untilNextUs } from './scheduled-times.ts';
 import { explainCronJob, syncCronJob } from './sync.ts';
 import type { SyncInput } from './sync.ts';
 
@@ -40,7 +40,7 @@ function onCronJob({ type, object, old }: Change, scope: Scope, enqueue: Enqueue
   const before = (old as CronJob | undefined)?.spec;
   const table =
     type === 'updated' && before && (before.schedule !== spec.schedule || before.timeZone !== spec.timeZone)
-      ? timetableOf(cronJob)
+      ? scheduleOf(cronJob)
       : undefined;
   enqueue(keyOf(object), table ? Math.max(0, untilNextUs(cronJob, table, scope.unixUs)) : 0);
 }

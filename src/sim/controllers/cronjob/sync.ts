@@ -1,4 +1,4 @@
-// One sync of a CronJob: works through the agenda on a copy of the CronJob, and then saves its status once.
+// One sync of a CronJob: performs the planned operations on a copy of the CronJob, and then saves its status once.
 import type { CronJob, Job } from '../../api/generated/types.ts';
 import { CRON_JOBS } from '../../api/resources.ts';
 import { updateRequest } from '../../client/requests.ts';
@@ -7,9 +7,9 @@ import type { PlanExplanation } from '../controller.ts';
 import { SyncError, toSyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { write } from '../writes.ts';
-import { agendaFor, nextSyncUs, pruning } from './agenda.ts';
-import { activeOf } from './chores.ts';
-import type { Chore, Effect, Errand } from './chores.ts';
+import { stagesFor, nextSyncUs, pruneHistory } from './plan.ts';
+import { activeOf } from './operations.ts';
+import type { Operation, Effect, ApiCall } from './operations.ts';
 
 export interface SyncInput {
   readonly key: string;
@@ -23,15 +23,22 @@ interface Progress {
   readonly end?: Effect['end'];
 }
 
-function send(steps: Steps, { action, request, on }: Errand, cronJob: CronJob): Effect {
+function send(steps: Steps, { action, request, on }: ApiCall, cronJob: CronJob): Effect {
   if (action) steps.action(action.code, action.params);
   const answer = steps.attempt(request);
-  return (on[answerKind(answer)] ?? on.failure)?.(answer, cronJob) ?? { end: toSyncError(answer) };
+  const handler = on[answerKind(answer)] ?? on.failure;
+  return handler?.(answer, cronJob) ?? { end: toSyncError(answer) };
 }
 
-function perform(steps: Steps, before: Progress, chore: Chore): Progress {
+function perform(steps: Steps, before: Progress, operation: Operation): Progress {
   if (before.end) return before;
-  const { cronJob = before.cronJob, status, event, next, end } = 'request' in chore ? send(steps, chore, before.cronJob) : chore;
+  const {
+    cronJob = before.cronJob,
+    status,
+    event,
+    next,
+    end,
+  } = 'request' in operation ? send(steps, operation, before.cronJob) : operation;
   if (event) steps.event({ about: cronJob, type: event[0], reason: event[1], message: event[2] });
   const edited = status && { ...cronJob, status: { ...cronJob.status, ...status } };
   const after = { cronJob: edited ?? cronJob, isEdited: before.isEdited || edited !== undefined, end };
@@ -39,12 +46,12 @@ function perform(steps: Steps, before: Progress, chore: Chore): Progress {
 }
 
 export function syncCronJob(input: SyncInput, steps: Steps, clock: () => number): Outcome {
-  const performAll = (start: Progress, chores: readonly Chore[]): Progress =>
-    chores.reduce((progress, chore) => perform(steps, progress, chore), start);
-  const pruned = performAll({ cronJob: input.cronJob, isEdited: false }, pruning(input.cronJob, input.jobs));
+  const performAll = (start: Progress, operations: readonly Operation[]): Progress =>
+    operations.reduce((progress, operation) => perform(steps, progress, operation), start);
+  const pruned = performAll({ cronJob: input.cronJob, isEdited: false }, pruneHistory(input.cronJob, input.jobs));
   const nowUs = steps.remember(clock);
-  const { cronJob, isEdited, end } = agendaFor(input.jobs, nowUs).reduce(
-    (progress, item) => performAll(progress, item(progress.cronJob)),
+  const { cronJob, isEdited, end } = stagesFor(input.jobs, nowUs).reduce(
+    (progress, stage) => performAll(progress, stage(progress.cronJob)),
     pruned,
   );
   if (isEdited) steps.write(write('updateStatus', updateRequest(CRON_JOBS, cronJob, 'status')));

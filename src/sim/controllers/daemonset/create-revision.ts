@@ -12,48 +12,50 @@ import { write } from '../writes.ts';
 import { HASH_LABEL } from './daemon.ts';
 import type { Work } from './work.ts';
 
-interface Errand {
+interface ApiCall {
   readonly request: Write;
   /** An answer without an entry fails the sync. */
   readonly on: Partial<Record<ReturnType<typeof answerKind>, (answer: WriteResult) => Next>>;
 }
-type Next = Errand | { readonly current: ControllerRevision } | SyncError;
+type Next = ApiCall | { readonly current: ControllerRevision } | SyncError;
 
-function creation(set: DaemonSet, draft: ControllerRevision): Errand {
+function creation(set: DaemonSet, draft: ControllerRevision): ApiCall {
   const { name: setName = '', namespace = '', annotations } = set.metadata;
   const template = set.spec?.template ?? {};
-  const ours = set.status?.collisionCount;
-  const hash = computeHash(template, ours);
+  const cachedCount = set.status?.collisionCount;
+  const hash = computeHash(template, cachedCount);
   const name = `${setName}-${hash}`;
   const labels = { ...template.metadata?.labels, [HASH_LABEL]: hash };
   const metadata = { name, namespace, labels, ...(annotations && { annotations }), ownerReferences: [controllerRef(set)] };
 
   // A higher collision count gives the next sync another hash.
-  const count = (fresh: DaemonSet, failure: SyncError): Errand => {
-    const counted = { ...fresh, status: { ...fresh.status, collisionCount: (ours ?? 0) + 1 } };
+  const raiseCollisionCount = (fresh: DaemonSet, failure: SyncError): ApiCall => {
+    const counted = { ...fresh, status: { ...fresh.status, collisionCount: (cachedCount ?? 0) + 1 } };
     return { request: write('countCollision', updateRequest(DAEMON_SETS, counted, 'status')), on: { success: () => failure } };
   };
-  const stale = ({ status }: DaemonSet): SyncError =>
+  const staleCountError = ({ status }: DaemonSet): SyncError =>
     new SyncError(
-      `found a stale collision count (${ours}, expected ${status?.collisionCount}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
+      `found a stale collision count (${cachedCount}, expected ${status?.collisionCount}) of DaemonSet "${setName}" while processing; will retry until it is updated`,
     );
-  const collision = (failure: SyncError): Errand => ({
+  const handleCollision = (failure: SyncError): ApiCall => ({
     request: write('refetch', getRequest(DAEMON_SETS, namespace, setName)),
     on: {
       success: ({ body }) =>
-        (body as DaemonSet).status?.collisionCount === ours ? count(body as DaemonSet, failure) : stale(body as DaemonSet),
+        (body as DaemonSet).status?.collisionCount === cachedCount
+          ? raiseCollisionCount(body as DaemonSet, failure)
+          : staleCountError(body as DaemonSet),
     },
   });
-  const comparison = (refusal: WriteResult): Errand => ({
+  const compareWithExisting = (refusal: WriteResult): ApiCall => ({
     request: write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name)),
     on: {
       success: ({ body }) =>
-        holds(body as ControllerRevision, draft.data) ? { current: body as ControllerRevision } : collision(toSyncError(refusal)),
+        holds(body as ControllerRevision, draft.data) ? { current: body as ControllerRevision } : handleCollision(toSyncError(refusal)),
     },
   });
   return {
     request: write('createRevision', createRequest(CONTROLLER_REVISIONS, { ...draft, metadata }, namespace)),
-    on: { success: ({ body }) => ({ current: body as ControllerRevision }), alreadyExists: comparison },
+    on: { success: ({ body }) => ({ current: body as ControllerRevision }), alreadyExists: compareWithExisting },
   };
 }
 

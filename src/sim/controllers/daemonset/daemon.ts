@@ -1,4 +1,4 @@
-// What a DaemonSet asks for, worked out once for each version of the object: its pod, the nodes that suit it, and its update limits.
+// Derives from each version of a DaemonSet its pod, its eligible nodes and the limits of its rolling update.
 import type { DaemonSet, Node, Pod, Taint, Toleration } from '../../api/generated/types.ts';
 import { requiredNodeAffinityMatches } from '../../api/node-affinity.ts';
 import { tolerationOf } from '../../api/taints.ts';
@@ -9,7 +9,7 @@ const GENERATION_LABEL = 'pod-template-generation';
 const NODE_NAME = 'metadata.name';
 
 /** A daemon keeps running on a node in trouble. The last one applies only to pods on the host's network. */
-const AUTOMATIC = (
+const AUTOMATIC_TOLERATIONS = (
   [
     ['not-ready', 'NoExecute'],
     ['unreachable', 'NoExecute'],
@@ -22,14 +22,14 @@ const AUTOMATIC = (
 ).map(([key, effect]): Toleration => ({ key: `node.kubernetes.io/${key}`, operator: 'Exists', effect }));
 
 /** Whether a new pod may start on a node, and whether one that is there may stay. */
-interface Verdict {
-  readonly run: boolean;
-  readonly stay: boolean;
+interface Eligibility {
+  readonly mayStart: boolean;
+  readonly mayStay: boolean;
 }
 
-const WELCOME: Verdict = { run: true, stay: true };
-const CLOSED: Verdict = { run: false, stay: true };
-const BARRED: Verdict = { run: false, stay: false };
+const ELIGIBLE: Eligibility = { mayStart: true, mayStay: true };
+const NO_NEW_PODS: Eligibility = { mayStart: false, mayStay: true };
+const INELIGIBLE: Eligibility = { mayStart: false, mayStay: false };
 
 const signature = ({ key, operator, effect, value = '' }: Toleration): string => [key, operator, effect, value].join(' ');
 
@@ -42,7 +42,7 @@ class Daemon {
   constructor(set: DaemonSet) {
     const written = set.metadata.annotations?.['deprecated.daemonset.template.generation'] ?? '';
     const spec = set.spec?.template.spec;
-    const automatic = new Map(AUTOMATIC.slice(0, spec?.hostNetwork ? undefined : -1).map((each) => [signature(each), each]));
+    const automatic = new Map(AUTOMATIC_TOLERATIONS.slice(0, spec?.hostNetwork ? undefined : -1).map((each) => [signature(each), each]));
     const own = (spec?.tolerations ?? []).map((each) => automatic.get(signature(each)) ?? each);
     const tolerations = [...own, ...[...automatic.values()].filter((each) => !own.includes(each))];
     this.set = set;
@@ -50,15 +50,18 @@ class Daemon {
     this.pod = { apiVersion: 'v1', kind: 'Pod', metadata: {}, spec: { ...spec, containers: spec?.containers ?? [], tolerations } };
   }
 
-  /** The worst that any taint or constraint says about the node. */
-  verdict(node: Node): Verdict {
+  /**
+   * An untolerated NoSchedule taint keeps new pods off a node. An untolerated NoExecute taint or a mismatched node affinity also removes
+   * them.
+   */
+  eligibility(node: Node): Eligibility {
     const { nodeName, tolerations } = this.pod.spec;
-    const suits = (!nodeName || nodeName === node.metadata.name) && requiredNodeAffinityMatches(this.pod, node);
-    const worse = (verdict: Verdict, taint: Taint): Verdict => {
-      if (verdict === BARRED || taint.effect === 'PreferNoSchedule' || tolerationOf(tolerations, taint)) return verdict;
-      return taint.effect === 'NoExecute' ? BARRED : CLOSED;
+    const isSelected = (!nodeName || nodeName === node.metadata.name) && requiredNodeAffinityMatches(this.pod, node);
+    const applyTaint = (eligibility: Eligibility, taint: Taint): Eligibility => {
+      if (eligibility === INELIGIBLE || taint.effect === 'PreferNoSchedule' || tolerationOf(tolerations, taint)) return eligibility;
+      return taint.effect === 'NoExecute' ? INELIGIBLE : NO_NEW_PODS;
     };
-    return suits ? (node.spec?.taints?.reduce(worse, WELCOME) ?? WELCOME) : BARRED;
+    return isSelected ? (node.spec?.taints?.reduce(applyTaint, ELIGIBLE) ?? ELIGIBLE) : INELIGIBLE;
   }
 
   /** How many of `nodes` nodes may have a second pod, or none that is available, during an update. */
@@ -67,7 +70,8 @@ class Daemon {
     const written = strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : undefined;
     const count = (amount: number | string = 0): number =>
       typeof amount === 'number' ? amount : Math.ceil((Number(/^(\d+)%$/.exec(amount)?.[1] ?? 0) * nodes) / 100);
-    const [surge, unavailable] = [count(written?.maxSurge), count(written?.maxUnavailable)];
+    const surge = count(written?.maxSurge);
+    const unavailable = count(written?.maxUnavailable);
     return { surge, unavailable: surge === 0 && unavailable === 0 ? Math.min(1, nodes) : unavailable };
   }
 

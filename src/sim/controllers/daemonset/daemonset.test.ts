@@ -99,8 +99,8 @@ describe('the pods of a DaemonSet', () => {
     ['a node tainted NoSchedule', node('a', {}, [{ key: 'team', effect: 'NoSchedule' }]), false, true],
     ['a node tainted NoExecute', node('a', {}, [{ key: 'team', effect: 'NoExecute' }]), false, false],
     ['a node that prefers others', node('a', {}, [{ key: 'team', effect: 'PreferNoSchedule' }]), true, true],
-  ])('on %s', (_, where, run, stay) => {
-    expect(daemonOf(daemonSet('app:v1')).verdict(where)).toEqual({ run, stay });
+  ])('on %s', (_, where, mayStart, mayStay) => {
+    expect(daemonOf(daemonSet('app:v1')).eligibility(where)).toEqual({ mayStart, mayStay });
   });
 });
 

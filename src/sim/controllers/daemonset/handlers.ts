@@ -31,18 +31,20 @@ export function onPod(change: Change, expectations: Expectations, scope: Scope, 
 
 /** Enqueues the sets that have a pod too few or too many on the node. */
 export function onNode({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
-  const [node, before] = [object as Node, old as Node | undefined];
+  const node = object as Node;
+  const before = old as Node | undefined;
   const isSame = before && sameLabels(before.metadata.labels, node.metadata.labels) && jsonEqual(before.spec?.taints, node.spec?.taints);
   if (type === 'deleted' || (type === 'updated' && isSame)) return;
   const owners = [...scope.informer('pods').byIndex('nodeName', keyOf(node))].map(controllerOf);
   for (const set of scope.informer('daemonsets').objects.values() as Iterable<DaemonSet>) {
-    const { run, stay } = daemonOf(set).verdict(node);
+    const { mayStart, mayStay } = daemonOf(set).eligibility(node);
     const hasPod = owners.some((owner) => owner?.kind === KIND && owner.name === set.metadata.name);
-    if (hasPod ? !stay || (set.status?.numberMisscheduled ?? 0) > 0 : run) enqueue(keyOf(set));
+    const needsSync = hasPod ? !mayStay || (set.status?.numberMisscheduled ?? 0) > 0 : mayStart;
+    if (needsSync) enqueue(keyOf(set));
   }
 }
 
-/** A set's own new revision is no news to it. */
+/** A set is not synced for a revision that it has just created. */
 export function onRevision({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
   const sets = scope.informer('daemonsets');
   const owners = type === 'added' ? [] : [old ?? object, object].map((version) => ownerIn(sets, KIND, version));

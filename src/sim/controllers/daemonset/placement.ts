@@ -9,7 +9,7 @@ import { HASH_LABEL, daemonOf } from './daemon.ts';
 import type { Work } from './work.ts';
 
 /** Bound pods first, then the oldest. */
-export const bySeniority = by(({ metadata, spec }: Pod) => `${spec?.nodeName ? 0 : 1}${metadata.creationTimestamp}/${metadata.name}`);
+export const boundThenOldest = by(({ metadata, spec }: Pod) => `${spec?.nodeName ? 0 : 1}${metadata.creationTimestamp}/${metadata.name}`);
 
 /** `waitsUs` has the remaining backoff of each failed pod that stays for now. */
 export function placement(
@@ -17,32 +17,36 @@ export function placement(
   hash: string,
   byNode: ReadonlyMap<string, readonly Pod[]>,
 ): Replacement & { readonly waitsUs: readonly number[] } {
-  const [nodes, pods, waitsUs]: [string[], Pod[], number[]] = [[], [], []];
+  const nodes: string[] = [];
+  const pods: Pod[] = [];
+  const waitsUs: number[] = [];
   const unvisited = new Map(byNode);
   for (const node of work.nodes) {
     const { name = '' } = node.metadata;
-    const [{ run, stay }, present] = [daemonOf(work.set).verdict(node), byNode.get(name) ?? []];
+    const { mayStart, mayStay } = daemonOf(work.set).eligibility(node);
+    const present = byNode.get(name) ?? [];
     unvisited.delete(name);
     const live = present.filter(isActive);
-    // A pod that is on its way out holds its node, unless the set allows two pods on one.
-    if (run && (present.length === 0 || (live.length === 0 && daemonOf(work.set).surges))) nodes.push(name);
-    if (!stay) {
+    // A terminating or finished pod blocks its replacement, unless maxSurge allows two pods on a node.
+    const lacksPod = present.length === 0 || (live.length === 0 && daemonOf(work.set).surges);
+    if (mayStart && lacksPod) nodes.push(name);
+    if (!mayStay) {
       pods.push(...present.filter(({ metadata }) => metadata.deletionTimestamp === undefined));
       continue;
     }
     for (const pod of present.filter(isTerminal)) {
-      const waitUs = retire(work, pod, name);
+      const waitUs = reportFinishedPod(work, pod, name);
       if (waitUs > 0) waitsUs.push(waitUs);
       else pods.push(pod);
     }
-    if (live.length > 1) pods.push(...spare(work, hash, live.sort(bySeniority)));
+    if (live.length > 1) pods.push(...excessPods(work, hash, live.sort(boundThenOldest)));
   }
-  const stranded = [...unvisited.values()].flat().filter(({ spec }) => !spec?.nodeName);
-  return { nodes, pods: [...pods, ...stranded], waitsUs };
+  const forMissingNodes = [...unvisited.values()].flat().filter(({ spec }) => !spec?.nodeName);
+  return { nodes, pods: [...pods, ...forMissingNodes], waitsUs };
 }
 
 /** Announces the deletion of a finished pod, or returns how long it has to wait. */
-function retire({ set, steps, host }: Work, pod: Pod, node: string): number {
+function reportFinishedPod({ set, steps, host }: Work, pod: Pod, node: string): number {
   const isFailed = pod.status?.phase === 'Failed';
   const waitUs = isFailed ? steps.remember(() => host.failedPodWaitUs(node)) : 0;
   const [type, reason, state, verb] = isFailed
@@ -53,13 +57,13 @@ function retire({ set, steps, host }: Work, pod: Pod, node: string): number {
   return waitUs;
 }
 
-/** A node keeps its most senior pod. With surge it keeps one of each version, for as long as only the outdated one serves. */
-function spare({ set, unixUs }: Work, hash: string, live: readonly Pod[]): readonly Pod[] {
+/** A node keeps the first of its pods. With maxSurge it keeps an updated and an outdated one, while only the outdated one is serving. */
+function excessPods({ set, unixUs }: Work, hash: string, live: readonly Pod[]): readonly Pod[] {
   if (!daemonOf(set).surges) return live.slice(1);
-  const [fresh, outdated] = [true, false].map((isFresh) =>
-    live.find(({ metadata }) => (metadata.labels?.[HASH_LABEL] === hash) === isFresh),
-  );
-  const rest = live.filter((pod) => pod !== fresh && pod !== outdated);
-  const isRelieved = fresh && outdated && (!isPodReady(outdated) || isAvailable(fresh, set.spec?.minReadySeconds ?? 0, unixUs));
-  return isRelieved ? [...rest, outdated] : rest;
+  const isUpdated = ({ metadata }: Pod): boolean => metadata.labels?.[HASH_LABEL] === hash;
+  const updated = live.find(isUpdated);
+  const outdated = live.find((pod) => !isUpdated(pod));
+  const rest = live.filter((pod) => pod !== updated && pod !== outdated);
+  const canDeleteOutdated = updated && outdated && (!isPodReady(outdated) || isAvailable(updated, set.spec?.minReadySeconds ?? 0, unixUs));
+  return canDeleteOutdated ? [...rest, outdated] : rest;
 }

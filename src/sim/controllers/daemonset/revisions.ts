@@ -1,4 +1,6 @@
 // A DaemonSet's ControllerRevisions. Each invariant lists the repairs that would make it true, and one loop carries them out.
+//
+// Example: revisions 1 and 2 exist, and the template is rolled back to that of 1. No revision is created, and 1 is renumbered to 3.
 import type { ControllerRevision, DaemonSet, Pod } from '../../api/generated/types.ts';
 import { CONTROLLER_REVISIONS, PODS } from '../../api/resources.ts';
 import { patchRequest, updateRequest } from '../../client/requests.ts';
@@ -7,12 +9,12 @@ import { deleteRevision, holds, renumberRevision, revisionData } from '../revisi
 import { write } from '../writes.ts';
 import { createRevision } from './create-revision.ts';
 import { HASH_LABEL, targetNode } from './daemon.ts';
-import { lookAtPods, ownership } from './work.ts';
+import { readOwnedPods, ownership } from './work.ts';
 import type { Work } from './work.ts';
 
-/** A revision as the latest answer showed it. A `twin` has the template of the current one, but not a higher number. */
+/** A revision as the latest answer showed it. A `duplicate` has the template of the current one, but not a higher number. */
 interface Entry {
-  readonly role: 'current' | 'twin' | 'old';
+  readonly role: 'current' | 'duplicate' | 'old';
   revision: ControllerRevision;
 }
 
@@ -41,10 +43,13 @@ const allAreLabelled: Invariant = ({ entries }) =>
 
 const templateIsRecorded: Invariant = ({ current, isRecorded }) => (isRecorded ? [] : [{ type: 'create', entry: current }]);
 
-const noTwins: Invariant = (history, _, pods) => {
-  const twins = withRole(history, 'twin');
-  const strays = twins.length === 0 ? [] : pods().filter((pod) => hashOf(pod) !== (hashOf(history.current.revision) ?? ''));
-  return [...strays.map((pod) => ({ type: 'labelPod', pod }) as const), ...twins.map((entry) => ({ type: 'delete', entry }) as const)];
+const noDuplicates: Invariant = (history, _, pods) => {
+  const duplicates = withRole(history, 'duplicate');
+  const toRelabel = duplicates.length === 0 ? [] : pods().filter((pod) => hashOf(pod) !== (hashOf(history.current.revision) ?? ''));
+  return [
+    ...toRelabel.map((pod) => ({ type: 'labelPod', pod }) as const),
+    ...duplicates.map((entry) => ({ type: 'delete', entry }) as const),
+  ];
 };
 
 const currentIsNewest: Invariant = ({ current, number }) =>
@@ -72,7 +77,7 @@ function historyOf(set: DaemonSet, revisions: readonly ControllerRevision[]): Hi
   const newest = matches.toSorted((a, b) => a.revision - b.revision).at(-1);
   const entries = revisions.map((revision): Entry => ({
     revision,
-    role: revision === newest ? 'current' : matches.includes(revision) ? 'twin' : 'old',
+    role: revision === newest ? 'current' : matches.includes(revision) ? 'duplicate' : 'old',
   }));
   const number = 1 + Math.max(0, ...entries.map(({ role, revision }) => (role === 'old' ? revision.revision : 0)));
   const current = entries.find(({ role }) => role === 'current') ?? { role: 'current', revision: { ...draft, revision: number } };
@@ -107,18 +112,18 @@ function carryOut(work: Work, { current, number }: History, repair: Repair): voi
   }
 }
 
-function establish(work: Work, history: History, invariants: readonly Invariant[]): void {
+function enforce(work: Work, history: History, invariants: readonly Invariant[]): void {
   for (const invariant of invariants)
-    for (const repair of invariant(history, work.set, () => lookAtPods(work))) carryOut(work, history, repair);
+    for (const repair of invariant(history, work.set, () => readOwnedPods(work))) carryOut(work, history, repair);
 }
 
 /** Returns the hash that marks the pods of the current template. */
 export function recordTemplate(work: Work): { readonly hash: string; readonly history: History } {
   const history = historyOf(work.set, claim(work.steps, work.revisions, { ...ownership(work), resource: CONTROLLER_REVISIONS }));
-  establish(work, history, [allAreLabelled, templateIsRecorded, noTwins, currentIsNewest]);
+  enforce(work, history, [allAreLabelled, templateIsRecorded, noDuplicates, currentIsNewest]);
   return { hash: hashOf(history.current.revision) ?? '', history };
 }
 
 export function trimHistory(work: Work, history: History): void {
-  establish(work, history, [withinLimit]);
+  enforce(work, history, [withinLimit]);
 }

@@ -48,7 +48,9 @@ function stageOf({ set, hash, unixUs }: RollingInput, name: string, pods: readon
 const first = <T>(count: number, items: readonly T[]): readonly T[] => items.slice(0, Math.max(0, count));
 
 export function replacement(input: RollingInput): Replacement {
-  const wanted = new Set(input.nodes.filter((node) => daemonOf(input.set).verdict(node).run).map((node) => node.metadata.name ?? ''));
+  const wanted = new Set(
+    input.nodes.filter((node) => daemonOf(input.set).eligibility(node).mayStart).map((node) => node.metadata.name ?? ''),
+  );
   const nodes = [...new Set([...input.byNode.keys(), ...wanted])].map((name) => stageOf(input, name, input.byNode.get(name) ?? []));
   const inStage = (...stages: readonly Stage[]): readonly NodeStage[] => nodes.filter(({ stage }) => stages.includes(stage));
   const { surge, unavailable } = daemonOf(input.set).limits(wanted.size);

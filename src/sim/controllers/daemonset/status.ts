@@ -1,4 +1,4 @@
-// A DaemonSet's status counts nodes, each represented by its most senior pod.
+// A DaemonSet's status counts nodes, each represented by its oldest bound pod.
 import { SECOND_US } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { DaemonSet, Pod } from '../../api/generated/types.ts';
@@ -9,7 +9,7 @@ import type { WriteResult } from '../controller.ts';
 import { isAvailable } from '../pods.ts';
 import { SyncError } from '../steps.ts';
 import { write } from '../writes.ts';
-import { bySeniority } from './placement.ts';
+import { boundThenOldest } from './placement.ts';
 import { daemonOf } from './daemon.ts';
 import type { Work } from './work.ts';
 
@@ -22,8 +22,8 @@ export function publishStatus(
 ): number | undefined {
   const { set, nodes, unixUs } = work;
   const { minReadySeconds = 0 } = set.spec ?? {};
-  const eligible = nodes.filter((node) => daemonOf(set).verdict(node).run);
-  const pods = eligible.flatMap(({ metadata }) => byNode.get(metadata.name ?? '')?.toSorted(bySeniority)[0] ?? []);
+  const eligible = nodes.filter((node) => daemonOf(set).eligibility(node).mayStart);
+  const pods = eligible.flatMap(({ metadata }) => byNode.get(metadata.name ?? '')?.toSorted(boundThenOldest)[0] ?? []);
   const available = pods.filter((pod) => isAvailable(pod, minReadySeconds, unixUs)).length;
   const counts = {
     desiredNumberScheduled: eligible.length,

@@ -15,7 +15,7 @@ import { replacement } from './rolling-update.ts';
 import type { Replacement } from './rolling-update.ts';
 import { publishStatus } from './status.ts';
 import { daemonOf } from './daemon.ts';
-import { lookAtNodes } from './work.ts';
+import { readPodsByNode } from './work.ts';
 import type { SyncHost, SyncInput, Work } from './work.ts';
 
 /** The most creations, and the most deletions, of one plan. */
@@ -50,15 +50,18 @@ export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): O
   let waitsUs: readonly number[] = [];
   const podFailure = failureOf(() => {
     if (!mayAct) return steps.action('waitForCache', {});
-    const plan = placement(work, hash, lookAtNodes(work));
+    const plan = placement(work, hash, readPodsByNode(work));
     ({ waitsUs } = plan);
     carryOut(work, hash, plan, 'excess');
     if (set.spec?.updateStrategy?.type === 'RollingUpdate' && isCacheCurrent())
-      carryOut(work, hash, replacement({ ...input, hash, byNode: lookAtNodes(work) }), 'update');
+      carryOut(work, hash, replacement({ ...input, hash, byNode: readPodsByNode(work) }), 'update');
     return trimHistory(work, history);
   });
-  const byNode = lookAtNodes(work);
-  const statusFailure = failureOf(() => (waitsUs = waitsUs.concat(publishStatus(work, byNode, hash, mayAct) ?? [])));
+  const byNode = readPodsByNode(work);
+  const statusFailure = failureOf(() => {
+    const recountUs = publishStatus(work, byNode, hash, mayAct);
+    if (recountUs !== undefined) waitsUs = [...waitsUs, recountUs];
+  });
   const failure = podFailure ?? statusFailure;
   if (failure) throw failure;
   return waitsUs.length > 0 ? { requeueAfterUs: Math.min(...waitsUs) } : {};
@@ -82,7 +85,8 @@ function report({ set, steps }: Work, type: 'Normal' | 'Warning', reason: string
 const inSendingOrder = <T>(batch: readonly T[]): readonly T[] => [...batch.slice(-1), ...batch.slice(0, -1)];
 
 function carryOut(work: Work, hash: string, plan: Replacement, why: string): void {
-  const [nodes, pods] = [plan.nodes.slice(0, MAX_REQUESTS), plan.pods.slice(0, MAX_REQUESTS)];
+  const nodes = plan.nodes.slice(0, MAX_REQUESTS);
+  const pods = plan.pods.slice(0, MAX_REQUESTS);
   work.steps.once(() => work.host.expect(nodes.length, pods.map(keyOf)));
   const errors = new Set([...createPods(work, hash, nodes, 1), ...deletePods(work, inSendingOrder(pods), why)]);
   if (errors.size > 0) throw new SyncError([...errors].join(', '));
@@ -91,7 +95,8 @@ function carryOut(work: Work, hash: string, plan: Replacement, why: string): voi
 /** Sends one batch, and if all goes well the rest in batches of twice the size. Returns the errors. */
 function createPods(work: Work, hash: string, nodes: readonly string[], size: number): readonly string[] {
   const { set, steps, host } = work;
-  const [batch, rest] = [inSendingOrder(nodes.slice(0, size)), nodes.slice(size)];
+  const batch = inSendingOrder(nodes.slice(0, size));
+  const rest = nodes.slice(size);
   for (const node of batch) steps.action('createPod', { node });
   const answers = steps.attemptAll(
     batch.map((node) => write('createPod', createRequest(PODS, daemonOf(set).podOn(node, hash), set.metadata.namespace ?? ''))),

@@ -43,7 +43,7 @@ export function ownership({ set }: Work): Omit<ClaimRules, 'resource'> {
 }
 
 /** Reads the cache afresh, and adopts or releases pods on the way. */
-export function lookAtPods(work: Work): readonly Pod[] {
+export function readOwnedPods(work: Work): readonly Pod[] {
   const { steps, host } = work;
   return claim(
     steps,
@@ -52,10 +52,10 @@ export function lookAtPods(work: Work): readonly Pod[] {
   );
 }
 
-/** A look at the pods that occupy a node, which a finished pod that is being deleted no longer does. */
-export function lookAtNodes(work: Work): ReadonlyMap<string, readonly Pod[]> {
+/** Groups the pods by the node that they occupy, which a finished pod that is being deleted no longer does. */
+export function readPodsByNode(work: Work): ReadonlyMap<string, readonly Pod[]> {
   const byNode = new Map<string, readonly Pod[]>();
-  for (const pod of lookAtPods(work)) {
+  for (const pod of readOwnedPods(work)) {
     const node = targetNode(pod);
     if (node !== undefined && !(isTerminal(pod) && pod.metadata.deletionTimestamp !== undefined))
       byNode.set(node, [...(byNode.get(node) ?? []), pod]);

@@ -20,8 +20,9 @@ const PRIVATE = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
 ]);
 
-export function part(which: 'private' | 'shared', annotations: Annotations = {}): Annotations {
-  return Object.fromEntries(Object.entries(annotations).filter(([key]) => PRIVATE.has(key) === (which === 'private')));
+export function pickAnnotations(which: 'private' | 'shared', annotations: Annotations = {}): Annotations {
+  const isPicked = (key: string): boolean => (which === 'private' ? PRIVATE.has(key) : !PRIVATE.has(key));
+  return Object.fromEntries(Object.entries(annotations).filter(([key]) => isPicked(key)));
 }
 
 /** The annotations that the new ReplicaSet should have, given its own. Its revision never goes down. */
@@ -30,14 +31,16 @@ export function newReplicaSetAnnotations(deployment: Deployment, own: Annotation
   const isBehind = readRevision(before || '0') < revision;
   return {
     ...own,
-    ...part('shared', deployment.metadata.annotations),
+    ...pickAnnotations('shared', deployment.metadata.annotations),
     ...(isBehind && { [REVISION]: String(revision) }),
     ...(isBehind && before !== undefined && { [HISTORY]: newestEntries(history ? `${history},${before}` : before) }),
   };
 }
 
 function newestEntries(list: string): string {
-  return list.length > MAX_HISTORY_CHARS ? list.slice(list.indexOf(',', list.length - MAX_HISTORY_CHARS - 1) + 1) : list;
+  if (list.length <= MAX_HISTORY_CHARS) return list;
+  const lastDroppedComma = list.indexOf(',', list.length - MAX_HISTORY_CHARS - 1);
+  return list.slice(lastDroppedComma + 1);
 }
 
 /** Records the size of the Deployment on a ReplicaSet, so that a later sync can tell that the Deployment was scaled, and by how much. */

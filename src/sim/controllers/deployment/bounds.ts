@@ -10,13 +10,15 @@ export interface Bounds {
   readonly isRolling: boolean;
 }
 
-/** 10 replicas with 25% for both amounts may move by 2.5 pods either way. Both bounds round up, to 13 and 8. */
+/** Example: with maxSurge and maxUnavailable at 25%, 10 replicas may move by 2.5 pods either way. Both bounds round up, to 13 and 8. */
 export function boundsOf({ spec }: Deployment): Bounds {
   const desired = spec?.replicas ?? 1;
   const isRolling = spec?.strategy?.type === 'RollingUpdate';
   const amounts = isRolling ? spec.strategy?.rollingUpdate : undefined;
-  const pods = (amount: number | string = 0): number =>
-    typeof amount === 'number' ? amount : /^\d+%$/.test(amount) ? (Number.parseInt(amount, 10) * desired) / 100 : 0;
+  const pods = (amount: number | string = 0): number => {
+    if (typeof amount === 'number') return amount;
+    return /^\d+%$/.test(amount) ? (Number.parseInt(amount, 10) * desired) / 100 : 0;
+  };
   const maxPods = Math.ceil(desired + pods(amounts?.maxSurge));
   // A rolling update needs room for at least one pod between its bounds.
   const highestMinimum = isRolling ? maxPods - 1 : desired;

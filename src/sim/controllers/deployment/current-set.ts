@@ -1,5 +1,5 @@
 // The revision step: the Deployment's template has a ReplicaSet, and both carry the highest revision number.
-// At most one edit is sent. What it finds out is data, from which the Deployment is then updated.
+// At most one request creates or annotates the ReplicaSet, and the Deployment is then updated from the result.
 import { findCondition } from '../../api/conditions.ts';
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { computeHash } from '../../api/hash.ts';
@@ -11,7 +11,7 @@ import { controllerRef } from '../owners.ts';
 import { SyncError, toSyncError } from '../steps.ts';
 import { newReplicaSetAnnotations, sizeAnnotations } from './annotations.ts';
 import { allowedSizeOf, boundsOf } from './bounds.ts';
-import { PROGRESSING, REASON } from './wishes.ts';
+import { PROGRESSING, REASON } from './conditions.ts';
 import { applyEdit, attemptEdit } from './edits.ts';
 import { REVISION, latestRevisions } from './history.ts';
 import type { RevisionSets } from './history.ts';
@@ -22,7 +22,7 @@ import type { Sync } from './sync-state.ts';
 
 const MAX_NAME_CHARS = 253;
 
-interface Finding {
+interface RevisionResult {
   readonly current?: ReplicaSet;
   /** The revision that the Deployment takes. */
   readonly revision?: string;
@@ -67,14 +67,14 @@ interface Creation {
   readonly revision: string | undefined;
 }
 
-const refused = ({ answer, name }: Creation): Finding => ({
+const creationFailed = ({ answer, name }: Creation): RevisionResult => ({
   error: toSyncError(answer),
   progress: isNamespaceTerminating(answer)
     ? undefined
     : ['False', REASON.replicaSetCreateError, `Failed to create new replica set "${name}": ${errorText(answer)}`],
 });
 
-const AFTER_CREATION: Readonly<Record<ReturnType<typeof answerKind>, (creation: Creation) => Finding>> = {
+const AFTER_CREATION: Readonly<Record<ReturnType<typeof answerKind>, (creation: Creation) => RevisionResult>> = {
   success: ({ answer, name, revision }) => ({
     current: answer.body as ReplicaSet,
     revision,
@@ -87,25 +87,25 @@ const AFTER_CREATION: Readonly<Record<ReturnType<typeof answerKind>, (creation: 
     const isOurs = controllerOf(current)?.uid === metadata.uid && sameTemplate(current.spec?.template, spec?.template);
     return isOurs ? { current, revision } : { takenName: name, error: toSyncError(answer) };
   },
-  notFound: refused,
-  failure: refused,
+  notFound: creationFailed,
+  failure: creationFailed,
 };
 
-function create(sync: Sync): Finding {
+function create(sync: Sync): RevisionResult {
   const replicaSet = replicaSetFor(sync.deployment, sync.sets.old);
   const { name = '', annotations } = replicaSet.metadata;
   const answer = attemptEdit(sync, { type: 'create', replicaSet });
   return AFTER_CREATION[answerKind(answer)]({ sync, answer, name, key: keyOf(replicaSet), revision: annotations?.[REVISION] });
 }
 
-function refresh(sync: Sync, current: ReplicaSet): Finding {
+function refresh(sync: Sync, current: ReplicaSet): RevisionResult {
   const { deployment, sets } = sync;
   const own = current.metadata.annotations;
   const annotations = newReplicaSetAnnotations(deployment, own ?? {}, nextRevision(sets.old));
   const wantedSeconds = deployment.spec?.minReadySeconds ?? 0;
   if (sameLabels(own ?? annotations, annotations) && (current.spec?.minReadySeconds ?? 0) === wantedSeconds) {
-    const isNews = !findCondition(deployment.status?.conditions, PROGRESSING);
-    const progress = isNews
+    const lacksCondition = !findCondition(deployment.status?.conditions, PROGRESSING);
+    const progress = lacksCondition
       ? (['True', REASON.foundNewReplicaSet, `Found new replica set "${current.metadata.name}"`] as const)
       : undefined;
     return { current, revision: annotations[REVISION], progress };
@@ -120,11 +120,10 @@ function refresh(sync: Sync, current: ReplicaSet): Finding {
 export function syncRevision(sync: Sync, mayCreate: boolean): RevisionSets {
   const { deployment, sets, steps } = sync;
   const { metadata, status } = deployment;
-  const { current, revision, progress, takenName, error }: Finding = sets.current
-    ? refresh(sync, sets.current)
-    : mayCreate
-      ? create(sync)
-      : {};
+  let result: RevisionResult = {};
+  if (sets.current) result = refresh(sync, sets.current);
+  else if (mayCreate) result = create(sync);
+  const { current, revision, progress, takenName, error } = result;
   if (revision !== undefined && revision !== metadata.annotations?.[REVISION])
     sync.deployment = { ...deployment, metadata: { ...metadata, annotations: { ...metadata.annotations, [REVISION]: revision } } };
   if (progress) noteProgress(sync, ...progress);
@@ -133,7 +132,12 @@ export function syncRevision(sync: Sync, mayCreate: boolean): RevisionSets {
     steps.action('countCollision', { name: takenName, collisionCount });
     sync.deployment = { ...deployment, status: { ...status, collisionCount } };
   }
-  if (sync.deployment !== deployment) steps[error ? 'attempt' : 'write'](statusWrite(sync.deployment));
+  if (sync.deployment !== deployment) {
+    const update = statusWrite(sync.deployment);
+    // A failure of this write must not hide the earlier error.
+    if (error) steps.attempt(update);
+    else steps.write(update);
+  }
   if (progress?.[0] === 'False') report(sync, 'Warning', progress[1], progress[2]);
   if (error) throw error;
   return { current, old: sets.old };

@@ -9,7 +9,7 @@ import type { RevisionSets } from './history.ts';
 import { allOf } from './sync-state.ts';
 import { isRunning, sizeOf, totalsOf } from './totals.ts';
 
-interface Census extends RevisionSets, Bounds {
+interface ScalingInput extends RevisionSets, Bounds {
   readonly deployment: Deployment;
   /** The ReplicaSets whose size is not 0. */
   readonly running: readonly ReplicaSet[];
@@ -17,25 +17,33 @@ interface Census extends RevisionSets, Bounds {
 
 type Target = readonly [replicaSet: ReplicaSet, size: number];
 
-/** Sizes of 8 and 5, given out when 13 replicas were allowed, become 11 and 7 when 18 are. */
-function shares({ deployment, desired, maxPods, running }: Census): readonly Target[] {
+/**
+ * Proportional scaling: spreads a change of `replicas` over the ReplicaSets of a rollout. The largest takes what rounding leaves over.
+ *
+ * Example: with maxSurge 3, scaling from 10 to 15 replicas raises the allowed pods from 13 to 18. ReplicaSets of 8 and 5 pods become 8 × 18
+ * / 13 ≈ 11 and 5 × 18 / 13 ≈ 7.
+ */
+function scaleProportionally({ deployment, desired, maxPods, running }: ScalingInput): readonly Target[] {
   const allowed = desired === 0 ? 0 : maxPods;
   const change = allowed - totalsOf(running).size;
   // The largest goes first. Among equals, the newest is the first to grow and the oldest the first to shrink.
-  const inTurn = change === 0 ? running : running.toSorted((a, b) => sizeOf(b) - sizeOf(a) || Math.sign(change) * oldestFirst(b, a));
-  const fairChange = (replicaSet: ReplicaSet): number => {
+  const ordered = change === 0 ? running : running.toSorted((a, b) => sizeOf(b) - sizeOf(a) || Math.sign(change) * oldestFirst(b, a));
+  const proportionalChange = (replicaSet: ReplicaSet): number => {
     const size = sizeOf(replicaSet);
     const allowedBefore = recordedBounds(replicaSet).maxPods || deployment.status?.replicas;
-    return (allowed === 0 ? 0 : allowedBefore ? Math.round(Math.imul(size, allowed) / allowedBefore) : size) - size;
+    if (allowed === 0) return 0 - size;
+    if (!allowedBefore) return 0;
+    const scaledSize = Math.round(Math.imul(size, allowed) / allowedBefore);
+    return scaledSize - size;
   };
   const capped = change > 0 ? Math.min : Math.max;
-  let left = change;
-  const targets = inTurn.map((replicaSet): Target => {
-    const share = left === 0 ? 0 : capped(left, fairChange(replicaSet));
-    left -= share;
+  let remaining = change;
+  const targets = ordered.map((replicaSet): Target => {
+    const share = remaining === 0 ? 0 : capped(remaining, proportionalChange(replicaSet));
+    remaining -= share;
     return [replicaSet, sizeOf(replicaSet) + share];
   });
-  return targets.map(([replicaSet, size], turn) => [replicaSet, turn === 0 ? Math.max(0, size + left) : size]);
+  return targets.map(([replicaSet, size], index) => [replicaSet, index === 0 ? Math.max(0, size + remaining) : size]);
 }
 
 const countsOf = (replicaSet: ReplicaSet): readonly (number | undefined)[] => [
@@ -44,25 +52,32 @@ const countsOf = (replicaSet: ReplicaSet): readonly (number | undefined)[] => [
   replicaSet.status?.availableReplicas ?? 0,
 ];
 
-/** The first layout that fits decides the sizes. */
-const LAYOUTS: readonly { readonly why: string; fits(census: Census): boolean; targets(census: Census): readonly Target[] }[] = [
+/** The first rule that applies decides the sizes. */
+const SCALING_RULES: readonly {
+  readonly why: string;
+  applies(input: ScalingInput): boolean;
+  targets(input: ScalingInput): readonly Target[];
+}[] = [
   {
     why: 'scaled',
-    fits: ({ running }) => running.length <= 1,
-    targets: (census) => [...allOf(census), ...census.running].slice(-1).map((replicaSet) => [replicaSet, census.desired]),
+    applies: ({ running }) => running.length <= 1,
+    targets(input) {
+      const replicaSet = input.running[0] ?? allOf(input).at(-1);
+      return replicaSet ? [[replicaSet, input.desired]] : [];
+    },
   },
   {
     why: 'saturated',
-    fits: ({ current, desired }) => current !== undefined && countsOf(current).every((count) => count === desired),
+    applies: ({ current, desired }) => current !== undefined && countsOf(current).every((count) => count === desired),
     targets: ({ old }) => old.filter(isRunning).map((replicaSet) => [replicaSet, 0]),
   },
-  { why: 'proportion', fits: ({ isRolling }) => isRolling, targets: shares },
+  { why: 'proportion', applies: ({ isRolling }) => isRolling, targets: scaleProportionally },
 ];
 
 export function planSizes(deployment: Deployment, sets: RevisionSets): readonly Resize[] {
-  const census = { ...sets, ...boundsOf(deployment), deployment, running: allOf(sets).filter(isRunning) };
-  const layout = LAYOUTS.find((each) => each.fits(census));
-  return layout?.targets(census).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why: layout.why })) ?? [];
+  const input = { ...sets, ...boundsOf(deployment), deployment, running: allOf(sets).filter(isRunning) };
+  const rule = SCALING_RULES.find((each) => each.applies(input));
+  return rule?.targets(input).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why: rule.why })) ?? [];
 }
 
 const isIdle = (replicaSet: ReplicaSet): boolean =>

@@ -32,7 +32,9 @@ interface Request {
 function requestFor(deployment: Deployment, edit: Edit): Request {
   const { replicaSet } = edit;
   const { name = '', namespace = '', annotations } = replicaSet.metadata;
-  const [purpose, replicas, revision] = [`${edit.type}ReplicaSet`, sizeOf(replicaSet), annotations?.[REVISION] ?? ''];
+  const purpose = `${edit.type}ReplicaSet`;
+  const replicas = sizeOf(replicaSet);
+  const revision = annotations?.[REVISION] ?? '';
   const request = (spec: Write['spec'], params: Action['params']): Request => ({
     write: write(purpose, spec),
     action: { code: purpose, params: { name, ...params } },

@@ -3,7 +3,7 @@ import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { DEPLOYMENTS } from '../../api/resources.ts';
 import { updateRequest } from '../../client/requests.ts';
 import { write } from '../writes.ts';
-import { ROLLBACK_TO, part } from './annotations.ts';
+import { ROLLBACK_TO, pickAnnotations } from './annotations.ts';
 import { latestRevisions, readRevision, revisionIn } from './history.ts';
 import { TEMPLATE_HASH, sameTemplate } from './templates.ts';
 import { report } from './sync-state.ts';
@@ -56,7 +56,10 @@ function restored(deployment: Deployment, from: ReplicaSet): Deployment {
   const { template } = from.spec ?? {};
   return {
     ...deployment,
-    metadata: { ...metadata, annotations: { ...part('private', metadata.annotations), ...part('shared', from.metadata.annotations) } },
+    metadata: {
+      ...metadata,
+      annotations: { ...pickAnnotations('private', metadata.annotations), ...pickAnnotations('shared', from.metadata.annotations) },
+    },
     spec: spec && {
       ...spec,
       template: { ...template, metadata: { ...template?.metadata, labels: without(template?.metadata?.labels, TEMPLATE_HASH) } },

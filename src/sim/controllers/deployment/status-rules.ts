@@ -9,8 +9,8 @@ import type { RevisionSets } from './history.ts';
 import { totalsOf } from './totals.ts';
 import { allOf, statusWrite } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
-import { AVAILABLE, PROGRESSING, REASON, REPLICA_FAILURE, granted, hasProgressDeadline, wishFor } from './wishes.ts';
-import type { Wish } from './wishes.ts';
+import { AVAILABLE, PROGRESSING, REASON, REPLICA_FAILURE, mergeConditions, hasProgressDeadline, conditionUpdate } from './conditions.ts';
+import type { ConditionUpdate } from './conditions.ts';
 
 const COUNTS = ['observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'unavailableReplicas'] as const;
 type Counts = Readonly<Record<(typeof COUNTS)[number], number>>;
@@ -46,7 +46,7 @@ export function isComplete(deployment: Deployment, status: DeploymentStatus = {}
 }
 
 /** A rollout has advanced when one of these has grown. */
-const MEASURES: readonly ((status: DeploymentStatus) => number)[] = [
+const PROGRESS_MEASURES: readonly ((status: DeploymentStatus) => number)[] = [
   ({ updatedReplicas = 0 }) => updatedReplicas,
   ({ readyReplicas = 0 }) => readyReplicas,
   ({ availableReplicas = 0 }) => availableReplicas,
@@ -61,40 +61,46 @@ function timeLeftUs({ deployment: { spec, status }, unixUs }: Observations): num
 
 type Trend = 'complete' | 'advanced' | 'overdue' | 'waiting';
 
-function trendOf(seen: Observations): Trend {
-  const { deployment, counts } = seen;
+function trendOf(observed: Observations): Trend {
+  const { deployment, counts } = observed;
   if (isComplete(deployment, counts)) return 'complete';
-  if (MEASURES.some((measure) => measure(counts) > measure(deployment.status ?? {}))) return 'advanced';
-  return timeLeftUs(seen) < 0 ? 'overdue' : 'waiting';
+  if (PROGRESS_MEASURES.some((measure) => measure(counts) > measure(deployment.status ?? {}))) return 'advanced';
+  return timeLeftUs(observed) < 0 ? 'overdue' : 'waiting';
 }
 
-const DONE = ['True', REASON.newReplicaSetAvailable, 'has successfully progressed'] as const;
-const MOVING = ['True', REASON.replicaSetUpdated, 'is progressing'] as const;
-const LATE = ['False', REASON.timedOut, 'has timed out progressing'] as const;
+const COMPLETE = ['True', REASON.newReplicaSetAvailable, 'has successfully progressed'] as const;
+const ADVANCING = ['True', REASON.replicaSetUpdated, 'is progressing'] as const;
+const TIMED_OUT = ['False', REASON.timedOut, 'has timed out progressing'] as const;
+const PROGRESS_BY_TREND = { complete: COMPLETE, advanced: ADVANCING, overdue: TIMED_OUT, waiting: undefined } as const;
 
-/** The next Progressing condition, by state and trend. A finished rollout is `disturbed` while it has replicas of another template. */
-const TRANSITIONS: Readonly<
-  Record<'finished' | 'disturbed' | 'underway', Partial<Record<Trend, typeof DONE | typeof MOVING | typeof LATE>>>
-> = { finished: {}, disturbed: { advanced: MOVING }, underway: { complete: DONE, advanced: MOVING, overdue: LATE } };
+/** The next Progressing condition. Undefined leaves the stored one as it is. */
+function nextProgress(observed: Observations): typeof COMPLETE | typeof ADVANCING | typeof TIMED_OUT | undefined {
+  const { deployment, counts } = observed;
+  const trend = trendOf(observed);
+  const wasComplete = findCondition(deployment.status?.conditions, PROGRESSING)?.reason === REASON.newReplicaSetAvailable;
+  if (!wasComplete) return PROGRESS_BY_TREND[trend];
+  // A complete rollout cannot time out, and progresses again only while it has replicas of another template.
+  const hasOldReplicas = counts.replicas !== counts.updatedReplicas;
+  return hasOldReplicas && trend === 'advanced' ? ADVANCING : undefined;
+}
 
 /** Undefined leaves the stored condition as it is. */
-type Rule = (seen: Observations) => Wish | undefined;
+type Rule = (observed: Observations) => ConditionUpdate | undefined;
 
 const available: Rule = ({ deployment, counts, unixUs }) =>
   counts.availableReplicas >= boundsOf(deployment).minAvailable
-    ? wishFor(AVAILABLE, 'True', REASON.available, 'Deployment has minimum availability.', unixUs)
-    : wishFor(AVAILABLE, 'False', REASON.unavailable, 'Deployment does not have minimum availability.', unixUs);
+    ? conditionUpdate(AVAILABLE, 'True', REASON.available, 'Deployment has minimum availability.', unixUs)
+    : conditionUpdate(AVAILABLE, 'False', REASON.unavailable, 'Deployment does not have minimum availability.', unixUs);
 
-const progressing: Rule = (seen) => {
-  const { deployment, sets, counts, unixUs } = seen;
+const progressing: Rule = (observed) => {
+  const { deployment, sets, unixUs } = observed;
   if (!hasProgressDeadline(deployment)) return { type: PROGRESSING };
-  const stored = findCondition(deployment.status?.conditions, PROGRESSING);
-  const state = stored?.reason !== DONE[1] ? 'underway' : counts.replicas === counts.updatedReplicas ? 'finished' : 'disturbed';
-  const next = TRANSITIONS[state][trendOf(seen)];
+  const next = nextProgress(observed);
   if (!next) return undefined;
+  const [status, reason, text] = next;
   const subject = sets.current ? `ReplicaSet "${sets.current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
   // Each advance restarts the deadline.
-  return { ...wishFor(PROGRESSING, next[0], next[1], `${subject} ${next[2]}.`, unixUs), renew: next === MOVING };
+  return { ...conditionUpdate(PROGRESSING, status, reason, `${subject} ${text}.`, unixUs), renew: next === ADVANCING };
 };
 
 const replicaFailure: Rule = ({ sets: { current, old } }) => {
@@ -103,12 +109,12 @@ const replicaFailure: Rule = ({ sets: { current, old } }) => {
 };
 
 /** Undefined if the stored status already says the same. */
-function publish({ steps }: Sync, seen: Observations, rules: readonly Rule[]): Outcome | undefined {
-  const { deployment, counts, terminatingReplicas } = seen;
+function updateStatusIfChanged({ steps }: Sync, observed: Observations, rules: readonly Rule[]): Outcome | undefined {
+  const { deployment, counts, terminatingReplicas } = observed;
   const stored = deployment.status ?? {};
-  const conditions = granted(
+  const conditions = mergeConditions(
     deployment,
-    rules.map((rule) => rule(seen)).filter((wish) => wish !== undefined),
+    rules.map((rule) => rule(observed)).filter((update) => update !== undefined),
   );
   const sameCounts = terminatingReplicas === stored.terminatingReplicas && COUNTS.every((name) => counts[name] === (stored[name] ?? 0));
   if (sameCounts && jsonEqual(conditions, stored.conditions ?? [])) return undefined;
@@ -123,15 +129,17 @@ function publish({ steps }: Sync, seen: Observations, rules: readonly Rule[]): O
   return { lastWrite: statusWrite({ ...deployment, status }) };
 }
 
-/** For a sync that does not advance the rollout, and so does not judge it. */
+/** For a sync that does not advance the rollout, and so leaves Progressing alone. */
 export function syncPlainStatus(sync: Sync, sets: RevisionSets): Outcome {
-  return publish(sync, observe(sync, sets), [available]) ?? {};
+  return updateStatusIfChanged(sync, observe(sync, sets), [available]) ?? {};
 }
 
 /** A rollout that stands still is looked at again just after its deadline. */
 export function syncRolloutStatus(sync: Sync, sets: RevisionSets): Outcome {
-  const seen = observe(sync, sets);
-  const written = publish(sync, seen, [available, progressing, replicaFailure]);
-  const leftUs = written || isComplete(seen.deployment, seen.counts) ? Infinity : timeLeftUs(seen);
-  return leftUs === Infinity ? (written ?? {}) : { requeueAfterUs: leftUs < SECOND_US ? 'limited' : leftUs + SECOND_US };
+  const observed = observe(sync, sets);
+  const written = updateStatusIfChanged(sync, observed, [available, progressing, replicaFailure]);
+  if (written) return written;
+  const leftUs = isComplete(observed.deployment, observed.counts) ? Infinity : timeLeftUs(observed);
+  if (leftUs === Infinity) return {};
+  return { requeueAfterUs: leftUs < SECOND_US ? 'limited' : leftUs + SECOND_US };
 }

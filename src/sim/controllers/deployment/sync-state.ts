@@ -3,7 +3,7 @@ import { DEPLOYMENTS } from '../../api/resources.ts';
 import { updateRequest } from '../../client/requests.ts';
 import type { Write, WriteResult } from '../controller.ts';
 import type { Steps } from '../steps.ts';
-import { PROGRESSING, granted, hasProgressDeadline, wishFor } from './wishes.ts';
+import { PROGRESSING, mergeConditions, hasProgressDeadline, conditionUpdate } from './conditions.ts';
 import type { RevisionSets } from './history.ts';
 
 /** The snapshot that a sync reads when it starts. */
@@ -47,7 +47,7 @@ export function report({ steps, deployment }: Sync, type: 'Normal' | 'Warning', 
 export function noteProgress(sync: Sync, status: 'True' | 'False' | 'Unknown', reason: string, message: string): boolean {
   const { deployment, input } = sync;
   if (!hasProgressDeadline(deployment)) return false;
-  const conditions = granted(deployment, [wishFor(PROGRESSING, status, reason, message, input.unixUs)]);
+  const conditions = mergeConditions(deployment, [conditionUpdate(PROGRESSING, status, reason, message, input.unixUs)]);
   sync.deployment = { ...deployment, status: { ...deployment.status, conditions } };
   return true;
 }

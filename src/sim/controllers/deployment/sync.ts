@@ -9,7 +9,7 @@ import { SyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { recordedBounds } from './annotations.ts';
 import { boundsOf } from './bounds.ts';
-import { PROGRESSING, REASON } from './wishes.ts';
+import { PROGRESSING, REASON } from './conditions.ts';
 import { syncRevision } from './current-set.ts';
 import { planDeletions, planSizes } from './edit-plans.ts';
 import { applyEdits } from './edits.ts';
@@ -42,7 +42,7 @@ export function explainDeployment({ key, deployment }: SyncInput, actions: reado
 export function syncDeployment(input: SyncInput, steps: Steps, cached: (key: string) => ReplicaSet | undefined): Outcome {
   const { deployment } = input;
   const selector = selectorOf(deployment.spec?.selector);
-  if (selector.requirements.length === 0) return refuse(input, steps);
+  if (selector.requirements.length === 0) return reportEmptySelector(input, steps);
   const owned = claim(steps, input.candidates, {
     owner: deployment,
     ownerResource: DEPLOYMENTS,
@@ -70,7 +70,10 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
   // The real controller repeats the revision step here, and recordings show the conflicts that this causes.
   running(sync, sets) {
     const { desired } = boundsOf(sync.deployment);
-    if (allOf(sets).some((replicaSet) => isRunning(replicaSet) && (recordedBounds(replicaSet).desired ?? desired) !== desired)) {
+    const wasScaled = allOf(sets).some(
+      (replicaSet) => isRunning(replicaSet) && (recordedBounds(replicaSet).desired ?? desired) !== desired,
+    );
+    if (wasScaled) {
       const found = syncRevision(sync, false);
       applyEdits(sync, planSizes(sync.deployment, found));
       return syncPlainStatus(sync, found);
@@ -88,7 +91,7 @@ function modeOf({ deployment }: SyncInput): (typeof MODES)['running'] {
   return requestedRevision(deployment) === undefined ? MODES.running : MODES.rollingBack;
 }
 
-function refuse({ deployment }: SyncInput, steps: Steps): Outcome {
+function reportEmptySelector({ deployment }: SyncInput, steps: Steps): Outcome {
   const {
     metadata: { generation = 0 },
     status,
@@ -105,7 +108,8 @@ function notePause(sync: Sync): void {
   const { spec, status } = sync.deployment;
   const reason = findCondition(status?.conditions, PROGRESSING)?.reason;
   const isPaused = spec?.paused === true;
-  if (reason === REASON.timedOut || isPaused === (reason === REASON.paused)) return;
+  const wasPaused = reason === REASON.paused;
+  if (reason === REASON.timedOut || isPaused === wasPaused) return;
   const [action, state] = isPaused ? (['pause', 'paused'] as const) : (['resume', 'resumed'] as const);
   if (!noteProgress(sync, 'Unknown', REASON[state], `Deployment is ${state}`)) return;
   sync.steps.action(action, {});

@@ -169,7 +169,7 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
       'which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
     events.push({ about: budget, type: 'Warning', reason: 'UnmanagedPods', message });
   }
-  const { status, isNews, overdue, recheckUs } = assess(budget, pods, expected, scope.unixUs);
+  const { status, hasChanged, overdue, recheckUs } = assess(budget, pods, expected, scope.unixUs);
   const { namespace } = budget.metadata;
   for (const about of overdue)
     events.push({
@@ -178,7 +178,7 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
       reason: 'NotDeleted',
       message: `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`,
     });
-  if (!isNews) return { events, ...(recheckUs === undefined ? {} : { requeueAfterUs: recheckUs + 1 }) };
+  if (!hasChanged) return { events, ...(recheckUs === undefined ? {} : { requeueAfterUs: recheckUs + 1 }) };
   const next: PodDisruptionBudget = { ...budget, status };
   return {
     writes: [write('updateStatus', updateRequest(POD_DISRUPTION_BUDGETS, next, 'status'))],

@@ -1,4 +1,6 @@
-// The status of a PodDisruptionBudget. Each selected pod has one standing, and the status follows from the standings.
+// The status of a PodDisruptionBudget. A pod that was just evicted does not count as healthy, even if its deletion does not show yet.
+//
+// Example: minAvailable is 3, and 5 pods are ready, of which one is in `disruptedPods`. Four are healthy, so one disruption is allowed.
 import { SECOND_US, formatTime, parseTime } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { Condition, Pod, PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../api/generated/types.ts';
@@ -8,13 +10,13 @@ import type { ExpectedCounts } from './health.ts';
 type Status = PodDisruptionBudgetStatus;
 
 /** How long an evicted pod is expected to be deleted. */
-const PATIENCE_US = 120 * SECOND_US;
+const EVICTION_TIMEOUT_US = 120 * SECOND_US;
 const TYPE = 'DisruptionAllowed';
 const STATUS_OF = { SufficientPods: 'True', InsufficientPods: 'False', SyncFailed: 'False' } as const;
 
 interface Assessment {
   readonly status: Status;
-  readonly isNews: boolean;
+  readonly hasChanged: boolean;
   /** Pods that were evicted and are still there. */
   readonly overdue: readonly Pod[];
   /** The time until the next pod becomes overdue. */
@@ -45,29 +47,37 @@ const comparable = (status: Status | undefined): unknown => ({ ...status, disrup
 export function assess(budget: PodDisruptionBudget, pods: readonly Pod[], expected: ExpectedCounts, unixUs: number): Assessment {
   const evictedAt = new Map(Object.entries(budget.status?.disruptedPods ?? {}));
   const timeOf = ({ metadata }: Pod): string | undefined => evictedAt.get(metadata.name ?? '');
-  const leftUs = (pod: Pod): number => (parseTime(timeOf(pod) ?? '') ?? 0) + PATIENCE_US - unixUs;
-  const groups: Record<'leaving' | 'ordinary' | 'awaited' | 'overdue', Pod[]> = { leaving: [], ordinary: [], awaited: [], overdue: [] };
-  const standingOf = (pod: Pod): keyof typeof groups => {
-    if (pod.metadata.deletionTimestamp !== undefined) return 'leaving';
-    return timeOf(pod) === undefined ? 'ordinary' : leftUs(pod) < 0 ? 'overdue' : 'awaited';
+  const leftUs = (pod: Pod): number => (parseTime(timeOf(pod) ?? '') ?? 0) + EVICTION_TIMEOUT_US - unixUs;
+  const groups: Record<'terminating' | 'undisrupted' | 'disrupted' | 'overdue', Pod[]> = {
+    terminating: [],
+    undisrupted: [],
+    disrupted: [],
+    overdue: [],
   };
-  for (const pod of pods) groups[standingOf(pod)].push(pod);
+  const groupOf = (pod: Pod): keyof typeof groups => {
+    if (pod.metadata.deletionTimestamp !== undefined) return 'terminating';
+    if (timeOf(pod) === undefined) return 'undisrupted';
+    return leftUs(pod) < 0 ? 'overdue' : 'disrupted';
+  };
+  for (const pod of pods) groups[groupOf(pod)].push(pod);
 
-  const { ordinary, awaited, overdue } = groups;
+  const { undisrupted, disrupted, overdue } = groups;
   const { generation } = budget.metadata;
-  const healthy = [...ordinary, ...overdue].filter((pod) => isPodReady(pod)).length;
+  const healthy = [...undisrupted, ...overdue].filter((pod) => isPodReady(pod)).length;
   const allowed = expected.pods === 0 ? 0 : Math.max(0, healthy - expected.healthy);
   const status: Status = {
     conditions: conditionsFor(budget, { reason: allowed > 0 ? 'SufficientPods' : 'InsufficientPods', message: '', generation }, unixUs),
     currentHealthy: healthy,
     desiredHealthy: expected.healthy,
-    ...(awaited.length > 0 && { disruptedPods: Object.fromEntries(awaited.map((pod) => [pod.metadata.name ?? '', timeOf(pod) ?? ''])) }),
+    ...(disrupted.length > 0 && {
+      disruptedPods: Object.fromEntries(disrupted.map((pod) => [pod.metadata.name ?? '', timeOf(pod) ?? ''])),
+    }),
     disruptionsAllowed: allowed,
     expectedPods: expected.pods,
     observedGeneration: generation,
   };
-  const recheckUs = awaited.length > 0 ? Math.min(...awaited.map(leftUs)) : undefined;
-  return { status, isNews: !jsonEqual(comparable(status), comparable(budget.status)), overdue, recheckUs };
+  const recheckUs = disrupted.length > 0 ? Math.min(...disrupted.map(leftUs)) : undefined;
+  return { status, hasChanged: !jsonEqual(comparable(status), comparable(budget.status)), overdue, recheckUs };
 }
 
 /** A budget that cannot be worked out allows nothing. */

@@ -13,7 +13,7 @@ import { effortUs, triggerTime } from '../endpointslice/trigger-time.ts';
 import type { TriggerState } from '../endpointslice/trigger-time.ts';
 import { END, onlyResult, write } from '../writes.ts';
 import { MAX_ADDRESSES, addressCount, subsetsOf } from './subsets.ts';
-import { saysTheSame, wantedEndpoints } from './wanted.ts';
+import { isUpToDate, wantedEndpoints } from './wanted.ts';
 
 const NAME = 'endpoints-controller';
 
@@ -26,15 +26,15 @@ interface State {
 
 type Verb = 'create' | 'update' | 'delete';
 
-/** What a failed request means. */
+/** The handling of a failed request. */
 interface Failure {
-  isForgiven?(answer: WriteResult): boolean;
+  isIgnored?(answer: WriteResult): boolean;
   warning?(key: string, sent: ApiObject, error: string): Omit<EventDraft, 'type'>;
 }
 
 const FAILURES: Readonly<Record<Verb, Failure>> = {
   create: {
-    isForgiven: isNamespaceTerminating,
+    isIgnored: isNamespaceTerminating,
     warning: (key, { apiVersion, kind, metadata: { namespace: _namespace, ...metadata } }, error) => ({
       about: { apiVersion, kind, metadata },
       reason: 'FailedToCreateEndpoint',
@@ -44,15 +44,15 @@ const FAILURES: Readonly<Record<Verb, Failure>> = {
   update: {
     warning: (key, about, error) => ({ about, reason: 'FailedToUpdateEndpoint', message: `Failed to update endpoint ${key}: ${error}` }),
   },
-  delete: { isForgiven: isNotFound },
+  delete: { isIgnored: isNotFound },
 };
 
 const send = (verb: Verb, request: RequestSpec): Round<Verb> => ({ writes: [write(verb, request)], progress: verb });
 
-function publish(key: string, service: Service, state: State, scope: Scope): Round<Verb> {
+function syncEndpoints(key: string, service: Service, state: State, scope: Scope): Round<Verb> {
   const { namespace = '', name = '' } = service.metadata;
-  const neighbours = scope.informer('pods').byIndex('namespace', namespace) as readonly Pod[];
-  const pods = neighbours.filter(({ metadata }) => selects(service, metadata.labels));
+  const namespacePods = scope.informer('pods').byIndex('namespace', namespace) as readonly Pod[];
+  const pods = namespacePods.filter(({ metadata }) => selects(service, metadata.labels));
   const trigger = triggerTime(state.triggers.get(key), service, pods);
   state.triggers.set(key, trigger.state);
   const cached = scope.informer('endpoints').get(key) as Endpoints | undefined;
@@ -61,7 +61,7 @@ function publish(key: string, service: Service, state: State, scope: Scope): Rou
     return { error: `endpoints informer cache is out of date, resource version ${version} already processed for endpoints ${key}` };
   const subsets = subsetsOf(service, pods);
   const wanted = wantedEndpoints(service, subsets, cached, trigger.time);
-  if (cached && saysTheSame(cached, wanted, service)) return END;
+  if (cached && isUpToDate(cached, wanted, service)) return END;
   return {
     ...(cached ? send('update', updateRequest(ENDPOINTS, wanted)) : send('create', createRequest(ENDPOINTS, wanted, namespace))),
     explanation: {
@@ -93,7 +93,7 @@ export const endpointsController: Controller<State, Verb> = {
   },
   reconcile(key, state, scope) {
     const service = scope.informer('services').get(key) as Service | undefined;
-    if (service) return service.spec?.selector && service.spec.type !== 'ExternalName' ? publish(key, service, state, scope) : END;
+    if (service) return service.spec?.selector && service.spec.type !== 'ExternalName' ? syncEndpoints(key, service, state, scope) : END;
     state.triggers.delete(key);
     state.replaced.delete(key);
     const [namespace = '', name = ''] = key.split('/');
@@ -104,7 +104,7 @@ export const endpointsController: Controller<State, Verb> = {
     const sent = answer.write.spec.body as ApiObject;
     if (verb === 'update' && isSuccess(answer) && answer.body.metadata.resourceVersion !== sent.metadata.resourceVersion)
       state.replaced.set(key, sent.metadata.resourceVersion);
-    if (isSuccess(answer) || FAILURES[verb].isForgiven?.(answer)) return END;
+    if (isSuccess(answer) || FAILURES[verb].isIgnored?.(answer)) return END;
     const error = errorText(answer);
     const warning = FAILURES[verb].warning?.(key, sent, error);
     return { error, events: warning && [{ ...warning, type: 'Warning' }] };

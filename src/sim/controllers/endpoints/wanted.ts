@@ -21,8 +21,8 @@ export function wantedEndpoints(
   const labels = { ...inherited, ...(isHeadless && { [HEADLESS]: '' }), [MANAGED_BY]: 'endpoint-controller' };
   const subsets = truncate(all);
   const { [OVER_CAPACITY]: _overCapacity, ...kept } = withTriggerTime(cached?.metadata.annotations, triggerTime) ?? {};
-  const notes = subsets === all ? kept : { ...kept, [OVER_CAPACITY]: 'truncated' };
-  const annotations = Object.keys(notes).length > 0 ? notes : undefined;
+  const allAnnotations = subsets === all ? kept : { ...kept, [OVER_CAPACITY]: 'truncated' };
+  const annotations = Object.keys(allAnnotations).length > 0 ? allAnnotations : undefined;
   return {
     apiVersion: 'v1',
     kind: 'Endpoints',
@@ -32,15 +32,17 @@ export function wantedEndpoints(
 }
 
 /** Splits the metadata into the labels that come from the Service and the marks of the controller that are worth a write. */
-function project({ metadata }: Endpoints): { readonly inherited: Labels; readonly marks: string } {
+function comparedMetadata({ metadata }: Endpoints): { readonly inherited: Labels; readonly marks: string } {
   const { [HEADLESS]: _headless, [MANAGED_BY]: manager, ...inherited } = metadata.labels ?? {};
   return { inherited, marks: `${manager} ${metadata.annotations?.[OVER_CAPACITY] !== undefined}` };
 }
 
 /** Whether writing `wanted` would tell nothing new. Neither the trigger time nor the headless label counts. */
-export function saysTheSame(cached: Endpoints, wanted: Endpoints, service: Service): boolean {
-  const { inherited, marks } = project(cached);
+export function isUpToDate(cached: Endpoints, wanted: Endpoints, service: Service): boolean {
+  const { inherited, marks } = comparedMetadata(cached);
   return (
-    marks === project(wanted).marks && sameLabels(inherited, service.metadata.labels) && sameSubsets(cached.subsets, wanted.subsets ?? [])
+    marks === comparedMetadata(wanted).marks &&
+    sameLabels(inherited, service.metadata.labels) &&
+    sameSubsets(cached.subsets, wanted.subsets ?? [])
   );
 }

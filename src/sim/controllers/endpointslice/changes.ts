@@ -1,11 +1,11 @@
-// The writes that a Service's EndpointSlices need: the difference between the stored slices and the slots that should exist.
+// The writes that a Service's EndpointSlices need: the difference between the stored slices and those that should exist.
 import type { EndpointSlice, OwnerReference, Pod, Service } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { Informer } from '../../client/informer.ts';
 import { controllerRef } from '../owners.ts';
 import { withHints } from './hints.ts';
-import { slotsOf } from './layout.ts';
-import type { Slot } from './layout.ts';
+import { planSlices } from './layout.ts';
+import type { SlicePlan } from './layout.ts';
 import { portSet } from './ports.ts';
 import { endpointsOf } from './slice-hints.ts';
 import type { HintResult, ServiceHints, SliceChanges, Slices } from './slice-hints.ts';
@@ -27,33 +27,33 @@ export interface Changes extends HintResult {
   readonly problems: readonly string[];
 }
 
-/** The shelf of the slices that the Service does not own. No set of ports has this key. */
+/** The key for the slices that the Service does not own. No set of ports has this key. */
 const FOREIGN = '';
 
 const referenceTo = (service: Service, slice: EndpointSlice): OwnerReference | undefined =>
   slice.metadata.ownerReferences?.find(({ uid }) => uid === service.metadata.uid);
 
-/** Sorts slices by the key of their ports. The order of the shelves is that in which their slices are removed. */
-function shelve(service: Service, { groups }: Wanted, slices: Slices): ReadonlyMap<string, Slices> {
-  const shelves = new Map([FOREIGN, ...groups.keys()].map((key): [string, EndpointSlice[]] => [key, []]));
+/** Groups slices by the key of their ports. Slices are removed in the order of the groups. */
+function groupByPorts(service: Service, { groups }: Wanted, slices: Slices): ReadonlyMap<string, Slices> {
+  const byPorts = new Map([FOREIGN, ...groups.keys()].map((key): [string, EndpointSlice[]] => [key, []]));
   for (const slice of slices) {
     const owner = referenceTo(service, slice);
     const key = owner?.apiVersion === 'v1' && owner.kind === 'Service' ? portSet(slice.ports ?? []).key : FOREIGN;
-    if (!shelves.has(key)) shelves.set(key, []);
-    shelves.get(key)?.push(slice);
+    if (!byPorts.has(key)) byPorts.set(key, []);
+    byPorts.get(key)?.push(slice);
   }
-  return shelves;
+  return byPorts;
 }
 
 /** An empty slice tells readers that the Service has no endpoints, as opposed to not having been synced. */
-function placeholder(slices: Slices, labels: Labels): Slot {
+function placeholder(slices: Slices, labels: Labels): SlicePlan {
   const [sole] = slices.length === 1 ? slices : [];
-  const serves = sole && endpointsOf(sole).length === 0 && !sole.ports?.length && jsonEqual(sole.metadata.labels, labels);
-  return { stored: serves ? sole : undefined, ports: [], endpoints: [], isDirty: false };
+  const isReusable = sole && endpointsOf(sole).length === 0 && !sole.ports?.length && jsonEqual(sole.metadata.labels, labels);
+  return { stored: isReusable ? sole : undefined, ports: [], endpoints: [], isDirty: false };
 }
 
-/** The slice that fills a slot: the stored object itself if that is right. */
-function sliceFor({ stored, ports, endpoints, isDirty }: Slot, service: Service, addressType: Family, labels: Labels): EndpointSlice {
+/** The object for a planned slice: the stored object itself if that is right. */
+function sliceFor({ stored, ports, endpoints, isDirty }: SlicePlan, service: Service, addressType: Family, labels: Labels): EndpointSlice {
   if (!stored) {
     const { name, namespace } = service.metadata;
     const metadata = { generateName: `${name}-`, namespace, labels, ownerReferences: [controllerRef(service)] };
@@ -66,32 +66,32 @@ function sliceFor({ stored, ports, endpoints, isDirty }: Slot, service: Service,
 function difference({ service, existing, limit }: Input, family: Family, wanted: Wanted): SliceChanges & { readonly remove: Slices } {
   const labels = labelsFor(service);
   const slices = existing.filter(({ addressType }) => addressType === family);
-  const shelves = shelve(service, wanted, slices);
-  const filled = [...wanted.groups].flatMap(([key, group]) => slotsOf(group, shelves.get(key) ?? [], labels, limit));
-  const slots = filled.length > 0 ? filled : [placeholder(slices, labels)];
-  const targets = slots.map((slot) => ({ from: slot.stored, to: sliceFor(slot, service, family, labels) }));
+  const byPorts = groupByPorts(service, wanted, slices);
+  const filled = [...wanted.groups].flatMap(([key, group]) => planSlices(group, byPorts.get(key) ?? [], labels, limit));
+  const plans = filled.length > 0 ? filled : [placeholder(slices, labels)];
+  const targets = plans.map((plan) => ({ from: plan.stored, to: sliceFor(plan, service, family, labels) }));
   const successors = new Map(targets.map(({ from, to }) => [from, to]));
   return {
     create: targets.filter(({ from }) => !from).map(({ to }) => to),
     update: targets.filter(({ from, to }) => from && from !== to).map(({ to }) => to),
     unchanged: slices.filter((slice) => successors.get(slice) === slice),
-    remove: [...shelves.values()].flat().filter((slice) => !successors.has(slice)),
+    remove: [...byPorts.values()].flat().filter((slice) => !successors.has(slice)),
   };
 }
 
 /** A creation and a removal make one update if the new slice takes the name of the old one. */
 function reuseNames(service: Service, changes: Changes): Changes {
   const { create, update, remove } = changes;
-  const donors = remove.filter((slice) => referenceTo(service, slice)).slice(0, create.length);
-  const renamed = donors.map(({ metadata: { name } }, at) => {
-    const heir = create.at(-1 - at) as EndpointSlice;
-    return { ...heir, metadata: { ...heir.metadata, name } };
+  const reused = remove.filter((slice) => referenceTo(service, slice)).slice(0, create.length);
+  const renamed = reused.map(({ metadata: { name } }, at) => {
+    const created = create.at(-1 - at) as EndpointSlice;
+    return { ...created, metadata: { ...created.metadata, name } };
   });
   return {
     ...changes,
-    create: create.slice(0, create.length - donors.length),
+    create: create.slice(0, create.length - reused.length),
     update: [...update, ...renamed],
-    remove: remove.filter((slice) => !donors.includes(slice)),
+    remove: remove.filter((slice) => !reused.includes(slice)),
   };
 }
 

@@ -1,5 +1,7 @@
-// Topology mode Auto gives each zone a part of a Service's endpoints that matches its part of the cluster's CPU. An endpoint serves its own
-// zone, unless that zone has too many and lends it to a zone with too few.
+// Topology mode Auto gives each zone a part of a Service's endpoints that matches its part of the cluster's CPU. An endpoint is hinted for
+// its own zone, unless that zone has too many and another too few.
+//
+// Example: zones a and b have equal CPU, and 5 and 1 endpoints. Each should have 3, so two endpoints in a get a hint for b.
 import { byKey } from '../../../base/order.ts';
 import type { Endpoint, EndpointSlice, Node } from '../../api/generated/types.ts';
 import { milliValue } from '../../api/quantity.ts';
@@ -22,7 +24,7 @@ const readyIn = (slices: Slices): readonly Endpoint[] => slices.flatMap(endpoint
 const servedZones = ({ hints }: Endpoint): readonly string[] => hints?.forZones?.map(({ name }) => name) ?? [];
 
 /** The fewest of `total` endpoints that each zone can do with. */
-const floorsOf = (shares: Zones, total: number): Zones => mapZones(shares, (share) => Math.ceil(share * total * (1 / (1 + OVERLOAD))));
+const minimumsOf = (shares: Zones, total: number): Zones => mapZones(shares, (share) => Math.ceil(share * total * (1 / (1 + OVERLOAD))));
 
 /** Returns each zone's part of the CPU of the ready workers, in name order. Undefined if that is unknown or there is only one zone. */
 export function sharesOf(nodes: Informer): Zones | undefined {
@@ -38,7 +40,7 @@ export function sharesOf(nodes: Informer): Zones | undefined {
 /** Whether hints that were given earlier leave a zone with too few endpoints under these shares. */
 export function isOverloaded({ families }: ServiceHints, shares: Zones | undefined): boolean {
   const fits = (counts: Zones): boolean =>
-    shares !== undefined && [...floorsOf(shares, sum(counts.values()))].every(([zone, floor]) => (counts.get(zone) ?? 0) >= floor);
+    shares !== undefined && [...minimumsOf(shares, sum(counts.values()))].every(([zone, minimum]) => (counts.get(zone) ?? 0) >= minimum);
   return [...families.values()].some((counts) => counts.size > 0 && !fits(counts));
 }
 
@@ -79,53 +81,61 @@ interface Plan {
 /** Returns a plan, or the reason why there is none. */
 function planHints({ create, update, unchanged }: SliceChanges, shares: Zones): Plan | string {
   const total = readyIn([...create, ...update, ...unchanged]).length;
-  const floors = floorsOf(shares, total);
-  const slack = total - sum(floors.values());
+  const minimums = minimumsOf(shares, total);
+  const slack = total - sum(minimums.values());
   const sizes = `(${total} endpoints, ${shares.size} zones)`;
   if (total < shares.size) return `Insufficient number of endpoints ${sizes}`;
   if (slack < 0) return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${sizes}`;
 
   const { kept, outdated } = keepWithin(
-    mapZones(floors, (floor) => floor + slack),
+    mapZones(minimums, (minimum) => minimum + slack),
     unchanged,
   );
-  const free = readyIn([...create, ...update, ...outdated]);
-  const homes = free.flatMap(({ zone }) => zone ?? []);
-  if (homes.length < free.length) return 'One or more endpoints do not have a zone specified';
+  const unhinted = readyIn([...create, ...update, ...outdated]);
+  const ownZones = unhinted.flatMap(({ zone }) => zone ?? []);
+  if (ownZones.length < unhinted.length) return 'One or more endpoints do not have a zone specified';
 
-  const supply = tally(homes, kept);
-  const { lent, borrowers } = settle(
-    mapZones(shares, (share, zone) => (supply.get(zone) ?? 0) - Math.max(share * total, floors.get(zone) ?? 0)),
+  const supply = tally(ownZones, kept);
+  const { movedFrom, destinations } = rebalance(
+    mapZones(shares, (share, zone) => (supply.get(zone) ?? 0) - Math.max(share * total, minimums.get(zone) ?? 0)),
   );
-  let loans = 0;
-  const zones = homes.map((home) => ((add(lent, home, -1).get(home) ?? 0) >= 0 ? (borrowers[loans++] ?? home) : home));
-  return { outdated, serves: new Map(free.map((endpoint, at) => [endpoint, zones[at] ?? ''])), counts: tally(zones, kept) };
+  let moves = 0;
+  const zones = ownZones.map((ownZone) => {
+    const leftToMove = movedFrom.get(ownZone) ?? 0;
+    if (leftToMove === 0) return ownZone;
+    movedFrom.set(ownZone, leftToMove - 1);
+    return destinations[moves++] ?? ownZone;
+  });
+  return { outdated, serves: new Map(unhinted.map((endpoint, at) => [endpoint, zones[at] ?? ''])), counts: tally(zones, kept) };
 }
 
-/** Keeps the hints of as many slices as stay within the zones' ceilings, which saves writes. */
-function keepWithin(ceilings: Zones, slices: Slices): { readonly kept: Zones; readonly outdated: Slices } {
+/** Keeps the hints of as many slices as stay within the zones' maximums, which saves writes. */
+function keepWithin(maximums: Zones, slices: Slices): { readonly kept: Zones; readonly outdated: Slices } {
   let kept: Zones = new Map();
   const outdated: EndpointSlice[] = [];
   for (const slice of slices) {
     const served = readyIn([slice]).map(servedZones);
     const counts = tally(served.flat(), kept);
-    if (served.every((zones) => zones.length > 0) && [...counts].every(([zone, count]) => count <= (ceilings.get(zone) ?? 0)))
+    if (served.every((zones) => zones.length > 0) && [...counts].every(([zone, count]) => count <= (maximums.get(zone) ?? 0)))
       kept = counts;
     else outdated.push(slice);
   }
   return { kept, outdated };
 }
 
-/** Evens out the zones' surpluses (positive) and deficits. Returns how many endpoints each zone lends, and the borrower of each loan. */
-function settle(balances: Map<string, number>): { readonly lent: Map<string, number>; readonly borrowers: readonly string[] } {
-  const [lent, borrowed] = [new Map<string, number>(), new Map<string, number>()];
+/** Evens out the zones' surpluses (positive) and deficits. Returns how many hints move away from each zone, and where each one goes. */
+function rebalance(balances: Map<string, number>): { readonly movedFrom: Map<string, number>; readonly destinations: readonly string[] } {
+  const movedFrom = new Map<string, number>();
+  const movedTo = new Map<string, number>();
   for (;;) {
-    const [lender, highest] = [...balances].reduce((a, b) => (b[1] > a[1] ? b : a));
-    const [borrower, lowest] = [...balances].reduce((a, b) => (b[1] < a[1] ? b : a));
-    if (Math.min(highest, -lowest) < 0.5 || Math.max(highest, -lowest) < 1) break;
-    add(add(balances, lender, -1), borrower, 1);
-    add(lent, lender, 1);
-    add(borrowed, borrower, 1);
+    const [source, highest] = [...balances].reduce((a, b) => (b[1] > a[1] ? b : a));
+    const [destination, lowest] = [...balances].reduce((a, b) => (b[1] < a[1] ? b : a));
+    const isBalanced = Math.min(highest, -lowest) < 0.5 || Math.max(highest, -lowest) < 1;
+    if (isBalanced) break;
+    add(balances, source, -1);
+    add(balances, destination, 1);
+    add(movedFrom, source, 1);
+    add(movedTo, destination, 1);
   }
-  return { lent, borrowers: [...borrowed].flatMap(([zone, count]) => Array.from({ length: count }, () => zone)) };
+  return { movedFrom, destinations: [...movedTo].flatMap(([zone, count]) => Array.from({ length: count }, () => zone)) };
 }

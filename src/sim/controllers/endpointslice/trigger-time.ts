@@ -18,15 +18,16 @@ export function triggerTime(
   pods: readonly Pod[],
 ): { readonly state: TriggerState; readonly time: string | undefined } {
   const state = new Map<string, string>();
-  let oldestNews: string | undefined;
-  const see = (owner: string, stamp: string | undefined): void => {
+  let oldestChange: string | undefined;
+  const observe = (owner: string, stamp: string | undefined): void => {
     if (!stamp) return;
     state.set(owner, stamp);
-    if (stamp > (seen?.get(owner) ?? '') && (oldestNews === undefined || stamp < oldestNews)) oldestNews = stamp;
+    const isNew = stamp > (seen?.get(owner) ?? '');
+    if (isNew && (oldestChange === undefined || stamp < oldestChange)) oldestChange = stamp;
   };
-  see(SERVICE, service.metadata.creationTimestamp);
-  for (const pod of pods) see(pod.metadata.name ?? '', podCondition(pod, 'Ready')?.lastTransitionTime);
-  return { state, time: seen ? oldestNews : state.get(SERVICE) };
+  observe(SERVICE, service.metadata.creationTimestamp);
+  for (const pod of pods) observe(pod.metadata.name ?? '', podCondition(pod, 'Ready')?.lastTransitionTime);
+  return { state, time: seen ? oldestChange : state.get(SERVICE) };
 }
 
 /** The simulated time that a sync needs to compare the Service's endpoints. */

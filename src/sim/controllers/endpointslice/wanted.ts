@@ -1,4 +1,4 @@
-// What a Service wants in its EndpointSlices, whatever is stored: address families, labels, and endpoints grouped by their ports.
+// The desired content of a Service's EndpointSlices, whatever is stored: address families, labels, and endpoints grouped by their ports.
 import { isPodReady } from '../../api/conditions.ts';
 import type { DiscoveryEndpointPort, Endpoint, EndpointSlice, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { Informer } from '../../client/informer.ts';
@@ -33,7 +33,8 @@ const isHeadless = ({ spec }: Service): boolean => !spec?.clusterIP || spec.clus
 
 export function familiesOf(service: Service): readonly Family[] {
   const { ipFamilies = [], clusterIP = '' } = service.spec ?? {};
-  return ipFamilies.length > 0 ? (ipFamilies as readonly Family[]) : isHeadless(service) ? ['IPv4', 'IPv6'] : [familyOf(clusterIP)];
+  if (ipFamilies.length > 0) return ipFamilies as readonly Family[];
+  return isHeadless(service) ? ['IPv4', 'IPv6'] : [familyOf(clusterIP)];
 }
 
 /** The labels that a slice copies from its Service. */
@@ -50,7 +51,8 @@ export const labelsFor = (service: Service): Labels => ({
 function endpointOf(service: Service, pod: Pod, node: Node | undefined, addresses: readonly string[]): Endpoint {
   const { namespace, name, uid, deletionTimestamp } = pod.metadata;
   const { hostname, subdomain, nodeName } = pod.spec ?? {};
-  const [serving, terminating] = [isPodReady(pod), deletionTimestamp !== undefined];
+  const serving = isPodReady(pod);
+  const terminating = deletionTimestamp !== undefined;
   const zone = node && zoneOf(node);
   return {
     addresses,
@@ -71,7 +73,8 @@ export function wantedBy(service: Service, family: Family, pods: readonly Pod[],
     if (podIPs.length === 0 || isTerminal(pod)) continue;
     const { key, ports } = servicePorts(service, pod);
     if (!groups.has(key)) groups.set(key, { ports, endpoints: new Map() });
-    const [name, nodeName] = [pod.metadata.name ?? '', pod.spec?.nodeName ?? ''];
+    const name = pod.metadata.name ?? '';
+    const nodeName = pod.spec?.nodeName ?? '';
     const node = nodes.get(nodeName) as Node | undefined;
     const addresses = podIPs.map(({ ip }) => ip).filter((ip) => familyOf(ip) === family);
     if (!node && !service.spec?.publishNotReadyAddresses)

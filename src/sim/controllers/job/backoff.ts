@@ -22,7 +22,11 @@ export function remainingUs({ failures, lastFailureUs }: BackoffRecord, unixUs: 
   return waitS === undefined ? 0 : Math.max(0, lastFailureUs + waitS * SECOND_US - unixUs);
 }
 
-/** Plays newly finished pods in the order in which they ended: a failure extends the streak, and a success ends it. */
+/**
+ * Goes through newly finished pods in the order in which they ended: a failure extends the streak, and a success ends it.
+ *
+ * Example: a failure, a success and two more failures leave a streak of 2, so the next pod starts 20 s after the last failure.
+ */
 export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], failed: readonly Pod[]): BackoffRecord {
   // The sort is stable, so a success comes after the failures of the same second.
   return [...failed, ...succeeded]
@@ -31,7 +35,7 @@ export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], fai
     .reduce((streak, { endUs, isFailure }) => (isFailure ? { failures: streak.failures + 1, lastFailureUs: endUs } : NO_FAILURES), before);
 }
 
-/** Returns when a pod ended: the latest time in the most trusted evidence that is complete. */
+/** Returns when a pod ended: the latest time in the first of four sources that has all its times. */
 export function finishedUs(pod: Pod): number {
   const { metadata, status } = pod;
   const sidecars = sidecarsOf(pod.spec).map(({ name }) => name);
@@ -40,13 +44,13 @@ export function finishedUs(pod: Pod): number {
     ...(status?.initContainerStatuses ?? []).filter(({ name }) => sidecars.includes(name)),
   ];
   const ready = podCondition(pod, 'Ready');
-  const evidence = [
+  const sources = [
     containers.map(({ state }) => unixUsOf(state?.terminated?.finishedAt)),
     ready?.status === 'False' ? [unixUsOf(ready.lastTransitionTime)] : [],
     status ? [unixUsOf(metadata.deletionTimestamp) - (metadata.deletionGracePeriodSeconds ?? 0) * SECOND_US] : [],
     [unixUsOf(metadata.creationTimestamp)],
   ];
-  return evidence.map((times) => Math.max(...times)).find(Number.isFinite) ?? 0;
+  return sources.map((times) => Math.max(...times)).find(Number.isFinite) ?? 0;
 }
 
 const unixUsOf = (time: string | undefined): number => parseTime(time ?? '') ?? Number.NaN;

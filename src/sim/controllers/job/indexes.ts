@@ -16,6 +16,7 @@ export function indexOf({ metadata }: Pod): number {
   return /^\+?\d+$/.test(text) ? Number(text) : -1;
 }
 
+/** Merges runs that overlap or touch: [0, 2), [2, 3) and [5, 6) become [0, 3) and [5, 6), which the status shows as `0-2,5`. */
 export function union(...lists: readonly (readonly Run[])[]): IndexSet {
   const set: [number, number][] = [];
   for (const [from, to] of lists.flat().sort((a, b) => a[0] - b[0])) {
@@ -39,7 +40,12 @@ export function parseIndexes(text: string | undefined, completions: number): Ind
 }
 
 export function formatIndexes(set: IndexSet): string {
-  return set.map(([from, to]) => (to - from === 1 ? `${from}` : `${from}${to - from === 2 ? ',' : '-'}${to - 1}`)).join(',');
+  const formatRun = ([from, to]: Run): string => {
+    const length = to - from;
+    if (length === 1) return `${from}`;
+    return length === 2 ? `${from},${to - 1}` : `${from}-${to - 1}`;
+  };
+  return set.map(formatRun).join(',');
 }
 
 /** Returns up to `count` of the lowest indexes below `completions` that are not taken. */

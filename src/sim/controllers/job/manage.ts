@@ -1,8 +1,8 @@
 // Decides which pods a Job that is not over should gain or lose.
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { BATCH_PERIOD_US, finishedUs, remainingUs } from './backoff.ts';
-import { allFailuresOf } from './census.ts';
-import type { Census } from './census.ts';
+import { allFailuresOf } from './pod-summary.ts';
+import type { PodSummary } from './pod-summary.ts';
 import { firstFreeIndexes, indexesOf, isIndexed, union } from './indexes.ts';
 import { podFor } from './pod-marks.ts';
 import { surplusOf } from './surplus.ts';
@@ -14,40 +14,44 @@ export type PodPlan =
 
 const MAX_PODS_PER_SYNC = 500;
 
-export function planPods(job: Job, census: Census, unixUs: number): PodPlan {
+/** Example: with 5 completions and parallelism 3, three successes leave work for two pods. If one is active, one more is created. */
+export function planPods(job: Job, summary: PodSummary, unixUs: number): PodPlan {
   const { suspend, completions, parallelism = 1, podReplacementPolicy } = job.spec ?? {};
-  const { active, successes } = census;
+  const { active, successes } = summary;
   if (suspend) return { type: 'remove', pods: surplusOf(job, active, active.length) };
   // Without `completions`, the first success means that the work is done, and the other pods are left to notice that.
-  const wanted =
-    completions === undefined ? (successes > 0 ? active.length : parallelism) : Math.max(0, Math.min(completions - successes, parallelism));
+  const wantedForWorkQueue = successes > 0 ? active.length : parallelism;
+  const wanted = completions === undefined ? wantedForWorkQueue : Math.max(0, Math.min(completions - successes, parallelism));
   const excess = surplusOf(job, active, Math.max(0, active.length - wanted));
   if (excess.length > 0) return { type: 'remove', pods: excess.slice(0, MAX_PODS_PER_SYNC) };
-  const occupants = podReplacementPolicy === 'Failed' ? [...active, ...census.terminating] : active;
-  const missing = Math.min(wanted - occupants.length, MAX_PODS_PER_SYNC);
-  return missing > 0 ? fill(job, census, occupants, missing, unixUs) : { type: 'keep' };
+  const existing = podReplacementPolicy === 'Failed' ? [...active, ...summary.terminating] : active;
+  const missing = Math.min(wanted - existing.length, MAX_PODS_PER_SYNC);
+  return missing > 0 ? planCreations(job, summary, existing, missing, unixUs) : { type: 'keep' };
 }
 
 /** Backoff holds back the whole Job, or with backoffLimitPerIndex each index by itself. */
-function fill(
+function planCreations(
   job: Job,
-  { succeededIndexes, failedIndexes, witnesses, backoff }: Census,
-  occupants: readonly Pod[],
+  { succeededIndexes, failedIndexes, lastFailedPods, backoff }: PodSummary,
+  existing: readonly Pod[],
   count: number,
   unixUs: number,
 ): PodPlan {
   const indexes = isIndexed(job)
-    ? firstFreeIndexes(union(succeededIndexes, failedIndexes ?? [], indexesOf(occupants)), count, job.spec?.completions ?? 0)
+    ? firstFreeIndexes(union(succeededIndexes, failedIndexes ?? [], indexesOf(existing)), count, job.spec?.completions ?? 0)
     : Array.from<undefined>({ length: count });
-  const vacancies = indexes.map((index) => {
-    const witness = witnesses.get(index ?? -1);
+  const missingPods = indexes.map((index) => {
+    const lastFailed = lastFailedPods.get(index ?? -1);
     return {
       index,
-      witness,
-      waitUs: witness ? remainingUs({ failures: allFailuresOf(witness) + 1, lastFailureUs: finishedUs(witness) }, unixUs) : 0,
+      lastFailed,
+      waitUs: lastFailed ? remainingUs({ failures: allFailuresOf(lastFailed) + 1, lastFailureUs: finishedUs(lastFailed) }, unixUs) : 0,
     };
   });
-  const waitUs = failedIndexes ? Math.min(...vacancies.map((each) => each.waitUs)) : remainingUs(backoff, unixUs);
+  const waitUs = failedIndexes ? Math.min(...missingPods.map((each) => each.waitUs)) : remainingUs(backoff, unixUs);
   if (waitUs > 0 && waitUs < Infinity) return { type: 'backOff', waitUs: Math.max(waitUs, BATCH_PERIOD_US) };
-  return { type: 'create', pods: vacancies.filter((each) => each.waitUs === 0).map(({ index, witness }) => podFor(job, index, witness)) };
+  return {
+    type: 'create',
+    pods: missingPods.filter((each) => each.waitUs === 0).map(({ index, lastFailed }) => podFor(job, index, lastFailed)),
+  };
 }

@@ -1,4 +1,4 @@
-// What the Job controller writes on its pods and reads back: the tracking finalizer, the index, and the index's failures so far.
+// The metadata that the Job controller writes on its pods and reads back: the tracking finalizer, the index, and the index's failures so far.
 import type { Container, Job, Pod } from '../../api/generated/types.ts';
 import { controllerRef } from '../owners.ts';
 import { COMPLETION_INDEX } from './indexes.ts';
@@ -48,8 +48,8 @@ export function podFor(job: Job, index: number | undefined, replaced: Pod | unde
   if (index === undefined) return { apiVersion: 'v1', kind: 'Pod', metadata, spec };
 
   const suffix = `-${index}-`;
-  const mark = { [COMPLETION_INDEX]: String(index) };
-  const informed = (container: Container): Container => {
+  const indexEntry = { [COMPLETION_INDEX]: String(index) };
+  const withIndexVariable = (container: Container): Container => {
     const { env = [] } = container;
     return env.some((each) => each.name === INDEX_VARIABLE.name) ? container : { ...container, env: [...env, INDEX_VARIABLE] };
   };
@@ -59,13 +59,13 @@ export function podFor(job: Job, index: number | undefined, replaced: Pod | unde
     metadata: {
       ...metadata,
       generateName: name.slice(0, MAX_GENERATE_NAME - suffix.length) + suffix,
-      labels: { ...labels, ...mark },
-      annotations: { ...annotations, ...mark, ...(job.spec?.backoffLimitPerIndex !== undefined && countersAfter(job, replaced)) },
+      labels: { ...labels, ...indexEntry },
+      annotations: { ...annotations, ...indexEntry, ...(job.spec?.backoffLimitPerIndex !== undefined && countersAfter(job, replaced)) },
     },
     spec: {
       ...spec,
-      containers: spec.containers.map(informed),
-      ...(spec.initContainers && { initContainers: spec.initContainers.map(informed) }),
+      containers: spec.containers.map(withIndexVariable),
+      ...(spec.initContainers && { initContainers: spec.initContainers.map(withIndexVariable) }),
       hostname: `${name}-${index}`,
     },
   };

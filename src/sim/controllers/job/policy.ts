@@ -7,11 +7,11 @@ import type { IndexSet } from './indexes.ts';
 /** Returns the action of the first rule of podFailurePolicy that matches the pod, and a sentence about the match. */
 export function ruleFor({ spec }: Job, pod: Pod): { readonly action: string; readonly message: string } | undefined {
   return spec?.podFailurePolicy?.rules.flatMap((rule, at) =>
-    evidenceFor(rule, pod).map((text) => ({ action: rule.action, message: `${text} matching ${rule.action} rule at index ${at}` })),
+    describeMatches(rule, pod).map((text) => ({ action: rule.action, message: `${text} matching ${rule.action} rule at index ${at}` })),
   )[0];
 }
 
-function evidenceFor({ onExitCodes, onPodConditions = [] }: PodFailurePolicyRule, pod: Pod): readonly string[] {
+function describeMatches({ onExitCodes, onPodConditions = [] }: PodFailurePolicyRule, pod: Pod): readonly string[] {
   const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = pod.status ?? {};
   if (!onExitCodes)
     return conditions
@@ -20,7 +20,8 @@ function evidenceFor({ onExitCodes, onPodConditions = [] }: PodFailurePolicyRule
   const { containerName, operator, values } = onExitCodes;
   return [...containerStatuses, ...initContainerStatuses].flatMap(({ name, state }) => {
     const code = state?.terminated?.exitCode;
-    const isMatch = code && (containerName ?? name) === name && values.includes(code) === (operator === 'In');
+    if (!code || (containerName ?? name) !== name) return [];
+    const isMatch = operator === 'In' ? values.includes(code) : !values.includes(code);
     return isMatch ? [`Container ${name} for pod ${keyOf(pod)} failed with exit code ${code}`] : [];
   });
 }

@@ -1,4 +1,4 @@
-// One sync of a Job: take a census, judge whether the Job is over, create or delete pods, and count those that have ended.
+// One sync of a Job: summarise its pods, check whether it has succeeded or failed, create or delete pods, and count those that ended.
 import { formatTime, parseTime } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -8,8 +8,8 @@ import { matchesSelector, selectorOf } from '../../api/selectors.ts';
 import { claim } from '../adoption.ts';
 import type { PlanExplanation } from '../controller.ts';
 import type { Action, Outcome, Steps, SyncError } from '../steps.ts';
-import { censusOf } from './census.ts';
-import type { Census } from './census.ts';
+import { summarizePods } from './pod-summary.ts';
+import type { PodSummary } from './pod-summary.ts';
 import { report } from './context.ts';
 import type { JobContext, SyncInput } from './context.ts';
 import { planPods } from './manage.ts';
@@ -19,7 +19,7 @@ import { TRACKING_FINALIZER } from './pod-marks.ts';
 import { changedCondition, draftOf } from './status.ts';
 import type { SyncHost } from './sync-host.ts';
 import { countPods } from './tracking.ts';
-import { byCompletions, judge } from './verdict.ts';
+import { byCompletions, checkTermination } from './termination.ts';
 
 export function explainJob({ key, job: { spec, status } }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { active = 0, succeeded = 0, failed = 0 } = status ?? {};
@@ -32,17 +32,21 @@ export function syncJob(input: SyncInput, steps: Steps, host: SyncHost): Outcome
   const { job, unixUs, satisfied } = input;
   const draft = draftOf(job);
   const context: JobContext = { job, draft, steps, host, unixUs };
-  const census = censusOf(input, claimPods(context, input.pods));
-  const { verdict, untilDeadlineUs } = judge(job, census, unixUs - (parseTime(draft.startTime ?? '') ?? unixUs));
+  const summary = summarizePods(input, claimPods(context, input.pods));
+  const { result, untilDeadlineUs } = checkTermination(job, summary, unixUs - (parseTime(draft.startTime ?? '') ?? unixUs));
   if (!job.spec?.suspend) draft.startTime ??= formatTime(unixUs);
 
-  const isManaged = !verdict && satisfied && job.metadata.deletionTimestamp === undefined;
-  const plan: PodPlan = verdict ? { type: 'stop', pods: census.active } : isManaged ? planPods(job, census, unixUs) : { type: 'keep' };
-  const failure = carryOut(context, census, plan);
-  // A verdict waits while a pod may be running that has not been told to stop.
-  const ending = verdict ? (satisfied && !failure ? verdict : undefined) : draft.active === 0 ? byCompletions(job, census) : undefined;
+  const isManaged = !result && satisfied && job.metadata.deletionTimestamp === undefined;
+  let plan: PodPlan = { type: 'keep' };
+  if (result) plan = { type: 'stop', pods: summary.active };
+  else if (isManaged) plan = planPods(job, summary, unixUs);
+  const failure = carryOut(context, summary, plan);
+  // The Job does not end while a pod may be running that has not been told to stop.
+  const areAllStopping = satisfied && !failure;
+  let ending = areAllStopping ? result : undefined;
+  if (!result && draft.active === 0) ending = byCompletions(job, summary);
   if (isManaged && !ending) noteSuspension(context);
-  countPods(context, census, ending);
+  countPods(context, summary, ending);
   if (failure) throw failure;
 
   const waitUs = Math.min(untilDeadlineUs ?? Infinity, plan.type === 'backOff' ? plan.waitUs : Infinity);
@@ -63,14 +67,14 @@ function claimPods({ job, steps, host }: JobContext, candidates: readonly Pod[])
 }
 
 /** Sends the requests of a plan, and enters the resulting numbers of pods in the draft. */
-function carryOut({ job, draft, steps, host }: JobContext, { active, terminating }: Census, plan: PodPlan): SyncError | undefined {
+function carryOut({ job, draft, steps, host }: JobContext, { active, terminating }: PodSummary, plan: PodPlan): SyncError | undefined {
   const requests = new JobPods(job, steps, host);
-  const doomed = new Set(plan.type === 'stop' || plan.type === 'remove' ? plan.pods : []);
+  const deleting = new Set(plan.type === 'stop' || plan.type === 'remove' ? plan.pods : []);
   const { created = 0, deleted = 0, failure } = send(requests, plan);
   // The real controller reports no active pod while it backs off.
   draft.active = plan.type === 'backOff' ? 0 : active.length + created - deleted;
   draft.terminating = terminating.length + deleted;
-  draft.ready = active.filter((pod) => !doomed.has(pod) && isPodReady(pod)).length;
+  draft.ready = active.filter((pod) => !deleting.has(pod) && isPodReady(pod)).length;
   return failure;
 }
 

@@ -1,5 +1,8 @@
 // Counts each pod exactly once, whenever the controller may crash. A pod is first listed in the status as uncounted, then loses its
 // finalizer, and only then moves from the list into a counter.
+//
+// Example: a pod succeeds, its UID is written to `uncountedTerminatedPods`, its finalizer is removed, and the controller crashes. The next
+// sync finds a listed UID without a finalizer, even if the pod is gone by then. One write removes the UID and adds 1 to `succeeded`.
 import { formatTime } from '../../../base/time.ts';
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { JOBS, PODS } from '../../api/resources.ts';
@@ -7,8 +10,8 @@ import { patchRequest, updateRequest } from '../../client/requests.ts';
 import { errorText, isNotFound, isSuccess } from '../api-errors.ts';
 import { SyncError } from '../steps.ts';
 import { write } from '../writes.ts';
-import { hasFailed, hasPart, hasSucceeded } from './census.ts';
-import type { Census } from './census.ts';
+import { hasFailed, countsForJob, hasSucceeded } from './pod-summary.ts';
+import type { PodSummary } from './pod-summary.ts';
 import { report, uidOf } from './context.ts';
 import type { JobContext } from './context.ts';
 import { formatIndexes, has, indexOf, isIndexed, parseIndexes } from './indexes.ts';
@@ -16,13 +19,13 @@ import { UNTRACK_PATCH } from './pod-marks.ts';
 import { isCounted } from './policy.ts';
 import { changedCondition, conditionOf, countReleased, draftOf, statusOf, withCondition } from './status.ts';
 import type { StatusDraft } from './status.ts';
-import type { Verdict } from './verdict.ts';
+import type { JobResult } from './termination.ts';
 
 /** Keeps the status small. The other pods wait for the next sync. */
 const MAX_ENTRIES = 500;
 
 /** The parts of the status whose change is worth a write. */
-const NEWS = [
+const COMPARED_FIELDS = [
   'active',
   'ready',
   'terminating',
@@ -32,32 +35,32 @@ const NEWS = [
   'completedIndexes',
   'failedIndexes',
 ] as const;
-const newsOf = (draft: StatusDraft): string => JSON.stringify(NEWS.map((field) => draft[field]));
+const comparable = (draft: StatusDraft): string => JSON.stringify(COMPARED_FIELDS.map((field) => draft[field]));
 
 /** Where the end of a pod is recorded. */
 type Entry = 'success' | 'failure' | 'index' | 'none';
 
-export function countPods(context: JobContext, census: Census, verdict: Verdict | undefined): void {
+export function countPods(context: JobContext, summary: PodSummary, result: JobResult | undefined): void {
   const { job, draft, steps, host, unixUs } = context;
-  const held = new Set(census.pending.map(uidOf));
-  countReleased(draft, held);
-  const { leaving, isFull } = record(context, census, verdict);
-  if (verdict && !conditionOf(draft.conditions, verdict.type)) draft.conditions = withCondition(draft.conditions, verdict, unixUs);
+  const trackedUids = new Set(summary.withFinalizer.map(uidOf));
+  countReleased(draft, trackedUids);
+  const { toRelease, isFull } = record(context, summary, result);
+  if (result && !conditionOf(draft.conditions, result.type)) draft.conditions = withCondition(draft.conditions, result, unixUs);
 
   let stored = job;
-  if (newsOf(draft) !== newsOf(draftOf(job)) || leaving.some(({ entry }) => entry === 'index')) {
+  if (comparable(draft) !== comparable(draftOf(job)) || toRelease.some(({ entry }) => entry === 'index')) {
     stored = save(context, stored, 'adding uncounted pods to status');
-    steps.once(() => host.keepBackoff(census.backoff));
+    steps.once(() => host.keepBackoff(summary.backoff));
   }
   const [refusal] = release(
     context,
-    leaving.map(({ pod }) => pod),
-    held,
+    toRelease.map(({ pod }) => pod),
+    trackedUids,
   );
-  const hasCounted = countReleased(draft, held);
-  const isDrained =
+  const hasCounted = countReleased(draft, trackedUids);
+  const areAllCounted =
     !isFull && refusal === undefined && draft.uncountedSucceeded.length + draft.uncountedFailed.length === 0 && !draft.terminating;
-  if (verdict && isDrained) finish(context, stored, verdict);
+  if (result && areAllCounted) finish(context, stored, result);
   else if (hasCounted) save(context, stored, 'removing uncounted pods from status');
   if (refusal !== undefined) throw new SyncError(`tracking status: ${refusal}`);
 }
@@ -65,39 +68,46 @@ export function countPods(context: JobContext, census: Census, verdict: Verdict 
 /** Enters the pods that may lose their finalizer in the draft, as many as fit. */
 function record(
   { job, draft }: JobContext,
-  census: Census,
-  verdict: Verdict | undefined,
-): { readonly leaving: readonly { readonly pod: Pod; readonly entry: Entry }[]; readonly isFull: boolean } {
-  const [successes, failures] = [new Set(draft.uncountedSucceeded), new Set(draft.uncountedFailed)];
+  summary: PodSummary,
+  result: JobResult | undefined,
+): { readonly toRelease: readonly { readonly pod: Pod; readonly entry: Entry }[]; readonly isFull: boolean } {
+  const successes = new Set(draft.uncountedSucceeded);
+  const failures = new Set(draft.uncountedFailed);
   const storedIndexes = parseIndexes(draft.completedIndexes, job.spec?.completions ?? 0);
   const entryFor = (pod: Pod): Entry => {
-    if (failures.has(uidOf(pod)) || !hasPart(job, pod)) return 'none';
-    if (!hasSucceeded(pod)) return (hasFailed(job, pod) || verdict?.type === 'FailureTarget') && isCounted(job, pod) ? 'failure' : 'none';
+    if (failures.has(uidOf(pod)) || !countsForJob(job, pod)) return 'none';
+    if (!hasSucceeded(pod)) {
+      const isFailure = hasFailed(job, pod) || result?.type === 'FailureTarget';
+      return isFailure && isCounted(job, pod) ? 'failure' : 'none';
+    }
     if (isIndexed(job)) return has(storedIndexes, indexOf(pod)) ? 'none' : 'index';
     return successes.has(uidOf(pod)) ? 'none' : 'success';
   };
-  const isOver = verdict !== undefined || job.metadata.deletionTimestamp !== undefined;
-  const due = census.pending.filter(
-    (pod) => isOver || hasSucceeded(pod) || (hasFailed(job, pod) && census.witnesses.get(indexOf(pod)) !== pod),
+  const isOver = result !== undefined || job.metadata.deletionTimestamp !== undefined;
+  const due = summary.withFinalizer.filter(
+    (pod) => isOver || hasSucceeded(pod) || (hasFailed(job, pod) && summary.lastFailedPods.get(indexOf(pod)) !== pod),
   );
   const entries = (isIndexed(job) ? due.sort((a, b) => indexOf(a) - indexOf(b)) : due).map((pod) => ({ pod, entry: entryFor(pod) }));
   let size = successes.size + failures.size;
-  const last = entries.findIndex(({ entry }) => (size += Number(entry !== 'none')) >= MAX_ENTRIES);
-  const leaving = last < 0 ? entries : entries.slice(0, last + 1);
+  const last = entries.findIndex(({ entry }) => {
+    if (entry !== 'none') size++;
+    return size >= MAX_ENTRIES;
+  });
+  const toRelease = last < 0 ? entries : entries.slice(0, last + 1);
 
-  const uidsOf = (kind: Entry): readonly string[] => leaving.filter(({ entry }) => entry === kind).map(({ pod }) => uidOf(pod));
+  const uidsOf = (kind: Entry): readonly string[] => toRelease.filter(({ entry }) => entry === kind).map(({ pod }) => uidOf(pod));
   draft.uncountedSucceeded = [...successes, ...uidsOf('success')];
   draft.uncountedFailed = [...failures, ...uidsOf('failure')];
   if (isIndexed(job)) {
-    draft.succeeded = census.successes;
-    draft.completedIndexes = formatIndexes(census.succeededIndexes);
-    draft.failedIndexes = census.failedIndexes && formatIndexes(census.failedIndexes);
+    draft.succeeded = summary.successes;
+    draft.completedIndexes = formatIndexes(summary.succeededIndexes);
+    draft.failedIndexes = summary.failedIndexes && formatIndexes(summary.failedIndexes);
   }
-  return { leaving, isFull: last >= 0 };
+  return { toRelease, isFull: last >= 0 };
 }
 
-/** Removes the finalizers, takes the pods that are rid of theirs out of `held`, and returns the errors. */
-function release({ steps, host }: JobContext, pods: readonly Pod[], held: Set<string>): readonly string[] {
+/** Removes the finalizers, takes the pods that are rid of theirs out of `trackedUids`, and returns the errors. */
+function release({ steps, host }: JobContext, pods: readonly Pod[], trackedUids: Set<string>): readonly string[] {
   if (pods.length > 0) steps.once(() => host.expectReleases(pods.map(uidOf)));
   const answers = steps.attemptAll(
     pods.map(({ metadata: { namespace = '', name = '' } }) =>
@@ -109,7 +119,7 @@ function release({ steps, host }: JobContext, pods: readonly Pod[], held: Set<st
     if (isSuccess(answer)) host.wrote('pods', answer.body);
     else steps.once(() => host.notReleased(uid));
     if (!isSuccess(answer) && !isNotFound(answer)) return [errorText(answer)];
-    held.delete(uid);
+    trackedUids.delete(uid);
     return [];
   });
 }
@@ -122,7 +132,7 @@ function save({ draft, steps, host }: JobContext, stored: Job, purpose: string):
   return answer.body as Job;
 }
 
-function finish(context: JobContext, stored: Job, { type, reason, message }: Verdict): void {
+function finish(context: JobContext, stored: Job, { type, reason, message }: JobResult): void {
   const { job, draft, steps, host, unixUs } = context;
   const isComplete = type === 'SuccessCriteriaMet';
   draft.conditions =

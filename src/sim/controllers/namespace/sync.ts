@@ -9,8 +9,8 @@ import { SyncError, beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal, Outcome, Steps } from '../steps.ts';
 import { END, write } from '../writes.ts';
 import { nextConditions } from './conditions.ts';
-import { contentOf, waitSecondsOf } from './findings.ts';
-import { sweep } from './sweep.ts';
+import { contentOf, waitSecondsOf } from './remaining.ts';
+import { deleteContent } from './delete-content.ts';
 
 export type Progress = Journal<string>;
 
@@ -30,38 +30,38 @@ const read = (name: string, steps: Steps): Namespace | undefined =>
 const statusUpdate = (namespace: Namespace): Write => write('updateStatus', updateRequest(NAMESPACES, namespace, 'status'));
 
 /** The namespace in the phase Terminating; undefined if it is not being deleted. */
-function terminating(name: string, steps: Steps): Namespace | undefined {
+function markTerminating(name: string, steps: Steps): Namespace | undefined {
   const namespace = read(name, steps);
   if (namespace?.metadata.deletionTimestamp === undefined) return undefined;
   if (namespace.status?.phase === 'Terminating') return namespace;
   const answer = steps.attempt(statusUpdate({ ...namespace, status: { ...namespace.status, phase: 'Terminating' } }));
-  return answer.code === CONFLICT ? terminating(name, steps) : namespaceIn(answer, false);
+  return answer.code === CONFLICT ? markTerminating(name, steps) : namespaceIn(answer, false);
 }
 
-function release(namespace: Namespace | undefined, steps: Steps): void {
+function finalize(namespace: Namespace | undefined, steps: Steps): void {
   if (!namespace) return;
   const finalizers = (namespace.spec?.finalizers ?? []).filter((name) => name !== FINALIZER).toSorted();
-  const released: Namespace = { ...namespace, spec: { ...namespace.spec, finalizers } };
+  const finalized: Namespace = { ...namespace, spec: { ...namespace.spec, finalizers } };
   steps.action('finalizeNamespace', { finalizer: FINALIZER });
-  const answer = steps.attempt(write('finalize', updateRequest(NAMESPACES, released, 'finalize')));
-  if (answer.code === CONFLICT) release(read(namespace.metadata.name ?? '', steps), steps);
+  const answer = steps.attempt(write('finalize', updateRequest(NAMESPACES, finalized, 'finalize')));
+  if (answer.code === CONFLICT) finalize(read(namespace.metadata.name ?? '', steps), steps);
   else namespaceIn(answer, true);
 }
 
-function empty(name: string, steps: Steps, scope: Scope): Outcome {
-  const namespace = terminating(name, steps);
+function syncNamespace(name: string, steps: Steps, scope: Scope): Outcome {
+  const namespace = markTerminating(name, steps);
   if (!namespace?.spec?.finalizers?.length) return {};
-  const findings = sweep(namespace, steps, scope);
-  const content = contentOf(findings, name);
+  const results = deleteContent(namespace, steps, scope);
+  const content = contentOf(results, name);
   const reported = steps.remember((): Namespace | undefined => {
     const conditions = nextConditions(namespace, content, formatTime(scope.unixUs));
     return conditions === namespace.status?.conditions ? undefined : { ...namespace, status: { ...namespace.status, conditions } };
   });
   if (reported) steps.attempt(statusUpdate(reported));
   if (content.errors.length > 0) throw new SyncError(content.errors.join(', '));
-  const waitSeconds = Math.max(...findings.map(waitSecondsOf));
+  const waitSeconds = Math.max(...results.map(waitSecondsOf));
   if (waitSeconds > 0) return { requeueAfterUs: (Math.floor(waitSeconds / 2) + 1) * SECOND_US };
-  release(reported ?? namespace, steps);
+  finalize(reported ?? namespace, steps);
   return {};
 }
 
@@ -69,7 +69,7 @@ function advance(journal: Progress, scope: Scope): Round<Progress> {
   const nothing = { remaining: 0 };
   return runSteps(
     journal,
-    (name, steps) => empty(name, steps, scope),
+    (name, steps) => syncNamespace(name, steps, scope),
     (key, actions) =>
       actions.length > 0
         ? { about: 'plan', controller: 'namespace-controller', key, observed: nothing, desired: nothing, actions }

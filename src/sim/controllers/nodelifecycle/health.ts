@@ -1,9 +1,9 @@
-// Judges from a node's heartbeats and its Lease whether it has fallen silent. Everything here is pure.
+// Decides from a node's heartbeats, which are its status updates and its Lease, whether it is unreachable. Everything here is pure.
 import { formatTime, parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Lease, Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Scope } from '../controller.ts';
-import type { Pulse } from './state.ts';
+import type { Heartbeat } from './state.ts';
 
 /** The conditions that the kubelet reports. */
 const REPORTED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
@@ -12,12 +12,14 @@ export function readyOf(node: Node): NodeCondition | undefined {
   return findCondition(node.status?.conditions, 'Ready');
 }
 
-/** The node's pulse now; `last` itself if there is no new sign of life. */
-export function pulseOf(node: Node, last: Pulse | undefined, scope: Scope): Pulse {
+/** The node's latest heartbeat; `last` itself if there has been no new one. */
+export function latestHeartbeat(node: Node, last: Heartbeat | undefined, scope: Scope): Heartbeat {
   const ready = readyOf(node);
   const lease = scope.informer('leases').get(`kube-node-lease/${node.metadata.name}`) as Lease | undefined;
   const renewTime = lease && (lease.spec?.renewTime ?? '');
-  const hasReported = !ready !== !last?.ready || ready?.lastHeartbeatTime !== last?.ready?.lastHeartbeatTime;
+  const hasCondition = Boolean(ready);
+  const hadCondition = Boolean(last?.ready);
+  const hasReported = hasCondition !== hadCondition || ready?.lastHeartbeatTime !== last?.ready?.lastHeartbeatTime;
   const hasRenewed = renewTime !== undefined && (last?.renewTime === undefined || renewTime > last.renewTime);
   if (hasReported || hasRenewed)
     return { seenUs: scope.unixUs, ready: hasReported ? ready : last?.ready, renewTime: hasRenewed ? renewTime : last?.renewTime };
@@ -25,7 +27,7 @@ export function pulseOf(node: Node, last: Pulse | undefined, scope: Scope): Puls
 }
 
 /** The node with its conditions set to Unknown, if it has been silent for too long and does not say so yet. */
-export function silenced(node: Node, { seenUs }: Pulse, scope: Scope): Node | undefined {
+export function withUnknownConditions(node: Node, { seenUs }: Heartbeat, scope: Scope): Node | undefined {
   const ready = readyOf(node);
   const graceUs = scope.option(ready ? 'node-monitor-grace-period' : 'node-startup-grace-period');
   if (scope.unixUs - seenUs <= graceUs || ready?.status === 'Unknown') return undefined;

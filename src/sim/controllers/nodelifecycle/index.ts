@@ -5,14 +5,14 @@ import { keyOf } from '../../api/meta.ts';
 import type { Controller, Round, Scope } from '../controller.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
-import { isOnUnreadyNode, runJob } from './jobs.ts';
+import { isOnUnreadyNode, runTask } from './jobs.ts';
 import { cloneState, initState } from './state.ts';
-import type { JobContext, State } from './state.ts';
+import type { TaskContext, State } from './state.ts';
 
 function advance(journal: Journal<string>, state: State, scope: Scope): Round<Journal<string>> {
   let emitted: Round<never> = {};
   const round = runSteps(journal, (key, steps) => {
-    const emit: JobContext['emit'] = (effect) =>
+    const emit: TaskContext['emit'] = (effect) =>
       steps.once(() => {
         const { events = [], enqueue = [], ...rest } = effect();
         emitted = {
@@ -22,7 +22,7 @@ function advance(journal: Journal<string>, state: State, scope: Scope): Round<Jo
           enqueue: [...(emitted.enqueue ?? []), ...enqueue],
         };
       });
-    runJob(key, { steps, state, scope, emit });
+    runTask(key, { steps, state, scope, emit });
     return {};
   });
   return { ...round, ...emitted };

@@ -1,4 +1,4 @@
-// The work behind the queue keys of the node lifecycle controller, which have the form `job` or `job/subject`.
+// The work behind the queue keys of the node lifecycle controller, which have the form `task` or `task/subject`.
 import { formatTime } from '../../../base/time.ts';
 import type { Node, Pod } from '../../api/generated/types.ts';
 import { NODES, PODS } from '../../api/resources.ts';
@@ -10,19 +10,19 @@ import { write } from '../writes.ts';
 import { readyOf } from './health.ts';
 import { monitor } from './monitor.ts';
 import { cachedNode } from './state.ts';
-import type { JobContext, State } from './state.ts';
+import type { TaskContext, State } from './state.ts';
 import { applyEdits, evictionEdits, schedulingEdits } from './taints.ts';
 import { dueNodes, waitUs, zoneKey } from './zones.ts';
 
-type Job = (subject: string, context: JobContext) => void;
+type Task = (subject: string, context: TaskContext) => void;
 
 const TICK_US = 100_000;
 /** These labels are copied to their older names, which start with `beta.`. */
 const MIRRORED_LABELS = ['kubernetes.io/os', 'kubernetes.io/arch'];
 
 /** Whether the monitor last knew the pod's node as not ready. */
-export function isOnUnreadyNode(pod: Pod, { pulses }: State): boolean {
-  return (pulses.get(pod.spec?.nodeName ?? '')?.ready?.status ?? 'True') !== 'True';
+export function isOnUnreadyNode(pod: Pod, { heartbeats }: State): boolean {
+  return (heartbeats.get(pod.spec?.nodeName ?? '')?.ready?.status ?? 'True') !== 'True';
 }
 
 /** The pod with Ready set to False, unless it has no such condition or says so already. */
@@ -36,7 +36,7 @@ function unready(pod: Pod, unixUs: number): Pod | undefined {
 }
 
 /** Returns the error, if the write failed. */
-function mark(pod: Pod, context: JobContext): string | undefined {
+function mark(pod: Pod, context: TaskContext): string | undefined {
   const about = context.steps.remember(() => unready(pod, context.scope.unixUs));
   const answer = about && context.steps.attempt(write('markPodNotReady', updateRequest(PODS, about, 'status')));
   if (!about || !answer || isNotFound(answer)) return undefined;
@@ -44,15 +44,15 @@ function mark(pod: Pod, context: JobContext): string | undefined {
   return isSuccess(answer) ? undefined : errorText(answer);
 }
 
-function mirrorLabels({ metadata: { name = '', labels = {} } }: Node, { steps }: JobContext): void {
+function mirrorLabels({ metadata: { name = '', labels = {} } }: Node, { steps }: TaskContext): void {
   const stale = MIRRORED_LABELS.filter((key) => labels[key] !== undefined && labels[key] !== labels[`beta.${key}`]);
   if (stale.length === 0) return;
   const patch = { metadata: { labels: Object.fromEntries(stale.map((key) => [`beta.${key}`, labels[key]])) } };
   steps.attempt(write('labelNode', patchRequest(NODES, '', name, 'strategic', patch)));
 }
 
-/** A job that does nothing unless its node is cached. */
-function onNode(work: (node: Node, context: JobContext, name: string) => void): Job {
+/** A task that does nothing unless its node is cached. */
+function onNode(work: (node: Node, context: TaskContext, name: string) => void): Task {
   return (name, context) => {
     const node = context.steps.remember(() => cachedNode(context.scope, name));
     if (node) work(node, context, name);
@@ -67,7 +67,7 @@ const queueAgain = onNode((node, context, name) =>
 );
 
 /** Hands out the nodes that the zones' rate limits allow, and comes back at the first tick at which they allow more. */
-const releaseDueNodes: Job = (_subject, context) =>
+const releaseDueNodes: Task = (_subject, context) =>
   context.emit(() => {
     const { state, scope } = context;
     const { nowUs } = scope;
@@ -82,7 +82,7 @@ const releaseDueNodes: Job = (_subject, context) =>
     return { enqueue, requeueAfterUs: nextUs - nowUs };
   });
 
-const JOBS: Readonly<Record<string, Job>> = {
+const TASKS: Readonly<Record<string, Task>> = {
   '': (_subject, context) => monitor(context),
   taint: releaseDueNodes,
   node: onNode((node, context, name) => {
@@ -113,7 +113,7 @@ const JOBS: Readonly<Record<string, Job>> = {
   },
 };
 
-export function runJob(key: string, context: JobContext): void {
-  const [job = ''] = key.split('/', 1);
-  JOBS[job]?.(key.slice(job.length + 1), context);
+export function runTask(key: string, context: TaskContext): void {
+  const [task = ''] = key.split('/', 1);
+  TASKS[task]?.(key.slice(task.length + 1), context);
 }

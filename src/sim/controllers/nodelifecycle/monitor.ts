@@ -1,12 +1,12 @@
-// The periodic pass over all nodes. It first settles the Ready condition of each, and then draws the consequences for all of them.
+// The periodic pass over all nodes. It sets Ready to Unknown on those without heartbeats, and then queues the taints and pod updates.
 import type { Node } from '../../api/generated/types.ts';
 import { NODES } from '../../api/resources.ts';
 import { getRequest, updateRequest } from '../../client/requests.ts';
 import { isSuccess } from '../api-errors.ts';
 import type { EventDraft } from '../controller.ts';
 import { write } from '../writes.ts';
-import { pulseOf, readyOf, silenced } from './health.ts';
-import type { JobContext } from './state.ts';
+import { latestHeartbeat, readyOf, withUnknownConditions } from './health.ts';
+import type { TaskContext } from './state.ts';
 import { hasEvictionTaint, wrongEvictionTaints } from './taints.ts';
 import { forgetNode, handleDisruption, newZone, queueNode, zoneKey } from './zones.ts';
 import type { Counts, Zone } from './zones.ts';
@@ -20,8 +20,8 @@ interface Observation {
   readonly written: Node | undefined;
 }
 
-/** What one part of the pass wants recorded and enqueued. */
-interface News {
+/** The events to record and the keys to enqueue for one part of the pass. */
+interface Effects {
   readonly events: EventDraft[];
   readonly enqueue: string[];
 }
@@ -29,16 +29,16 @@ interface News {
 const nameOf = (node: Node): string => node.metadata.name ?? '';
 const normal = (about: Node, reason: string, message: string): EventDraft => ({ about, type: 'Normal', reason, message });
 
-function announce(context: JobContext, gather: (news: News) => void): void {
+function emitEffects(context: TaskContext, gather: (effects: Effects) => void): void {
   context.emit(() => {
-    const news: News = { events: [], enqueue: [] };
-    gather(news);
-    return news;
+    const effects: Effects = { events: [], enqueue: [] };
+    gather(effects);
+    return effects;
   });
 }
 
 /** Compares the cached nodes with the registered ones. */
-function takeCensus(nodes: readonly Node[], { events, enqueue }: News, { state: { registered, zones }, scope }: JobContext): void {
+function registerNodes(nodes: readonly Node[], { events, enqueue }: Effects, { state: { registered, zones }, scope }: TaskContext): void {
   for (const node of nodes) {
     const name = nameOf(node);
     const zone = zoneKey(node);
@@ -55,15 +55,17 @@ function takeCensus(nodes: readonly Node[], { events, enqueue }: News, { state: 
   }
 }
 
-/** Writes the silent nodes. Those that fail are read and judged again. Returns the nodes in the order in which they were settled. */
-function settle(nodes: readonly Node[], context: JobContext, round = 1): readonly Observation[] {
+/**
+ * Updates the nodes without heartbeats. After a failed write a node is read and checked again. Returns the nodes in order of completion.
+ */
+function checkHeartbeats(nodes: readonly Node[], context: TaskContext, round = 1): readonly Observation[] {
   const { steps, state, scope } = context;
   const observations = steps.remember(() =>
     nodes.map((read): Observation => {
-      const last = state.pulses.get(nameOf(read));
-      const pulse = pulseOf(read, last, scope);
-      if (round === 1 && pulse !== last) state.pulses.set(nameOf(read), pulse);
-      return { read, written: silenced(read, pulse, scope) };
+      const last = state.heartbeats.get(nameOf(read));
+      const heartbeat = latestHeartbeat(read, last, scope);
+      if (round === 1 && heartbeat !== last) state.heartbeats.set(nameOf(read), heartbeat);
+      return { read, written: withUnknownConditions(read, heartbeat, scope) };
     }),
   );
   const silent = observations.filter((each): each is Observation & { readonly written: Node } => each.written !== undefined);
@@ -72,29 +74,33 @@ function settle(nodes: readonly Node[], context: JobContext, round = 1): readonl
   const stored = silent.filter((_, index) => answers[index] && isSuccess(answers[index]));
   steps.once(() => {
     for (const { written } of stored) {
-      const pulse = state.pulses.get(nameOf(written));
-      if (pulse) state.pulses.set(nameOf(written), { ...pulse, ready: readyOf(written) });
+      const heartbeat = state.heartbeats.get(nameOf(written));
+      if (heartbeat) state.heartbeats.set(nameOf(written), { ...heartbeat, ready: readyOf(written) });
     }
   });
   const failed = round < MAX_WRITE_ROUNDS ? answers.filter((answer) => !isSuccess(answer)) : [];
   const rereads = steps.attemptAll(failed.map((answer) => write('getNode', getRequest(NODES, '', answer.write.spec.name))));
   const fresh = rereads.filter(isSuccess).map(({ body }) => body as Node);
-  return [...observations.filter(({ written }) => !written), ...stored, ...settle(fresh, context, round + 1)];
+  return [...observations.filter(({ written }) => !written), ...stored, ...checkHeartbeats(fresh, context, round + 1)];
 }
 
 /** Keeps a node's place in the eviction queue of its zone right for this status of Ready. Returns whether it was newly queued. */
-function steerEviction(node: Node, ready: string, zone: Zone | undefined, { enqueue }: News, nowUs: number): boolean {
+function updateEvictionQueue(node: Node, ready: string, zone: Zone | undefined, { enqueue }: Effects, nowUs: number): boolean {
   const name = nameOf(node);
-  const isMistainted = wrongEvictionTaints(node, ready).length > 0;
-  const waits = ready !== 'True' && !isMistainted;
-  if (isMistainted) enqueue.push(`${ready === 'True' ? 'reachable' : 'swap'}/${name}`);
+  const hasWrongTaint = wrongEvictionTaints(node, ready).length > 0;
+  const waits = ready !== 'True' && !hasWrongTaint;
+  if (hasWrongTaint) enqueue.push(`${ready === 'True' ? 'reachable' : 'swap'}/${name}`);
   if (!zone) return false;
   if (ready === 'True' || (waits && !hasEvictionTaint(node, ready))) forgetNode(zone, name);
   return waits && queueNode(zone, name, nowUs);
 }
 
 /** Returns the numbers of ready and unready nodes by zone. */
-function concludeNodes(observations: readonly Observation[], news: News, { state, scope }: JobContext): ReadonlyMap<string, Counts> {
+function applyNodeHealth(
+  observations: readonly Observation[],
+  effects: Effects,
+  { state, scope }: TaskContext,
+): ReadonlyMap<string, Counts> {
   const counts = new Map<string, Counts>();
   const { nowUs } = scope;
   let hasQueued = false;
@@ -112,31 +118,32 @@ function concludeNodes(observations: readonly Observation[], news: News, { state
     const zone = state.zones.get(key);
     // A zone that is evicting nothing is left alone for a ready node.
     const isQuiet = ready === 'True' && zone?.known.size === 0;
-    if (zone && steerEviction(node, ready, isQuiet ? undefined : zone, news, nowUs)) hasQueued = true;
+    if (zone && updateEvictionQueue(node, ready, isQuiet ? undefined : zone, effects, nowUs)) hasQueued = true;
     const wasReady = readyOf(read)?.status === 'True';
     const isUnmarked = state.unmarked.delete(name);
-    if (wasReady && written) news.events.push(normal(node, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`));
-    if (wasReady ? written : isUnmarked) news.enqueue.push(`mark/${name}`);
+    if (wasReady && written) effects.events.push(normal(node, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`));
+    const mustMarkPods = wasReady ? written !== undefined : isUnmarked;
+    if (mustMarkPods) effects.enqueue.push(`mark/${name}`);
   }
-  if (hasQueued) news.enqueue.push('taint');
+  if (hasQueued) effects.enqueue.push('taint');
   return counts;
 }
 
 /** While no node at all is ready, nothing is evicted. Afterwards every node gets a new grace period. */
-function concludeZones(counts: ReadonlyMap<string, Counts>, news: News, { state, scope }: JobContext): void {
+function applyZoneHealth(counts: ReadonlyMap<string, Counts>, effects: Effects, { state, scope }: TaskContext): void {
   const disruption = handleDisruption(state.zones, counts, scope);
   if (disruption === 'unchanged') return;
   for (const [name, node] of scope.informer('nodes').objects) {
-    const pulse = state.pulses.get(name);
-    if (disruption === 'entered') steerEviction(node as Node, 'True', state.zones.get(zoneKey(node as Node)), news, scope.nowUs);
-    else if (pulse) state.pulses.set(name, { ...pulse, seenUs: scope.unixUs });
+    const heartbeat = state.heartbeats.get(name);
+    if (disruption === 'entered') updateEvictionQueue(node as Node, 'True', state.zones.get(zoneKey(node as Node)), effects, scope.nowUs);
+    else if (heartbeat) state.heartbeats.set(name, { ...heartbeat, seenUs: scope.unixUs });
   }
-  if (disruption === 'left') news.enqueue.push('taint');
+  if (disruption === 'left') effects.enqueue.push('taint');
 }
 
-export function monitor(context: JobContext): void {
+export function monitor(context: TaskContext): void {
   const nodes = context.steps.remember(() => [...context.scope.informer('nodes').objects.values()] as readonly Node[]);
-  announce(context, (news) => takeCensus(nodes, news, context));
-  const observations = settle(nodes, context);
-  announce(context, (news) => concludeZones(concludeNodes(observations, news, context), news, context));
+  emitEffects(context, (effects) => registerNodes(nodes, effects, context));
+  const observations = checkHeartbeats(nodes, context);
+  emitEffects(context, (effects) => applyZoneHealth(applyNodeHealth(observations, effects, context), effects, context));
 }

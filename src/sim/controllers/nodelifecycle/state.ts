@@ -1,4 +1,4 @@
-// What the node lifecycle controller remembers, and the context of its jobs.
+// The state of the node lifecycle controller, and the context of its tasks.
 import { CowMap } from '../../../base/cow-map.ts';
 import type { Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Round, Scope } from '../controller.ts';
@@ -6,8 +6,8 @@ import type { Steps } from '../steps.ts';
 import { cloneZone } from './zones.ts';
 import type { Zone } from './zones.ts';
 
-/** The last sign of life of a node. Immutable. */
-export interface Pulse {
+/** The last heartbeat of a node. Immutable. */
+export interface Heartbeat {
   readonly seenUs: number;
   readonly ready: NodeCondition | undefined;
   readonly renewTime: string | undefined;
@@ -15,7 +15,7 @@ export interface Pulse {
 
 export interface State {
   /** By node name. Those of deleted nodes stay. */
-  readonly pulses: CowMap<Pulse>;
+  readonly heartbeats: CowMap<Heartbeat>;
   /** The nodes as the monitor first saw them. */
   readonly registered: CowMap<Node>;
   /** The nodes with a pod that could not be marked as not ready. */
@@ -26,12 +26,12 @@ export interface State {
 }
 
 export function initState(): State {
-  return { pulses: new CowMap(), registered: new CowMap(), unmarked: new Set(), zones: new Map(), taintDueUs: Infinity };
+  return { heartbeats: new CowMap(), registered: new CowMap(), unmarked: new Set(), zones: new Map(), taintDueUs: Infinity };
 }
 
-export function cloneState({ pulses, registered, unmarked, zones, taintDueUs }: State): State {
+export function cloneState({ heartbeats, registered, unmarked, zones, taintDueUs }: State): State {
   return {
-    pulses: pulses.clone(),
+    heartbeats: heartbeats.clone(),
     registered: registered.clone(),
     unmarked: new Set(unmarked),
     zones: new Map([...zones].map(([key, zone]) => [key, cloneZone(zone)])),
@@ -39,7 +39,7 @@ export function cloneState({ pulses, registered, unmarked, zones, taintDueUs }: 
   };
 }
 
-export interface JobContext {
+export interface TaskContext {
   readonly steps: Steps;
   readonly state: State;
   readonly scope: Scope;

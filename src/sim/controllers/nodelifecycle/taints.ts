@@ -6,7 +6,7 @@ import { getRequest, patchRequest } from '../../client/requests.ts';
 import { isSuccess } from '../api-errors.ts';
 import type { PlanExplanation, WriteResult } from '../controller.ts';
 import { write } from '../writes.ts';
-import type { JobContext } from './state.ts';
+import type { TaskContext } from './state.ts';
 
 const taint = (name: string, effect: Taint['effect']): Taint => ({ key: `node.kubernetes.io/${name}`, effect });
 
@@ -83,7 +83,7 @@ function explain(node: Node, result: readonly Taint[], { verb, taints }: TaintEd
 }
 
 /** Reads the node and patches it, again after a conflict. Returns the last answer. */
-function applyEdit(name: string, edit: TaintEdit, context: JobContext, tries = 1): WriteResult {
+function applyEdit(name: string, edit: TaintEdit, context: TaskContext, tries = 1): WriteResult {
   const { steps, scope } = context;
   const request = getRequest(NODES, '', name);
   const read = steps.attempt(write('getNode', tries === 1 ? { ...request, options: { resourceVersion: '0' } } : request));
@@ -102,7 +102,7 @@ function applyEdit(name: string, edit: TaintEdit, context: JobContext, tries = 1
 }
 
 /** Applies the edits that are not empty until one fails, and returns that failure. */
-export function applyEdits(name: string, edits: readonly TaintEdit[], context: JobContext): WriteResult | undefined {
+export function applyEdits(name: string, edits: readonly TaintEdit[], context: TaskContext): WriteResult | undefined {
   for (const edit of edits) {
     const answer = edit.taints.length > 0 ? applyEdit(name, edit, context) : undefined;
     if (answer && !isSuccess(answer)) return answer;

@@ -59,7 +59,7 @@ const MISMATCHES: readonly (readonly [Respect, string])[] = [
 
 /** Returns the reason that the volume named by a claim cannot satisfy it, or undefined if it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
-  return MISMATCHES.find(([respect]) => !suits(volume, claim, respect))?.[1];
+  return MISMATCHES.find(([criterion]) => !suits(volume, claim, criterion))?.[1];
 }
 
 /**

@@ -8,8 +8,8 @@ import { updateRequest } from '../../client/requests.ts';
 import type { Scope } from '../controller.ts';
 import type { Action, Steps } from '../steps.ts';
 import { write } from '../writes.ts';
-import { isVolume, phaseOf, wantedObject } from './goals.ts';
-import type { Goal, Half } from './goals.ts';
+import { isVolume, phaseOf, wantedObject } from './desired-state.ts';
+import type { DesiredState, Part } from './desired-state.ts';
 
 export interface State {
   readonly volumes: CowMap<PersistentVolume>;
@@ -26,7 +26,7 @@ export interface BinderContext {
 }
 
 /** Puts an object into the view. Returns false, and changes nothing, if the view has a newer version. */
-export function offer<T extends ApiObject>(view: CowMap<T>, object: T): boolean {
+export function cacheIfNewer<T extends ApiObject>(view: CowMap<T>, object: T): boolean {
   const known = view.get(keyOf(object));
   const isStale = Number(known?.metadata.resourceVersion) > Number(object.metadata.resourceVersion);
   if (!isStale && known !== object) view.set(keyOf(object), object);
@@ -34,20 +34,21 @@ export function offer<T extends ApiObject>(view: CowMap<T>, object: T): boolean 
 }
 
 /** Explains and sends one update, and returns the stored object. Throws SyncError. */
-export function save<T extends ApiObject>(work: BinderContext, wanted: T, half: Half, action: Action, purpose = action.code): T {
+export function save<T extends ApiObject>(work: BinderContext, wanted: T, part: Part, action: Action, purpose = action.code): T {
   const { state, steps } = work;
   const [resource, view] = isVolume(wanted) ? [PERSISTENT_VOLUMES, state.volumes] : [PERSISTENT_VOLUME_CLAIMS, state.claims];
   steps.action(action.code, action.params);
-  const stored = steps.write(write(purpose, updateRequest(resource, wanted, half === 'status' ? half : ''))).body as T;
-  offer(view as CowMap<ApiObject>, stored);
+  const stored = steps.write(write(purpose, updateRequest(resource, wanted, part === 'status' ? part : ''))).body as T;
+  cacheIfNewer(view as CowMap<ApiObject>, stored);
   return stored;
 }
 
-function actionOf(object: ApiObject, half: Half, { phase, partner }: Goal): Action {
-  const [name, other] = [object.metadata.name ?? '', partner ? keyOf(partner) : ''];
-  const actions: Readonly<Record<Half, Action>> = isVolume(object)
+function actionOf(object: ApiObject, part: Part, { phase, counterpart }: DesiredState): Action {
+  const name = object.metadata.name ?? '';
+  const other = counterpart ? keyOf(counterpart) : '';
+  const actions: Readonly<Record<Part, Action>> = isVolume(object)
     ? {
-        object: partner
+        object: counterpart
           ? { code: 'bindVolume', params: { volume: name, claim: other } }
           : { code: 'unbindVolume', params: { volume: name } },
         status: { code: 'setVolumePhase', params: { volume: name, phase } },
@@ -56,15 +57,15 @@ function actionOf(object: ApiObject, half: Half, { phase, partner }: Goal): Acti
         object: { code: 'bindClaim', params: { claim: keyOf(object), volume: other } },
         status: { code: 'setClaimPhase', params: { claim: name, phase } },
       };
-  return actions[half];
+  return actions[part];
 }
 
-/** Brings a volume or a claim to a goal by writing the halves that differ from it. Returns the latest version. Throws SyncError. */
-export function reach<T extends ApiObject>(work: BinderContext, object: T, goal: Goal): T {
-  const about = (['object', 'status'] as const).reduce((current, half) => {
-    const wanted = wantedObject(current, half, goal);
-    return wanted === current ? current : save(work, wanted, half, actionOf(current, half, goal));
+/** Brings a volume or a claim to a desired state by writing the parts that differ. Returns the latest version. Throws SyncError. */
+export function updateTo<T extends ApiObject>(work: BinderContext, object: T, desired: DesiredState): T {
+  const about = (['object', 'status'] as const).reduce((current, part) => {
+    const wanted = wantedObject(current, part, desired);
+    return wanted === current ? current : save(work, wanted, part, actionOf(current, part, desired));
   }, object);
-  if (goal.warning && phaseOf(object) !== goal.phase) work.steps.event({ about, type: 'Warning', ...goal.warning });
+  if (desired.warning && phaseOf(object) !== desired.phase) work.steps.event({ about, type: 'Warning', ...desired.warning });
   return about;
 }

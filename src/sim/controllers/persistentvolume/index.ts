@@ -6,7 +6,7 @@ import type { Controller, PlanExplanation, Round, Scope } from '../controller.ts
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Action, Journal } from '../steps.ts';
 import { END } from '../writes.ts';
-import { offer } from './edits.ts';
+import { cacheIfNewer } from './edits.ts';
 import type { State, BinderContext } from './edits.ts';
 import { continueRecycling, recycledVolumeName } from './recycle.ts';
 import { syncClaim } from './sync-claim.ts';
@@ -66,7 +66,7 @@ function beginClaim(key: string, state: State, scope: Scope): Round<Progress> {
     state.claims.delete(key);
     return volume === '' ? END : { enqueue: [VOLUME + volume] };
   }
-  return offer(state.claims, claim) ? run(beginSteps({ kind: 'claim', claim }), state, scope) : END;
+  return cacheIfNewer(state.claims, claim) ? run(beginSteps({ kind: 'claim', claim }), state, scope) : END;
 }
 
 function beginVolume(name: string, state: State, scope: Scope): Round<Progress> {
@@ -76,7 +76,7 @@ function beginVolume(name: string, state: State, scope: Scope): Round<Progress> 
     state.volumes.delete(name);
     return reference ? { enqueue: [CLAIM + keyFor(reference.namespace, reference.name ?? '')] } : END;
   }
-  return offer(state.volumes, volume) ? run(beginSteps({ kind: 'volume', volume }), state, scope) : END;
+  return cacheIfNewer(state.volumes, volume) ? run(beginSteps({ kind: 'volume', volume }), state, scope) : END;
 }
 
 function beginRecycler(name: string, state: State, scope: Scope): Round<Progress> {

@@ -8,9 +8,9 @@ import { createRequest, deleteRequest } from '../../client/requests.ts';
 import { errorText, isAlreadyExists, isSuccess } from '../api-errors.ts';
 import { isTerminal } from '../pods.ts';
 import { write } from '../writes.ts';
-import { reach } from './edits.ts';
+import { updateTo } from './edits.ts';
 import type { BinderContext } from './edits.ts';
-import { UNBOUND } from './goals.ts';
+import { UNBOUND } from './desired-state.ts';
 
 const NAMESPACE = 'default';
 const PREFIX = 'recycler-for-';
@@ -63,7 +63,7 @@ export function beginRecycling(work: BinderContext, volume: PersistentVolume): v
   }
   const found = sourceOf(volume);
   if (!found) {
-    reach(work, volume, {
+    updateTo(work, volume, {
       phase: 'Failed',
       warning: { reason: 'VolumeFailedRecycle', message: 'No recycler plugin found for the volume!' },
     });
@@ -108,11 +108,11 @@ export function continueRecycling(work: BinderContext, volume: PersistentVolume)
   } else if (!isSuccess(deleted)) fail(work, volume, `failed to delete recycler pod: ${errorText(deleted)}`);
   else {
     steps.event({ about: volume, type: 'Normal', reason: 'VolumeRecycled', message: 'Volume recycled' });
-    reach(work, volume, UNBOUND);
+    updateTo(work, volume, UNBOUND);
   }
 }
 
 /** Marks the volume as failed. Its next sync retries. */
 function fail(work: BinderContext, volume: PersistentVolume, problem: string): void {
-  reach(work, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedRecycle', message: `Recycle failed: ${problem}` } });
+  updateTo(work, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedRecycle', message: `Recycle failed: ${problem}` } });
 }

@@ -3,9 +3,9 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from 
 import { keyOf } from '../../api/meta.ts';
 import { BIND_COMPLETED, storageClassOf, suits } from '../../api/volumes.ts';
 import { SyncError } from '../steps.ts';
-import { reach, save } from './edits.ts';
+import { updateTo, save } from './edits.ts';
 import type { BinderContext } from './edits.ts';
-import { boundTo } from './goals.ts';
+import { boundTo } from './desired-state.ts';
 import {
   BETA_STORAGE_PROVISIONER,
   BOUND_BY_CONTROLLER,
@@ -43,9 +43,9 @@ export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): vo
   const decision = steps.remember(() => (hasVolume ? checkVolume(work, claim) : chooseVolume(work, claim)));
   switch (decision.step) {
     case 'bind':
-      return void reach(work, claim, boundTo(reach(work, decision.volume, boundTo(claim))));
+      return void updateTo(work, claim, boundTo(updateTo(work, decision.volume, boundTo(claim))));
     case 'lose':
-      return void reach(work, claim, { phase: 'Lost', warning: { reason: decision.reason, message: decision.message } });
+      return void updateTo(work, claim, { phase: 'Lost', warning: { reason: decision.reason, message: decision.message } });
     case 'setClass': {
       const wanted = { ...claim, spec: { ...claim.spec, storageClassName: decision.name } };
       return void save(work, wanted, 'object', { code: 'setDefaultClass', params: { claim: name, class: decision.name } });
@@ -56,7 +56,7 @@ export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): vo
     case 'leave':
       if (decision.notice) steps.event({ about: claim, ...decision.notice });
       if (decision.error !== undefined) throw new SyncError(decision.error);
-      if (decision.step === 'pending') reach(work, claim, { phase: 'Pending' });
+      if (decision.step === 'pending') updateTo(work, claim, { phase: 'Pending' });
   }
 }
 

@@ -7,56 +7,59 @@ import { deleteRequest, getRequest } from '../../client/requests.ts';
 import { isNotFound, isSuccess } from '../api-errors.ts';
 import { toSyncError } from '../steps.ts';
 import { write } from '../writes.ts';
-import { reach } from './edits.ts';
+import { updateTo } from './edits.ts';
 import type { BinderContext } from './edits.ts';
-import { UNBOUND } from './goals.ts';
+import { UNBOUND } from './desired-state.ts';
 import { PROVISIONED_BY } from './claims.ts';
 import { beginRecycling } from './recycle.ts';
 
 type Claim = PersistentVolumeClaim;
-type Situation = 'unclaimed' | 'promised' | 'mismatched' | 'inUse' | 'passedOver' | 'abandoned';
+type Situation = 'available' | 'reserved' | 'wrongVolumeMode' | 'bound' | 'claimBoundElsewhere' | 'released';
 
-const EFFECTS: Readonly<Record<Situation, (work: BinderContext, volume: PersistentVolume, owner: Claim | undefined) => void>> = {
-  unclaimed: (work, volume) => reach(work, volume, { phase: 'Available' }),
+const EFFECTS: Readonly<Record<Situation, (work: BinderContext, volume: PersistentVolume, claim: Claim | undefined) => void>> = {
+  available: (work, volume) => updateTo(work, volume, { phase: 'Available' }),
   // The claim's own sync completes the binding.
-  promised: (work, _volume, owner) => owner && work.enqueue.push(`claim/${keyOf(owner)}`),
-  mismatched: (work, volume, owner) => owner && warnOfModes(work, volume, owner),
-  inUse: (work, volume) => reach(work, volume, { phase: 'Bound' }),
-  passedOver: (work, volume) => reach(work, volume, UNBOUND),
-  abandoned: (work, volume) => reclaim(work, isRetired(volume) ? volume : reach(work, volume, { phase: 'Released' }), policyOf(volume)),
+  reserved: (work, _volume, claim) => claim && work.enqueue.push(`claim/${keyOf(claim)}`),
+  wrongVolumeMode: (work, volume, claim) => claim && warnOfModes(work, volume, claim),
+  bound: (work, volume) => updateTo(work, volume, { phase: 'Bound' }),
+  claimBoundElsewhere: (work, volume) => updateTo(work, volume, UNBOUND),
+  released: (work, volume) =>
+    reclaim(work, isReleasedOrFailed(volume) ? volume : updateTo(work, volume, { phase: 'Released' }), policyOf(volume)),
 };
 
-const isRetired = ({ status }: PersistentVolume): boolean => status?.phase === 'Released' || status?.phase === 'Failed';
+const isReleasedOrFailed = ({ status }: PersistentVolume): boolean => status?.phase === 'Released' || status?.phase === 'Failed';
 const policyOf = ({ spec }: PersistentVolume): string | undefined => spec?.persistentVolumeReclaimPolicy;
 const provisionerOf = ({ metadata }: PersistentVolume): string | undefined => metadata.annotations?.[PROVISIONED_BY];
 
 export function advanceVolume(work: BinderContext, volume: PersistentVolume): void {
-  const owner = volume.spec?.claimRef?.uid ? findOwner(work, volume) : undefined;
-  EFFECTS[situationOf(volume, owner)](work, volume, owner);
+  const claim = volume.spec?.claimRef?.uid ? findClaim(work, volume) : undefined;
+  EFFECTS[situationOf(volume, claim)](work, volume, claim);
 }
 
-function situationOf(volume: PersistentVolume, owner: Claim | undefined): Situation {
-  if (!owner) return volume.spec?.claimRef?.uid ? 'abandoned' : 'unclaimed';
-  switch (owner.spec?.volumeName ?? '') {
+function situationOf(volume: PersistentVolume, claim: Claim | undefined): Situation {
+  if (!claim) return volume.spec?.claimRef?.uid ? 'released' : 'available';
+  switch (claim.spec?.volumeName ?? '') {
     case volume.metadata.name:
-      return 'inUse';
+      return 'bound';
     case '':
-      return suits(volume, owner, 'mode') ? 'promised' : 'mismatched';
+      return suits(volume, claim, 'mode') ? 'reserved' : 'wrongVolumeMode';
     default:
       // A disposable volume that was made for this claim is of no use to any other.
-      return provisionerOf(volume) !== undefined && policyOf(volume) === 'Delete' ? 'abandoned' : 'passedOver';
+      return provisionerOf(volume) !== undefined && policyOf(volume) === 'Delete' ? 'released' : 'claimBoundElsewhere';
   }
 }
 
-/** Caches can be stale, and a wrong "no owner" destroys data, so the API server has the last word. */
-function findOwner({ state, scope, steps }: BinderContext, volume: PersistentVolume): Claim | undefined {
+/** Caches can be stale, and a wrong "no claim" destroys data, so the API server has the last word. */
+function findClaim({ state, scope, steps }: BinderContext, volume: PersistentVolume): Claim | undefined {
   const { namespace = '', name = '', uid } = volume.spec?.claimRef ?? {};
   const key = keyFor(namespace, name);
   const cached = steps.remember(
     () =>
-      state.claims.get(key) ?? (isRetired(volume) ? undefined : (scope.informer('persistentvolumeclaims').get(key) as Claim | undefined)),
+      state.claims.get(key) ??
+      (isReleasedOrFailed(volume) ? undefined : (scope.informer('persistentvolumeclaims').get(key) as Claim | undefined)),
   );
-  if (cached ? cached.metadata.uid === uid : isRetired(volume)) return cached;
+  const trustsCache = cached ? cached.metadata.uid === uid : isReleasedOrFailed(volume);
+  if (trustsCache) return cached;
   const answer = steps.attempt(write('getClaim', getRequest(PERSISTENT_VOLUME_CLAIMS, namespace, name)));
   if (isNotFound(answer)) return undefined;
   if (!isSuccess(answer)) throw toSyncError(answer);
@@ -82,14 +85,15 @@ function reclaim(work: BinderContext, volume: PersistentVolume, policy: string |
   const fresh = answer.body as PersistentVolume;
   if (!isSuccess(answer) || fresh.spec?.claimRef?.uid !== volume.spec?.claimRef?.uid) return;
   if (policy === 'Recycle') beginRecycling(work, fresh);
-  else if (fresh.metadata.deletionTimestamp === undefined) destroy(work, volume, fresh);
+  else if (fresh.metadata.deletionTimestamp === undefined) deleteVolume(work, volume, fresh);
 }
 
 /** The only storage that this controller can delete is a host directory under /tmp. External provisioners delete their own. */
-function destroy(work: BinderContext, volume: PersistentVolume, { spec }: PersistentVolume): void {
+function deleteVolume(work: BinderContext, volume: PersistentVolume, { spec }: PersistentVolume): void {
   const isBuiltIn = provisionerOf(volume)?.startsWith('kubernetes.io/') ?? !spec?.csi;
   if (!isBuiltIn) return;
-  const [name, path] = [volume.metadata.name ?? '', spec?.hostPath?.path];
+  const name = volume.metadata.name ?? '';
+  const path = spec?.hostPath?.path;
   if (/^\/tmp\/.+/.test(path ?? '')) {
     work.steps.action('deleteVolume', { volume: name });
     work.steps.write(write('deleteVolume', deleteRequest(PERSISTENT_VOLUMES, '', name)));
@@ -99,5 +103,5 @@ function destroy(work: BinderContext, volume: PersistentVolume, { spec }: Persis
     path === undefined
       ? `error getting deleter volume plugin for volume "${name}": no deletable volume plugin matched`
       : `host_path deleter only supports /tmp/.+ but received provided ${path}`;
-  reach(work, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedDelete', message } });
+  updateTo(work, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedDelete', message } });
 }

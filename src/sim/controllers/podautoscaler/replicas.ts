@@ -1,5 +1,5 @@
-// The replica count that one resource metric asks for: pods × usage / target. Where a pod's usage is unknown, the autoscaler assumes
-// whatever speaks against scaling, and scales only if the case still holds.
+// The replica count that one resource metric asks for: pods × usage / target. If pods have missing metrics or are not yet ready, the ratio
+// is recomputed conservatively, and the autoscaler scales only if it still points in the same direction.
 import { sidecarsOf } from '../../../base/sidecars.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -21,14 +21,14 @@ export interface Settings {
   readonly initialReadinessUs: number;
 }
 
-/** The numbers behind an answer, for the page. */
+/** The numbers behind a recommendation, for the page. */
 export interface Arithmetic {
   readonly pods: number;
   readonly ratio: number;
   readonly rule: 'ratio' | 'tolerance' | 'cautious';
 }
 
-interface Question {
+interface MetricInput {
   readonly pods: readonly Pod[];
   readonly metrics: PodMetrics;
   readonly resource: string;
@@ -39,68 +39,79 @@ interface Question {
 /** A percentage of the requests of a container ('' for the whole pod), or an average in milli-units. */
 type Target = { readonly percent: number; readonly container: string } | { readonly milli: number };
 
-interface Answer {
+interface Recommendation {
   readonly replicas: number;
   readonly arithmetic: Arithmetic;
   readonly averageMilli: number;
   readonly utilization: number | undefined;
 }
 
-/** A stranger is a sample that belongs to none of the pods. */
-type Standing = 'out' | 'warmingUp' | 'silent' | 'measured' | 'stranger';
+/** Failed and terminating pods are `ignored`. `unknownPod` is a sample that belongs to none of the selected pods. */
+type PodState = 'ignored' | 'notYetReady' | 'missingMetrics' | 'measured' | 'unknownPod';
 
 /** One line of the calculation. */
 interface Row {
-  readonly standing: Standing;
+  readonly state: PodState;
   readonly usedMilli: number;
   readonly requestMilli: number;
 }
 
 const total = (rows: readonly Row[], column: 'usedMilli' | 'requestMilli'): number => rows.reduce((sum, row) => sum + row[column], 0);
-const only = (rows: readonly Row[], ...standings: readonly Standing[]): readonly Row[] =>
-  rows.filter(({ standing }) => standings.includes(standing));
+const inState = (rows: readonly Row[], ...states: readonly PodState[]): readonly Row[] =>
+  rows.filter(({ state }) => states.includes(state));
 
-export function replicasFor(question: Question, target: Target): Answer {
-  const rows = tabulate(question, target);
-  const observed = only(rows, 'measured', 'stranger');
-  const { ratio, ...load } = loadOf(observed, target);
-  const isCertain = only(rows, 'silent').length === 0 && (ratio <= 1 || only(rows, 'warmingUp').length === 0);
-  const padded = [...observed, ...assumptions(rows, ratio, target)];
-  const basis = isCertain ? { pods: only(rows, 'measured').length, ratio } : { pods: padded.length, ratio: loadOf(padded, target).ratio };
+/**
+ * Recommends a replica count.
+ *
+ * Example: the target is 50% CPU, and four pods have equal requests. If all use 60%, the ratio is 1.2 and ceil(1.2 × 4) = 5. If one has no
+ * metrics, it is assumed to be idle. The ratio is then 45 / 50 = 0.9, which reverses the direction, so the count stays at 4.
+ */
+export function replicasFor(input: MetricInput, target: Target): Recommendation {
+  const rows = rowsOf(input, target);
+  const observed = inState(rows, 'measured', 'unknownPod');
+  const { ratio, ...load } = usageOf(observed, target);
+  const hasMissingMetrics = inState(rows, 'missingMetrics').length > 0;
+  const canIgnoreUnready = ratio <= 1 || inState(rows, 'notYetReady').length === 0;
+  const isCertain = !hasMissingMetrics && canIgnoreUnready;
+  const withAssumed = [...observed, ...assumedUsage(rows, ratio, target)];
+  const basis = isCertain
+    ? { pods: inState(rows, 'measured').length, ratio }
+    : { pods: withAssumed.length, ratio: usageOf(withAssumed, target).ratio };
 
-  const { current, settings } = question;
+  const { current, settings } = input;
   const wanted = Math.ceil(basis.ratio * basis.pods);
-  const isTolerable = 1 - settings.tolerances.down <= basis.ratio && basis.ratio <= 1 + settings.tolerances.up;
+  const isWithinTolerance = 1 - settings.tolerances.down <= basis.ratio && basis.ratio <= 1 + settings.tolerances.up;
   const directions = [ratio - 1, basis.ratio - 1, wanted - current].map(Math.sign);
-  const isContradictory = !isCertain && directions.includes(1) && directions.includes(-1);
-  const plainRule = isTolerable ? 'tolerance' : 'ratio';
+  const reversesDirection = !isCertain && directions.includes(1) && directions.includes(-1);
+  const plainRule = isWithinTolerance ? 'tolerance' : 'ratio';
   return {
-    replicas: isTolerable || isContradictory ? current : wanted,
+    replicas: isWithinTolerance || reversesDirection ? current : wanted,
     arithmetic: { ...basis, rule: isCertain ? plainRule : 'cautious' },
     ...load,
   };
 }
 
-function tabulate(question: Question, target: Target): readonly Row[] {
-  const { pods, metrics, resource } = question;
+function rowsOf(input: MetricInput, target: Target): readonly Row[] {
+  const { pods, metrics, resource } = input;
   if (pods.length === 0) throw new SyncError('no pods returned by selector while calculating replica count');
   const known = new Set(pods.map(({ metadata }) => metadata.name));
-  const strangers = [...metrics].filter(([name]) => !known.has(name));
+  const unknownSamples = [...metrics].filter(([name]) => !known.has(name));
   const entries = pods.map((pod) => {
     const sample = metrics.get(pod.metadata.name ?? '');
-    return { pod, usedMilli: sample?.milli ?? 0, standing: standingOf(pod, sample, question) };
+    return { pod, usedMilli: sample?.milli ?? 0, state: stateOf(pod, sample, input) };
   });
-  if (strangers.length === 0 && entries.every(({ standing }) => standing !== 'measured'))
+  if (unknownSamples.length === 0 && entries.every(({ state }) => state !== 'measured'))
     throw new SyncError('did not receive metrics for targeted pods (pods might be unready)');
   return [
     ...entries.map(({ pod, ...row }) => ({ ...row, requestMilli: 'percent' in target ? requestOf(pod, resource, target.container) : 0 })),
-    ...strangers.map(([, { milli }]): Row => ({ standing: 'stranger', usedMilli: milli, requestMilli: 0 })),
+    ...unknownSamples.map(([, { milli }]): Row => ({ state: 'unknownPod', usedMilli: milli, requestMilli: 0 })),
   ];
 }
 
-function loadOf(rows: readonly Row[], target: Target): Pick<Answer, 'averageMilli' | 'utilization'> & { readonly ratio: number } {
-  const counted = 'milli' in target ? rows : rows.filter(({ standing }) => standing !== 'stranger');
-  const [used, requested] = [total(counted, 'usedMilli'), total(counted, 'requestMilli')];
+function usageOf(rows: readonly Row[], target: Target): Pick<Recommendation, 'averageMilli' | 'utilization'> & { readonly ratio: number } {
+  const counted = 'milli' in target ? rows : rows.filter(({ state }) => state !== 'unknownPod');
+  const used = total(counted, 'usedMilli');
+  const requested = total(counted, 'requestMilli');
   const averageMilli = Math.trunc(used / counted.length);
   if ('milli' in target) return { averageMilli, utilization: undefined, ratio: averageMilli / target.milli };
   if (requested === 0) throw new SyncError('no metrics returned matched known pods');
@@ -109,18 +120,18 @@ function loadOf(rows: readonly Row[], target: Target): Pick<Answer, 'averageMill
 }
 
 /** Pods without a usable sample count as idle before scaling up, and as busy before scaling down. */
-function assumptions(rows: readonly Row[], ratio: number, target: Target): readonly Row[] {
-  if (ratio > 1) return only(rows, 'silent', 'warmingUp').map((row) => ({ ...row, usedMilli: 0 }));
+function assumedUsage(rows: readonly Row[], ratio: number, target: Target): readonly Row[] {
+  if (ratio > 1) return inState(rows, 'missingMetrics', 'notYetReady').map((row) => ({ ...row, usedMilli: 0 }));
   const busy = ({ requestMilli }: Row): number =>
     'milli' in target ? target.milli : Math.trunc((requestMilli * Math.max(100, target.percent)) / 100);
-  return ratio < 1 ? only(rows, 'silent').map((row) => ({ ...row, usedMilli: busy(row) })) : [];
+  return ratio < 1 ? inState(rows, 'missingMetrics').map((row) => ({ ...row, usedMilli: busy(row) })) : [];
 }
 
-function standingOf(pod: Pod, sample: PodMetric | undefined, { resource, settings }: Question): Standing {
-  if (pod.metadata.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') return 'out';
-  if (pod.status?.phase === 'Pending') return 'warmingUp';
-  if (!sample) return 'silent';
-  return resource !== 'cpu' || isPastStartUp(pod, sample, settings) ? 'measured' : 'warmingUp';
+function stateOf(pod: Pod, sample: PodMetric | undefined, { resource, settings }: MetricInput): PodState {
+  if (pod.metadata.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') return 'ignored';
+  if (pod.status?.phase === 'Pending') return 'notYetReady';
+  if (!sample) return 'missingMetrics';
+  return resource !== 'cpu' || isPastStartUp(pod, sample, settings) ? 'measured' : 'notYetReady';
 }
 
 /** A program often burns CPU while it starts, which says nothing about its load. */
@@ -129,9 +140,11 @@ function isPastStartUp(pod: Pod, sample: PodMetric, settings: Settings): boolean
   const startUs = parseTime(pod.status?.startTime ?? '');
   if (!ready || startUs === undefined) return false;
   const changeUs = parseTime(ready.lastTransitionTime ?? '') ?? 0;
-  const isYoung = settings.unixUs < startUs + settings.cpuInitializationUs;
-  if (ready.status === 'False') return !isYoung && changeUs >= startUs + settings.initialReadinessUs;
-  return !isYoung || sample.unixUs - sample.windowUs >= changeUs;
+  const isInitializing = settings.unixUs < startUs + settings.cpuInitializationUs;
+  const wasReadyOnce = changeUs >= startUs + settings.initialReadinessUs;
+  if (ready.status === 'False') return !isInitializing && wasReadyOnce;
+  const isSampledWhileReady = sample.unixUs - sample.windowUs >= changeUs;
+  return !isInitializing || isSampledWhileReady;
 }
 
 function requestOf({ metadata: { name: pod }, spec }: Pod, resource: string, container: string): number {

@@ -1,4 +1,4 @@
-// One sync of an autoscaler: read the target's size, get advice on the size that it should have, apply that, and report.
+// One sync of a HorizontalPodAutoscaler: read the target's scale, compute a recommendation, apply it, and update the status.
 import { formatTime } from '../../../base/time.ts';
 import type { HorizontalPodAutoscaler, HPAScalingRules, MetricStatus, Pod } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
@@ -58,7 +58,7 @@ interface Scale {
 }
 
 /** A size with the reason for it, or the reason why there is none. */
-type Advice = { readonly metrics?: readonly MetricStatus[] } & (
+type Recommendation = { readonly metrics?: readonly MetricStatus[] } & (
   | { readonly size: number; readonly why: string }
   | { readonly error: string }
 );
@@ -88,26 +88,27 @@ export function syncAutoscaler({ hpa }: SyncInput, steps: Steps, host: SyncHost)
     report.publish(report.stored);
   } else {
     report.ableToScale('True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
-    steer(work, scale);
+    scaleTarget(work, scale);
   }
   return { requeueAfterUs: host.syncPeriodUs };
 }
 
-function steer(work: Work, scale: Scale): void {
+function scaleTarget(work: Work, scale: Scale): void {
   const { steps, host, report } = work;
   const current = scale.object.spec?.replicas ?? 0;
   steps.once(() => host.begin(current));
-  const advice = adviceOfBounds(work, current) ?? adviceOfMetrics(work, current, scale.object.status?.selector);
-  const size = 'size' in advice && (advice.size === current || resize(work, scale, current, advice)) ? advice.size : undefined;
+  const recommendation = recommendFromBounds(work, current) ?? recommendFromMetrics(work, current, scale.object.status?.selector);
+  const isApplied = 'size' in recommendation && (recommendation.size === current || resize(work, scale, current, recommendation));
+  const size = isApplied ? recommendation.size : undefined;
   const lastScaleTime = size === undefined || size === current ? report.stored.lastScaleTime : formatTime(work.unixUs);
-  const { metrics = [] } = advice;
+  const { metrics = [] } = recommendation;
   report.publish({
     ...(lastScaleTime && { lastScaleTime }),
     ...(current > 0 && { currentReplicas: current }),
     desiredReplicas: size ?? report.stored.desiredReplicas,
     ...(metrics.length > 0 && { currentMetrics: metrics }),
   });
-  if ('error' in advice) report.event('Warning', 'FailedComputeMetricsReplicas', advice.error);
+  if ('error' in recommendation) report.event('Warning', 'FailedComputeMetricsReplicas', recommendation.error);
 }
 
 /** Returns the target's scale, or an error. */
@@ -127,7 +128,7 @@ function readScale({ hpa, steps }: Work, gvr: GroupVersionResource): Scale | str
 }
 
 /** A target that is outside the autoscaler's bounds needs no metrics. */
-function adviceOfBounds({ hpa, report }: Work, current: number): Advice | undefined {
+function recommendFromBounds({ hpa, report }: Work, current: number): Recommendation | undefined {
   const { minReplicas = 1, maxReplicas } = hpa.spec;
   if (current === 0) {
     report.scalingActive('False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
@@ -139,25 +140,29 @@ function adviceOfBounds({ hpa, report }: Work, current: number): Advice | undefi
     : { size, why: `Current number of replicas ${size < current ? 'above Spec.MaxReplicas' : 'below Spec.MinReplicas'}` };
 }
 
-/** The metric that asks for the most replicas wins. While one is broken, the others may scale up but not down. */
-function adviceOfMetrics(work: Work, current: number, selector: string | undefined): Advice {
+/** The metric that asks for the most replicas wins. While one is invalid, the others may scale up but not down. */
+function recommendFromMetrics(work: Work, current: number, selector: string | undefined): Recommendation {
   const { hpa, steps, report } = work;
   const target = targetOf(work, current, selector);
   if (typeof target === 'string') return { error: target };
   const results = (hpa.spec.metrics ?? []).map((spec) => evaluateMetric(target, spec, steps));
   const metrics = results.map((result) => ('status' in result ? result.status : ({ type: '' } as unknown as MetricStatus)));
-  const [answers, broken] = [results.filter((result) => 'status' in result), results.filter((result) => 'condition' in result)];
-  const highest = Math.max(0, ...answers.map(({ replicas }) => replicas));
-  const winner = highest > 0 ? answers.find(({ replicas }) => replicas === highest) : answers.at(-1);
-  if (broken[0] && highest < current) {
-    report.set(broken[0].condition);
-    return { metrics, error: `invalid metrics (${broken.length} invalid out of ${results.length}), first error is: ${broken[0].message}` };
+  const valid = results.filter((result) => 'status' in result);
+  const invalid = results.filter((result) => 'condition' in result);
+  const highest = Math.max(0, ...valid.map(({ replicas }) => replicas));
+  const winner = highest > 0 ? valid.find(({ replicas }) => replicas === highest) : valid.at(-1);
+  if (invalid[0] && highest < current) {
+    report.set(invalid[0].condition);
+    return {
+      metrics,
+      error: `invalid metrics (${invalid.length} invalid out of ${results.length}), first error is: ${invalid[0].message}`,
+    };
   }
   const name = winner?.name ?? '';
   report.scalingActive('True', 'ValidMetricFound', `the HPA was able to successfully calculate a replica count from ${name}`);
   return {
     metrics,
-    size: temper(work, current, winner),
+    size: applyScalingBehavior(work, current, winner),
     why: highest > current ? `${name} above target` : highest < current ? 'All metrics below target' : '',
   };
 }
@@ -186,7 +191,7 @@ function targetOf({ hpa, steps, host, report, unixUs }: Work, replicas: number, 
 }
 
 /** Applies stabilization and rate limits to what a metric asks for. */
-function temper({ hpa: { spec }, steps, host, report }: Work, current: number, winner: MetricResult | undefined): number {
+function applyScalingBehavior({ hpa: { spec }, steps, host, report }: Work, current: number, winner: MetricResult | undefined): number {
   const request = {
     current,
     desired: winner?.replicas ?? 0,

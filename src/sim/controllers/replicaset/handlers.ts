@@ -33,7 +33,8 @@ function onPod(change: Change, { kind, selector }: PodSetKind, state: PodSetStat
   else state.tallies.onPodChange(old, pod);
   if (old && old.metadata.resourceVersion === pod.metadata.resourceVersion) return;
   if (type === 'deleted' || pod.metadata.deletionTimestamp !== undefined) {
-    for (const version of old && !sameLabels(old.metadata.labels, pod.metadata.labels) ? [pod, old] : [pod]) {
+    const versions = old && !sameLabels(old.metadata.labels, pod.metadata.labels) ? [pod, old] : [pod];
+    for (const version of versions) {
       const owner = ownerIn(sets, kind, version);
       if (!owner) continue;
       state.expectations.deletionObserved(keyOf(owner), keyOf(version));

@@ -1,4 +1,4 @@
-// The stages of a sync. Each one turns the ledger into batches of requests, and most often into none.
+// The stages of a sync. Each one turns the sync's state into batches of requests, and most often into none.
 import type { Pod } from '../../api/generated/types.ts';
 import { controllerOf, keyOf } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
@@ -10,7 +10,7 @@ import { isActive } from '../pods.ts';
 import { write } from '../writes.ts';
 import type { Action } from './explain.ts';
 import type { PodSet } from './kind.ts';
-import type { Ledger, SyncContext } from './ledger.ts';
+import type { SyncState, SyncContext } from './sync-state.ts';
 import { podBody } from './pod-template.ts';
 import { podsToDelete } from './ranking.ts';
 import { newStatus, statusIsCurrent } from './status.ts';
@@ -21,13 +21,13 @@ export interface Batch {
   readonly actions?: readonly Action[];
 }
 
-type Stage = (ledger: Ledger, context: SyncContext) => readonly Batch[];
+type Stage = (sync: SyncState, context: SyncContext) => readonly Batch[];
 
 /** The most pods that one sync creates or deletes. */
 const MAX_CHANGE = 500;
 const NONE: readonly never[] = [];
 
-const only = (request: Write): readonly Batch[] => [{ writes: [request] }];
+const singleRequest = (request: Write): readonly Batch[] => [{ writes: [request] }];
 
 export function ownedPods(set: PodSet, { scope }: SyncContext): readonly Pod[] {
   return scope.informer('pods').byIndex('controller', ownedIndexValue(set)) as readonly Pod[];
@@ -39,66 +39,69 @@ export function orphanedPods(set: PodSet, { scope }: SyncContext): readonly Pod[
 }
 
 /** How many pods the sync adds; negative if it removes some. */
-function change({ set, counts, isSatisfied }: Ledger): number {
-  if (!isSatisfied || set.metadata.deletionTimestamp !== undefined) return 0;
+function replicaChange({ set, counts, isCacheCurrent }: SyncState): number {
+  if (!isCacheCurrent || set.metadata.deletionTimestamp !== undefined) return 0;
   return Math.max(-MAX_CHANGE, Math.min(MAX_CHANGE, (set.spec?.replicas ?? 1) - counts.replicas));
 }
 
 function reread(purpose: string, { metadata: { namespace = '', name = '' } }: PodSet, { kind }: SyncContext): readonly Batch[] {
-  return only(write(purpose, getRequest(kind.gvr, namespace, name)));
+  return singleRequest(write(purpose, getRequest(kind.gvr, namespace, name)));
 }
 
-const recheck: Stage = ({ set, orphans }, context) => (orphans.size > 0 ? reread('recheckOwner', set, context) : NONE);
+const recheckOwner: Stage = ({ set, orphans }, context) => (orphans.size > 0 ? reread('recheckOwner', set, context) : NONE);
 
-const claim: Stage = (ledger) => {
-  const { set, orphans, strays, objection } = ledger;
-  if (orphans.size + strays.length === 0) return NONE;
+const adoptAndRelease: Stage = (sync) => {
+  const { set, orphans, toRelease, ownerError } = sync;
+  if (orphans.size + toRelease.length === 0) return NONE;
   const [first] = orphans.values();
-  if (first && objection !== undefined) ledger.fatal = `can't adopt Pod ${keyOf(first)} (${first.metadata.uid}): ${objection}`;
-  const move = (purpose: string, patch: typeof adoptPatch) => (pod: Pod) =>
+  if (first && ownerError !== undefined) sync.fatalError = `can't adopt Pod ${keyOf(first)} (${first.metadata.uid}): ${ownerError}`;
+  const ownerPatch = (purpose: string, patch: typeof adoptPatch) => (pod: Pod) =>
     write(purpose, patchRequest(PODS, pod.metadata.namespace ?? '', pod.metadata.name ?? '', 'strategic', patch(set, pod)));
-  const adoptions = objection === undefined ? [...orphans.values()].map(move('adoptPod', adoptPatch)) : NONE;
-  const writes = [...strays.map(move('releasePod', releasePatch)), ...adoptions];
+  const adoptions = ownerError === undefined ? [...orphans.values()].map(ownerPatch('adoptPod', adoptPatch)) : NONE;
+  const writes = [...toRelease.map(ownerPatch('releasePod', releasePatch)), ...adoptions];
   return writes.length > 0
     ? [{ writes, actions: writes.map(({ purpose, spec }) => ({ code: purpose, params: { pod: spec.name } })) }]
     : NONE;
 };
 
-/** Batches of 1, 2, 4 … pods, so that a template which the server refuses costs one request. */
-const grow: Stage = (ledger, { key, state, scope }) => {
-  const count = change(ledger);
+/** Creates pods in batches that double, so that a template which the server refuses costs one request. Ten pods go as 1, 2, 4 and 3. */
+const scaleUp: Stage = (sync, { key, state, scope }) => {
+  const count = replicaChange(sync);
   if (count <= 0) return NONE;
   state.expectations.expectCreations(key, count, scope.nowUs);
-  const request = write('createPod', createRequest(PODS, podBody(ledger.set), ledger.set.metadata.namespace ?? ''));
+  const request = write('createPod', createRequest(PODS, podBody(sync.set), sync.set.metadata.namespace ?? ''));
   const batches: Batch[] = [{ writes: [request], actions: [{ code: 'createPods', params: { count } }] }];
-  for (let size = 2; size <= count; size *= 2) batches.push({ writes: Array<Write>(Math.min(size, count - size + 1)).fill(request) });
+  for (let size = 2; size <= count; size *= 2) {
+    const inEarlierBatches = size - 1;
+    batches.push({ writes: Array<Write>(Math.min(size, count - inEarlierBatches)).fill(request) });
+  }
   return batches;
 };
 
 /** The pods that each ReplicaSet under the set's controller selects, among its own and the orphans. */
-function familyPods(set: PodSet, context: SyncContext): readonly Pod[] {
+function siblingPods(set: PodSet, context: SyncContext): readonly Pod[] {
   const parent = context.kind.kind === 'ReplicaSet' ? controllerOf(set) : undefined;
-  const family = parent ? context.scope.informer(context.kind.plural).byIndex('controller', parent.uid) : NONE;
+  const siblings = parent ? context.scope.informer(context.kind.plural).byIndex('controller', parent.uid) : NONE;
   const orphans = orphanedPods(set, context);
-  const lists = family.map((member) => {
-    const selector = context.kind.selector(member);
-    return ownedPods(member, context)
+  const lists = siblings.map((sibling) => {
+    const selector = context.kind.selector(sibling);
+    return ownedPods(sibling, context)
       .concat(orphans)
       .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
   });
   return ([] as Pod[]).concat(...lists);
 }
 
-const shrink: Stage = (ledger, context) => {
-  const count = -change(ledger);
+const scaleDown: Stage = (sync, context) => {
+  const count = -replicaChange(sync);
   if (count <= 0) return NONE;
-  const { set, adopted } = ledger;
+  const { set, adopted } = sync;
   const { kind, key, state, scope } = context;
   const selector = kind.selector(set);
   const cached = ownedPods(set, context).filter((pod) => isActive(pod) && matchesSelector(selector, pod.metadata.labels));
   const cachedUids = new Set(adopted.length > 0 ? cached.map(({ metadata }) => metadata.uid) : NONE);
   const active = cached.concat(adopted.filter(({ metadata }) => !cachedUids.has(metadata.uid)));
-  const choices = podsToDelete(active, familyPods(set, context), count, scope.unixUs);
+  const choices = podsToDelete(active, siblingPods(set, context), count, scope.unixUs);
   state.expectations.expectDeletions(
     key,
     choices.map(({ pod }) => keyOf(pod)),
@@ -112,15 +115,16 @@ const shrink: Stage = (ledger, context) => {
 };
 
 function store(set: PodSet, { kind }: SyncContext): readonly Batch[] {
-  return only(write('updateStatus', updateRequest(kind.gvr, set, 'status')));
+  return singleRequest(write('updateStatus', updateRequest(kind.gvr, set, 'status')));
 }
 
-const report: Stage = ({ set, counts, failure }, context) => {
+const updateStatus: Stage = ({ set, counts, failure }, context) => {
   const status = newStatus(set, context.kind, counts, failure, context.scope.unixUs);
   return statusIsCurrent(set, status) ? NONE : store({ ...set, status }, context);
 };
 
-const refetch: Stage = ({ set, refused }, context) => (refused ? reread('refetch', set, context) : NONE);
-const reportAgain: Stage = ({ latest, refused }, context) => (refused ? store({ ...latest, status: refused }, context) : NONE);
+const refetch: Stage = ({ set, unsavedStatus }, context) => (unsavedStatus ? reread('refetch', set, context) : NONE);
+const retryStatus: Stage = ({ latest, unsavedStatus }, context) =>
+  unsavedStatus ? store({ ...latest, status: unsavedStatus }, context) : NONE;
 
-export const STAGES: readonly Stage[] = [recheck, claim, grow, shrink, report, refetch, reportAgain];
+export const STAGES: readonly Stage[] = [recheckOwner, adoptAndRelease, scaleUp, scaleDown, updateStatus, refetch, retryStatus];

@@ -33,20 +33,20 @@ export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Sco
       const cached = scope.informer('pods').get(keyFor(namespace, pod.name)) as Pod | undefined;
       return cached && cached.metadata.uid === pod.uid && !isDone(cached);
     });
-  const holders = reservedFor.filter(
+  const consumers = reservedFor.filter(
     (pod) => isLive(pod) ?? uidFrom(steps, write('getPod', getRequest(PODS, namespace, pod.name))) === pod.uid,
   );
-  const isFree = holders.length === 0;
-  const isLeaving = isFree && deletionTimestamp !== undefined;
-  const mustRelease = holders.length < reservedFor.length || (isLeaving && allocation !== undefined);
-  const released: ResourceResourceClaim = { ...claim, status: isFree ? rest : { ...rest, allocation, reservedFor: holders } };
+  const isFree = consumers.length === 0;
+  const isFreeAndDeleted = isFree && deletionTimestamp !== undefined;
+  const mustRelease = consumers.length < reservedFor.length || (isFreeAndDeleted && allocation !== undefined);
+  const released: ResourceResourceClaim = { ...claim, status: isFree ? rest : { ...rest, allocation, reservedFor: consumers } };
   const current = mustRelease
     ? (steps.write(write('releaseClaim', updateRequest(RESOURCE_CLAIMS, released, 'status'))).body as ResourceResourceClaim)
     : claim;
-  const unprotected = (mustRelease || isLeaving) && !current.status?.allocation && removedFinalizer(current, CLAIM_FINALIZER);
-  if (unprotected) steps.write(write('removeFinalizer', updateRequest(RESOURCE_CLAIMS, unprotected)));
+  const withoutFinalizer = (mustRelease || isFreeAndDeleted) && !current.status?.allocation && removedFinalizer(current, CLAIM_FINALIZER);
+  if (withoutFinalizer) steps.write(write('removeFinalizer', updateRequest(RESOURCE_CLAIMS, withoutFinalizer)));
   // A claim that was generated for a pod ends with that pod.
   const owner = controllerOf(claim);
-  if (isFree && !isLeaving && owner?.kind === 'Pod' && isLive(owner) === false)
+  if (isFree && !isFreeAndDeleted && owner?.kind === 'Pod' && isLive(owner) === false)
     uidFrom(steps, write('deleteClaim', deleteRequest(RESOURCE_CLAIMS, namespace, name)));
 }

@@ -1,4 +1,4 @@
-// What is still to be done so that a pod can use its ResourceClaims, as a list of chores, and the executor of that list.
+// Lists and runs the tasks that remain before a pod can use its ResourceClaims: generate them, record their names, and reserve them.
 import type { Pod, ResourceClaimTemplate, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyFor, keyOf } from '../../api/meta.ts';
 import { canBeReserved, claimKeysOf, claimOf, isReservedFor, resourceClaimOwnerError, withReservation } from '../../api/resource-claims.ts';
@@ -15,34 +15,35 @@ import { isDone } from './claims.ts';
 const ENTRY_ANNOTATION = 'resource.kubernetes.io/pod-claim-name';
 const MAX_PREFIX = 57;
 
-/** A chore's place in the pod's order of work. It does not change when other chores get done. */
-type Chore = { readonly place: number } & (
+/** A task's place in the pod's order of work. It does not change when other tasks get done. */
+type Task = { readonly place: number } & (
   | { readonly kind: 'generate'; readonly entry: string; readonly template: string }
   | { readonly kind: 'record' }
   | { readonly kind: 'reserve'; readonly claims: readonly ResourceResourceClaim[] }
 );
 
-/** The chores that the caches call for. `hasUnrecorded` says that claims were generated whose names the pod's status lacks. */
-function choresOf(pod: Pod, scope: Scope, hasUnrecorded = false): readonly Chore[] {
+/** The tasks that the caches call for. `hasUnrecorded` says that claims were generated whose names the pod's status lacks. */
+function tasksOf(pod: Pod, scope: Scope, hasUnrecorded = false): readonly Task[] {
   if (pod.metadata.deletionTimestamp !== undefined) return [];
   const cached = (key: string) => scope.informer('resourceclaims').get(key) as ResourceResourceClaim | undefined;
   const isOwn = (claim: ResourceResourceClaim | undefined): boolean => claim !== undefined && !resourceClaimOwnerError(pod, claim);
   const entries = pod.spec?.resourceClaims ?? [];
-  const generations = entries.flatMap((entry, place): readonly Chore[] => {
-    const [template, known] = [entry.resourceClaimTemplateName, claimOf(pod, entry)];
+  const generations = entries.flatMap((entry, place): readonly Task[] => {
+    const template = entry.resourceClaimTemplateName;
+    const known = claimOf(pod, entry);
     const isServed = known && (known.name === undefined || isOwn(cached(keyFor(pod.metadata.namespace, known.name))));
     return template === undefined || isServed ? [] : [{ place, kind: 'generate', entry: entry.name, template }];
   });
   const claims = (pod.spec?.nodeName ? claimKeysOf(pod) : [])
     .flatMap((key) => cached(key) ?? [])
     .filter((claim) => claim.status?.allocation && canBeReserved(claim) && !isReservedFor(claim, pod));
-  const record: readonly Chore[] = hasUnrecorded ? [{ place: entries.length, kind: 'record' }] : [];
-  const reserve: readonly Chore[] = claims.length > 0 ? [{ place: entries.length + 1, kind: 'reserve', claims }] : [];
+  const record: readonly Task[] = hasUnrecorded ? [{ place: entries.length, kind: 'record' }] : [];
+  const reserve: readonly Task[] = claims.length > 0 ? [{ place: entries.length + 1, kind: 'reserve', claims }] : [];
   return [...generations, ...record, ...reserve];
 }
 
-export function isBusy(pod: Pod, scope: Scope): boolean {
-  return !isDone(pod) && choresOf(pod, scope).length > 0;
+export function hasClaimTasks(pod: Pod, scope: Scope): boolean {
+  return !isDone(pod) && tasksOf(pod, scope).length > 0;
 }
 
 /** `POD-ENTRY-`. Both parts are shortened in proportion if it is too long. */
@@ -87,22 +88,22 @@ function obtain(pod: Pod, entry: string, source: Source, steps: Steps): string |
   throw new SyncError(`pod ${keyOf(pod)}, ${message}`);
 }
 
-/** Does the chores in order. The list is made anew after each one, because the caches move on during a write. */
-export function doChores(pod: Pod, steps: Steps, scope: Scope): void {
+/** Does the tasks in order. The list is made anew after each one, because the caches move on during a write. */
+export function preparePodClaims(pod: Pod, steps: Steps, scope: Scope): void {
   const { namespace = '', name = '', uid } = pod.metadata;
   const resourceClaimStatuses: { readonly name: string; readonly resourceClaimName: string | undefined }[] = [];
-  const after = (done: number): Chore | undefined =>
-    steps.remember(() => choresOf(pod, scope, resourceClaimStatuses.length > 0).find(({ place }) => place > done));
-  for (let chore = after(-1); chore; chore = after(chore.place)) {
-    if (chore.kind === 'generate') {
-      const { entry, template } = chore;
+  const after = (done: number): Task | undefined =>
+    steps.remember(() => tasksOf(pod, scope, resourceClaimStatuses.length > 0).find(({ place }) => place > done));
+  for (let task = after(-1); task; task = after(task.place)) {
+    if (task.kind === 'generate') {
+      const { entry, template } = task;
       const source = steps.remember(() => sourceOf(pod, entry, template, scope));
       resourceClaimStatuses.push({ name: entry, resourceClaimName: obtain(pod, entry, source, steps) });
-    } else if (chore.kind === 'record') {
+    } else if (task.kind === 'record') {
       const patch = { metadata: { uid }, status: { resourceClaimStatuses } };
       steps.write(write('claimStatuses', patchRequest(PODS, namespace, name, 'strategic', patch, 'status')));
     } else
-      for (const claim of chore.claims)
+      for (const claim of task.claims)
         steps.write(write('reserveClaim', updateRequest(RESOURCE_CLAIMS, withReservation(claim, pod), 'status')));
   }
 }

@@ -1,4 +1,7 @@
-// Carries out a StatefulSet's operations. Each is a row of needs, and its pods pass along that row together.
+// Carries out a StatefulSet's operations. Each is a series of stages, which its pods go through together.
+//
+// Example: creating web-0 first creates its claim data-web-0, then the pod, and then sets the claim's owners for the retention policy. If
+// the claim cannot be created, the pod skips the other two stages, and a FailedCreate event says why.
 import type { Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
@@ -6,8 +9,8 @@ import { createRequest, deleteRequest, updateRequest } from '../../client/reques
 import { isAlreadyExists, isNotFound } from '../api-errors.ts';
 import type { Write, WriteResult } from '../controller.ts';
 import { write } from '../writes.ts';
-import { ownerships, settleClaims } from './claim-errands.ts';
-import type { ClaimNeed } from './claim-errands.ts';
+import { ownerships, syncClaims } from './claims.ts';
+import type { ClaimNeed } from './claims.ts';
 import type { Operation } from './plan.ts';
 import { slotOf } from './slots.ts';
 import { MAX_ATTEMPTS, failureOf, saveAll } from './work.ts';
@@ -15,8 +18,8 @@ import type { Failure, Work } from './work.ts';
 
 type Verb = 'Create' | 'Update' | 'Delete';
 
-/** One pod's way through a row. */
-interface Ticket {
+/** One pod's results in the stages so far. */
+interface PodProgress {
   readonly pod: Pod;
   readonly problems: Partial<Record<ClaimNeed | 'pod', Failure>>;
   /** The answer to the write of the pod itself. */
@@ -27,40 +30,45 @@ interface Stage {
   /** A need of the pod's claims, or a write of the pod. */
   readonly need: ClaimNeed | Verb;
   /** The pods that have this need. By default, those without a problem so far. */
-  readonly appliesTo?: (ticket: Ticket, work: Work) => boolean;
+  readonly appliesTo?: (progress: PodProgress, work: Work) => boolean;
   /** The event that reports a problem with the claims. */
-  readonly blames?: Verb;
+  readonly claimEvent?: Verb;
   /** The event that otherwise reports the write of the pod. */
-  readonly reports?: Verb;
+  readonly podEvent?: Verb;
 }
 
-interface Row {
-  readonly admits?: (work: Work, pod: Pod) => boolean;
+interface Procedure {
+  readonly accepts?: (work: Work, pod: Pod) => boolean;
   readonly stages: readonly Stage[];
 }
 
 const correctionsOf = ({ set }: Work, pod: Pod): Partial<Pod> => slotOf(set, pod).corrections(pod);
 const hasWrongOwners = (work: Work, pod: Pod): boolean => ownerships(work, pod).some(({ correction }) => correction);
-const isClear = ({ problems }: Ticket): boolean => !problems.existence && !problems.owners;
+const hasNoClaimProblem = ({ problems }: PodProgress): boolean => !problems.existence && !problems.owners;
 
-const ROWS: Readonly<Record<Exclude<Operation['type'], 'wait'>, Row>> = {
+const PROCEDURES: Readonly<Record<Exclude<Operation['type'], 'wait'>, Procedure>> = {
   create: {
-    admits: (work, pod) => !ownerships(work, pod).some(({ isDoomed }) => isDoomed),
+    accepts: (work, pod) => !ownerships(work, pod).some(({ awaitsDeletion }) => awaitsDeletion),
     stages: [
-      { need: 'existence', blames: 'Create' },
+      { need: 'existence', claimEvent: 'Create' },
       { need: 'Create' },
-      { need: 'owners', appliesTo: ({ answer }) => answer !== undefined && !isAlreadyExists(answer), blames: 'Update', reports: 'Create' },
+      {
+        need: 'owners',
+        appliesTo: ({ answer }) => answer !== undefined && !isAlreadyExists(answer),
+        claimEvent: 'Update',
+        podEvent: 'Create',
+      },
     ],
   },
-  delete: { stages: [{ need: 'Delete', reports: 'Delete' }] },
-  handOverClaims: { admits: hasWrongOwners, stages: [{ need: 'owners' }] },
-  provideClaims: { stages: [{ need: 'existence' }, { need: 'owners', blames: 'Update' }] },
+  delete: { stages: [{ need: 'Delete', podEvent: 'Delete' }] },
+  updateClaimOwners: { accepts: hasWrongOwners, stages: [{ need: 'owners' }] },
+  createClaims: { stages: [{ need: 'existence' }, { need: 'owners', claimEvent: 'Update' }] },
   repair: {
-    admits: (work, pod) => Object.keys(correctionsOf(work, pod)).length > 0 || hasWrongOwners(work, pod),
+    accepts: (work, pod) => Object.keys(correctionsOf(work, pod)).length > 0 || hasWrongOwners(work, pod),
     stages: [
-      { need: 'existence', appliesTo: ({ pod }, work) => 'spec' in correctionsOf(work, pod), blames: 'Update' },
-      { need: 'owners', blames: 'Update' },
-      { need: 'Update', reports: 'Update' },
+      { need: 'existence', appliesTo: ({ pod }, work) => 'spec' in correctionsOf(work, pod), claimEvent: 'Update' },
+      { need: 'owners', claimEvent: 'Update' },
+      { need: 'Update', podEvent: 'Update' },
     ],
   },
 };
@@ -76,39 +84,41 @@ export function perform(work: Work, operation: Operation, attempt = 1): Failure 
     work.steps.action('waitForPod', { pod: operation.pod?.metadata.name ?? '', why: operation.why });
     return undefined;
   }
-  const { admits, stages } = ROWS[operation.type];
+  const { accepts, stages } = PROCEDURES[operation.type];
   const pods = 'pods' in operation ? operation.pods : [operation.pod];
-  const tickets = pods.filter((pod) => admits?.(work, pod) ?? true).map((pod): Ticket => ({ pod, problems: {} }));
-  if (tickets.length === 0) return undefined;
-  for (const { need, appliesTo = isClear, blames, reports } of stages) {
-    const due = tickets.filter((ticket) => appliesTo(ticket, work));
+  const batch = pods.filter((pod) => accepts?.(work, pod) ?? true).map((pod): PodProgress => ({ pod, problems: {} }));
+  if (batch.length === 0) return undefined;
+  for (const { need, appliesTo = hasNoClaimProblem, claimEvent, podEvent } of stages) {
+    const due = batch.filter((progress) => appliesTo(progress, work));
     const isAboutClaims = need === 'existence' || need === 'owners';
     if (!isAboutClaims) writePods(work, operation, need, due);
     for (const { pod, problems, answer } of due) {
       if (need === 'Update' && answer?.code === 409 && attempt < MAX_ATTEMPTS)
         return perform(work, { type: 'repair', pod: work.steps.remember(() => work.caches.pod(keyOf(pod))) ?? pod }, attempt + 1);
-      const problem = isAboutClaims ? (problems[need] = settleClaims(work, pod, need)) : undefined;
-      const verb = problem ? blames : reports;
-      if (verb) announce(work, verb, pod, problem ?? problems.pod);
+      const problem = isAboutClaims ? syncClaims(work, pod, need) : undefined;
+      if (isAboutClaims) problems[need] = problem;
+      const verb = problem ? claimEvent : podEvent;
+      if (verb) recordEvent(work, verb, pod, problem ?? problems.pod);
     }
   }
-  const ranked = [...tickets.map(({ problems }) => problems.existence), ...tickets.map(({ problems }) => problems.pod ?? problems.owners)];
+  const ranked = [...batch.map(({ problems }) => problems.existence), ...batch.map(({ problems }) => problems.pod ?? problems.owners)];
   return ranked.find(Boolean);
 }
 
-/** Sends one batch, and notes the answers on the tickets. */
-function writePods(work: Work, operation: Operation, verb: Verb, tickets: readonly Ticket[]): void {
-  const writes = tickets.map(({ pod }) => POD_WRITES[verb](pod, work));
+/** Sends one batch, and records each pod's response. */
+function writePods(work: Work, operation: Operation, verb: Verb, batch: readonly PodProgress[]): void {
+  const writes = batch.map(({ pod }) => POD_WRITES[verb](pod, work));
   const why = operation.type === 'delete' && { why: operation.why };
-  if (verb !== 'Update') for (const { pod } of tickets) work.steps.action(`${operation.type}Pod`, { pod: pod.metadata.name ?? '', ...why });
+  if (verb !== 'Update') for (const { pod } of batch) work.steps.action(`${operation.type}Pod`, { pod: pod.metadata.name ?? '', ...why });
   const answers = verb === 'Delete' ? work.steps.attemptAll(writes) : saveAll(work, 'pods', writes);
-  for (const [at, ticket] of tickets.entries()) {
-    const answer = (ticket.answer = answers[at] as WriteResult);
-    ticket.problems.pod = verb === 'Delete' && isNotFound(answer) ? undefined : failureOf(answer);
+  for (const [at, progress] of batch.entries()) {
+    const answer = answers[at] as WriteResult;
+    progress.answer = answer;
+    progress.problems.pod = verb === 'Delete' && isNotFound(answer) ? undefined : failureOf(answer);
   }
 }
 
-function announce({ set, steps }: Work, verb: Verb, pod: Pod, failure: Failure): void {
+function recordEvent({ set, steps }: Work, verb: Verb, pod: Pod, failure: Failure): void {
   const [type, result, ending] = failure
     ? (['Warning', 'Failed', `failed error: ${failure.message}`] as const)
     : (['Normal', 'Successful', 'successful'] as const);

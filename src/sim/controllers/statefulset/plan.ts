@@ -6,10 +6,10 @@ import { factsOf, rangeOf } from './slots.ts';
 export type Operation =
   | { readonly type: 'create'; readonly pods: readonly Pod[] }
   | { readonly type: 'delete'; readonly pods: readonly Pod[]; readonly why: 'finished' | 'scaleDown' | 'update' }
-  | { readonly type: 'provideClaims' | 'repair' | 'handOverClaims'; readonly pod: Pod }
+  | { readonly type: 'createClaims' | 'repair' | 'updateClaimOwners'; readonly pod: Pod }
   | { readonly type: 'wait'; readonly pod: Pod | undefined; readonly why: 'terminating' | 'minReadySeconds' | 'notReady' };
 
-export interface Roster {
+export interface PodsByOrdinal {
   readonly set: StatefulSet;
   readonly unixUs: number;
   /** One place for each replica, by ascending ordinal. */
@@ -19,14 +19,14 @@ export interface Roster {
 }
 
 /** The name of the revision that all pods should have, and the pod that would fill a slot. */
-interface Blueprint {
+interface DesiredPods {
   readonly revision: string;
   podAt(index: number): Pod;
 }
 
 const MAX_BATCH = 500;
 
-export function rosterOf(set: StatefulSet, pods: readonly Pod[], unixUs: number): Roster {
+export function podsByOrdinal(set: StatefulSet, pods: readonly Pod[], unixUs: number): PodsByOrdinal {
   const { first, count } = rangeOf(set);
   const slots = Array.from<Pod | undefined>({ length: count });
   const surplus: Pod[] = [];
@@ -39,65 +39,73 @@ export function rosterOf(set: StatefulSet, pods: readonly Pod[], unixUs: number)
   return { set, unixUs, slots, surplus: surplus.sort((a, b) => factsOf(b).ordinal - factsOf(a).ordinal) };
 }
 
-export const isHealthy = ({ set, unixUs }: Roster, pod: Pod): boolean =>
-  factsOf(pod).serving && isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs);
+export const isHealthy = ({ set, unixUs }: PodsByOrdinal, pod: Pod): boolean =>
+  factsOf(pod).isReady && isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs);
 
-const isDown = (set: StatefulSet, pod: Pod, unixUs: number): boolean =>
-  factsOf(pod).leaving || !isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs);
+const isUnavailable = (set: StatefulSet, pod: Pod, unixUs: number): boolean =>
+  factsOf(pod).isTerminating || !isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs);
 
-const provision = (pod: Pod): readonly Operation[] => (pod.status?.phase === 'Pending' ? [{ type: 'provideClaims', pod }] : []);
-const handOver = ({ surplus }: Roster): readonly Operation[] => surplus.map((pod) => ({ type: 'handOverClaims', pod }));
+const createClaimsIfPending = (pod: Pod): readonly Operation[] => (pod.status?.phase === 'Pending' ? [{ type: 'createClaims', pod }] : []);
+const updateSurplusClaims = ({ surplus }: PodsByOrdinal): readonly Operation[] =>
+  surplus.map((pod) => ({ type: 'updateClaimOwners', pod }));
 const deletion = (pods: readonly Pod[], why: 'finished' | 'scaleDown'): Operation => ({
   type: 'delete',
-  pods: pods.filter((pod) => !factsOf(pod).leaving),
+  pods: pods.filter((pod) => !factsOf(pod).isTerminating),
   why,
 });
 
-export function planPods(roster: Roster, blueprint: Blueprint): readonly Operation[] {
-  return roster.set.spec?.podManagementPolicy === 'Parallel' ? inParallel(roster, blueprint) : inOrder(roster, blueprint);
+export function planPods(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+  return members.set.spec?.podManagementPolicy === 'Parallel' ? inParallel(members, desired) : inOrder(members, desired);
 }
 
-/** OrderedReady changes one pod at a time: the lowest that is amiss, else the highest surplus one, else the highest outdated one. */
-function inOrder(roster: Roster, blueprint: Blueprint): readonly Operation[] {
-  const { slots } = roster;
-  const amiss = slots.findIndex((pod) => !pod || factsOf(pod).leaving || !isHealthy(roster, pod));
-  const upkeep = (slots.slice(0, amiss < 0 ? undefined : amiss) as Pod[]).map((pod): Operation => ({ type: 'repair', pod }));
-  if (amiss < 0) return [...upkeep, ...handOver(roster), ...(roster.surplus.length > 0 ? shrinkByOne(roster) : update(roster, blueprint))];
-  const pod = slots[amiss];
-  if (!pod) return [...upkeep, { type: 'create', pods: [blueprint.podAt(amiss)] }];
-  if (isTerminal(pod)) return [...upkeep, deletion([pod], 'finished')];
-  const why = factsOf(pod).leaving ? 'terminating' : factsOf(pod).serving ? 'minReadySeconds' : 'notReady';
-  return [...upkeep, ...provision(pod), { type: 'wait', pod, why }];
+/**
+ * OrderedReady changes one pod at a time: the lowest that is missing or unavailable, else the highest surplus one, else the highest
+ * outdated one.
+ *
+ * Example: with 2 replicas, web-0 and web-2 exist. The first sync creates web-1. Once that is available, a sync deletes web-2, and only
+ * when that is gone does a rolling update start, with web-1.
+ */
+function inOrder(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+  const { slots } = members;
+  const blockedAt = slots.findIndex((pod) => !pod || factsOf(pod).isTerminating || !isHealthy(members, pod));
+  const healthy = (blockedAt < 0 ? slots : slots.slice(0, blockedAt)) as readonly Pod[];
+  const repairs = healthy.map((pod): Operation => ({ type: 'repair', pod }));
+  if (blockedAt < 0) {
+    const change = members.surplus.length > 0 ? scaleDownByOne(members) : update(members, desired);
+    return [...repairs, ...updateSurplusClaims(members), ...change];
+  }
+  const pod = slots[blockedAt];
+  if (!pod) return [...repairs, { type: 'create', pods: [desired.podAt(blockedAt)] }];
+  if (isTerminal(pod)) return [...repairs, deletion([pod], 'finished')];
+  const why = factsOf(pod).isTerminating ? 'terminating' : factsOf(pod).isReady ? 'minReadySeconds' : 'notReady';
+  return [...repairs, ...createClaimsIfPending(pod), { type: 'wait', pod, why }];
 }
 
-function shrinkByOne(roster: Roster): readonly Operation[] {
-  const { set, surplus, unixUs } = roster;
-  const lowestDown = surplus.findLast((pod) => isDown(set, pod, unixUs));
-  return surplus
-    .slice(0, 1)
-    .map((pod) =>
-      factsOf(pod).leaving || isHealthy(roster, pod) || pod === lowestDown
-        ? deletion([pod], 'scaleDown')
-        : { type: 'wait', pod: lowestDown, why: 'notReady' },
-    );
+function scaleDownByOne(members: PodsByOrdinal): readonly Operation[] {
+  const { set, surplus, unixUs } = members;
+  const lowestUnavailable = surplus.findLast((pod) => isUnavailable(set, pod, unixUs));
+  const [highest] = surplus;
+  if (!highest) return [];
+  const mayDelete = factsOf(highest).isTerminating || isHealthy(members, highest) || highest === lowestUnavailable;
+  return [mayDelete ? deletion([highest], 'scaleDown') : { type: 'wait', pod: lowestUnavailable, why: 'notReady' }];
 }
 
 /** Parallel waits for no pod. Its batches grow, so that an error which hits every request costs only a few. */
-function inParallel(roster: Roster, blueprint: Blueprint): readonly Operation[] {
-  const { slots, surplus } = roster;
-  const serve = (indexes: readonly number[]): readonly Operation[] => {
+function inParallel(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+  const { slots, surplus } = members;
+  const planBatch = (indexes: readonly number[]): readonly Operation[] => {
     const pods = indexes.flatMap((index) => slots[index] ?? []);
     return [
       deletion(pods.filter(isTerminal), 'finished'),
-      { type: 'create', pods: indexes.filter((index) => !slots[index]).map((index) => blueprint.podAt(index)) },
-      ...pods.flatMap((pod): Operation[] => (isTerminal(pod) ? [] : [...provision(pod), { type: 'repair', pod }])),
+      { type: 'create', pods: indexes.filter((index) => !slots[index]).map((index) => desired.podAt(index)) },
+      ...pods.flatMap((pod): Operation[] => (isTerminal(pod) ? [] : [...createClaimsIfPending(pod), { type: 'repair', pod }])),
     ];
   };
   return [
-    ...batchesOf([...slots.keys()]).flatMap(serve),
-    ...handOver(roster),
-    ...batchesOf(surplus.filter((pod) => !factsOf(pod).leaving)).map((pods) => deletion(pods, 'scaleDown')),
-    ...update(roster, blueprint),
+    ...batchesOf([...slots.keys()]).flatMap(planBatch),
+    ...updateSurplusClaims(members),
+    ...batchesOf(surplus.filter((pod) => !factsOf(pod).isTerminating)).map((pods) => deletion(pods, 'scaleDown')),
+    ...update(members, desired),
   ];
 }
 
@@ -107,11 +115,11 @@ function batchesOf<T>(items: readonly T[]): readonly (readonly T[])[] {
   return batches;
 }
 
-/** A rolling update works from the top down to the partition, and never passes a pod that is down. */
-function update({ set, slots, unixUs }: Roster, blueprint: Blueprint): readonly Operation[] {
+/** A rolling update works from the highest ordinal down to the partition, and never passes an unavailable pod. */
+function update({ set, slots, unixUs }: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
-  const index = slots.findLastIndex((pod) => !pod || factsOf(pod).revision !== blueprint.revision || isDown(set, pod, unixUs));
+  const index = slots.findLastIndex((pod) => !pod || factsOf(pod).revision !== desired.revision || isUnavailable(set, pod, unixUs));
   if (type === 'OnDelete' || index < (rollingUpdate?.partition ?? 0)) return [];
-  const pod = slots[index] ?? blueprint.podAt(index);
-  return factsOf(pod).revision === blueprint.revision || factsOf(pod).leaving ? [] : [{ type: 'delete', pods: [pod], why: 'update' }];
+  const pod = slots[index] ?? desired.podAt(index);
+  return factsOf(pod).revision === desired.revision || factsOf(pod).isTerminating ? [] : [{ type: 'delete', pods: [pod], why: 'update' }];
 }

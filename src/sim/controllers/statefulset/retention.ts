@@ -7,35 +7,45 @@ import { slotOf } from './slots.ts';
 export interface Ownership {
   readonly claim: PersistentVolumeClaim;
   /** The claim still belongs to an earlier pod of this name, and is about to be deleted with it. */
-  readonly isDoomed: boolean;
+  readonly awaitsDeletion: boolean;
   /** Someone else controls the claim, so the policy does not apply. */
-  readonly isContested: boolean;
+  readonly hasOtherController: boolean;
   /** The references that the claim should have, if its own are wrong. */
   readonly correction: readonly OwnerReference[] | undefined;
 }
 
-const names = (reference: OwnerReference, { apiVersion, kind, metadata }: ApiObject): boolean =>
+const refersTo = (reference: OwnerReference, { apiVersion, kind, metadata }: ApiObject): boolean =>
   reference.apiVersion === apiVersion && reference.kind === kind && reference.name === metadata.name;
 
+/**
+ * Compares a claim's owner references with those that `persistentVolumeClaimRetentionPolicy` calls for.
+ *
+ * Example: whenScaled and whenDeleted are both Delete, and the set is scaled from 3 to 2. The claims of web-0 and web-1 stay with the set.
+ * That of web-2 is given to its pod, and so is deleted with it.
+ */
 export function ownershipOf(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): Ownership {
   const references = claim.metadata.ownerReferences ?? [];
   const { whenScaled, whenDeleted } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
-  const parties: readonly ApiObject[] = [set, pod];
-  const isStaleFor = (party: ApiObject): boolean =>
-    (references.find((each) => names(each, party)) ?? party.metadata).uid !== party.metadata.uid;
-  const foreign = references.filter((each) => !parties.some((party) => names(each, party)));
-  const hasNamesake = references.some((each) => parties.some((party) => names(each, party) && each.uid !== party.metadata.uid));
-  const isStale = parties.some(isStaleFor);
+  const possibleOwners: readonly ApiObject[] = [set, pod];
+  const isStaleFor = (owner: ApiObject): boolean =>
+    (references.find((each) => refersTo(each, owner)) ?? owner.metadata).uid !== owner.metadata.uid;
+  const foreign = references.filter((each) => !possibleOwners.some((owner) => refersTo(each, owner)));
+  const hasOutdatedUid = references.some((each) =>
+    possibleOwners.some((owner) => refersTo(each, owner) && each.uid !== owner.metadata.uid),
+  );
+  const isStale = possibleOwners.some(isStaleFor);
 
-  const isContested = [whenScaled, whenDeleted].includes('Delete') && (hasNamesake || foreign.some(({ controller }) => controller));
-  const heirs = [...(whenScaled === 'Delete' && !slotOf(set, pod).isWanted ? [pod] : []), ...(whenDeleted === 'Delete' ? [set] : [])];
-  const wanted = isContested ? [] : heirs.slice(0, 1).map(controllerRef);
-  const actual = references.filter(({ uid }) => parties.some(({ metadata }) => metadata.uid === uid));
-  const isRight = actual.length >= wanted.length && actual.every(({ uid, controller }) => controller && uid === wanted[0]?.uid);
+  const hasOtherController =
+    [whenScaled, whenDeleted].includes('Delete') && (hasOutdatedUid || foreign.some(({ controller }) => controller));
+  const goesWithPod = whenScaled === 'Delete' && !slotOf(set, pod).isWanted;
+  const deletedWith = [...(goesWithPod ? [pod] : []), ...(whenDeleted === 'Delete' ? [set] : [])];
+  const wanted = hasOtherController ? [] : deletedWith.slice(0, 1).map(controllerRef);
+  const actual = references.filter(({ uid }) => possibleOwners.some(({ metadata }) => metadata.uid === uid));
+  const isCorrect = actual.length >= wanted.length && actual.every(({ uid, controller }) => controller && uid === wanted[0]?.uid);
   return {
     claim,
-    isDoomed: whenScaled === 'Delete' && isStaleFor(pod),
-    isContested,
-    correction: isStale || isRight ? undefined : [...foreign, ...wanted],
+    awaitsDeletion: whenScaled === 'Delete' && isStaleFor(pod),
+    hasOtherController,
+    correction: isStale || isCorrect ? undefined : [...foreign, ...wanted],
   };
 }

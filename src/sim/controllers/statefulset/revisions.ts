@@ -7,7 +7,7 @@ import { CONTROLLER_REVISIONS, STATEFUL_SETS } from '../../api/resources.ts';
 import { matchesSelector, selectorOf } from '../../api/selectors.ts';
 import type { Informer } from '../../client/informer.ts';
 import { createRequest, getRequest, patchRequest } from '../../client/requests.ts';
-import { objectionToAdopting } from '../adoption.ts';
+import { whyCannotAdopt } from '../adoption.ts';
 import { isAlreadyExists, isSuccess } from '../api-errors.ts';
 import { adoptPatch, controllerRef, ownedIndexValue } from '../owners.ts';
 import { holds, renumberRevision, revisionData } from '../revision-data.ts';
@@ -17,7 +17,7 @@ import { write } from '../writes.ts';
 
 const MAX_PREFIX = 223;
 
-const birthOf = ({ metadata }: ControllerRevision): string => `${metadata.creationTimestamp}/${metadata.name}`;
+const creationKey = ({ metadata }: ControllerRevision): string => `${metadata.creationTimestamp}/${metadata.name}`;
 
 /** The set's revisions and the orphans that it selects, oldest first. */
 export function cachedHistory(set: StatefulSet, informer: Informer): readonly ControllerRevision[] {
@@ -25,12 +25,12 @@ export function cachedHistory(set: StatefulSet, informer: Informer): readonly Co
   return [ownedIndexValue(set), set.metadata.namespace ?? '']
     .flatMap((holder) => [...informer.byIndex('controller', holder)] as ControllerRevision[])
     .filter(({ metadata }) => matchesSelector(selector, metadata.labels))
-    .sort((a, b) => a.revision - b.revision || compare(birthOf(a), birthOf(b)));
+    .sort((a, b) => a.revision - b.revision || compare(creationKey(a), creationKey(b)));
 }
 
-export function ownHistory(set: StatefulSet, history: readonly ControllerRevision[], steps: Steps): readonly ControllerRevision[] {
-  const objection = history.every((revision) => controllerOf(revision)) ? undefined : objectionToAdopting(steps, set, STATEFUL_SETS);
-  if (objection !== undefined) throw new SyncError(`can't adopt ControllerRevisions: ${objection}`);
+export function adoptHistory(set: StatefulSet, history: readonly ControllerRevision[], steps: Steps): readonly ControllerRevision[] {
+  const ownerError = history.every((revision) => controllerOf(revision)) ? undefined : whyCannotAdopt(steps, set, STATEFUL_SETS);
+  if (ownerError !== undefined) throw new SyncError(`can't adopt ControllerRevisions: ${ownerError}`);
   return history.map((revision) => {
     if (controllerOf(revision)) return revision;
     const { namespace = '', name = '' } = revision.metadata;
@@ -48,7 +48,8 @@ interface Recorded {
 export function recordTemplate(set: StatefulSet, history: readonly ControllerRevision[], steps: Steps): Recorded {
   const template = set.spec?.template ?? {};
   const data = revisionData(template);
-  const [newest, firstCount] = [history.at(-1), set.status?.collisionCount ?? 0];
+  const newest = history.at(-1);
+  const firstCount = set.status?.collisionCount ?? 0;
   const number = (newest?.revision ?? 0) + 1;
   const known = history.findLast((revision) => holds(revision, data));
   if (known) return { revision: known === newest ? known : renumberRevision(steps, known, number), collisionCount: firstCount };
@@ -56,8 +57,8 @@ export function recordTemplate(set: StatefulSet, history: readonly ControllerRev
   steps.action('createRevision', { revision: number });
   const { name: setName = '', namespace = '', annotations } = set.metadata;
   const labels = { ...template.metadata?.labels, 'controller.kubernetes.io/hash': revisionHash(data, firstCount) };
-  /** The revision that has a name once we have tried to take it. */
-  const occupant = (name: string): { readonly revision: ControllerRevision; readonly isOurs: boolean } => {
+  /** Creates the revision under this name, or reads the one that already has it. */
+  const createOrRead = (name: string): { readonly revision: ControllerRevision; readonly isOurs: boolean } => {
     const metadata = { name, namespace, labels, ownerReferences: [controllerRef(set)], ...(annotations && { annotations }) };
     const draft: ControllerRevision = { apiVersion: 'apps/v1', kind: 'ControllerRevision', data, revision: number, metadata };
     const answer = steps.attempt(write('createRevision', createRequest(CONTROLLER_REVISIONS, draft, namespace)));
@@ -66,9 +67,9 @@ export function recordTemplate(set: StatefulSet, history: readonly ControllerRev
     const revision = steps.write(write('getRevision', getRequest(CONTROLLER_REVISIONS, namespace, name))).body as ControllerRevision;
     return { revision, isOurs: holds(revision, data) };
   };
-  const from = (collisionCount: number): Recorded => {
-    const { revision, isOurs } = occupant(`${setName.slice(0, MAX_PREFIX)}-${revisionHash(data, collisionCount)}`);
-    return isOurs ? { revision, collisionCount } : from(collisionCount + 1);
+  const createFrom = (collisionCount: number): Recorded => {
+    const { revision, isOurs } = createOrRead(`${setName.slice(0, MAX_PREFIX)}-${revisionHash(data, collisionCount)}`);
+    return isOurs ? { revision, collisionCount } : createFrom(collisionCount + 1);
   };
-  return from(firstCount);
+  return createFrom(firstCount);
 }

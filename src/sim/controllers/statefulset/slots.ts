@@ -1,4 +1,4 @@
-// A StatefulSet numbers its pods. The number decides a pod's name, labels and storage: its slot.
+// A StatefulSet gives each pod an ordinal. A slot is the stable identity of one ordinal: the pod's name, labels and claims.
 import type { PersistentVolumeClaim, Pod, PodTemplateSpec, StatefulSet, Volume } from '../../api/generated/types.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import { controllerRef } from '../owners.ts';
@@ -14,8 +14,8 @@ interface PodFacts {
   /** -1 without a usable number. */
   readonly ordinal: number;
   readonly revision: string;
-  readonly leaving: boolean;
-  readonly serving: boolean;
+  readonly isTerminating: boolean;
+  readonly isReady: boolean;
 }
 
 const knownFacts = new WeakMap<Pod, PodFacts>();
@@ -29,8 +29,8 @@ export function factsOf(pod: Pod): PodFacts {
     setName,
     ordinal: Number(digits) <= MAX_ORDINAL ? Number(digits) : -1,
     revision: labels?.[REVISION] ?? '',
-    leaving: deletionTimestamp !== undefined,
-    serving: pod.status?.phase === 'Running' && isPodReady(pod),
+    isTerminating: deletionTimestamp !== undefined,
+    isReady: pod.status?.phase === 'Running' && isPodReady(pod),
   };
   knownFacts.set(pod, facts);
   return facts;

@@ -5,7 +5,7 @@ import { updateRequest } from '../../client/requests.ts';
 import { write } from '../writes.ts';
 import { factsOf, rangeOf } from './slots.ts';
 import { isHealthy } from './plan.ts';
-import type { Roster } from './plan.ts';
+import type { PodsByOrdinal } from './plan.ts';
 import { MAX_ATTEMPTS, failureOf, saveOne } from './work.ts';
 import type { Failure, Work } from './work.ts';
 
@@ -28,15 +28,17 @@ const COMPARED = [
 
 /** @param replaced the number of pods that this sync deleted in order to update them */
 export function statusOf(
-  roster: Roster,
+  members: PodsByOrdinal,
   pods: readonly Pod[],
   { base, target, collisionCount }: RevisionNames,
   replaced: number,
 ): StatefulSetStatus {
-  const { set } = roster;
+  const { set } = members;
   const created = pods.filter(({ status }) => status?.phase);
-  const countAt = (revision: string): number => created.filter((pod) => !factsOf(pod).leaving && factsOf(pod).revision === revision).length;
-  const [ready, updated] = [pods.filter((pod) => factsOf(pod).serving), countAt(target)];
+  const countAt = (revision: string): number =>
+    created.filter((pod) => !factsOf(pod).isTerminating && factsOf(pod).revision === revision).length;
+  const ready = pods.filter((pod) => factsOf(pod).isReady);
+  const updated = countAt(target);
   const isRolledOut =
     set.spec?.updateStrategy?.type === 'RollingUpdate' &&
     [created.length, ready.length, updated].every((count) => count === rangeOf(set).count);
@@ -45,7 +47,7 @@ export function statusOf(
     observedGeneration: set.metadata.generation,
     replicas: created.length,
     ...(ready.length > 0 && { readyReplicas: ready.length }),
-    availableReplicas: ready.filter((pod) => isHealthy(roster, pod)).length,
+    availableReplicas: ready.filter((pod) => isHealthy(members, pod)).length,
     ...(current !== 0 && { currentReplicas: current }),
     ...(updated > 0 && { updatedReplicas: updated }),
     currentRevision: isRolledOut ? target : base,
@@ -56,7 +58,7 @@ export function statusOf(
 
 export function publishStatus(work: Work, status: StatefulSetStatus): Failure {
   const stored = work.set.status;
-  const isNews =
+  const hasChanged =
     (status.observedGeneration ?? 0) > (stored?.observedGeneration ?? 0) ||
     COMPARED.some((field) => (status[field] ?? 0) !== (stored?.[field] ?? 0));
   const send = (set: StatefulSet, attemptsLeft: number): Failure => {
@@ -65,5 +67,5 @@ export function publishStatus(work: Work, status: StatefulSetStatus): Failure {
     if (answer.code !== 409 || attemptsLeft === 1) return failureOf(answer);
     return send(work.steps.remember(() => work.caches.set(keyOf(set))) ?? set, attemptsLeft - 1);
   };
-  return isNews ? send(work.set, MAX_ATTEMPTS) : undefined;
+  return hasChanged ? send(work.set, MAX_ATTEMPTS) : undefined;
 }

@@ -9,10 +9,10 @@ import { deleteRevision, templateOf } from '../revision-data.ts';
 import { readySinceUs } from '../pods.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { Slot, factsOf, rangeOf } from './slots.ts';
-import { planPods, rosterOf } from './plan.ts';
+import { planPods, podsByOrdinal } from './plan.ts';
 import { perform } from './operations.ts';
 import type { Caches, Failure } from './work.ts';
-import { ownHistory, recordTemplate } from './revisions.ts';
+import { adoptHistory, recordTemplate } from './revisions.ts';
 import { publishStatus, statusOf } from './status.ts';
 
 export interface SyncInput {
@@ -43,7 +43,7 @@ export function syncStatefulSet(input: SyncInput, steps: Steps, caches: Caches):
   const { set, unixUs } = input;
   const work = { set, steps, caches };
   const selector = selectorOf(set.spec?.selector);
-  const revisions = ownHistory(set, input.revisions, steps);
+  const revisions = adoptHistory(set, input.revisions, steps);
   const pods = claim(steps, input.pods, {
     owner: set,
     ownerResource: STATEFUL_SETS,
@@ -54,19 +54,19 @@ export function syncStatefulSet(input: SyncInput, steps: Steps, caches: Caches):
   const { revision: target, collisionCount } = recordTemplate(set, revisions, steps);
   const base = revisions.find((revision) => nameOf(revision) === set.status?.currentRevision) ?? target;
 
-  const roster = rosterOf(set, pods, unixUs);
+  const members = podsByOrdinal(set, pods, unixUs);
   const isDeleted = set.metadata.deletionTimestamp !== undefined;
-  const podAt = (index: number): Pod => podFrom(index < heldBack(set) ? base : target, set, index);
+  const podAt = (index: number): Pod => podFrom(index < partitionOf(set) ? base : target, set, index);
   let failure: Failure;
   let replaced = 0;
-  for (const operation of isDeleted ? [] : planPods(roster, { revision: nameOf(target), podAt })) {
+  for (const operation of isDeleted ? [] : planPods(members, { revision: nameOf(target), podAt })) {
     failure = perform(work, operation);
     if (failure) break;
     if (operation.type === 'delete' && operation.why === 'update') replaced++;
   }
 
-  const counted = isDeleted ? pods : [...roster.slots.filter((pod) => pod !== undefined), ...roster.surplus];
-  const status = statusOf(roster, counted, { base: nameOf(base), target: nameOf(target), collisionCount }, replaced);
+  const counted = isDeleted ? pods : [...members.slots.filter((pod) => pod !== undefined), ...members.surplus];
+  const status = statusOf(members, counted, { base: nameOf(base), target: nameOf(target), collisionCount }, replaced);
   const statusFailure = publishStatus(work, status);
   const inUse = new Set([nameOf(base), nameOf(target), ...pods.map((pod) => factsOf(pod).revision)]);
   const unused = revisions.filter((revision) => !inUse.has(nameOf(revision)));
@@ -82,9 +82,10 @@ export function syncStatefulSet(input: SyncInput, steps: Steps, caches: Caches):
 }
 
 /** The number of slots, from the lowest, in which a new pod still gets the old template. */
-function heldBack({ spec, status }: StatefulSet): number {
+function partitionOf({ spec, status }: StatefulSet): number {
   const { type, rollingUpdate } = spec?.updateStrategy ?? {};
-  return (rollingUpdate ? rollingUpdate.partition : type === 'RollingUpdate' ? status?.currentReplicas : 0) ?? 0;
+  if (rollingUpdate) return rollingUpdate.partition ?? 0;
+  return type === 'RollingUpdate' ? (status?.currentReplicas ?? 0) : 0;
 }
 
 function podFrom(revision: ControllerRevision, set: StatefulSet, index: number): Pod {

@@ -1,4 +1,4 @@
-// What the parts of a StatefulSet's sync share: the set, the caches, and the way in which objects are saved.
+// Shared by the parts of a StatefulSet's sync: the set, the caches, and the way in which objects are saved.
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isSuccess } from '../api-errors.ts';

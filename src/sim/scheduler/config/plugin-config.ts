@@ -109,7 +109,8 @@ const distinctPairs = eachItem<Constraint>(
 );
 
 const TYPE = { apiVersion: ignored, kind: ignored };
-const [PERCENTAGE, ABSOLUTE] = ['minCandidateNodesPercentage', 'minCandidateNodesAbsolute'] as const;
+const PERCENTAGE = 'minCandidateNodesPercentage';
+const ABSOLUTE = 'minCandidateNodesAbsolute';
 
 const PLUGINS: Readonly<Record<keyof PluginArgs, Shape<unknown>>> = {
   NodeResourcesFit: object({

@@ -1,4 +1,4 @@
-// Describes a part of the configuration as data: its types, defaults and rules. Members are read, and judged, in the order written.
+// Describes a part of the configuration as data: its types, defaults and rules. Members are read, and validated, in the order written.
 import type { Field } from './reader.ts';
 
 /** `earlier` holds the members of the same object that have been read so far. */

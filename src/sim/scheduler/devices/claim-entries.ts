@@ -12,8 +12,8 @@ interface ClaimEntry {
   readonly origin: 'named' | 'generated' | 'pending';
 }
 
-/** The obstacles to scheduling a pod. Each rule gives a message, or undefined if the entry passes. */
-const OBSTACLES: readonly ((entry: ClaimEntry, pod: Pod) => string | undefined)[] = [
+/** The checks that a claim must pass before its pod can be scheduled. Each gives a message, or undefined if the entry passes. */
+const CLAIM_CHECKS: readonly ((entry: ClaimEntry, pod: Pod) => string | undefined)[] = [
   ({ claim }) => (claim?.metadata.deletionTimestamp === undefined ? undefined : `resourceclaim "${claim.metadata.name}" is being deleted`),
   ({ claim, origin }, pod) => (claim && origin === 'generated' ? resourceClaimOwnerError(pod, claim) : undefined),
   ({ claim, key }) => (key !== undefined && !claim ? `could not find ResourceClaim "${key}"` : undefined),
@@ -26,12 +26,13 @@ export function claimEntries(pod: Pod, listers: Listers, assumed?: AssumedClaims
     const reference = claimOf(pod, entry);
     const key = reference?.name === undefined ? undefined : keyFor(pod.metadata.namespace, reference.name);
     const claim = key === undefined ? undefined : (assumed?.get(key) ?? listers.get('resourceclaims', key));
-    return { key, claim, origin: reference ? (reference.isGenerated ? 'generated' : 'named') : 'pending' };
+    if (!reference) return { key, claim, origin: 'pending' };
+    return { key, claim, origin: reference.isGenerated ? 'generated' : 'named' };
   });
 }
 
-export function firstObstacle(pod: Pod, entries: readonly ClaimEntry[]): string | undefined {
-  return entries.flatMap((entry) => OBSTACLES.flatMap((rule) => rule(entry, pod) ?? []))[0];
+export function firstClaimError(pod: Pod, entries: readonly ClaimEntry[]): string | undefined {
+  return entries.flatMap((entry) => CLAIM_CHECKS.flatMap((rule) => rule(entry, pod) ?? []))[0];
 }
 
 export function claimsIn(entries: readonly ClaimEntry[]): readonly ResourceResourceClaim[] {

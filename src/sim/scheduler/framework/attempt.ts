@@ -176,7 +176,7 @@ export interface Candidate extends Victims {
   /** Pods considered for eviction but spared. */
   readonly reprieved: readonly PodInfo[];
   /** The value under each PreemptionRule, in order; higher is better. Undefined stands for the time of the attempt. */
-  readonly merits: readonly (number | undefined)[];
+  readonly scores: readonly (number | undefined)[];
 }
 
 /** One of the API writes that a binding cycle makes in sequence. */

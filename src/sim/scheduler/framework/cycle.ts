@@ -41,7 +41,7 @@ export class Cycle implements PostFilterContext {
   private lastRefusal: Status | undefined = undefined;
   private lastCount = 0;
   private memo: PodMemo | undefined = undefined;
-  private known: PodMemo['scores'] | undefined = undefined;
+  private scoreMemos: PodMemo['scores'] | undefined = undefined;
   /** Whether an earlier pod had the same spec. Results are cached only then. */
   private isCommon = false;
   /** The status of nodes that were not evaluated. */
@@ -62,14 +62,14 @@ export class Cycle implements PostFilterContext {
 
   /** Prepares the filters. Returns the reason that no node can take the pod, if that is already clear. */
   runPreFilter(): Status | undefined {
-    let obstacle: Status | undefined;
+    let rejection: Status | undefined;
     // After plain Unschedulable the other plugins are still asked, because preemption needs their states.
-    const isHopeless = this.framework.preFilter.some((entry) => {
-      obstacle = this.prepare(entry) ?? obstacle;
-      return obstacle !== undefined && obstacle.code !== 'Unschedulable';
+    const isUnresolvable = this.framework.preFilter.some((entry) => {
+      rejection = this.prepare(entry) ?? rejection;
+      return rejection !== undefined && rejection.code !== 'Unschedulable';
     });
-    if (!isHopeless) this.activateFilters();
-    return obstacle;
+    if (!isUnresolvable) this.activateFilters();
+    return rejection;
   }
 
   /** Takes one plugin's PreFilter result into the cycle, and returns what stands in the pod's way. */
@@ -124,11 +124,11 @@ export class Cycle implements PostFilterContext {
   explainRejection(node: NodeInfo): Record<string, readonly FilterConflict[]> {
     const nominated = this.nominatedOn(node.name);
     return nominated.length === 0
-      ? this.collisions(node)
-      : { ...this.collisions(node), ...this.withPodsAdded(node, nominated, (crowded) => this.collisions(crowded)) };
+      ? this.conflicts(node)
+      : { ...this.conflicts(node), ...this.withPodsAdded(node, nominated, (withPods) => this.conflicts(withPods)) };
   }
 
-  private collisions(node: NodeInfo): Record<string, readonly FilterConflict[]> {
+  private conflicts(node: NodeInfo): Record<string, readonly FilterConflict[]> {
     const why: Record<string, readonly FilterConflict[]> = {};
     for (const { plugin, state } of this.filters) {
       if (plugin.explainFilter === undefined || plugin.filter(state, this.pod, node, this.handle) === undefined) continue;
@@ -152,8 +152,8 @@ export class Cycle implements PostFilterContext {
     } = this;
     if (memo === undefined || (nominated.any && this.nominatedOn(cache.at(slot).name).length > 0)) return this.filter(cache.at(slot));
     const version = cache.versionAt(slot);
-    const known = memo.filter.get(slot, version);
-    if (known !== undefined) return known === PASSED ? undefined : known;
+    const cached = memo.filter.get(slot, version);
+    if (cached !== undefined) return cached === PASSED ? undefined : cached;
     const refusal = this.runFilters(cache.at(slot));
     memo.filter.set(slot, version, refusal ?? PASSED);
     return refusal;
@@ -161,10 +161,10 @@ export class Cycle implements PostFilterContext {
 
   /** Returns a plugin's cached raw scores for this pod spec; undefined if they cannot be cached. */
   scoreMemo(plugin: Plugin): ScoreMemo | undefined {
-    if (!this.isCommon || plugin.scoreNodeLocal !== true || this.known === undefined) return undefined;
+    if (!this.isCommon || plugin.scoreNodeLocal !== true || this.scoreMemos === undefined) return undefined;
     const { slotCount } = this.handle.cache;
-    let memo = this.known.get(plugin);
-    if (memo === undefined || memo.slots < slotCount) this.known.set(plugin, (memo = new ScoreMemo(slotCount)));
+    let memo = this.scoreMemos.get(plugin);
+    if (memo === undefined || memo.slots < slotCount) this.scoreMemos.set(plugin, (memo = new ScoreMemo(slotCount)));
     return memo;
   }
 
@@ -172,15 +172,15 @@ export class Cycle implements PostFilterContext {
   filter(node: NodeInfo): Status | undefined {
     const nominated = this.nominatedOn(node.name);
     if (nominated.length === 0) return this.runFilters(node);
-    return this.withPodsAdded(node, nominated, (crowded) => this.runFilters(crowded)) ?? this.runFilters(node);
+    return this.withPodsAdded(node, nominated, (withPods) => this.runFilters(withPods)) ?? this.runFilters(node);
   }
 
   /** Evaluates `ask` on a copy of the node with these pods added. */
-  private withPodsAdded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (crowded: NodeInfo) => T): T {
-    const crowded = node.clone(node.owner);
-    for (const info of pods) this.addPod(info, crowded);
-    const answer = ask(crowded);
-    for (const info of pods) this.removePod(info, crowded);
+  private withPodsAdded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (withPods: NodeInfo) => T): T {
+    const withPods = node.clone(node.owner);
+    for (const info of pods) this.addPod(info, withPods);
+    const answer = ask(withPods);
+    for (const info of pods) this.removePod(info, withPods);
     return answer;
   }
 
@@ -289,7 +289,7 @@ export class Cycle implements PostFilterContext {
     if (!this.detail && this.pod.pod.status?.containerStatuses === undefined) {
       const memo = this.handle.cache.memo(schedulingPart(this.pod.pod.spec), this.framework);
       if (areNodeLocal) this.memo = memo;
-      this.known = memo.scores;
+      this.scoreMemos = memo.scores;
       this.isCommon = memo.pods > 1;
     }
     for (const { plugin, index } of this.framework.preFilter)
@@ -302,8 +302,8 @@ export class Cycle implements PostFilterContext {
   }
 }
 
-function intersection(known: ReadonlySet<string> | undefined, nodes: ReadonlySet<string>): ReadonlySet<string> {
-  return known === undefined ? nodes : new Set([...known].filter((name) => nodes.has(name)));
+function intersection(earlier: ReadonlySet<string> | undefined, nodes: ReadonlySet<string>): ReadonlySet<string> {
+  return earlier === undefined ? nodes : new Set([...earlier].filter((name) => nodes.has(name)));
 }
 
 function resultRow(plugin: string, answer: Status | undefined): PluginResult {
@@ -322,7 +322,9 @@ const isUndecided = (answer: PostFilterAnswer): boolean => answer.status?.code =
 
 function outcomeOf(answers: readonly PostFilterAnswer[]): PreemptionOutcome {
   const decisive = answers.find((answer) => !isUndecided(answer));
-  const plugins = answers.flatMap(({ plugin, status: said }) => (said ? [{ plugin, status: said.code, message: messageOf(said) }] : []));
+  const plugins = answers.flatMap(({ plugin, status: pluginStatus }) =>
+    pluginStatus ? [{ plugin, status: pluginStatus.code, message: messageOf(pluginStatus) }] : [],
+  );
   const detail = answers.findLast((answer) => answer.detail)?.detail;
   if (decisive && !decisive.status)
     return {

@@ -5,12 +5,12 @@ import type { Plugin, PostFilterContext, PostFilterResult } from '../framework/p
 import { unresolvable, unschedulable } from '../framework/status.ts';
 import type { DefaultPreemptionArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { holdTender } from '../preemption.ts';
-import type { Tender } from '../preemption.ts';
+import { nominateNode } from '../preemption.ts';
+import type { PreemptionResult } from '../preemption.ts';
 
 const NAME = 'DefaultPreemption';
-const NOT_ASKED = unresolvable(NAME, 'Preemption is not helpful for scheduling');
-const NO_TENDER: Tender = { refusals: [], candidates: [], rules: [] };
+const NOT_HELPFUL = unresolvable(NAME, 'Preemption is not helpful for scheduling');
+const NO_CANDIDATES: PreemptionResult = { refusals: [], candidates: [], rules: [] };
 
 const isPreempted = ({ terminating, pod }: PodInfo): boolean =>
   terminating &&
@@ -18,30 +18,32 @@ const isPreempted = ({ terminating, pod }: PodInfo): boolean =>
     ({ type, status, reason }) => type === 'DisruptionTarget' && status === 'True' && reason === 'PreemptionByScheduler',
   );
 
-/** The pods on the node that an earlier attempt nominated, unless that node has become hopeless. */
-function neighboursToBe(context: PostFilterContext): readonly PodInfo[] {
+/** The pods on the node that an earlier attempt nominated, unless preemption can no longer help there. */
+function podsOnNominatedNode(context: PostFilterContext): readonly PodInfo[] {
   const name = context.pod.pod.status?.nominatedNodeName;
-  return name && context.rejectionOf(name)?.code !== 'UnschedulableAndUnresolvable' ? (context.handle.cache.node(name)?.pods ?? []) : [];
+  if (!name) return [];
+  const isUnresolvable = context.rejectionOf(name)?.code === 'UnschedulableAndUnresolvable';
+  return isUnresolvable ? [] : (context.handle.cache.node(name)?.pods ?? []);
 }
 
 /** The reasons for which a pod may not preempt at all. The first that applies is reported. */
-const BARS: readonly { readonly reason: string; applies(context: PostFilterContext): boolean }[] = [
+const INELIGIBILITY_RULES: readonly { readonly reason: string; applies(context: PostFilterContext): boolean }[] = [
   { reason: 'preemptionPolicy=Never', applies: ({ pod }) => pod.pod.spec?.preemptionPolicy === 'Never' },
   {
     reason: 'a terminating pod on the nominated node',
-    applies: (context) => neighboursToBe(context).some((other) => other.priority < context.pod.priority && isPreempted(other)),
+    applies: (context) => podsOnNominatedNode(context).some((other) => other.priority < context.pod.priority && isPreempted(other)),
   },
 ];
 
-const detailOf = ({ candidates, refusals, rules }: Tender): PreemptionDetail => ({
+const detailOf = ({ candidates, refusals, rules }: PreemptionResult): PreemptionDetail => ({
   candidates,
   notHelped: Object.fromEntries(refusals.map(([node, { plugin, code, reasons }]) => [node, { plugin, code, reasons }])),
   rules,
 });
 
-function withoutAward({ refusals }: Tender, nodes: number): PostFilterResult {
+function withoutNomination({ refusals }: PreemptionResult, nodes: number): PostFilterResult {
   const counts = countRejections(refusals.map(([, refusal]) => refusal));
-  const message = fitErrorMessage({ nodes, preFilterMessage: '', refusals: counts, absent: NOT_ASKED });
+  const message = fitErrorMessage({ nodes, preFilterMessage: '', refusals: counts, absent: NOT_HELPFUL });
   return { status: unschedulable(NAME, `preemption: ${message}`), clearNomination: true };
 }
 
@@ -49,13 +51,13 @@ export function defaultPreemption(args: DefaultPreemptionArgs): Plugin {
   return {
     name: NAME,
     postFilter(context) {
-      const bar = BARS.find((each) => each.applies(context));
-      if (bar) return { status: unschedulable(NAME, `preemption: not eligible due to ${bar.reason}.`) };
+      const ineligibility = INELIGIBILITY_RULES.find((each) => each.applies(context));
+      if (ineligibility) return { status: unschedulable(NAME, `preemption: not eligible due to ${ineligibility.reason}.`) };
       const nodes = context.rejectedNodes('Unschedulable');
-      const tender = nodes.length > 0 ? holdTender(context, nodes, args) : NO_TENDER;
+      const result = nodes.length > 0 ? nominateNode(context, nodes, args) : NO_CANDIDATES;
       return {
-        ...(tender.award ?? withoutAward(tender, context.handle.cache.nodeCount)),
-        ...(context.detail && { detail: detailOf(tender) }),
+        ...(result.nomination ?? withoutNomination(result, context.handle.cache.nodeCount)),
+        ...(context.detail && { detail: detailOf(result) }),
       };
     },
   };

@@ -4,8 +4,8 @@ import type { AllocationResult, Node, Pod, ResourceResourceClaim } from '../../a
 import { jsonEqual } from '../../api/json-equal.ts';
 import { isReservedFor } from '../../api/resource-claims.ts';
 import { AllocationError } from '../devices/allocation-error.ts';
-import { claimEntries, claimsIn, firstObstacle } from '../devices/claim-entries.ts';
-import { allocatorFor, blockersOf, formsOf, isAllocated, isOutOfReach } from '../devices/claim-plan.ts';
+import { claimEntries, claimsIn, firstClaimError } from '../devices/claim-entries.ts';
+import { allocatorFor, blockersOf, alternativesOf, isAllocated, isUnavailableOn } from '../devices/claim-plan.ts';
 import { allocationWrites, releaseWrite, reservationWrite } from '../devices/claim-writes.ts';
 import type { HintFunction } from '../framework/events.ts';
 import { Action } from '../framework/events.ts';
@@ -22,42 +22,42 @@ const NAME = 'DynamicResources';
 const MAX_ALTERNATIVES = 8;
 const SKIP = { status: status(NAME, 'Skip') };
 const TOO_FEW_DEVICES = unresolvable(NAME, 'cannot allocate all claims');
-const OUT_OF_REACH = unresolvable(NAME, 'resourceclaim not available on the node');
+const NOT_AVAILABLE = unresolvable(NAME, 'resourceclaim not available on the node');
 const NOT_PREPARED = { status: status(NAME, 'Error', 'not found') };
 const NOTHING_TO_RELEASE = { status: unschedulable(NAME, 'no new claims to deallocate') };
 const NONE_RELEASED = { status: unschedulable(NAME, 'still not schedulable') };
 const RELEASED = unschedulable(NAME, 'deallocation of ResourceClaim completed');
 
 /** The pod's claims, or why they cannot be read yet. */
-interface Reading {
-  readonly obstacle: string | undefined;
+interface PodClaims {
+  readonly claimError: string | undefined;
   readonly claims: readonly Claim[];
 }
 
-const NO_CLAIMS: Reading = { obstacle: undefined, claims: [] };
+const NO_CLAIMS: PodClaims = { claimError: undefined, claims: [] };
 
-function read(pod: Pod, listers: Listers, assumed?: Handle['assumedClaims']): Reading {
+function readClaims(pod: Pod, listers: Listers, assumed?: Handle['assumedClaims']): PodClaims {
   if (!pod.spec?.resourceClaims) return NO_CLAIMS;
   const entries = claimEntries(pod, listers, assumed);
-  const obstacle = firstObstacle(pod, entries);
-  return { obstacle, claims: obstacle === undefined ? claimsIn(entries) : [] };
+  const claimError = firstClaimError(pod, entries);
+  return { claimError, claims: claimError === undefined ? claimsIn(entries) : [] };
 }
 
-/** What each node offers to the pod's claims. */
-class Offers {
+/** The devices that the pod's claims would be allocated on each node. */
+class NodeAllocations {
   readonly claims: readonly Claim[];
   private readonly allocate: ReturnType<typeof allocatorFor>;
   /** By node name, the devices for the claims that have none. */
   private readonly devices = new Map<string, readonly AllocationResult[]>();
 
   constructor(claims: readonly Claim[], handle: Handle) {
-    const open = claims.filter((claim) => !isAllocated(claim));
+    const unallocated = claims.filter((claim) => !isAllocated(claim));
     this.claims = claims;
-    this.allocate = allocatorFor(open, handle);
+    this.allocate = allocatorFor(unallocated, handle);
   }
 
-  /** Asks a node for its offer, and returns why it has none. */
-  request(name: string, node: Node): Status | undefined {
+  /** Tries to allocate the claims on a node. Returns the reason if that fails. */
+  tryNode(name: string, node: Node): Status | undefined {
     try {
       const devices = this.devices.get(name) ?? this.allocate(node);
       if (!devices) return TOO_FEW_DEVICES;
@@ -66,47 +66,53 @@ class Offers {
       if (error instanceof AllocationError) return status(NAME, error.code, error.message);
       throw error;
     }
-    return this.claims.some((claim) => isOutOfReach(claim, node)) ? OUT_OF_REACH : undefined;
+    return this.claims.some((claim) => isUnavailableOn(claim, node)) ? NOT_AVAILABLE : undefined;
   }
 
   /** Pairs each claim with the devices that it would newly get on the node. */
-  on(name: string): readonly (readonly [Claim, AllocationResult | undefined])[] {
+  forNode(name: string): readonly (readonly [Claim, AllocationResult | undefined])[] {
     const devices = this.devices.get(name);
     let next = 0;
     return this.claims.map((claim) => [claim, isAllocated(claim) ? undefined : devices?.[next++]]);
   }
 }
 
-function pointsFor([claim, offer]: readonly [Claim, AllocationResult | undefined]): number {
-  const served = new Set(offer?.devices?.results?.map(({ request }) => request));
-  return formsOf(claim).reduce((sum, { name, rank }) => (rank !== undefined && served.has(name) ? sum + MAX_ALTERNATIVES - rank : sum), 0);
+function scoreOf([claim, allocation]: readonly [Claim, AllocationResult | undefined]): number {
+  const served = new Set(allocation?.devices?.results?.map(({ request }) => request));
+  return alternativesOf(claim).reduce(
+    (sum, { name, rank }) => (rank !== undefined && served.has(name) ? sum + MAX_ALTERNATIVES - rank : sum),
+    0,
+  );
 }
 
 /** Takes the devices from a claim that ties the pod to the wrong nodes, so that the next attempt can allocate others. */
-function releaseOne(context: PostFilterContext): PostFilterResult {
+function deallocateOne(context: PostFilterContext): PostFilterResult {
   const { pod } = context.pod;
-  const { claims } = read(pod, context.handle.listers, context.handle.assumedClaims);
-  const hopeless = claims.length === 0 ? undefined : context.rejectedNodes('UnschedulableAndUnresolvable');
-  if (!hopeless || hopeless.length + context.rejectedNodes('Unschedulable').length === 0) return NOTHING_TO_RELEASE;
-  const culprit = claims
+  const { claims } = readClaims(pod, context.handle.listers, context.handle.assumedClaims);
+  const unresolvableNodes = claims.length === 0 ? undefined : context.rejectedNodes('UnschedulableAndUnresolvable');
+  if (!unresolvableNodes || unresolvableNodes.length + context.rejectedNodes('Unschedulable').length === 0) return NOTHING_TO_RELEASE;
+  const blockingClaim = claims
     .filter((claim) => (claim.status?.reservedFor ?? []).every(({ uid }) => uid === pod.metadata.uid))
-    .find((claim) => hopeless.some(({ name, node }) => node && isOutOfReach(claim, node) && context.rejectionOf(name) === OUT_OF_REACH));
-  return culprit ? { status: RELEASED, writes: [releaseWrite(culprit)] } : NONE_RELEASED;
+    .find((claim) =>
+      unresolvableNodes.some(({ name, node }) => node && isUnavailableOn(claim, node) && context.rejectionOf(name) === NOT_AVAILABLE),
+    );
+  return blockingClaim ? { status: RELEASED, writes: [releaseWrite(blockingClaim)] } : NONE_RELEASED;
 }
 
 const claimChangeHelps: HintFunction = (pod, before, after, listers) => {
-  const [old, claim] = [before as Claim | undefined, after as Claim | undefined];
-  const { obstacle, claims } = read(pod, listers);
+  const old = before as Claim | undefined;
+  const claim = after as Claim | undefined;
+  const { claimError, claims } = readClaims(pod, listers);
   const freesDevices = old !== undefined && claim !== undefined && isAllocated(old) && !isAllocated(claim);
   const isOwn = claims.some(({ metadata }) => metadata.uid === claim?.metadata.uid);
-  const isNews = old === undefined || !jsonEqual(old.status, claim?.status);
-  return obstacle === undefined && (freesDevices || (isOwn && isNews));
+  const hasChanged = old === undefined || !jsonEqual(old.status, claim?.status);
+  return claimError === undefined && (freesDevices || (isOwn && hasChanged));
 };
 
 const ownClaimsAreReady: HintFunction = (pod, _before, after, listers) =>
-  after !== undefined && after.metadata.uid === pod.metadata.uid && read(after as Pod, listers).obstacle === undefined;
+  after !== undefined && after.metadata.uid === pod.metadata.uid && readClaims(after as Pod, listers).claimError === undefined;
 
-export const dynamicResources: Plugin<Offers | undefined, Offers | undefined> = {
+export const dynamicResources: Plugin<NodeAllocations | undefined, NodeAllocations | undefined> = {
   name: NAME,
   events: [
     { resource: 'Node', action: Action.Add | Action.UpdateNodeLabel | Action.UpdateNodeAllocatable },
@@ -117,28 +123,31 @@ export const dynamicResources: Plugin<Offers | undefined, Offers | undefined> = 
   ],
 
   preEnqueue(pod, listers) {
-    const { obstacle } = read(pod, listers);
-    return obstacle === undefined ? undefined : unresolvable(NAME, obstacle);
+    const { claimError } = readClaims(pod, listers);
+    return claimError === undefined ? undefined : unresolvable(NAME, claimError);
   },
   preFilter(handle, { pod }) {
-    const { obstacle, claims } = read(pod, handle.listers, handle.assumedClaims);
-    if (obstacle === undefined && claims.length === 0) return SKIP;
-    const problem = obstacle ?? claims.flatMap((claim) => blockersOf(claim, pod, handle))[0];
-    return problem === undefined ? { state: new Offers(claims, handle) } : { status: unresolvable(NAME, problem) };
+    const { claimError, claims } = readClaims(pod, handle.listers, handle.assumedClaims);
+    if (claimError === undefined && claims.length === 0) return SKIP;
+    const problem = claimError ?? claims.flatMap((claim) => blockersOf(claim, pod, handle))[0];
+    return problem === undefined ? { state: new NodeAllocations(claims, handle) } : { status: unresolvable(NAME, problem) };
   },
-  filter: (offers, _pod, { name, node }) => node && offers?.request(name, node),
-  postFilter: (context) => (context.preFilterRan(NAME) ? releaseOne(context) : NOT_PREPARED),
+  filter: (allocations, _pod, { name, node }) => node && allocations?.tryNode(name, node),
+  postFilter: (context) => (context.preFilterRan(NAME) ? deallocateOne(context) : NOT_PREPARED),
 
-  score: (offers, _pod, slot, { cache }) => offers?.on(cache.at(slot).name).reduce((sum, pair) => sum + pointsFor(pair), 0) ?? 0,
-  scoresAllZero: (offers) => offers === undefined,
-  normalizeScore: (_offers, scores) => normalizeByMax(scores, false),
+  score: (allocations, _pod, slot, { cache }) =>
+    allocations?.forNode(cache.at(slot).name).reduce((sum, pair) => sum + scoreOf(pair), 0) ?? 0,
+  scoresAllZero: (allocations) => allocations === undefined,
+  normalizeScore: (_allocations, scores) => normalizeByMax(scores, false),
   normalization: 'byMax',
 
-  preBind: (offers, { pod }, { name }, { unixUs }) =>
-    offers
-      ?.on(name)
+  preBind: (allocations, { pod }, { name }, { unixUs }) =>
+    allocations
+      ?.forNode(name)
       .filter(([claim]) => !isReservedFor(claim, pod))
-      .flatMap(([claim, offer]) =>
-        offer ? allocationWrites(claim, { ...offer, allocationTimestamp: formatTime(unixUs) }, pod) : reservationWrite(claim, pod),
+      .flatMap(([claim, allocation]) =>
+        allocation
+          ? allocationWrites(claim, { ...allocation, allocationTimestamp: formatTime(unixUs) }, pod)
+          : reservationWrite(claim, pod),
       ) ?? [],
 };

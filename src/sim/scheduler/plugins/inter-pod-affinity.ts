@@ -1,9 +1,10 @@
-// Filters and scores nodes by the pods in their domains. Each hard rule reads a ledger of its own, and all soft ones share one.
+// InterPodAffinity: filters and scores nodes by the pods in their topology domains. Each required rule counts its own matches, and all
+// preferred terms add up to one score.
 import type { Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { Ledger, noLabels } from '../affinity-ledger.ts';
-import type { Source } from '../affinity-ledger.ts';
-import { isAbout } from '../affinity-terms.ts';
+import { AffinityMatches, noLabels } from '../affinity-matches.ts';
+import type { TermSource } from '../affinity-matches.ts';
+import { termSelects } from '../affinity-terms.ts';
 import type { DomainSums } from '../domain-sums.ts';
 import type { FilterConflict } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
@@ -20,8 +21,8 @@ import { podInfoOf } from '../pod-info.ts';
 const NAME = 'InterPodAffinity';
 const SKIP = { status: status(NAME, 'Skip') };
 
-/** A rule attracts the pod to the domains with links, or repels it from them. An attraction is the only joint source. */
-interface Rule extends Source {
+/** Required affinity admits only the domains with a match, and required anti-affinity only those without one. */
+interface Rule extends TermSource {
   readonly lists: readonly [readonly ['requiredAffinity' | 'requiredAntiAffinity', 1]];
   readonly code: string;
   readonly refusal: Status;
@@ -31,96 +32,105 @@ interface Rule extends Source {
 const RULES: readonly Rule[] = [
   {
     code: 'affinity',
-    holder: 'incoming',
+    owner: 'incoming',
     lists: [['requiredAffinity', 1]],
-    isJoint: true,
+    needsAllTerms: true,
     refusal: unresolvable(NAME, "node(s) didn't match pod affinity rules"),
   },
   {
     code: 'antiAffinity',
-    holder: 'incoming',
+    owner: 'incoming',
     lists: [['requiredAntiAffinity', 1]],
-    isJoint: false,
+    needsAllTerms: false,
     refusal: unschedulable(NAME, "node(s) didn't match pod anti-affinity rules"),
   },
   {
     code: 'existingAntiAffinity',
-    holder: 'placed',
+    owner: 'placed',
     lists: [['requiredAntiAffinity', 1]],
-    isJoint: false,
+    needsAllTerms: false,
     refusal: unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules"),
   },
 ];
 
-const attracts = (rule: Rule): boolean => rule.isJoint === true;
-const termsUnder = ({ lists: [[list]] }: Rule, pod: PodInfo): PodInfo['requiredAffinity'] => pod[list];
+const isAffinity = (rule: Rule): boolean => rule.needsAllTerms === true;
+const termsFor = ({ lists: [[list]] }: Rule, pod: PodInfo): PodInfo['requiredAffinity'] => pod[list];
 
 /** A rule as it applies to one incoming pod. */
-interface Gate {
+interface RuleState {
   readonly rule: Rule;
-  readonly ledger: Ledger;
-  /** The pod attracts itself, so it may be the first of its kind. */
-  readonly mayFound: boolean;
+  readonly matches: AffinityMatches;
+  /** The pod matches its own affinity terms. If no other pod does, it may go to any domain, or the first replica could never start. */
+  readonly matchesItself: boolean;
 }
 
-function gatesOf(handle: Handle, pod: PodInfo): readonly Gate[] {
-  return RULES.filter((rule) => rule.holder === 'placed' || termsUnder(rule, pod).length > 0).map((rule) => {
-    const ledger = new Ledger(handle, pod, [rule]);
-    if (attracts(rule)) for (const { topologyKey } of termsUnder(rule, pod)) ledger.column(topologyKey);
-    return { rule, ledger, mayFound: attracts(rule) && ledger.linksTo(pod, rule).length > 0 };
+function ruleStatesOf(handle: Handle, pod: PodInfo): readonly RuleState[] {
+  return RULES.filter((rule) => rule.owner === 'placed' || termsFor(rule, pod).length > 0).map((rule) => {
+    const matches = new AffinityMatches(handle, pod, [rule]);
+    if (isAffinity(rule)) for (const { topologyKey } of termsFor(rule, pod)) matches.sumsFor(topologyKey);
+    return { rule, matches, matchesItself: isAffinity(rule) && matches.matchesWith(pod, rule).length > 0 };
   });
 }
 
 const domainOf = ({ topology }: DomainSums, slot: number): string | undefined => topology.values[topology.idAt(slot)];
-const isIdle = ({ rule, ledger }: Gate): boolean => rule.holder === 'placed' && ledger.isBlank;
-const offends = (rule: Rule, count: number): boolean => count > 0 !== attracts(rule);
+const isIrrelevant = ({ rule, matches }: RuleState): boolean => rule.owner === 'placed' && matches.isEmpty;
+const isViolated = (rule: Rule, count: number): boolean => (isAffinity(rule) ? count <= 0 : count > 0);
 
-function isShut({ rule, ledger, mayFound }: Gate, slot: number): boolean {
-  for (let i = 0; i < ledger.columns.length; i++) {
-    const column = ledger.columns[i] as DomainSums;
-    if (offends(rule, column.at(slot)) && !(mayFound && ledger.isBlank && domainOf(column, slot) !== undefined)) return true;
+function rejectsNode({ rule, matches, matchesItself }: RuleState, slot: number): boolean {
+  for (let i = 0; i < matches.topologySums.length; i++) {
+    const sums = matches.topologySums[i] as DomainSums;
+    if (!isViolated(rule, sums.at(slot))) continue;
+    const mayBeFirst = matchesItself && matches.isEmpty && domainOf(sums, slot) !== undefined;
+    if (!mayBeFirst) return true;
   }
   return false;
 }
 
-function conflictsAt({ rule, ledger }: Gate, pod: PodInfo, slot: number): readonly FilterConflict[] {
-  const path = `spec.affinity.${attracts(rule) ? 'podAffinity' : 'podAntiAffinity'}.requiredDuringSchedulingIgnoredDuringExecution`;
-  const isOwn = rule.holder === 'incoming';
-  const columns = isOwn ? termsUnder(rule, pod).map(({ topologyKey }) => ledger.column(topologyKey)) : ledger.columns;
-  return columns.flatMap((column, i) => {
-    const [topologyKey, count, domain] = [column.topology.key, column.at(slot), domainOf(column, slot)];
+function conflictsAt({ rule, matches }: RuleState, pod: PodInfo, slot: number): readonly FilterConflict[] {
+  const path = `spec.affinity.${isAffinity(rule) ? 'podAffinity' : 'podAntiAffinity'}.requiredDuringSchedulingIgnoredDuringExecution`;
+  const isOwn = rule.owner === 'incoming';
+  const topologySums = isOwn ? termsFor(rule, pod).map(({ topologyKey }) => matches.sumsFor(topologyKey)) : matches.topologySums;
+  return topologySums.flatMap((sums, i) => {
+    const topologyKey = sums.topology.key;
+    const count = sums.at(slot);
+    const domain = domainOf(sums, slot);
     const params = { topologyKey, count, ...(domain !== undefined && { domain }) };
-    return offends(rule, count) ? { code: rule.code, ...(isOwn && { pod: `${path}[${i}]` }), node: labelPath(topologyKey), params } : [];
+    return isViolated(rule, count) ? { code: rule.code, ...(isOwn && { pod: `${path}[${i}]` }), node: labelPath(topologyKey), params } : [];
   });
 }
 
-const supposing =
+const adjustBy =
   (sign: 1 | -1) =>
-  (gates: readonly Gate[], _handle: Handle, _pod: PodInfo, placed: PodInfo, { slot }: NodeInfo): void => {
-    for (const { rule, ledger } of gates) ledger.suppose(placed, rule, slot, sign);
+  (states: readonly RuleState[], _handle: Handle, _pod: PodInfo, placed: PodInfo, { slot }: NodeInfo): void => {
+    for (const { rule, matches } of states) matches.adjustForPod(placed, rule, slot, sign);
   };
 
-/** Whether the holder's terms under the rule are all about the subject, as far as that shows without the labels of namespaces. */
-function isLinked(rule: Rule, waiting: Pod, other: ApiObject | undefined): boolean {
+/** Whether all of the owner's terms for the rule select the other pod, as far as that shows without the labels of namespaces. */
+function ruleMatches(rule: Rule, waiting: Pod, other: ApiObject | undefined): boolean {
   if (!other) return false;
-  const [holder, subject] = (rule.holder === 'incoming' ? [waiting, other as Pod] : [other as Pod, waiting]) as [Pod, Pod];
-  const terms = termsUnder(rule, podInfoOf(holder));
-  return terms.length > 0 && terms.every((term) => isAbout(term, podInfoOf(subject), noLabels));
+  const owner = rule.owner === 'incoming' ? waiting : (other as Pod);
+  const subject = rule.owner === 'incoming' ? (other as Pod) : waiting;
+  const terms = termsFor(rule, podInfoOf(owner));
+  return terms.length > 0 && terms.every((term) => termSelects(term, podInfoOf(subject), noLabels));
 }
 
-/** A pod helps by making a link that attracts, or by ending one that repels. Its own terms end only when it is deleted. */
+/** Another pod helps if it starts to match an affinity, or stops matching an anti-affinity. Its own terms end only with its deletion. */
 const podHelps: HintFunction = (pod, before, after) =>
   RULES.some((rule) => {
-    const [without, within] = attracts(rule) ? [before, after] : [after, before];
-    return (rule.holder === 'incoming' || !after) && isLinked(rule, pod, within) && !isLinked(rule, pod, without);
+    if (rule.owner === 'placed' && after) return false;
+    if (isAffinity(rule)) return ruleMatches(rule, pod, after) && !ruleMatches(rule, pod, before);
+    return ruleMatches(rule, pod, before) && !ruleMatches(rule, pod, after);
   });
 
-/** A node helps by entering a domain that may attract, or by leaving one that may repel. Any new node may be free of the latter. */
+/** A node may satisfy an affinity by entering a domain, and an anti-affinity by leaving one or by being new. */
 const nodeHelps: HintFunction = (pod, before, after) =>
-  RULES.filter(({ holder }) => holder === 'incoming').some((rule) =>
-    termsUnder(rule, podInfoOf(pod)).some(({ topologyKey }) => {
-      const [from, to] = [before, after].map((node) => node?.metadata.labels?.[topologyKey]);
-      return (from !== to && (attracts(rule) ? to : from) !== undefined) || (!before && !attracts(rule));
+  RULES.filter(({ owner }) => owner === 'incoming').some((rule) =>
+    termsFor(rule, podInfoOf(pod)).some(({ topologyKey }) => {
+      const oldDomain = before?.metadata.labels?.[topologyKey];
+      const newDomain = after?.metadata.labels?.[topologyKey];
+      const hasMoved = oldDomain !== newDomain;
+      if (isAffinity(rule)) return hasMoved && newDomain !== undefined;
+      return !before || (hasMoved && oldDomain !== undefined);
     }),
   );
 
@@ -130,55 +140,61 @@ const EVENTS: readonly EventRegistration[] = [
   { resource: 'Node', action: Action.Add | Action.UpdateNodeLabel, hint: nodeHelps },
 ];
 
-const PREFERENCES: Source['lists'] = [
+const PREFERENCES: TermSource['lists'] = [
   ['preferredAffinity', 1],
   ['preferredAntiAffinity', -1],
 ];
 
-export function interPodAffinity(args: InterPodAffinityArgs): Plugin<readonly Gate[], readonly DomainSums[]> {
+export function interPodAffinity(args: InterPodAffinityArgs): Plugin<readonly RuleState[], readonly DomainSums[]> {
   const { hardPodAffinityWeight: hardWeight, ignorePreferredTermsOfExistingPods } = args;
-  const scoring: readonly Source[] = [
-    { holder: 'placed', lists: hardWeight > 0 ? [['requiredAffinity', hardWeight], ...PREFERENCES] : PREFERENCES },
-    { holder: 'incoming', lists: PREFERENCES },
+  const scoring: readonly TermSource[] = [
+    { owner: 'placed', lists: hardWeight > 0 ? [['requiredAffinity', hardWeight], ...PREFERENCES] : PREFERENCES },
+    { owner: 'incoming', lists: PREFERENCES },
   ];
   return {
     name: NAME,
     events: EVENTS,
     preFilter(handle, pod) {
-      const gates = gatesOf(handle, pod);
-      return gates.every(isIdle) ? SKIP : { state: gates };
+      const states = ruleStatesOf(handle, pod);
+      return states.every(isIrrelevant) ? SKIP : { state: states };
     },
-    addPod: supposing(1),
-    removePod: supposing(-1),
-    filter(gates, _pod, { slot }) {
+    addPod: adjustBy(1),
+    removePod: adjustBy(-1),
+    filter(states, _pod, { slot }) {
       // This runs for hundreds of nodes in a cycle, and an index is measurably faster than an iterator.
-      for (let i = 0; i < gates.length; i++) if (isShut(gates[i] as Gate, slot)) return gates[i]?.rule.refusal;
+      for (let i = 0; i < states.length; i++) if (rejectsNode(states[i] as RuleState, slot)) return states[i]?.rule.refusal;
       return undefined;
     },
-    explainFilter: (gates, pod, { slot }) => gates.filter((gate) => isShut(gate, slot)).flatMap((gate) => conflictsAt(gate, pod, slot)),
+    explainFilter: (states, pod, { slot }) =>
+      states.filter((state) => rejectsNode(state, slot)).flatMap((state) => conflictsAt(state, pod, slot)),
     preScore(handle, pod) {
       const isIgnored = ignorePreferredTermsOfExistingPods && PREFERENCES.every(([list]) => pod[list].length === 0);
-      const ledger = new Ledger(handle, pod, isIgnored ? [] : scoring);
-      return ledger.isBlank ? SKIP : { state: ledger.columns };
+      const matches = new AffinityMatches(handle, pod, isIgnored ? [] : scoring);
+      return matches.isEmpty ? SKIP : { state: matches.topologySums };
     },
-    score(columns, _pod, slot) {
+    score(topologySums, _pod, slot) {
       let sum = 0;
-      for (const column of columns) sum += column.at(slot);
+      for (const sums of topologySums) sum += sums.at(slot);
       return sum;
     },
-    explainScore: (columns, _pod, { slot }) =>
-      columns.map((column) => ({
+    explainScore: (topologySums, _pod, { slot }) =>
+      topologySums.map((sums) => ({
         code: 'domain',
-        params: { topologyKey: column.topology.key, domain: domainOf(column, slot) ?? '', sum: column.at(slot) },
+        params: { topologyKey: sums.topology.key, domain: domainOf(sums, slot) ?? '', sum: sums.at(slot) },
       })),
     normalization: 'minMax',
     normalizeScore(_columns, scores) {
-      let [min, max] = [Infinity, -Infinity];
+      let min = Infinity;
+      let max = -Infinity;
       for (const score of scores) {
         min = Math.min(min, score);
         max = Math.max(max, score);
       }
-      for (let i = 0; i < scores.length; i++) scores[i] = Math.trunc(MAX_NODE_SCORE * (((scores[i] ?? 0) - min) / (max - min || 1)));
+      const range = max - min || 1;
+      for (let i = 0; i < scores.length; i++) {
+        const fraction = ((scores[i] ?? 0) - min) / range;
+        scores[i] = Math.trunc(MAX_NODE_SCORE * fraction);
+      }
     },
   };
 }

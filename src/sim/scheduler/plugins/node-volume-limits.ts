@@ -35,7 +35,8 @@ function disksOf(uses: readonly ClaimUse[], driver: string): ReadonlySet<string>
   return new Set(
     uses.flatMap(({ volume, storageClass, key }) => {
       const csi = volume?.spec?.csi;
-      return (volume ? csi?.driver : storageClass?.provisioner) === driver ? [csi?.volumeHandle ?? key] : [];
+      const claimDriver = volume ? csi?.driver : storageClass?.provisioner;
+      return claimDriver === driver ? [csi?.volumeHandle ?? key] : [];
     }),
   );
 }
@@ -70,13 +71,15 @@ export const nodeVolumeLimits: Plugin = {
     const limits = limitsOf(listers.get('csinodes', node.name));
     const isLimited = limits.length > 0 && own.some(({ volume, storageClass }) => (volume ? volume.spec?.csi : storageClass));
     const others = isLimited ? node.pods.flatMap((other) => usesOf(other.pod, listers)) : [];
-    const isOver = ({ driver, limit }: (typeof limits)[number]): boolean => {
+    const exceedsLimit = ({ driver, limit }: (typeof limits)[number]): boolean => {
       const mounted = disksOf(others, driver);
       const added = [...disksOf(own, driver)].filter((disk) => !mounted.has(disk)).length;
-      return added > 0 && added + new Set([...mounted, ...attachedDisks(listers, node.name, driver)]).size > limit;
+      if (added === 0) return false;
+      const inUse = new Set([...mounted, ...attachedDisks(listers, node.name, driver)]);
+      return inUse.size + added > limit;
     };
     const faulty = own.find(({ claim, ownerError }) => !claim || ownerError) ?? others.find(({ ownerError }) => ownerError);
-    return refusalFor(faulty) ?? (limits.some(isOver) ? TOO_MANY : undefined);
+    return refusalFor(faulty) ?? (limits.some(exceedsLimit) ? TOO_MANY : undefined);
   },
   explainFilter: (_state, _pod, node, { listers }) =>
     limitsOf(listers.get('csinodes', node.name)).map((params) => ({ code: 'volumeLimit', pod: 'spec.volumes', params })),

@@ -45,9 +45,9 @@ describe('topology spread', () => {
   it('gives the emptiest zone 100, and a node without a zone 0', () => {
     const state = plugin.preScore?.(handle, podInfoOf(spreading({ whenUnsatisfiable: 'ScheduleAnyway' })), slots).state;
     const scores = new Float64Array(3);
-    state?.measure(slots, scores);
+    state?.score(slots, scores);
     expect([...scores]).toEqual([3, 1, 0]);
-    state?.mirror(slots, scores);
+    state?.normalize(slots, scores);
     expect([...scores]).toEqual([33, 100, 0]);
   });
 

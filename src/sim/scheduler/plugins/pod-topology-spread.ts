@@ -13,8 +13,8 @@ import { status, unresolvable, unschedulable } from '../framework/status.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodTopologySpreadArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { Census, mapWithPods } from '../spread-census.ts';
-import { Crowding } from '../spread-crowding.ts';
+import { DomainCounts, mapWithPods } from '../spread-counts.ts';
+import { SpreadScorer } from '../spread-scores.ts';
 import type { SpreadRule } from '../spread-rules.ts';
 import { spreadRules } from '../spread-rules.ts';
 import type { Topology } from '../topology-index.ts';
@@ -26,43 +26,50 @@ const UNLABELLED = unresolvable(NAME, `${REASON} (missing required label)`);
 const SKIP = { status: status(NAME, 'Skip') };
 
 /** A DoNotSchedule constraint. `self` is 1 if it also counts the pod that is being scheduled. */
-interface Limit {
-  readonly census: Census;
+interface HardConstraint {
+  readonly counts: DomainCounts;
   readonly self: number;
 }
 
-function breachOf({ census, self }: Limit, slot: number): Status | undefined {
-  const domain = census.topology.idAt(slot);
+/**
+ * Checks the skew that the pod would cause on a node.
+ *
+ * Example: three zones hold 2, 2 and 1 matching pods, so the global minimum is 1. One more pod gives a skew of 2 in either of the first two
+ * zones and of 1 in the third. With maxSkew 1, only the third zone's nodes pass.
+ */
+function violationOf({ counts, self }: HardConstraint, slot: number): Status | undefined {
+  const domain = counts.topology.idAt(slot);
   if (domain < 0) return UNLABELLED;
-  return census.podsIn(domain) + self - census.least > census.rule.maxSkew ? TOO_SKEWED : undefined;
+  const skew = counts.podsIn(domain) + self - counts.globalMinimum;
+  return skew > counts.rule.maxSkew ? TOO_SKEWED : undefined;
 }
 
-function conflictOf({ census, self }: Limit, slot: number): FilterConflict {
-  const { index, topologyKey, maxSkew } = census.rule;
+function conflictOf({ counts, self }: HardConstraint, slot: number): FilterConflict {
+  const { index, topologyKey, maxSkew } = counts.rule;
   const paths = { pod: index < 0 ? 'spec' : `spec.topologySpreadConstraints[${index}]`, node: labelPath(topologyKey) };
-  const id = census.topology.idAt(slot);
-  const domain = census.topology.values[id];
+  const id = counts.topology.idAt(slot);
+  const domain = counts.topology.values[id];
   if (domain === undefined) return { code: 'missingLabel', ...paths, params: { topologyKey } };
-  const count = Math.max(census.podsIn(id), 0);
-  return { code: 'skew', ...paths, params: { topologyKey, domain, count, self, least: census.least, maxSkew } };
+  const count = Math.max(counts.podsIn(id), 0);
+  return { code: 'skew', ...paths, params: { topologyKey, domain, count, self, least: counts.globalMinimum, maxSkew } };
 }
 
-const shiftBy =
+const adjustBy =
   (step: 1 | -1) =>
-  (limits: readonly Limit[], _handle: Handle, pod: PodInfo, other: PodInfo, node: NodeInfo): void => {
-    for (const { census } of limits)
-      if (other.namespace === pod.namespace && matchesSelector(census.rule.selector, other.labels)) census.shift(node, step);
+  (constraints: readonly HardConstraint[], _handle: Handle, pod: PodInfo, other: PodInfo, node: NodeInfo): void => {
+    for (const { counts } of constraints)
+      if (other.namespace === pod.namespace && matchesSelector(counts.rule.selector, other.labels)) counts.adjust(node, step);
   };
 
 const topologiesOf = ({ cache }: Handle, rules: readonly SpreadRule[]): readonly Topology[] =>
   rules.map(({ topologyKey }) => cache.topology(topologyKey));
 
-const writtenLimits = ({ spec }: Pod): readonly TopologySpreadConstraint[] =>
+const ownHardConstraints = ({ spec }: Pod): readonly TopologySpreadConstraint[] =>
   (spec?.topologySpreadConstraints ?? []).filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
 
-/** What the pod's limits see of a node: its domains and taints. Undefined if the node is not in all of their topologies. */
-function viewOf(pod: Pod, node: ApiObject | undefined): object | undefined {
-  const domains = writtenLimits(pod).map(({ topologyKey }) => node?.metadata.labels?.[topologyKey]);
+/** The node's domains and taints. Undefined if it lacks the topology key of one of the pod's DoNotSchedule constraints. */
+function relevantNodeFields(pod: Pod, node: ApiObject | undefined): object | undefined {
+  const domains = ownHardConstraints(pod).map(({ topologyKey }) => node?.metadata.labels?.[topologyKey]);
   return node && !domains.includes(undefined) ? { domains, taints: (node as Node).spec?.taints } : undefined;
 }
 
@@ -70,8 +77,10 @@ function eventsFor(args: PodTopologySpreadArgs): readonly EventRegistration[] {
   const changesCount: HintFunction = (pod, before, after, listers) =>
     (after ?? before)?.metadata.namespace === pod.metadata.namespace &&
     spreadRules(pod, listers, args, 'DoNotSchedule').some(({ selector }) => {
-      const [was, is] = [before, after].map((other) => other !== undefined && matchesSelector(selector, other.metadata.labels ?? {}));
-      return was !== is;
+      const [matchedBefore, matchesNow] = [before, after].map(
+        (other) => other !== undefined && matchesSelector(selector, other.metadata.labels ?? {}),
+      );
+      return matchedBefore !== matchesNow;
     });
   const ifItself =
     (hint: HintFunction): HintFunction =>
@@ -83,17 +92,17 @@ function eventsFor(args: PodTopologySpreadArgs): readonly EventRegistration[] {
     {
       resource: 'UnscheduledPod',
       action: Action.UpdatePodToleration,
-      hint: ifItself((pod) => writtenLimits(pod).some(({ nodeTaintsPolicy }) => nodeTaintsPolicy === 'Honor')),
+      hint: ifItself((pod) => ownHardConstraints(pod).some(({ nodeTaintsPolicy }) => nodeTaintsPolicy === 'Honor')),
     },
     {
       resource: 'Node',
       action: Action.Add | Action.Delete | Action.UpdateNodeLabel | Action.UpdateNodeTaint,
-      hint: (pod, before, after) => !jsonEqual(viewOf(pod, before), viewOf(pod, after)),
+      hint: (pod, before, after) => !jsonEqual(relevantNodeFields(pod, before), relevantNodeFields(pod, after)),
     },
   ];
 }
 
-export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly Limit[], Crowding> {
+export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly HardConstraint[], SpreadScorer> {
   return {
     name: NAME,
     events: eventsFor(args),
@@ -103,30 +112,31 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
       if (rules.length === 0) return SKIP;
       const required = topologiesOf(handle, rules);
       const state = mapWithPods(handle, namespace, rules, (rule, podsPerSlot) => ({
-        census: new Census(handle.cache, rule, required, podsPerSlot),
+        counts: new DomainCounts(handle.cache, rule, required, podsPerSlot),
         self: Number(matchesSelector(rule.selector, labels)),
       }));
       return { state };
     },
-    addPod: shiftBy(1),
-    removePod: shiftBy(-1),
-    filter(limits, _pod, { slot }) {
-      let breach: Status | undefined;
-      for (const limit of limits) breach ??= breachOf(limit, slot);
-      return breach;
+    addPod: adjustBy(1),
+    removePod: adjustBy(-1),
+    filter(constraints, _pod, { slot }) {
+      let violation: Status | undefined;
+      for (const constraint of constraints) violation ??= violationOf(constraint, slot);
+      return violation;
     },
-    explainFilter: (limits, _pod, { slot }) => limits.filter((limit) => breachOf(limit, slot)).map((limit) => conflictOf(limit, slot)),
+    explainFilter: (constraints, _pod, { slot }) =>
+      constraints.filter((constraint) => violationOf(constraint, slot)).map((constraint) => conflictOf(constraint, slot)),
 
     preScore(handle, { pod, namespace }, feasible) {
       const rules = spreadRules(pod, handle.listers, args, 'ScheduleAnyway');
       if (rules.length === 0) return SKIP;
       // The built-in defaults must also work in a cluster without zones, so they require no label.
       const isBuiltIn = args.defaultingType === 'System' && rules.every(({ index }) => index < 0);
-      return { state: new Crowding(handle, namespace, rules, isBuiltIn ? [] : topologiesOf(handle, rules), feasible) };
+      return { state: new SpreadScorer(handle, namespace, rules, isBuiltIn ? [] : topologiesOf(handle, rules), feasible) };
     },
-    scoreAll: (crowding, slots, scores) => crowding.measure(slots, scores),
-    normalizeScore: (crowding, scores, slots) => crowding.mirror(slots, scores),
+    scoreAll: (scorer, slots, scores) => scorer.score(slots, scores),
+    normalizeScore: (scorer, scores, slots) => scorer.normalize(slots, scores),
     normalization: 'fewestPods',
-    explainScore: (crowding, _pod, { slot }) => crowding.explain(slot),
+    explainScore: (scorer, _pod, { slot }) => scorer.explain(slot),
   };
 }

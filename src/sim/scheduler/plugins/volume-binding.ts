@@ -14,17 +14,17 @@ import { Action } from '../framework/events.ts';
 import type { HintFunction } from '../framework/events.ts';
 import type { Plugin } from '../framework/plugin.ts';
 import { status, unresolvable } from '../framework/status.ts';
-import { NO_SPACE, NO_VOLUME, byTurn, demandOf, poolLimit, sourcesOn } from '../volume-sources.ts';
-import type { Demand } from '../volume-sources.ts';
+import { NO_SPACE, NO_VOLUME, byBindingOrder, unboundClaimOf, poolLimit, sourcesOn } from '../volume-sources.ts';
+import type { UnboundClaim } from '../volume-sources.ts';
 import { MISSING, firstFault, isOwnClaim, onAddOr, usesOf } from '../volumes.ts';
 import type { ClaimRule, ClaimUse } from '../volumes.ts';
 
 const NAME = 'VolumeBinding';
 const SKIP = { status: status(NAME, 'Skip') };
 const IMMEDIATE = { status: unresolvable(NAME, 'pod has unbound immediate PersistentVolumeClaims') };
-const OUT_OF_REACH = "node(s) didn't match PersistentVolume's node affinity";
+const AFFINITY_MISMATCH = "node(s) didn't match PersistentVolume's node affinity";
 const VOLUME_GONE = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
-const REASON_ORDER = [OUT_OF_REACH, NO_VOLUME, NO_SPACE, VOLUME_GONE];
+const REASON_ORDER = [AFFINITY_MISMATCH, NO_VOLUME, NO_SPACE, VOLUME_GONE];
 const MIGRATED_PLUGINS = 'storage.alpha.kubernetes.io/migrated-plugins';
 
 const RULES: readonly ClaimRule[] = [
@@ -39,11 +39,11 @@ const RULES: readonly ClaimRule[] = [
 
 interface State {
   readonly bound: readonly ClaimUse[];
-  readonly waiting: readonly Demand[];
+  readonly waiting: readonly UnboundClaim[];
 }
 
 /** Lists the claims that a node cannot serve. The claims that wait succeed or fail together. */
-function obstaclesOn(
+function conflictsOn(
   node: Node,
   { bound, waiting }: State,
 ): readonly { readonly code: string; readonly claim: string; readonly volume: string; readonly reason: string }[] {
@@ -55,7 +55,7 @@ function obstaclesOn(
         code: 'boundVolume',
         claim: name,
         volume: volumeName,
-        reason: volume ? OUT_OF_REACH : VOLUME_GONE,
+        reason: volume ? AFFINITY_MISMATCH : VOLUME_GONE,
       })),
     ...(reason ? waiting.map(({ claim }) => ({ code: 'unboundClaim', claim: claim.metadata.name ?? '', volume: '', reason })) : []),
   ];
@@ -66,7 +66,7 @@ function annotate(resource: string, object: ApiObject, key: string, text: string
   return { verb: 'update', resource, object: { ...object, metadata } };
 }
 
-function reserved(
+function withClaimRef(
   volume: PersistentVolume,
   { metadata: { namespace, name, uid, resourceVersion } }: PersistentVolumeClaim,
 ): PersistentVolume {
@@ -76,9 +76,9 @@ function reserved(
   };
 }
 
-const stopsTrackingSpace: HintFunction = ({ spec }, before, after) => {
-  const [was, is] = [before, after].map((driver) => (driver as CSIDriver).spec.storageCapacity);
-  return Boolean(was && !is && spec?.volumes?.some(({ csi }) => csi?.driver === after?.metadata.name));
+const stopsTrackingCapacity: HintFunction = ({ spec }, before, after) => {
+  const [trackedBefore, tracksNow] = [before, after].map((driver) => (driver as CSIDriver).spec.storageCapacity);
+  return Boolean(trackedBefore && !tracksNow && spec?.volumes?.some(({ csi }) => csi?.driver === after?.metadata.name));
 };
 
 /** Models VolumeBinding: a node must reach the pod's bound volumes, and have or be able to make volumes for its other claims. */
@@ -88,7 +88,7 @@ export const volumeBinding: Plugin<State | undefined> = {
     { resource: 'Node', action: Action.Add | Action.UpdateNodeLabel },
     { resource: 'PersistentVolume', action: Action.Add | Action.UpdateOther },
     { resource: 'PersistentVolumeClaim', action: Action.Add | Action.UpdateOther, hint: isOwnClaim('all') },
-    { resource: 'CSIDriver', action: Action.UpdateOther, hint: stopsTrackingSpace },
+    { resource: 'CSIDriver', action: Action.UpdateOther, hint: stopsTrackingCapacity },
     onAddOr<StorageClass>('StorageClass', (before, after) => !jsonEqual(before.allowedTopologies, after.allowedTopologies)),
     onAddOr(
       'CSINode',
@@ -103,18 +103,21 @@ export const volumeBinding: Plugin<State | undefined> = {
     if (fault) return { status: unresolvable(NAME, fault) };
     const bound = uses.filter(({ claim, volumeName }) => volumeName && claim?.metadata.annotations?.[BIND_COMPLETED] !== undefined);
     const waiting = uses.flatMap(({ claim, volumeName, storageClass }) =>
-      claim && !volumeName && storageClass?.volumeBindingMode === 'WaitForFirstConsumer' ? [demandOf(claim, storageClass, listers)] : [],
+      claim && !volumeName && storageClass?.volumeBindingMode === 'WaitForFirstConsumer'
+        ? [unboundClaimOf(claim, storageClass, listers)]
+        : [],
     );
-    return bound.length + waiting.length < uses.length ? IMMEDIATE : { state: { bound, waiting: waiting.sort(byTurn) } };
+    const hasUnboundImmediate = bound.length + waiting.length < uses.length;
+    return hasUnboundImmediate ? IMMEDIATE : { state: { bound, waiting: waiting.sort(byBindingOrder) } };
   },
   filter(state, _pod, { node }) {
-    const obstacles = state && node ? obstaclesOn(node, state) : [];
-    // The first bound claim speaks for all of them.
-    const reasons = new Set([obstacles[0]?.reason, obstacles.find(({ code }) => code === 'unboundClaim')?.reason]);
-    return obstacles.length > 0 ? unresolvable(NAME, ...REASON_ORDER.filter((reason) => reasons.has(reason))) : undefined;
+    const conflicts = state && node ? conflictsOn(node, state) : [];
+    // Of the bound claims, only the first conflict is reported.
+    const reasons = new Set([conflicts[0]?.reason, conflicts.find(({ code }) => code === 'unboundClaim')?.reason]);
+    return conflicts.length > 0 ? unresolvable(NAME, ...REASON_ORDER.filter((reason) => reasons.has(reason))) : undefined;
   },
   explainFilter: (state, _pod, { node }) =>
-    (state && node ? obstaclesOn(node, state) : []).map(({ code, ...params }) => ({ code, pod: 'spec.volumes', params })),
+    (state && node ? conflictsOn(node, state) : []).map(({ code, ...params }) => ({ code, pod: 'spec.volumes', params })),
   preScore: () => SKIP,
   score: () => 0,
   preBind(state, _pod, { node, name }) {
@@ -122,7 +125,7 @@ export const volumeBinding: Plugin<State | undefined> = {
     const { taken, provisioned } = sourcesOn(node, state.waiting);
     return [
       ...[...taken].map(([volume, claim]) =>
-        annotate('persistentvolumes', reserved(volume, claim), 'pv.kubernetes.io/bound-by-controller', 'yes'),
+        annotate('persistentvolumes', withClaimRef(volume, claim), 'pv.kubernetes.io/bound-by-controller', 'yes'),
       ),
       ...provisioned.map((claim) => annotate('persistentvolumeclaims', claim, SELECTED_NODE, name)),
     ];

@@ -14,43 +14,47 @@ const CLAIM_IN_USE = unschedulable(
   'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
 );
 
-/** A lock on a disk that a pod mounts directly. Two pods on a node can hold it only if both share it. */
-interface Lock {
+/** A disk that a pod mounts directly. Two pods on a node can mount the same disk only if both mounts can be shared. */
+interface DiskMount {
   readonly disk: string;
   readonly isShared: boolean | undefined;
 }
 
-function locksOf({ spec }: Pod): readonly Lock[] {
-  const locks: Lock[] = [];
+function diskMountsOf({ spec }: Pod): readonly DiskMount[] {
+  const mounts: DiskMount[] = [];
   for (const { awsElasticBlockStore: ebs, gcePersistentDisk: gce, iscsi, rbd } of spec?.volumes ?? []) {
-    if (ebs) locks.push({ disk: `ebs ${ebs.volumeID}`, isShared: false });
-    if (gce) locks.push({ disk: `gce ${gce.pdName}`, isShared: gce.readOnly });
-    if (iscsi) locks.push({ disk: `iscsi ${iscsi.iqn}`, isShared: iscsi.readOnly });
+    if (ebs) mounts.push({ disk: `ebs ${ebs.volumeID}`, isShared: false });
+    if (gce) mounts.push({ disk: `gce ${gce.pdName}`, isShared: gce.readOnly });
+    if (iscsi) mounts.push({ disk: `iscsi ${iscsi.iqn}`, isShared: iscsi.readOnly });
     if (rbd)
-      locks.push(...rbd.monitors.map((monitor) => ({ disk: `rbd ${monitor} ${rbd.pool ?? 'rbd'} ${rbd.image}`, isShared: rbd.readOnly })));
+      mounts.push(...rbd.monitors.map((monitor) => ({ disk: `rbd ${monitor} ${rbd.pool ?? 'rbd'} ${rbd.image}`, isShared: rbd.readOnly })));
   }
-  return locks;
+  return mounts;
 }
 
-const blocks = (other: Pod, locks: readonly Lock[]): boolean =>
-  locks.some((a) => locksOf(other).some((b) => a.disk === b.disk && !(a.isShared && b.isShared)));
+const hasDiskConflict = (other: Pod, mounts: readonly DiskMount[]): boolean =>
+  mounts.some((a) => diskMountsOf(other).some((b) => a.disk === b.disk && !(a.isShared && b.isShared)));
 
-function wasRival(pod: Pod, gone: Pod): boolean {
-  const [own, other] = [podInfoOf(pod), podInfoOf(gone)];
-  return own.namespace === other.namespace && (own.claimKeys.some((key) => other.claimKeys.includes(key)) || blocks(gone, locksOf(pod)));
+function usedSameStorage(pod: Pod, deleted: Pod): boolean {
+  const own = podInfoOf(pod);
+  const other = podInfoOf(deleted);
+  return (
+    own.namespace === other.namespace &&
+    (own.claimKeys.some((key) => other.claimKeys.includes(key)) || hasDiskConflict(deleted, diskMountsOf(pod)))
+  );
 }
 
 interface State {
-  readonly locks: readonly Lock[];
+  readonly mounts: readonly DiskMount[];
   /** The keys of the pod's ReadWriteOncePod claims. */
   readonly exclusive: readonly string[];
   /** How many of them other pods use. */
-  contention: number;
+  claimsInUse: number;
 }
 
 /** Counts by name, whatever the namespace, as the real plugin does. */
-function contest(state: State, { claimKeys }: PodInfo, sign: 1 | -1): void {
-  for (const key of claimKeys) if (state.exclusive.some((own) => own.split('/')[1] === key.split('/')[1])) state.contention += sign;
+function adjustClaimsInUse(state: State, { claimKeys }: PodInfo, sign: 1 | -1): void {
+  for (const key of claimKeys) if (state.exclusive.some((own) => own.split('/')[1] === key.split('/')[1])) state.claimsInUse += sign;
 }
 
 /** Models VolumeRestrictions: some disks serve one pod on a node, and a ReadWriteOncePod claim serves one pod in the cluster. */
@@ -59,25 +63,25 @@ export const volumeRestrictions: Plugin<State> = {
   events: [
     { resource: 'Node', action: Action.Add },
     { resource: 'PersistentVolumeClaim', action: Action.Add, hint: isOwnClaim('named') },
-    { resource: 'AssignedPod', action: Action.Delete, hint: (pod, before) => wasRival(pod, before as Pod) },
+    { resource: 'AssignedPod', action: Action.Delete, hint: (pod, before) => usedSameStorage(pod, before as Pod) },
   ],
   preFilter({ listers, cache }, { pod, claimKeys }) {
-    const locks = locksOf(pod);
-    if (locks.length + claimKeys.length === 0) return SKIP;
+    const mounts = diskMountsOf(pod);
+    if (mounts.length + claimKeys.length === 0) return SKIP;
     const uses = namedUsesOf(pod, listers);
     const fault = firstFault(uses, [MISSING]);
     if (fault) return { status: unresolvable(NAME, fault) };
     const exclusive = [
       ...new Set(uses.filter(({ claim }) => claim?.spec?.accessModes?.includes('ReadWriteOncePod')).map(({ key }) => key)),
     ];
-    const contention = exclusive.filter((key) => cache.claimInUse(key)).length;
-    return locks.length + contention === 0 ? SKIP : { state: { locks, exclusive, contention } };
+    const claimsInUse = exclusive.filter((key) => cache.claimInUse(key)).length;
+    return mounts.length + claimsInUse === 0 ? SKIP : { state: { mounts, exclusive, claimsInUse } };
   },
-  addPod: (state, _handle, _pod, added) => contest(state, added, 1),
-  removePod: (state, _handle, _pod, removed) => contest(state, removed, -1),
-  filter({ locks, contention }, _pod, node) {
-    if (node.pods.some(({ pod }) => blocks(pod, locks))) return DISK_IN_USE;
-    return contention > 0 ? CLAIM_IN_USE : undefined;
+  addPod: (state, _handle, _pod, added) => adjustClaimsInUse(state, added, 1),
+  removePod: (state, _handle, _pod, removed) => adjustClaimsInUse(state, removed, -1),
+  filter({ mounts, claimsInUse }, _pod, node) {
+    if (node.pods.some(({ pod }) => hasDiskConflict(pod, mounts))) return DISK_IN_USE;
+    return claimsInUse > 0 ? CLAIM_IN_USE : undefined;
   },
   explainFilter: ({ exclusive }) => exclusive.map((claim) => ({ code: 'claimInUse', pod: 'spec.volumes', params: { claim } })),
 };

@@ -10,7 +10,8 @@ import type { ClaimRule } from '../volumes.ts';
 const NAME = 'VolumeZone';
 const SKIP = { status: status(NAME, 'Skip') };
 const WRONG_ZONE = unresolvable(NAME, 'node(s) had no available volume zone');
-const [BETA, STABLE] = ['failure-domain.beta.kubernetes.io', 'topology.kubernetes.io'];
+const BETA = 'failure-domain.beta.kubernetes.io';
+const STABLE = 'topology.kubernetes.io';
 const KEYS = [BETA, STABLE].flatMap((prefix) => [`${prefix}/zone`, `${prefix}/region`]);
 
 const RULES: readonly ClaimRule[] = [
@@ -40,7 +41,7 @@ function requirementsOf(volume: PersistentVolume | undefined): readonly Requirem
 
 const valueOf = (labels: Labels, key: string): string | undefined => labels[key] ?? labels[key.replace(BETA, STABLE)];
 
-/** A node that says nothing about its place meets every requirement. */
+/** A node without zone and region labels meets every requirement. */
 function unmet(requirements: readonly Requirement[], labels: Labels): readonly Requirement[] {
   return KEYS.some((key) => key in labels) ? requirements.filter(({ key, values }) => !values.includes(valueOf(labels, key) ?? '')) : [];
 }

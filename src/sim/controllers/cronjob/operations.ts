@@ -1,4 +1,4 @@
-// The chores of the CronJob controller, as data: a request, and what each kind of answer leads to.
+// The operations of the CronJob controller, as data: a request, and the effect of each kind of response.
 import { formatTime } from '../../../base/time.ts';
 import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../api/generated/types.ts';
 import { controllerOf } from '../../api/meta.ts';
@@ -11,106 +11,109 @@ import { SyncError, toSyncError } from '../steps.ts';
 import type { Action } from '../steps.ts';
 import { write } from '../writes.ts';
 
-export type Notice = readonly [type: EventDraft['type'], reason: string, message: string];
+export type EventText = readonly [type: EventDraft['type'], reason: string, message: string];
 
 export interface Effect {
-  readonly event?: Notice | false;
+  readonly event?: EventText | false;
   /** Fields of the status to overwrite. */
   readonly status?: CronJobStatus;
   /** A newer copy of the CronJob to go on with. */
   readonly cronJob?: CronJob;
-  readonly next?: Chore;
+  readonly next?: Operation;
   /** Ends the sync, with an error or else without a requeue. */
   readonly end?: SyncError | 'quietly';
 }
 
 /** `cronJob` is the working copy at the time of the answer. */
-type Reaction = (answer: WriteResult, cronJob: CronJob) => Effect;
+type ResponseHandler = (answer: WriteResult, cronJob: CronJob) => Effect;
 
-export interface Errand {
+export interface ApiCall {
   readonly action?: Action;
   readonly request: Write;
-  /** A failure without a reaction fails the sync. */
-  readonly on: { readonly success: Reaction } & Partial<Record<'notFound' | 'alreadyExists' | 'failure', Reaction>>;
+  /** A failure without a handler fails the sync. */
+  readonly on: { readonly success: ResponseHandler } & Partial<Record<'notFound' | 'alreadyExists' | 'failure', ResponseHandler>>;
 }
 
-/** A chore that needs no request is just its effect. */
-export type Chore = Errand | Effect;
+/** An operation that needs no request is just its effect. */
+export type Operation = ApiCall | Effect;
 
 export const activeOf = ({ status }: CronJob): readonly ObjectReference[] => status?.active ?? [];
-export const lists = (cronJob: CronJob, job: Job): boolean => activeOf(cronJob).some(({ uid }) => uid === job.metadata.uid);
+export const isListedActive = (cronJob: CronJob, job: Job): boolean => activeOf(cronJob).some(({ uid }) => uid === job.metadata.uid);
 
-export function unlisting(cronJob: CronJob, uid: string | undefined): CronJobStatus {
+export function statusWithoutJob(cronJob: CronJob, uid: string | undefined): CronJobStatus {
   const active = activeOf(cronJob).filter((entry) => entry.uid !== uid);
   return { active: active.length > 0 ? active : undefined };
 }
 
-const listing = (cronJob: CronJob, job: Job, tickUs: number): CronJobStatus => ({
+const statusWithJob = (cronJob: CronJob, job: Job, scheduledUs: number): CronJobStatus => ({
   active: [...activeOf(cronJob), referenceTo(job)],
-  lastScheduleTime: formatTime(tickUs),
+  lastScheduleTime: formatTime(scheduledUs),
 });
 
 const getJob = (namespace: string, name: string): Write => write('getJob', getRequest(JOBS, namespace, name));
 
-export const deletion = (namespace: string, { metadata: { name = '', uid } }: Job, ifRefused?: SyncError): Errand => ({
+export const deleteJob = (namespace: string, { metadata: { name = '', uid } }: Job, ifRefused?: SyncError): ApiCall => ({
   action: { code: 'deleteJob', params: { name } },
   request: write('deleteJob', deleteRequest(JOBS, namespace, name, { propagationPolicy: 'Background' })),
   on: {
-    success: (_, cronJob) => ({ status: unlisting(cronJob, uid), event: ['Normal', 'SuccessfulDelete', `Deleted job ${name}`] }),
+    success: (_, cronJob) => ({ status: statusWithoutJob(cronJob, uid), event: ['Normal', 'SuccessfulDelete', `Deleted job ${name}`] }),
     failure: (answer) => ({ event: ['Warning', 'FailedDelete', `Deleted job: ${errorText(answer)}`], end: ifRefused }),
   },
 });
 
 /** A running Job that the status does not list: the cached CronJob may just be behind. */
-export const doubt = ({ metadata: { namespace = '', name = '' } }: CronJob, job: Job): Errand => ({
+export const checkUnlistedJob = ({ metadata: { namespace = '', name = '' } }: CronJob, job: Job): ApiCall => ({
   request: write('refetch', getRequest(CRON_JOBS, namespace, name)),
   on: {
     success: ({ body }) =>
-      lists(body as CronJob, job)
+      isListedActive(body as CronJob, job)
         ? { cronJob: body as CronJob }
         : { event: ['Warning', 'UnexpectedJob', `Saw a job that the controller did not create or forgot: ${job.metadata.name}`] },
   },
 });
 
 /** A listed Job that the cache does not have. */
-export const search = (namespace: string, { name = '', uid }: ObjectReference): Errand => ({
+export const checkMissingJob = (namespace: string, { name = '', uid }: ObjectReference): ApiCall => ({
   request: getJob(namespace, name),
   on: {
     success: () => ({}),
-    notFound: (_, cronJob) => ({ status: unlisting(cronJob, uid), event: ['Normal', 'MissingJob', `Active job went missing: ${name}`] }),
+    notFound: (_, cronJob) => ({
+      status: statusWithoutJob(cronJob, uid),
+      event: ['Normal', 'MissingJob', `Active job went missing: ${name}`],
+    }),
   },
 });
 
-export const replacement = (namespace: string, { name = '' }: ObjectReference): Errand => ({
+export const replaceJob = (namespace: string, { name = '' }: ObjectReference): ApiCall => ({
   request: getJob(namespace, name),
   on: {
-    success: ({ body }) => ({ next: deletion(namespace, body as Job, new SyncError(`could not replace job ${namespace}/${name}`)) }),
+    success: ({ body }) => ({ next: deleteJob(namespace, body as Job, new SyncError(`could not replace job ${namespace}/${name}`)) }),
     failure: (answer) => ({ event: ['Warning', 'FailedGet', `Get job: ${errorText(answer)}`], end: toSyncError(answer) }),
   },
 });
 
-/** The Job of this tick exists already: an earlier sync may have created it and then failed to save the status. */
-const adoption = (namespace: string, name: string, tickUs: number): Errand => ({
+/** The Job for this scheduled time exists already: an earlier sync may have created it and then failed to save the status. */
+const recordExistingJob = (namespace: string, name: string, scheduledUs: number): ApiCall => ({
   request: getJob(namespace, name),
   on: {
     success: ({ body }, cronJob) =>
-      controllerOf(body)?.uid === cronJob.metadata.uid && !lists(cronJob, body as Job)
-        ? { status: listing(cronJob, body as Job, tickUs) }
+      controllerOf(body)?.uid === cronJob.metadata.uid && !isListedActive(cronJob, body as Job)
+        ? { status: statusWithJob(cronJob, body as Job, scheduledUs) }
         : { end: 'quietly' },
   },
 });
 
-export function creation(namespace: string, job: Job, tickUs: number): Errand {
+export function createJob(namespace: string, job: Job, scheduledUs: number): ApiCall {
   const { name = '' } = job.metadata;
   return {
     action: { code: 'createJob', params: { name } },
     request: write('createJob', createRequest(JOBS, job, namespace)),
     on: {
       success: ({ body }, cronJob) => ({
-        status: listing(cronJob, body as Job, tickUs),
+        status: statusWithJob(cronJob, body as Job, scheduledUs),
         event: ['Normal', 'SuccessfulCreate', `Created job ${name}`],
       }),
-      alreadyExists: () => ({ next: adoption(namespace, name, tickUs) }),
+      alreadyExists: () => ({ next: recordExistingJob(namespace, name, scheduledUs) }),
       failure: (answer) => ({
         event: !isNamespaceTerminating(answer) && ['Warning', 'FailedCreate', `Error creating job: ${errorText(answer)}`],
         end: new SyncError(errorText(answer)),

@@ -3,9 +3,9 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Write, WriteResult } from '../controller.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import { TestKit } from '../testing/testkit.ts';
-import { contentOf } from './findings.ts';
+import { contentOf } from './remaining.ts';
 import { namespaceController } from './index.ts';
-import { sweep } from './sweep.ts';
+import { deleteContent } from './delete-content.ts';
 
 const NAMESPACE = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'x' } } as const;
 const STUCK = 'unexpected items still remain in namespace: x for gvr: /v1, Resource=secrets';
@@ -24,7 +24,7 @@ function sweepSecrets(codes: Readonly<Record<string, number | undefined>>) {
   };
   for (let journal = beginSteps('x'); ;) {
     const { progress, writes } = runSteps(journal, (name, steps) => {
-      ({ errors } = contentOf(sweep(NAMESPACE, steps, scope), name));
+      ({ errors } = contentOf(deleteContent(NAMESPACE, steps, scope), name));
       return {};
     });
     if (!progress) return { verbs: verbs.join(' '), errors };

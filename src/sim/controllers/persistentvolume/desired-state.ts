@@ -1,28 +1,31 @@
-// What a volume or a claim should look like. A sync names a goal, and a table gives the value of each field under that goal.
+// The desired state of a volume or a claim. A sync names a phase and a binding, and a table gives the value of each field for them.
+//
+// Example: `boundTo(claim)` gives an Available volume a `claimRef` and the bound-by-controller annotation in one write, and the phase Bound
+// in a second.
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { compareQuantities } from '../../api/quantity.ts';
 import { BIND_COMPLETED, storageOf, suits } from '../../api/volumes.ts';
 import { BOUND_BY_CONTROLLER, hasAnnotation } from './claims.ts';
 
-export interface Goal {
+export interface DesiredState {
   readonly phase: string;
-  /** Makes or breaks the link between a volume and a claim. */
-  readonly link?: 'bound' | 'unbound';
+  /** Binds or unbinds the object. Undefined leaves its binding as it is. */
+  readonly binding?: 'bound' | 'unbound';
   /** The claim that a volume is bound to, or the volume that a claim is bound to. */
-  readonly partner?: ApiObject;
+  readonly counterpart?: ApiObject;
   /** Reported only if the phase changes. */
   readonly warning?: { readonly reason: string; readonly message: string };
 }
 
-export const UNBOUND: Goal = { phase: 'Available', link: 'unbound' };
-export const boundTo = (partner: ApiObject): Goal => ({ phase: 'Bound', link: 'bound', partner });
+export const UNBOUND: DesiredState = { phase: 'Available', binding: 'unbound' };
+export const boundTo = (counterpart: ApiObject): DesiredState => ({ phase: 'Bound', binding: 'bound', counterpart });
 
 /** The API server takes an object's status and the rest of it in separate writes. */
-export type Half = 'object' | 'status';
+export type Part = 'object' | 'status';
 
-/** The object and its partner. Only rules for the goal `bound` may read the partner. */
-interface Facts extends Goal {
+/** The object and its counterpart, which only the `bound` rules may read. */
+interface Facts extends DesiredState {
   readonly volume: PersistentVolume;
   readonly claim: PersistentVolumeClaim;
   readonly isNewPhase: boolean;
@@ -32,7 +35,7 @@ const KEEP = Symbol('keep');
 /** Returns the value of a field: KEEP to leave it as it is, or undefined to remove it. */
 type Rule = (facts: Facts) => unknown;
 
-/** A field follows the rule for the goal's link, or else `otherwise`. */
+/** A field follows the rule for the desired binding, or else `otherwise`. */
 interface Field extends Partial<Record<'bound' | 'unbound' | 'otherwise', Rule>> {
   readonly path: readonly string[];
   /** When the field moves behind its siblings. The order of members is part of a message's digest. */
@@ -81,7 +84,7 @@ const VOLUME_FIELDS: readonly Field[] = [
     },
     // A reservation that a user made stays, for the next claim of that name.
     unbound: ({ volume }) => (hasAnnotation(volume, BOUND_BY_CONTROLLER) ? undefined : { ...volume.spec?.claimRef, uid: undefined }),
-    goesLast: ({ link }) => link === 'unbound',
+    goesLast: ({ binding }) => binding === 'unbound',
   },
   {
     path: ['metadata', 'annotations', BOUND_BY_CONTROLLER],
@@ -99,27 +102,27 @@ const VOLUME_FIELDS: readonly Field[] = [
 export const isVolume = ({ kind }: ApiObject): boolean => kind === 'PersistentVolume';
 export const phaseOf = (object: ApiObject): string | undefined => (object as PersistentVolume).status?.phase;
 
-/** Returns `holder` itself if the field need not change. */
-function withField(holder: unknown, [key = '', ...rest]: readonly string[], value: unknown, goesLast: boolean): unknown {
-  const { [key]: before, ...others } = (holder ?? {}) as Readonly<Record<string, unknown>>;
+/** Returns `parent` itself if the field need not change. */
+function withField(parent: unknown, [key = '', ...rest]: readonly string[], value: unknown, goesLast: boolean): unknown {
+  const { [key]: before, ...others } = (parent ?? {}) as Readonly<Record<string, unknown>>;
   if (rest.length > 0) {
     const inner = withField(before, rest, value, goesLast);
-    return inner === before ? holder : { ...(holder as object), [key]: inner };
+    return inner === before ? parent : { ...(parent as object), [key]: inner };
   }
   const after = value === KEEP ? before : value;
-  if (!goesLast && JSON.stringify(after) === JSON.stringify(before)) return holder;
-  if (after !== undefined) return { ...(goesLast ? others : (holder as object)), [key]: after };
+  if (!goesLast && JSON.stringify(after) === JSON.stringify(before)) return parent;
+  if (after !== undefined) return { ...(goesLast ? others : (parent as object)), [key]: after };
   return Object.keys(others).length > 0 ? others : undefined;
 }
 
-/** Returns the object with one half as the goal wants it, or the object itself if that changes nothing. */
-export function wantedObject<T extends ApiObject>(object: T, half: Half, goal: Goal): T {
-  const [volume, claim] = isVolume(object) ? [object, goal.partner] : [goal.partner, object];
-  const facts = { ...goal, volume, claim, isNewPhase: phaseOf(object) !== goal.phase } as Facts;
+/** Returns the object with one part in the desired state, or the object itself if that changes nothing. */
+export function wantedObject<T extends ApiObject>(object: T, part: Part, desired: DesiredState): T {
+  const [volume, claim] = isVolume(object) ? [object, desired.counterpart] : [desired.counterpart, object];
+  const facts = { ...desired, volume, claim, isNewPhase: phaseOf(object) !== desired.phase } as Facts;
   return (isVolume(object) ? VOLUME_FIELDS : CLAIM_FIELDS)
-    .filter(({ path }) => (path[0] === 'status') === (half === 'status'))
+    .filter(({ path }) => (part === 'status' ? path[0] === 'status' : path[0] !== 'status'))
     .reduce((wanted, field) => {
-      const rule = field[goal.link ?? 'otherwise'] ?? field.otherwise;
+      const rule = field[desired.binding ?? 'otherwise'] ?? field.otherwise;
       return rule ? (withField(wanted, field.path, rule(facts), field.goesLast?.(facts) ?? false) as T) : wanted;
     }, object);
 }

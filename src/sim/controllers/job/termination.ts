@@ -1,42 +1,47 @@
-// Decides whether a Job is over. The verdict first shows as an interim condition, and becomes final when the last pod has ended.
+// Decides whether a Job has succeeded or failed. The result first shows as the condition SuccessCriteriaMet or FailureTarget, and as
+// Complete or Failed when the last pod has ended.
 import { SECOND_US } from '../../../base/time.ts';
 import type { Job, Pod } from '../../api/generated/types.ts';
-import { hasFailed } from './census.ts';
-import type { Census } from './census.ts';
+import { hasFailed } from './pod-summary.ts';
+import type { PodSummary } from './pod-summary.ts';
 import { sizeOf } from './indexes.ts';
 import { metSuccessRule, ruleFor } from './policy.ts';
 import { conditionOf } from './status.ts';
 
-export interface Verdict {
+export interface JobResult {
   readonly type: 'SuccessCriteriaMet' | 'FailureTarget';
   readonly reason: string;
   readonly message: string;
 }
 
-const success = (reason: string, message: string): Verdict => ({ type: 'SuccessCriteriaMet', reason, message });
-const failure = (reason: string, message: string): Verdict => ({ type: 'FailureTarget', reason, message });
+const success = (reason: string, message: string): JobResult => ({ type: 'SuccessCriteriaMet', reason, message });
+const failure = (reason: string, message: string): JobResult => ({ type: 'FailureTarget', reason, message });
 
 /**
- * Returns the first verdict that applies. `untilDeadlineUs` is set if the deadline was looked at and is still ahead.
+ * Returns the first result that applies. `untilDeadlineUs` is set if the deadline was looked at and is still ahead.
  *
  * @param runningUs the time since the Job's start
  */
-export function judge(job: Job, census: Census, runningUs: number): { readonly verdict?: Verdict; readonly untilDeadlineUs?: number } {
+export function checkTermination(
+  job: Job,
+  summary: PodSummary,
+  runningUs: number,
+): { readonly result?: JobResult; readonly untilDeadlineUs?: number } {
   const { activeDeadlineSeconds, suspend } = job.spec ?? {};
-  const verdict = recorded(job) ?? byFailures(job, census);
-  if (verdict) return { verdict };
+  const result = recorded(job) ?? byFailures(job, summary);
+  if (result) return { result };
   const untilDeadlineUs = activeDeadlineSeconds === undefined || suspend ? undefined : activeDeadlineSeconds * SECOND_US - runningUs;
   if (untilDeadlineUs !== undefined && untilDeadlineUs <= 0)
-    return { verdict: failure('DeadlineExceeded', 'Job was active longer than specified deadline') };
-  return { verdict: byIndexes(job, census), untilDeadlineUs };
+    return { result: failure('DeadlineExceeded', 'Job was active longer than specified deadline') };
+  return { result: byIndexes(job, summary), untilDeadlineUs };
 }
 
 /** The ordinary end, which applies once no pod is active. */
-export function byCompletions({ spec }: Job, { successes }: Census): Verdict | undefined {
+export function byCompletions({ spec }: Job, { successes }: PodSummary): JobResult | undefined {
   return successes >= (spec?.completions ?? 1) ? success('CompletionsReached', 'Reached expected number of succeeded pods') : undefined;
 }
 
-function recorded({ status }: Job): Verdict | undefined {
+function recorded({ status }: Job): JobResult | undefined {
   return (['SuccessCriteriaMet', 'FailureTarget'] as const).flatMap((type) => {
     const condition = conditionOf(status?.conditions, type);
     return condition ? [{ type, reason: condition.reason ?? '', message: condition.message ?? '' }] : [];
@@ -51,7 +56,7 @@ function restartsOf({ status }: Pod): number {
   );
 }
 
-function byFailures(job: Job, { pods, failures }: Census): Verdict | undefined {
+function byFailures(job: Job, { pods, failures }: PodSummary): JobResult | undefined {
   const { backoffLimit = 6, template } = job.spec ?? {};
   const fatal = pods.map((pod) => (hasFailed(job, pod) ? ruleFor(job, pod) : undefined)).find((rule) => rule?.action === 'FailJob');
   if (fatal) return failure('PodFailurePolicy', fatal.message);
@@ -61,9 +66,10 @@ function byFailures(job: Job, { pods, failures }: Census): Verdict | undefined {
     : undefined;
 }
 
-function byIndexes(job: Job, { succeededIndexes, failedIndexes = [], successes }: Census): Verdict | undefined {
+function byIndexes(job: Job, { succeededIndexes, failedIndexes = [], successes }: PodSummary): JobResult | undefined {
   const { maxFailedIndexes = Infinity, completions = 0 } = job.spec ?? {};
-  const [failed, rule] = [sizeOf(failedIndexes), metSuccessRule(job, succeededIndexes)];
+  const failed = sizeOf(failedIndexes);
+  const rule = metSuccessRule(job, succeededIndexes);
   if (failed > maxFailedIndexes)
     return failure('MaxFailedIndexesExceeded', 'Job has exceeded the specified maximal number of failed indexes');
   if (failed > 0 && failed + successes >= completions) return failure('FailedIndexes', 'Job has failed indexes');

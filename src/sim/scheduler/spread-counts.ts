@@ -8,23 +8,23 @@ import { matchingPodsPerSlot } from './spread-rules.ts';
 import type { Topology } from './topology-index.ts';
 
 /** Whether the node has a label for each of the topologies. */
-export function isInAll(topologies: readonly Topology[], slot: number): boolean {
+export function hasAllTopologyKeys(topologies: readonly Topology[], slot: number): boolean {
   for (let i = 0; i < topologies.length; i++) if (topologies[i]?.idAt(slot) === -1) return false;
   return true;
 }
 
-export class Census {
+export class DomainCounts {
   readonly rule: SpreadRule;
   readonly topology: Topology;
   /** Only nodes in all of these topologies are counted. */
   private readonly required: readonly Topology[];
   /** By domain id. */
   private readonly pods: Int32Array;
-  /** By domain id, 1 if the domain has a counted node. */
-  private readonly isListed: Uint8Array;
+  /** By domain id, 1 if the domain has an eligible node. */
+  private readonly isEligibleDomain: Uint8Array;
   private readonly hasEnoughDomains: boolean;
   private lowest: number;
-  /** How many domains hold each number of pods. It lets `shift` follow the lowest count without visiting the domains. */
+  /** How many domains hold each number of pods. It lets `adjust` follow the lowest count without visiting the domains. */
   private histogram: Map<number, number> | undefined = undefined;
 
   constructor(cache: SchedulerCache, rule: SpreadRule, required: readonly Topology[], podsPerSlot: Int32Array) {
@@ -32,29 +32,34 @@ export class Census {
     this.required = required;
     this.topology = cache.topology(rule.topologyKey);
     const { ids, values } = this.topology;
-    const pods = (this.pods = new Int32Array(values.length));
-    const isListed = (this.isListed = new Uint8Array(values.length));
+    const pods = new Int32Array(values.length);
+    const isEligibleDomain = new Uint8Array(values.length);
+    this.pods = pods;
+    this.isEligibleDomain = isEligibleDomain;
     const slots = Math.min(ids.length, podsPerSlot.length);
     for (let slot = 0; slot < slots; slot++) {
       const domain = ids[slot] ?? -1;
-      const here = podsPerSlot[slot] ?? 0;
-      // Most nodes add nothing to a domain that is already listed, so the rule is not asked about them.
-      if (domain < 0 || (here === 0 && isListed[domain] === 1)) continue;
-      if (!isInAll(required, slot) || !(rule.admitsAll || rule.admits(cache.at(slot)))) continue;
-      pods[domain] = (pods[domain] ?? 0) + here;
-      isListed[domain] = 1;
+      const podsOnNode = podsPerSlot[slot] ?? 0;
+      // Most nodes add nothing to a domain that is already eligible, so the rule is not asked about them.
+      if (domain < 0 || (podsOnNode === 0 && isEligibleDomain[domain] === 1)) continue;
+      if (!hasAllTopologyKeys(required, slot) || !(rule.areAllEligible || rule.isEligible(cache.at(slot)))) continue;
+      pods[domain] = (pods[domain] ?? 0) + podsOnNode;
+      isEligibleDomain[domain] = 1;
     }
-    let [domains, lowest] = [0, 0];
+    let domains = 0;
+    let lowest = 0;
     for (let domain = 0; domain < pods.length; domain++) {
+      if (isEligibleDomain[domain] !== 1) continue;
       const count = pods[domain] ?? 0;
-      if (isListed[domain] === 1 && (domains++ === 0 || count < lowest)) lowest = count;
+      if (domains === 0 || count < lowest) lowest = count;
+      domains++;
     }
     this.hasEnoughDomains = domains >= rule.minDomains;
     this.lowest = lowest;
   }
 
-  /** The count that skew is measured from. Domains that `minDomains` asks for but that do not exist are empty. */
-  get least(): number {
+  /** The count that skew is measured from: the fewest pods in an eligible domain, or 0 if there are fewer domains than `minDomains`. */
+  get globalMinimum(): number {
     return this.hasEnoughDomains ? this.lowest : 0;
   }
 
@@ -63,18 +68,21 @@ export class Census {
   }
 
   /** Counts one pod more or less on the node. */
-  shift(node: NodeInfo, step: 1 | -1): void {
-    if (!isInAll(this.required, node.slot) || !this.rule.admits(node)) return;
-    if (this.histogram === undefined) this.pods.forEach((pods, domain) => this.tally(pods, this.isListed[domain] ?? 0));
+  adjust(node: NodeInfo, step: 1 | -1): void {
+    if (!hasAllTopologyKeys(this.required, node.slot) || !this.rule.isEligible(node)) return;
+    if (this.histogram === undefined) this.pods.forEach((pods, domain) => this.updateHistogram(pods, this.isEligibleDomain[domain] ?? 0));
     const domain = this.topology.idAt(node.slot);
     const from = this.podsIn(domain);
-    const to = (this.pods[domain] = from + step);
-    this.tally(to, 1);
-    const remaining = this.tally(from, -1);
-    if (to < this.lowest || (from === this.lowest && remaining === 0)) this.lowest = to;
+    const to = from + step;
+    this.pods[domain] = to;
+    this.updateHistogram(to, 1);
+    const remaining = this.updateHistogram(from, -1);
+    const wasOnlyLowest = from === this.lowest && remaining === 0;
+    if (to < this.lowest || wasOnlyLowest) this.lowest = to;
   }
 
-  private tally(pods: number, change: number): number {
+  /** Changes the number of domains that hold this many pods, and returns it. */
+  private updateHistogram(pods: number, change: number): number {
     this.histogram ??= new Map();
     const domains = (this.histogram.get(pods) ?? 0) + change;
     this.histogram.set(pods, domains);

@@ -1,4 +1,4 @@
-// Gathers facts about an object before the garbage collector acts. The graph may be behind, so the API server is asked.
+// Looks up an object and its owners before the garbage collector acts. The graph may be behind, so the API server is asked.
 import type { OwnerReference } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isHeld } from '../finalizers.ts';
@@ -7,15 +7,15 @@ import type { GraphNode, Identity } from './graph.ts';
 import { lookUp, objectIn, resourceFor } from './requests.ts';
 import type { Sync } from './requests.ts';
 
-/** From the most certainly lost. A `leaving` owner is being deleted in the foreground, and waits for its dependents. */
-export const FATES = ['knownAbsent', 'absent', 'leaving', 'present'] as const;
+/** A `knownAbsent` owner needs no request. A `foregroundDeletion` owner is being deleted, and waits for its dependents. */
+export const OWNER_STATES = ['knownAbsent', 'absent', 'foregroundDeletion', 'present'] as const;
 
 export interface Owner {
   readonly uid: string;
-  readonly fate: (typeof FATES)[number];
+  readonly state: (typeof OWNER_STATES)[number];
 }
 
-export type Evidence =
+export type Observation =
   | { readonly type: 'gone' }
   /** A cluster-scoped object names a namespaced owner, which can be neither found nor ruled out. */
   | { readonly type: 'undecidable' }
@@ -26,24 +26,25 @@ export function fetchLatest(sync: Sync, id: Identity): ApiObject | undefined {
   return objectIn(sync.steps.attempt(lookUp('latest', resourceFor(sync, id), id)));
 }
 
-function askOwners(sync: Sync, references: readonly OwnerReference[], namespace: string): readonly Owner[] | undefined {
+function fetchOwners(sync: Sync, references: readonly OwnerReference[], namespace: string): readonly Owner[] | undefined {
   const { steps, graph } = sync;
   if (namespace === '' && references.some((reference) => resourceFor(sync, reference).namespaced)) return undefined;
-  const questions = references.map((reference) => {
+  const lookups = references.map((reference) => {
     const resource = resourceFor(sync, reference);
     const id = ownerIdentity(reference, resource.namespaced ? namespace : '');
     return { id, request: lookUp('owner', resource, id) };
   });
-  return steps.attemptAll(questions.map(({ request }) => request)).map((answer, at) => {
-    const { id } = questions[at] as (typeof questions)[number];
+  return steps.attemptAll(lookups.map(({ request }) => request)).map((answer, at) => {
+    const { id } = lookups[at] as (typeof lookups)[number];
     const found = objectIn(answer);
-    if (found?.metadata.uid === id.uid) return { uid: id.uid, fate: isHeld(found, FOREGROUND_FINALIZER) ? 'leaving' : 'present' };
+    if (found?.metadata.uid === id.uid)
+      return { uid: id.uid, state: isHeld(found, FOREGROUND_FINALIZER) ? 'foregroundDeletion' : 'present' };
     steps.once(() => addAbsent(graph, id));
-    return { uid: id.uid, fate: 'absent' };
+    return { uid: id.uid, state: 'absent' };
   });
 }
 
-export function gatherEvidence(sync: Sync, { identity, deletingDependents }: GraphNode, isOrphaning: boolean): Evidence {
+export function observe(sync: Sync, { identity, deletingDependents }: GraphNode, isOrphaning: boolean): Observation {
   const { steps, graph } = sync;
   const { uid, namespace } = identity;
   const dependents = (list = dependentsOf): readonly GraphNode[] => steps.remember(() => list(graph, uid));
@@ -53,11 +54,11 @@ export function gatherEvidence(sync: Sync, { identity, deletingDependents }: Gra
   if (deletingDependents) return { type: 'awaitingDependents', dependents: dependents(blockingDependentsOf) };
   const { ownerReferences = [] } = object.metadata;
   const isKnown = steps.remember(() => ownerReferences.map((reference) => knownAbsent(graph, reference, namespace)));
-  const known = ownerReferences.filter((_, at) => isKnown[at]).map((reference): Owner => ({ uid: reference.uid, fate: 'knownAbsent' }));
-  const asked = askOwners(
+  const known = ownerReferences.filter((_, at) => isKnown[at]).map((reference): Owner => ({ uid: reference.uid, state: 'knownAbsent' }));
+  const fetched = fetchOwners(
     sync,
     ownerReferences.filter((_, at) => !isKnown[at]),
     namespace,
   );
-  return asked ? { type: 'owned', object, owners: [...known, ...asked], dependents: dependents() } : { type: 'undecidable' };
+  return fetched ? { type: 'owned', object, owners: [...known, ...fetched], dependents: dependents() } : { type: 'undecidable' };
 }

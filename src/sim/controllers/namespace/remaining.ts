@@ -1,15 +1,15 @@
-// What a sweep of a namespace found, and what follows from it. Everything here is pure.
+// The content that remains in a namespace after its objects were deleted, and how long to wait for it. Everything here is pure.
 import { SECOND_US, parseTime } from '../../../base/time.ts';
 import type { Namespace, Pod } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import { isTerminal } from '../pods.ts';
 import type { RemainingContent } from './conditions.ts';
 
-/** The result of sweeping one resource. */
-export interface Finding {
+/** The result of deleting all objects of one resource. */
+export interface DeletionResult {
   readonly gvr: GroupVersionResource;
   /** The objects that survived their deletion. */
-  readonly left: readonly ApiObject[];
+  readonly remaining: readonly ApiObject[];
   /** How long they may take to shut down. */
   readonly graceSeconds?: number;
   readonly error?: string;
@@ -23,17 +23,17 @@ export function graceSecondsOf(pods: readonly Pod[], { metadata }: Namespace, un
   return unixUs - (parseTime(metadata.deletionTimestamp ?? '') ?? 0) >= longest * SECOND_US ? 0 : longest;
 }
 
-const finalizersIn = ({ left }: Finding): readonly string[] => left.flatMap(({ metadata }) => metadata.finalizers ?? []);
+const finalizersIn = ({ remaining }: DeletionResult): readonly string[] => remaining.flatMap(({ metadata }) => metadata.finalizers ?? []);
 
 /** How long to wait for the objects that are left; 0 if there are none, or nothing explains them. */
-export function waitSecondsOf(finding: Finding): number {
-  if (finding.left.length === 0) return 0;
-  return finding.graceSeconds || (finalizersIn(finding).length > 0 ? FINALIZER_WAIT_SECONDS : 0);
+export function waitSecondsOf(result: DeletionResult): number {
+  if (result.remaining.length === 0) return 0;
+  return result.graceSeconds || (finalizersIn(result).length > 0 ? FINALIZER_WAIT_SECONDS : 0);
 }
 
-function errorOf(finding: Finding, namespace: string): string | undefined {
-  if (finding.left.length === 0 || waitSecondsOf(finding) > 0) return finding.error;
-  const { group, version, resource } = finding.gvr;
+function errorOf(result: DeletionResult, namespace: string): string | undefined {
+  if (result.remaining.length === 0 || waitSecondsOf(result) > 0) return result.error;
+  const { group, version, resource } = result.gvr;
   return `unexpected items still remain in namespace: ${namespace} for gvr: ${group}/${version}, Resource=${resource}`;
 }
 
@@ -44,11 +44,11 @@ function countEach(names: readonly string[]): Readonly<Record<string, number>> {
 }
 
 /** The content for the namespace's conditions. Pods come first, and are not listed as remaining. */
-export function contentOf(findings: readonly Finding[], namespace: string): RemainingContent {
-  const others = findings.slice(1).filter(({ left }) => left.length > 0);
+export function contentOf(results: readonly DeletionResult[], namespace: string): RemainingContent {
+  const others = results.slice(1).filter(({ remaining }) => remaining.length > 0);
   return {
-    remaining: Object.fromEntries(others.map(({ gvr, left }) => [`${gvr.resource}.${gvr.group}`, left.length])),
+    remaining: Object.fromEntries(others.map(({ gvr, remaining }) => [`${gvr.resource}.${gvr.group}`, remaining.length])),
     finalizers: countEach(others.flatMap(finalizersIn)),
-    errors: findings.flatMap((finding) => errorOf(finding, namespace) ?? []),
+    errors: results.flatMap((result) => errorOf(result, namespace) ?? []),
   };
 }

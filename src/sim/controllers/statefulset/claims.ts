@@ -1,4 +1,4 @@
-// What a StatefulSet's pod needs of its claims. A need becomes a list of errands, and a table says what is reported of each.
+// Creates the PersistentVolumeClaims of a StatefulSet's pod and corrects their owners. A table says how each outcome is reported.
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/resources.ts';
@@ -15,14 +15,14 @@ import type { Failure, Work } from './work.ts';
 
 export type ClaimNeed = 'existence' | 'owners';
 
-/** An errand without a write only reports what the cache shows. */
-interface Errand {
-  readonly topic: 'leaving' | 'missing' | 'contested' | 'misowned';
+/** A task without a write only reports what the cache shows. */
+interface ClaimTask {
+  readonly topic: 'terminating' | 'missing' | 'otherController' | 'wrongOwners';
   readonly claim: PersistentVolumeClaim;
   readonly write?: Write;
 }
 
-interface Words {
+interface MessageParts {
   readonly claim: string;
   /** `Pod P in StatefulSet S`. */
   readonly user: string;
@@ -30,17 +30,17 @@ interface Words {
 }
 
 interface Report {
-  readonly topic: Errand['topic'];
-  /** The outcomes that it is about. `taken` means that the name exists already. */
-  readonly after: readonly ('done' | 'taken' | 'refused')[];
+  readonly topic: ClaimTask['topic'];
+  /** The outcomes that are reported in this way. */
+  readonly after: readonly ('done' | 'alreadyExists' | 'refused')[];
   /** Without an event, the text is a problem of the sync. */
   readonly event?: Pick<EventDraft, 'type' | 'reason'>;
-  text(words: Words): string;
+  text(parts: MessageParts): string;
 }
 
 const REPORTS: readonly Report[] = [
-  { topic: 'leaving', after: ['done'], text: ({ claim }) => `pvc ${claim} is being deleted` },
-  { topic: 'missing', after: ['taken', 'refused'], text: ({ claim, error }) => `failed to create PVC ${claim}: ${error}` },
+  { topic: 'terminating', after: ['done'], text: ({ claim }) => `pvc ${claim} is being deleted` },
+  { topic: 'missing', after: ['alreadyExists', 'refused'], text: ({ claim, error }) => `failed to create PVC ${claim}: ${error}` },
   {
     topic: 'missing',
     after: ['done'],
@@ -54,7 +54,7 @@ const REPORTS: readonly Report[] = [
     text: ({ claim, user, error }) => `Create Claim ${claim} for ${user} failed error: ${error}`,
   },
   {
-    topic: 'contested',
+    topic: 'otherController',
     after: ['done'],
     event: { type: 'Warning', reason: 'ConflictingController' },
     // The real controller misspells "managing".
@@ -62,8 +62,8 @@ const REPORTS: readonly Report[] = [
       `PersistentVolumeClaim ${claim} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`,
   },
   {
-    topic: 'misowned',
-    after: ['taken', 'refused'],
+    topic: 'wrongOwners',
+    after: ['alreadyExists', 'refused'],
     text: ({ claim, error }) => `could not update claim ${claim} for delete policy ownerRefs: ${error}`,
   },
 ];
@@ -77,42 +77,42 @@ export function ownerships(work: Work, pod: Pod): readonly Ownership[] {
   return stored.map((claim) => ownershipOf(claim, work.set, pod));
 }
 
-function toExist(claim: PersistentVolumeClaim, stored: PersistentVolumeClaim | undefined): readonly Errand[] {
-  if (stored) return stored.metadata.deletionTimestamp === undefined ? [] : [{ topic: 'leaving', claim }];
+function creationTasks(claim: PersistentVolumeClaim, stored: PersistentVolumeClaim | undefined): readonly ClaimTask[] {
+  if (stored) return stored.metadata.deletionTimestamp === undefined ? [] : [{ topic: 'terminating', claim }];
   const request = createRequest(PERSISTENT_VOLUME_CLAIMS, claim, claim.metadata.namespace ?? '');
   return [{ topic: 'missing', claim, write: write('createClaim', request) }];
 }
 
-function toOwn({ claim, isContested, correction }: Ownership): readonly Errand[] {
-  const warnings: readonly Errand[] = isContested ? [{ topic: 'contested', claim }] : [];
+function ownershipTasks({ claim, hasOtherController, correction }: Ownership): readonly ClaimTask[] {
+  const warnings: readonly ClaimTask[] = hasOtherController ? [{ topic: 'otherController', claim }] : [];
   if (!correction) return warnings;
   const request = updateRequest(PERSISTENT_VOLUME_CLAIMS, { ...claim, metadata: { ...claim.metadata, ownerReferences: correction } });
-  return [...warnings, { topic: 'misowned', claim, write: write('ownClaim', request) }];
+  return [...warnings, { topic: 'wrongOwners', claim, write: write('ownClaim', request) }];
 }
 
-/** Runs an errand, records its events and returns its problems. */
-function run(work: Work, pod: Pod, errand: Errand): readonly string[] {
+/** Runs a task, records its events and returns its problems. */
+function run(work: Work, pod: Pod, task: ClaimTask): readonly string[] {
   const { set, steps } = work;
-  const answer = errand.write && saveOne(work, 'persistentvolumeclaims', errand.write);
-  const outcome = !answer || isSuccess(answer) ? 'done' : isAlreadyExists(answer) ? 'taken' : 'refused';
-  const words = {
-    claim: errand.claim.metadata.name ?? '',
+  const answer = task.write && saveOne(work, 'persistentvolumeclaims', task.write);
+  const outcome = !answer || isSuccess(answer) ? 'done' : isAlreadyExists(answer) ? 'alreadyExists' : 'refused';
+  const parts = {
+    claim: task.claim.metadata.name ?? '',
     user: `Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`,
     error: answer ? errorText(answer) : '',
   };
-  const reports = REPORTS.filter(({ topic, after }) => topic === errand.topic && after.includes(outcome));
-  for (const report of reports) if (report.event) steps.event({ about: set, ...report.event, message: report.text(words) });
-  return reports.filter(({ event }) => !event).map((report) => report.text(words));
+  const reports = REPORTS.filter(({ topic, after }) => topic === task.topic && after.includes(outcome));
+  for (const report of reports) if (report.event) steps.event({ about: set, ...report.event, message: report.text(parts) });
+  return reports.filter(({ event }) => !event).map((report) => report.text(parts));
 }
 
-/** Every claim gets its chance to exist, whereas the correction of owners ends at the first problem. */
-export function settleClaims(work: Work, pod: Pod, need: ClaimNeed): Failure {
-  const attempt = (errand: Errand): readonly string[] => run(work, pod, errand);
+/** Tries to create every missing claim, even after a failure. The correction of owners ends at the first problem. */
+export function syncClaims(work: Work, pod: Pod, need: ClaimNeed): Failure {
+  const attempt = (task: ClaimTask): readonly string[] => run(work, pod, task);
   const problems =
     need === 'existence'
-      ? slotOf(work.set, pod).claims.flatMap((claim) => toExist(claim, cached(work, claim)).flatMap(attempt))
+      ? slotOf(work.set, pod).claims.flatMap((claim) => creationTasks(claim, cached(work, claim)).flatMap(attempt))
       : ownerships(work, pod)
-          .flatMap(toOwn)
-          .reduce<readonly string[]>((found, errand) => (found.length > 0 ? found : attempt(errand)), []);
+          .flatMap(ownershipTasks)
+          .reduce<readonly string[]>((found, task) => (found.length > 0 ? found : attempt(task)), []);
   return problems.length === 0 ? undefined : new SyncError(problems.length === 1 ? problems.join('') : `[${problems.join(', ')}]`);
 }

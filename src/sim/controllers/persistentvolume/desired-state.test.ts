@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
-import { UNBOUND, boundTo, wantedObject } from './goals.ts';
+import { UNBOUND, boundTo, wantedObject } from './desired-state.ts';
 
 const claim: PersistentVolumeClaim = {
   apiVersion: 'v1',

@@ -1,4 +1,4 @@
-// Combines a Job's status and its pods. A sync takes this census once, and decides everything from it.
+// Combines a Job's status and its pods. A sync makes this summary once, and decides everything from it.
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { isActive, isTerminating } from '../pods.ts';
 import { finishedUs, nextRecord } from './backoff.ts';
@@ -10,12 +10,12 @@ import type { IndexSet } from './indexes.ts';
 import { earlierFailures, isTracked } from './pod-marks.ts';
 import { isCounted, ruleFor } from './policy.ts';
 
-export interface Census {
+export interface PodSummary {
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   readonly terminating: readonly Pod[];
   /** The pods that still have their finalizer, and so are not in a counter yet. */
-  readonly pending: readonly Pod[];
+  readonly withFinalizer: readonly Pod[];
   /** The totals, whether or not the counters show them yet. */
   readonly successes: number;
   readonly failures: number;
@@ -23,7 +23,7 @@ export interface Census {
   /** Undefined without backoffLimitPerIndex. */
   readonly failedIndexes: IndexSet | undefined;
   /** By index, the failed pod that is kept until its replacement has inherited its count of failures. */
-  readonly witnesses: ReadonlyMap<number, Pod>;
+  readonly lastFailedPods: ReadonlyMap<number, Pod>;
   readonly backoff: BackoffRecord;
 }
 
@@ -34,51 +34,55 @@ export const hasFailed = ({ spec }: Job, pod: Pod): boolean =>
   pod.status?.phase === 'Failed' || (spec?.podReplacementPolicy !== 'Failed' && isTerminating(pod));
 
 /** Whether the pod does a part of the Job's work. In an Indexed Job that takes a valid index. */
-export const hasPart = (job: Job, pod: Pod): boolean =>
+export const countsForJob = (job: Job, pod: Pod): boolean =>
   !isIndexed(job) || (indexOf(pod) >= 0 && indexOf(pod) < (job.spec?.completions ?? 0));
 
 /** The failures of the pod's index before this pod, including ignored ones. */
 export const allFailuresOf = (pod: Pod): number => earlierFailures(pod, 'counted') + earlierFailures(pod, 'ignored');
 
-export function censusOf({ job, released, backoff }: SyncInput, pods: readonly Pod[]): Census {
+export function summarizePods({ job, released, backoff }: SyncInput, pods: readonly Pod[]): PodSummary {
   const { spec, status } = job;
   const { succeeded: listedSuccesses = [], failed: listedFailures = [] } = status?.uncountedTerminatedPods ?? {};
-  const tracked = pods.filter((pod) => isTracked(pod) && hasPart(job, pod));
-  const [succeeded, failed] = [tracked.filter(hasSucceeded), tracked.filter((pod) => hasFailed(job, pod))];
+  const tracked = pods.filter((pod) => isTracked(pod) && countsForJob(job, pod));
+  const succeeded = tracked.filter(hasSucceeded);
+  const failed = tracked.filter((pod) => hasFailed(job, pod));
   const except = (list: readonly Pod[], uids: readonly string[]): readonly Pod[] => {
     const listed = new Set(uids);
     return list.filter((pod) => !released.has(uidOf(pod)) && !listed.has(uidOf(pod)));
   };
-  const [newSuccesses, newFailures] = [except(succeeded, listedSuccesses), except(failed, listedFailures)];
+  const newSuccesses = except(succeeded, listedSuccesses);
+  const newFailures = except(failed, listedFailures);
 
   const limit = spec?.backoffLimitPerIndex;
-  const endsIndex = (pod: Pod): boolean =>
+  const failsIndex = (pod: Pod): boolean =>
     ruleFor(job, pod)?.action === 'FailIndex' || (isCounted(job, pod) && earlierFailures(pod, 'counted') >= (limit ?? Infinity));
   const extended = (text: string | undefined, more: readonly Pod[]): IndexSet =>
     union(parseIndexes(text, spec?.completions ?? 0), indexesOf(more));
   const succeededIndexes = isIndexed(job) ? extended(status?.completedIndexes, succeeded) : [];
-  const failedIndexes = limit === undefined ? undefined : extended(status?.failedIndexes, failed.filter(endsIndex));
+  const failedIndexes = limit === undefined ? undefined : extended(status?.failedIndexes, failed.filter(failsIndex));
   const active = pods.filter(isActive);
   return {
     pods,
     active,
     terminating: pods.filter(isTerminating),
-    pending: except(pods.filter(isTracked), []),
+    withFinalizer: except(pods.filter(isTracked), []),
     successes: isIndexed(job) ? sizeOf(succeededIndexes) : (status?.succeeded ?? 0) + listedSuccesses.length + newSuccesses.length,
     failures: (status?.failed ?? 0) + listedFailures.length + newFailures.filter((pod) => isCounted(job, pod)).length,
     succeededIndexes,
     failedIndexes,
-    witnesses: failedIndexes ? witnessesAmong(except(failed, []), union(succeededIndexes, failedIndexes, indexesOf(active))) : new Map(),
+    lastFailedPods: failedIndexes
+      ? lastFailedByIndex(except(failed, []), union(succeededIndexes, failedIndexes, indexesOf(active)))
+      : new Map(),
     backoff: nextRecord(backoff, newSuccesses, newFailures),
   };
 }
 
-/** The witness of an index is its latest failure. `settled` are the indexes that need no replacement. */
-function witnessesAmong(failed: readonly Pod[], settled: IndexSet): ReadonlyMap<number, Pod> {
-  const witnesses = new Map<number, Pod>();
+/** Finds the latest failed pod of each index. `settled` are the indexes that need no replacement. */
+function lastFailedByIndex(failed: readonly Pod[], settled: IndexSet): ReadonlyMap<number, Pod> {
+  const lastFailedPods = new Map<number, Pod>();
   for (const pod of failed.filter((each) => !has(settled, indexOf(each)))) {
-    const rival = witnesses.get(indexOf(pod)) ?? pod;
-    if (allFailuresOf(pod) >= allFailuresOf(rival) && finishedUs(pod) >= finishedUs(rival)) witnesses.set(indexOf(pod), pod);
+    const latest = lastFailedPods.get(indexOf(pod)) ?? pod;
+    if (allFailuresOf(pod) >= allFailuresOf(latest) && finishedUs(pod) >= finishedUs(latest)) lastFailedPods.set(indexOf(pod), pod);
   }
-  return witnesses;
+  return lastFailedPods;
 }

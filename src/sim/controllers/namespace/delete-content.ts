@@ -8,8 +8,8 @@ import type { Scope, Write, WriteResult } from '../controller.ts';
 import { DEFINITIONS, RESOURCES, customResources } from '../discovery.ts';
 import type { Steps } from '../steps.ts';
 import { write } from '../writes.ts';
-import { graceSecondsOf } from './findings.ts';
-import type { Finding } from './findings.ts';
+import { graceSecondsOf } from './remaining.ts';
+import type { DeletionResult } from './remaining.ts';
 
 type StageName = 'deleteAll' | 'enumerate' | 'deleteEach' | 'verify';
 
@@ -44,17 +44,17 @@ const isUnsupported = ({ code }: WriteResult): boolean => code === 404 || code =
 const itemsOf = (answer: WriteResult | undefined): readonly ApiObject[] =>
   (answer?.body as { readonly items?: readonly ApiObject[] } | undefined)?.items ?? [];
 
-function walk(steps: Steps, gvr: GroupVersionResource, namespace: string): Finding {
+function deleteResource(steps: Steps, gvr: GroupVersionResource, namespace: string): DeletionResult {
   let listed: readonly ApiObject[] = [];
   for (let name: StageName | undefined = 'deleteAll'; name;) {
     const stage: Stage = STAGES[name];
     const answers = steps.attemptAll(stage.requests(gvr, namespace, listed));
     const failure = answers.find((answer) => !isSuccess(answer) && !isUnsupported(answer));
-    if (failure) return { gvr, left: [], error: errorText(failure) };
+    if (failure) return { gvr, remaining: [], error: errorText(failure) };
     listed = itemsOf(answers.find(isSuccess));
     name = answers.some(isUnsupported) ? stage.unsupported : stage.ok;
   }
-  return { gvr, left: listed };
+  return { gvr, remaining: listed };
 }
 
 function resourcesBesidePods(scope: Scope): readonly GroupVersionResource[] {
@@ -64,14 +64,14 @@ function resourcesBesidePods(scope: Scope): readonly GroupVersionResource[] {
     .map(({ gvr }) => gvr);
 }
 
-/** The first finding is about pods. While any are left, the rest stays: they may depend on it, such as on a NetworkPolicy. */
-export function sweep(namespace: Namespace, steps: Steps, scope: Scope): readonly Finding[] {
+/** The first result is about pods. While any are left, the rest stays: they may depend on it, such as on a NetworkPolicy. */
+export function deleteContent(namespace: Namespace, steps: Steps, scope: Scope): readonly DeletionResult[] {
   const { name = '' } = namespace.metadata;
   const others = steps.remember(() => resourcesBesidePods(scope));
-  const census = steps.attempt(write('estimate', listRequest(PODS, name, NO_OPTIONS)));
-  const graceSeconds = steps.remember(() => graceSecondsOf(itemsOf(census) as readonly Pod[], namespace, scope.unixUs));
-  const pods: Finding = isSuccess(census)
-    ? { ...walk(steps, PODS, name), graceSeconds }
-    : { gvr: PODS, left: [], error: errorText(census) };
-  return pods.left.length > 0 ? [pods] : [pods, ...others.map((gvr) => walk(steps, gvr, name))];
+  const podList = steps.attempt(write('estimate', listRequest(PODS, name, NO_OPTIONS)));
+  const graceSeconds = steps.remember(() => graceSecondsOf(itemsOf(podList) as readonly Pod[], namespace, scope.unixUs));
+  const pods: DeletionResult = isSuccess(podList)
+    ? { ...deleteResource(steps, PODS, name), graceSeconds }
+    : { gvr: PODS, remaining: [], error: errorText(podList) };
+  return pods.remaining.length > 0 ? [pods] : [pods, ...others.map((gvr) => deleteResource(steps, gvr, name))];
 }

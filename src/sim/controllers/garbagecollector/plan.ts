@@ -1,7 +1,7 @@
-// Decides what the garbage collector does about an object, from the evidence alone.
+// Plans what the garbage collector does about an object, from the observation alone.
 import type { ApiObject } from '../../api/meta.ts';
-import { FATES } from './evidence.ts';
-import type { Evidence } from './evidence.ts';
+import { OWNER_STATES } from './observe.ts';
+import type { Observation } from './observe.ts';
 import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER, hasFinalizer } from './graph.ts';
 import type { GraphNode, Identity } from './graph.ts';
 import type { ReferenceEdit } from './requests.ts';
@@ -10,11 +10,11 @@ export interface Deletion {
   readonly type: 'delete';
   readonly object: ApiObject;
   readonly policy: string;
-  /** Deletes only the version that the evidence was about. */
-  readonly isPinned: boolean;
+  /** Deletes only the resourceVersion that was observed. */
+  readonly requiresSameVersion: boolean;
 }
 
-export type Remedy =
+export type Operation =
   | Deletion
   | {
       readonly type: 'editOwners';
@@ -23,7 +23,7 @@ export type Remedy =
       readonly edits: readonly ReferenceEdit[];
     }
   | { readonly type: 'dropFinalizer'; readonly finalizer: string }
-  | { readonly type: 'wake'; readonly uids: readonly string[] }
+  | { readonly type: 'enqueue'; readonly uids: readonly string[] }
   | { readonly type: 'forget' }
   /** Retries until an informer has seen the object, since its deletion could otherwise go unnoticed. Without `node`, the graph is asked. */
   | { readonly type: 'requireObserved'; readonly node?: GraphNode };
@@ -36,27 +36,33 @@ const POLICIES = [
 
 const removalOf = ({ uid }: { readonly uid: string }): ReferenceEdit => ({ $patch: 'delete', uid });
 
-/** An object is garbage once it has lost all of its owners. If it has lost only some, their references go. */
-function ownershipRemedies(node: GraphNode, { object, owners, dependents }: Evidence & { readonly type: 'owned' }): readonly Remedy[] {
+/**
+ * An object is garbage once it has lost all of its owners. If it has lost only some, their references are removed.
+ *
+ * Example: a Deployment is deleted in the foreground. Its ReplicaSet has no other owner and has pods, so it is deleted in the foreground
+ * too. The pods have no dependents, and are deleted with the Background policy.
+ */
+function planForDependent(node: GraphNode, { object, owners, dependents }: Observation & { readonly type: 'owned' }): readonly Operation[] {
   const objects = [node.identity];
-  const lost = FATES.flatMap((wanted) => owners.filter(({ fate }) => fate === wanted && fate !== 'present'));
+  const lost = OWNER_STATES.flatMap((wanted) => owners.filter(({ state }) => state === wanted && state !== 'present'));
   if (lost.length === 0) return [{ type: 'requireObserved' }];
   if (lost.length < owners.length)
     return [
       { type: 'editOwners', purpose: 'removeOwners', objects, edits: lost.map(removalOf) },
       { type: 'requireObserved', node },
     ];
-  const isAwaited = dependents.length > 0 && lost.some(({ fate }) => fate === 'leaving');
-  const policy = isAwaited ? 'Foreground' : (POLICIES.find(([finalizer]) => hasFinalizer(object, finalizer))?.[1] ?? 'Background');
-  const deletion: Remedy = { type: 'delete', object, policy, isPinned: true };
+  const isAwaited = dependents.length > 0 && lost.some(({ state }) => state === 'foregroundDeletion');
+  const requestedPolicy = POLICIES.find(([finalizer]) => hasFinalizer(object, finalizer))?.[1];
+  const policy = isAwaited ? 'Foreground' : (requestedPolicy ?? 'Background');
+  const deletion: Operation = { type: 'delete', object, policy, requiresSameVersion: true };
   // A dependent that itself waits may close a cycle, in which everyone would wait forever. So this object stops blocking its owners.
   if (!isAwaited || !dependents.some(({ deletingDependents }) => deletingDependents)) return [deletion];
   const edits = node.owners.filter((owner) => owner.blockOwnerDeletion).map((owner) => ({ ...owner, blockOwnerDeletion: false }));
   return [{ type: 'editOwners', purpose: 'unblockOwners', objects, edits }, deletion];
 }
 
-export function remediesFor(node: GraphNode, evidence: Evidence): readonly Remedy[] {
-  switch (evidence.type) {
+export function planOperations(node: GraphNode, observation: Observation): readonly Operation[] {
+  switch (observation.type) {
     case 'gone':
       return [{ type: 'forget' }];
     case 'undecidable':
@@ -66,16 +72,16 @@ export function remediesFor(node: GraphNode, evidence: Evidence): readonly Remed
         {
           type: 'editOwners',
           purpose: 'orphan',
-          objects: evidence.dependents.map(({ identity }) => identity),
+          objects: observation.dependents.map(({ identity }) => identity),
           edits: [removalOf(node.identity)],
         },
         { type: 'dropFinalizer', finalizer: ORPHAN_FINALIZER },
       ];
     case 'awaitingDependents': {
-      const uids = evidence.dependents.filter((each) => !each.deletingDependents).map(({ identity }) => identity.uid);
-      return [evidence.dependents.length > 0 ? { type: 'wake', uids } : { type: 'dropFinalizer', finalizer: FOREGROUND_FINALIZER }];
+      const uids = observation.dependents.filter((each) => !each.deletingDependents).map(({ identity }) => identity.uid);
+      return [observation.dependents.length > 0 ? { type: 'enqueue', uids } : { type: 'dropFinalizer', finalizer: FOREGROUND_FINALIZER }];
     }
     case 'owned':
-      return ownershipRemedies(node, evidence);
+      return planForDependent(node, observation);
   }
 }
