@@ -19,7 +19,8 @@ export function parseGoDuration(text: string): Parsed {
 /** Says what is wrong with the text that follows the valid terms. */
 function diagnosis(rest: string): string {
   const unit = /^(?:\d+\.?\d*|\.\d+)([^\d.]*)/.exec(rest)?.[1];
-  return unit === undefined ? 'invalid' : unit === '' ? 'missing unit in' : `unknown unit ${goQuote(unit)} in`;
+  if (unit === undefined) return 'invalid';
+  return unit === '' ? 'missing unit in' : `unknown unit ${goQuote(unit)} in`;
 }
 
 /** Truncates to milliseconds: `250ms`, `1.234s`, `1h0m0s`. */

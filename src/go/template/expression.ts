@@ -144,7 +144,11 @@ function close(compiler: Compiler, group: Group, isNested: boolean): Expression 
   return { text: source.slice(at + Number(isNested), last.at).trim(), at, code, targets };
 }
 
-/** Reads up to and including the `}}`. */
+/**
+ * Reads up to and including the `}}`.
+ *
+ * Example: `.name | printf "%q"` compiles to: load `.`, field `name`, push `"%q"`, call `printf` with the piped value as its last argument.
+ */
 export function compileExpression(compiler: Compiler, where: string): Expression {
   const { reader } = compiler;
   const groups = [groupAt(compiler, where, reader.peek().at)];

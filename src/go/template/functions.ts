@@ -4,7 +4,7 @@ import { bytesOfText, utf8Text } from '../../base/byte-text.ts';
 import { goValue } from '../format.ts';
 import { goSprintf, goType } from './printf.ts';
 import type { Value } from './printf.ts';
-import { ability, fail, isNil, isTrue, relationOf } from './values.ts';
+import { operationOn, fail, isNil, isTrue, relationOf } from './values.ts';
 import type { Relation } from './values.ts';
 
 interface TemplateFunction {
@@ -42,14 +42,15 @@ function decoded(text: Value): string {
 
 /** Numbers enter lists, and other keys enter maps. */
 function peek(value: Value, key: Value): Value {
-  const fits = typeof value === 'object' && value !== null && Array.isArray(value) === (typeof key === 'number');
+  const isIndex = typeof key === 'number';
+  const fits = Array.isArray(value) ? isIndex : typeof value === 'object' && value !== null && !isIndex;
   return fits ? (Object.getOwnPropertyDescriptor(value, goValue(key))?.value as Value) : undefined;
 }
 
 export const FUNCTIONS: TemplateFunctions = {
-  len: { least: 1, most: 1, run: ([value]) => ability(value, 'size')() },
-  index: { least: 1, run: (values) => values.reduce((value, key) => ability(value, 'member')(key)) },
-  slice: { least: 1, most: 4, run: ([value, from, to]) => ability(value, 'part')(from, to) },
+  len: { least: 1, most: 1, run: ([value]) => operationOn(value, 'size')() },
+  index: { least: 1, run: (values) => values.reduce((value, key) => operationOn(value, 'member')(key)) },
+  slice: { least: 1, most: 4, run: ([value, from, to]) => operationOn(value, 'part')(from, to) },
   exists: { least: 1, run: (values) => !isNil(values.reduce(peek)) },
   not: { least: 1, most: 1, run: ([value]) => !isTrue(value) },
   eq: {

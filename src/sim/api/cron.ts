@@ -1,4 +1,6 @@
 // Cron schedules. A schedule is read into a flat list of terms, and a column's values are the numbers that one of its terms matches.
+//
+// Example: the minutes `5,20-40/10` are the terms 5-5/1 and 20-40/10, and so the values 5, 20, 30 and 40.
 import { SECOND_US } from '../../base/time.ts';
 import { parseGoDuration } from '../../go/duration.ts';
 import zonesDocument from './generated/time-zones.json';
@@ -58,7 +60,8 @@ interface Term extends Readonly<Record<'from' | 'to' | 'step', Word>> {
 
 function wordOf(text: string, column?: Column): Word {
   const named = column?.names?.indexOf(text.toLowerCase()) ?? -1;
-  return { text, value: column && named >= 0 ? column.min + named : /^[+-]?\d+$/.test(text) ? Number(text) : NaN };
+  if (column && named >= 0) return { text, value: column.min + named };
+  return { text, value: /^[+-]?\d+$/.test(text) ? Number(text) : NaN };
 }
 
 function termOf(source: string, column: Column): Term {

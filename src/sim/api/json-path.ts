@@ -1,4 +1,6 @@
 // JSONPath as kubectl and custom resources understand it. Each step maps a list of values to the next list.
+//
+// Example: on `{items: [{n: 1}, {n: 2}]}`, the steps of `.items[*].n` give the one list, then its two items, and then 1 and 2.
 import type { Json } from '../../base/json.ts';
 import { goValue } from '../../go/format.ts';
 import { JsonPathError, fail, parseJsonTemplate } from './json-path-syntax.ts';
@@ -65,10 +67,13 @@ function passes(item: Json, { left, comparison }: Filter, allowsMissing: boolean
     return found.length > 1 ? fail('can only compare one element at a time') : found[0];
   };
   const { operator, right } = comparison;
-  const [a, b] = [side(left), side(right)];
+  const a = side(left);
+  const b = side(right);
   if (a === undefined || b === undefined) return false;
   check(COMPARISON_FAULTS, { a, b, operator });
-  return OPERATORS[operator]?.includes(a === b ? 0 : (a as number | string) < (b as number | string) ? -1 : 1) === true;
+  const isLess = (a as number | string) < (b as number | string);
+  const signIfUnequal = isLess ? -1 : 1;
+  return OPERATORS[operator]?.includes(a === b ? 0 : signIfUnequal) === true;
 }
 
 function select(value: Json, { name, window, filter }: Selection, allowsMissing: boolean): readonly Json[] {

@@ -15,7 +15,11 @@ export interface Tally<T> {
   readonly addsSidecarsFirst?: boolean;
 }
 
-/** Either all containers and sidecars run, or one ordinary init container does, beside the sidecars that started before it. */
+/**
+ * Either all containers and sidecars run, or one ordinary init container does, beside the sidecars that started before it.
+ *
+ * Example: a sidecar requests 100m, a later init container 500m, and the app 200m. The effective request is max(300m, 600m) = 600m.
+ */
 export function peakOf<T>({ containers, initContainers }: Partial<PodSpec>, { empty, add, raise, addsSidecarsFirst }: Tally<T>): T {
   const peak = empty();
   for (const container of containers ?? []) add(peak, container, true);

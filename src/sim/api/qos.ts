@@ -4,21 +4,21 @@ import { parseQuantity } from './quantity.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
-type Holder = ResourceRequirements | undefined;
+type Requirements = ResourceRequirements | undefined;
 const RESOURCES = ['cpu', 'memory'];
 
-function positiveAmount(holder: Holder, part: 'requests' | 'limits', name: string): bigint {
-  const text = holder?.[part]?.[name];
+function positiveAmount(requirements: Requirements, part: 'requests' | 'limits', name: string): bigint {
+  const text = requirements?.[part]?.[name];
   const nano = text === undefined ? 0n : parseQuantity(text).nano;
   return nano > 0n ? nano : 0n;
 }
 
-function classOf(holders: readonly Holder[]): QosClass {
+function classOf(all: readonly Requirements[]): QosClass {
   const totals = RESOURCES.map((name) => {
     const total = { requests: 0n, limits: 0n, isEachLimited: true };
-    for (const holder of holders) {
-      const limit = positiveAmount(holder, 'limits', name);
-      total.requests += positiveAmount(holder, 'requests', name);
+    for (const requirements of all) {
+      const limit = positiveAmount(requirements, 'limits', name);
+      total.requests += positiveAmount(requirements, 'requests', name);
       total.limits += limit;
       total.isEachLimited &&= limit > 0n;
     }
@@ -29,7 +29,7 @@ function classOf(holders: readonly Holder[]): QosClass {
 }
 
 /** The class is computed before validation, when `containers` may still be null. */
-const containerResources = ({ containers, initContainers = [] }: Partial<PodSpec> = {}): readonly Holder[] =>
+const containerResources = ({ containers, initContainers = [] }: Partial<PodSpec> = {}): readonly Requirements[] =>
   [...(containers ?? []), ...initContainers].map(({ resources }) => resources);
 
 /** Resources at the pod level take the place of the containers'. */

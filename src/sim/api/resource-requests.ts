@@ -21,35 +21,35 @@ const isPodLevel = (name: string): boolean => name === 'cpu' || name === 'memory
 const empty = (): Resources => new Resources();
 const raise = (peak: Resources, other: Resources): void => peak.raiseTo(other);
 
-type Granted = Pick<ContainerStatus, 'resources' | 'allocatedResources'>;
+type ReportedResources = Pick<ContainerStatus, 'resources' | 'allocatedResources'>;
 
 /** Compares by identity: the kubelet reports the spec's own objects until a resize happens. */
-function followsSpec(container: Container | undefined, { resources, allocatedResources }: Granted): boolean {
+function followsSpec(container: Container | undefined, { resources, allocatedResources }: ReportedResources): boolean {
   return !resources || (resources === container?.resources && (!allocatedResources || allocatedResources === resources.requests));
 }
 
 /** For each resource, the largest of the wanted, the actual and the allocated request. */
-function heldRequests(pod: Pod, wanted: ResourceList | undefined, { resources, allocatedResources }: Granted): ResourceList {
-  const held = { ...(isResizeInfeasible(pod) ? undefined : wanted) };
+function effectiveRequests(pod: Pod, wanted: ResourceList | undefined, { resources, allocatedResources }: ReportedResources): ResourceList {
+  const effective = { ...(isResizeInfeasible(pod) ? undefined : wanted) };
   for (const list of [resources?.requests, allocatedResources])
     for (const [name, amount] of Object.entries(list ?? {}))
-      if (amountOf(name, amount) >= amountOf(name, held[name] ?? 0)) held[name] = amount;
-  return held;
+      if (amountOf(name, amount) >= amountOf(name, effective[name] ?? 0)) effective[name] = amount;
+  return effective;
 }
 
 export function podRequests(pod: Pod, { nonMissing, podLevel }: RequestOptions): Resources {
   const add = (sum: Resources, container: Container, isLasting: boolean): void => {
     const status = isLasting ? statusOfContainer(pod, container) : undefined;
     const wanted = container.resources?.requests;
-    const requests = status && !followsSpec(container, status) ? heldRequests(pod, wanted, status) : wanted;
+    const requests = status && !followsSpec(container, status) ? effectiveRequests(pod, wanted, status) : wanted;
     sum.addList(requests);
     for (const name of nonMissing) if (requests?.[name] === undefined) sum.set(name, sum.get(name) + DEFAULT_AMOUNTS[name]);
   };
   const total = peakOf(pod.spec ?? {}, { empty, add, raise });
   const own = podLevel ? pod.spec?.resources?.requests : undefined;
   if (own) {
-    const held = pod.status?.resources ? heldRequests(pod, own, pod.status) : own;
-    for (const name of Object.keys(own).filter(isPodLevel)) total.set(name, amountOf(name, held[name] ?? 0));
+    const effective = pod.status?.resources ? effectiveRequests(pod, own, pod.status) : own;
+    for (const name of Object.keys(own).filter(isPodLevel)) total.set(name, amountOf(name, effective[name] ?? 0));
   }
   total.addList(pod.spec?.overhead);
   return total;

@@ -26,6 +26,7 @@ const ENDINGS = { ',': 'comma', '': 'done' } as const;
 const IN_LIST = { word: 'entry', ',': 'separator', ')': 'complete' } as const;
 const COMPARISONS = { '=': 'operator', '==': 'operator', '!=': 'operator', '<': 'operator', '>': 'operator' } as const;
 
+/** Example: the tokens of `tier in (a,b)` lead from start through key, set, open, entry, separator and entry to complete. */
 const GRAMMAR: Readonly<Record<StateName, State>> = {
   start: { next: { word: 'key', '!': 'not', '': 'done' }, word: 'key', expected: "!, identifier, or 'end of string'" },
   comma: { next: { word: 'key', '!': 'not' }, word: 'key', expected: "identifier after ','" },

@@ -6,7 +6,9 @@ export function tolerationOf(tolerations: readonly Toleration[] | undefined, tai
   if (!tolerations) return undefined;
   for (const toleration of tolerations) {
     const { key, effect, operator, value } = toleration;
-    if ((key || taint.key) !== taint.key || (effect || taint.effect) !== taint.effect) continue;
+    const matchesKey = !key || key === taint.key;
+    const matchesEffect = !effect || effect === taint.effect;
+    if (!matchesKey || !matchesEffect) continue;
     if (operator === 'Exists' || ((operator ?? 'Equal') === 'Equal' && (value ?? '') === (taint.value ?? ''))) return toleration;
   }
   return undefined;

@@ -61,7 +61,8 @@ const LOG: Rules<LogParameters> = {
 
 /** The refusal of a log request's parameters, if any. */
 export function logError(query: Query, pod: string, log: LogOptions): Status | undefined {
-  const [sinceTime, stream] = [query.get('sinceTime')?.[0], query.get('stream')?.[0]];
+  const sinceTime = query.get('sinceTime')?.[0];
+  const stream = query.get('stream')?.[0];
   const time = sinceTime ? readTime(sinceTime) : undefined;
   if (time && !time.ok) return badRequest(time.message);
   const errors = new Errors();

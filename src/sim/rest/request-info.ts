@@ -33,19 +33,22 @@ export function requestInfo(method: string, path: string, query: Query): Request
   const found = RESOURCE_PATH.exec(tidy)?.groups;
   if (!found) return { ...NO_RESOURCE, path, verb: method.toLowerCase() };
   const part = (key: string): string => decodePart(found[key] ?? '');
-  const [group, resource, name] = [part('group'), part('resource'), part('name')];
+  const group = part('group');
+  const resource = part('resource');
+  const name = part('name');
   const [forOne = '', forMany] = found['watch'] ? ['watch', 'watch'] : (VERBS.get(method) ?? []);
-  const selects = name === '' && forMany !== undefined;
+  const isCollection = name === '' && forMany !== undefined;
+  const collectionVerb = (verb: string): string => (verb === 'list' && isTrue(query, 'watch') ? 'watch' : verb);
   return {
     isResource: true,
     path,
-    verb: !selects ? forOne : forMany === 'list' && isTrue(query, 'watch') ? 'watch' : forMany,
+    verb: isCollection ? collectionVerb(forMany) : forOne,
     group,
     version: part('version'),
     namespace: resource !== 'namespaces' ? part('namespace') : group && (part('namespace') || name),
     resource,
     subresource: part('subresource'),
-    name: selects ? selectedName(query) : name,
+    name: isCollection ? selectedName(query) : name,
     rest: segmentsOf(found['rest'] ?? '').map(decodePart),
   };
 }

@@ -26,7 +26,7 @@ import { attach, detach, canRemoveFinalizer, needsWork, releaseVolume } from './
 import { withResponse, NEW_FLOW, runFlow } from './flow.ts';
 import type { Answer, Call, Flow, FlowState } from './flow.ts';
 import type { CsiControllerRequest, CsiControllerResponse } from '../../wire/csi-controller.ts';
-import { driverOf, hasJob, runJob } from './provisioner.ts';
+import { driverOf, hasTask, runTask } from './provisioner.ts';
 import type { Caches } from './provisioner.ts';
 import { requestsMoreStorage, resize, shouldResize } from './resizer.ts';
 import { storageBackend } from './storage-backend.ts';
@@ -269,7 +269,7 @@ function candidate(state: CsiControllerState, key: string): ApiObject | undefine
     const claim = caches.get<PersistentVolumeClaim>('persistentvolumeclaims', name);
     const uid = claim?.metadata.uid ?? '';
     const made = state.provisioned.has(uid) || caches.get('persistentvolumes', `pvc-${uid}`) !== undefined;
-    return claim && !made && hasJob(claim, caches) ? claim : undefined;
+    return claim && !made && hasTask(claim, caches) ? claim : undefined;
   }
   if (key.startsWith(RESIZE)) {
     const claim = caches.get<PersistentVolumeClaim>('persistentvolumeclaims', name);
@@ -281,7 +281,7 @@ function candidate(state: CsiControllerState, key: string): ApiObject | undefine
   }
   const volume = caches.get<PersistentVolume>('persistentvolumes', name);
   if (!volume) return undefined;
-  const needed = key.startsWith(VOLUME) ? hasJob(volume, caches) : canRemoveFinalizer(volume, driverOf(volume, caches), caches);
+  const needed = key.startsWith(VOLUME) ? hasTask(volume, caches) : canRemoveFinalizer(volume, driverOf(volume, caches), caches);
   return needed ? volume : undefined;
 }
 
@@ -303,7 +303,7 @@ function processQueue(state: CsiControllerState, ctx: Context): void {
 function syncFunction(state: CsiControllerState, key: string, subject: ApiObject, ctx: Context): (flow: Flow) => void {
   const caches = cachesOf(state);
   const driver = driverOf(subject, caches);
-  if (key.startsWith(CLAIM) || key.startsWith(VOLUME)) return (flow) => runJob(flow, subject, state.identity, caches);
+  if (key.startsWith(CLAIM) || key.startsWith(VOLUME)) return (flow) => runTask(flow, subject, state.identity, caches);
   if (key.startsWith(RESIZE)) return (flow) => resize(flow, subject as PersistentVolumeClaim, driver, ctx.unixUs, caches);
   if (key.startsWith(RELEASE)) return (flow) => releaseVolume(flow, subject as PersistentVolume, driver);
   const attachment = subject as VolumeAttachment;

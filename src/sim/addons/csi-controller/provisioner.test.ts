@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ApiObject } from '../../api/meta.ts';
 import { NEW_FLOW, runFlow, withResponse } from './flow.ts';
 import type { Flow } from './flow.ts';
-import { runJob } from './provisioner.ts';
+import { runTask } from './provisioner.ts';
 import type { Caches } from './provisioner.ts';
 
 const CLASS = { metadata: { name: 'fast' } };
@@ -11,7 +11,7 @@ const caches = {
   get: (informer: string) => (informer === 'storageclasses' ? CLASS : undefined),
   all: () => [ATTACHMENT],
 } as unknown as Caches;
-const jobFor = (object: ApiObject) => (flow: Flow) => runJob(flow, object, 'id', caches);
+const jobFor = (object: ApiObject) => (flow: Flow) => runTask(flow, object, 'id', caches);
 
 it('reports a claim that the storage refuses', () => {
   const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'c' }, spec: { storageClassName: 'fast' } };

@@ -80,16 +80,16 @@ function volumeOf(
   };
 }
 
-/** What the sidecar would do for one claim or volume. */
-interface Job {
-  /** The job is due if all of these hold. */
-  readonly facts: readonly boolean[];
+/** The sidecar's task for one claim or volume. */
+interface Task {
+  /** The task is due if all of these hold. */
+  readonly preconditions: readonly boolean[];
   readonly failure: { readonly reason: string; readonly prefix: string };
-  readonly prepare: (flow: Flow, identity: string) => Order;
+  readonly prepare: (flow: Flow, identity: string) => Operation;
 }
 
 /** One call to the storage, and the write that makes the API agree with its result. */
-interface Order {
+interface Operation {
   readonly obstacle: string | undefined;
   readonly call: CsiCall;
   readonly write: (response: CsiControllerResponse) => RequestSpec;
@@ -98,12 +98,13 @@ interface Order {
   readonly finish: () => void;
 }
 
-function claimJob(claim: PersistentVolumeClaim, driver: string, caches: Caches): Job {
+function provisionTask(claim: PersistentVolumeClaim, driver: string, caches: Caches): Task {
   const { uid, deletionTimestamp, annotations: { [STORAGE_PROVISIONER]: asked = '', [SELECTED_NODE]: node } = {} } = claim.metadata;
-  const [name, className] = [`pvc-${uid}`, storageClassOf(claim)];
+  const name = `pvc-${uid}`;
+  const className = storageClassOf(claim);
   const cached = caches.get<StorageClass>('storageclasses', className);
   return {
-    facts: [
+    preconditions: [
       asked === driver || PROVISIONER_ALIASES.has(asked),
       deletionTimestamp === undefined && !claim.spec?.volumeName,
       cached !== undefined && (cached.volumeBindingMode !== 'WaitForFirstConsumer' || node !== undefined),
@@ -112,8 +113,8 @@ function claimJob(claim: PersistentVolumeClaim, driver: string, caches: Caches):
     prepare(flow, identity) {
       const storageClass = flow.remember(() => cached);
       if (!storageClass) throw new FlowError(`failed to get storageclass ${className}`);
-      const tell = (reason: string, message: string): void => flow.event({ about: claim, type: 'Normal', reason, message });
-      tell('Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`);
+      const recordEvent = (reason: string, message: string): void => flow.event({ about: claim, type: 'Normal', reason, message });
+      recordEvent('Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`);
       const storage = addonStorageOf(driver);
       const { error, traits, nodeAffinity }: VolumePlan = storage ? addonDrivers.get().planVolume(flow, storage, claim, storageClass) : {};
       const requiredBytes = value(claim.spec?.resources?.requests?.['storage'] ?? '1Gi');
@@ -129,17 +130,17 @@ function claimJob(claim: PersistentVolumeClaim, driver: string, caches: Caches):
           return createRequest(PERSISTENT_VOLUMES, volume, '');
         },
         alreadyDone: 409,
-        finish: () => tell('ProvisioningSucceeded', `Successfully provisioned volume ${name}`),
+        finish: () => recordEvent('ProvisioningSucceeded', `Successfully provisioned volume ${name}`),
       };
     },
   };
 }
 
-function volumeJob({ metadata, spec, status }: PersistentVolume, driver: string, caches: Caches): Job {
+function deleteTask({ metadata, spec, status }: PersistentVolume, driver: string, caches: Caches): Task {
   const { name = '', annotations, deletionTimestamp, finalizers = [] } = metadata;
   const isAttachment = ({ spec: { source } }: VolumeAttachment): boolean => source.persistentVolumeName === name;
   return {
-    facts: [
+    preconditions: [
       annotations?.[PROVISIONED_BY] === driver,
       status?.phase === 'Released' && spec?.persistentVolumeReclaimPolicy === 'Delete',
       deletionTimestamp === undefined || finalizers.includes(FINALIZER),
@@ -158,21 +159,21 @@ function volumeJob({ metadata, spec, status }: PersistentVolume, driver: string,
   };
 }
 
-function jobOf(object: ApiObject, caches: Caches): Job {
+function taskOf(object: ApiObject, caches: Caches): Task {
   const driver = driverOf(object, caches);
   return object.kind === 'PersistentVolume'
-    ? volumeJob(object as PersistentVolume, driver, caches)
-    : claimJob(object as PersistentVolumeClaim, driver, caches);
+    ? deleteTask(object as PersistentVolume, driver, caches)
+    : provisionTask(object as PersistentVolumeClaim, driver, caches);
 }
 
 /** Whether a claim needs a new volume, or a volume must be deleted. */
-export function hasJob(object: ApiObject, caches: Caches): boolean {
-  return jobOf(object, caches).facts.every(Boolean);
+export function hasTask(object: ApiObject, caches: Caches): boolean {
+  return taskOf(object, caches).preconditions.every(Boolean);
 }
 
-/** Carries out the job of a claim or a volume. Throws FlowError. */
-export function runJob(flow: Flow, about: ApiObject, identity: string, caches: Caches): void {
-  const { prepare, failure } = jobOf(about, caches);
+/** Carries out the task of a claim or a volume. Throws FlowError. */
+export function runTask(flow: Flow, about: ApiObject, identity: string, caches: Caches): void {
+  const { prepare, failure } = taskOf(about, caches);
   const fail = (problem: string): never => {
     const message = failure.prefix + problem;
     flow.event({ about, type: 'Warning', reason: failure.reason, message });

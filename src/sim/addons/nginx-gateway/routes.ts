@@ -41,7 +41,7 @@ function rankOf(candidate: Candidate, parentRef: ParentReference): number {
 
 /** Returns an attachment for each of the route's parentRefs that names the Gateway. */
 export function attach(
-  { metadata: { namespace: home = '' }, spec: { parentRefs = [], hostnames = [] } }: HttpRoute,
+  { metadata: { namespace: routeNamespace = '' }, spec: { parentRefs = [], hostnames = [] } }: HttpRoute,
   { metadata: gateway }: Gateway,
   listeners: readonly CheckedListener[],
   source: GatewaySource,
@@ -49,17 +49,17 @@ export function attach(
   const wanted = hostnames.length > 0 ? hostnames : [ANY_HOST];
   const candidates = listeners.map((checked): Candidate => {
     const { hostname = ANY_HOST, allowedRoutes: { namespaces: { from = 'Same', selector } = {} } = {} } = checked.listener;
-    const labels = selector && source.labelsOf(home);
+    const labels = selector && source.labelsOf(routeNamespace);
     const admitted = {
       All: true,
-      Same: home === gateway.namespace,
+      Same: routeNamespace === gateway.namespace,
       Selector: !!selector && !!labels && matchesLabelSelector(selector, labels),
     };
     return { ...checked, admits: admitted[from], shared: wanted.flatMap((each) => intersection(each, hostname)) };
   });
   return parentRefs
     .filter(
-      ({ group = GATEWAY_API, kind = 'Gateway', namespace = home, name }) =>
+      ({ group = GATEWAY_API, kind = 'Gateway', namespace = routeNamespace, name }) =>
         group === GATEWAY_API && kind === 'Gateway' && namespace === gateway.namespace && name === gateway.name,
     )
     .map((parentRef) => {

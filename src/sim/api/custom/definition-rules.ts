@@ -282,7 +282,8 @@ const definition: Rules<Definition, Context> = [
 ];
 
 export function validateDefinition(crd: CustomResourceDefinition, errors: Errors, stored?: CustomResourceDefinition): void {
-  const [now, old] = [internal(crd), stored && internal(stored)];
+  const now = internal(crd);
+  const old = stored && internal(stored);
   validate<Definition, Context>(definition, now, errors, { old, context: { now, old } });
 }
 

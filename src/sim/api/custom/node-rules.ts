@@ -35,8 +35,8 @@ const LIST_TYPE = 'x-kubernetes-list-type';
 const MAP_TYPE = 'x-kubernetes-map-type';
 const KEYS = 'x-kubernetes-list-map-keys';
 
-/** Where a node stands. */
-export interface Standing {
+/** The context in which a node of a schema is validated. */
+export interface NodeContext {
   /** The definition before an update. */
   readonly old: CustomResourceDefinitionSpec | undefined;
   /** At or below the apiVersion, kind or metadata of a resource. */
@@ -52,13 +52,13 @@ function breaks(rules: Rules<Props>, node: Props): boolean {
 }
 
 /** Rules that came later than the API. A definition that broke them anywhere may go on doing so. */
-const unlessBrokenBefore = (rules: Rules<Props>): Rules<Props, Standing> =>
+const unlessBrokenBefore = (rules: Rules<Props>): Rules<Props, NodeContext> =>
   when((node, { context: { old } }) => breaks(rules, node) && !(old && anySchemaHas(old, (before) => breaks(rules, before))), rules);
 
 const knownType: Rules<Props> = { type: optional(oneOf(['array', 'boolean', 'integer', 'number', 'object', 'string'])) };
 
 /** The rules that are reported before those of the nodes below. */
-export const ON_ENTRY: Rules<Props, Standing> = [
+export const ON_ENTRY: Rules<Props, NodeContext> = [
   unlessBrokenBefore(knownType),
   when(
     (node, { context }) => node.default !== undefined && context.noDefaults,
@@ -224,7 +224,7 @@ const validationRule: Rules<ValidationRule, Props> = [
 const validations: Rules<Props, Props> = { [VALIDATIONS]: each(validationRule) };
 
 /** The rules that are reported after those of the nodes below. */
-export const ON_EXIT: Rules<Props, Standing> = [
+export const ON_EXIT: Rules<Props, NodeContext> = [
   { 'x-kubernetes-preserve-unknown-fields': must(Boolean, 'must be true or undefined') },
   needsType(MAP_TYPE, 'object'),
   { [MAP_TYPE]: oneOf(['atomic', 'granular']) },

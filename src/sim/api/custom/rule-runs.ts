@@ -80,11 +80,11 @@ function computedMessage({ message }: CompiledRule, variables: Readonly<Record<s
 function findingOf(each: CompiledRule, site: RuleSite): Finding | undefined {
   const { rule, compiled } = each;
   const { value, old, props, isResource, path } = site;
-  const malfunction =
+  const evaluationError =
     (detail: string): Finding =>
     (errors) =>
       errors.invalid(shownPath(path), props.type ?? '', detail);
-  if (!compiled.ok) return malfunction(`rule compile error: ${compiled.message}`);
+  if (!compiled.ok) return evaluationError(`rule compile error: ${compiled.message}`);
   if (usesOldSelf(each) && old === undefined && !rule.optionalOldSelf) return undefined;
   const variables = { self: celValue(value, props, isResource), oldSelf: old === undefined ? undefined : celValue(old, props, isResource) };
   const optional = old === undefined ? Optional.none() : Optional.of(variables.oldSelf);
@@ -94,22 +94,22 @@ function findingOf(each: CompiledRule, site: RuleSite): Finding | undefined {
     return outcome.value === true
       ? undefined
       : refusal(each, site, computedMessage(each, variables) ?? (rule.message ? text : `failed rule: ${text}`));
-  return malfunction(
+  return evaluationError(
     outcome.message === 'no such overload'
       ? `'no such overload': call arguments did not match a supported operator, function or macro signature for rule: ${text}`
       : `${outcome.message} evaluating rule: ${text}`,
   );
 }
 
-function report(root: Site, isResource: boolean, errors: Errors, forgiven: Errors): void {
+function report(root: Site, isResource: boolean, errors: Errors, ratcheted: Errors): void {
   for (const site of sitesOf(root, isResource, false).filter(({ props }) => props['x-kubernetes-validations']))
     for (const rule of compile(site.props, site.isResource))
-      findingOf(rule, site)?.(site.isUnchanged && !usesOldSelf(rule) ? forgiven : errors);
+      findingOf(rule, site)?.(site.isUnchanged && !usesOldSelf(rule) ? ratcheted : errors);
 }
 
-/** An update is not refused for a value that it leaves unchanged. Such errors go to `forgiven`. */
-export function runRules(value: Json, old: Json | undefined, props: Props, errors: Errors, forgiven: Errors): void {
-  report({ value, old, props, path: '' }, true, errors, forgiven);
+/** Validation ratcheting: an update is not refused for a value that it leaves unchanged. Such errors go to `ratcheted`. */
+export function runRules(value: Json, old: Json | undefined, props: Props, errors: Errors, ratcheted: Errors): void {
+  report({ value, old, props, path: '' }, true, errors, ratcheted);
 }
 
 /** A default must pass both as an unchanged value and as a new one. */

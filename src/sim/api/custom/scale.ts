@@ -25,7 +25,8 @@ function read(object: ApiObject, path: string | undefined, wanted: 'int64' | 'st
   const steps = stepsOf(path);
   const trail = steps.reduce<(Json | undefined)[]>((values, step) => [...values, memberOf(values.at(-1), step)], [jsonOf(object)]);
   const depth = trail.findIndex((value, i) => i === steps.length || value === undefined || goTypeOf(value) !== MAP);
-  const [value, isLast] = [trail[depth], depth === steps.length];
+  const value = trail[depth];
+  const isLast = depth === steps.length;
   if (value === undefined || (value === null && !isLast)) return {};
   if (isLast && goTypeOf(value) === wanted) return { value };
   const expected = isLast ? wanted : 'map[string]interface{}';

@@ -10,7 +10,7 @@ import { first, forbidden, invalid, isEmpty, must, when } from '../validation/ru
 import { hasUnprunedDefault, validateDefaults } from './default-checks.ts';
 import { schemasOf } from './internal.ts';
 import { EMBEDDED, ON_ENTRY, ON_EXIT, VALIDATIONS } from './node-rules.ts';
-import type { Standing } from './node-rules.ts';
+import type { NodeContext } from './node-rules.ts';
 import { metaFields } from './objects.ts';
 import { schemaHas } from './props.ts';
 import type { Props } from './props.ts';
@@ -26,18 +26,18 @@ export interface SchemaContext {
 const BRANCHES = ['additionalProperties', 'properties', 'not', 'allOf', 'oneOf', 'anyOf', 'definitions', 'items', 'dependencies'] as const;
 const BY_NAME: readonly string[] = ['properties', 'definitions', 'dependencies'];
 
-interface Stop {
+interface SchemaNode {
   readonly node: Props;
   readonly path: Path;
-  readonly standing: Standing;
+  readonly nodeContext: NodeContext;
 }
 
-function stopsBelow({ node, path, standing }: Stop, isRoot: boolean): readonly Stop[] {
-  const standingOf = (keyword: string, name: string): Standing => {
+function childrenOf({ node, path, nodeContext }: SchemaNode, isRoot: boolean): readonly SchemaNode[] {
+  const contextOf = (keyword: string, name: string): NodeContext => {
     if (keyword === 'properties' && metaFields.has(name) && (isRoot || node[EMBEDDED]))
-      return { ...standing, isInMeta: true, ...(isRoot && { noDefaults: `in top-level ${name}` }) };
-    const isBarred = keyword === 'additionalProperties' && standing.isInMeta;
-    return isBarred ? { ...standing, noDefaults: 'inside additionalProperties applying to object metadata' } : standing;
+      return { ...nodeContext, isInMeta: true, ...(isRoot && { noDefaults: `in top-level ${name}` }) };
+    const forbidsDefaults = keyword === 'additionalProperties' && nodeContext.isInMeta;
+    return forbidsDefaults ? { ...nodeContext, noDefaults: 'inside additionalProperties applying to object metadata' } : nodeContext;
   };
   return BRANCHES.flatMap((keyword) => {
     const held: unknown = node[keyword];
@@ -47,17 +47,17 @@ function stopsBelow({ node, path, standing }: Stop, isRoot: boolean): readonly S
       .map(([name, child]) => ({
         node: child as Props,
         path: isSeveral ? path.child(keyword).key(name) : path.child(keyword),
-        standing: standingOf(keyword, name),
+        nodeContext: contextOf(keyword, name),
       }));
   });
 }
 
 /** Passes each node twice: on the way down and on the way back. */
-function tour(stop: Stop, isRoot: boolean): readonly (readonly [Rules<Props, Standing>, Stop])[] {
-  return [[ON_ENTRY, stop], ...stopsBelow(stop, isRoot).flatMap((below) => tour(below, false)), [ON_EXIT, stop]];
+function traverse(visited: SchemaNode, isRoot: boolean): readonly (readonly [Rules<Props, NodeContext>, SchemaNode])[] {
+  return [[ON_ENTRY, visited], ...childrenOf(visited, isRoot).flatMap((below) => traverse(below, false)), [ON_EXIT, visited]];
 }
 
-/** With a status subresource, the root is cut into spec and status, so it can have no keyword that judges it as a whole. */
+/** With a status subresource, the root is cut into spec and status, so it can have no keyword that validates it as a whole. */
 const IDENTIFIERS = ['id', '$schema', '$ref'];
 const OF_THE_WHOLE = [
   ...IDENTIFIERS,
@@ -88,11 +88,12 @@ const soundness: Rules<Props, SchemaContext> = first(
 
 /** CEL rules are compiled against the schema, so only if its structure and defaults are sound. */
 const contents: Check<Props, SchemaContext> = (root, { errors, path, context }) => {
-  const [isStructural, errorsBefore] = [unstructuredReason(root) === undefined, errors.length];
+  const isStructural = unstructuredReason(root) === undefined;
+  const errorsBefore = errors.length;
   if (isStructural) validate<Props, SchemaContext>(soundness, root, errors, { path, context });
   const isSound = isStructural && errors.length === errorsBefore;
-  for (const [rules, stop] of tour({ node: root, path, standing: { old: context.old } }, true))
-    validate<Props, Standing>(rules, stop.node, errors, { path: stop.path, context: stop.standing });
+  for (const [rules, visited] of traverse({ node: root, path, nodeContext: { old: context.old } }, true))
+    validate<Props, NodeContext>(rules, visited.node, errors, { path: visited.path, context: visited.nodeContext });
   if (isSound && schemaHas(root, (node) => !isEmpty(node[VALIDATIONS]))) cel.get().validateRules(root, path, errors);
 };
 

@@ -33,7 +33,8 @@ function junctorsOf(outer: Props): readonly Nested[] {
 }
 
 function fieldsOf(outer: Props): readonly Nested[] {
-  const [items, additional] = [itemsOf(outer), additionalOf(outer)];
+  const items = itemsOf(outer);
+  const additional = additionalOf(outer);
   const fields: Nested[] = items ? [{ props: items, role: 'items', step: (path) => path.child('items') }] : [];
   for (const [name, props] of Object.entries(outer.properties ?? noProps))
     fields.push({ props, role: 'property', name, step: (path) => path.child('properties').key(name) });

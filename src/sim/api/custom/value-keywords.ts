@@ -1,4 +1,4 @@
-// The keywords of a schema that judge one value by itself, without regard to what is inside it.
+// The keywords of a schema that validate one value by itself, without regard to what is inside it.
 import { goQuote } from '../../../go/format.ts';
 import { matchesPattern } from '../../../go/regexp.ts';
 import type { Json } from '../generated/types.ts';
@@ -23,7 +23,9 @@ function wrongType(name: string, wanted: string, found: string): ValueProblem {
 }
 
 export function typeProblems(value: Json, props: Props, name: string): readonly ValueProblem[] {
-  const [types, format, found] = [typesOf(props), knownFormat(props), typeOfValue(value)];
+  const types = typesOf(props);
+  const format = knownFormat(props);
+  const found = typeOfValue(value);
   if (types.includes(found) || (found === 'integer' && types.includes('number'))) return [];
   const mismatch = [wrongType(name, types.join(','), found)];
   if (value === null) return types.length === 0 || props.nullable ? [] : mismatch;

@@ -1,4 +1,4 @@
-// Validates a custom resource's values against its schema. Each value gets a verdict, which is the sum of the verdicts of its aspects.
+// Validates a custom resource's values against its schema. A value's result combines those of its keywords, items and members.
 import { isObject } from '../../../base/is-object.ts';
 import { goQuote } from '../../../go/format.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
@@ -20,17 +20,17 @@ interface Subject {
   readonly old: Json | undefined;
 }
 
-interface Verdict {
+interface Result {
   readonly problems: readonly ValueProblem[];
   /** How much of the value the schema recognised. Among failed alternatives, only the weightiest is reported. */
   readonly weight: number;
 }
 
-const faults = (...problems: readonly ValueProblem[]): Verdict => ({ problems, weight: 0 });
-const passes = ({ problems }: Verdict): boolean => problems.length === 0;
-const sum = (verdicts: readonly Verdict[]): Verdict => ({
-  problems: verdicts.flatMap(({ problems }) => problems),
-  weight: verdicts.reduce((total, { weight }) => total + weight, 0),
+const faults = (...problems: readonly ValueProblem[]): Result => ({ problems, weight: 0 });
+const passes = ({ problems }: Result): boolean => problems.length === 0;
+const sum = (results: readonly Result[]): Result => ({
+  problems: results.flatMap(({ problems }) => problems),
+  weight: results.reduce((total, { weight }) => total + weight, 0),
 });
 
 /** Adds the errors of a value. On an update, `before` is its old value. */
@@ -42,7 +42,7 @@ export function validateValue(
   before?: { readonly value: Json },
 ): void {
   const seen = new Set<string>();
-  for (const { name = '', text, value: found, report } of judgeChange({ value, name: '', old: before?.value }, props).problems) {
+  for (const { name = '', text, value: found, report } of checkIfChanged({ value, name: '', old: before?.value }, props).problems) {
     if (seen.has(text)) continue;
     seen.add(text);
     const path = name === '' ? (prefix ?? '<nil>') : `${prefix === undefined ? '' : `${prefix}.`}${name.replace(/^\./, '')}`;
@@ -51,15 +51,15 @@ export function validateValue(
   }
 }
 
-/** An update is not blamed for a value that it leaves as it was. */
-function judgeChange(subject: Subject, props: Props): Verdict {
-  const verdict = judge(subject, props);
-  return !passes(verdict) && jsonEqual(subject.value, subject.old) ? { ...verdict, problems: [] } : verdict;
+/** Validation ratcheting: an update is not refused for a value that it leaves as it was. */
+function checkIfChanged(subject: Subject, props: Props): Result {
+  const result = check(subject, props);
+  return !passes(result) && jsonEqual(subject.value, subject.old) ? { ...result, problems: [] } : result;
 }
 
 const WEIGHTS: Readonly<Record<string, number>> = { string: 5, object: 5, integer: 6, number: 6, array: 6 };
 
-function judge(subject: Subject, props: Props): Verdict {
+function check(subject: Subject, props: Props): Result {
   const { value, name } = subject;
   const mistyped = typeProblems(value, props, name);
   if (value === null) return { problems: [...mistyped, ...enumProblems(value, props, name)], weight: 1 - mistyped.length };
@@ -68,20 +68,20 @@ function judge(subject: Subject, props: Props): Verdict {
   return sum([
     { problems: mistyped, weight: (WEIGHTS[typeOfValue(value)] ?? 4) + typeWeight + Number(hasFormat && typeof value === 'string') },
     ...JUNCTORS.flatMap(([keyword, combine]) => {
-      const verdicts = [props[keyword] ?? []].flat().map((alternative) => judge(subject, alternative));
-      return verdicts.length === 0 ? [] : combine(verdicts, (text) => faults({ text: `${goQuote(name)} must ${text}` }));
+      const results = [props[keyword] ?? []].flat().map((alternative) => check(subject, alternative));
+      return results.length === 0 ? [] : combine(results, (text) => faults({ text: `${goQuote(name)} must ${text}` }));
     }),
     faults(...scalarProblems(value, props, name)),
-    ...(isList(value) ? judgeItems(value, subject, props) : []),
+    ...(isList(value) ? checkItems(value, subject, props) : []),
     faults(...enumProblems(value, props, name)),
-    ...(isObject(value) ? judgeMembers(value, subject, props) : []),
+    ...(isObject(value) ? checkMembers(value, subject, props) : []),
   ]);
 }
 
-const closest = (verdicts: readonly Verdict[]): Verdict => verdicts.reduce((best, each) => (each.weight > best.weight ? each : best));
+const closest = (results: readonly Result[]): Result => results.reduce((best, each) => (each.weight > best.weight ? each : best));
 
-/** Turns the verdicts of a junctor's schemas into those that count. `must` makes the junctor's own complaint. */
-type Junctor = (verdicts: readonly Verdict[], must: (text: string) => Verdict) => readonly Verdict[];
+/** Turns the results of a junctor's schemas into those that count. `must` makes the junctor's own error. */
+type Junctor = (results: readonly Result[], must: (text: string) => Result) => readonly Result[];
 
 const JUNCTORS: readonly (readonly ['anyOf' | 'oneOf' | 'allOf' | 'not', Junctor])[] = [
   [
@@ -92,7 +92,7 @@ const JUNCTORS: readonly (readonly ['anyOf' | 'oneOf' | 'allOf' | 'not', Junctor
     'oneOf',
     (all, must) => {
       const valid = all.filter(passes);
-      const found = (text: string): Verdict => must(`validate one and only one schema (oneOf). Found ${text}`);
+      const found = (text: string): Result => must(`validate one and only one schema (oneOf). Found ${text}`);
       if (valid.length === 0) return [found('none valid'), closest(all)];
       return valid.length === 1 ? valid : [found(`${valid.length} valid alternatives`)];
     },
@@ -105,28 +105,28 @@ const JUNCTORS: readonly (readonly ['anyOf' | 'oneOf' | 'allOf' | 'not', Junctor
   ['not', (all, must) => (all.some(passes) ? [must('not validate the schema (not)')] : [])],
 ];
 
-function judgeItems(list: readonly Json[], { name, old }: Subject, props: Props): readonly Verdict[] {
+function checkItems(list: readonly Json[], { name, old }: Subject, props: Props): readonly Result[] {
   const schema = itemsOf(props);
   const keys = props['x-kubernetes-list-map-keys'] ?? [];
   // Only keys can tell which old item an item continues.
   const candidates = props['x-kubernetes-list-type'] === 'map' && isList(old) ? old.filter(isObject) : [];
   const oldOf = (item: Json): Json | undefined =>
     isObject(item) ? candidates.find((other) => keys.every((key) => jsonEqual(memberOf(other, key), item[key]))) : undefined;
-  const items = schema ? list.map((value, i) => judgeChange({ value, name: `${name}[${i}]`, old: oldOf(value) }, schema)) : [];
+  const items = schema ? list.map((value, i) => checkIfChanged({ value, name: `${name}[${i}]`, old: oldOf(value) }, schema)) : [];
   return [...items, faults(...countProblems(list.length, 'items', props, name))];
 }
 
-function judgeMembers(object: JsonObject, { name, old }: Subject, props: Props): readonly Verdict[] {
+function checkMembers(object: JsonObject, { name, old }: Subject, props: Props): readonly Result[] {
   const { properties = noProps, required = [] } = props;
   const present = Object.keys(object).filter((key) => object[key] !== undefined);
-  const member = (key: string, path: string, schema: Props | undefined): Verdict => {
+  const member = (key: string, path: string, schema: Props | undefined): Result => {
     const value = memberOf(object, key);
     const isTypeMeta = name === '' && (key === 'apiVersion' || key === 'kind');
     return schema && value !== undefined
-      ? judgeChange({ value, name: path, old: isTypeMeta ? undefined : memberOf(old, key) }, schema)
+      ? checkIfChanged({ value, name: path, old: isTypeMeta ? undefined : memberOf(old, key) }, schema)
       : faults();
   };
-  const undeclared = (key: string): Verdict =>
+  const undeclared = (key: string): Result =>
     props.additionalProperties === false
       ? faults({ name, text: `${name}.${key} in body is a forbidden property`, value: key })
       : member(key, `${name}.${key}`, additionalOf(props));

@@ -13,7 +13,8 @@ export function quantityTally(
     empty: () => new Map(),
     add(sum, container, isLasting) {
       for (const [name, text] of Object.entries(listOf(container, isLasting) ?? {})) {
-        const [before, amount] = [sum.get(name), parseQuantity(text)];
+        const before = sum.get(name);
+        const amount = parseQuantity(text);
         sum.set(name, before ? addQuantities(before, amount) : amount);
       }
     },

@@ -58,7 +58,8 @@ function resized(sent: readonly Container[], stored: readonly Container[] = []):
 
 export function onlyResources(next: Pod, old: Pod): Pod {
   const lists = ['containers', 'initContainers'] as const;
-  const [sent, stored] = [next.spec ?? emptySpec, old.spec ?? emptySpec];
+  const sent = next.spec ?? emptySpec;
+  const stored = old.spec ?? emptySpec;
   if (lists.some((list) => sent[list]?.length !== stored[list]?.length)) return next;
   const spec = lists.reduce((result, list) => change(result, list, (containers) => resized(containers, stored[list])), sent);
   return writing(next, old, spec, 'resources', ...lists);

@@ -34,7 +34,8 @@ export function podSummary(pod: Pod): PodSummary {
   const reached = blocker ? [...passed, blocker] : passed;
   const main = !blocker || isConditionTrue(conditions, 'Initialized') ? containerStatuses : undefined;
 
-  let [restarts, lastRestart] = [0, ''];
+  let restarts = 0;
+  let lastRestart = '';
   for (const { restartCount, lastState } of main ? reached.filter(isOfSidecar).concat(main) : reached) {
     const finishedAt = lastState?.terminated?.finishedAt ?? '';
     restarts += restartCount;

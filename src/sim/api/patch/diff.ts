@@ -1,5 +1,8 @@
 // Computes the patches that kubectl sends. One walk over the wanted object looks at two others: it sets what the live object lacks or has
 // differently, and removes what the last applied manifest had and the wanted one has not.
+//
+// Example: the last applied labels were {a: 1, b: 1}, the manifest has {a: 2}, and the live object {a: 1, b: 1, c: 1}. The patch is
+// {a: 2, b: null}. Somebody else added c, so it stays.
 import { isObject } from '../../../base/is-object.ts';
 import { by } from '../../../base/order.ts';
 import { goValue } from '../../../go/format.ts';
@@ -56,10 +59,12 @@ function mergePatch(object: Versions<JsonObject>): JsonObject {
   const patch: Record<string, Json> = {};
   for (const [name] of lacking(object.last, object.wanted)) setMember(patch, name, null);
   for (const [name, wanted] of membersOf(object.wanted)) {
-    const [last, live] = [memberOf(object.last, name), memberOf(object.live, name)];
+    const last = memberOf(object.last, name);
+    const live = memberOf(object.live, name);
     if (isObject(wanted)) {
       const inner = mergePatch({ last, wanted, live });
-      if (membersOf(inner).length > 0 || (membersOf(wanted).length === 0 && !isObject(live))) setMember(patch, name, inner);
+      const addsEmptyObject = membersOf(wanted).length === 0 && !isObject(live);
+      if (membersOf(inner).length > 0 || addsEmptyObject) setMember(patch, name, inner);
     } else if (!jsonEqual(wanted, wanted === null ? last : live)) setMember(patch, name, wanted);
   }
   return patch;
@@ -70,7 +75,8 @@ function objectDelta(object: Versions<JsonObject>, schema: Schema | undefined, r
   for (const [name] of lacking(object.last, object.wanted)) delta.add(name, null, { removes: true });
   const members = membersOf(object.wanted);
   for (const [name, wanted] of members) {
-    const [last, live] = [memberOf(object.last, name), memberOf(object.live, name)];
+    const last = memberOf(object.last, name);
+    const live = memberOf(object.live, name);
     const rules = rulesFor(schema, name);
     if (isList(wanted) && rules.patchStrategy === 'merge') addList(delta, name, { last, wanted, live }, rules);
     else if (isObject(wanted) && rules.patchStrategy !== 'replace') {
@@ -90,20 +96,22 @@ function objectDelta(object: Versions<JsonObject>, schema: Schema | undefined, r
 /** Adds a merged list and its directives to the patch of the object that holds it. */
 function addList(parent: Delta, name: string, list: Versions<List>, rules: Rules): void {
   const key = rules.patchMergeKey;
-  const [last, live] = [olderItems(list.last, list.wanted, rules), olderItems(list.live, list.wanted, rules)];
-  const wanted = labelled(list.wanted, key);
+  const last = olderItems(list.last, list.wanted, rules);
+  const live = olderItems(list.live, list.wanted, rules);
+  const wanted = byMergeKey(list.wanted, key);
   const reference = (item: Json): Json => (isObject(item) ? { [key]: item[key] } : item);
   const items: Json[] = [];
-  let [sets, removes] = [!isList(list.live), false];
-  for (const [label, item] of wanted) {
+  let sets = !isList(list.live);
+  let removes = false;
+  for (const [id, item] of wanted) {
     const inner = isObject(item)
-      ? objectDelta({ last: last.get(label), wanted: item, live: live.get(label) }, rules.schema?.items, rules.retainsKeys)
-      : { patch: {}, sets: !live.has(label), removes: false };
+      ? objectDelta({ last: last.get(id), wanted: item, live: live.get(id) }, rules.schema?.items, rules.retainsKeys)
+      : { patch: {}, sets: !live.has(id), removes: false };
     if (inner.sets || inner.removes) items.push(isObject(item) ? { ...inner.patch, [key]: item[key] } : item);
     sets ||= inner.sets;
     removes ||= inner.removes;
   }
-  const gone = [...last].flatMap(([label, item]) => (wanted.has(label) ? [] : [identityOf(item, key) ?? null])).sort(by(goValue));
+  const gone = [...last].flatMap(([id, item]) => (wanted.has(id) ? [] : [identityOf(item, key) ?? null])).sort(by(goValue));
   removes ||= gone.length > 0;
   if (key === '') {
     parent.add(name, items, { sets });
@@ -118,16 +126,16 @@ function olderItems(older: Json | undefined, wanted: List, rules: Rules): Readon
   if (!isList(older) || older.length === 0) return new Map();
   requireMergeable(older, wanted, rules);
   for (const item of [...older, ...wanted]) requireIdentity(item, rules.patchMergeKey);
-  return labelled(older, rules.patchMergeKey);
+  return byMergeKey(older, rules.patchMergeKey);
 }
 
-/** Labels items by identity. Repeated identities are told apart by their count, so that the second pairs with the second. */
-function labelled(list: List, key: string): ReadonlyMap<string, Json> {
+/** Indexes items by their merge key. Repeated keys are told apart by their count, so that the second pairs with the second. */
+function byMergeKey(list: List, key: string): ReadonlyMap<string, Json> {
   const items = new Map<string, Json>();
   for (const item of list) {
-    let label = JSON.stringify([identityOf(item, key)]);
-    while (items.has(label)) label += '+';
-    items.set(label, item);
+    let id = JSON.stringify([identityOf(item, key)]);
+    while (items.has(id)) id += '+';
+    items.set(id, item);
   }
   return items;
 }

@@ -95,7 +95,7 @@ function patchedList(list: List, patch: List, rules: Rules, order?: readonly Ide
     else if (isObject(item)) group.push(item);
   }
   for (const identity of deleted) groups.delete(identity);
-  const survivors = groups.size;
+  const keptCount = groups.size;
   for (const item of ordinary) {
     const identity = identityOf(item, key);
     const group = groups.get(identity);
@@ -104,7 +104,7 @@ function patchedList(list: List, patch: List, rules: Rules, order?: readonly Ide
   }
   const identities = [...groups.keys()];
   if (!jsonEqual(identities, order)) {
-    const placeOf = placement(identities.slice(0, survivors), order ?? withoutRepeats(named, identities));
+    const placeOf = placement(identities.slice(0, keptCount), order ?? withoutRepeats(named, identities));
     identities.sort((a, b) => placeOf(a) - placeOf(b));
   }
   const result: Json[] = [];
@@ -119,15 +119,19 @@ function withoutRepeats(named: readonly Identity[], present: readonly Identity[]
   return matched === kept.length ? kept : named;
 }
 
-/** Gives each identity a number to sort by. One that the patch does not name stays ahead of all named ones that it used to precede. */
+/**
+ * Gives each identity a number to sort by. One that the patch does not name stays ahead of all named ones that it used to precede.
+ *
+ * Example: the list is [a, x, b], and the patch names [b, a]. Then b gets 0, a gets 1 and x gets −0.5, which gives [x, b, a].
+ */
 function placement(oldOrder: readonly Identity[], named: readonly Identity[]): (identity: Identity) => number {
   const places = new Map<Identity, number>();
   named.forEach((identity, place) => places.set(identity, places.get(identity) ?? place));
-  let follower = named.length;
+  let nextNamedPlace = named.length;
   for (const identity of oldOrder.toReversed()) {
     const place = places.get(identity);
-    if (place === undefined) places.set(identity, follower - 0.5);
-    else follower = Math.min(follower, place);
+    if (place === undefined) places.set(identity, nextNamedPlace - 0.5);
+    else nextNamedPlace = Math.min(nextNamedPlace, place);
   }
   return (identity) => places.get(identity) ?? named.length;
 }

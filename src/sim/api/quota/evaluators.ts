@@ -1,4 +1,4 @@
-// Computes an object's usage under a ResourceQuota, and which quotas apply. Each resource with more than a count has a row in `METERS`.
+// Computes an object's usage under a ResourceQuota, and which quotas apply. Each resource with more than a count has a row in `USAGE_RULES`.
 import { parseTime } from '../../../base/time.ts';
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';
@@ -9,16 +9,16 @@ import { storageClassOf, storageOf } from '../volumes.ts';
 import { heldAmounts } from './pod-resources.ts';
 import type { Amounts } from './resource-list.ts';
 
-type Costs = readonly (readonly [name: string, amount: Quantity | number])[];
+type Usage = readonly (readonly [name: string, amount: Quantity | number])[];
 
 /** For each scope that an object can be in: whether it is, or the values by which it is selected. */
-type Facts = Readonly<Record<string, boolean | readonly (string | undefined)[]>>;
+type ScopeValues = Readonly<Record<string, boolean | readonly (string | undefined)[]>>;
 
-interface Meter<T extends ApiObject = ApiObject> {
-  /** The quota names that `costs` can return. */
+interface UsageRules<T extends ApiObject = ApiObject> {
+  /** The quota names that `usage` can return. */
   readonly names: RegExp;
-  costs(object: T, unixUs: number): Costs;
-  facts?(object: T): Facts;
+  usage(object: T, unixUs: number): Usage;
+  scopeValues?(object: T): ScopeValues;
 }
 
 const BASIC = ['cpu', 'memory', 'ephemeral-storage'];
@@ -30,22 +30,22 @@ export function hasEnded({ metadata: { deletionTimestamp, deletionGracePeriodSec
 
 export const isTimeLimited = ({ spec }: Pod): boolean => (spec?.activeDeadlineSeconds ?? -1) >= 0;
 
-const pods: Meter<Pod> = {
+const pods: UsageRules<Pod> = {
   names: /^(pods|(requests\.|limits\.)?(cpu|memory|ephemeral-storage))$|^(requests\.)?hugepages-|^requests\.[^/]+\//,
-  costs(pod, unixUs) {
+  usage(pod, unixUs) {
     if (!pod.spec || hasEnded(pod, unixUs)) return [];
     const limits = heldAmounts(pod, 'limits');
     const isBare = (name: string): boolean => BASIC.includes(name) || name.startsWith('hugepages-');
     return [
       ['pods', 1],
-      ...[...heldAmounts(pod, 'requests')].flatMap(([name, amount]): Costs => [
+      ...[...heldAmounts(pod, 'requests')].flatMap(([name, amount]): Usage => [
         [`requests.${name}`, amount],
         ...(isBare(name) ? [[name, amount] as const] : []),
       ]),
-      ...BASIC.flatMap((name): Costs => (limits.has(name) ? [[`limits.${name}`, limits.get(name) ?? 0]] : [])),
+      ...BASIC.flatMap((name): Usage => (limits.has(name) ? [[`limits.${name}`, limits.get(name) ?? 0]] : [])),
     ];
   },
-  facts(pod) {
+  scopeValues(pod) {
     const { spec } = pod;
     const isBestEffort = !spec || [spec, { ...spec, resources: undefined }].every((each) => qosClass(each) === 'BestEffort');
     const terms = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].flatMap((affinity) => [
@@ -63,20 +63,21 @@ const pods: Meter<Pod> = {
   },
 };
 
-const claims: Meter<PersistentVolumeClaim> = {
+const claims: UsageRules<PersistentVolumeClaim> = {
   names: /^(persistentvolumeclaims|requests\.storage)$|\.storageclass\.storage\.k8s\.io\//,
-  costs(claim) {
+  usage(claim) {
     const className = storageClassOf(claim);
-    const both = (name: string, amount: Quantity | number): Costs =>
+    const both = (name: string, amount: Quantity | number): Usage =>
       [name, ...(className ? [`${className}.storageclass.storage.k8s.io/${name}`] : [])].map((each) => [each, amount]);
     const requests = claim.spec?.resources?.requests;
-    const [requested, allocated] = [storageOf(requests), storageOf(claim.status?.allocatedResources)];
+    const requested = storageOf(requests);
+    const allocated = storageOf(claim.status?.allocatedResources);
     const size = compareQuantities(allocated, requested) > 0 ? allocated : requested;
     const storage =
       requests?.['storage'] === undefined ? [] : both('requests.storage', quantityFromValue(quantityValue(size), size.format));
     return [...both('persistentvolumeclaims', 1), ...storage];
   },
-  facts: ({ spec, status }) => ({
+  scopeValues: ({ spec, status }) => ({
     VolumeAttributesClass: [
       spec?.volumeAttributesClassName,
       status?.currentVolumeAttributesClassName,
@@ -85,9 +86,9 @@ const claims: Meter<PersistentVolumeClaim> = {
   }),
 };
 
-const services: Meter<Service> = {
+const services: UsageRules<Service> = {
   names: /^services(\.loadbalancers|\.nodeports)?$/,
-  costs({ spec: { type, ports = [], allocateLoadBalancerNodePorts: allocates = true } = {} }) {
+  usage({ spec: { type, ports = [], allocateLoadBalancerNodePorts: allocates = true } = {} }) {
     const isBalancer = type === 'LoadBalancer';
     return [
       ['services', 1],
@@ -97,25 +98,25 @@ const services: Meter<Service> = {
   },
 };
 
-const METERS: ReadonlyMap<string, Meter> = new Map<string, Meter>([
+const USAGE_RULES: ReadonlyMap<string, UsageRules> = new Map<string, UsageRules>([
   ['pods', pods],
   ['persistentvolumeclaims', claims],
   ['services', services],
-  ...['configmaps', 'replicationcontrollers', 'resourcequotas', 'secrets'].map((name): [string, Meter] => [
+  ...['configmaps', 'replicationcontrollers', 'resourcequotas', 'secrets'].map((name): [string, UsageRules] => [
     name,
-    { names: new RegExp(`^${name}$`), costs: () => [[name, 1]] },
+    { names: new RegExp(`^${name}$`), usage: () => [[name, 1]] },
   ]),
 ]);
 
 /** `resource` is like `pods` or `deployments.apps`. */
 export function usageOf(resource: string, object: ApiObject, unixUs = 0): Amounts {
-  const costs: Costs = [[`count/${resource}`, 1], ...(METERS.get(resource)?.costs(object, unixUs) ?? [])];
-  return new Map(costs.map(([name, amount]) => [name, typeof amount === 'number' ? quantityFromValue(amount) : amount]));
+  const usage: Usage = [[`count/${resource}`, 1], ...(USAGE_RULES.get(resource)?.usage(object, unixUs) ?? [])];
+  return new Map(usage.map(([name, amount]) => [name, typeof amount === 'number' ? quantityFromValue(amount) : amount]));
 }
 
 /** Returns those of a quota's names that objects of the resource count towards. */
 export function namesFor(resource: string, hard: Iterable<string>): readonly string[] {
-  return [...hard].filter((name) => name === `count/${resource}` || METERS.get(resource)?.names.test(name));
+  return [...hard].filter((name) => name === `count/${resource}` || USAGE_RULES.get(resource)?.names.test(name));
 }
 
 /** A quota on CPU or memory needs every container to state its amount. Returns '' if they do. */
@@ -124,11 +125,11 @@ export function missingRequirements(resource: string, object: ApiObject, names: 
   if (!spec || spec.resources?.requests || spec.resources?.limits) return '';
   const gaps = [...new Set(names)].sort().flatMap((name) => {
     const [, part = 'requests', amount] = /^(?:(requests|limits)\.)?(cpu|memory)$/.exec(name) ?? [];
-    const silent = [...spec.containers, ...(spec.initContainers ?? [])].filter(
+    const unspecified = [...spec.containers, ...(spec.initContainers ?? [])].filter(
       ({ resources }) => amount && resources?.[part as 'requests' | 'limits']?.[amount] === undefined,
     );
-    return silent.length > 0
-      ? `${name} for: ${silent
+    return unspecified.length > 0
+      ? `${name} for: ${unspecified
           .map((container) => container.name)
           .sort()
           .join(',')}`
@@ -137,9 +138,9 @@ export function missingRequirements(resource: string, object: ApiObject, names: 
   return gaps.length > 0 ? `must specify ${gaps.join('; ')}` : '';
 }
 
-function holds(fact: Facts[string] | undefined, operator: string, wanted: readonly string[] = []): boolean {
-  if (typeof fact !== 'object') return fact === true;
-  const values = fact.flatMap((value) => value || []);
+function matchesScope(scopeValue: ScopeValues[string] | undefined, operator: string, wanted: readonly string[] = []): boolean {
+  if (typeof scopeValue !== 'object') return scopeValue === true;
+  const values = scopeValue.flatMap((value) => value || []);
   const outcomes: Readonly<Record<string, boolean>> = {
     Exists: values.length > 0,
     DoesNotExist: values.length === 0,
@@ -152,9 +153,9 @@ function holds(fact: Facts[string] | undefined, operator: string, wanted: readon
 export function inScopes(resource: string, { spec }: ResourceQuota, object: ApiObject): boolean {
   const { scopes = [], scopeSelector: { matchExpressions = [] } = {} } = spec ?? {};
   if (scopes.length + matchExpressions.length === 0) return true;
-  const facts = METERS.get(resource)?.facts?.(object) ?? {};
+  const scopeValues = USAGE_RULES.get(resource)?.scopeValues?.(object) ?? {};
   return (
-    scopes.every((name) => holds(facts[name], 'Exists')) &&
-    matchExpressions.every((term) => holds(facts[term.scopeName], term.operator, term.values))
+    scopes.every((name) => matchesScope(scopeValues[name], 'Exists')) &&
+    matchExpressions.every((term) => matchesScope(scopeValues[term.scopeName], term.operator, term.values))
   );
 }

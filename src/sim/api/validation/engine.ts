@@ -128,20 +128,29 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The bits of a small integer, one for each row. */
 const ROWS_PER_MASK = 30;
 
-/** Finds the rows to run from the object's own fields, because looking up the many that are absent is slow. */
+const lowestBitIndex = (mask: number): number => 31 - Math.clz32(mask & -mask);
+const withoutLowestBit = (mask: number): number => mask & (mask - 1);
+
+/**
+ * Finds the rows to run from the object's own fields, because looking up the many that are absent is slow. A mask with one bit for each row
+ * keeps them in the table's order.
+ *
+ * Example: the rows are name, image, ports and env, and name is required. `{ env, image }` gives the mask 0b1011, so the checks of name,
+ * image and env run in that order.
+ */
 function compileRows(table: readonly (readonly [string, Rules<unknown>])[]): Check<Fields | null> {
   const rows = table.map(([name, rules]) => {
     const check = compile(rules);
     return { name, check, always: seesAbsent(check) };
   });
   const bits = new Map(rows.map(({ name }, index) => [name, 1 << index]));
-  const alwaysDue = rows.reduce((mask, { always }, index) => mask | (Number(always) << index), 0);
+  const alwaysRows = rows.reduce((mask, { always }, index) => mask | (Number(always) << index), 0);
   const isShort = rows.length <= 3;
   return (object, at) => {
-    let due = isShort ? (1 << rows.length) - 1 : alwaysDue;
-    if (!isShort) for (const name in object) due |= bits.get(name) ?? 0;
-    for (; due !== 0; due &= due - 1) {
-      const { name, check, always } = rows[31 - Math.clz32(due & -due)] as (typeof rows)[number];
+    let pendingRows = isShort ? (1 << rows.length) - 1 : alwaysRows;
+    if (!isShort) for (const name in object) pendingRows |= bits.get(name) ?? 0;
+    for (; pendingRows !== 0; pendingRows = withoutLowestBit(pendingRows)) {
+      const { name, check, always } = rows[lowestBitIndex(pendingRows)] as (typeof rows)[number];
       const value = object?.[name] ?? undefined;
       if (always || value !== undefined) check(value, at.below(name, at.old?.[name] ?? undefined, object));
     }

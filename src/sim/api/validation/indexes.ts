@@ -4,7 +4,7 @@ import { goQuote } from '../../../go/format.ts';
 /** A fragment's first and last index, or what is wrong with it. */
 type Fragment = readonly [number, number] | string;
 
-const disorder = (earlier: number, later: number): string => `non-increasing order, previous: ${earlier}, current: ${later}`;
+const orderError = (earlier: number, later: number): string => `non-increasing order, previous: ${earlier}, current: ${later}`;
 
 function readFragment(text: string, completions: number): Fragment {
   const parts = text.split('-');
@@ -14,7 +14,7 @@ function readFragment(text: string, completions: number): Fragment {
   const bad = parts.find((part) => !isNumber(part) || Number(part) >= completions);
   if (bad !== undefined) return `${isNumber(bad) ? 'too large index' : 'cannot convert string to integer for index'}: ${goQuote(bad)}`;
   const [from = 0, to] = parts.map(Number);
-  return to !== undefined && to <= from ? disorder(from, to) : [from, to ?? from];
+  return to !== undefined && to <= from ? orderError(from, to) : [from, to ?? from];
 }
 
 const fragmentsOf = (text: string, completions: number): readonly Fragment[] =>
@@ -29,7 +29,7 @@ export function indexFault(text: string, completions: number): string | undefine
     .map((fragment, i, all) => {
       const before = all[i - 1];
       if (typeof fragment === 'string') return fragment;
-      return typeof before === 'object' && fragment[0] <= before[1] ? disorder(before[1], fragment[0]) : undefined;
+      return typeof before === 'object' && fragment[0] <= before[1] ? orderError(before[1], fragment[0]) : undefined;
     })
     .find(Boolean);
 }
@@ -42,8 +42,8 @@ export function countIndexes(text: string, completions: number): number {
 export function firstSharedIndex(a: string, b: string, completions: number): number | undefined {
   const others = rangesOf(b, completions);
   for (const [from, to] of rangesOf(a, completions)) {
-    const met = others.find(([start, end]) => start <= to && from <= end);
-    if (met) return Math.max(from, met[0]);
+    const overlap = others.find(([start, end]) => start <= to && from <= end);
+    if (overlap) return Math.max(from, overlap[0]);
   }
   return undefined;
 }

@@ -34,14 +34,15 @@ function readCidr(text: string): Reading {
   const range = parseCidr(text);
   if (range === undefined) return unreadable;
   const { ip, network, prefixZeros } = range;
-  const [canonical, address] = [formatCidr(range), formatIp(ip)];
+  const canonical = formatCidr(range);
+  const address = formatIp(ip);
   const hostBits = address !== formatIp(network);
   const flaws = present({ zeros: ip.leadingZeros || prefixZeros, mapped: ip.mapped, hostBits, spelling: text !== canonical });
   return { canonical, flaws, single: `${address}/${ip.bytes.length * 8}` };
 }
 
 /** Returns a format that gives the message for the most serious flaw that `wording` knows. */
-function judge(read: (text: string) => Reading, wording: Wording): (text: string) => readonly string[] {
+function checker(read: (text: string) => Reading, wording: Wording): (text: string) => readonly string[] {
   return (text) => {
     const reading = read(text);
     const flaw = reading.flaws.find((each) => each in wording);
@@ -64,12 +65,12 @@ const cidrErrors: Wording = {
 const canonicalOnly: Wording = { spelling: (_, { canonical }) => `must be in canonical form ("${canonical}")` };
 
 /** Older fields accept any spelling of an IPv6 address. */
-export const legacyIp: Check<string> = format(judge(readIp, ipErrors));
-export const legacyCidr: Check<string> = format(judge(readCidr, cidrErrors));
+export const legacyIp: Check<string> = format(checker(readIp, ipErrors));
+export const legacyCidr: Check<string> = format(checker(readCidr, cidrErrors));
 /** An address in a list, where a stored one is accepted whatever it is. */
 export const keptOrLegacyIp: Check<string> = when((text, at) => !wasInList(text, at), legacyIp);
-export const canonicalIp: Check<string> = format(judge(readIp, { ...ipErrors, ...canonicalOnly }));
-export const canonicalCidr: Check<string> = format(judge(readCidr, { ...cidrErrors, ...canonicalOnly }));
+export const canonicalIp: Check<string> = format(checker(readIp, { ...ipErrors, ...canonicalOnly }));
+export const canonicalCidr: Check<string> = format(checker(readCidr, { ...cidrErrors, ...canonicalOnly }));
 
 function advice(noun: string, ipv6Noun: string): Wording {
   const nonStandard: Wording['zeros'] = (text, { canonical }) => `non-standard ${noun} "${text}" is invalid: use "${canonical}"`;
@@ -91,8 +92,8 @@ function warnings(...formats: readonly ((text: string) => readonly string[])[]):
   };
 }
 
-export const ipAdvice = warnings(judge(readIp, advice('IP address', 'IPv6 address')));
-export const cidrAdvice = warnings(judge(readCidr, ambiguity), judge(readCidr, advice('CIDR value', 'IPv6 CIDR value')));
+export const ipAdvice = warnings(checker(readIp, advice('IP address', 'IPv6 address')));
+export const cidrAdvice = warnings(checker(readCidr, ambiguity), checker(readCidr, advice('CIDR value', 'IPv6 CIDR value')));
 
 /** The addresses that an endpoint may not have. The patterns match canonical text. */
 const reservedRanges: readonly (readonly [RegExp, (text: string) => string])[] = [

@@ -152,10 +152,8 @@ export const subdomainName = nameRule(dns1123Subdomain);
 export const labelName = nameRule(dns1123Label);
 
 const segmentStart = [lacks(/\//, "may not contain '/'"), lacks(/%/, "may not contain '%'")];
-const [segmentPrefix, segment] = [
-  textFormat(...segmentStart),
-  textFormat(...segmentStart, [(text) => text !== '.' && text !== '..', (text) => `may not be '${text}'`]),
-];
+const segmentPrefix = textFormat(...segmentStart);
+const segment = textFormat(...segmentStart, [(text) => text !== '.' && text !== '..', (text) => `may not be '${text}'`]);
 
 /** Any name that can be one segment of a URL. */
 export const pathSegmentName: NameRule = (name, prefix) => (prefix ? segmentPrefix : segment)(name);

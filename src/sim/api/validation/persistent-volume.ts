@@ -194,7 +194,8 @@ const volume: Rules<PersistentVolume> = [
 const sourceOf = (whole: Spec): Spec => Object.fromEntries(Object.entries(whole).filter(([name]) => name in sources));
 
 const fixedSource: Check<Spec> = (next, at) => {
-  const [before, sent] = [sourceOf(at.old ?? {}), sourceOf(next)];
+  const before = sourceOf(at.old ?? {});
+  const sent = sourceOf(next);
   const mayAddSecret = before.csi && !before.csi.controllerExpandSecretRef;
   const after = mayAddSecret && sent.csi ? { ...sent, csi: { ...sent.csi, controllerExpandSecretRef: undefined } } : sent;
   if (!jsonEqual(before, after))

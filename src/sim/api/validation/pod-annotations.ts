@@ -83,7 +83,8 @@ function agrees<T extends Container | PodSpec>(
     false: when(({ profile, annotation }) => (spellProfile(profile) ?? annotation) !== annotation, mismatch('type', 'type')),
   });
   return (holder, at) => {
-    const [profile, text] = [profileOf(holder, at.context.spec), at.context.metadata.annotations?.[keyOf(holder)]];
+    const profile = profileOf(holder, at.context.spec);
+    const text = at.context.metadata.annotations?.[keyOf(holder)];
     const annotation = noun === 'seccomp' && text === 'docker/default' ? 'runtime/default' : text;
     if (profile && annotation !== undefined) compared({ profile, annotation }, at.with<Pair, InPod>(undefined, at.context));
   };

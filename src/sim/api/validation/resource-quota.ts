@@ -106,7 +106,8 @@ export const validateResourceQuotaStatusWrite = (...args: Update<ResourceQuota>)
 export function quotaWarnings({ spec: { hard = {} } = {} }: ResourceQuota): readonly string[] {
   return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((resource) => {
     const name = resource.endsWith('storage') || `requests.${resource}` in hard ? `requests.${resource}` : resource;
-    const [request, limit] = [hard[name], hard[`limits.${resource}`]];
+    const request = hard[name];
+    const limit = hard[`limits.${resource}`];
     if (request === undefined || limit === undefined || compareQuantities(parseQuantity(request), parseQuantity(limit)) <= 0) return [];
     return `ResourceQuota ${name} (${canonicalQuantity(request)}) should be less than limits.${resource} (${canonicalQuantity(limit)})`;
   });

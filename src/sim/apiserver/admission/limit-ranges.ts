@@ -19,9 +19,9 @@ export function withDefaults(pod: Pod, range: LimitRange): Pod {
   const completed = (container: Container, title: string): Container =>
     DEFAULTS.reduce((result, { word, part, source }) => {
       const own = container.resources?.[part];
-      const offered = entries.flatMap((entry) => Object.entries(entry[source] ?? {}));
+      const defaults = entries.flatMap((entry) => Object.entries(entry[source] ?? {}));
       const added = Object.fromEntries(
-        offered.filter(([name]) => own?.[name] === undefined).map(([name, amount]) => [name, String(amount)]),
+        defaults.filter(([name]) => own?.[name] === undefined).map(([name, amount]) => [name, String(amount)]),
       );
       const names = Object.keys(added).sort();
       if (names.length === 0) return result;
@@ -55,21 +55,23 @@ function subjectsOf(object: ApiObject, type: string): readonly Usage[] {
 }
 
 /** How one resource breaks a bound, as the end of the message. */
-type Breach = (amounts: Readonly<Record<Side, Quantity | undefined>>, bound: bigint) => string | undefined;
+type ConstraintCheck = (amounts: Readonly<Record<Side, Quantity | undefined>>, bound: bigint) => string | undefined;
 
 /** The first side must be given, and no side may be beyond the bound. */
-function beyond(direction: 1n | -1n, ...sides: readonly [Side, ...Side[]]): Breach {
+function beyond(kind: 'min' | 'max', ...sides: readonly [Side, ...Side[]]): ConstraintCheck {
   return (amounts, bound) => {
     if (!amounts[sides[0]]) return `.  No ${sides[0]} is specified`;
     for (const side of sides) {
       const amount = amounts[side];
-      if (amount && (amount.nano - bound) * direction > 0n) return `, but ${side} is ${formatQuantity(amount)}`;
+      if (!amount) continue;
+      const isBeyond = kind === 'min' ? amount.nano < bound : amount.nano > bound;
+      if (isBeyond) return `, but ${side} is ${formatQuantity(amount)}`;
     }
     return undefined;
   };
 }
 
-const ratioBreach: Breach = ({ request, limit }, bound) => {
+const checkRatio: ConstraintCheck = ({ request, limit }, bound) => {
   if (!request?.nano || !limit?.nano) {
     const side = request?.nano ? 'limit' : 'request';
     return `, but no ${side} is specified or ${side} is 0`;
@@ -83,12 +85,12 @@ function boundsOf({
   min,
   max,
   maxLimitRequestRatio,
-}: LimitRangeItem): readonly (readonly [Amounts, (name: string) => string, Breach])[] {
+}: LimitRangeItem): readonly (readonly [Amounts, (name: string) => string, ConstraintCheck])[] {
   const isClaim = type === 'PersistentVolumeClaim';
   return [
-    [amountsOf(min), (name) => `minimum ${name} usage`, beyond(-1n, 'request', 'limit')],
-    [amountsOf(max), (name) => `maximum ${name} usage`, isClaim ? beyond(1n, 'request') : beyond(1n, 'limit', 'request')],
-    [amountsOf(isClaim ? undefined : maxLimitRequestRatio), (name) => `${name} max limit to request ratio`, ratioBreach],
+    [amountsOf(min), (name) => `minimum ${name} usage`, beyond('min', 'request', 'limit')],
+    [amountsOf(max), (name) => `maximum ${name} usage`, isClaim ? beyond('max', 'request') : beyond('max', 'limit', 'request')],
+    [amountsOf(isClaim ? undefined : maxLimitRequestRatio), (name) => `${name} max limit to request ratio`, checkRatio],
   ];
 }
 
@@ -97,10 +99,10 @@ export function problemsOf(object: ApiObject, range: LimitRange): readonly strin
   const problems: string[] = [];
   for (const entry of range.spec?.limits ?? [])
     for (const { request, limit } of subjectsOf(object, entry.type))
-      for (const [bounds, title, breachOf] of boundsOf(entry))
+      for (const [bounds, title, check] of boundsOf(entry))
         for (const [name, bound] of bounds) {
-          const breach = breachOf({ request: request.get(name), limit: limit.get(name) }, bound.nano);
-          if (breach) problems.push(`${title(name)} per ${entry.type} is ${formatQuantity(bound)}${breach}`);
+          const violation = check({ request: request.get(name), limit: limit.get(name) }, bound.nano);
+          if (violation) problems.push(`${title(name)} per ${entry.type} is ${formatQuantity(bound)}${violation}`);
         }
   return problems;
 }

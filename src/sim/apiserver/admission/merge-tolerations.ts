@@ -2,8 +2,8 @@
 import type { Toleration } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 
-/** The respects in which one toleration can be at least as wide as another. */
-const RESPECTS: readonly ((wide: Toleration, narrow: Toleration) => boolean)[] = [
+/** One toleration covers another if it is at least as wide in its key, effect, value and duration. */
+const COVER_TESTS: readonly ((wide: Toleration, narrow: Toleration) => boolean)[] = [
   ({ key = '', operator }, narrow) => key === (narrow.key ?? '') || (key === '' && operator === 'Exists'),
   ({ effect }, narrow) => !effect || effect === narrow.effect,
   ({ operator, value = '' }, narrow) =>
@@ -12,7 +12,7 @@ const RESPECTS: readonly ((wide: Toleration, narrow: Toleration) => boolean)[] =
     effect !== 'NoExecute' || tolerationSeconds >= (narrow.tolerationSeconds ?? Infinity),
 ];
 
-const covers = (wide: Toleration, narrow: Toleration): boolean => RESPECTS.every((holds) => holds(wide, narrow));
+const covers = (wide: Toleration, narrow: Toleration): boolean => COVER_TESTS.every((holds) => holds(wide, narrow));
 
 export function mergeTolerations(first: readonly Toleration[], second: readonly Toleration[]): readonly Toleration[] {
   const all = [...first, ...second];

@@ -55,8 +55,8 @@ export const priority: AdmissionPlugin = {
     return fields ? extend(object, { spec: extend(pod.spec ?? {}, fields) }) : object;
   },
   validate(object, attributes) {
-    const rival = (object as PriorityClass | undefined)?.globalDefault ? defaultClass(attributes)?.metadata.name : undefined;
-    if (rival !== undefined && (attributes.operation === 'CREATE' || rival !== object?.metadata.name))
-      forbid(attributes, object, `PriorityClass ${rival} is already marked as default. Only one default can exist`);
+    const existingDefault = (object as PriorityClass | undefined)?.globalDefault ? defaultClass(attributes)?.metadata.name : undefined;
+    if (existingDefault !== undefined && (attributes.operation === 'CREATE' || existingDefault !== object?.metadata.name))
+      forbid(attributes, object, `PriorityClass ${existingDefault} is already marked as default. Only one default can exist`);
   },
 };

@@ -9,7 +9,7 @@ import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
 type Phase = 'admit' | 'validate';
 type Settings = Partial<Pick<PodSpec, 'overhead' | 'nodeSelector' | 'tolerations'>>;
-type Disagreement = readonly [phase: Phase | 'both', find: (spec: PodSpec, found: RuntimeClass | undefined) => string | false | undefined];
+type ConflictCheck = readonly [phase: Phase | 'both', find: (spec: PodSpec, found: RuntimeClass | undefined) => string | false | undefined];
 
 const amountsText = (amounts: PodSpec['overhead'] = {}): string =>
   Object.entries(amounts)
@@ -17,12 +17,12 @@ const amountsText = (amounts: PodSpec['overhead'] = {}): string =>
     .sort()
     .join();
 
-const otherOverhead: Disagreement[1] = ({ overhead }, found) =>
+const otherOverhead: ConflictCheck[1] = ({ overhead }, found) =>
   amountsText(overhead) !== amountsText(found?.overhead?.podFixed) &&
   "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
 /** Of those that a phase finds, the first is reported. */
-const DISAGREEMENTS: readonly Disagreement[] = [
+const CONFLICT_CHECKS: readonly ConflictCheck[] = [
   [
     'both',
     ({ runtimeClassName: name }, found) => name !== undefined && !found && `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`,
@@ -48,13 +48,13 @@ const DISAGREEMENTS: readonly Disagreement[] = [
 ];
 
 /** Returns the pod's class, if it has one, and refuses a pod that disagrees with it. */
-function agreedClass(phase: Phase, pod: Pod, attributes: Attributes): RuntimeClass | undefined {
+function checkedClass(phase: Phase, pod: Pod, attributes: Attributes): RuntimeClass | undefined {
   const { spec } = pod;
   const name = spec?.runtimeClassName;
   if (!spec || (name === undefined && !spec.overhead)) return undefined;
   const found =
     name === undefined ? undefined : (getCached(attributes, 'runtimeclasses.node.k8s.io', '', name) as RuntimeClass | undefined);
-  const why = DISAGREEMENTS.map(([when, find]) => (when === phase || when === 'both') && find(spec, found)).find(Boolean);
+  const why = CONFLICT_CHECKS.map(([when, find]) => (when === phase || when === 'both') && find(spec, found)).find(Boolean);
   return why ? forbid(attributes, pod, why) : found;
 }
 
@@ -72,12 +72,12 @@ export const runtimeClass: AdmissionPlugin = {
   resources: ['pods'],
   operations: ['CREATE'],
   admit(object, attributes): ApiObject {
-    const found = agreedClass('admit', object as Pod, attributes);
+    const found = checkedClass('admit', object as Pod, attributes);
     if (!found?.overhead && !found?.scheduling) return object;
     const own: Settings = (object as Pod).spec ?? {};
     return extend(object, { spec: extend(own, overlay(own, found)) });
   },
   validate(object, attributes) {
-    if (object) agreedClass('validate', object as Pod, attributes);
+    if (object) checkedClass('validate', object as Pod, attributes);
   },
 };

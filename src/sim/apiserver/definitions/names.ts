@@ -3,7 +3,7 @@ import { isEstablished } from '../../api/custom/internal.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../api/generated/types.ts';
 import { INITIAL_NAMES, withCondition } from './conditions.ts';
 
-/** Fields of one pool compete for names. The first field with a clash is the one reported. */
+/** Fields of one pool compete for names. The first field with a conflict is the one reported. */
 const FIELDS = [
   { field: 'listKind', pool: 'kinds', reason: 'ListKindConflict' },
   { field: 'kind', pool: 'kinds', reason: 'KindConflict' },
@@ -22,26 +22,31 @@ export function withNames(
   others: readonly CustomResourceDefinition[],
   now: string,
 ): CustomResourceDefinition {
-  const [wanted, held] = [definition.spec.names, definition.status?.acceptedNames];
+  const wanted = definition.spec.names;
+  const accepted = definition.status?.acceptedNames;
   const isTaken = (name: string, pool: string): boolean =>
     FIELDS.some((each) => each.pool === pool && others.some(({ status }) => namesIn(status?.acceptedNames, each.field).includes(name)));
-  const clashes = FIELDS.map(({ field, pool, reason }) => {
-    const names = namesIn(wanted, field).filter((name) => isTaken(name, pool) && !namesIn(held, field).includes(name));
+  const conflicts = FIELDS.map(({ field, pool, reason }) => {
+    const names = namesIn(wanted, field).filter((name) => isTaken(name, pool) && !namesIn(accepted, field).includes(name));
     return { field, reason, texts: names.map((name) => `${JSON.stringify(name)} is already in use`) };
   }).filter(({ texts }) => texts.length > 0);
-  const granted = Object.entries(wanted).filter(([name, value]) => value !== undefined && !clashes.some(({ field }) => field === name));
-  const acceptedNames = { plural: '', kind: '', ...held, ...Object.fromEntries(granted) };
+  const granted = Object.entries(wanted).filter(([name, value]) => value !== undefined && !conflicts.some(({ field }) => field === name));
+  const acceptedNames = { plural: '', kind: '', ...accepted, ...Object.fromEntries(granted) };
 
-  const [clash] = clashes;
-  const verdict = clash
-    ? { status: 'False', reason: clash.reason, message: clash.texts.length > 1 ? `[${clash.texts.join(', ')}]` : clash.texts.join('') }
+  const [conflict] = conflicts;
+  const condition = conflict
+    ? {
+        status: 'False',
+        reason: conflict.reason,
+        message: conflict.texts.length > 1 ? `[${conflict.texts.join(', ')}]` : conflict.texts.join(''),
+      }
     : { status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
   const named = withCondition(
     { ...definition, status: { ...definition.status, acceptedNames } },
-    { type: 'NamesAccepted', ...verdict },
+    { type: 'NamesAccepted', ...condition },
     now,
   );
-  const waiting = clash
+  const waiting = conflict
     ? { reason: 'NotAccepted', message: 'not all names are accepted' }
     : { reason: 'Installing', message: INITIAL_NAMES };
   return isEstablished(definition) ? named : withCondition(named, { type: 'Established', status: 'False', ...waiting }, now);

@@ -22,7 +22,8 @@ export function checkAvailability(server: Server, { spec }: APIService): Fault {
   const serves = (slice: EndpointSlice): boolean | undefined =>
     slice.endpoints?.some(({ conditions }) => conditions?.ready !== false) && slice.ports?.some((each) => (each.name ?? '') === portName);
 
-  const [what, isDirect] = [`service/${name} in "${namespace}"`, type !== 'ClusterIP'];
+  const what = `service/${name} in "${namespace}"`;
+  const isDirect = type !== 'ClusterIP';
   const url = `https://${clusterIP ?? name}:${port}/apis/${spec?.group ?? ''}/${spec?.version ?? ''}`;
   const links = [
     [service, 'ServiceNotFound', `${what} is not present`],

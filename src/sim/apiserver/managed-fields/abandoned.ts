@@ -1,4 +1,6 @@
-// Deletes the parts of an object that an applier no longer states and that nobody else owns.
+// Deletes the parts of an object that an applier no longer states and that no other field manager owns.
+//
+// Example: a manager applied the labels a and b, and now applies neither. Another manager also owns b, so only a is deleted.
 import type { Json } from '../../api/generated/types.ts';
 import { EMPTY_SET, fieldElement } from './field-set.ts';
 import type { FieldSet, PathElement } from './field-set.ts';
@@ -10,7 +12,7 @@ import { itemElement, itemsOf, membersOf } from './typed.ts';
 export function withoutAbandoned(whole: Part, previous: FieldSet, owned: FieldSet): Json {
   const replacements = new Map<unknown, Json | undefined>();
   for (const [element, part] of partsOf(whole)) {
-    const isNeeded = (): boolean => isHollow(part) || (covers(owned, element, part) && !isVacant(part, below(owned, element)));
+    const isNeeded = (): boolean => hasNoFields(part) || (covers(owned, element, part) && !hasNoOwnedFields(part, below(owned, element)));
     if (covers(previous, element, part) && !isNeeded()) replacements.set(element, undefined);
     else if (below(previous, element).size > 0) {
       const rest = withoutAbandoned(part, below(previous, element), below(owned, element));
@@ -36,15 +38,15 @@ function covers(set: FieldSet, element: PathElement, { role }: Part): boolean {
 }
 
 /** Whether a part has no field that anybody could own, like `containers: []`. */
-function isHollow(part: Part): boolean {
-  return !isField(part) && [...partsOf(part).values()].every(isHollow);
+function hasNoFields(part: Part): boolean {
+  return !isField(part) && [...partsOf(part).values()].every(hasNoFields);
 }
 
 /** Whether the owners of a declared list or object would find nothing of theirs in it. */
-function isVacant(whole: Part, owned: FieldSet): boolean {
+function hasNoOwnedFields(whole: Part, owned: FieldSet): boolean {
   if (whole.role !== 'declared' || whole.value === null) return false;
   const parts = [...partsOf(whole)];
   if (shapeOfPart(whole) === 'list') return !parts.some(([element]) => owned.get(element)?.isIn);
-  const relevant = parts.filter(([element, part]) => covers(owned, element, part) || isHollow(part));
-  return relevant.length > 0 && relevant.every(([element, part]) => isHollow(part) || isVacant(part, below(owned, element)));
+  const relevant = parts.filter(([element, part]) => covers(owned, element, part) || hasNoFields(part));
+  return relevant.length > 0 && relevant.every(([element, part]) => hasNoFields(part) || hasNoOwnedFields(part, below(owned, element)));
 }

@@ -29,6 +29,11 @@ export function addBranch(draft: DraftSet, element: PathElement, isIn: boolean, 
 /** The regions of a Venn diagram that an operation keeps. With `prunes`, a member of `b` also drops everything below it. */
 type Regions = Readonly<Partial<Record<'onlyA' | 'both' | 'onlyB' | 'prunes', boolean>>>;
 
+function keepsPath(keep: Regions, isInA: boolean, isInB: boolean): boolean | undefined {
+  if (isInA && isInB) return keep.both;
+  return isInA ? keep.onlyA : isInB && keep.onlyB;
+}
+
 function combine(a: FieldSet, b: FieldSet, keep: Regions): FieldSet {
   if (b.size === 0) return keep.onlyA ? a : EMPTY_SET;
   if (a.size === 0) return keep.onlyB ? b : EMPTY_SET;
@@ -38,7 +43,7 @@ function combine(a: FieldSet, b: FieldSet, keep: Regions): FieldSet {
     if (theirs === undefined) {
       if (keep.onlyA) result.set(element, ours);
     } else if (!(keep.prunes && theirs.isIn)) {
-      const isIn = ours.isIn ? (theirs.isIn ? keep.both : keep.onlyA) : theirs.isIn && keep.onlyB;
+      const isIn = keepsPath(keep, ours.isIn, theirs.isIn);
       addBranch(result, element, isIn === true, combine(ours.below, theirs.below, keep));
     }
   }
@@ -106,9 +111,11 @@ const sortKeyOf = memoize((element: PathElement): readonly (string | number)[] =
 function byElement([a]: readonly [PathElement, Branch], [b]: readonly [PathElement, Branch]): number {
   // Most elements are fields, whose text is in the order of their sort keys.
   if (a[0] === 'f' && b[0] === 'f') return compare(a, b);
-  const [first, second] = [sortKeyOf(a), sortKeyOf(b)];
+  const first = sortKeyOf(a);
+  const second = sortKeyOf(b);
   const at = first.findIndex((part, i) => part !== second[i]);
-  const [ours, theirs] = [first[at], second[at]];
+  const ours = first[at];
+  const theirs = second[at];
   return ours === undefined || theirs === undefined ? first.length - second.length : compare(ours, theirs);
 }
 

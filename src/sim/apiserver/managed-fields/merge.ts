@@ -22,8 +22,10 @@ function mergedMembers(live: JsonObject, config: JsonObject, type: TypeRef): Jso
 }
 
 /**
- * Items that both lists have in the same order are anchors, which cut both lists into stretches. In each stretch, the items that only the
+ * Items that both lists have in the same order are anchors, which cut both lists into segments. In each segment, the items that only the
  * live list has come before those of the configuration.
+ *
+ * Example: applying [a, n, b] to [a, x, b, y] has the anchors a and b, and gives [a, x, n, b, y].
  */
 function mergedItems(live: readonly Json[], config: readonly Json[], type: TypeRef): readonly Json[] {
   const liveElements = live.map((item) => itemElement(type, item));
@@ -33,15 +35,15 @@ function mergedItems(live: readonly Json[], config: readonly Json[], type: TypeR
   const applied = config.map((item, i) => {
     const element = configElements[i] ?? '';
     const at = liveElements.indexOf(element);
-    const stretch = anchors.length;
-    if (at < 0) return { item, stretch };
+    const segment = anchors.length;
+    if (at < 0) return { item, segment };
     isInOrder &&= at > (anchors.at(-1) ?? -1);
     if (isInOrder) anchors.push(at);
     const isRepeated = liveElements.lastIndexOf(element) !== at;
-    return { item: isRepeated ? item : merge(live[at], item, itemType(type)), stretch };
+    return { item: isRepeated ? item : merge(live[at], item, itemType(type)), segment };
   });
   const untouched = live.flatMap((item, at) =>
-    configElements.includes(liveElements[at] ?? '') ? [] : [{ item, stretch: anchors.filter((anchor) => anchor < at).length }],
+    configElements.includes(liveElements[at] ?? '') ? [] : [{ item, segment: anchors.filter((anchor) => anchor < at).length }],
   );
-  return [...untouched, ...applied].sort((a, b) => a.stretch - b.stretch).map(({ item }) => item);
+  return [...untouched, ...applied].sort((a, b) => a.segment - b.segment).map(({ item }) => item);
 }

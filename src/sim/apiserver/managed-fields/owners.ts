@@ -39,7 +39,7 @@ const NO_ENTRIES: readonly ManagedFieldsEntry[] = [];
 
 export const entriesOf = (object: ApiObject): readonly ManagedFieldsEntry[] => object.metadata.managedFields ?? NO_ENTRIES;
 
-/** What can be wrong with an entry, in the order in which it is reported. */
+/** The errors that an entry can have, in the order in which they are reported. */
 const FAULTS: readonly ((entry: ManagedFieldsEntry, at: number, set: FieldSet | undefined) => string | false)[] = [
   ({ operation }) => operation !== 'Apply' && operation !== 'Update' && 'operation must be `Apply` or `Update`',
   ({ apiVersion }) => !apiVersion && 'apiVersion must not be empty',

@@ -76,7 +76,12 @@ export interface ApplyResult {
   readonly conflicts: readonly Conflict[];
 }
 
-/** The result of an apply if it is forced. The caller decides whether its conflicts refuse it. */
+/**
+ * The result of a server-side apply if it is forced. The caller decides whether its conflicts refuse it.
+ *
+ * Example: an autoscaler owns `replicas`, which is 5. Applying 5 shares the ownership. Applying 3 is a conflict, and if it is forced the
+ * applier becomes the only owner.
+ */
 export function afterApply(live: Json, config: Json, type: TypeRef, owners: readonly Owner[], writer: Writer): ApplyResult {
   const { filter, now } = writer;
   const stated = filter(fieldsOf(config, type));

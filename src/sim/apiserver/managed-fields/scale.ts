@@ -20,7 +20,8 @@ export function scaleOwners(parent: ApiObject, path: readonly string[]): readonl
 /** The owners of a parent after its Scale was written. The Scale's times are not carried over. */
 export function parentOwners(parent: ApiObject, scale: ApiObject, parentVersion: string, path: readonly string[]): readonly Owner[] {
   const replicas = path.map(fieldElement);
-  const [before, inScale] = [ownersOf(parent), ownersOf(scale)];
+  const before = ownersOf(parent);
+  const inScale = ownersOf(scale);
   const holders = before.filter(({ set }) => has(set, replicas));
   const remaining = before
     .map((owner) => (recordOf(inScale, owner) ? owner : { ...owner, set: difference(owner.set, setOf(replicas)) }))

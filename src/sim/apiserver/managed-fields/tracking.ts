@@ -21,7 +21,7 @@ export type ManagedKind = Pick<Kind, 'group' | 'version' | 'kind' | 'plural' | '
 
 export const jsonOf = (object: ApiObject): Json => object as unknown as Json;
 
-/** What a create starts from. */
+/** The empty object that a create starts from. */
 export function newObject({ group, version, kind, schema }: ManagedKind): ApiObject {
   const { metadata = {}, ...empty } = emptyOf(schemaOf(schema));
   return { ...empty, apiVersion: apiVersionOf(group, version), kind, metadata } as ApiObject;
@@ -57,6 +57,13 @@ export function writerOf({ request: { options, userAgent, subresource } }: Call,
 /** A client clears the record by sending `[]` or `[{}]`. */
 const isReset = ({ metadata: { managedFields } }: ApiObject): boolean => jsonEqual(managedFields, []) || jsonEqual(managedFields, [{}]);
 
+/** The objects whose managedFields may apply to a write, by precedence. */
+function managedFieldsSources(stored: ApiObject | undefined, sent: ApiObject, subresource: string): readonly ApiObject[] {
+  if (!stored) return [sent];
+  if (subresource !== '') return [stored];
+  return isReset(sent) ? [] : [sent, stored];
+}
+
 /** `stored` is undefined in a create. Objects that only simulated components write are not tracked, which saves time and memory. */
 export function tracked(call: Call, kind: ManagedKind, stored: ApiObject | undefined, sent: ApiObject, ctx: Context): ApiObject {
   const { body, options, subresource } = call.request;
@@ -64,7 +71,7 @@ export function tracked(call: Call, kind: ManagedKind, stored: ApiObject | undef
     ? Boolean(sent.metadata.managedFields) || entriesOf(stored).length > 0
     : body instanceof EncodedBody || options.fieldValidation !== undefined;
   if (!isTracked) return sent;
-  const sources = !stored ? [sent] : subresource !== '' ? [stored] : isReset(sent) ? [] : [sent, stored];
+  const sources = managedFieldsSources(stored, sent, subresource);
   const owners = sources.reduce<readonly Owner[]>((found, source) => (found.length > 0 ? found : ownersOf(source)), []);
   const bare = withEntries(sent, []);
   if (stored && owners.length === 0) return bare;
@@ -72,13 +79,13 @@ export function tracked(call: Call, kind: ManagedKind, stored: ApiObject | undef
   return withOwners(bare, afterUpdate(jsonOf(stored ?? newObject(kind)), jsonOf(bare), type, owners, writerOf(call, kind, ctx)));
 }
 
-const timeless = (entries: readonly ManagedFieldsEntry[]): unknown => entries.map((entry) => ({ ...entry, time: undefined }));
+const withoutTimes = (entries: readonly ManagedFieldsEntry[]): unknown => entries.map((entry) => ({ ...entry, time: undefined }));
 
 /** Undoes a change of nothing but the entries' times, so that such a write stores nothing. */
 export function withOldTimes(next: ApiObject, existing: ApiObject): ApiObject {
   const entries = entriesOf(next);
   const stored = entriesOf(existing);
-  if (entries.length === 0 || entries === stored || !jsonEqual(timeless(entries), timeless(stored))) return next;
+  if (entries.length === 0 || entries === stored || !jsonEqual(withoutTimes(entries), withoutTimes(stored))) return next;
   const undone = withEntries(next, stored);
   return jsonEqual(undone, existing) ? undone : next;
 }

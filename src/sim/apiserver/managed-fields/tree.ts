@@ -34,8 +34,11 @@ export function partsOf(whole: Part): ReadonlyMap<PathElement, Part> {
   for (const value of itemsOf(whole.value)) {
     const element = itemElement(whole.type, value);
     if (typeof element !== 'string') continue;
-    const twin = parts.get(element)?.value;
-    parts.set(element, twin === undefined ? { value, type, role: undefined } : { value: [twin, value].flat(), type, role: 'repeated' });
+    const duplicate = parts.get(element)?.value;
+    parts.set(
+      element,
+      duplicate === undefined ? { value, type, role: undefined } : { value: [duplicate, value].flat(), type, role: 'repeated' },
+    );
   }
   return parts;
 }
@@ -72,13 +75,15 @@ export function differences(before: Json, after: Json, type: TypeRef): Differenc
 }
 
 function partDifferences(before: ReadonlyMap<PathElement, Part>, after: ReadonlyMap<PathElement, Part>): Differences {
-  const [changed, removed]: [DraftSet, DraftSet] = [new Map(), new Map()];
+  const changed: DraftSet = new Map();
+  const removed: DraftSet = new Map();
   for (const [element, old] of before) if (!isSamePart(old, after.get(element))) addPart(removed, element, old);
   for (const [element, part] of after) {
     const old = before.get(element);
     if (!isSamePart(part, old)) addPart(changed, element, part);
     else if (old.value !== part.value) {
-      const [oldParts, newParts] = [partsOf(old), partsOf(part)];
+      const oldParts = partsOf(old);
+      const newParts = partsOf(part);
       if (isLeaf(old.value === null ? part : old) || oldParts.size + newParts.size === 0) {
         addBranch(changed, element, !jsonEqual(old.value, part.value));
         continue;

@@ -54,7 +54,8 @@ const EXPECTATIONS: Partial<Record<SchemaType, Expectation>> = {
 
 function membersIn({ value: object, type: outer, path: base, indexPath }: Part): readonly (Part | Problem)[] {
   return Object.entries(membersOf(object)).map(([name, value = null]) => {
-    const [type, path] = [memberType(outer, name), base + elementText(fieldElement(name))];
+    const type = memberType(outer, name);
+    const path = base + elementText(fieldElement(name));
     return type
       ? { value, type, path, indexPath: `${indexPath}.${name}` }
       : { path, text: 'field not declared in schema', endsContainer: true };

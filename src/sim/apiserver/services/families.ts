@@ -9,7 +9,7 @@ import { addresses, familyOf } from '../../api/validation/service-addresses.ts';
 import { withSpec } from './spec.ts';
 
 /** A headless Service without a selector gets no addresses from the cluster, so it may have any family. */
-const isFree = ({ clusterIP, selector = {} }: ServiceSpec): boolean => clusterIP === 'None' && Object.keys(selector).length === 0;
+const allowsAnyFamily = ({ clusterIP, selector = {} }: ServiceSpec): boolean => clusterIP === 'None' && Object.keys(selector).length === 0;
 
 const singleStackHasOne = (list: 'clusterIPs' | 'ipFamilies', noun: string): Rules<ServiceSpec> =>
   when((spec) => spec.ipFamilyPolicy === 'SingleStack' && spec[list]?.length === 2, {
@@ -32,7 +32,7 @@ const servable: Rules<Service> = {
         ),
       },
     ],
-    when((spec) => !isFree(spec), {
+    when((spec) => !allowsAnyFamily(spec), {
       ipFamilyPolicy: must((policy) => policy !== 'RequireDualStack', 'this cluster is not configured for dual-stack services'),
       ipFamilies: each(must((family) => family === 'IPv4', 'not configured on this cluster')),
     }),
@@ -43,10 +43,10 @@ const servable: Rules<Service> = {
 export function withFamilies(service: Service, old: Service | undefined): Service {
   const { spec = {} } = service;
   if (spec.type === 'ExternalName') return service;
-  const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (isFree(spec) ? 'RequireDualStack' : 'SingleStack');
+  const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (allowsAnyFamily(spec) ? 'RequireDualStack' : 'SingleStack');
   const errors = collect((found) => validate(servable, withSpec(service, { ipFamilyPolicy }), found, { old }));
   if (errors.length > 0) throw new StatusError(invalidStatus('', 'Service', service.metadata.name ?? '', errors));
   const given = spec.ipFamilies?.length ? spec.ipFamilies : (['IPv4'] as const);
-  const hasBoth = isFree(spec) && ipFamilyPolicy !== 'SingleStack';
+  const hasBoth = allowsAnyFamily(spec) && ipFamilyPolicy !== 'SingleStack';
   return withSpec(service, { ipFamilyPolicy, ipFamilies: hasBoth ? [...new Set([...given, 'IPv4', 'IPv6'] as const)] : given });
 }

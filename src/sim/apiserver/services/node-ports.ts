@@ -9,7 +9,8 @@ import { needsNodePorts, withPorts, withSpec } from './spec.ts';
 export type PortAllocator = (port: number, refuse: (why: string) => never) => number;
 
 export function keepAllocated(next: Service, old: Service): Service {
-  const [{ spec: now = {} }, { spec: before = {} }] = [next, old];
+  const { spec: now = {} } = next;
+  const { spec: before = {} } = old;
   const hasAddress = now.type !== 'ExternalName' && before.type !== 'ExternalName';
   const hasNodePorts = needsNodePorts(now) && needsNodePorts(before);
   const isOmitted = {

@@ -13,13 +13,13 @@ import type { Attributes } from './authorization/attributes.ts';
 import { authorize, forbiddenText } from './authorization/authorizer.ts';
 import { checkRequest } from './authorization/index.ts';
 
-type Wish = Required<NonNullable<Credentials['impersonate']>>;
+type RequestedUser = Required<NonNullable<Credentials['impersonate']>>;
 type Target = Pick<Attributes, 'resource' | 'name'> & Partial<Pick<Attributes, 'namespace' | 'subresource'>>;
 
-interface Need extends Target {
-  /** A permission that meets the need as well. */
+interface Permission extends Target {
+  /** A wider permission that is accepted instead. */
   readonly wildcard?: Target | undefined;
-  /** Why nobody can meet the need. */
+  /** The reason why nobody can have this permission. */
   readonly ban?: string;
 }
 
@@ -27,7 +27,7 @@ interface Mode {
   readonly name: string;
   /** The permission that stands for the user's name. */
   readonly subject: Target;
-  /** The groups of a wish that names none. */
+  /** The user's groups, if the request names none. */
   readonly groups: readonly string[];
 }
 
@@ -42,8 +42,8 @@ const BANNED_GROUPS = [
   ['', 'the empty string'],
 ] as const;
 
-/** The modes that are open to a wish, the narrowest first. */
-function modesFor({ user, uid, groups, extra }: Wish, requester: User): readonly Mode[] {
+/** The modes in which this user can be impersonated, the narrowest first. */
+function modesFor({ user, uid, groups, extra }: RequestedUser, requester: User): readonly Mode[] {
   const isBare = uid === '' && groups.length + Object.keys(extra).length === 0;
   const [, namespace, account = ''] = ACCOUNT.exec(user) ?? [];
   if (namespace !== undefined) {
@@ -61,11 +61,11 @@ function modesFor({ user, uid, groups, extra }: Wish, requester: User): readonly
 }
 
 /** In the order in which they are refused. */
-function needsOf(mode: Mode, { uid, groups, extra }: Wish): readonly Need[] {
-  const isNamed = mode.name !== LEGACY;
-  const several = (targets: readonly Target[], wildcard: Target): readonly Need[] =>
-    isNamed && targets.length >= MANY ? targets.map((target) => ({ ...target, wildcard })) : targets;
-  const bans = BANNED_GROUPS.filter(([name]) => isNamed && groups.includes(name));
+function permissionsFor(mode: Mode, { uid, groups, extra }: RequestedUser): readonly Permission[] {
+  const isConstrained = mode.name !== LEGACY;
+  const several = (targets: readonly Target[], wildcard: Target): readonly Permission[] =>
+    isConstrained && targets.length >= MANY ? targets.map((target) => ({ ...target, wildcard })) : targets;
+  const bans = BANNED_GROUPS.filter(([name]) => isConstrained && groups.includes(name));
   const memberships = groups.map((name) => ({ resource: 'groups', name }));
   const values = Object.entries(extra).flatMap(([subresource, all]) => all.map((name) => ({ resource: 'userextras', subresource, name })));
   return [
@@ -83,15 +83,15 @@ function attributesOf({ resource, name, namespace = '', subresource = '' }: Targ
   return { user, verb, group, version: 'v1', resource, subresource, namespace, name, fieldSelector: undefined };
 }
 
-/** The refusal of the first permission that the requester lacks. A named mode is also limited to certain requests. */
-function refusalIn(mode: Mode, wish: Wish, server: Server, call: Call): StatusError | undefined {
+/** The refusal of the first permission that the requester lacks. A constrained mode is also limited to certain requests. */
+function refusalIn(mode: Mode, requested: RequestedUser, server: Server, call: Call): StatusError | undefined {
   try {
     if (mode.name !== LEGACY) checkRequest(server, call, `impersonate-on:${mode.name}:${call.request.verb}`);
   } catch (error) {
     if (error instanceof StatusError) return error;
     throw error;
   }
-  return firstOf(needsOf(mode, wish), ({ wildcard, ban, ...target }) => {
+  return firstOf(permissionsFor(mode, requested), ({ wildcard, ban, ...target }) => {
     if (wildcard && authorize(server, attributesOf(wildcard, mode.name, call.user)).allowed) return undefined;
     const asked = attributesOf(target, mode.name, call.user);
     const decision = ban ? ({ allowed: false, authorizer: 'none', reason: ban } as const) : authorize(server, asked);
@@ -99,8 +99,8 @@ function refusalIn(mode: Mode, wish: Wish, server: Server, call: Call): StatusEr
   });
 }
 
-function userOf({ user: name, groups: wished, uid, extra }: Wish, mode: Mode): User {
-  const groups = wished.length > 0 ? wished : mode.groups;
+function userOf({ user: name, groups: requestedGroups, uid, extra }: RequestedUser, mode: Mode): User {
+  const groups = requestedGroups.length > 0 ? requestedGroups : mode.groups;
   const implied = name === 'system:anonymous' ? 'system:unauthenticated' : 'system:authenticated';
   const isComplete = groups.includes(implied) || groups.includes('system:unauthenticated');
   return { name, groups: isComplete ? groups : [...groups, implied], uid, extra };
@@ -109,7 +109,7 @@ function userOf({ user: name, groups: wished, uid, extra }: Wish, mode: Mode): U
 const braces = (items: readonly string[]): string => (items.length > 0 ? `{${items.join(', ')}}` : '(nil)');
 const listText = (items: readonly string[]): string => `[]string${braces(items.map((item) => goQuote(item)))}`;
 
-function namelessText({ uid, groups, extra }: Wish): string {
+function namelessText({ uid, groups, extra }: RequestedUser): string {
   const pairs = Object.entries(extra)
     .sort(byKey)
     .map(([key, values]) => `${goQuote(key)}:${listText(values)}`);
@@ -121,14 +121,14 @@ function namelessText({ uid, groups, extra }: Wish): string {
 export function impersonation(server: Server, call: Call): void {
   const asked = call.request.credentials.impersonate;
   if (!asked) return record(call, NOT_ASKED);
-  const wish: Wish = { ...asked, uid: asked.uid ?? '', extra: asked.extra ?? {} };
-  if (wish.user === '') throw new StatusError(badRequest(namelessText(wish)));
+  const requested: RequestedUser = { ...asked, uid: asked.uid ?? '', extra: asked.extra ?? {} };
+  if (requested.user === '') throw new StatusError(badRequest(namelessText(requested)));
   const last = server.impersonationModes.get(call.user.name);
-  const modes = modesFor(wish, call.user).toSorted((a, b) => Number(b.name === last) - Number(a.name === last));
-  const refusals = modes.map((mode) => refusalIn(mode, wish, server, call));
+  const modes = modesFor(requested, call.user).toSorted((a, b) => Number(b.name === last) - Number(a.name === last));
+  const refusals = modes.map((mode) => refusalIn(mode, requested, server, call));
   const granted = modes[refusals.indexOf(undefined)];
   if (!granted) throw refusals[0] as StatusError;
   server.impersonationModes.set(call.user.name, granted.name);
-  call.user = userOf(wish, granted);
-  record(call, { stage: 'impersonation', outcome: 'changed', code: 'actsAs', params: { user: wish.user } });
+  call.user = userOf(requested, granted);
+  record(call, { stage: 'impersonation', outcome: 'changed', code: 'actsAs', params: { user: requested.user } });
 }

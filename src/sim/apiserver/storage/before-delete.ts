@@ -17,13 +17,13 @@ type DeletePlan =
   | { readonly do: 'mark'; readonly object: ApiObject; readonly goOn: boolean };
 type Finalizers = readonly string[];
 
-/** A kind whose objects have contents, which a controller removes first. The first DELETE only announces the end. */
-interface Holder {
-  readonly announce: (object: ApiObject, now: string) => ApiObject;
+/** A kind whose objects have contents, which a controller removes first. The first DELETE only marks it as terminating. */
+interface KindWithContents {
+  readonly markTerminating: (object: ApiObject, now: string) => ApiObject;
   /** Takes the place of the propagation policy in the first DELETE. */
   readonly finalizers?: (own: Finalizers) => Finalizers;
   /** While this holds, a later DELETE changes nothing. */
-  readonly isOccupied?: (object: ApiObject) => boolean;
+  readonly hasContents?: (object: ApiObject) => boolean;
   readonly hasTerseConflicts?: true;
 }
 
@@ -34,14 +34,14 @@ const DELETION_PENDING = {
   message: 'CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon',
 };
 
-const HOLDERS: Readonly<Record<string, Holder>> = {
+const KINDS_WITH_CONTENTS: Readonly<Record<string, KindWithContents>> = {
   [DEFINITIONS]: {
-    announce: (object, now) => withCondition(object as CustomResourceDefinition, DELETION_PENDING, now),
+    markTerminating: (object, now) => withCondition(object as CustomResourceDefinition, DELETION_PENDING, now),
     finalizers: (own) => (own.includes(CLEANUP) ? own : [...own, CLEANUP]),
   },
   namespaces: {
-    announce: (object) => extend(object, { status: { ...(object as Namespace).status, phase: 'Terminating' } }),
-    isOccupied: (object) => Boolean((object as Namespace).spec?.finalizers?.length),
+    markTerminating: (object) => extend(object, { status: { ...(object as Namespace).status, phase: 'Terminating' } }),
+    hasContents: (object) => Boolean((object as Namespace).spec?.finalizers?.length),
     hasTerseConflicts: true,
   },
 };
@@ -53,7 +53,8 @@ const PRECONDITIONS = [
 
 export function checkPreconditions(resource: Resource, { metadata }: ApiObject, { preconditions }: DeleteOptions, isTerse = false): void {
   for (const [member, what, cause] of PRECONDITIONS) {
-    const [wanted, found] = [preconditions?.[member], metadata[member]];
+    const wanted = preconditions?.[member];
+    const found = metadata[member];
     if (wanted === undefined || wanted === found) continue;
     const why = isTerse
       ? `Precondition failed: ${what} in precondition: ${wanted}, ${what} in object meta: ${found}`
@@ -68,10 +69,11 @@ const POLICIES = { Orphan: ['orphan'], Foreground: ['foregroundDeletion'], Backg
 const isPolicy = (finalizer: string): boolean => finalizer === POLICIES.Orphan[0] || finalizer === POLICIES.Foreground[0];
 
 function withPolicy(own: Finalizers, { name, kind }: Resource, { orphanDependents, propagationPolicy }: DeleteOptions): Finalizers {
-  const asked = orphanDependents === undefined ? propagationPolicy : orphanDependents ? 'Orphan' : 'Background';
+  const legacyPolicy = orphanDependents ? 'Orphan' : 'Background';
+  const asked = orphanDependents === undefined ? propagationPolicy : legacyPolicy;
   const stored = own.filter(isPolicy);
-  const standing = stored[0] ?? (kind.defaultPropagation === 'orphan' ? POLICIES.Orphan[0] : undefined);
-  const wanted = asked ? POLICIES[asked][0] : standing;
+  const byDefault = stored[0] ?? (kind.defaultPropagation === 'orphan' ? POLICIES.Orphan[0] : undefined);
+  const wanted = asked ? POLICIES[asked][0] : byDefault;
   if (name.startsWith('events') || stored.join() === (wanted ?? '')) return own;
   return [...own.filter((each) => !isPolicy(each)), ...(wanted ? [wanted] : [])];
 }
@@ -85,23 +87,23 @@ function withFinalizers(object: ApiObject, finalizers: Finalizers): ApiObject {
 /** `now` removes the object and `wait` changes nothing. `mark` writes `object`, and then removes it if `goOn`. */
 export function planDelete(resource: Resource, object: ApiObject, options: DeleteOptions, unixUs: number): DeletePlan {
   const { metadata } = object;
-  const holder = HOLDERS[resource.name];
-  checkPreconditions(resource, object, options, holder?.hasTerseConflicts);
-  const closing = metadata.deletionTimestamp ? undefined : holder;
+  const contents = KINDS_WITH_CONTENTS[resource.name];
+  checkPreconditions(resource, object, options, contents?.hasTerseConflicts);
+  const firstDelete = metadata.deletionTimestamp ? undefined : contents;
   const own = metadata.finalizers ?? [];
-  const finalizers = closing?.finalizers?.(own) ?? withPolicy(own, resource, options);
-  if (closing) {
+  const finalizers = firstDelete?.finalizers?.(own) ?? withPolicy(own, resource, options);
+  if (firstDelete) {
     const now = formatTime(unixUs);
     return {
       do: 'mark',
-      object: closing.announce(withFinalizers(withMeta(object, { deletionTimestamp: now }), finalizers), now),
+      object: firstDelete.markTerminating(withFinalizers(withMeta(object, { deletionTimestamp: now }), finalizers), now),
       goOn: false,
     };
   }
-  const isFree = finalizers.length === 0;
-  const timing = holder?.isOccupied?.(object) ? 'wait' : planGracefulDeletion(resource, object, options, unixUs);
-  if (timing === 'wait' || (timing === 'now' && isFree)) return { do: timing };
+  const hasNoFinalizers = finalizers.length === 0;
+  const timing = contents?.hasContents?.(object) ? 'wait' : planGracefulDeletion(resource, object, options, unixUs);
+  if (timing === 'wait' || (timing === 'now' && hasNoFinalizers)) return { do: timing };
   const patched = withMeta(object, timing === 'now' ? { finalizers, ...markAsDeleting(metadata, unixUs) } : timing);
   const marked = finalizers === own ? patched : withFinalizers(patched, finalizers);
-  return { do: 'mark', object: marked, goOn: isFree && marked.metadata.deletionGracePeriodSeconds === 0 };
+  return { do: 'mark', object: marked, goOn: hasNoFinalizers && marked.metadata.deletionGracePeriodSeconds === 0 };
 }

@@ -18,7 +18,7 @@ export function checkBinding(binding: Binding): void {
 }
 
 /** The reasons that keep a pod from being bound, strongest first. */
-const OBSTACLES: readonly ((pod: Pod) => string | false)[] = [
+const CONFLICTS: readonly ((pod: Pod) => string | false)[] = [
   ({ metadata }) => metadata.deletionTimestamp !== undefined && 'is being deleted, cannot be assigned to a host',
   ({ spec }) => Boolean(spec?.nodeName) && `is already assigned to node ${JSON.stringify(spec?.nodeName)}`,
   ({ spec }) => Boolean(spec?.schedulingGates?.length) && 'has non-empty .spec.schedulingGates',
@@ -27,8 +27,8 @@ const OBSTACLES: readonly ((pod: Pod) => string | false)[] = [
 /** Throws StatusError (409). */
 export function boundPod(pod: Pod, binding: Binding, now: string): Pod {
   const { name = '' } = pod.metadata;
-  const obstacle = OBSTACLES.find((each) => each(pod))?.(pod);
-  if (obstacle) throw new StatusError(conflict({ group: '', resource: 'pods/binding' }, name, `pod ${name} ${obstacle}`));
+  const reason = CONFLICTS.find((each) => each(pod))?.(pod);
+  if (reason) throw new StatusError(conflict({ group: '', resource: 'pods/binding' }, name, `pod ${name} ${reason}`));
   const metadata = (['annotations', 'labels'] as const).reduce(
     (own, part) => (binding.metadata[part] ? extend(own, { [part]: extend(own[part] ?? {}, binding.metadata[part]) }) : own),
     pod.metadata,

@@ -7,10 +7,10 @@ import type { Status } from '../../api/status.ts';
 const CONDITION = 'DisruptionAllowed';
 const MAX_DISRUPTED_PODS = 2000;
 
-/** The pod goes without or with a charge to the budget, or is refused with this Status. */
-type Verdict = 'free' | 'charged' | Status;
+/** The pod is evicted without counting against the budget (`free`) or as one disruption (`withDisruption`), or is refused with this Status. */
+type EvictionDecision = 'free' | 'charged' | Status;
 
-interface Facts {
+interface BudgetState {
   readonly isCurrent: boolean;
   readonly allowed: number;
   readonly healthy: number;
@@ -21,7 +21,7 @@ interface Facts {
 }
 
 /** A `broken` budget is refused for good. The client of an `outdated` or `spent` one should try again. */
-type Refusal = readonly [state: 'outdated' | 'broken' | 'spent', text: (facts: Facts) => string | false];
+type Refusal = readonly [state: 'outdated' | 'broken' | 'spent', text: (current: BudgetState) => string | false];
 
 const NO_EVICTIONS = 'does not allow evicting pods currently';
 /** The first row that has a text applies. */
@@ -51,7 +51,7 @@ function statusFor(name: string, state: Refusal[0], text: string): Status {
   });
 }
 
-function factsOf({ metadata, status }: PodDisruptionBudget): Facts {
+function stateOf({ metadata, status }: PodDisruptionBudget): BudgetState {
   const condition = findCondition(status?.conditions, CONDITION);
   return {
     isCurrent: (status?.observedGeneration ?? 0) >= (metadata.generation ?? 0),
@@ -63,8 +63,8 @@ function factsOf({ metadata, status }: PodDisruptionBudget): Facts {
   };
 }
 
-/** The budget with one more disruption on its account. */
-export function charged(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
+/** The budget after an eviction: one disruption fewer is allowed, and the pod is in `disruptedPods`. */
+export function withDisruption(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
   const { disruptionsAllowed = 0, disruptedPods, conditions = [] } = budget.status ?? {};
   const before = findCondition(conditions, CONDITION);
   const spent = {
@@ -87,10 +87,11 @@ export function charged(budget: PodDisruptionBudget, pod: Pod, now: string): Pod
 }
 
 /** A pod that is not ready serves nobody, so it is free to go unless the budget is short of healthy pods. */
-export function verdictOf(budget: PodDisruptionBudget, pod: Pod): Verdict {
-  const facts = factsOf(budget);
-  const isLenient = budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (facts.desired > 0 && facts.healthy >= facts.desired);
-  if (isLenient && !isPodReady(pod)) return 'free';
-  const [state, text] = REFUSALS.map(([each, textOf]) => [each, textOf(facts)] as const).find(([, found]) => found) ?? [];
+export function evictionDecision(budget: PodDisruptionBudget, pod: Pod): EvictionDecision {
+  const current = stateOf(budget);
+  const evictsUnhealthy =
+    budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (current.desired > 0 && current.healthy >= current.desired);
+  if (evictsUnhealthy && !isPodReady(pod)) return 'free';
+  const [state, text] = REFUSALS.map(([each, textOf]) => [each, textOf(current)] as const).find(([, found]) => found) ?? [];
   return state && text ? statusFor(budget.metadata.name ?? '', state, text) : 'charged';
 }

@@ -25,7 +25,7 @@ import { inNamespace } from './create.ts';
 import { remove } from './delete.ts';
 import { get } from './read.ts';
 import { update } from './update.ts';
-import { charged, verdictOf } from './budget.ts';
+import { withDisruption, evictionDecision } from './budget.ts';
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction', schema: 'io.k8s.api.policy.v1.Eviction' };
 /** Clients older than 1.22 still send v1beta1, which has the same fields. */
@@ -75,7 +75,7 @@ function sendPhaseRequest(server: Server, pending: EvictionPending, ctx: Context
       const cache = cacheNamed(server, 'poddisruptionbudgets.policy');
       const budget = cache && budgetsOf(server, pod as Pod)[0];
       if (!cache || !budget) throw new Error('an eviction asks a budget that is not there');
-      const body = charged(budget, pod as Pod, formatTime(ctx.unixUs));
+      const body = withDisruption(budget, pod as Pod, formatTime(ctx.unixUs));
       const { group, resource, kind } = cache.resource;
       const writing = loopbackCall(
         { verb: 'update', group, version: kind.version, resource, subresource: 'status', name: budget.metadata.name ?? '', body },
@@ -140,7 +140,7 @@ function consultBudget(server: Server, pending: EvictionPending, pod: Pod, ctx: 
   if (budgets.length > 1)
     throw new StatusError(unclassified('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'));
   if (!budget) return addDisruptionTarget(server, pending, pod, ctx);
-  const verdict = verdictOf(budget, pod);
+  const verdict = evictionDecision(budget, pod);
   if (verdict === 'free')
     return addDisruptionTarget(server, { ...pending, options: withVersionPrecondition(pending.options, pod) }, pod, ctx);
   if (verdict !== 'charged') throw new StatusError(verdict);

@@ -21,7 +21,8 @@ function keysForPod({ type }: Change, pod: Pod, scope: Scope): readonly string[]
 }
 
 function keysForClaim({ type, object: claim }: Change, scope: Scope): readonly string[] {
-  const [key, owner] = [keyOf(claim), controllerOf(claim)];
+  const key = keyOf(claim);
+  const owner = controllerOf(claim);
   const pods = scope.informer('pods').byIndex('namespace', claim.metadata.namespace ?? '') as readonly Pod[];
   const users = pods.filter((pod) => pod.spec?.resourceClaims && (pod.metadata.uid === owner?.uid || claimKeysOf(pod).includes(key)));
   return [...(type === 'deleted' ? [] : [CLAIM + key]), ...users.filter((pod) => hasClaimTasks(pod, scope)).map((pod) => POD + keyOf(pod))];

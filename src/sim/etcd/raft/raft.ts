@@ -6,7 +6,7 @@
 import { onVote, onVoteResponse, renewLeadership, standForElection } from './election.ts';
 import { tickHeartbeat, onHeartbeat } from './heartbeats.ts';
 import type { Entry, RaftMessage } from '../../wire/raft.ts';
-import { takeOffer } from './offers.ts';
+import { receiveFromLeader } from './follower.ts';
 import { onReadIndex, onReadIndexResponse } from './reads.ts';
 import { commit, appendAsLeader, hearFromPeer } from './replication.ts';
 import { ELECTION_US, HEARTBEAT_US, becomeFollower, isUnsaved, send, waitForLeader } from './state.ts';
@@ -40,7 +40,7 @@ export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessag
     case 'raft-append':
     case 'raft-snapshot':
       acceptLeader(raft, from, moment);
-      return takeOffer(raft, from, message);
+      return receiveFromLeader(raft, from, message);
     case 'raft-heartbeat':
       acceptLeader(raft, from, moment);
       onHeartbeat(raft, from, message);

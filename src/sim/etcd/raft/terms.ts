@@ -25,7 +25,7 @@ const RULES: Readonly<Partial<Record<Message['type'], TermRule>>> = {
 };
 
 /** A pre-vote and its approval name a term that has not begun. */
-const isHypothetical = (message: Message): boolean =>
+const namesFutureTerm = (message: Message): boolean =>
   message.type === 'raft-pre-vote' || (message.type === 'raft-pre-vote-response' && message.granted);
 
 function hasLiveLeader({ lead, role, resting, heardUs }: Raft<unknown, unknown>, { nowUs }: RaftClock): boolean {
@@ -36,10 +36,10 @@ function hasLiveLeader({ lead, role, resting, heardUs }: Raft<unknown, unknown>,
 export function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: Message, moment: RaftClock): boolean {
   const { correction, isFromLeader, asksForVote } = RULES[message.type] ?? {};
   const isStale = message.term < raft.term;
-  const isHeeded = !isStale && !(asksForVote && hasLiveLeader(raft, moment));
-  if (isHeeded && !isHypothetical(message)) becomeFollower(raft, message.term, isFromLeader ? from : '', moment);
+  const isAccepted = !isStale && !(asksForVote && hasLiveLeader(raft, moment));
+  if (isAccepted && !namesFutureTerm(message)) becomeFollower(raft, message.term, isFromLeader ? from : '', moment);
   if (isStale && correction) send(raft, from, correction(raft.term));
   // The asker misses the heartbeats of a leader at rest.
-  if (!isStale && !isHeeded && raft.role === 'leader') wake(raft, moment);
-  return isHeeded;
+  if (!isStale && !isAccepted && raft.role === 'leader') wake(raft, moment);
+  return isAccepted;
 }

@@ -11,20 +11,20 @@ import { LEVELS, labelErrors, levelText, standardOf } from './labels.ts';
 import { violationsOf } from './violations.ts';
 
 /** The response of each Pod Security mode to a violation. The audit mode has no effect. */
-const REACTIONS = {
-  enforce: (complaint: string, object: ApiObject, attributes: Attributes): void => forbid(attributes, object, `violates ${complaint}`),
-  warn: (complaint: string, _: ApiObject, { call }: Attributes): void => warn(call, [`would violate ${complaint}`]),
+const MODES = {
+  enforce: (violation: string, object: ApiObject, attributes: Attributes): void => forbid(attributes, object, `violates ${violation}`),
+  warn: (violation: string, _: ApiObject, { call }: Attributes): void => warn(call, [`would violate ${violation}`]),
 };
 
-interface Carrier {
+interface PodSource {
   /** The members that lead from the object to its pod. */
   readonly path: readonly string[];
-  readonly modes: readonly (keyof typeof REACTIONS)[];
+  readonly modes: readonly (keyof typeof MODES)[];
 }
 
-const templateAt = (...path: readonly string[]): Carrier => ({ path, modes: ['warn'] });
+const templateAt = (...path: readonly string[]): PodSource => ({ path, modes: ['warn'] });
 const WORKLOADS = ['daemonsets.apps', 'deployments.apps', 'jobs.batch', 'replicasets.apps', 'replicationcontrollers', 'statefulsets.apps'];
-const CARRIERS = new Map<string, Carrier>([
+const POD_SOURCES = new Map<string, PodSource>([
   ['pods', { path: [], modes: ['enforce', 'warn'] }],
   ['podtemplates', templateAt('template')],
   ['cronjobs.batch', templateAt('spec', 'jobTemplate', 'spec', 'template')],
@@ -34,7 +34,7 @@ const CARRIERS = new Map<string, Carrier>([
 const podIn = (object: ApiObject, path: readonly string[]): PodTemplateSpec =>
   path.reduce<unknown>((value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key], object) ?? {};
 
-function judgePod({ path, modes }: Carrier, object: ApiObject, attributes: Attributes): void {
+function checkPod({ path, modes }: PodSource, object: ApiObject, attributes: Attributes): void {
   const { call, old } = attributes;
   const labels = getCached(attributes, 'namespaces', '', call.request.namespace)?.metadata.labels;
   for (const mode of modes) {
@@ -42,15 +42,15 @@ function judgePod({ path, modes }: Carrier, object: ApiObject, attributes: Attri
     if (standard.level === 'privileged') continue;
     const { metadata = {}, spec } = podIn(object, path);
     const isDue = spec && (!old || path.length > 0 || isSignificant(spec, podIn(old, path).spec));
-    const faults = (isDue ? violationsOf(standard, metadata, spec) : []).map(({ reason, detail }) =>
+    const violations = (isDue ? violationsOf(standard, metadata, spec) : []).map(({ reason, detail }) =>
       detail ? `${reason} (${detail})` : reason,
     );
-    if (faults.length > 0) REACTIONS[mode](`PodSecurity "${levelText(standard)}": ${faults.join(', ')}`, object, attributes);
+    if (violations.length > 0) MODES[mode](`PodSecurity "${levelText(standard)}": ${violations.join(', ')}`, object, attributes);
   }
 }
 
 /** Refuses newly broken labels, and warns of the existing pods that a tighter policy would not have admitted. */
-function judgeLabels({ metadata: { name = '', labels } }: ApiObject, attributes: Attributes): void {
+function checkNamespaceLabels({ metadata: { name = '', labels } }: ApiObject, attributes: Attributes): void {
   const { old } = attributes;
   const errors = labelErrors(labels);
   if (errors.length > 0 && !jsonEqual(errors, labelErrors(old?.metadata.labels)))
@@ -64,12 +64,12 @@ function judgeLabels({ metadata: { name = '', labels } }: ApiObject, attributes:
 
 export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
-  resources: [...CARRIERS.keys(), 'pods/ephemeralcontainers', 'pods/resize', 'namespaces'],
+  resources: [...POD_SOURCES.keys(), 'pods/ephemeralcontainers', 'pods/resize', 'namespaces'],
   operations: ['CREATE', 'UPDATE'],
   validate(object, attributes) {
     if (!object) return;
-    const carrier = CARRIERS.get(resourceOf(attributes.call).name);
-    if (carrier) judgePod(carrier, object, attributes);
-    else judgeLabels(object, attributes);
+    const source = POD_SOURCES.get(resourceOf(attributes.call).name);
+    if (source) checkPod(source, object, attributes);
+    else checkNamespaceLabels(object, attributes);
   },
 };

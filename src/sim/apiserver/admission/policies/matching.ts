@@ -42,7 +42,7 @@ const TESTS: readonly ((rule: NamedRuleWithOperations, candidate: Candidate) => 
   ({ apiVersions }, { resource }) => anyFits(apiVersions, resource.kind.version),
   ({ operations }, { operation }) => anyFits(operations, operation),
   ({ resourceNames = [] }, { name }) => resourceNames.length === 0 || resourceNames.includes(name),
-  ({ scope = '*' }, { isClusterScoped }) => scope === '*' || (scope === 'Cluster') === isClusterScoped,
+  ({ scope = '*' }, { isClusterScoped }) => scope === '*' || (isClusterScoped ? scope === 'Cluster' : scope !== 'Cluster'),
   ({ resources = [] }, { resource, subresource }) =>
     resources
       .map((entry) => entry.split('/'))
@@ -78,5 +78,7 @@ export function matchedResource(match: MatchResources, subject: AdmissionSubject
     (subject.namespace === '' || selectsAny(namespaceSelector, [namespaceOf(subject)])) &&
     selectsAny(objectSelector, [subject.object, subject.old].filter(Boolean)) &&
     !coveredBy(excludeResourceRules);
-  return isSelected ? (resourceRules.length > 0 ? coveredBy(resourceRules) : candidates[0])?.resource : undefined;
+  if (!isSelected) return undefined;
+  const matched = resourceRules.length > 0 ? coveredBy(resourceRules) : candidates[0];
+  return matched?.resource;
 }

@@ -51,12 +51,12 @@ const CONFIGURATION: PatchType = {
   mismatch: (value) => cel.get().typeNameMismatch(value, 'Object'),
   apply(patch, document, type) {
     const config = { ...membersOf(patch), apiVersion: document['apiVersion'] ?? '', kind: document['kind'] ?? '' };
-    const objections = [
+    const checks = [
       ['failed to convert patch object to typed object', schemaErrorMessage(config, type)],
       ['invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs', atomicsIn(config, type).join(', ')],
     ];
-    const objection = objections.find(([, detail]) => detail);
-    return objection ? `error applying patch: ${objection.join(': ')}` : membersOf(merge(document, config, type));
+    const failed = checks.find(([, detail]) => detail);
+    return failed ? `error applying patch: ${failed.join(': ')}` : membersOf(merge(document, config, type));
   },
 };
 

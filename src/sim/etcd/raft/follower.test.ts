@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RaftAppend, RaftSnapshot } from '../../wire/raft.ts';
-import { takeOffer } from './offers.ts';
+import { receiveFromLeader } from './follower.ts';
 import { newRaft } from './state.ts';
 
 type Offer = RaftAppend<number> | RaftSnapshot<undefined>;
@@ -23,7 +23,7 @@ it.each([
   for (const term of [1, 1, 3, 3]) raft.log.append({ index: raft.log.last + 1, term, data: 0 });
   raft.committed = 1;
   raft.disk.last = 4;
-  const installs = takeOffer(raft, 'b', offer);
+  const installs = receiveFromLeader(raft, 'b', offer);
   expect([...raft.out, ...raft.outAfterSync]).toMatchObject([{ to: 'b', message: answer }]);
   expect([raft.committed, raft.log.last, raft.disk.last, installs]).toEqual(after);
 });
