@@ -131,14 +131,19 @@ interface Mention {
 
 const bareValue = (named: Flag | undefined): string | undefined => (named?.type === 'bool' ? 'true' : named?.bare);
 
-/** A long argument mentions one flag. A short one mentions a flag per letter, up to the letter whose value is the rest. */
+/**
+ * A long argument mentions one flag. A short one mentions a flag per letter, up to the letter whose value is the rest.
+ *
+ * Example: `-Aowide` mentions `-A`, which needs no value, and `-o` with the value `wide`.
+ */
 function mentionsIn(arg: string, known: readonly Flag[]): readonly Mention[] {
   const [, long, value] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
   if (long !== undefined) return [{ flag: known.find(({ name }) => name === long), spelling: `--${long}`, attached: value }];
   const letters = Array.from(arg.slice(1).matchAll(/./gs), ({ 0: letter, index }): Mention => {
     const named = known.find(({ short }) => short === letter);
     const rest = arg.slice(index + 2);
-    const attached = /^=./s.test(rest) ? rest.slice(1) : rest !== '' && bareValue(named) === undefined ? rest : undefined;
+    const directValue = rest !== '' && bareValue(named) === undefined ? rest : undefined;
+    const attached = /^=./s.test(rest) ? rest.slice(1) : directValue;
     return { flag: named, spelling: `'${letter}' in ${arg}`, attached };
   });
   return letters.slice(0, letters.findIndex(({ attached }) => attached !== undefined) + 1 || undefined);

@@ -9,8 +9,8 @@ import { expressionSource } from './programs/sed.ts';
 type Binary = (left: string, right: string) => string;
 type FileTest = (operator: string, path: string) => boolean;
 
-const infix = (power: number, operators: Readonly<Record<string, Binary>>): readonly (readonly [string, Operation])[] =>
-  Object.entries(operators).map(([spelling, apply]) => [spelling, { size: 3, power, apply: (left, _, right) => apply(left, right) }]);
+const infix = (precedence: number, operators: Readonly<Record<string, Binary>>): readonly (readonly [string, Operation])[] =>
+  Object.entries(operators).map(([spelling, apply]) => [spelling, { size: 3, precedence, apply: (left, _, right) => apply(left, right) }]);
 
 /** Starts at one of the spellings, unless that is the last word. */
 function prefix(...spellings: readonly string[]): Form['starts'] {
@@ -40,8 +40,14 @@ const testGrammar = (testFile: FileTest): Grammar => ({
     // A comparison is complete even without its third word, so that it can report the lack.
     { starts: (_, next = '') => Object.hasOwn(COMPARISONS, next), words: 3, size: 2, apply: compare },
     { starts: prefix('!'), size: 2, apply: (_, value) => truth(!value) },
-    { starts: prefix('('), size: 2, power: 0, apply: (_, value) => value, close: (word) => word === ')' || fail('closing paren expected') },
-    { starts: prefix('-n', '-z'), words: 2, size: 2, apply: (flag, word) => truth((word === '') === (flag === '-z')) },
+    {
+      starts: prefix('('),
+      size: 2,
+      precedence: 0,
+      apply: (_, value) => value,
+      close: (word) => word === ')' || fail('closing paren expected'),
+    },
+    { starts: prefix('-n', '-z'), words: 2, size: 2, apply: (flag, word) => truth(flag === '-z' ? word === '' : word !== '') },
     {
       starts: prefix('-d', '-e', '-f', '-L', '-r', '-s', '-w', '-x'),
       words: 2,
@@ -96,7 +102,7 @@ function match(text: string, pattern: string): string {
 
 const EXPR: Grammar = {
   forms: [
-    { starts: (word) => word === '(', size: 2, power: 0, apply: (_, value) => value, close: () => undefined },
+    { starts: (word) => word === '(', size: 2, precedence: 0, apply: (_, value) => value, close: () => undefined },
     { starts: prefix('length'), size: 2, apply: (_, text) => String(text.length) },
     {
       starts: prefix('index'),

@@ -9,8 +9,8 @@ export function fail(message: string): never {
 /** An operation collects `size` values, which are its own words and its operands as they are written, and then gives one. */
 export interface Operation {
   readonly size: number;
-  /** An infix operator takes an operand away from this operation only if its power is greater. The default is above all others. */
-  readonly power?: number;
+  /** An infix operator takes an operand away from this operation only if its precedence is greater. The default is above all others. */
+  readonly precedence?: number;
   readonly apply: (...values: readonly string[]) => string;
   /** Sees the values so far whenever an operand is complete. */
   readonly check?: (values: readonly string[]) => void;
@@ -34,7 +34,14 @@ export interface Grammar {
   readonly leftover: (word: string) => string;
 }
 
-/** @throws ExpressionError */
+const takesOperand = (operator: Operation, waiting: Operation | undefined): boolean =>
+  !waiting || (operator.precedence ?? Infinity) > (waiting.precedence ?? Infinity);
+
+/**
+ * Throws ExpressionError.
+ *
+ * Example: in `1 + 2 * 3`, `1 +` waits on the stack. `*` has a higher precedence and takes the 2. Its result, 6, then completes the sum.
+ */
 export function evaluate({ forms, infix, missing, leftover }: Grammar, args: readonly string[]): string {
   const words = [...args];
   const stack: (Operation & { readonly values: string[] })[] = [];
@@ -51,7 +58,7 @@ export function evaluate({ forms, infix, missing, leftover }: Grammar, args: rea
       const form = word === undefined ? undefined : forms.find(({ starts }) => starts(word, next));
       if (form) stack.push({ ...form, values: words.splice(0, form.words ?? 1) });
       else value = words.shift() ?? missing();
-    } else if (operator && (operator.power ?? Infinity) > (top ? (top.power ?? Infinity) : 0)) {
+    } else if (operator && takesOperand(operator, top)) {
       stack.push({ ...operator, values: [value, ...words.splice(0, 1)] });
       value = undefined;
     } else if (top) {

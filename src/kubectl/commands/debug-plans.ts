@@ -32,7 +32,7 @@ const suffixAt = (unixUs: number): string => safeEncodeString(String(unixUs).sli
 const blank = (name: string): Container => ({ name, terminationMessagePolicy: 'File' });
 
 /** A container to add to a pod. Without --container, it gets a name that the pod does not have yet. */
-function newcomer({ flags, unixUs }: Shell, pod: Pod): { readonly base: Container; readonly notice?: string } {
+function newContainer({ flags, unixUs }: Shell, pod: Pod): { readonly base: Container; readonly notice?: string } {
   if (flags.text('container') !== '') return { base: blank(flags.text('container')) };
   const taken = new Set(containersOf(pod).map(({ name }) => name));
   for (let n = unixUs; ; n++) {
@@ -65,7 +65,7 @@ function withContainers(pod: Pod, made: readonly Container[]): Pod {
 
 export const PLANS: Readonly<Record<Style, (shell: Shell, subject: NamedObject) => Plan>> = {
   ephemeral(shell, { target, object }) {
-    const { base, notice } = newcomer(shell, object);
+    const { base, notice } = newContainer(shell, object);
     const targetContainerName = shell.flags.text('target');
     return {
       notice,
@@ -83,7 +83,7 @@ export const PLANS: Readonly<Record<Style, (shell: Shell, subject: NamedObject) 
     const whole = copyOf(object, flags);
     const stripped = stripPodCopy(whole, flags);
     const existing = stripped.spec?.containers.find((each) => each.name === flags.text('container'));
-    const start = existing ? { base: existing } : flags.text('image') !== '' && newcomer(shell, whole);
+    const start = existing ? { base: existing } : flags.text('image') !== '' && newContainer(shell, whole);
     if (!start && !flags.has('set-image')) throw new KubectlError('you must specify image when creating new container');
     return {
       ...start,

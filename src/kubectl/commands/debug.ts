@@ -100,7 +100,9 @@ function withCustomProfile(shell: Shell, container: Container): Container {
 /** Lays the flags, the profile and the custom profile over a base. */
 function debugContainer(shell: Shell, base: Container, style: Style): Container {
   const { flags } = shell;
-  const [args, image, imagePullPolicy] = [argsOf(shell), flags.text('image'), flags.text('image-pull-policy')];
+  const args = argsOf(shell);
+  const image = flags.text('image');
+  const imagePullPolicy = flags.text('image-pull-policy');
   const env = pairsOf(flags, 'env').map(([name, value]) => ({ name, value }));
   const { args: _, ...withoutArgs } = base;
   const container = {

@@ -29,9 +29,9 @@ export function* disappears(shell: Shell, target: Target, withinUs: number): Tas
 }
 
 /** The result of one request. The uid tells the deleted object from a new one of the same name. */
-type Receipt = { readonly target: Target; readonly uid: string | undefined } | KubectlError;
+type DeleteResult = { readonly target: Target; readonly uid: string | undefined } | KubectlError;
 
-function* requestDeletion(shell: Shell, target: DeleteTarget, options: object): Task<Receipt> {
+function* requestDeletion(shell: Shell, target: DeleteTarget, options: object): Task<DeleteResult> {
   if (staysLocal(shell)) return { target, uid: undefined };
   const response = yield* send(shell, withDryRun(shell, deleteRequest(gvrOf(target.kind), target.namespace, target.name, options)));
   if (isErrorResponse(response)) return (target.file ? errorWhen('deleting', target.file) : serverError)(response);
@@ -74,13 +74,13 @@ export function* deleteAll(
   if (shell.isNamespaceGiven && !flags.on('all-namespaces') && targets.some(({ kind }) => !kind.namespaced))
     shell.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
   const errorsBefore = shell.errors.length;
-  const deleted: Exclude<Receipt, KubectlError>[] = [];
+  const deleted: Exclude<DeleteResult, KubectlError>[] = [];
   for (const target of targets) {
-    const receipt = yield* requestDeletion(shell, target, options);
-    if (!(receipt instanceof KubectlError)) {
-      deleted.push(receipt);
+    const result = yield* requestDeletion(shell, target, options);
+    if (!(result instanceof KubectlError)) {
+      deleted.push(result);
       shell.print(deletedText(shell, target, options.gracePeriodSeconds === 0));
-    } else if (!ignoresMissing || receipt.status?.code !== 404) shell.errors.push(receipt);
+    } else if (!ignoresMissing || result.status?.code !== 404) shell.errors.push(result);
   }
   if (!flags.on('wait') || dryRunOf(shell) !== 'none' || shell.errors.length > errorsBefore) return;
   const untilUs = shell.unixUs + (Math.max(0, flags.durationUs('timeout')) || WEEK_US);

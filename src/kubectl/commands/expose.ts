@@ -93,7 +93,9 @@ function serviceFor(flags: Flags, { kind: { kind, group }, name, object }: Item)
   const selector = labelsFlag('selector') ?? ownSelector;
   if (typeof selector === 'string') fail(`couldn't retrieve selectors via --selector flag or introspection: ${selector}`);
   const own = portsOf(exposed, kind);
-  const [type, clusterIP, sessionAffinity] = [flags.text('type'), flags.text('cluster-ip'), flags.text('session-affinity')];
+  const type = flags.text('type');
+  const clusterIP = flags.text('cluster-ip');
+  const sessionAffinity = flags.text('session-affinity');
   if (flags.text('port') === '' && own.length === 0 && clusterIP !== 'None') fail("couldn't find port via --port flag or introspection");
   const metadata = withoutEmpty({
     labels: labelsFlag('labels') ?? exposed.metadata.labels ?? {},

@@ -61,7 +61,8 @@ function formatOf({ flags }: Shell): Format {
 
 /** Throws for bad YAML. Bad JSON is returned as a problem, since kubectl leaves that to whoever applies the patch. */
 function readPatch(shell: Shell): { readonly value: Json; readonly problem?: string } {
-  const [given, file] = [shell.flags.text('patch'), shell.flags.text('patch-file')];
+  const given = shell.flags.text('patch');
+  const file = shell.flags.text('patch-file');
   const text = given || readFileText(shell, file, (problem) => `unable to read patch file: open ${file}: ${problem}`);
   if (/^\s*\{/.test(text)) {
     const json = parseGoJson(text);

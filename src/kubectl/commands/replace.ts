@@ -24,7 +24,8 @@ const metadataOf = (object: JsonObject): { readonly resourceVersion?: string } =
 const UPDATE: Round = {
   when: (shell) => !isForced(shell),
   *write(shell, item) {
-    const [manifest, subresource] = [manifestOf(shell, item), shell.flags.text('subresource')];
+    const manifest = manifestOf(shell, item);
+    const subresource = shell.flags.text('subresource');
     const needsVersion = !staysLocal(shell) && !metadataOf(manifest).resourceVersion;
     const live = needsVersion && (yield* attempt<JsonObject>(shell, readOf(item, subresource)));
     const resourceVersion = live && !(live instanceof KubectlError) && metadataOf(live).resourceVersion;

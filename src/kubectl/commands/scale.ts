@@ -25,7 +25,8 @@ const sizeOf = ({ spec }: Scale): number => spec?.replicas ?? 0;
 
 /** The preconditions that the flags put on the current Scale. */
 function preconditions(flags: Flags): readonly Objection<Scale>[] {
-  const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];
+  const size = flags.number('current-replicas');
+  const version = flags.text('resource-version');
   const hasSize: Objection<Scale> = (now) => sizeOf(now) !== size && `Expected replicas to be ${size}, was ${sizeOf(now)}`;
   const hasVersion: Objection<Scale> = ({ metadata }) =>
     metadata?.resourceVersion !== version && `Expected resource version to be ${version}, was ${metadata?.resourceVersion ?? ''}`;
@@ -48,7 +49,8 @@ const RESIZE: Round = {
       read: readOf(item, 'scale'),
       until(response) {
         if (isErrorResponse(response)) throw serverError(response);
-        const [now, wanted] = [response.body as Scale, shell.flags.number('replicas')];
+        const now = response.body as Scale;
+        const wanted = shell.flags.number('replicas');
         // If somebody else has set another size, there is nothing left to wait for.
         return now.status?.replicas === wanted || sizeOf(now) !== wanted;
       },

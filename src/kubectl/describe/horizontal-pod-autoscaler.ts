@@ -29,11 +29,11 @@ const UTILIZATION: Measure = {
   target: ({ averageUtilization: percent }) => (percent === undefined ? '<auto>' : `${percent}%`),
 };
 
-type Gauge = readonly [label: string, measure: Measure];
+type MetricFormat = readonly [label: string, measure: Measure];
 
-const usageGauge = (subject: string, { averageValue }: MetricTarget): Gauge =>
+const usageGauge = (subject: string, { averageValue }: MetricTarget): MetricFormat =>
   averageValue === undefined ? [`${subject} on pods  (as a percentage of request)`, UTILIZATION] : [`${subject} on pods`, AVERAGE];
-const valueGauge = (subject: string, isAverage: boolean): Gauge =>
+const valueGauge = (subject: string, isAverage: boolean): MetricFormat =>
   isAverage ? [`${subject} (target average value)`, AVERAGE] : [`${subject} (target value)`, TOTAL];
 
 type Member = Exclude<keyof MetricSpec, 'type'>;
@@ -45,13 +45,13 @@ const MEMBERS: Readonly<Record<string, Member>> = {
   Resource: 'resource',
 };
 
-const gaugeOf = (sources: Omit<MetricSpec, 'type'>): Gauge | undefined =>
+const gaugeOf = (sources: Omit<MetricSpec, 'type'>): MetricFormat | undefined =>
   formatUnion(sources, {
     containerResource: ({ name, container, target }) => usageGauge(`resource ${name} of container "${container}"`, target),
     external: ({ metric, target }) => valueGauge(goQuote(metric.name), target.averageValue !== undefined),
     object: ({ metric, describedObject: { kind, name }, target }) =>
       valueGauge(`"${metric.name}" on ${kind}/${name}`, target.type === 'AverageValue'),
-    pods: ({ metric }): Gauge => [`${goQuote(metric.name)} on pods`, AVERAGE],
+    pods: ({ metric }): MetricFormat => [`${goQuote(metric.name)} on pods`, AVERAGE],
     resource: ({ name, target }) => usageGauge(`resource ${name}`, target),
   });
 

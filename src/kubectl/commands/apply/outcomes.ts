@@ -12,7 +12,7 @@ import { patchLive } from './recovery.ts';
 import { applyOnServer } from './server-requests.ts';
 
 /** `live` and `patch` are empty if no object was read. */
-interface Finding {
+interface ApplyPlan {
   readonly outcome: 'configured' | 'created' | 'serverside-applied' | 'unchanged';
   readonly live: JsonObject;
   readonly patch: JsonObject;
@@ -22,14 +22,16 @@ export const metadataOf = (object: JsonObject): Readonly<Partial<Record<'deletio
   (object['metadata'] ?? {}) as JsonObject;
 
 /** The object that each outcome leaves, by the word that is printed for it. */
-export const RESULTS: Readonly<Record<Finding['outcome'], (shell: Shell, item: Item, found: Finding) => JsonObject | Task<JsonObject>>> = {
+export const RESULTS: Readonly<
+  Record<ApplyPlan['outcome'], (shell: Shell, item: Item, found: ApplyPlan) => JsonObject | Task<JsonObject>>
+> = {
   configured: (shell, item, { live, patch }) => (staysLocal(shell) ? patchLocally(item, live, patch) : patchLive(shell, item, live, patch)),
   created: (shell, item) => submit(shell, creation(shell, item, withoutNulls(withLastApplied(item.object)) as JsonObject)),
   'serverside-applied': applyOnServer,
   unchanged: (_shell, _item, { live }) => live,
 };
 
-export function* classify(shell: Shell, item: Item): Task<Finding> {
+export function* classify(shell: Shell, item: Item): Task<ApplyPlan> {
   const { generateName } = metadataOf(item.object);
   if (item.name === '' && generateName) throw new KubectlError(`from ${generateName}: cannot use generate name with apply`);
   const isServerSide = shell.flags.on('server-side');

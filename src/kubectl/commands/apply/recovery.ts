@@ -19,7 +19,7 @@ import { compactJson, patchErrorContext, patchFor } from './client-side.ts';
 
 const MAX_REFRESHES = 5;
 
-interface Job {
+interface PatchContext {
   readonly shell: Shell;
   readonly item: Item;
   /** The object as it was first read. */
@@ -34,7 +34,7 @@ type State =
   | { readonly name: 'restore'; readonly error: KubectlError };
 
 /** A state's request, and where each answer leads. By default a success is the result, and a failure the error. */
-interface Row {
+interface Transition {
   readonly waitsFor?: 'aSecond' | 'deletion' | false;
   readonly request: RequestSpec;
   readonly accepted?: (body: JsonObject) => State | KubectlError;
@@ -43,7 +43,7 @@ interface Row {
 
 const replacementContext = (item: Item): string => patchErrorContext(item, `${compactJson(withLastApplied(item.object))}\n`);
 
-function rowFor({ shell, item, live, options }: Job, state: State): Row {
+function transitionFor({ shell, item, live, options }: PatchContext, state: State): Transition {
   switch (state.name) {
     case 'patch':
       return {
@@ -85,7 +85,7 @@ function rowFor({ shell, item, live, options }: Job, state: State): Row {
 export function* patchLive(shell: Shell, item: Item, live: JsonObject, patch: JsonObject, options?: RequestOptions): Task<JsonObject> {
   let state: State | KubectlError = { name: 'patch', patch, refreshes: 0 };
   while (!(state instanceof KubectlError)) {
-    const { waitsFor, request, accepted, refused = serverError }: Row = rowFor({ shell, item, live, options }, state);
+    const { waitsFor, request, accepted, refused = serverError }: Transition = transitionFor({ shell, item, live, options }, state);
     if (waitsFor === 'aSecond') yield { type: 'sleep', us: SECOND_US };
     if (waitsFor === 'deletion' && !(yield* disappears(shell, item, shell.flags.durationUs('timeout'))))
       throw new KubectlError(`${replacementContext(item)}context deadline exceeded`);

@@ -70,7 +70,8 @@ export const ingress: Generator = {
   make(name, shell) {
     raise(OBJECTIONS, shell);
     const { flags } = shell;
-    const [rules, fallback] = [flags.all('rule').map(ruleOf), flags.text('default-backend')];
+    const rules = flags.all('rule').map(ruleOf);
+    const fallback = flags.text('default-backend');
     const annotations = Object.fromEntries(flags.all('annotation').map((text) => text.split(/=(.*)/s, 2) as [string, string]));
     return {
       apiVersion: 'networking.k8s.io/v1',

@@ -12,13 +12,13 @@ import type { Item } from '../../resources.ts';
 import type { Shell } from '../../shell.ts';
 import { NODE_FLAGS, namedNodes, setSchedulable } from './cordon.ts';
 import { evictOrDeletePods } from './evict.ts';
-import { surveyNode } from './filters.ts';
-import type { Survey } from './filters.ts';
+import { listDrainPods } from './filters.ts';
+import type { DrainPods } from './filters.ts';
 
 interface Stage {
-  readonly name: 'cordoned' | 'cleared' | 'rehearsed' | 'resisted' | 'leftWithPods' | 'drained' | 'failed';
-  /** The latest look at the node's pods. */
-  readonly survey: Survey;
+  readonly name: 'cordoned' | 'evicting' | 'dryRun' | 'evictionFailed' | 'leftWithPods' | 'drained' | 'failed';
+  /** The node's pods as they were last listed. */
+  readonly pods: DrainPods;
   readonly errors: readonly string[];
 }
 
@@ -34,32 +34,32 @@ const errorIf = (applies: boolean, text: string): readonly (readonly ['err', str
 const STAGES: Readonly<Record<Stage['name'], Row>> = {
   cordoned: {
     *work(shell, _, node) {
-      const survey = yield* surveyNode(shell, node);
-      return { name: survey.errors.length > 0 ? 'failed' : 'cleared', survey, errors: survey.errors };
+      const pods = yield* listDrainPods(shell, node);
+      return { name: pods.errors.length > 0 ? 'failed' : 'evicting', pods, errors: pods.errors };
     },
   },
-  cleared: {
-    text: ({ survey: { warnings } }) => errorIf(warnings.length > 0, `Warning: ${warnings.join('; ')}\n`),
-    *work(shell, { survey }) {
-      if (dryRunOf(shell) === 'client') return { name: 'rehearsed' };
-      const errors = yield* evictOrDeletePods(shell, survey.toRemove);
-      return { name: errors.length > 0 ? 'resisted' : 'drained', errors };
+  evicting: {
+    text: ({ pods: { warnings } }) => errorIf(warnings.length > 0, `Warning: ${warnings.join('; ')}\n`),
+    *work(shell, { pods }) {
+      if (dryRunOf(shell) === 'client') return { name: 'dryRun' };
+      const errors = yield* evictOrDeletePods(shell, pods.toRemove);
+      return { name: errors.length > 0 ? 'evictionFailed' : 'drained', errors };
     },
   },
-  rehearsed: { text: ({ survey }) => survey.toRemove.map((pod) => ['out', `evicting pod ${keyOf(pod)} (dry run)\n`]), work: 'drained' },
-  resisted: {
+  dryRun: { text: ({ pods }) => pods.toRemove.map((pod) => ['out', `evicting pod ${keyOf(pod)} (dry run)\n`]), work: 'drained' },
+  evictionFailed: {
     *work(shell, _, node) {
-      return { name: 'leftWithPods', survey: yield* surveyNode(shell, node) };
+      return { name: 'leftWithPods', pods: yield* listDrainPods(shell, node) };
     },
   },
   leftWithPods: {
-    text: ({ survey, errors }, node) => [
+    text: ({ pods, errors }, node) => [
       ...errorIf(
-        survey.toRemove.length > 0,
+        pods.toRemove.length > 0,
         `There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${joined(errors)}\n`,
       ),
-      ...survey.toRemove.map(({ metadata }) => ['err', `pod/${metadata.name}\n`] as const),
-      ...errorIf(survey.errors.length > 0, `Following errors occurred while getting the list of pods to delete:\n${joined(survey.errors)}`),
+      ...pods.toRemove.map(({ metadata }) => ['err', `pod/${metadata.name}\n`] as const),
+      ...errorIf(pods.errors.length > 0, `Following errors occurred while getting the list of pods to delete:\n${joined(pods.errors)}`),
     ],
     work: 'failed',
   },
@@ -72,14 +72,14 @@ const STAGES: Readonly<Record<Stage['name'], Row>> = {
 };
 
 /** Returns the node's errors. */
-function* empty(shell: Shell, { name: node, object }: Item): Task<readonly string[]> {
-  let stage: Stage = { name: 'cordoned', survey: { toRemove: [], warnings: [], errors: [] }, errors: [] };
+function* drainNode(shell: Shell, { name: node, object }: Item): Task<readonly string[]> {
+  let stage: Stage = { name: 'cordoned', pods: { toRemove: [], warnings: [], errors: [] }, errors: [] };
   for (;;) {
     const { text, work }: Row = STAGES[stage.name];
     for (const [stream, part] of text?.(stage, node) ?? []) shell.write(stream, part);
     if (!work) break;
-    const news: Partial<Stage> | KubectlError = typeof work === 'string' ? { name: work } : yield* caught(work(shell, stage, node));
-    stage = news instanceof KubectlError ? { ...stage, name: 'failed', errors: [news.message] } : { ...stage, ...news };
+    const next: Partial<Stage> | KubectlError = typeof work === 'string' ? { name: work } : yield* caught(work(shell, stage, node));
+    stage = next instanceof KubectlError ? { ...stage, name: 'failed', errors: [next.message] } : { ...stage, ...next };
   }
   if (stage.name === 'drained') report(shell, 'drained', object);
   return stage.errors;
@@ -110,7 +110,7 @@ export const drain: Command = {
     checkPodSelector(shell);
     yield* setSchedulable(shell, nodes, false);
     const results: { readonly name: string; readonly errors: readonly string[] }[] = [];
-    for (const node of nodes) results.push({ name: node.name, errors: yield* empty(shell, node) });
+    for (const node of nodes) results.push({ name: node.name, errors: yield* drainNode(shell, node) });
     const failed = results.filter(({ errors }) => errors.length > 0);
     if (failed.length > 0) shell.printStderr(['There are pending nodes to be drained:', ...failed.map(({ name }) => name)].join('\n '));
     const messages = failed.flatMap(({ errors }) => (failed.length === 1 ? errors : joined(errors)));

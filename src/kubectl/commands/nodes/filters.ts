@@ -14,19 +14,19 @@ export const PODS: GroupVersionResource = { group: '', version: 'v1', resource: 
 const DAEMON_SETS: GroupVersionResource = { group: 'apps', version: 'v1', resource: 'daemonsets' };
 
 /** A note is the reason for a blocked pod, and a warning for any other. */
-type Verdict = readonly [fate: 'remove' | 'leave' | 'block', note?: string];
+type Decision = readonly [action: 'remove' | 'leave' | 'block', note?: string];
 
 export function isPastDeleteTimeout({ flags, unixUs }: Shell, { metadata: { deletionTimestamp } }: PodObject): boolean {
   const limit = flags.number('skip-wait-for-delete-timeout');
   return limit > 0 && Math.floor(unixUs / SECOND_US - Date.parse(deletionTimestamp ?? '') / 1000) > limit;
 }
 
-function* verdictOn(shell: Shell, pod: PodObject): Task<Verdict> {
+function* decide(shell: Shell, pod: PodObject): Task<Decision> {
   if (isPastDeleteTimeout(shell, pod)) return ['leave'];
   const { namespace = '', annotations } = pod.metadata;
   const owner = controllerOf(pod);
   const hasEnded = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
-  const needs = (flag: string, pods: string, verb: string): Verdict | undefined =>
+  const needs = (flag: string, pods: string, verb: string): Decision | undefined =>
     shell.flags.on(flag) ? undefined : ['block', `${pods} (use --${flag} to ${verb})`];
   if (!hasEnded && owner?.kind === 'DaemonSet' && owner.apiVersion === 'apps/v1') {
     const found = yield* attempt<ApiObject>(shell, getRequest(DAEMON_SETS, namespace, owner.name));
@@ -43,23 +43,24 @@ function* verdictOn(shell: Shell, pod: PodObject): Task<Verdict> {
   return blocked ?? (owner ? ['remove'] : ['remove', 'deleting Pods that declare no controller']);
 }
 
-export interface Survey {
+export interface DrainPods {
   readonly toRemove: readonly PodObject[];
   readonly warnings: readonly string[];
   readonly errors: readonly string[];
 }
 
-export function* surveyNode(shell: Shell, node: string): Task<Survey> {
+export function* listDrainPods(shell: Shell, node: string): Task<DrainPods> {
   const { flags } = shell;
   const options = { labelSelector: flags.text('pod-selector'), fieldSelector: `spec.nodeName=${node}`, limit: flags.number('chunk-size') };
   const { items } = yield* fetch<ListOf<PodObject>>(shell, listRequest(PODS, '', options));
   const toRemove: PodObject[] = [];
-  const [warnings, errors] = [new Map<string, string>(), new Map<string, string>()];
+  const warnings = new Map<string, string>();
+  const errors = new Map<string, string>();
   for (const pod of items) {
-    const [fate, note] = yield* verdictOn(shell, pod);
-    if (fate === 'remove') toRemove.push(pod);
+    const [action, note] = yield* decide(shell, pod);
+    if (action === 'remove') toRemove.push(pod);
     if (note === undefined) continue;
-    const [lines, text] = fate === 'block' ? [errors, `cannot delete ${note}`] : [warnings, note];
+    const [lines, text] = action === 'block' ? [errors, `cannot delete ${note}`] : [warnings, note];
     lines.set(text, `${lines.has(text) ? `${lines.get(text)},` : `${text}:`} ${keyOf(pod)}`);
   }
   return { toRemove, warnings: [...warnings.values()], errors: [...errors.values()] };

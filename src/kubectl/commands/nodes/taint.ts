@@ -64,7 +64,9 @@ function* change(shell: Shell, { kind, name, object }: Item, { add, remove }: Ch
   if (missing.length > 0)
     throw new KubectlError(joinMessages(missing.map(({ key, effect }) => `taint "${key}${effect && `:${effect}`}" not found`)));
   const taints = [...add, ...old.filter((taint) => ![...add, ...remove].some((each) => covers(each, taint)))];
-  const word = overwrites || (add.length > 0 && remove.length > 0) ? 'modified' : add.length > 0 ? 'tainted' : 'untainted';
+  const isModified = overwrites || (add.length > 0 && remove.length > 0);
+  const plainWord = add.length > 0 ? 'tainted' : 'untainted';
+  const word = isModified ? 'modified' : plainWord;
   if (dryRunOf(shell) === 'client')
     return printResult(resetPrinter(shell), word, { ...object, spec: { ...(object['spec'] as JsonObject), taints } }, true);
   const request = patchRequest(gvrOf(kind), '', name, 'strategic', { spec: { taints: taints.length > 0 ? taints : null } });
@@ -87,7 +89,8 @@ export const taint: Command = {
     const changes = changesIn(words.filter(isChange));
     const { kind } = yield* kindNamed(shell, type);
     const undone = changes.add.flatMap((added) => changes.remove.filter((removal) => covers(removal, added)));
-    const [everything, hasSelector] = [flags.on('all'), flags.text('selector') !== ''];
+    const everything = flags.on('all');
+    const hasSelector = flags.text('selector') !== '';
     const error = [
       kind !== 'Node' && `invalid resource type ${type.toLowerCase()}, only node types are supported`,
       undone.length > 0 &&

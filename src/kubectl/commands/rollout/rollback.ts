@@ -16,7 +16,7 @@ import type { Revision } from './history.ts';
 
 const PAUSED = "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again";
 
-interface Case {
+interface Rollback {
   readonly shell: Shell;
   readonly item: Item;
   /** The flag's value, in which 0 stands for the revision before the last. */
@@ -32,7 +32,7 @@ function withoutHash(template: PodTemplateSpec = {}): PodTemplateSpec {
 }
 
 /** The reasons to send nothing, strongest first: the words to print instead, or an error. */
-const HOLDS: readonly ((facts: Case) => string | KubectlError | false)[] = [
+const SKIP_CHECKS: readonly ((facts: Rollback) => string | KubectlError | false)[] = [
   ({ shell, target }) => staysLocal(shell) && `${target.patch ? 'will roll back to ' : ''}${templateText(target.template)}`,
   ({ target, workload }) => !target.patch && workload.spec?.paused === true && new KubectlError(PAUSED),
   ({ target, workload, wanted }) =>
@@ -40,7 +40,7 @@ const HOLDS: readonly ((facts: Case) => string | KubectlError | false)[] = [
     `skipped rollback (current template already matches revision ${wanted})`,
 ];
 
-function restoring({ item, target, workload }: Case): RequestSpec {
+function restoring({ item, target, workload }: Rollback): RequestSpec {
   if (target.patch) return patchOf(item, 'strategic', target.patch);
   const values = {
     '/spec/template': withoutHash(target.template),
@@ -73,8 +73,8 @@ export function* proposeUndo(shell: Shell, item: Item): Task<Proposal> {
     );
   requireHistory(item, 'rollbacker', 'rollbacker');
   const wanted = shell.flags.number('to-revision');
-  const facts: Case = { shell, item, wanted, target: yield* targetOf(shell, item, wanted), workload: object as unknown as Deployment };
-  const hold = HOLDS.map((holdOf) => holdOf(facts)).find(Boolean);
+  const facts: Rollback = { shell, item, wanted, target: yield* targetOf(shell, item, wanted), workload: object as unknown as Deployment };
+  const hold = SKIP_CHECKS.map((holdOf) => holdOf(facts)).find(Boolean);
   if (hold instanceof KubectlError) throw hold;
   return {
     request: hold ? undefined : withDryRun(shell, restoring(facts)),

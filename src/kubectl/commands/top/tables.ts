@@ -75,7 +75,8 @@ export function printNodes(shell: Shell, metrics: readonly NodeMetrics[], nodes:
 }
 
 export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
-  const [everywhere, byContainer] = [isAllNamespaces(shell), shell.flags.on('containers')];
+  const everywhere = isAllNamespaces(shell);
+  const byContainer = shell.flags.on('containers');
   const pods = metrics.map(({ metadata: { namespace = '', name = '' }, containers }) => {
     const names = everywhere ? [namespace, name] : [name];
     const parts = containers.map((container) => ({ names: [...names, container.name], usages: [container.usage] }));

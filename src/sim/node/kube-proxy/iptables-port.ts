@@ -2,7 +2,7 @@
 import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { comment } from './iptables-save.ts';
-import { entrancesOf, externalSteps, isFenced, poolsOf } from './port-routes.ts';
+import { entrancesOf, externalSteps, hasSourceRanges, poolsOf } from './port-routes.ts';
 import type { Entrance, ExternalStep, Stage } from './port-routes.ts';
 import { digest, loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
@@ -34,14 +34,14 @@ function entranceRules(port: ProxyPort, node: ProxyNode, chains: Chains, { kind,
     const matches = node.family === 'IPv4' ? [loopback, match] : [match];
     return [...rules, ...matches.map((each) => rule('nat', 'KUBE-NODEPORTS', comment(id), each, '-j', chains[next]))];
   }
-  const isChecked = kind === 'loadbalancer IP' && isFenced(port);
+  const isChecked = kind === 'loadbalancer IP' && hasSourceRanges(port);
   if (isChecked)
     rules.push(rule('filter', 'KUBE-PROXY-FIREWALL', comment(`${id} traffic not accepted by ${chains.firewall}`), match, '-j DROP'));
   return [...rules, rule('nat', 'KUBE-SERVICES', comment(`${id} ${kind}`), match, '-j', chains[isChecked ? 'firewall' : next])];
 }
 
 function firewallRules(port: ProxyPort, node: ProxyNode, { firewall, external }: Chains): readonly Rule[] {
-  if (!port.exists || !isFenced(port)) return [];
+  if (!port.exists || !hasSourceRanges(port)) return [];
   const sources = [...port.sourceRanges, ...loopbackSources(port, node)];
   return [
     ...sources.map((source) => rule('nat', firewall, comment(`${port.id} loadbalancer IP`), `-s ${source} -j ${external}`)),
@@ -57,7 +57,11 @@ function externalRule({ id }: ProxyPort, node: ProxyNode, chains: Chains, { sour
   return rule('nat', chains.external, label, match, action === 'masquerade' ? MASQUERADE : `-j ${chains[action]}`);
 }
 
-/** The pools, and a chain for each endpoint. */
+/**
+ * The chains that choose an endpoint, and a chain for each endpoint.
+ *
+ * Example: the rules for three endpoints are tried in order with the probabilities 1/3, 1/2 and 1, so each gets a third of the connections.
+ */
 function endpointRules(port: ProxyPort, node: ProxyNode, chains: Chains, isLarge: boolean): readonly Rule[] {
   const { id, internal, affinitySeconds } = port;
   const note = (text: string): string => (isLarge ? '' : comment(text));

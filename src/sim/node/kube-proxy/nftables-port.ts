@@ -3,7 +3,7 @@ import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK } from './iptables-save.ts';
 import type { NftTable } from './nft-table.ts';
-import { entrancesOf, externalSteps, isFenced, poolsOf } from './port-routes.ts';
+import { entrancesOf, externalSteps, hasSourceRanges, poolsOf } from './port-routes.ts';
 import type { ExternalStep } from './port-routes.ts';
 import { digest, loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
@@ -54,9 +54,9 @@ export function addPort(table: NftTable, port: ProxyPort, node: ProxyNode, ip: s
         : [`${address} . ${protocol} . ${port.port}`, 'service-ips', 'no-endpoint-services'];
     if (next) table.element(routes, key, `goto ${chains[next]}`);
     if (refusal) table.element(refusals, key, REFUSALS[refusal], port.id);
-    if (kind === 'loadbalancer IP' && isFenced(port)) table.element('firewall-ips', key, `goto ${chains.firewall}`);
+    if (kind === 'loadbalancer IP' && hasSourceRanges(port)) table.element('firewall-ips', key, `goto ${chains.firewall}`);
   }
-  if (isFenced(port))
+  if (hasSourceRanges(port))
     table.rule(chains.firewall, `${ip} saddr != { ${[...port.sourceRanges, ...loopbackSources(port, node)].join(' , ')} } drop`);
   for (const step of externalSteps(port)) {
     const statement = step.action === 'masquerade' ? MASQUERADE : `goto ${chains[step.action]}`;

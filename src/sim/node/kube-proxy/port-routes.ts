@@ -39,7 +39,7 @@ export function entrancesOf(port: ProxyPort): readonly Entrance[] {
 }
 
 /** By external traffic policy. Local keeps the client's address, and does not bind clients inside the cluster. */
-const DETOURS: Readonly<Record<Pool, readonly ExternalStep[]>> = {
+const POLICY_STEPS: Readonly<Record<Pool, readonly ExternalStep[]>> = {
   cluster: [{ source: 'any', action: 'masquerade' }],
   local: [
     { source: 'pod', action: 'cluster' },
@@ -50,7 +50,7 @@ const DETOURS: Readonly<Record<Pool, readonly ExternalStep[]>> = {
 
 export function externalSteps({ exists, isAccessible, external: { policy, verdict } }: ProxyPort): readonly ExternalStep[] {
   if (!exists || !isAccessible) return [];
-  return verdict === 'accept' ? [...DETOURS[policy], { source: 'any', action: policy }] : DETOURS[policy];
+  return verdict === 'accept' ? [...POLICY_STEPS[policy], { source: 'any', action: policy }] : POLICY_STEPS[policy];
 }
 
 /** The pools that have endpoints. */
@@ -58,4 +58,5 @@ export const poolsOf = (port: ProxyPort): readonly (readonly [Pool, readonly Tar
   (['cluster', 'local'] as const).map((pool) => [pool, port[pool]] as const).filter(([, targets]) => targets.length > 0);
 
 /** Whether only some sources may use the load balancer. */
-export const isFenced = ({ sourceRanges, loadBalancerIps }: ProxyPort): boolean => sourceRanges.length > 0 && loadBalancerIps.length > 0;
+export const hasSourceRanges = ({ sourceRanges, loadBalancerIps }: ProxyPort): boolean =>
+  sourceRanges.length > 0 && loadBalancerIps.length > 0;

@@ -15,25 +15,25 @@ const LOST: ContainerState = {
 
 const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
 const hasBegun = ({ state, lastState }: ContainerStatus): boolean => !state?.waiting || lastState?.terminated !== undefined;
-const closed = (status: ContainerStatus): ContainerStatus => (status.state?.terminated ? status : { ...status, state: LOST });
+const asTerminated = (status: ContainerStatus): ContainerStatus => (status.state?.terminated ? status : { ...status, state: LOST });
 
 function reachedMainContainers({ spec, status }: Pod): boolean {
-  const starter = spec?.initContainers?.at(-1);
+  const lastInit = spec?.initContainers?.at(-1);
   const { state, lastState, started } = status?.initContainerStatuses?.at(-1) ?? {};
   const isComplete =
-    starter && isSidecar(starter) ? state?.running && started : [state, lastState].some((each) => each?.terminated?.exitCode === 0);
-  return Boolean(!starter || isComplete || status?.containerStatuses?.some(hasBegun));
+    lastInit && isSidecar(lastInit) ? state?.running && started : [state, lastState].some((each) => each?.terminated?.exitCode === 0);
+  return Boolean(!lastInit || isComplete || status?.containerStatuses?.some(hasBegun));
 }
 
 /** Ends every container that may have run. Those that the pod never reached stay waiting. */
 export function terminatedStatus(pod: Pod, status: PodStatus): PodStatus {
-  const { initContainerStatuses: starters, containerStatuses: mains } = status;
-  const reached = Math.max(0, starters?.findLastIndex(hasBegun) ?? 0);
+  const { initContainerStatuses: initStatuses, containerStatuses: appStatuses } = status;
+  const reached = Math.max(0, initStatuses?.findLastIndex(hasBegun) ?? 0);
   return {
     ...status,
     ...(!hasEnded(status) && { phase: 'Failed' }),
-    ...(starters && { initContainerStatuses: starters.map((each, index) => (index <= reached ? closed(each) : each)) }),
-    ...(mains && reachedMainContainers(pod) && { containerStatuses: mains.map(closed) }),
+    ...(initStatuses && { initContainerStatuses: initStatuses.map((each, index) => (index <= reached ? asTerminated(each) : each)) }),
+    ...(appStatuses && reachedMainContainers(pod) && { containerStatuses: appStatuses.map(asTerminated) }),
   };
 }
 

@@ -1,4 +1,4 @@
-// Gets a container's image onto the node. What is known of the image picks a step, which is data, and one function takes any step.
+// Gets a container's image onto the node. The runtime's last response picks a step, which is data, and one function takes any step.
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -15,8 +15,8 @@ export type ImageOutcome =
   | { readonly kind: 'waiting'; readonly step: 'inspectingImage' | 'pullingImage' }
   | { readonly kind: 'failed'; readonly reason: string; readonly message: string };
 
-/** The latest news about an image. */
-type News =
+/** The runtime's last response about an image. */
+type ImageState =
   | { readonly type: 'none' | 'absent' | 'present' }
   | { readonly type: 'inspectionFailed' | 'pullFailed'; readonly problem: string; readonly image?: string }
   | { readonly type: 'pulled'; readonly summary: string; readonly sizeBytes: number };
@@ -45,9 +45,9 @@ function pullStep(image: string, { pullBackoff, pullError }: ContainerView, unix
   };
 }
 
-function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: number): Step {
+function stepFor(known: ImageState, worker: PodWorker, view: ContainerView, unixUs: number): Step {
   const { image = '', imagePullPolicy } = specOf(worker.pod, view);
-  switch (news.type) {
+  switch (known.type) {
     case 'none': {
       const parsed = parseImage(image);
       if (typeof parsed === 'string')
@@ -56,7 +56,8 @@ function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: num
           'InvalidImageName',
           `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${parsed}`,
         );
-      return (imagePullPolicy ? imagePullPolicy === 'Always' : parsed.tag === 'latest') ? pullStep(image, view, unixUs) : INSPECT;
+      const alwaysPulls = imagePullPolicy ? imagePullPolicy === 'Always' : parsed.tag === 'latest';
+      return alwaysPulls ? pullStep(image, view, unixUs) : INSPECT;
     }
     case 'absent':
       return imagePullPolicy === 'Never'
@@ -69,28 +70,29 @@ function stepFor(news: News, worker: PodWorker, view: ContainerView, unixUs: num
         view: { pulledBytes: 0 },
       };
     case 'inspectionFailed':
-      return failure('InspectFailed', 'ImageInspectError', `Failed to inspect image "": ${news.problem}`);
+      return failure('InspectFailed', 'ImageInspectError', `Failed to inspect image "": ${known.problem}`);
     case 'pullFailed':
       return {
-        ...failure('Failed', 'ErrImagePull', `Failed to pull image "${news.image}": ${news.problem}`, news.problem),
+        ...failure('Failed', 'ErrImagePull', `Failed to pull image "${known.image}": ${known.problem}`, known.problem),
         view: {
           failedPulls: (view.failedPulls ?? 0) + 1,
           pullBackoff: nextBackoff(view.pullBackoff, unixUs, unixUs),
-          pullError: `ErrImagePull: ${news.problem}`,
+          pullError: `ErrImagePull: ${known.problem}`,
         },
       };
     case 'pulled':
       return {
-        event: ['Normal', 'Pulled', `Successfully pulled image ${news.summary}`],
+        event: ['Normal', 'Pulled', `Successfully pulled image ${known.summary}`],
         outcome: PRESENT,
-        view: { pullError: '', pulledBytes: news.sizeBytes },
+        view: { pullError: '', pulledBytes: known.sizeBytes },
       };
   }
 }
 
 /** Only the first job of the queue is with the runtime. Its request counts as caused by whatever queued it. */
 function setPulls(state: KubeletState, pulls: readonly PullJob[], ctx: Context): void {
-  const [[previous], [job]] = [state.pulls, pulls];
+  const [previous] = state.pulls;
+  const [job] = pulls;
   state.pulls = pulls;
   if (!job || job === previous) return;
   const { cause } = ctx;
@@ -104,13 +106,14 @@ function setPulls(state: KubeletState, pulls: readonly PullJob[], ctx: Context):
   ctx.cause = cause;
 }
 
-function advance(state: KubeletState, worker: PodWorker, index: number, news: News, ctx: Context): ImageOutcome {
+function advance(state: KubeletState, worker: PodWorker, index: number, known: ImageState, ctx: Context): ImageOutcome {
   const view = worker.containers[index] as ContainerView;
-  const { event, outcome, view: change } = stepFor(news, worker, view, ctx.unixUs);
+  const { event, outcome, view: change } = stepFor(known, worker, view, ctx.unixUs);
   if (event) containerEvent(state, ctx, worker.pod, view, ...event);
   if (change) setView(worker, index, change);
   if (outcome.kind !== 'waiting') return outcome;
-  const [{ uid }, { image = '' }] = [worker, specOf(worker.pod, view)];
+  const { uid } = worker;
+  const { image = '' } = specOf(worker.pod, view);
   if (outcome.step === 'pullingImage')
     setPulls(state, [...state.pulls, { uid, view: index, image, cause: ctx.cause, queuedUs: ctx.nowUs }], ctx);
   else
@@ -135,8 +138,8 @@ export function onImageStatus(
   error: RpcError | undefined,
   ctx: Context,
 ): ImageOutcome {
-  const news: News = error ? { type: 'inspectionFailed', problem: errorText(error) } : { type: image ? 'present' : 'absent' };
-  return advance(state, worker, call.view, news, ctx);
+  const known: ImageState = error ? { type: 'inspectionFailed', problem: errorText(error) } : { type: image ? 'present' : 'absent' };
+  return advance(state, worker, call.view, known, ctx);
 }
 
 export function onPulled(
@@ -149,14 +152,14 @@ export function onPulled(
   ctx: Context,
 ): ImageOutcome {
   const [pullTime, totalTime] = [call.sentUs, job.queuedUs].map((sinceUs) => formatDuration(ctx.nowUs - sinceUs));
-  const news: News = image
+  const known: ImageState = image
     ? {
         type: 'pulled',
         sizeBytes: image.sizeBytes,
         summary: `"${job.image}" in ${pullTime} (${totalTime} including waiting). Image size: ${image.sizeBytes} bytes.`,
       }
     : { type: 'pullFailed', image: job.image, problem: error && error.code !== 'Unknown' ? errorText(error) : (error?.message ?? '') };
-  return advance(state, worker, call.view, news, ctx);
+  return advance(state, worker, call.view, known, ctx);
 }
 
 /** Takes the finished job off the queue, and returns it. */

@@ -18,7 +18,7 @@ import type { DiskLow, ManifestsFound, MemoryLow, RuntimeLost, StorageUsed } fro
 import type { ContainerEvent, ListContainerStatsResponse } from '../../wire/cri.ts';
 import type { NetConnect } from '../../wire/network.ts';
 import type { KubeletServerRequest, StreamPart } from '../../wire/streams.ts';
-import { onResizeNews } from './resizes.ts';
+import { onResizeTrigger } from './resizes.ts';
 import { onContainerEvent, onNodeResponse, onRelistTimer, relist } from './responses.ts';
 import { expiredCalls } from './calls.ts';
 import type { NodeResponse } from './calls.ts';
@@ -274,7 +274,7 @@ function onNodeTimer(state: KubeletState, { what }: NodeTimer, ctx: Context): vo
       onRelistTimer(state, ctx);
       return;
     case 'resizes':
-      onResizeNews(state, { type: 'retry' }, ctx);
+      onResizeTrigger(state, { type: 'retry' }, ctx);
       return;
     case 'MemoryPressure':
     case 'DiskPressure':
@@ -351,7 +351,7 @@ function onClientEvent(state: KubeletState, event: ClientEvent<KubeletTag>, ctx:
         state.client.watch(ctx, { name: 'pods', gvr: PODS, options: { fieldSelector: `spec.nodeName=${state.nodeName}` } });
       } else if (event.informer === 'pods') {
         removeOrphans(state, ctx);
-        onResizeNews(state, { type: 'retry' }, ctx);
+        onResizeTrigger(state, { type: 'retry' }, ctx);
         if (hasBareMachines(state.args.options)) syncStaticPods(state, ctx);
       }
       return;
@@ -386,7 +386,7 @@ function onResponse(
     case 'pod-status': {
       const before = state.pods.get(tag.uid)?.pod;
       onStatusWritten(state, tag.uid, response, ctx);
-      onResizeNews(state, { type: 'replaced', before, after: state.pods.get(tag.uid)?.pod }, ctx);
+      onResizeTrigger(state, { type: 'replaced', before, after: state.pods.get(tag.uid)?.pod }, ctx);
       return;
     }
     case 'pod-delete':

@@ -13,17 +13,13 @@ export function logOf(
   ofPrevious: boolean,
 ): { readonly id: string } | { readonly problem: string } {
   const { state: { running, terminated, waiting } = {}, lastState, containerID = '' } = status ?? {};
-  const runs = [ofPrevious ? undefined : running ? { containerID, isRunning: true } : terminated, lastState?.terminated].filter(
-    (run) => run !== undefined,
-  );
+  const current = running ? { containerID, isRunning: true } : terminated;
+  const runs = [ofPrevious ? undefined : current, lastState?.terminated].filter((run) => run !== undefined);
   const source = runs.find((run) => 'isRunning' in run || run.containerID);
   if (source) return { id: source.containerID ?? '' };
+  if (!status) return { problem: `${names} is not available` };
+  if (ofPrevious) return { problem: `previous terminated ${names} not found` };
+  if (runs.length > 0) return { problem: `${names} is terminated` };
   const reason = waiting?.reason ?? '';
-  const problems = {
-    unknown: `${names} is not available`,
-    previous: `previous terminated ${names} not found`,
-    ended: `${names} is terminated`,
-    new: `${names} is waiting to start: ${WAITING_TEXTS.get(reason) ?? reason}`,
-  };
-  return { problem: problems[!status ? 'unknown' : ofPrevious ? 'previous' : runs.length > 0 ? 'ended' : 'new'] };
+  return { problem: `${names} is waiting to start: ${WAITING_TEXTS.get(reason) ?? reason}` };
 }

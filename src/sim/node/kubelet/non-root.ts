@@ -7,7 +7,7 @@ import { formatPod } from './containers.ts';
 
 type User = 'unprivileged' | 'rootBySpec' | 'rootByImage' | 'memcache';
 
-const COMPLAINTS: Readonly<Record<User, string | undefined>> = {
+const ERRORS: Readonly<Record<User, string | undefined>> = {
   unprivileged: undefined,
   rootBySpec: "container's runAsUser breaks non-root policy",
   rootByImage: 'container has runAsNonRoot and image will run as root',
@@ -33,6 +33,6 @@ export function rootProblem(pod: Pod, { name, image, securityContext: own }: Con
   const shared = pod.spec?.securityContext;
   if ((own?.runAsNonRoot ?? shared?.runAsNonRoot) !== true) return undefined;
   const id = own?.runAsUser ?? shared?.runAsUser;
-  const complaint = COMPLAINTS[id === undefined ? userOfImage(image ?? '') : id === 0 ? 'rootBySpec' : 'unprivileged'];
-  return complaint && `${complaint} (pod: ${JSON.stringify(formatPod(pod))}, container: ${name})`;
+  const error = ERRORS[id === undefined ? userOfImage(image ?? '') : id === 0 ? 'rootBySpec' : 'unprivileged'];
+  return error && `${error} (pod: ${JSON.stringify(formatPod(pod))}, container: ${name})`;
 }

@@ -15,7 +15,7 @@ import { containerEvent, podEvent } from './events.ts';
 import type { PodActionsExplanation } from './pod-actions.ts';
 import { isTerminal } from './pod-status.ts';
 import { NO_TOKENS } from './pod-token.ts';
-import { onResizeNews } from './resizes.ts';
+import { onResizeTrigger } from './resizes.ts';
 import { withAllocation } from './resources.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { adoptVersion, queueStatus, reconcileStatus, rejectPod } from './status-manager.ts';
@@ -119,7 +119,7 @@ export function addPod(state: KubeletState, pod: Pod, ctx: Context): void {
   };
   ctx.explain(explanation);
   if (!rejection) {
-    onResizeNews(state, { type: 'admitted', worker }, ctx);
+    onResizeTrigger(state, { type: 'admitted', worker }, ctx);
     requestSync(state, worker, ctx);
     return;
   }
@@ -154,13 +154,13 @@ function updatePod(state: KubeletState, pod: Pod, ctx: Context): void {
       requestTermination(state, worker, ctx);
     return;
   }
-  onResizeNews(state, { type: 'replaced', before, after: worker.pod }, ctx);
+  onResizeTrigger(state, { type: 'replaced', before, after: worker.pod }, ctx);
   const gated = (pod.spec?.readinessGates ?? []).length > 0 && before !== worker.pod;
   // Downward API files expose labels and annotations.
   const renamed =
     !sameJson(before.metadata.labels, worker.pod.metadata.labels) ||
     !sameJson(before.metadata.annotations, worker.pod.metadata.annotations);
-  if (onResizeNews(state, { type: 'updated', worker }, ctx)) return;
+  if (onResizeTrigger(state, { type: 'updated', worker }, ctx)) return;
   if (before.metadata.generation !== generation || gated || renamed) requestSync(state, worker, ctx);
   else reconcileStatus(state, worker, ctx);
 }
@@ -171,7 +171,7 @@ export function onPodRemoved(state: KubeletState, uid: string, ctx: Context, gra
   if (!worker) return;
   worker.gone = true;
   state.statusQueue.delete(uid);
-  onResizeNews(state, { type: 'retry' }, ctx);
+  onResizeTrigger(state, { type: 'retry' }, ctx);
   if (worker.phase === 'terminated' || worker.phase === 'rejected') {
     removePod(state, worker, ctx);
     return;

@@ -19,14 +19,14 @@ import { hasEnded, requestSync } from './sync.ts';
 const RETRY_US = 180_000_000;
 const RETRY_TIMER: NodeTimer = { type: 'node-timer', what: 'resizes' };
 
-type ResizeNews =
+type ResizeTrigger =
   /** A pod was admitted with its last allocation, or the API has a new version of it. */
   | { readonly type: 'admitted' | 'updated'; readonly worker: PodWorker }
   /** A worker's pod was replaced, which may have released resources. */
   | { readonly type: 'replaced'; readonly before: Pod | undefined; readonly after: Pod | undefined }
   | { readonly type: 'retry' };
 
-/** What a round does to one pod. */
+/** The outcome of a round for one pod. */
 interface Outcome {
   readonly uid: string;
   readonly change: Pick<PodWorker, 'pod' | 'resizePending'> & Partial<Pick<PodWorker, 'resizeInProgress'>>;
@@ -40,7 +40,7 @@ const generationOf = ({ metadata }: Pod): number => metadata.generation ?? 0;
 type Waiting = Pick<PodWorker, 'uid' | 'pod' | 'desired' | 'resizePending'>;
 
 /** Lower values go first. Each key only breaks the ties of those before it. */
-const TURN_KEYS: readonly ((worker: Waiting) => number | string)[] = [
+const PRIORITY_KEYS: readonly ((worker: Waiting) => number | string)[] = [
   ({ pod, desired }) => Number(isSmaller(specRequests(pod), specRequests(desired))),
   ({ pod }) => -(pod.spec?.priority ?? 0),
   ({ pod }) => Number(qosClassOf(pod) !== 'Guaranteed'),
@@ -49,30 +49,30 @@ const TURN_KEYS: readonly ((worker: Waiting) => number | string)[] = [
 ];
 
 export function turnOrder(workers: readonly Waiting[]): readonly string[] {
-  const sorted = TURN_KEYS.reduceRight((list, key) => list.toSorted((a, b) => compare(key(a), key(b))), workers);
+  const sorted = PRIORITY_KEYS.reduceRight((list, key) => list.toSorted((a, b) => compare(key(a), key(b))), workers);
   return sorted.map(({ uid }) => uid);
 }
 
-/** Whether the news starts a round, and which pod it puts on the waiting list. */
-function consequenceOf(news: ResizeNews): { readonly joins?: string; readonly startsRound: boolean } {
-  if (news.type === 'retry') return { startsRound: true };
-  if (news.type === 'replaced') {
-    const { before, after } = news;
+/** Whether the trigger starts a round, and which pod it puts on the waiting list. */
+function consequenceOf(trigger: ResizeTrigger): { readonly joins?: string; readonly startsRound: boolean } {
+  if (trigger.type === 'retry') return { startsRound: true };
+  if (trigger.type === 'replaced') {
+    const { before, after } = trigger;
     if (!before || !after || before === after) return { startsRound: false };
     const hasFinished = isTerminal(after.status?.phase) && !isTerminal(before.status?.phase);
     const isSameSize = before.spec === after.spec && requestsFollowSpec(before) && requestsFollowSpec(after);
     return { startsRound: hasFinished || (!isSameSize && isSmaller(requestsOf(after), requestsOf(before))) };
   }
-  const { uid, pod, desired, resizePending } = news.worker;
-  const startsRound = news.type === 'updated';
+  const { uid, pod, desired, resizePending } = trigger.worker;
+  const startsRound = trigger.type === 'updated';
   const isDecided = startsRound && resizePending?.observedGeneration === generationOf(desired);
   return pod === desired || isDecided ? { startsRound: false } : { joins: uid, startsRound };
 }
 
-/** Returns true if the news started a round. */
-export function onResizeNews(state: KubeletState, news: ResizeNews, ctx: Context): boolean {
-  if (news.type === 'updated' && news.worker.pod === news.worker.desired) news.worker.resizePending = undefined;
-  const { joins, startsRound } = consequenceOf(news);
+/** Returns true if the trigger started a round. */
+export function onResizeTrigger(state: KubeletState, trigger: ResizeTrigger, ctx: Context): boolean {
+  if (trigger.type === 'updated' && trigger.worker.pod === trigger.worker.desired) trigger.worker.resizePending = undefined;
+  const { joins, startsRound } = consequenceOf(trigger);
   if (joins !== undefined && !state.pendingResizes.includes(joins))
     state.pendingResizes = turnOrder([...state.pendingResizes, joins].flatMap((uid) => state.pods.get(uid) ?? []));
   if (startsRound && state.pendingResizes.length > 0) runRound(state, ctx);
