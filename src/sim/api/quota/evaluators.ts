@@ -1,4 +1,4 @@
-// Computes an object's usage under a ResourceQuota, and which quotas apply. Each resource with more than a count has a row in `USAGE_RULES`.
+// Computes an object's usage under a ResourceQuota, and which quotas apply. A resource with more than a count has a row in `USAGE_RULES`.
 import { parseTime } from '../../../base/time.ts';
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';

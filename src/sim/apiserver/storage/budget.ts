@@ -7,7 +7,7 @@ import type { Status } from '../../api/status.ts';
 const CONDITION = 'DisruptionAllowed';
 const MAX_DISRUPTED_PODS = 2000;
 
-/** The pod is evicted without counting against the budget (`free`) or as one disruption (`withDisruption`), or is refused with this Status. */
+/** The pod is evicted without counting against the budget (`free`) or as one disruption (`charged`), or is refused with this Status. */
 type EvictionDecision = 'free' | 'charged' | Status;
 
 interface BudgetState {

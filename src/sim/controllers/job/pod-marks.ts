@@ -1,4 +1,4 @@
-// The metadata that the Job controller writes on its pods and reads back: the tracking finalizer, the index, and the index's failures so far.
+// The metadata that the Job controller writes on its pods and reads back: the tracking finalizer, the index, and its failures so far.
 import type { Container, Job, Pod } from '../../api/generated/types.ts';
 import { controllerRef } from '../owners.ts';
 import { COMPLETION_INDEX } from './indexes.ts';
