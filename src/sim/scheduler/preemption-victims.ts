@@ -109,5 +109,5 @@ export function candidateOn(context: PostFilterContext, node: NodeInfo, budgets:
   trial.restore();
   const pods = protectedFirst.filter((pod) => !reprieved.includes(pod)).sort(byPriorityThenAge);
   const pdbViolations = pods.filter((pod) => protectedPods.has(pod)).length;
-  return { node: node.name, pods, pdbViolations, reprieved, scores: CRITERIA.map((criterion) => criterion.score(pods, pdbViolations)) };
+  return { node: node.name, pods, pdbViolations, reprieved, merits: CRITERIA.map((criterion) => criterion.score(pods, pdbViolations)) };
 }

@@ -66,7 +66,7 @@ class Ranking {
     return this.candidates.filter((candidate) => this.tiedCriteria(this.best[0] ?? candidate, candidate) >= count);
   }
 
-  private score({ scores }: Candidate, criterion: number): number {
+  private score({ merits: scores }: Candidate, criterion: number): number {
     return scores[criterion] ?? this.nowUs;
   }
 
@@ -99,7 +99,7 @@ export function nominateNode(context: PostFilterContext, nodes: readonly NodeInf
     if (hasEnough) break;
     const node = nodes[(start + i) % nodes.length] as NodeInfo;
     const result = examine(node);
-    const isCandidate = 'scores' in result;
+    const isCandidate = 'pods' in result;
     if (!isCandidate) refusals.push([node.name, result]);
     else if (result.pdbViolations === 0) withinBudgets.push(result);
     else violatingBudgets.push(result);

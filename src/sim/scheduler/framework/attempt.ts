@@ -175,8 +175,11 @@ export interface Victims {
 export interface Candidate extends Victims {
   /** Pods considered for eviction but spared. */
   readonly reprieved: readonly PodInfo[];
-  /** The value under each PreemptionRule, in order; higher is better. Undefined stands for the time of the attempt. */
-  readonly scores: readonly (number | undefined)[];
+  /**
+   * The score under each PreemptionRule, in order; higher is better. Undefined stands for the time of the attempt.
+   * `/sim/v1/scheduling` publishes the field under this name.
+   */
+  readonly merits: readonly (number | undefined)[];
 }
 
 /** One of the API writes that a binding cycle makes in sequence. */
