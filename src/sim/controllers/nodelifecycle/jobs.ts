@@ -7,12 +7,13 @@ import { errorText, isNotFound, isSuccess } from '../api-errors.ts';
 import { podCondition } from '../pods.ts';
 import { SyncError } from '../steps.ts';
 import { write } from '../writes.ts';
+import { taintQueueOf } from './availability-zones.ts';
 import { readyOf } from './health.ts';
 import { monitor } from './monitor.ts';
 import { cachedNode } from './state.ts';
 import type { TaskContext, State } from './state.ts';
+import { releaseNodes, retryTaint, timeToNextReleaseUs } from './taint-queue.ts';
 import { applyEdits, evictionEdits, schedulingEdits } from './taints.ts';
-import { dueNodes, waitUs, zoneKey } from './zones.ts';
 
 type Task = (subject: string, context: TaskContext) => void;
 
@@ -61,7 +62,8 @@ function onNode(work: (node: Node, context: TaskContext, name: string) => void):
 
 const queueAgain = onNode((node, context, name) =>
   context.emit(() => {
-    context.state.zones.get(zoneKey(node))?.queue.set(name, context.scope.nowUs);
+    const queue = taintQueueOf(context.state.zones, node);
+    if (queue) retryTaint(queue, name, context.scope.nowUs);
     return { enqueue: ['taint'] };
   }),
 );
@@ -74,8 +76,8 @@ const releaseDueNodes: Task = (_subject, context) =>
     const isDue = nowUs >= state.taintDueUs;
     if (isDue) state.taintDueUs = Infinity;
     const zones = [...state.zones.values()];
-    const enqueue = isDue ? zones.flatMap((zone) => dueNodes(zone, nowUs)).map((name) => `swap/${name}`) : [];
-    const leastUs = Math.min(...zones.map((zone) => waitUs(zone, nowUs) ?? Infinity));
+    const enqueue = isDue ? zones.flatMap(({ queue }) => releaseNodes(queue, nowUs)).map((name) => `swap/${name}`) : [];
+    const leastUs = Math.min(...zones.map(({ queue }) => timeToNextReleaseUs(queue, nowUs)));
     const nextUs = Math.ceil((nowUs + Math.max(1, leastUs)) / TICK_US) * TICK_US;
     if (nextUs >= state.taintDueUs) return { enqueue };
     state.taintDueUs = nextUs;

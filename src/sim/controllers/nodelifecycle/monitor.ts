@@ -5,11 +5,13 @@ import { getRequest, updateRequest } from '../../client/requests.ts';
 import { isSuccess } from '../api-errors.ts';
 import type { EventDraft } from '../controller.ts';
 import { write } from '../writes.ts';
+import { reviewZones, taintQueueOf, trackZone, zoneIdOf } from './availability-zones.ts';
+import type { NodeTally } from './availability-zones.ts';
 import { latestHeartbeat, readyOf, withUnknownConditions } from './health.ts';
 import type { TaskContext } from './state.ts';
+import { requestTaint, withdrawRequest } from './taint-queue.ts';
+import type { TaintQueue } from './taint-queue.ts';
 import { hasEvictionTaint, wrongEvictionTaints } from './taints.ts';
-import { forgetNode, handleDisruption, newZone, queueNode, zoneKey } from './zones.ts';
-import type { Counts, Zone } from './zones.ts';
 
 const MAX_WRITE_ROUNDS = 5;
 const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
@@ -41,8 +43,7 @@ function emitEffects(context: TaskContext, gather: (effects: Effects) => void): 
 function registerNodes(nodes: readonly Node[], { events, enqueue }: Effects, { state: { registered, zones }, scope }: TaskContext): void {
   for (const node of nodes) {
     const name = nameOf(node);
-    const zone = zoneKey(node);
-    if (!zones.has(zone)) zones.set(zone, newZone(scope.option('node-eviction-rate'), scope.nowUs));
+    trackZone(zones, zoneIdOf(node), scope);
     if (registered.has(name)) continue;
     registered.set(name, node);
     events.push(normal(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`));
@@ -84,15 +85,15 @@ function checkHeartbeats(nodes: readonly Node[], context: TaskContext, round = 1
   return [...observations.filter(({ written }) => !written), ...stored, ...checkHeartbeats(fresh, context, round + 1)];
 }
 
-/** Keeps a node's place in the eviction queue of its zone right for this status of Ready. Returns whether it was newly queued. */
-function updateEvictionQueue(node: Node, ready: string, zone: Zone | undefined, { enqueue }: Effects, nowUs: number): boolean {
+/** Keeps a node's place in the taint queue of its zone right for this status of Ready. Returns whether it was newly queued. */
+function updateTaintQueue(node: Node, ready: string, queue: TaintQueue | undefined, { enqueue }: Effects, nowUs: number): boolean {
   const name = nameOf(node);
   const hasWrongTaint = wrongEvictionTaints(node, ready).length > 0;
   const waits = ready !== 'True' && !hasWrongTaint;
   if (hasWrongTaint) enqueue.push(`${ready === 'True' ? 'reachable' : 'swap'}/${name}`);
-  if (!zone) return false;
-  if (ready === 'True' || (waits && !hasEvictionTaint(node, ready))) forgetNode(zone, name);
-  return waits && queueNode(zone, name, nowUs);
+  if (!queue) return false;
+  if (ready === 'True' || (waits && !hasEvictionTaint(node, ready))) withdrawRequest(queue, name);
+  return waits && requestTaint(queue, name, nowUs);
 }
 
 /** Returns the numbers of ready and unready nodes by zone. */
@@ -100,25 +101,25 @@ function applyNodeHealth(
   observations: readonly Observation[],
   effects: Effects,
   { state, scope }: TaskContext,
-): ReadonlyMap<string, Counts> {
-  const counts = new Map<string, Counts>();
+): ReadonlyMap<string, NodeTally> {
+  const counts = new Map<string, NodeTally>();
   const { nowUs } = scope;
   let hasQueued = false;
   for (const { read, written } of observations) {
     const node = written ?? read;
     const ready = readyOf(node)?.status;
-    const key = zoneKey(node);
+    const zoneId = zoneIdOf(node);
     if (node.metadata.labels?.[EXCLUDED] === undefined) {
-      let count = counts.get(key);
-      if (!count) counts.set(key, (count = { ready: 0, notReady: 0 }));
+      let count = counts.get(zoneId);
+      if (!count) counts.set(zoneId, (count = { ready: 0, notReady: 0 }));
       count[ready === 'True' ? 'ready' : 'notReady']++;
     }
     if (ready === undefined) continue;
     const name = nameOf(node);
-    const zone = state.zones.get(key);
+    const queue = state.zones.get(zoneId)?.queue;
     // A zone that is evicting nothing is left alone for a ready node.
-    const isQuiet = ready === 'True' && zone?.known.size === 0;
-    if (zone && updateEvictionQueue(node, ready, isQuiet ? undefined : zone, effects, nowUs)) hasQueued = true;
+    const isQuiet = ready === 'True' && queue?.requested.size === 0;
+    if (queue && updateTaintQueue(node, ready, isQuiet ? undefined : queue, effects, nowUs)) hasQueued = true;
     const wasReady = readyOf(read)?.status === 'True';
     const isUnmarked = state.unmarked.delete(name);
     if (wasReady && written) effects.events.push(normal(node, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`));
@@ -130,15 +131,15 @@ function applyNodeHealth(
 }
 
 /** While no node at all is ready, nothing is evicted. Afterwards every node gets a new grace period. */
-function applyZoneHealth(counts: ReadonlyMap<string, Counts>, effects: Effects, { state, scope }: TaskContext): void {
-  const disruption = handleDisruption(state.zones, counts, scope);
-  if (disruption === 'unchanged') return;
+function applyZoneHealth(counts: ReadonlyMap<string, NodeTally>, effects: Effects, { state, scope }: TaskContext): void {
+  const { outageBegan, outageEnded } = reviewZones(state.zones, counts, scope);
+  if (!outageBegan && !outageEnded) return;
   for (const [name, node] of scope.informer('nodes').objects) {
     const heartbeat = state.heartbeats.get(name);
-    if (disruption === 'entered') updateEvictionQueue(node as Node, 'True', state.zones.get(zoneKey(node as Node)), effects, scope.nowUs);
+    if (outageBegan) updateTaintQueue(node as Node, 'True', taintQueueOf(state.zones, node as Node), effects, scope.nowUs);
     else if (heartbeat) state.heartbeats.set(name, { ...heartbeat, seenUs: scope.unixUs });
   }
-  if (disruption === 'left') effects.enqueue.push('taint');
+  if (outageEnded) effects.enqueue.push('taint');
 }
 
 export function monitor(context: TaskContext): void {

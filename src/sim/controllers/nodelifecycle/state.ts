@@ -3,8 +3,7 @@ import { CowMap } from '../../../base/cow-map.ts';
 import type { Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Round, Scope } from '../controller.ts';
 import type { Steps } from '../steps.ts';
-import { cloneZone } from './zones.ts';
-import type { Zone } from './zones.ts';
+import type { AvailabilityZones } from './availability-zones.ts';
 
 /** The last heartbeat of a node. Immutable. */
 export interface Heartbeat {
@@ -20,7 +19,7 @@ export interface State {
   readonly registered: CowMap<Node>;
   /** The nodes with a pod that could not be marked as not ready. */
   readonly unmarked: Set<string>;
-  readonly zones: Map<string, Zone>;
+  readonly zones: AvailabilityZones;
   /** When the zones' queues are next looked at. */
   taintDueUs: number;
 }
@@ -34,7 +33,7 @@ export function cloneState({ heartbeats, registered, unmarked, zones, taintDueUs
     heartbeats: heartbeats.clone(),
     registered: registered.clone(),
     unmarked: new Set(unmarked),
-    zones: new Map([...zones].map(([key, zone]) => [key, cloneZone(zone)])),
+    zones: structuredClone(zones),
     taintDueUs,
   };
 }
