@@ -12,8 +12,8 @@ import type { Verdict } from '../src/state/player.ts';
 
 export interface SentCommand {
   readonly command: Exclude<Command, { readonly type: 'open' }>;
-  /** `setUp` comes before the student's first action. The page sends `checklist` commands only because the task has one. */
-  readonly purpose: 'setUp' | 'action' | 'checklist';
+  /** `setUp` comes before the student's first action. The checklist's queries are `verdict` at an outcome, and otherwise `checklist`. */
+  readonly purpose: 'setUp' | 'action' | 'checklist' | 'verdict';
 }
 
 const STEPS_MAX = 150;
@@ -32,18 +32,22 @@ function viewQueries(lesson: Lesson, task: Deed): readonly Query[] {
 
 class Recorder {
   readonly sent: SentCommand[] = [];
+  isAtOutcome = false;
   private readonly driver = hostDriver();
 
   driverFor(purpose: SentCommand['purpose']): ClusterDriver {
     const { driver } = this;
     const note = (command: Command): void => {
-      if (command.type !== 'open') this.sent.push({ command, purpose });
+      const isVerdict = purpose === 'checklist' && this.isAtOutcome;
+      if (command.type !== 'open') this.sent.push({ command, purpose: isVerdict ? 'verdict' : purpose });
     };
     return {
       open: (config, session) => driver.open(config, session),
-      update(command) {
+      update: async (command) => {
         note(command);
-        return driver.update(command);
+        const update = await driver.update(command);
+        this.isAtOutcome = command.type === 'story' && update.quiet;
+        return update;
       },
       query(query) {
         note({ type: 'query', query });
@@ -93,6 +97,7 @@ export async function recordAttempt(lesson: Lesson): Promise<readonly SentComman
       }
       return changes;
     };
+    recorder.isAtOutcome = false;
     await rules.check(false);
     for (const { actions } of task.nearMisses?.slice(0, 1) ?? []) {
       for (let changes = await perform(actions); changes > 0; changes--) await page.update({ type: 'undo' });

@@ -1,23 +1,28 @@
-// Measures the CPU time that a checklist adds in the page's worker. A student tries a near miss, undoes it and applies the solution. New
-// workers in Chromium get the page's commands for this without pauses, in turn with and without those of the checklist.
+// Measures how long a checklist's verdict takes after an outcome, against the action's own CPU time. A student tries a near miss, undoes it
+// and applies the solution. A new worker in Chromium gets the page's commands for this without pauses.
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
+import { LESSON_IDS } from '../src/lessons/content/course.ts';
 import { parseLesson } from '../src/lessons/format/parse.ts';
-import type { Command, Reply, WorldConfig } from '../src/protocol/index.ts';
+import type { Command, Reply } from '../src/protocol/index.ts';
 import { withBrowser } from './browser.ts';
 import { type SentCommand, recordAttempt } from './checklist-attempt.ts';
 import { workerCpuSeconds } from './chromium-worker.ts';
 import type { Reading } from './lib.ts';
 import { openSimulator } from './rollouts.ts';
 
-const ROUNDS = 3;
+const EXERCISE_IDS = LESSON_IDS.filter((id) => /^(?:challenge|puzzle)-/.test(id));
 
-/** The exercises stand for the kinds of item that run commands in a copy of the cluster. */
-const FURTHER_ROWS = [
-  { name: 'checklist: the same with `output` items', id: 'challenge-own-image' },
-  { name: 'checklist: the same with an `after` item', id: 'challenge-configure' },
-  { name: 'checklist: the same in a puzzle', id: 'puzzle-fast-disks' },
-];
+interface Batch {
+  readonly purpose: SentCommand['purpose'];
+  readonly commands: Command[];
+}
+
+interface VerdictTime {
+  readonly seconds: number;
+  /** Twice the CPU time of the action, and at least a second. */
+  readonly allowedSeconds: number;
+}
 
 function sendAll(page: Page, commands: readonly Command[]): Promise<void> {
   return page.evaluate(async (text) => {
@@ -28,34 +33,44 @@ function sendAll(page: Page, commands: readonly Command[]): Promise<void> {
   }, JSON.stringify(commands));
 }
 
-async function attemptSeconds(browser: Browser, url: string, config: WorldConfig, sent: readonly SentCommand[]): Promise<number> {
-  const commandsOf = (isSetUp: boolean): readonly Command[] =>
-    sent.filter(({ purpose }) => (purpose === 'setUp') === isSetUp).map(({ command }) => command);
-  const page = await openSimulator(browser, url);
-  await sendAll(page, [{ type: 'open', config, session: undefined }, ...commandsOf(true)]);
-  const seconds = await workerCpuSeconds(browser, () => sendAll(page, commandsOf(false)));
-  await page.close();
-  return seconds;
-}
-
-/** Compares the best round of each side. */
-async function addedPercent(browser: Browser, url: string, id: string): Promise<number> {
-  const lesson = parseLesson(readFileSync(`src/lessons/content/${id}.yaml`, 'utf8'), { builtIn: true });
-  const sent = await recordAttempt(lesson);
-  const unchecked = sent.filter(({ purpose }) => purpose !== 'checklist');
-  const best = { checked: Infinity, plain: Infinity };
-  for (let round = 0; round < ROUNDS; round++) {
-    best.checked = Math.min(best.checked, await attemptSeconds(browser, url, lesson.config, sent));
-    best.plain = Math.min(best.plain, await attemptSeconds(browser, url, lesson.config, unchecked));
+/** Joins consecutive commands that have one purpose. Each input starts a batch. */
+function batchesOf(sent: readonly SentCommand[]): readonly Batch[] {
+  const batches: Batch[] = [];
+  for (const { command, purpose } of sent) {
+    const last = batches.at(-1);
+    if (last?.purpose === purpose && command.type !== 'input') last.commands.push(command);
+    else batches.push({ purpose, commands: [command] });
   }
-  return (best.checked / best.plain - 1) * 100;
+  return batches;
 }
 
-export function checklistOverhead(): Promise<Reading> {
+async function timeVerdicts(browser: Browser, url: string, id: string): Promise<readonly VerdictTime[]> {
+  const lesson = parseLesson(readFileSync(`src/lessons/content/${id}.yaml`, 'utf8'), { builtIn: true });
+  const batches = batchesOf(await recordAttempt(lesson));
+  const page = await openSimulator(browser, url);
+  await sendAll(page, [{ type: 'open', config: lesson.config, session: undefined }]);
+  const times: VerdictTime[] = [];
+  let actionSeconds = 0;
+  for (const { purpose, commands } of batches) {
+    const seconds = await workerCpuSeconds(browser, () => sendAll(page, commands));
+    if (commands[0]?.type === 'input') actionSeconds = 0;
+    if (purpose === 'action') actionSeconds += seconds;
+    if (purpose === 'verdict') times.push({ seconds, allowedSeconds: Math.max(2 * actionSeconds, 1) });
+  }
+  await page.close();
+  if (times.length === 0) throw new Error(`${id} gave no verdict`);
+  return times;
+}
+
+/** Returns the largest share of its allowance that a verdict takes. */
+export function verdictDelay(ids: readonly string[] = EXERCISE_IDS): Promise<Reading> {
   return withBrowser(async (browser, url) => {
-    const further: Reading['further'][number][] = [];
-    for (const { name, id } of FURTHER_ROWS)
-      further.push({ name, unit: '%', limit: 15, better: 'lower', value: await addedPercent(browser, url, id) });
-    return { value: await addedPercent(browser, url, 'challenge-shop'), further };
+    const times: VerdictTime[] = [];
+    for (const id of ids) times.push(...(await timeVerdicts(browser, url, id)));
+    const slowest = Math.max(...times.map(({ seconds }) => seconds));
+    return {
+      value: Math.max(...times.map(({ seconds, allowedSeconds }) => seconds / allowedSeconds)),
+      further: [{ name: 'checklist: slowest verdict', unit: 's CPU', better: 'lower', value: slowest }],
+    };
   });
 }

@@ -35,11 +35,11 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./decision.ts')).steppingFrameMs(),
   },
   {
-    name: 'checklist: added worker CPU in a challenge',
-    unit: '%',
-    limit: 15,
+    name: 'checklist: verdict against twice the action or a second',
+    unit: '×',
+    limit: 1,
     better: 'lower',
-    run: async () => (await import('./checklist.ts')).checklistOverhead(),
+    run: async () => (await import('./checklist.ts')).verdictDelay(),
   },
   { name: 'homework: marking 30 attempts', unit: 's', better: 'lower', run: async () => (await import('./marking.ts')).markingCost() },
 ];
