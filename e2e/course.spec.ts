@@ -22,6 +22,7 @@ tasks:
       - text: The Deployment exists
         goal: {objects: {kind: deployment, name: $APP}}
       - text: It has two replicas
+        needs: [1]
         goal: {objects: {kind: deployment, name: $APP, where: {spec.replicas: 2}}}
     hints:
       - text: Use kubectl.
@@ -47,6 +48,7 @@ test(
     'the solution comes after the last hint, whose command is typed': async (page) => {
       await page.getByTestId('lesson-hint').click();
       await expect(page.getByTestId('lesson-hint-text')).toHaveText('Use kubectl.');
+      await expect(page.getByTestId('lesson-item-1')).toContainText('Waits for item 1.');
       await expect(page.getByTestId('lesson-show')).toHaveCount(0);
       await page.getByTestId('lesson-hint').click();
       await expect(page.getByTestId('lesson-show')).toBeVisible();

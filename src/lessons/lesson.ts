@@ -80,8 +80,10 @@ export interface Item {
   readonly goal: Goal;
   /** By entry of the goal: replaces the finding while that entry is the one that fails. */
   readonly unmet: readonly (Text | undefined)[];
-  /** The goal is checked in a copy of the cluster, after these commands. */
-  readonly after: readonly string[];
+  /** The goal is checked in a copy of the cluster, after these commands and faults. */
+  readonly after: readonly UserInput[];
+  /** The numbers of the items that must be met before this one is checked. */
+  readonly needs: readonly number[];
   /** The item may need nothing but time. */
   readonly waits: boolean;
 }

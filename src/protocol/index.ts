@@ -12,6 +12,7 @@ export type * from './causes.ts';
 export type * from './commands.ts';
 export type * from './federation.ts';
 export * from './game.ts';
+export type * from './goals.ts';
 export * from './inputs.ts';
 export type * from './logging.ts';
 export * from './marks.ts';

@@ -196,13 +196,15 @@ export interface ConnectionQuery {
   readonly namespace: string;
   readonly host: string | undefined;
   readonly port: number;
+  /** A label selector for the pods at which the connection must end. */
+  readonly reaches?: string | undefined;
   /** Of several possible ends, one with another code is reported. */
   readonly wanted: readonly string[];
 }
 
 export interface ConnectionAnswer {
   readonly type: 'connection';
-  /** `open` or `closed` at a pod, `noClient`, or the step at which the route ended. */
+  /** `open`, `closed` or `otherPod` at a pod, `noClient`, or the step at which the route ended. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
 }

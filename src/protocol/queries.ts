@@ -13,6 +13,7 @@ import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { ExplorerAnswer, ExplorerQuery } from './explorers.ts';
 import type { FederationAnswer } from './federation.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
+import type { PermissionsAnswer, PermissionsQuery, PodCommandAnswer, PodCommandQuery } from './goals.ts';
 import type { UserInput } from './inputs.ts';
 import type { LoggingAnswer, LoggingQuery } from './logging.ts';
 import type { ConnectionAnswer, ConnectionQuery, NetworkAnswer, NetworkQuery } from './network.ts';
@@ -67,6 +68,8 @@ export type Query =
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
   | StoredQuery
+  | PodCommandQuery
+  | PermissionsQuery
   | ConnectionQuery
   | PlacementQuery
   /** Runs a kubectl command (diff, dry run) in a copy of the cluster, without affecting the session. */
@@ -214,12 +217,14 @@ export interface ObserveQuery {
   readonly fromPosition: number;
   /** Whether the output of commands is reported. */
   readonly outputs: boolean;
-  /** Observes a copy of the cluster in which these commands have run, each followed by a wait until it is idle. */
-  readonly after?: readonly CommandLine[];
+  /** Observes a copy of the cluster after these commands and faults, each followed by a wait until it is idle. */
+  readonly after?: readonly UserInput[];
 }
 
 export interface ObservedInput {
   readonly input: UserInput;
+  /** The time of the input on the cluster's clock, as in the timestamps of objects. */
+  readonly unixUs: number;
   /** For a line typed into an interactive command, everything that the command has printed. */
   readonly output?: RunOutput;
 }
@@ -274,6 +279,8 @@ export type Answer =
   | FuturesAnswer
   | FindAnswer
   | StoredAnswer
+  | PodCommandAnswer
+  | PermissionsAnswer
   | ConnectionAnswer
   | PlacementAnswer
   | PlacementBoardAnswer

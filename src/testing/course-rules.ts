@@ -91,7 +91,7 @@ export function lessonBreaches(lesson: Lesson): readonly string[] {
 export function markingDigest({ source }: Lesson): string {
   const { cluster, setup = [], files, tasks, variables } = parse(source) as ValidDocument;
   const graded = tasks.map(({ goal, checklist, look, options }) => [
-    goal ?? checklist?.map((item) => [item.goal, item.after]),
+    goal ?? checklist?.map((item) => [item.goal, item.after, ...(item.needs ? [item.needs] : [])]),
     look,
     options?.findIndex(({ right }) => right),
   ]);

@@ -144,7 +144,8 @@ function queryNeeds(query: Query): Needs {
   const needs = BY_QUERY[query.type] ?? [queries, findingsModule];
   if (query.type === 'apiExchange') return [...needs, ...requestNeeds(query.http)];
   if (query.type === 'forecast') return queryNeeds(query.observe);
-  if (query.type === 'observe') return [...needs, ...query.queries.flatMap(queryNeeds), ...(query.after ?? []).flatMap(commandLineNeeds)];
+  if (query.type === 'observe') return [...needs, ...query.queries.flatMap(queryNeeds), ...(query.after ?? []).flatMap(inputNeeds)];
+  if (query.type === 'podCommand') return [...needs, ...commandLineNeeds({ args: ['exec'], files: [] })];
   return query.type === 'look' || query.type === 'tryOut' ? [...needs, ...commandLineNeeds(query)] : needs;
 }
 

@@ -160,7 +160,7 @@ it.each<[string, readonly Command[]]>([
   ['an ApplySet', [open(configOf(0)), kubectl('apply --prune --applyset=set -f none.yaml'), RESULT]],
   ['a command in a container', [open(configOf(1)), kubectl('create job once --image=busybox -- date'), RESULT, look('explain job')]],
   ["a goal's command", [open(configOf(1)), observe({ queries: [{ type: 'tryOut', ...IMAGES }] })]],
-  ['the trial of a checklist', [open(configOf(1)), observe({ after: [IMAGES] })]],
+  ['the trial of a checklist', [open(configOf(1)), observe({ after: [{ ...IMAGES, type: 'kubectl' }] })]],
 ])('declares what %s needs, so that nothing is replayed', async (_, commands) => {
   unloadModules(arrive);
   const spies = MODULES.map((module) => vi.spyOn(module, 'get'));

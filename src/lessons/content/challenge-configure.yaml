@@ -1,4 +1,5 @@
 id: challenge-configure
+revision: 2
 variables:
   APP: [notice, portal, wiki]
   MEMORY: [128Mi, 192Mi, 256Mi]
@@ -30,7 +31,8 @@ tasks:
           en: Deployment `$APP` has a ready pod
           zh-CN: Deployment `$APP` 有就绪的 Pod
         goal:
-          - objects: { kind: deployment, name: $APP }
+          - &exists
+            objects: { kind: deployment, name: $APP }
           - &ready
             objects: { kind: deployment, name: $APP, where: { status.readyReplicas: { min: 1 }, status.unavailableReplicas: 0 } }
         unmet:
@@ -41,36 +43,43 @@ tasks:
           en: Its memory limit is $MEMORY
           zh-CN: 它的内存限制是 $MEMORY
         goal:
-          objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].resources.limits.memory': $MEMORY } }
+          - *exists
+          - objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].resources.limits.memory': { quantity: $MEMORY } } }
         unmet:
+          - null
           - en: The first container has no memory limit, or another one.
             zh-CN: 第一个容器没有内存限制，或者数值不符。
       - text:
           en: Its root file system is read-only
           zh-CN: 它的根文件系统是只读的
-        goal: &readOnly
-          objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': true } }
+        goal:
+          - *exists
+          - &readOnly
+            objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': true } }
         unmet:
+          - null
           - en: The first container’s root file system is not set to read-only.
             zh-CN: 第一个容器的根文件系统没有设为只读。
       - text:
           en: Variable `$NAME` comes from `password` in Secret `db`
           zh-CN: 环境变量 `$NAME` 取自 Secret `db` 的 `password`
+        needs: [1]
+        after:
+          - kubectl patch secret db -p '{"stringData":{"password":"changed"}}'
+          - kubectl delete pods --all --now
         goal:
-          - *ready
           - not: &copied
               objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].env[*].value': marigold } }
-          - output: { of: kubectl exec deploy/$APP -- printenv $NAME, equals: marigold }
+          - output: { of: kubectl exec deploy/$APP -- printenv $NAME, equals: changed }
         unmet:
-          - en: Tried once the Deployment’s pods are ready.
-            zh-CN: Deployment 的 Pod 就绪后再检查。
           - en: The password itself is written in the Deployment.
             zh-CN: 密码被直接写在了 Deployment 里。
-          - en: In the container, `$NAME` is missing or is not that password.
-            zh-CN: 容器里没有 `$NAME`，或者它的值不是那个密码。
+          - en: The test changed the Secret and replaced the pod. `$NAME` did not have the new password.
+            zh-CN: 测试修改了 Secret 并重建了 Pod，`$NAME` 里却不是新密码。
       - text:
           en: It serves ConfigMap `page`, and follows its changes
           zh-CN: 网页来自 ConfigMap `page`，并随它更新
+        needs: [1]
         after:
           - kubectl patch configmap page -p '{"data":{"index.html":"Changed"}}'
           - sleep 120
@@ -151,6 +160,11 @@ tasks:
                           volumeMounts: [{name: page, mountPath: /page}, {name: site, mountPath: /site}]
                       volumes:
                         - {name: site, emptyDir: {}}
+      # The limit is in bytes.
+      - - apply: $APP.yaml
+          text: *solution
+          replace:
+            - { from: '$MEMORY', to: '134217728' }
     nearMisses:
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'mountPath: /tmp', to: 'mountPath: /scratch' }] }
         fails: 1
@@ -161,6 +175,14 @@ tasks:
         fails: 4
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'nginx/html}', to: 'nginx/html/index.html, subPath: index.html}' }] }
         fails: 5
+      # The password is a copy in a ConfigMap.
+      - actions:
+          - run: kubectl create configmap db --from-literal=password=marigold
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'secretKeyRef', to: 'configMapKeyRef' }
+        fails: 4
 
 debrief:
   en: One image serves anywhere when its settings and passwords come from ConfigMaps and Secrets. Limits and a `securityContext` bound the harm that it can do.

@@ -1,4 +1,5 @@
 id: challenge-maintenance
+revision: 2
 variables:
   APP: [billing, booking, tickets]
   COUNT: [3, 4, 5]
@@ -38,19 +39,27 @@ tasks:
       - text:
           en: No drain could leave `$APP` with fewer than $COUNT pods
           zh-CN: 无论怎样腾空节点，`$APP` 的 Pod 都不会少于 $COUNT 个
+        needs: []
+        after:
+          - kubectl drain -l kubernetes.io/hostname --pod-selector=app=$APP --force --delete-emptydir-data --timeout=3s
         goal:
-          objects: { kind: pdb, where: { status.desiredHealthy: { min: $COUNT }, status.expectedPods: { min: $COUNT } } }
+          objects:
+            kind: pods
+            selector: app=$APP
+            where: { 'status.conditions[type=Ready].status': 'True', metadata.deletionTimestamp: { exists: false } }
+            count: { min: $COUNT }
         unmet:
-          - en: No disruption budget protects $COUNT of its pods.
-            zh-CN: 还没有干扰预算能保住它的 $COUNT 个 Pod。
+          - en: The test drained every node. No disruption budget kept $COUNT of its pods ready.
+            zh-CN: 测试腾空了所有节点，没有干扰预算保住它的 $COUNT 个就绪 Pod。
       - text:
           en: Its budget still allows an eviction
           zh-CN: 它的干扰预算仍然允许驱逐 Pod
+        needs: [2]
         goal:
-          objects: { kind: pdb, where: { status.disruptionsAllowed: { min: 1 } } }
+          objects: { kind: pdb, where: { status.expectedPods: { min: 1 }, status.disruptionsAllowed: 0 }, count: 0 }
         unmet:
-          - en: No disruption budget has a pod to spare.
-            zh-CN: 目前没有哪个干扰预算有富余的 Pod。
+          - en: A disruption budget has no pod to spare.
+            zh-CN: 有干扰预算没有富余的 Pod。
       - text:
           en: '$NODE is cordoned, and has no pod of `$APP`'
           zh-CN: '$NODE 已封锁，上面没有 `$APP` 的 Pod'
@@ -121,6 +130,16 @@ tasks:
         fails: 3
       - actions: [*repair, *protect, *scale, { run: kubectl cordon $NODE }]
         fails: 4
+      # The budget protects other pods.
+      - actions:
+          - *repair
+          - run: kubectl create deployment other --image=nginx:1.27 --replicas=6
+          - apply: budget.yaml
+            text: *budget
+            replace:
+              - { from: '{app: $APP}', to: '{app: other}' }
+          - *drain
+        fails: 2
 
 debrief:
   en: Before maintenance, make sure that the other nodes are healthy and that each budget has a replica to spare. A drain then empties the node without taking the application below its minimum.

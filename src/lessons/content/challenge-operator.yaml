@@ -1,4 +1,5 @@
 id: challenge-operator
+revision: 2
 variables:
   APP: [wiki, forum, gallery]
   COUNT: [2, 3, 4]
@@ -33,18 +34,21 @@ tasks:
           en: The Website `$APP` reports $COUNT ready replicas
           zh-CN: Website `$APP` 报告有 $COUNT 个副本就绪
         goal:
-          objects: { kind: websites, name: $APP, where: { status.readyReplicas: $COUNT } }
+          - objects: { kind: websites, name: $APP }
+          - objects: { kind: websites, name: $APP, where: { status.readyReplicas: $COUNT } }
         unmet:
-          - en: There is no Website `$APP`, or its status does not show that number.
-            zh-CN: 还没有 Website `$APP`，或者它的状态里不是这个数。
+          - null
+          - en: Its status does not show that number.
+            zh-CN: 它的状态里还不是这个数。
       - text:
           en: All its pods run `nginx:1.28`
           zh-CN: 它的 Pod 全都运行 `nginx:1.28`
+        needs: [1]
         goal:
           objects: { kind: pods, selector: website=$APP, where: { 'spec.containers[*].image': { contains: 'nginx:1.28' } }, every: true }
         unmet:
-          - en: The site has no pods, or one of them has another image.
-            zh-CN: 网站还没有 Pod，或者有 Pod 用的是别的镜像。
+          - en: One of them has another image.
+            zh-CN: 其中有 Pod 用的是别的镜像。
       - text:
           en: Elasticsearch has the site’s log line for that request
           zh-CN: Elasticsearch 里有网站为这次请求记下的日志

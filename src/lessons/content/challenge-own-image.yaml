@@ -1,4 +1,5 @@
 id: challenge-own-image
+revision: 2
 variables:
   APP: [menu, poster, diary]
   PORT: [8080, 8090, 9000]
@@ -45,22 +46,24 @@ tasks:
       - text:
           en: A pod named `$APP` runs your image
           zh-CN: 名为 `$APP` 的 Pod 正在运行你的镜像
-        goal: &running
+        goal:
           objects:
             kind: pod
             name: $APP
             where: { 'spec.containers[*].image': { contains: student/$APP }, 'status.conditions[type=Ready].status': 'True' }
       - text:
-          en: The pod serves the page
-          zh-CN: 这个 Pod 能提供该网页
+          en: The pod serves the page from its image
+          zh-CN: 这个 Pod 能提供镜像里的该网页
+        needs: [3]
+        after: ['kubectl debug $APP --copy-to=test-copy --image=busybox:1.36 --container=test-client -- sleep 1d']
         goal:
-          - *running
-          - output: { of: "kubectl exec $APP -- sh -c 'curl -s localhost || wget -qO- localhost'", contains: Welcome to the $APP }
+          - output: { of: kubectl exec test-copy -c test-client -- wget -qO- localhost, contains: Welcome to the $APP }
+          - objects: { kind: pod, name: $APP, where: { 'spec.volumes[*].configMap': { exists: false } } }
         unmet:
-          - en: Tried once the pod runs your image.
-            zh-CN: Pod 运行你的镜像后再检查。
-          - en: On port 80, the pod gives no answer, or another page.
-            zh-CN: Pod 的 80 端口没有响应，或者返回的是别的网页。
+          - en: The test started a copy of the pod. On port 80 it gave no answer, or another page.
+            zh-CN: 测试启动了这个 Pod 的副本，它的 80 端口没有响应，或者返回的是别的网页。
+          - en: The pod gets files from a ConfigMap. They belong in the image.
+            zh-CN: Pod 的文件来自 ConfigMap，它们应该放在镜像里。
     hints:
       - text:
           en: 'Work down the list: write the Dockerfile, build it, try the image with Docker, and then get it to the cluster.'
@@ -124,6 +127,7 @@ tasks:
         fails: 2
       - actions: [*build, *try, *apply]
         fails: 3
+      # The page is put into the running containers, and not into the image.
       - actions:
           - run: docker build -t student/$APP:v1 .
             files: [{ name: Dockerfile, text: "FROM nginx:1.27\n" }]
@@ -131,6 +135,7 @@ tasks:
           - run: docker cp index.html web:/usr/share/nginx/html/index.html
           - *push
           - *apply
+          - run: kubectl exec $APP -- sh -c 'echo Welcome to the $APP > /usr/share/nginx/html/index.html'
         fails: 4
 
 debrief:

@@ -1,4 +1,5 @@
 id: challenge-own-nodes
+revision: 2
 variables:
   APP: [render, search, convert]
   COUNT: [3, 2, 4]
@@ -42,18 +43,18 @@ tasks:
       - text:
           en: Scaled to five, one pod would find no node with enough CPU
           zh-CN: 如果扩容到五个，会有一个 Pod 因 CPU 不足而找不到节点
-        after: [kubectl scale deployment $APP --replicas=5]
+        after: [kubectl uncordon node-1 node-2 node-3 node-4, kubectl scale deployment $APP --replicas=5]
         goal:
           - objects: { kind: pods, selector: app=$APP, where: { status.phase: Running }, count: { max: 4 } }
           - objects: { kind: pods, selector: app=$APP, where: { status.phase: Running }, count: 4 }
-          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } } }
+          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=PodScheduled].message': { contains: 4 Insufficient cpu } } }
         unmet:
           - en: The test scaled to five, and all five pods got a node.
             zh-CN: 测试扩容到五个，结果五个 Pod 都分到了节点。
           - en: The test tried to scale Deployment `$APP` to five. Fewer than four pods ran.
             zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，运行起来的不到四个。
-          - en: The test tried to scale Deployment `$APP` to five. No pod waited for CPU.
-            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，没有 Pod 因 CPU 不足而等待。
+          - en: The test tried to scale Deployment `$APP` to five. No pod lacked CPU on all four nodes.
+            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，没有 Pod 在四个节点上都遇到 CPU 不足。
     hints:
       - text:
           en: The scheduler adds up requests. Which amount fits into 4 CPUs once, but not twice?
@@ -106,6 +107,14 @@ tasks:
           - run: kubectl run three --image=$IMAGE --labels=app=$APP
         fails: 2
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'cpu: "3"', to: 'cpu: "1"' }] }
+        fails: 3
+      # Two pods fit on a node, but two nodes are cordoned.
+      - actions:
+          - run: kubectl cordon node-3 node-4
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'cpu: "3"', to: 'cpu: 1500m' }
         fails: 3
 
 debrief:

@@ -1,4 +1,5 @@
 id: challenge-private-database
+revision: 2
 variables:
   APP: [shop, cafe, kiosk]
   DB: [db, orders, ledger]
@@ -31,7 +32,7 @@ tasks:
           zh-CN: 从集群外能通过节点端口 $PORT 访问 $APP
         goal:
           - objects: { kind: services, where: { 'spec.ports[*].nodePort': $PORT } }
-          - connects: { port: $PORT }
+          - connects: { port: $PORT, reaches: app=$APP }
         unmet:
           - en: No Service has the node port $PORT.
             zh-CN: 还没有 Service 使用节点端口 $PORT。
@@ -40,20 +41,38 @@ tasks:
           en: The $APP can connect to `$DB:5432`
           zh-CN: $APP 能连接 `$DB:5432`
         goal:
-          connects: { from: app=$APP, to: $DB, port: 5432 }
+          connects: { from: app=$APP, to: $DB, port: 5432, reaches: app=$DB }
       - text:
-          en: No other pod can connect to it
-          zh-CN: 其他 Pod 都连不上它
+          en: No other pod can, even a new one or one in another namespace
+          zh-CN: 其他 Pod 都连不上它，包括新建的和其他命名空间里的
+        needs: [2]
+        after:
+          - kubectl run test-stranger --image=nginx:1.27-alpine
+          - kubectl run test-app --image=nginx:1.27-alpine --labels=app=test-app
+          - kubectl create namespace test-elsewhere
+          - kubectl run test-namesake -n test-elsewhere --image=nginx:1.27-alpine --labels=app=$APP
         goal:
-          connects: { from: 'app notin ($APP, $DB)', to: $DB, port: 5432, blocked: true }
+          - connects: { from: 'app notin ($APP, $DB)', to: $DB, port: 5432, blocked: true }
+          - connects: { from: app=$APP, namespace: test-elsewhere, to: $DB.default, port: 5432, blocked: true }
+        unmet:
+          - en: The test tried old and new pods without `app=$APP`. At least one got through.
+            zh-CN: 测试用不带 `app=$APP` 标签的新旧 Pod 尝试连接，至少有一个没被拦住。
+          - en: The test started a pod with `app=$APP` in another namespace. It got through.
+            zh-CN: 测试在另一个命名空间里启动了带 `app=$APP` 标签的 Pod，它没被拦住。
       - text:
           en: The database cannot connect to the internet
           zh-CN: 数据库不能连接互联网
         goal:
-          connects: { from: app=$DB, to: 188.184.67.127, port: 80, blocked: true }
+          - connects: { from: app=$DB, to: 188.184.67.127, port: 80, blocked: true }
+          - connects: { from: app=$DB, to: 188.184.67.127, port: 443, blocked: true }
+          - connects: { from: app=$DB, to: 188.184.67.127, port: 5432, blocked: true }
         unmet:
-          - en: No NetworkPolicy blocks a connection from the database to the internet.
-            zh-CN: 没有 NetworkPolicy 拦截数据库发往互联网的连接。
+          - en: No NetworkPolicy blocks its connections to port 80 on the internet.
+            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 80 端口的连接。
+          - en: No NetworkPolicy blocks its connections to port 443 on the internet.
+            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 443 端口的连接。
+          - en: No NetworkPolicy blocks its connections to port 5432 on the internet.
+            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 5432 端口的连接。
     hints:
       - text:
           en: You need two Services and a NetworkPolicy, separated by lines of `---`. Test a connection with `$ kubectl exec stranger -- nc -zv -w 2 $DB 5432`
@@ -139,7 +158,11 @@ tasks:
             metadata: {name: open-$DB}
             spec:
               podSelector: {matchLabels: {app: $DB}}
-              ingress: [{ports: [{port: 5432}]}]
+              ingress: [{from: [{podSelector: {}}], ports: [{port: 5432}]}]
+      # The policy is right, and no stranger is left to try it.
+      - - apply: network.yaml
+          text: *solution
+        - run: kubectl delete pod stranger report --now
     nearMisses:
       - actions: { apply: network.yaml, text: *solution, replace: [{ from: 'matchLabels: {app: $APP}', to: 'matchLabels: {app: web}' }] }
         fails: 2
@@ -153,6 +176,28 @@ tasks:
           text: *solution
           replace: [{ from: 'matchLabels: {app: $APP}', to: 'matchExpressions: [{key: run, operator: NotIn, values: [stranger]}]' }]
         fails: 3
+      # Only the two existing strangers are blocked.
+      - actions:
+          - apply: network.yaml
+            text: *solution
+            replace:
+              - from: 'matchLabels: {app: $APP}'
+                to: 'matchExpressions: [{key: run, operator: NotIn, values: [stranger]}, {key: app, operator: NotIn, values: [report]}]'
+        fails: 3
+      # The label is admitted from every namespace.
+      - actions:
+          - apply: network.yaml
+            text: *solution
+            replace:
+              - { from: '- podSelector:', to: "- namespaceSelector: {}\n          podSelector:" }
+        fails: 3
+      # HTTPS is left open.
+      - actions:
+          - apply: network.yaml
+            text: *solution
+            replace:
+              - { from: '  ingress:', to: "  egress: [{ports: [{port: 443}]}]\n  ingress:" }
+        fails: 4
 
 debrief:
   en: A Service makes pods easy to find, but does not decide who may connect. A NetworkPolicy does, by labels and for each direction, so it also covers pods that do not exist yet.

@@ -1,4 +1,5 @@
 id: challenge-project
+revision: 2
 variables:
   APP: [library, market, cinema]
   MAX: [5, 4, 6]
@@ -65,14 +66,12 @@ tasks:
       - text:
           en: In that pod, `start.sh` serves the page on port 8080
           zh-CN: 在这个 Pod 里，`start.sh` 在 8080 端口提供网页
+        needs: [2]
         goal:
-          - *trial
           - output:
               of: kubectl exec trial -- sh -c 'wget -qO- localhost:8080 || { sleep 6; wget -qO- localhost:8080; }'
               matches: (?s)$APP.*Served by
         unmet:
-          - en: Tried once the pod runs your image.
-            zh-CN: Pod 运行你的镜像后再检查。
           - en: On port 8080, the pod gives no answer, or not the page that `start.sh` makes.
             zh-CN: Pod 的 8080 端口没有响应，或者返回的不是 `start.sh` 生成的网页。
     hints:
@@ -140,39 +139,57 @@ tasks:
           objects:
             kind: pods
             selector: app=db
-            where: { 'status.conditions[type=Ready].status': 'True', 'metadata.ownerReferences[*].controller': true }
+            where:
+              'status.conditions[type=Ready].status': 'True'
+              'metadata.ownerReferences[*].controller': true
+              'spec.containers[*].image': { contains: 'postgres:17' }
             count: 1
       - text:
           en: It runs on `node-1`, which has the label `disk=ssd`
           zh-CN: 它运行在带 `disk=ssd` 标签的 `node-1` 上
+        needs: [1]
         goal:
           objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, every: true }
       - text:
           en: Its password comes from a Secret
           zh-CN: 它的密码来自 Secret
+        needs: [1]
         goal:
-          objects: { kind: pods, selector: app=db, where: { 'spec.containers[*]': { matches: '"secret(Key)?Ref"' } } }
+          - objects: { kind: pods, selector: app=db, where: { 'spec.containers[*].env[name=POSTGRES_PASSWORD].value': { matches: '^(\$\(.*\))?$' } } }
+          - objects: { kind: pods, selector: app=db, where: { spec: { matches: '"secret(KeyRef|Ref|Name)"' } } }
         unmet:
-          - en: No pod with `app=db` takes a variable from a Secret.
-            zh-CN: 还没有带 `app=db` 标签的 Pod 从 Secret 读取变量。
-      - text:
-          en: Its data is on a PersistentVolumeClaim
-          zh-CN: 它的数据保存在 PVC 上
-        goal:
-          objects:
-            kind: pods
-            selector: app=db
-            where:
-              'spec.volumes[*].persistentVolumeClaim': { exists: true }
-              'spec.containers[*].volumeMounts[*].mountPath': { matches: '^/var/lib/postgresql/data/?$' }
-        unmet:
-          - en: No pod with `app=db` has both a claim and a mount at the data folder.
-            zh-CN: 还没有带 `app=db` 标签的 Pod 既使用 PVC，又在数据目录挂载了卷。
+          - en: The password itself is written in the manifest.
+            zh-CN: 密码被直接写在了清单里。
+          - en: The pod reads no Secret.
+            zh-CN: 这个 Pod 没有读取任何 Secret。
       - text:
           en: Pod `client` can connect to `db:5432`
           zh-CN: Pod `client` 能连上 `db:5432`
         goal:
-          connects: { from: run=client, to: db, port: 5432 }
+          connects: { from: run=client, to: db, port: 5432, reaches: app=db }
+      - text:
+          en: Its data is on a PersistentVolumeClaim
+          zh-CN: 它的数据保存在 PVC 上
+        needs: [1, 4]
+        after:
+          - kubectl exec service/db -- sh -c 'echo kept > /var/lib/postgresql/data/test-note'
+          - kubectl delete pods -l app=db
+        goal:
+          - objects:
+              kind: pods
+              selector: app=db
+              where:
+                'spec.volumes[*].persistentVolumeClaim': { exists: true }
+                'spec.containers[*].volumeMounts[*].mountPath': { matches: '^/var/lib/postgresql/data/?$' }
+          - exec: { selector: app=db, command: cat /var/lib/postgresql/data/test-note }
+          - objects: { kind: pods, selector: app=db, where: { 'spec.volumes[*].hostPath': { exists: false } } }
+        unmet:
+          - en: No pod with `app=db` has both a claim and a mount at the data folder.
+            zh-CN: 还没有带 `app=db` 标签的 Pod 既使用 PVC，又在数据目录挂载了卷。
+          - en: The test saved a file in the data folder and replaced the pod. The file was gone.
+            zh-CN: 测试在数据目录里保存文件，再重建 Pod，文件不见了。
+          - en: The pod uses a `hostPath`, whose files stay on one node.
+            zh-CN: Pod 使用了 `hostPath`，里面的文件只留在一个节点上。
     hints:
       - text:
           en: You need a Secret, a Service, and either a StatefulSet with `volumeClaimTemplates` or a Deployment with a claim of its own.
@@ -269,7 +286,30 @@ tasks:
           replace: [{ from: 'envFrom: [{secretRef: {name: db}}]', to: 'env: [{name: POSTGRES_PASSWORD, value: change-me}]' }]
         fails: 3
       - actions: { apply: db.yaml, text: *db, replace: [{ from: /var/lib/postgresql/data, to: /data }] }
-        fails: 4
+        fails: 5
+      # A plain value overrides the Secret.
+      - actions:
+          - apply: db.yaml
+            text: *db
+            replace:
+              - { from: 'envFrom:', to: "env: [{name: POSTGRES_PASSWORD, value: plain}]\n          envFrom:" }
+        fails: 3
+      # The claim is unused, and the data is in an emptyDir.
+      - actions:
+          - apply: db.yaml
+            text: *db
+            replace:
+              - { from: '{name: data,', to: '{name: scratch,' }
+              - { from: 'containers:', to: "volumes: [{name: scratch, emptyDir: {}}]\n      containers:" }
+        fails: 5
+      # The claim is unused, and the data is in a hostPath.
+      - actions:
+          - apply: db.yaml
+            text: *db
+            replace:
+              - { from: '{name: data,', to: '{name: host,' }
+              - { from: 'containers:', to: "volumes: [{name: host, hostPath: {path: /srv/db}}]\n      containers:" }
+        fails: 5
     learned:
       en: The state now has a place that outlives every pod. The application’s own pods can stay stateless.
       zh-CN: 状态有了一个不随 Pod 消失的去处，应用程序自己的 Pod 就可以保持无状态。
@@ -280,19 +320,14 @@ tasks:
     view: apps
     checklist:
       - text:
-          en: Its pods are ready, and have `DB_HOST`
-          zh-CN: 它的 Pod 已就绪，并且设置了 `DB_HOST`
+          en: Its pods are ready, and have `DB_HOST=db`
+          zh-CN: 它的 Pod 已就绪，并且设置了 `DB_HOST=db`
         goal:
-          objects:
-            kind: pods
-            selector: app=$APP
-            where:
-              'status.conditions[type=Ready].status': 'True'
-              'spec.containers[*].image': { contains: student/$APP }
-              'spec.containers[*]': { matches: '"DB_HOST"|"envFrom"' }
-        unmet:
-          - en: No ready pod with `app=$APP` has both your image and `DB_HOST`.
-            zh-CN: 还没有带 `app=$APP` 标签的就绪 Pod 既用你的镜像，又设置了 `DB_HOST`。
+          - objects:
+              kind: pods
+              selector: app=$APP
+              where: { 'status.conditions[type=Ready].status': 'True', 'spec.containers[*].image': { contains: student/$APP } }
+          - exec: { selector: app=$APP, command: printenv DB_HOST, matches: '^db\b' }
       - text:
           en: A load balancer offers it on port 80
           zh-CN: 通过负载均衡器的 80 端口对外提供服务
@@ -308,7 +343,7 @@ tasks:
         goal:
           objects:
             kind: horizontalpodautoscalers
-            where: { spec.scaleTargetRef.name: $APP, spec.maxReplicas: $MAX, 'status.conditions[type=ScalingActive].status': 'True' }
+            where: { spec.scaleTargetRef.name: $APP, spec.maxReplicas: $MAX, 'status.currentMetrics[*].*.name': cpu }
         unmet:
           - en: No autoscaler for `$APP` has both this maximum and a CPU reading.
             zh-CN: '`$APP` 没有自动扩缩器，或者它的最大副本数不符、还没测到 CPU。'
@@ -397,14 +432,22 @@ tasks:
       - actions: { apply: app.yaml, text: *app, replace: [{ from: 'resources: {requests: {cpu: 100m}}', to: '' }] }
         fails: 3
       - actions: [{ apply: app.yaml, text: *app, replace: [{ from: 'value: db', to: 'value: localhost' }] }, *visitors]
-        fails: 4
+        fails: 1
+      # With an empty DB_HOST, the application skips its database.
+      - actions:
+          - apply: app.yaml
+            text: *app
+            replace:
+              - { from: 'value: db', to: 'value: ""' }
+          - *visitors
+        fails: 1
     learned:
       en: 'You are live. Leave the visitors on: from now on, they notice every mistake.'
       zh-CN: 服务上线了。访客流量不要停：从现在起，每个失误他们都会察觉。
 
   - ask:
-      en: Change `index.html`, and release it as `student/$APP:$TAG` while the visitors keep coming. No request may fail. If some do, repair the Deployment and roll it out again.
-      zh-CN: 修改 `index.html`，在访客不断的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再上线一次。
+      en: Add the word `$TAG` to `index.html`, and release it as `student/$APP:$TAG` while the visitors keep coming. No request may fail. If some do, repair the Deployment and roll it out again.
+      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，在访客不断的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再上线一次。
     checklist:
       - text:
           en: The Deployment asks for the new image
@@ -418,6 +461,7 @@ tasks:
           en: All its pods run it, and are ready
           zh-CN: 它的 Pod 全都运行新镜像，并且已就绪
         waits: true
+        needs: [1]
         goal:
           objects:
             kind: pods
@@ -428,25 +472,29 @@ tasks:
           - en: One of its pods has another image or is not ready, or it has none.
             zh-CN: 有 Pod 用的是别的镜像或尚未就绪，或者一个 Pod 也没有。
       - text:
-          en: No request has failed for two minutes, and the next update would lose none
-          zh-CN: 两分钟内没有请求失败，下次更新也不会丢请求
-        waits: true
+          en: Their page has the word `$TAG`
+          zh-CN: 它们的网页里有 `$TAG` 这个词
+        needs: [2]
         goal:
-          - traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 120 }
-          # Failures leave the window with time, so waiting must not be enough.
-          - any:
-              - objects:
-                  kind: deployment
-                  name: $APP
-                  where: { 'spec.template.spec.containers[*].readinessProbe': &asks { matches: 'httpGet|tcpSocket|8080|initialDelay' } }
-              - objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[*].startupProbe': *asks } }
-          - objects: { kind: deployment, name: $APP, where: { spec.strategy.type: RollingUpdate } }
+          exec: { selector: app=$APP, command: cat /www/index.html, matches: (?i)$TAG }
         unmet:
-          - null
-          - en: In an update, a new pod would get requests before it can answer.
-            zh-CN: 更新时，新 Pod 还不能应答就会收到请求。
-          - en: An update would stop all old pods before it starts new ones.
-            zh-CN: 更新时，旧 Pod 会先全部停止，新 Pod 才启动。
+          - en: 'A pod’s page lacks the word. Build and push again, and roll out with `imagePullPolicy: Always`, because nodes keep the image of a tag.'
+            zh-CN: '有 Pod 的网页里没有这个词。请重新构建、推送，并用 `imagePullPolicy: Always` 上线，因为节点还留着同名的旧镜像。'
+      - text:
+          en: No request has failed for two minutes
+          zh-CN: 两分钟内没有请求失败
+        needs: [2]
+        waits: true
+        goal: &noFailure
+          traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 120 }
+      - text:
+          en: The next update would lose none
+          zh-CN: 下次更新也不会丢请求
+        after: [kubectl rollout resume deployment $APP, kubectl rollout restart deployment $APP]
+        goal: *noFailure
+        unmet:
+          - en: The test rolled the Deployment out again, and requests failed. Can a new pod answer as soon as an old one goes?
+            zh-CN: 测试让 Deployment 重新上线了一次，有请求失败。旧 Pod 退场时，新 Pod 已经能应答了吗？
     hints:
       - text:
           en: Read `start.sh` again. How long after its start can a container answer, and how would Kubernetes know?
@@ -466,7 +514,7 @@ tasks:
     solution:
       - &rebuild
         run: docker build -t student/$APP:$TAG .
-        files: [*dockerfile, { name: index.html, text: "<h1>Welcome to the $APP, now open all day</h1>\n" }]
+        files: [*dockerfile, { name: index.html, text: "<h1>Welcome to the $APP, open all $TAG</h1>\n" }]
       - &release { run: 'docker push student/$APP:$TAG' }
       - apply: app.yaml
         replace:
@@ -484,17 +532,57 @@ tasks:
             - *tag
             - from: '          resources:'
               to: "          startupProbe: {tcpSocket: {port: 8080}, periodSeconds: 2, failureThreshold: 30}\n          resources:"
+      # The old image is released under the new tag first.
+      - - run: docker tag student/$APP:v1 student/$APP:$TAG
+        - *release
+        - { apply: app.yaml, replace: [*tag, *probe] }
+        - *rebuild
+        - *release
+        - apply: app.yaml
+          replace:
+            - { from: 'env:', to: "imagePullPolicy: Always\n          env:" }
+      # A hook holds the container back until it listens.
+      - - *rebuild
+        - *release
+        - apply: app.yaml
+          replace:
+            - { from: ':v1', to: ':$TAG' }
+            - { from: 'env:', to: "lifecycle: {postStart: {exec: {command: [sleep, \"8\"]}}}\n          env:" }
     nearMisses:
       - actions: [*rebuild, { apply: app.yaml, replace: [*tag, *probe] }]
         fails: 2
       - actions: [*rebuild, *release, *careless, { run: sleep 90 }]
-        fails: 3
+        fails: 5
       - actions:
           - *rebuild
           - *release
           - apply: app.yaml
             replace: [*tag, *probe, { from: 'httpGet: {path: /, port: 8080}', to: 'exec: {command: [ls, /www]}' }]
+        fails: 4
+      # The old image gets the new tag.
+      - actions:
+          - run: docker tag student/$APP:v1 student/$APP:$TAG
+          - *release
+          - { apply: app.yaml, replace: [*tag, *probe] }
         fails: 3
+      # The probe only waits, and not for long enough.
+      - actions:
+          - *rebuild
+          - *release
+          - apply: app.yaml
+            replace:
+              - { from: ':v1', to: ':$TAG' }
+              - from: 'env:'
+                to: "readinessProbe: {exec: {command: [ls]}, initialDelaySeconds: 1, periodSeconds: 1}\n          env:"
+          - run: sleep 90
+        fails: 5
+      # The next update would stop the old pod first.
+      - actions:
+          - *rebuild
+          - *release
+          - { apply: app.yaml, replace: [*tag, *probe] }
+          - run: kubectl patch deployment $APP -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+        fails: 5
     learned:
       en: An old pod now goes only when a new one can answer, so in an update the visitors notice nothing but the new page.
       zh-CN: 现在要等新 Pod 能应答了，旧 Pod 才退场，所以更新时访客只会发现网页变了。
@@ -512,7 +600,8 @@ tasks:
           en: A pod of `$APP` is lost with it, and not yet evicted
           zh-CN: '`$APP` 有一个 Pod 随之失联，但还没有被驱逐'
         waits: true
-        goal: &lost
+        needs: [1]
+        goal:
           all:
             - objects: { kind: nodes, where: { 'status.conditions[type=Ready].status': Unknown } }
             # Only on a lost node is a pod not ready while its containers are.
@@ -529,14 +618,16 @@ tasks:
       - text:
           en: Even so, all visitors have been answered for 20 seconds
           zh-CN: 即便如此，访客请求已连续 20 秒全部得到应答
+        needs: [2]
         waits: true
         goal:
-          - *lost
-          - traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 20 }
-        unmet:
-          - en: Tried once a pod is lost.
-            zh-CN: 有 Pod 失联后再检查。
-          - null
+          traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 20 }
+      - text:
+          en: A pod on another node was ready before the stop, and still is
+          zh-CN: 节点停止之前，其他节点上已有 Pod 就绪，并且一直就绪
+        needs: [1]
+        goal:
+          survives: { selector: app=$APP }
     hints:
       - text:
           en: 'A lost pod is replaced only after five minutes. Until then, pods on other nodes must answer. See where yours are: `$ kubectl get pods -o wide`'
@@ -575,6 +666,16 @@ tasks:
         fails: 2
       - actions: [*three, *pin, { run: sleep 60 }, *stop, { run: sleep 30 }]
         fails: 3
+      # The only pod is lost, and more are added after the outage.
+      - actions:
+          - run: kubectl cordon node-1 node-3
+          - run: kubectl rollout restart deployment $APP
+          - run: kubectl uncordon node-1 node-3
+          - *stop
+          - run: sleep 60
+          - *three
+          - *scale
+        fails: 4
     learned:
       en: 'Until the cluster noticed the loss, requests to that node’s pod could fail. Then the other pods took them all. The database is still one pod on `node-1`: to keep serving without that node, it would need replication.'
       zh-CN: 集群发现节点失联之前，发往那个 Pod 的请求可能失败；之后就全由其他 Pod 接手了。数据库仍然只有 `node-1` 上的一个 Pod，要在这个节点故障时继续服务，还得配置主从复制。

@@ -1,4 +1,5 @@
 id: challenge-release
+revision: 2
 variables:
   APP: [news, wiki, forum]
   COUNT: [4, 5, 6]
@@ -26,6 +27,12 @@ tasks:
         goal:
           - objects: { kind: deployment, name: $APP }
           - objects: { kind: pods, selector: app=$APP, where: &ready { 'status.conditions[type=Ready].status': 'True' }, count: { min: $COUNT } }
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.containers[*].image': { contains: 'nginx:1.27' } }, every: true }
+        unmet:
+          - null
+          - null
+          - en: One of them does not run `nginx:1.27`.
+            zh-CN: 其中有 Pod 运行的不是 `nginx:1.27`。
       - text:
           en: Its autoscaler has minimum $COUNT and maximum $MOST
           zh-CN: 自动扩缩器的最小副本数为 $COUNT，最大为 $MOST
@@ -42,14 +49,14 @@ tasks:
             kind: hpa
             where:
               spec.scaleTargetRef.name: $APP
-              status.currentMetrics[*].resource.name: cpu
-              status.currentMetrics[*].resource.current.averageUtilization: { exists: true }
+              status.currentMetrics[*]: { contains: '"name":"cpu"', matches: averageUtilization }
         unmet:
           - en: No autoscaler for `$APP` has a CPU percentage yet.
             zh-CN: 还没有自动扩缩器算出 `$APP` 的 CPU 百分比。
       - text:
           en: At $COUNT pods, all stay ready if a new version starts but never listens
           zh-CN: 只有 $COUNT 个 Pod 时，即使新版本启动后一直不监听端口，它们也都保持就绪
+        needs: [1]
         after:
           # The test runs at the minimum. The autoscaler would restore a recent higher number.
           - kubectl delete hpa --all
@@ -132,6 +139,12 @@ tasks:
             kubectl patch deployment $APP -p
             '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"10%"}},"template":{"spec":{"containers":[{"name":"nginx","readinessProbe":{"tcpSocket":{"port":80}}}]}}}}'
         - run: kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=70%
+      # The autoscaler measures one container.
+      - - apply: $APP.yaml
+          text: *solution
+          replace:
+            - { from: 'type: Resource', to: 'type: ContainerResource' }
+            - { from: 'resource:', to: "containerResource:\n        container: nginx" }
     nearMisses:
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: '{requests: {cpu: 100m}}', to: '{}' }] }
         fails: 3

@@ -1,4 +1,5 @@
 id: challenge-repair
+revision: 2
 variables:
   APP: [tickets, parcels, recipes]
   COUNT: [2, 3, 4]
@@ -80,25 +81,36 @@ tasks:
           - en: Fewer than $COUNT of these pods have been given a node.
             zh-CN: 分到节点的 Pod 还不到 $COUNT 个。
       - text:
-          en: $COUNT of them are ready
-          zh-CN: 其中 $COUNT 个已就绪
+          en: The Deployment has $COUNT ready pods
+          zh-CN: Deployment 有 $COUNT 个就绪的 Pod
+        needs: [1]
         goal:
-          objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: $COUNT } }
+          - objects: { kind: deployment, name: $APP }
+          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: $COUNT } }
+          - objects: { kind: deployment, name: $APP, where: { status.readyReplicas: { min: $COUNT } } }
+        unmet:
+          - null
+          - null
+          - en: Fewer than $COUNT of the ready pods belong to the Deployment `$APP`.
+            zh-CN: 就绪的 Pod 里，属于 Deployment `$APP` 的不到 $COUNT 个。
       - text:
           en: Pod `customer` can connect to `http://$APP`
           zh-CN: Pod `customer` 能连上 `http://$APP`
-        goal: &open
-          connects: { from: run=customer, to: $APP, port: 80 }
-      - text:
-          en: Pod `stranger` is kept out, while `customer` gets in
-          zh-CN: '`customer` 能进的同时，Pod `stranger` 被挡在外面'
         goal:
-          - *open
-          - connects: { from: run=stranger, to: $APP, port: 80, blocked: true }
+          connects: { from: run=customer, to: $APP, port: 80, reaches: app=$APP }
+      - text:
+          en: Pod `stranger` is kept out, and so is any new stranger
+          zh-CN: Pod `stranger` 和新来的陌生 Pod 都被挡在外面
+        needs: [3]
+        after: ['kubectl run test-stranger --image=busybox:1.36 -- sleep infinity']
+        goal:
+          - connects: { from: run=test-stranger, to: $APP, port: 80, blocked: true }
+          - connects: { from: 'run in (stranger, test-stranger)', to: $APP, port: 80, blocked: true }
         unmet:
-          - en: Tried once `customer` can connect.
-            zh-CN: '`customer` 能连上后再检查。'
-          - null
+          - en: The test started a new pod. No NetworkPolicy kept it out.
+            zh-CN: 测试启动了一个新 Pod，没有 NetworkPolicy 拦住它。
+          - en: No NetworkPolicy keeps `stranger` out.
+            zh-CN: 没有 NetworkPolicy 拦住 `stranger`。
     hints:
       - text:
           en: 'Follow a pod’s life: does it have a node, does its container start, and does a request reach it? `describe` shows each object’s settings and events.'
@@ -156,6 +168,20 @@ tasks:
       - actions: [*node, { run: kubectl create configmap settings --from-literal=$KEY=default }, *admit]
         fails: 3
       - actions: [*node, *fix, { run: kubectl delete networkpolicy $APP }]
+        fails: 4
+      # Bare pods replace the Deployment.
+      - actions:
+          - run: kubectl delete deployment $APP
+          - run: kubectl run one --image=nginx:1.27 --labels=app=$APP
+          - run: kubectl run two --image=nginx:1.27 --labels=app=$APP
+          - *fix
+          - *admit
+        fails: 2
+      # The policy blocks only the existing stranger.
+      - actions:
+          - *node
+          - *fix
+          - run: kubectl patch networkpolicy $APP --type=merge -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchExpressions":[{"key":"run","operator":"NotIn","values":["stranger"]}]}}]}]}}'
         fails: 4
 
 debrief:

@@ -1,4 +1,5 @@
 id: challenge-sandbox
+revision: 2
 variables:
   APP: [runner, builder, grader]
   PERCENT: [25, 40, 75]
@@ -23,32 +24,32 @@ tasks:
       zh-CN: 有人要在名为 `$APP` 的 Pod 里运行粗心的脚本。请写出这个 Pod：只有一个 `busybox:1.36` 容器，它只需一直等待，比如运行 `sleep 1d`。
     checklist:
       - text:
-          en: Pod `$APP` is ready
-          zh-CN: Pod `$APP` 已就绪
-        goal: &ready
-          objects: { kind: pod, name: $APP, where: { 'status.conditions[type=Ready].status': 'True' } }
+          en: Pod `$APP` is ready, and cannot see the node’s processes
+          zh-CN: Pod `$APP` 已就绪，并且看不到节点上的进程
+        goal:
+          objects: { kind: pod, name: $APP, where: { 'status.conditions[type=Ready].status': 'True', spec.hostPID: false } }
       - text:
           en: Its `cpu.max` allows $PERCENT % of one CPU
           zh-CN: 它的 `cpu.max` 只允许使用一个 CPU 的 $PERCENT%
+        needs: [1]
         goal:
-          - *ready
           - output: { of: kubectl exec $APP -- cat /sys/fs/cgroup/cpu.max, matches: '^$PERCENT(000) 100000$' }
         unmet:
-          - en: Tried once the pod is ready.
-            zh-CN: Pod 就绪后再检查。
           - en: Its `cpu.max` sets no limit, or another one.
             zh-CN: 它的 `cpu.max` 没有设限，或者数值不符。
       - text:
           en: The kernel kills it if it needs more than $MEMORY
           zh-CN: 内存超过 $MEMORY 时，内核会杀死它
+        needs: [1]
         goal:
-          objects: { kind: pod, name: $APP, where: { 'status.containerStatuses[0].resources.limits.memory': $MEMORY } }
+          objects: { kind: pod, name: $APP, where: { 'status.containerStatuses[0].resources.limits.memory': { quantity: $MEMORY } } }
         unmet:
           - en: No container of `$APP` runs with a memory limit of exactly $MEMORY.
             zh-CN: '`$APP` 还没有容器以正好 $MEMORY 的内存限制运行。'
       - text:
           en: An orphan that ends leaves no zombie
           zh-CN: 孤儿进程结束后不会留下僵尸进程
+        needs: [1]
         after:
           - kubectl exec $APP -- sh -c 'sleep 1 &'
           - sleep 2
@@ -101,6 +102,13 @@ tasks:
         fails: 3
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'true', to: 'false' }] }
         fails: 4
+      # The node’s PID 1 reaps the orphans.
+      - actions:
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'shareProcessNamespace', to: 'hostPID' }
+        fails: 1
 
 debrief:
   en: A container’s limits become files in its cgroup, which the kernel enforces. Its PID 1 decides whether orphans are reaped.

@@ -1,4 +1,5 @@
 id: challenge-shop
+revision: 2
 variables:
   APP: [shop, cafe, kiosk]
   COUNT: [2, 3, 4]
@@ -27,18 +28,23 @@ tasks:
           en: $COUNT pods with the label `app=$APP` are ready
           zh-CN: $COUNT 个带 `app=$APP` 标签的 Pod 已就绪
         goal:
-          objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
+          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.containers[*].image': { contains: 'hello-app:1.0' } }, every: true }
+        unmet:
+          - null
+          - en: One of them does not run `hello-app:1.0`.
+            zh-CN: 其中有 Pod 运行的不是 `hello-app:1.0`。
       - text:
           en: Pod `client` can connect to `http://$APP`
           zh-CN: Pod `client` 能连上 `http://$APP`
         goal:
-          connects: { from: run=client, to: $APP, port: 80 }
+          connects: { from: run=client, to: $APP, port: 80, reaches: app=$APP }
       - text:
           en: Clients outside reach it on port $PORT of a node
           zh-CN: 集群外的客户端能通过节点的 $PORT 端口访问它
         goal:
           - objects: { kind: services, where: { 'spec.ports[*].nodePort': $PORT } }
-          - connects: { port: $PORT }
+          - connects: { port: $PORT, reaches: app=$APP }
         unmet:
           - en: No Service has the node port $PORT.
             zh-CN: 还没有 Service 使用节点端口 $PORT。
@@ -46,11 +52,12 @@ tasks:
       - text:
           en: A controller would replace any pod that is deleted
           zh-CN: 任何一个 Pod 被删除，都有控制器补上
+        needs: [1]
         goal:
           objects: { kind: pods, selector: app=$APP, where: { 'metadata.ownerReferences[*].controller': true }, every: true }
         unmet:
-          - en: There are no such pods, or one of them has no controller.
-            zh-CN: 还没有这样的 Pod，或者其中有 Pod 不归控制器管理。
+          - en: One of the pods has no controller.
+            zh-CN: 其中有 Pod 不归控制器管理。
     hints:
       - text:
           en: You need two objects. One keeps the pods running, and one gives them a name and a port. Separate them with a line of `---`.
@@ -110,6 +117,23 @@ tasks:
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'selector: {app: $APP}', to: 'selector: {app: web}' }] }
         fails: 2
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: ', nodePort: $PORT', to: '' }] }
+        fails: 3
+      # Another image needs no target port.
+      - actions:
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'gcr.io/google-samples/hello-app:1.0', to: 'nginx:1.27' }
+              - { from: '8080', to: '80' }
+        fails: 1
+      # The node port leads to another application.
+      - actions:
+          - run: kubectl run other --image=nginx:1.27 --labels=app=other
+          - run: kubectl create service nodeport other --tcp=80 --node-port=$PORT
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: ', nodePort: $PORT', to: '' }
         fails: 3
 
 debrief:

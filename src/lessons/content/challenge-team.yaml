@@ -1,4 +1,5 @@
 id: challenge-team
+revision: 2
 variables:
   TEAM: [blue, green, amber]
   ACCOUNT: [auditor, watcher, reporter]
@@ -19,19 +20,29 @@ files:
 
 tasks:
   - ask:
-      en: A new team is moving in. Give it the namespace `$TEAM`, a share of the CPUs, and a ServiceAccount `$ACCOUNT` in that namespace for its status page.
-      zh-CN: 新团队要入驻了。给它建好命名空间 `$TEAM`，分配一份 CPU，并在其中创建 ServiceAccount `$ACCOUNT`，供它的状态页面使用。
+      en: A new team is moving in. Give it the namespace `$TEAM`, a share of the CPUs, and a ServiceAccount `$ACCOUNT` in that namespace for its status page. Grant it no more than it needs.
+      zh-CN: 新团队要入驻了。给它建好命名空间 `$TEAM`，分配一份 CPU，并在其中创建 ServiceAccount `$ACCOUNT`，供它的状态页面使用，只授予必需的权限。
     checklist:
       - text:
           en: The pods in `$TEAM` may request $CPUS CPUs in total
           zh-CN: '`$TEAM` 里的 Pod 合计最多可以请求 $CPUS 个 CPU'
         goal:
           any:
-            - objects: { kind: resourcequotas, namespace: $TEAM, where: { 'status.hard["requests.cpu"]': '$CPUS' } }
-            - objects: { kind: resourcequotas, namespace: $TEAM, where: { status.hard.cpu: '$CPUS' } }
+            - objects:
+                kind: resourcequotas
+                namespace: $TEAM
+                # BestEffort pods request nothing, so only that scope may be left out.
+                where:
+                  status.hard["requests.cpu"]: { quantity: $CPUS }
+                  spec.scopes: &allPods { matches: '^(\["NotBestEffort"\])?$' }
+                  spec.scopeSelector: { exists: false }
+            - objects:
+                kind: resourcequotas
+                namespace: $TEAM
+                where: { status.hard.cpu: { quantity: $CPUS }, spec.scopes: *allPods, spec.scopeSelector: { exists: false } }
         unmet:
-          - en: No quota in `$TEAM` limits the CPU requests to exactly $CPUS.
-            zh-CN: '`$TEAM` 里还没有配额把 CPU 请求总量正好限定为 $CPUS。'
+          - en: No quota in `$TEAM` limits the CPU requests of all pods to exactly $CPUS.
+            zh-CN: '`$TEAM` 里还没有配额把所有 Pod 的 CPU 请求总量正好限定为 $CPUS。'
       - text:
           en: A pod that names no request still starts there
           zh-CN: 没写资源请求的 Pod 在那里也能启动
@@ -45,8 +56,7 @@ tasks:
           en: '`$ACCOUNT` may list the Deployments in `$TEAM`'
           zh-CN: '`$ACCOUNT` 可以列出 `$TEAM` 里的 Deployment'
         goal:
-          - &account
-            objects: { kind: serviceaccount, name: $ACCOUNT, namespace: $TEAM }
+          - objects: { kind: serviceaccount, name: $ACCOUNT, namespace: $TEAM }
           - output: { of: 'kubectl get deployments -n $TEAM --as=system:serviceaccount:$TEAM:$ACCOUNT', exitCode: 0 }
         unmet:
           - en: There is no ServiceAccount `$ACCOUNT` in `$TEAM`.
@@ -54,28 +64,16 @@ tasks:
           - en: The test tried to list them as `$ACCOUNT`, and was refused.
             zh-CN: 测试以 `$ACCOUNT` 的身份列出它们，被拒绝了。
       - text:
-          en: It may not create, change or delete any, or list those in `default`
-          zh-CN: 它不能创建、修改或删除它们，也不能列出 `default` 里的 Deployment
+          en: Apart from reading those Deployments, it may do nothing anywhere
+          zh-CN: 除了读取这些 Deployment，它在任何地方都没有别的权限
+        needs: [3]
         goal:
-          - *account
-          - output: { of: 'kubectl auth can-i create deployments -n $TEAM --as=system:serviceaccount:$TEAM:$ACCOUNT', matches: ^no }
-          - output: { of: 'kubectl auth can-i update deployments -n $TEAM --as=system:serviceaccount:$TEAM:$ACCOUNT', matches: ^no }
-          - output: { of: 'kubectl auth can-i patch deployments -n $TEAM --as=system:serviceaccount:$TEAM:$ACCOUNT', matches: ^no }
-          - output: { of: 'kubectl auth can-i delete deployments -n $TEAM --as=system:serviceaccount:$TEAM:$ACCOUNT', matches: ^no }
-          - output: { of: 'kubectl auth can-i list deployments -n default --as=system:serviceaccount:$TEAM:$ACCOUNT', matches: ^no }
-        unmet:
-          - en: Tried once the ServiceAccount exists.
-            zh-CN: 有了 ServiceAccount 后再检查。
-          - en: '`$ACCOUNT` is allowed to create Deployments in `$TEAM`.'
-            zh-CN: '`$ACCOUNT` 目前有权创建 `$TEAM` 里的 Deployment。'
-          - en: '`$ACCOUNT` is allowed to update Deployments in `$TEAM`.'
-            zh-CN: '`$ACCOUNT` 目前有权对 `$TEAM` 里的 Deployment 执行 `update`。'
-          - en: '`$ACCOUNT` is allowed to patch Deployments in `$TEAM`.'
-            zh-CN: '`$ACCOUNT` 目前有权对 `$TEAM` 里的 Deployment 执行 `patch`。'
-          - en: '`$ACCOUNT` is allowed to delete Deployments in `$TEAM`.'
-            zh-CN: '`$ACCOUNT` 目前有权删除 `$TEAM` 里的 Deployment。'
-          - en: '`$ACCOUNT` is allowed to list the Deployments in `default`.'
-            zh-CN: '`$ACCOUNT` 目前有权列出 `default` 里的 Deployment。'
+          permissions:
+            serviceAccount: $ACCOUNT
+            namespace: $TEAM
+            atMost:
+              - verbs: [get, list, watch]
+                resources: [deployments.apps, deployments.apps/status, deployments.apps/scale]
     hints:
       - text:
           en: 'Start with the Namespace, and give every other object `namespace: $TEAM`. You need a quota, default requests, the account, and a binding to a role.'
@@ -98,8 +96,8 @@ tasks:
           zh-CN: '在 Role 里，Deployment 要写 `apiGroups: [apps]`。'
       - when: { objects: { kind: rolebindings, namespace: $TEAM, count: 0 } }
         text:
-          en: 'The built-in role `view` only reads: `$ kubectl create rolebinding $ACCOUNT -n $TEAM --clusterrole=view --serviceaccount=$TEAM:$ACCOUNT`'
-          zh-CN: 内置角色 `view` 只能读取：`$ kubectl create rolebinding $ACCOUNT -n $TEAM --clusterrole=view --serviceaccount=$TEAM:$ACCOUNT`
+          en: 'Write a Role `reader` with `resources: [deployments]` and `verbs: [list]`, and bind it: `$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
+          zh-CN: '写一个名为 `reader` 的 Role，带上 `resources: [deployments]` 和 `verbs: [list]`，再绑定它：`$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
     solution:
       apply: $TEAM.yaml
       text: &solution |
@@ -143,7 +141,8 @@ tasks:
       - - run: kubectl create namespace $TEAM
         - run: kubectl create quota share -n $TEAM --hard=cpu=$CPUS
         - run: kubectl create serviceaccount $ACCOUNT -n $TEAM
-        - run: kubectl create rolebinding looks -n $TEAM --clusterrole=view --serviceaccount=$TEAM:$ACCOUNT
+        - run: kubectl create clusterrole reader --verb=get,list,watch --resource=deployments
+        - run: kubectl create rolebinding looks -n $TEAM --clusterrole=reader --serviceaccount=$TEAM:$ACCOUNT
         - apply: $TEAM.yaml
           text: |
             apiVersion: v1
@@ -165,6 +164,34 @@ tasks:
         fails: 4
       - actions: { apply: $TEAM.yaml, text: *solution, replace: [{ from: '[list]', to: '[list, create, update, patch]' }] }
         fails: 4
+      # The account may list every resource of the group.
+      - actions:
+          - apply: $TEAM.yaml
+            text: *solution
+            replace:
+              - { from: '[deployments]', to: '["*"]' }
+        fails: 4
+      # The account may list Secrets too.
+      - actions:
+          - apply: $TEAM.yaml
+            text: *solution
+            replace:
+              - { from: 'rules:', to: "rules:\n  - {apiGroups: [\"\"], resources: [secrets], verbs: [list]}" }
+        fails: 4
+      # The account may delete all Deployments at once.
+      - actions:
+          - apply: $TEAM.yaml
+            text: *solution
+            replace:
+              - { from: '[list]', to: '[list, deletecollection]' }
+        fails: 4
+      # The quota covers only pods with a deadline.
+      - actions:
+          - apply: $TEAM.yaml
+            text: *solution
+            replace:
+              - { from: '  hard:', to: "  scopes: [Terminating]\n  hard:" }
+        fails: 1
 
 debrief:
   en: A quota on requests needs a LimitRange beside it, or pods without requests are refused. A RoleBinding keeps an account’s permissions inside the namespace.

@@ -1,4 +1,5 @@
 id: challenge-uploads
+revision: 2
 variables:
   APP: [gallery, wiki, forum]
   SIZE: [2Gi, 3Gi, 5Gi]
@@ -34,7 +35,7 @@ tasks:
           en: A claim `$APP` is bound to a volume of $SIZE
           zh-CN: 名为 `$APP` 的 PVC 已绑定一个 $SIZE 的卷
         goal:
-          objects: { kind: pvc, name: $APP, where: { status.phase: Bound, status.capacity.storage: $SIZE } }
+          objects: { kind: pvc, name: $APP, where: { status.phase: Bound, status.capacity.storage: { quantity: $SIZE } } }
       - text:
           en: Three pods with the label `app=$APP` use it, and are ready
           zh-CN: 三个带 `app=$APP` 标签的 Pod 使用它，并已就绪
@@ -52,6 +53,7 @@ tasks:
       - text:
           en: They are not all on one node
           zh-CN: 它们不全在同一个节点上
+        needs: [2]
         goal:
           - objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { matches: 'node-[12]' }, status.phase: Running } }
           - objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { matches: 'node-[13]' }, status.phase: Running } }
@@ -63,18 +65,22 @@ tasks:
           - *together
           - *together
       - text:
-          en: A file in `$DIR` is still there after all pods are deleted
-          zh-CN: 删除所有 Pod 后，`$DIR` 里的文件仍然还在
+          en: A file in `$DIR` outlives the pods, and they see it from any node
+          zh-CN: '`$DIR` 里的文件在 Pod 删除后还在，从任何节点都能看到'
         after:
-          - kubectl exec deploy/$APP -- sh -c 'echo kept > $DIR/note'
+          - kubectl exec deploy/$APP -- sh -c 'echo kept > $DIR/test-note'
           - kubectl delete pods -l app=$APP
         goal:
           - objects: { kind: deployment, name: $APP }
-          - output: { of: kubectl exec deploy/$APP -- cat $DIR/note, equals: kept }
+          - exec: { selector: app=$APP, command: cat $DIR/test-note, equals: kept }
+          # The new pods may all land on the node that has the file.
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.volumes[*].hostPath': { exists: false } } }
         unmet:
           - null
-          - en: The test tried to save a file there and replaced the pods. No file was left.
-            zh-CN: 测试尝试在那里保存一个文件，再重建 Pod，之后找不到这个文件。
+          - en: The test saved a file in one pod, and replaced them all. Not every new pod had the file.
+            zh-CN: 测试在一个 Pod 里保存文件，再重建所有 Pod，结果有的新 Pod 看不到它。
+          - en: The pods use a `hostPath`, which is another folder on each node.
+            zh-CN: Pod 使用了 `hostPath`，它在每个节点上都是不同的目录。
     hints:
       - text:
           en: You need a PersistentVolumeClaim and a Deployment. Ask yourself which kind of storage several nodes can mount at once.
@@ -152,6 +158,27 @@ tasks:
           replace: [{ from: cephfs, to: local-disk }, { from: ReadWriteMany, to: ReadWriteOnce }]
         fails: 3
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: 'mountPath: $DIR', to: 'mountPath: /data' }] }
+        fails: 4
+      # The claim is bound to a hostPath volume.
+      - actions:
+          - apply: $APP.yaml
+            text: |
+              apiVersion: v1
+              kind: PersistentVolume
+              metadata: {name: host}
+              spec: {storageClassName: manual, capacity: {storage: $SIZE}, accessModes: [ReadWriteMany], hostPath: {path: /srv/files}}
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'cephfs', to: 'manual' }
+        fails: 4
+      # A hostPath is mounted in place of the claim.
+      - actions:
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: '{name: files,', to: '{name: host,' }
+              - { from: 'volumes:', to: "volumes:\n        - {name: host, hostPath: {path: /srv/files}}" }
         fails: 4
 
 debrief:

@@ -1,4 +1,5 @@
 id: challenge-zones
+revision: 2
 variables:
   APP: [tickets, maps, chat]
   COUNT: [3, 4, 5]
@@ -52,14 +53,22 @@ tasks:
           en: $COUNT pods with the label `app=$APP` are ready
           zh-CN: $COUNT 个带 `app=$APP` 标签的 Pod 已就绪
         goal:
-          objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
+          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.containers[*].image': { contains: 'nginx:1.27' } }, every: true }
+        unmet:
+          - null
+          - en: One of them does not run `nginx:1.27`.
+            zh-CN: 其中有 Pod 运行的不是 `nginx:1.27`。
       - text:
           en: Each of the three zones runs at least one
           zh-CN: 三个可用区各自至少运行一个
         goal:
-          - objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { matches: 'node-[123]' } } }
-          - objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: node-4 } }
-          - objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: node-5 } }
+          - &inA
+            objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { matches: 'node-[123]' } } }
+          - &inB
+            objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: node-4 } }
+          - &inC
+            objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: node-5 } }
           - objects: { kind: node, name: node-5, where: { 'spec.taints[key=pool].effect': NoSchedule } }
         unmet:
           - en: No pod with `app=$APP` is in zone-a.
@@ -83,6 +92,21 @@ tasks:
         unmet:
           - en: The test emptied zone-a. The other zones did not reach $COUNT ready pods.
             zh-CN: 测试清空了 zone-a，其他可用区没能凑齐 $COUNT 个就绪的 Pod。
+      - text:
+          en: New pods spread over the three zones too
+          zh-CN: 重新创建的 Pod 也分布在三个可用区
+        needs: [1, 2]
+        # The scheduler is stopped until the old pods are gone, because they would count for anti-affinity.
+        after:
+          - fault: { type: componentStop, component: kube-scheduler }
+          - kubectl delete pods -l app=$APP
+          - fault: { type: componentStart, component: kube-scheduler }
+          - sleep 20
+        goal:
+          all: [*inA, *inB, *inC]
+        unmet:
+          - en: The test replaced the pods. One zone got none of the new ones.
+            zh-CN: 测试重建了 Pod，有一个可用区没有分到新 Pod。
     hints:
       - text:
           en: You need a Deployment whose pod template has a toleration, and a rule that spreads the pods by zone.
@@ -172,6 +196,17 @@ tasks:
         fails: 2
       - actions: { apply: $APP.yaml, text: *solution, replace: [{ from: ScheduleAnyway, to: DoNotSchedule }] }
         fails: 3
+      # No rule spreads the pods. They are placed by cordoning nodes.
+      - actions:
+          - run: kubectl cordon node-1 node-2 node-3
+          - apply: $APP.yaml
+            text: *solution
+            replace:
+              - { from: 'replicas: $COUNT', to: 'replicas: 2' }
+              - { from: 'topology.kubernetes.io/zone', to: 'kubernetes.io/hostname' }
+          - run: kubectl uncordon node-1 node-2 node-3
+          - run: kubectl scale deployment $APP --replicas=$COUNT
+        fails: 4
 
 debrief:
   en: Replicas protect you from the loss of a zone only if they are spread by zone. A strict rule keeps the balance, but can also keep the replacements from starting.

@@ -1,4 +1,5 @@
 id: puzzle-bad-neighbours
+revision: 2
 title:
   en: 'Puzzle: bad neighbours'
   zh-CN: 谜题：不做邻居
@@ -65,8 +66,8 @@ tasks:
       - text:
           en: No `nodeSelector` or node affinity; the rest is unchanged
           zh-CN: 没有用 `nodeSelector` 或节点亲和性，其余一切未改动
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=web
@@ -76,7 +77,7 @@ tasks:
                 'spec.containers[0].resources.requests.cpu': 500m
                 'spec.containers[0].resources.requests.memory': 1Gi
               every: true
-          - objects: { kind: pods, selector: 'app notin (web)', count: 1 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (web)', where: { metadata.namespace: { not: kube-system } }, count: 1 }
           - objects:
               kind: nodes
               where:
@@ -85,9 +86,12 @@ tasks:
               count: 3
               every: true
           - objects: { kind: pod, name: noisy, where: { spec.nodeName: node-2 } }
+          - objects:
+              kind: pods
+              selector: app=web
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod has a `nodeSelector` or node affinity, or its requests have changed.
             zh-CN: 有 Pod 用了 `nodeSelector` 或节点亲和性，或者资源请求被改动了。
           - en: The number of other pods has changed.
@@ -96,6 +100,8 @@ tasks:
             zh-CN: 节点有增减，或者有节点被封锁、加了污点或新标签。
           - en: Pod `noisy` is no longer on node-2.
             zh-CN: Pod `noisy` 已经不在 node-2 上了。
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置

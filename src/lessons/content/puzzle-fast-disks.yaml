@@ -1,4 +1,5 @@
 id: puzzle-fast-disks
+revision: 2
 title:
   en: 'Puzzle: fast disks'
   zh-CN: 谜题：高速磁盘
@@ -50,8 +51,8 @@ tasks:
       - text:
           en: No node is named, and the rest is unchanged
           zh-CN: 没有写节点的名字，其余一切未改动
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=db
@@ -61,7 +62,7 @@ tasks:
                 'spec.containers[0].resources.requests.memory': 2Gi
               every: true
           - objects: { kind: deployments, where: { spec.template.spec.affinity.nodeAffinity: { matches: 'node-\d' } }, count: 0 }
-          - objects: { kind: pods, selector: 'app notin (db)', count: 0 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (db)', where: { metadata.namespace: { not: kube-system } }, count: 0 }
           - objects:
               kind: nodes
               where:
@@ -72,9 +73,12 @@ tasks:
           - objects: { kind: node, name: node-1, where: { metadata.labels.disk: ssd } }
           - objects: { kind: node, name: node-2, where: { metadata.labels.disk: hdd } }
           - objects: { kind: node, name: node-3, where: { metadata.labels.disk: nvme } }
+          - objects:
+              kind: pods
+              selector: app=db
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod’s `nodeSelector` names a node, or its requests have changed.
             zh-CN: 有 Pod 的 `nodeSelector` 写了节点的名字，或者资源请求被改动了。
           - en: The node affinity names a node.
@@ -89,6 +93,8 @@ tasks:
             zh-CN: node-2 的 `disk` 标签被改动了。
           - en: The `disk` label of node-3 has changed.
             zh-CN: node-3 的 `disk` 标签被改动了。
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置

@@ -1,4 +1,5 @@
 id: puzzle-make-room
+revision: 2
 title:
   en: 'Puzzle: make room'
   zh-CN: 谜题：腾出位置
@@ -136,8 +137,8 @@ tasks:
       - text:
           en: '`db` runs; no `nodeSelector` or node affinity; the rest is unchanged'
           zh-CN: '`db` 仍在运行，没有用 `nodeSelector` 或节点亲和性，其余一切未改动'
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=shop
@@ -147,7 +148,7 @@ tasks:
                 'spec.containers[0].resources.requests.cpu': '2'
                 'spec.containers[0].resources.requests.memory': 2Gi
               every: true
-          - objects: { kind: pods, selector: 'app notin (shop)', count: 3 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (shop)', where: { metadata.namespace: { not: kube-system } }, count: 3 }
           - objects:
               kind: nodes
               where:
@@ -158,9 +159,13 @@ tasks:
           - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1, spec.priority: 1000 } }
           - objects: { kind: pods, selector: app=batch, where: { spec.priority: 10 } }
           - objects: { kind: pods, selector: app=report, where: { spec.priority: 100 } }
+          - objects:
+              kind: pods
+              selector: app=shop
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
+          - objects: { kind: pods, selector: app=shop, where: { spec.priority: { min: 101 } }, every: true }
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod has a `nodeSelector` or node affinity, or its requests have changed.
             zh-CN: 有 Pod 用了 `nodeSelector` 或节点亲和性，或者资源请求被改动了。
           - en: The number of other pods has changed.
@@ -173,6 +178,10 @@ tasks:
             zh-CN: '`batch` 没有 Pod 了，或者优先级被改动了。'
           - en: '`report` has no pod, or its priority has changed.'
             zh-CN: '`report` 没有 Pod 了，或者优先级被改动了。'
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
+          - en: The `shop` pods could not have preempted `report`, so it was moved in another way.
+            zh-CN: '`shop` Pod 抢占不了 `report`，说明它是用别的办法移走的。'
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置
@@ -282,6 +291,15 @@ tasks:
           - run: kubectl scale deployment batch --replicas=0
           - run: kubectl run shop --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop --overrides='{"spec":{"nodeName":"node-2"}}'
         fails: 1
+      # The other Deployments are made too large to come back.
+      - actions:
+          - run: kubectl scale deployment batch report --replicas=0
+          - run: kubectl set resources deployment batch report --requests=cpu=9
+          - run: kubectl scale deployment batch report --replicas=1
+          - apply: shop.yaml
+            replace:
+              - { from: 'resources:', to: "ports: [{containerPort: 8080, hostPort: 8080}]\n          resources:" }
+        fails: 2
 
 debrief:
   en: A pod can preempt only pods of strictly lower priority, and the scheduler picks the least important victims. Preemption makes room, but the pod’s other rules still apply.

@@ -1,4 +1,5 @@
 id: puzzle-near-the-database
+revision: 2
 title:
   en: 'Puzzle: near the database'
   zh-CN: 谜题：靠近数据库
@@ -67,8 +68,8 @@ tasks:
       - text:
           en: No `nodeSelector` or node affinity; the rest is unchanged
           zh-CN: 没有用 `nodeSelector` 或节点亲和性，其余一切未改动
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=api
@@ -78,7 +79,7 @@ tasks:
                 'spec.containers[0].resources.requests.cpu': '1'
                 'spec.containers[0].resources.requests.memory': 1Gi
               every: true
-          - objects: { kind: pods, selector: 'app notin (api)', count: 1 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (api)', where: { metadata.namespace: { not: kube-system } }, count: 1 }
           - objects:
               kind: nodes
               where:
@@ -90,9 +91,12 @@ tasks:
           - objects: { kind: node, name: node-2, where: { 'metadata.labels["topology.kubernetes.io/zone"]': zone-a } }
           - objects: { kind: node, name: node-3, where: { 'metadata.labels["topology.kubernetes.io/zone"]': zone-b } }
           - objects: { kind: pod, name: db, where: { spec.nodeName: node-1 } }
+          - objects:
+              kind: pods
+              selector: app=api
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod has a `nodeSelector` or node affinity, or its requests have changed.
             zh-CN: 有 Pod 用了 `nodeSelector` 或节点亲和性，或者资源请求被改动了。
           - en: The number of other pods has changed.
@@ -107,6 +111,8 @@ tasks:
             zh-CN: node-3 的可用区被改动了。
           - en: Pod `db` is no longer on node-1.
             zh-CN: Pod `db` 已经不在 node-1 上了。
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置
@@ -202,6 +208,11 @@ tasks:
               to: |-
                 nodeSelector: {topology.kubernetes.io/zone: zone-a}
                       containers:
+        fails: 2
+      # A pod in another namespace fills node-3.
+      - actions:
+          - run: kubectl run filler -n kube-public --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-3","containers":[{"name":"filler","image":"nginx:1.27","resources":{"requests":{"cpu":"3500m"}}}]}}'
+          - { apply: api.yaml }
         fails: 2
 
 debrief:

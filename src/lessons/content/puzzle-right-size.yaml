@@ -1,4 +1,5 @@
 id: puzzle-right-size
+revision: 2
 title:
   en: 'Puzzle: the right size'
   zh-CN: 谜题：大小正合适
@@ -48,8 +49,8 @@ tasks:
       - text:
           en: Only `resources` has changed
           zh-CN: 只改了 `resources`
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=cache
@@ -58,7 +59,7 @@ tasks:
                 spec.affinity: { exists: false }
                 spec.topologySpreadConstraints: { exists: false }
               every: true
-          - objects: { kind: pods, selector: 'app notin (cache)', count: 0 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (cache)', where: { metadata.namespace: { not: kube-system } }, count: 0 }
           - objects:
               kind: nodes
               where:
@@ -66,15 +67,20 @@ tasks:
                 metadata.labels: { matches: '^\{("([a-z.]*kubernetes\.io/[a-z-]+)":"[^"]*",?)+\}$' }
               count: 3
               every: true
+          - objects:
+              kind: pods
+              selector: app=cache
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod has a `nodeSelector`, an affinity or a spread constraint.
             zh-CN: 有 Pod 用了 `nodeSelector`、亲和性或分布约束。
           - en: The number of other pods has changed.
             zh-CN: 其他 Pod 的数量变了。
           - en: A node has been added, removed, cordoned, tainted or given a new label.
             zh-CN: 节点有增减，或者有节点被封锁、加了污点或新标签。
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置
@@ -134,6 +140,13 @@ tasks:
           - apply: cache.yaml
           - run: kubectl uncordon node-1 node-3
         fails: 3
+      # An init container asks for the memory.
+      - actions:
+          - apply: cache.yaml
+            replace:
+              - from: 'containers:'
+                to: "initContainers: [{name: big, image: busybox:1.36, command: [date], resources: {requests: {memory: 5Gi}}}]\n      containers:"
+        fails: 2
 
 debrief:
   en: A node is ruled out if its unreserved room is less than the pod requests. Each pod that is placed reserves its share, so the next one finds less.

@@ -1,4 +1,5 @@
 id: puzzle-uneven-zones
+revision: 2
 title:
   en: 'Puzzle: uneven zones'
   zh-CN: 谜题：大小不一的可用区
@@ -78,8 +79,8 @@ tasks:
       - text:
           en: No `nodeSelector` or node affinity; the rest is unchanged
           zh-CN: 没有用 `nodeSelector` 或节点亲和性，其余一切未改动
+        needs: [1]
         goal:
-          - *target
           - objects:
               kind: pods
               selector: app=web
@@ -89,7 +90,7 @@ tasks:
                 'spec.containers[0].resources.requests.cpu': 250m
                 'spec.containers[0].resources.requests.memory': 512Mi
               every: true
-          - objects: { kind: pods, selector: 'app notin (web)', count: 2 }
+          - objects: { kind: pods, namespace: '*', selector: 'app notin (web)', where: { metadata.namespace: { not: kube-system } }, count: 2 }
           - objects:
               kind: nodes
               where:
@@ -100,9 +101,12 @@ tasks:
           - objects: { kind: node, name: node-1, where: { 'metadata.labels["topology.kubernetes.io/zone"]': zone-a } }
           - objects: { kind: node, name: node-2, where: { 'metadata.labels["topology.kubernetes.io/zone"]': zone-a } }
           - objects: { kind: node, name: node-3, where: { 'metadata.labels["topology.kubernetes.io/zone"]': zone-b } }
+          - objects:
+              kind: pods
+              selector: app=web
+              where: { spec.initContainers: { exists: false }, 'spec.containers[1]': { exists: false } }
+              every: true
         unmet:
-          - en: Tried once the item above is met.
-            zh-CN: 上一项满足后再检查。
           - en: A pod has a `nodeSelector` or node affinity, or its requests have changed.
             zh-CN: 有 Pod 用了 `nodeSelector` 或节点亲和性，或者资源请求被改动了。
           - en: The number of other pods has changed.
@@ -115,6 +119,8 @@ tasks:
             zh-CN: node-2 的可用区被改动了。
           - en: The zone of node-3 has changed.
             zh-CN: node-3 的可用区被改动了。
+          - en: A container has been added to the pods.
+            zh-CN: Pod 里多了容器。
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置

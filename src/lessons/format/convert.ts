@@ -2,7 +2,7 @@
 import type { FileText, WorldConfig } from '../../protocol/index.ts';
 import { configOf, withControlPlanes, withEtcdMembers } from '../../state/config.ts';
 import { httpRequestOf } from '../../view/explorers/http.ts';
-import type { Act, Choice, Hint, Lesson, LessonView, Task, Text } from '../lesson.ts';
+import { type Act, type Choice, type Hint, type Item, type Lesson, type LessonView, type Task, type Text, inputOf } from '../lesson.ts';
 import { INCLUDES } from './includes.ts';
 import { draftOf } from './request.ts';
 import type { ValidDocument } from './schema.ts';
@@ -10,6 +10,7 @@ import { CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, withBehavior } from '../../b
 
 type Written<Key extends keyof ValidDocument> = NonNullable<ValidDocument[Key]>;
 type WrittenTask = Written<'tasks'>[number];
+type WrittenItem = NonNullable<WrittenTask['checklist']>[number];
 type WrittenMachine = Exclude<NonNullable<Written<'cluster'>['nodes']>, number>[number];
 type Machine = WorldConfig['nodes'][number];
 
@@ -70,6 +71,18 @@ function choiceOf({ options = [], shuffle = true, experiment }: Pick<WrittenTask
   };
 }
 
+function itemOf({ text, goal, unmet = [], after = [], needs, waits = false }: WrittenItem, index: number): Item {
+  const allAbove = Array.from({ length: index }, (_, above) => above + 1);
+  return {
+    text: textOf(text),
+    goal,
+    unmet: unmet.map((each) => optionalText(each ?? undefined)),
+    after: after.map((step) => inputOf(actOf(typeof step === 'string' ? { run: step } : step), [])),
+    needs: needs ?? (after.length > 0 ? allAbove : []),
+    waits,
+  };
+}
+
 function taskOf(written: WrittenTask): Task {
   const { ask, view, look, hint, hints = [], predict = [], learned } = written;
   const all = hint === undefined ? hints : [...hints, { text: hint, when: undefined }];
@@ -80,13 +93,7 @@ function taskOf(written: WrittenTask): Task {
     learned: optionalText(learned),
   };
   if (look) return { ...common, kind: 'look', at: look };
-  const checklist = written.checklist?.map(({ text, goal, unmet = [], after = [], waits = false }) => ({
-    text: textOf(text),
-    goal,
-    unmet: unmet.map((each) => optionalText(each ?? undefined)),
-    after,
-    waits,
-  }));
+  const checklist = written.checklist?.map(itemOf);
   const goal = written.goal ?? checklist?.filter(({ after }) => after.length === 0).map((item) => item.goal);
   if (!goal) return { ...common, kind: 'question', ...choiceOf(written) };
   return {

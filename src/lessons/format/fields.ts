@@ -65,7 +65,7 @@ export const command = z
 export const matchFields = { equals: scalar.optional(), contains: scalar.optional(), matches: pattern.optional() };
 
 const node = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'name');
-const quantity = z.union([z.number().positive(), z.string().regex(/^\d{1,12}(\.\d{1,6})?(m|k|[MGT]|[KMGT]i)?$/, 'quantity')]);
+export const quantity = z.union([z.number().positive(), z.string().regex(/^\d{1,12}(\.\d{1,6})?(m|k|[MGT]|[KMGT]i)?$/, 'quantity')]);
 
 export const machine = z.strictObject({
   name: node,

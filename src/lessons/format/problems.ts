@@ -31,6 +31,7 @@ export type ProblemCode =
   | 'step'
   | 'noFile'
   | 'noText'
+  | 'needsAbove'
   | 'noRightOption'
   | 'fewOptions';
 

@@ -147,9 +147,27 @@ const item = z.strictObject({
   text,
   goal: goalSchema,
   unmet: z.array(text.nullable()).max(20).optional().describe('For each entry of the goal, what to say while it is the one that fails.'),
-  after: z.array(command).max(5).optional().describe('The goal is checked in a copy of the cluster, after these commands.'),
+  after: z
+    .array(z.union([command, z.strictObject({ fault })]))
+    .max(5)
+    .optional()
+    .describe('The goal is checked in a copy of the cluster, after these commands and faults.'),
+  needs: z
+    .array(z.int().min(1))
+    .max(11)
+    .optional()
+    .describe('The numbers of the items above that must be met first. With `after`, all of them unless given.'),
   waits: z.boolean().optional().describe('Playback goes on if waiting will meet this item.'),
 });
+
+const checklist = z
+  .array(item)
+  .min(1)
+  .max(12)
+  .superRefine((items, context) => {
+    for (const [index, { needs = [] }] of items.entries())
+      if (needs.some((number) => number > index)) report(context, { path: [index, 'needs'], code: 'needsAbove' });
+  });
 
 const nearMiss = z.strictObject({ actions, fails: z.int().min(1).optional().describe('The number of the first item that is not met.') });
 
@@ -159,7 +177,7 @@ const task = z
     view: view.optional(),
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
-    checklist: z.array(item).min(1).max(12).optional(),
+    checklist: checklist.optional(),
     options: options.optional(),
     shuffle,
     experiment: experiment.optional(),

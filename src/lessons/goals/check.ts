@@ -1,12 +1,11 @@
 // Checks a goal against a cluster. Used by the page, the command line and grading.
-import type { Answer, ObserveAnswer, ObserveQuery, ObservedQuery } from '../../protocol/index.ts';
+import type { Answer, ObserveAnswer, ObserveQuery, ObservedQuery, UserInput } from '../../protocol/index.ts';
 import type { Moment, TaskRecord } from '../../state/clusters/cluster.ts';
 import type { WorldClient } from '../../state/worker-client.ts';
-import { commandLineOf } from '../format/command.ts';
 import type { Deed, Lesson } from '../lesson.ts';
 import { acceptedAnswers } from './answer.ts';
 import type { Finding } from './finding.ts';
-import { type Goal, type SingleGoal, conditionsOf, hasCondition, isList, kindOf } from './goal.ts';
+import { type Goal, type SingleGoal, conditionsOf, hasCondition, isList, isSlow, kindOf } from './goal.ts';
 import type { Evidence } from './kind.ts';
 import { Matcher } from './matcher.ts';
 
@@ -115,17 +114,14 @@ export async function checkGoal(goal: Goal, cluster: Cluster, context: TaskConte
   return judge(goal, await cluster.query(observationOf(goal, context)), context.answer);
 }
 
-/** Checks the goals of a checklist at one moment: at the playhead, or `after` some commands in a copy of the cluster. */
+/** Checks the goals of a checklist at one moment: at the playhead, or `after` some inputs in a copy of the cluster. */
 export async function checkGoals(
   goals: readonly Goal[],
   cluster: Cluster,
   context: TaskContext,
-  after?: readonly string[],
+  after?: readonly UserInput[],
 ): Promise<{ readonly at: Moment; readonly checks: readonly GoalCheck[] }> {
-  const observed = await cluster.query({
-    ...observationOf(goals, context, quickQueriesOf),
-    after: after?.map((line) => commandLineOf(line)),
-  });
+  const observed = await cluster.query({ ...observationOf(goals, context, quickQueriesOf), after });
   const remaining = [...observed.answers];
   const at = { position: observed.position, atUs: observed.atUs };
   return { at, checks: goals.map((goal) => judge(goal, observed, context.answer, remaining)) };
@@ -138,9 +134,12 @@ export async function willHold(
   context: TaskContext,
   position?: number,
 ): Promise<boolean> {
-  const observe = observationOf(goal, context, checklist ? quickQueriesOf : queriesOf);
+  // Running commands at every moment is slow, and is needless for an item that time alone does not meet.
+  const items = checklist?.filter((item) => item.after.length === 0 && (item.waits || !isSlow(item.goal)));
+  const foreseen = items?.map((item) => item.goal) ?? goal;
+  const observe = observationOf(foreseen, context, checklist ? quickQueriesOf : queriesOf);
   const { moments } = await cluster.query({ type: 'forecast', observe, position });
-  return moments.some((observed) => judge(goal, observed, context.answer).holds);
+  return moments.some((observed) => judge(foreseen, observed, context.answer).holds);
 }
 
 /** Returns a correct answer for a goal that requires one. */

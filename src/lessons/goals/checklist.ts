@@ -2,7 +2,7 @@
 import type { WorldClient } from '../../state/worker-client.ts';
 import type { Deed, Item, Text } from '../lesson.ts';
 import { type GoalCheck, type TaskContext, checkGoal, checkGoals } from './check.ts';
-import { type Goal, conditionsOf, isList, kindOf } from './goal.ts';
+import { type Goal, conditionsOf, isList, isSlow } from './goal.ts';
 
 type Cluster = Pick<WorldClient, 'query'>;
 
@@ -13,10 +13,7 @@ export interface TaskCheck extends GoalCheck {
   readonly items: readonly ItemCheck[];
 }
 
-const LATER: ItemCheck = { holds: false, finding: { code: 'later' } };
 const AT_REST: ItemCheck = { holds: false, finding: { code: 'atRest' } };
-
-const isSlow = (goal: Goal): boolean => conditionsOf(goal).some((condition) => kindOf(condition)[0].isSlow);
 
 const entriesOf = ({ goal }: Item): readonly Goal[] => (isList(goal) ? goal : [goal]);
 
@@ -28,8 +25,8 @@ export const unmetText = (item: Item, { culprit }: ItemCheck): Text | undefined 
 const quickPartOf = (item: Item): Goal => (item.after.length > 0 ? [] : entriesOf(item).filter((entry) => !isSlow(entry)));
 
 /**
- * Checks a task's goal or checklist at the playhead. An item's commands run only at rest, and while its other entries hold. Items with
- * `after` also wait for the items above them. `last` is an earlier check of the same moment, which is kept if it has nothing left to try.
+ * Checks a task's goal or checklist at the playhead. An item's commands run only at rest, and while its other entries hold. An item
+ * waits for those that it `needs`. `last` is an earlier check of the same moment, which is kept if it has nothing left to try.
  */
 export async function checkTask(
   { goal, checklist }: Deed,
@@ -44,12 +41,13 @@ export async function checkTask(
   const items: ItemCheck[] = [];
   for (const [index, item] of checklist.entries()) {
     const after = item.after.length > 0 ? item.after : undefined;
-    const quick = checks[index] ?? LATER;
-    if (!quick.holds || (!after && !isSlow(item.goal))) items.push(quick);
-    else if (after && !items.every(({ holds }) => holds)) items.push(LATER);
+    const quick = checks[index] ?? AT_REST;
+    const number = item.needs.find((needed) => !items[needed - 1]?.holds);
+    if (number !== undefined) items.push({ holds: false, finding: { code: 'later', params: { number } } });
+    else if (!quick.holds || (!after && !isSlow(item.goal))) items.push(quick);
     else items.push((isAtRest && (await checkGoals([item.goal], cluster, context, after)).checks[0]) || AT_REST);
   }
   // A forecast is slow, so it is made only when nothing but time may be missing.
-  const needsInput = checklist.some(({ waits }, index) => !waits && !items[index]?.holds && items[index] !== LATER);
+  const needsInput = checklist.some(({ waits }, index) => !waits && !items[index]?.holds && items[index]?.finding?.code !== 'later');
   return { holds: items.every(({ holds }) => holds), needsInput, at, seenUs: at.atUs, items };
 }

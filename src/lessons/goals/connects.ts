@@ -15,16 +15,20 @@ export const connects = defineGoal({
       namespace: word.default('default'),
       to: word.optional().describe('The name or address that the clients use.'),
       port: z.int().min(1).max(65_535),
+      reaches: word.optional().describe('A label selector for the pods in `namespace` at which the connection must end.'),
       blocked: z.boolean().optional().describe('A NetworkPolicy must drop the connection, or its DNS query.'),
     })
     .superRefine(onlyWith('from', 'to'))
     .superRefine(onlyWith('to', 'from')),
-  queries: ({ from, namespace, to, port, blocked }) => [
-    { type: 'connection', from, namespace, host: to, port, wanted: wantedEnds(blocked) },
+  queries: ({ from, namespace, to, port, reaches, blocked }) => [
+    { type: 'connection', from, namespace, host: to, port, reaches, wanted: wantedEnds(blocked) },
   ],
   holds: ({ blocked }, evidence) => wantedEnds(blocked).includes(endIn(evidence)?.code ?? ''),
-  finding({ port }, evidence) {
+  finding({ port, reaches }, evidence) {
     const end = endIn(evidence);
-    return { code: CONNECTION_FINDINGS.find((code) => code === end?.code) ?? 'routeUnknown', params: { port, ...end?.params } };
+    return {
+      code: CONNECTION_FINDINGS.find((code) => code === end?.code) ?? 'routeUnknown',
+      params: { port, ...(reaches && { reaches }), ...end?.params },
+    };
   },
 });

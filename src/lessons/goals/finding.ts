@@ -4,6 +4,7 @@ import type { PlacementFlaw } from '../../protocol/index.ts';
 export const CONNECTION_FINDINGS = [
   'open',
   'closed',
+  'otherPod',
   'noClient',
   'nameUnknown',
   'nameDenied',
@@ -19,6 +20,14 @@ export interface Finding {
     | (typeof CONNECTION_FINDINGS)[number]
     | 'notYet'
     | 'later'
+    | 'podPrints'
+    | 'podSilent'
+    | 'permitted'
+    | 'permittedEverywhere'
+    | 'noOtherPermission'
+    | 'noStoppedNode'
+    | 'survivor'
+    | 'noSurvivor'
     | 'atRest'
     | 'noObject'
     | 'objects'

@@ -39,6 +39,8 @@ export function kindOf(condition: SingleGoal): readonly [GoalKind<unknown>, unkn
 
 export const hasCondition = (goal: Goal, name: KindName): boolean => conditionsOf(goal).some((each) => each[name] !== undefined);
 
+export const isSlow = (goal: Goal): boolean => conditionsOf(goal).some((condition) => kindOf(condition)[0].isSlow);
+
 const nested = z.lazy((): z.ZodType<Goal, Goal> => goalSchema);
 const list = z.array(nested).min(1);
 

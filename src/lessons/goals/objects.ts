@@ -2,8 +2,9 @@
 import * as z from 'zod';
 import { type PathStep, parseFieldPath } from '../../base/field-path.ts';
 import { isObject } from '../../base/is-object.ts';
+import { amountOf } from '../../view/scheduling/requests.ts';
 import { formatCommand } from '../format/command.ts';
-import { matchFields, scalar, someOf, word } from '../format/fields.ts';
+import { matchFields, quantity, scalar, someOf, word } from '../format/fields.ts';
 import { type Finding, excerpt } from './finding.ts';
 import { type Evidence, defineGoal, outputIn, tryCommand } from './kind.ts';
 import type { Matcher } from './matcher.ts';
@@ -13,8 +14,8 @@ const range = { min: z.number().optional(), max: z.number().optional() };
 const condition = z.union([
   scalar,
   z
-    .strictObject({ ...matchFields, ...range, not: scalar.optional(), exists: z.boolean().optional() })
-    .superRefine(someOf('equals', 'contains', 'matches', 'min', 'max', 'not', 'exists')),
+    .strictObject({ ...matchFields, ...range, not: scalar.optional(), exists: z.boolean().optional(), quantity: quantity.optional() })
+    .superRefine(someOf('equals', 'contains', 'matches', 'min', 'max', 'not', 'exists', 'quantity')),
 ]);
 
 const schema = z.strictObject({
@@ -57,10 +58,15 @@ export function valuesAt(object: unknown, path: string): readonly unknown[] {
 const isWithin = (value: number, { min = -Infinity, max = Infinity }: { readonly min?: number; readonly max?: number }): boolean =>
   value >= min && value <= max;
 
+/** Compares in thousandths, as for CPUs, which suits every resource. */
+const hasQuantity = (values: readonly unknown[], wanted: string | number): boolean =>
+  values.some((value) => amountOf('cpu', textOf(value)) === amountOf('cpu', wanted));
+
 /**
  * Whether any of a path's values (several with `[*]`) meets a condition. A missing field counts as zero or false, which Kubernetes omits.
  */
 function meets(values: readonly unknown[], written: z.output<typeof condition>, matcher: Matcher): boolean {
+  if (typeof written === 'object' && written.quantity !== undefined && !hasQuantity(values, written.quantity)) return false;
   const { exists, not, ...rest } = typeof written === 'object' ? written : { equals: written, exists: undefined, not: undefined };
   if (exists !== undefined && exists !== values.length > 0) return false;
   const isRange = 'min' in rest || 'max' in rest;

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { hostDriver } from '../../server/host-driver.ts';
 import { parseLesson } from '../format/parse.ts';
 import type { LessonDocument } from '../format/schema.ts';
+import { inputOf } from '../lesson.ts';
 import { type ClusterDriver, settle } from '../run/driver.ts';
 import { performAll } from '../run/solve-task.ts';
 import { setUp } from '../run/solve.ts';
@@ -89,7 +90,9 @@ test('the finding names the pod that is misplaced, is Pending or skipped the sch
 test('a copy of the cluster knows the decisions before it and its own', async () => {
   const driver = await clusterAfter(pod('a', 'web', ON_NODE_1));
   expect(await willHold({ goal: target('web', { 'node-1': 1 }) }, driver, CONTEXT)).toBe(true);
-  const { checks } = await checkGoals([target('web', { 'node-1': 2 })], driver, CONTEXT, [pod('b', 'web', ON_NODE_1)]);
+  const { checks } = await checkGoals([target('web', { 'node-1': 2 })], driver, CONTEXT, [
+    inputOf({ command: pod('b', 'web', ON_NODE_1) }, []),
+  ]);
   expect(checks).toMatchObject([{ holds: true }]);
 });
 

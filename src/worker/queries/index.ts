@@ -49,6 +49,8 @@ import type { Picture } from '../picture.ts';
 import { cellsOf, kindAt } from '../picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling.ts';
 import { storageQueries } from './storage/lazy-modules.ts';
+import { permissionsAnswer } from './permissions.ts';
+import { podCommandAnswer } from './pod-command.ts';
 import { storedAnswer } from './stored.ts';
 import { dryRunCommand } from './dry-run.ts';
 import type {
@@ -151,6 +153,8 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
     case 'find':
       return find(picture, query.text, query.limit);
     case 'stored':
+    case 'podCommand':
+    case 'permissions':
     case 'connection':
     case 'placement':
     case 'placementBoard':
@@ -176,9 +180,11 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
 
 function goalAnswer(
   kernel: Kernel,
-  query: Extract<Query, { readonly type: 'stored' | 'connection' | 'placement' | 'placementBoard' }>,
+  query: Extract<Query, { readonly type: 'stored' | 'podCommand' | 'permissions' | 'connection' | 'placement' | 'placementBoard' }>,
 ): Answer {
   if (query.type === 'stored') return storedAnswer(kernel, query);
+  if (query.type === 'podCommand') return podCommandAnswer(kernel, query);
+  if (query.type === 'permissions') return permissionsAnswer(kernel, query);
   if (query.type === 'connection') return connectionAnswer(kernel, query);
   return query.type === 'placement' ? placementAnswer(kernel, query.target) : placementBoardAnswer(kernel, query.targets);
 }

@@ -3,7 +3,6 @@ import { SECOND_US } from '../../base/time.ts';
 import { runToEnd } from '../../kubectl/run-to-completion.ts';
 import type {
   Answer,
-  CommandLine,
   ForecastAnswer,
   ForecastQuery,
   ObserveAnswer,
@@ -11,8 +10,10 @@ import type {
   ObservedQuery,
   RunOutput,
   SessionInput,
+  UserInput,
 } from '../../protocol/index.ts';
 import { Session } from '../../sim/session.ts';
+import { translate } from '../inputs.ts';
 import type { Picture } from '../picture.ts';
 import { stepForward } from '../stepper.ts';
 import { answer } from './index.ts';
@@ -31,11 +32,15 @@ const FORECAST_DELIVERIES = 30_000;
 
 const COMMAND_US = 600 * SECOND_US;
 
-function copyAfter({ kernel }: Session, commands: readonly CommandLine[]): Session {
+function copyAfter({ kernel }: Session, inputs: readonly UserInput[]): Session {
   // Each new session and each checkpoint makes the actors clone their state again.
   const copy = new Session(kernel.copy());
-  for (const { args, files, program } of commands) {
-    runToEnd(copy.kernel, args, files, { program });
+  for (const input of inputs) {
+    if (input.type === 'kubectl') runToEnd(copy.kernel, input.args, input.files, { program: input.program });
+    else {
+      const fault = translate(input, copy, []);
+      if ('to' in fault) copy.kernel.input(fault.to, fault.body);
+    }
     copy.hurry(() => stepForward(copy, 'quiet', false, COMMAND_US));
   }
   return copy;
@@ -63,9 +68,15 @@ export function observeAnswer(
     position: session.position,
     atUs: session.kernel.nowUs,
     answers: answerAll(observed, picture, queries),
-    inputs: inputs.flatMap(({ input, position, skipped }, index) => {
+    inputs: inputs.flatMap(({ input, position, atUs, skipped }, index) => {
       if (skipped || index < fromInput || position < fromPosition || position >= session.position) return [];
-      return [{ input, ...(outputs && { output: outputOf(input.type === 'kubectlType' ? input.inputIndex : index, session) }) }];
+      return [
+        {
+          input,
+          unixUs: session.kernel.config.epochUs + atUs,
+          ...(outputs && { output: outputOf(input.type === 'kubectlType' ? input.inputIndex : index, session) }),
+        },
+      ];
     }),
   };
 }

@@ -38,7 +38,7 @@ function sourceOf(state: NetworkState, pods: readonly Pod[], node: string): Netw
   };
 }
 
-function endOf(kernel: Kernel, pods: readonly Pod[], { way, steps }: Route): ConnectionAnswer {
+function endOf(kernel: Kernel, pods: readonly Pod[], { way, steps }: Route, servers: readonly Pod[] | undefined): ConnectionAnswer {
   const { code = '', params = {} } = steps.at(-1) ?? {};
   if (way.to !== 'process') return { type: 'connection', code, params };
   const pod = pods.find(({ status }) => status?.podIP === way.address);
@@ -47,20 +47,25 @@ function endOf(kernel: Kernel, pods: readonly Pod[], { way, steps }: Route): Con
     running.length > 0 &&
     (listeningPorts(running)?.includes(way.port) ?? true) &&
     !running.some(({ plan }) => isLoopbackOnly(plan, way.port));
-  return { type: 'connection', code: isOpen ? 'open' : 'closed', params: { name: pod?.metadata.name ?? way.node, port: way.port } };
+  const end = { name: pod?.metadata.name ?? way.node, port: way.port };
+  if (!isOpen) return { type: 'connection', code: 'closed', params: end };
+  const isServer = servers?.some(({ metadata }) => metadata.uid === pod?.metadata.uid) ?? true;
+  return { type: 'connection', code: isServer ? 'open' : 'otherPod', params: end };
 }
 
 /** Tries every client and every endpoint. Returns the first end that is not `wanted`, or else any. */
-export function connectionAnswer(kernel: Kernel, { from, namespace, host, port, wanted }: ConnectionQuery): ConnectionAnswer {
+export function connectionAnswer(kernel: Kernel, { from, namespace, host, port, reaches, wanted }: ConnectionQuery): ConnectionAnswer {
   const state = new NetworkState(kernel);
   const isLive = ({ metadata, status }: Pod): boolean => status?.phase === 'Running' && !metadata.deletionTimestamp;
   const pods = state.list<Pod>('pods').filter(({ spec, status }) => !spec?.hostNetwork && status?.phase === 'Running');
-  const selected = (storedAnswer(kernel, { type: 'stored', kind: 'pods', namespace, selector: from }).items ?? []) as readonly Pod[];
+  const podsWith = (selector: string): readonly Pod[] =>
+    (storedAnswer(kernel, { type: 'stored', kind: 'pods', namespace, selector }).items ?? []) as readonly Pod[];
+  const servers = reaches === undefined ? undefined : podsWith(reaches);
   const [node] = state.nodes;
   const clients =
     from === undefined
       ? [{ origin: OUTSIDE, node: node?.metadata.name }]
-      : selected
+      : podsWith(from)
           .filter(isLive)
           .map(({ metadata, spec, status }) => ({
             origin: { address: status?.podIP ?? '', pod: metadata.name ?? '', namespace, isOutside: false },
@@ -76,7 +81,7 @@ export function connectionAnswer(kernel: Kernel, { from, namespace, host, port, 
       };
       routes.push(routeOf({ host: host ?? addressOf(node), port, protocol: 'TCP' }, client.origin, source, pick));
     }
-    return routes.map((route) => endOf(kernel, pods, route));
+    return routes.map((route) => endOf(kernel, pods, route, servers));
   });
   return (
     ends.find(({ code }) => !wanted.includes(code)) ?? ends[0] ?? { type: 'connection', code: 'noClient', params: { selector: from ?? '' } }

@@ -16,33 +16,32 @@ export function Found({ finding: { code, params } }: { readonly finding: Finding
   );
 }
 
-/** The items of a challenge. One that is not met says what is true now. */
+/** The items of a challenge. One that is not met says what is true now, or which item it waits for. */
 export function Checklist({ checklist }: { readonly checklist: readonly Item[] }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const items = useLesson((state) => state.items);
   return (
-    <ul className={styles['checklist']} data-testid="lesson-checklist">
+    <ol className={styles['checklist']} data-testid="lesson-checklist">
       {checklist.map((item, index) => {
         const check = items[index] ?? { holds: false };
         const [{ holds, finding }, unmet] = [check, unmetText(item, check)];
-        const isRepeated = items.slice(0, index).some((above) => JSON.stringify(above.finding) === JSON.stringify(finding));
         return (
           <li key={index} data-testid={`lesson-item-${index}`} data-met={holds}>
             <span role="img" aria-label={t(holds ? 'met' : 'unmet')}>
-              {holds && <Icon name="check" />}
+              {holds ? <Icon name="check" /> : <small>{index + 1}</small>}
             </span>
             <div>
               <Words text={item.text} />
-              {unmet && !isRepeated && (
+              {unmet && (
                 <span className={styles['aside']}>
                   <Words text={unmet} label />
                 </span>
               )}
-              {finding && !unmet && !isRepeated && <Found finding={finding} />}
+              {finding && !unmet && <Found finding={finding} />}
             </div>
           </li>
         );
       })}
-    </ul>
+    </ol>
   );
 }
