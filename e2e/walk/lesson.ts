@@ -66,7 +66,7 @@ async function walkTask(page: Page, lesson: Lesson, at: number, task: Task, reco
   }
   for (const step of steps) await perform(page, step, recorder);
   await waitForGoal(page, task, recorder);
-  await stepThroughDecision(page, recorder);
+  if (task.kind !== 'look') await stepThroughDecision(page, recorder);
   for (const name of await page.evaluate(() => walkProbe.unseen())) recorder.current.problems.push(`Named, but not on screen: “${name}”`);
 }
 

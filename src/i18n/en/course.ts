@@ -4,7 +4,10 @@ export default {
   finishedCount: '{{done}} of {{total}} lessons finished',
   next: 'Next: {{title}}',
   continue: 'Continue: {{title}}',
-  corePath: 'New to Kubernetes? The {{lessons}} lessons marked Core take about two hours. The others go deeper.',
+  coreTitle: 'The core path',
+  coreCount: 'Core path: {{done}} of {{total}} lessons finished',
+  corePath: 'New to Kubernetes? Take these {{lessons}} lessons in order. They need about two hours.',
+  wholeCourse: 'The whole course',
   core: 'Core',
   deeper: 'Going deeper',
   review: {

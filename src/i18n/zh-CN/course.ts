@@ -4,7 +4,10 @@ export default {
   finishedCount: '已完成 {{done}} / {{total}} 课',
   next: '下一课：{{title}}',
   continue: '继续：{{title}}',
-  corePath: '第一次学 Kubernetes？先学标有“核心”的 {{lessons}} 课，大约两小时。其余是进阶内容。',
+  coreTitle: '核心路线',
+  coreCount: '核心路线：已完成 {{done}} / {{total}} 课',
+  corePath: '第一次学 Kubernetes？按顺序学完这 {{lessons}} 课即可入门，大约两小时。',
+  wholeCourse: '全部课程',
   core: '核心',
   deeper: '进阶',
   review: {

@@ -4,6 +4,7 @@ import { CORE_PATH } from '../../../lessons/content/course.ts';
 import { CHAPTERS, LESSONS } from '../../../lessons/content/index.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { lessonFor } from '../../../lessons/lookup.ts';
+import { suggestedLesson } from '../../../lessons/next-lesson.ts';
 import { finishedLessons, unfinishedCluster } from '../../../lessons/player.ts';
 import { findLessons, searchGlossary } from '../../../lessons/search/search.ts';
 import { useLesson } from '../../../lessons/state.ts';
@@ -28,19 +29,65 @@ interface MapProps {
   readonly onStart: (lesson: Lesson) => void;
 }
 
-/** Returns the first unfinished lesson, searching from the most recently used lesson, or else from the start. */
+const CORE_LESSONS = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
+
+const countOf = (lessons: readonly Lesson[], { finished }: Progress): Readonly<Record<'done' | 'total', number>> => ({
+  done: lessons.filter(({ id }) => finished.has(id)).length,
+  total: lessons.length,
+});
+const isCoreFinished = ({ finished }: Progress): boolean => CORE_PATH.every((id) => finished.has(id));
+
 function nextLesson({ finished, clusters }: Progress): Lesson | undefined {
   const last = lastChanged(clusters.filter((info) => LESSONS.some(({ id }) => id === info.lesson?.id)));
-  const from = Math.max(
-    0,
-    LESSONS.findIndex(({ id }) => id === last?.lesson?.id),
-  );
-  return [...LESSONS.slice(from), ...LESSONS].find(({ id }) => !finished.has(id));
+  const nextId = suggestedLesson(finished, last?.lesson?.id);
+  return LESSONS.find(({ id }) => id === nextId);
 }
 
 const stateOf = (lesson: Lesson, { progress, next }: MapProps): string =>
   progress.finished.has(lesson.id) ? 'finished' : lesson === next ? 'next' : 'open';
 const chapterId = (index: number): string => `course-chapter-${index}`;
+
+function Marker({ state, number }: { readonly state: string; readonly number: number }): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  return state === 'finished' ? (
+    <span className={styles['number']} data-state={state} role="img" aria-label={t('finished')}>
+      <Icon name="check" />
+    </span>
+  ) : (
+    <span className={styles['number']} data-state={state}>
+      {number}
+    </span>
+  );
+}
+
+function CorePath(map: MapProps): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const language = usePreferences((state) => state.language);
+  const current = useLesson((state) => state.lesson);
+  return (
+    <section className={styles['chapter']} data-testid="course-core">
+      <h3>{t('coreTitle')}</h3>
+      <p className={styles['note']}>{t('corePath', { lessons: CORE_LESSONS.length })}</p>
+      <ol className={styles['path']}>
+        {CORE_LESSONS.map((lesson, index) => (
+          <li key={lesson.id}>
+            <button
+              type="button"
+              className={styles['item']}
+              title={lesson.about[language]}
+              aria-current={lesson === current || undefined}
+              data-testid={`core-${lesson.id}`}
+              onClick={() => map.onStart(lesson)}
+            >
+              <Marker state={stateOf(lesson, map)} number={index + 1} />
+              {lesson.title[language]}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
 
 function Item({ lesson, ...map }: MapProps & { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation(['lessons', 'work', 'course']);
@@ -57,15 +104,7 @@ function Item({ lesson, ...map }: MapProps & { readonly lesson: Lesson }): React
       data-testid={`lesson-${lesson.id}`}
       onClick={() => map.onStart(lesson)}
     >
-      {state === 'finished' ? (
-        <span className={styles['number']} data-state={state} role="img" aria-label={t('finished')}>
-          <Icon name="check" />
-        </span>
-      ) : (
-        <span className={styles['number']} data-state={state}>
-          {LESSONS.indexOf(lesson) + 1}
-        </span>
-      )}
+      <Marker state={state} number={LESSONS.indexOf(lesson) + 1} />
       <span>
         <strong>{lesson.title[language]}</strong>{' '}
         <span className={styles['depth']} data-core={CORE_PATH.includes(lesson.id)}>
@@ -100,7 +139,7 @@ function Overview(map: MapProps): React.JSX.Element {
             ))}
           </span>
           <span className={styles['tally']}>
-            {lessons.filter(({ id }) => map.progress.finished.has(id)).length}/{lessons.length}
+            {countOf(lessons, map.progress).done}/{lessons.length}
           </span>
         </button>
       ))}
@@ -111,12 +150,13 @@ function Overview(map: MapProps): React.JSX.Element {
 function Summary({ progress, next, onStart }: MapProps): React.JSX.Element {
   const { t } = useTranslation('course');
   const language = usePreferences((state) => state.language);
-  const done = LESSONS.filter(({ id }) => progress.finished.has(id)).length;
+  const isOnCore = !isCoreFinished(progress);
+  const { done, total } = countOf(isOnCore ? CORE_LESSONS : LESSONS, progress);
   return (
     <div className={styles['summary']}>
       <label data-testid="course-progress">
-        {t('finishedCount', { done, total: LESSONS.length })}
-        <progress className={styles['bar']} value={done} max={LESSONS.length} />
+        {t(isOnCore ? 'coreCount' : 'finishedCount', { done, total })}
+        <progress className={styles['bar']} value={done} max={total} />
       </label>
       {next && (
         <Button look="primary" icon="play" className={styles['wraps']} data-testid="course-next" onClick={() => onStart(next)}>
@@ -149,6 +189,23 @@ function Chapters(map: MapProps): React.ReactNode {
   ));
 }
 
+/** The core path comes first, until it is finished. */
+function Course(map: MapProps): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const isOnCore = !isCoreFinished(map.progress);
+  return (
+    <>
+      {isOnCore && <CorePath {...map} />}
+      <section className={styles['chapter']}>
+        <h3>{t('wholeCourse')}</h3>
+        {isOnCore && <p className={styles['note']}>{t('finishedCount', countOf(LESSONS, map.progress))}</p>}
+        <Overview {...map} />
+      </section>
+      <Chapters {...map} />
+    </>
+  );
+}
+
 const TERMS_SHOWN = 3;
 
 function Found({ search, ...map }: MapProps & { readonly search: string }): React.JSX.Element {
@@ -176,8 +233,6 @@ export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { r
     <>
       <Summary {...map} />
       {hasProgress && <StorageNote />}
-      <Overview {...map} />
-      <p className={styles['note']}>{t('corePath', { lessons: CORE_PATH.length })}</p>
       <div className={styles['row']}>
         <input
           type="search"
@@ -191,7 +246,7 @@ export function CourseMap({ onStart, children }: Pick<MapProps, 'onStart'> & { r
         <ProgressTransfer onImported={refresh} />
       </div>
       {children}
-      {search.trim() === '' ? <Chapters {...map} /> : <Found search={search} {...map} />}
+      {search.trim() === '' ? <Course {...map} /> : <Found search={search} {...map} />}
     </>
   );
 }

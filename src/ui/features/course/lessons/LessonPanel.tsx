@@ -1,30 +1,26 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { builtInLesson } from '../../../../lessons/content/built-in.ts';
-import { CORE_PATH, LESSON_IDS } from '../../../../lessons/content/course.ts';
 import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson, Task } from '../../../../lessons/lesson.ts';
 import { currentRecord } from '../../../../lessons/progress.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { toolsOf } from '../../../../lessons/tools.ts';
-import { useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
+import { showPictureStep, useIsDecisionAhead, useScheduling } from '../../../../state/scheduling.ts';
 import { HandInButton } from '../homework/HandInButton.tsx';
-import { lazyComponent } from '../../../kit/lazy.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { useTabbed } from '../../../kit/screen.ts';
 import { closeInspector, PANEL_IDS, showTaskTools, useLayout } from '../../../actions/layout.ts';
 import styles from './Lessons.module.css';
-import { goOn, leaveLesson, restartLesson, startLesson } from '../../../actions/start-lesson.ts';
+import { goOn, leaveLesson } from '../../../actions/start-lesson.ts';
 import { Checklist } from './Checklist.tsx';
+import { LessonEnd } from './LessonEnd.tsx';
 import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
 import { showLessonView } from '../../../actions/lesson-view.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { restartTask } from '../../../actions/task-help.ts';
 import { Words } from './Words.tsx';
-
-const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -89,47 +85,6 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
   );
 }
 
-function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
-  const { t } = useTranslation(['lessons', 'work']);
-  const language = usePreferences((state) => state.language);
-  const seed = seedOf(lesson.id);
-  const index = LESSON_IDS.indexOf(lesson.id);
-  const following = index < 0 ? undefined : builtInLesson(LESSON_IDS[index + 1] ?? '');
-  const core = CORE_PATH.includes(lesson.id) ? builtInLesson(CORE_PATH[CORE_PATH.indexOf(lesson.id) + 1] ?? '') : undefined;
-  return (
-    <>
-      <p data-testid="lesson-debrief">
-        <span className={styles['paragraph']}>{following || index < 0 ? t('over', { title: lesson.title[language] }) : t('allDone')}</span>
-        {lesson.debrief && <Words text={lesson.debrief} />}
-      </p>
-      {lesson.docs !== undefined && (
-        <a href={t('docsSite') + lesson.docs} target="_blank" rel="noreferrer" data-testid="lesson-docs">
-          {t('docs')}
-        </a>
-      )}
-      <div className={styles['help']}>
-        {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
-        {following && (
-          <Button look="primary" data-testid="lesson-following" onClick={() => void startLesson(following)}>
-            {t('nextLesson', { title: following.title[language] })}
-          </Button>
-        )}
-        {core && core !== following && (
-          <Button look="outlined" data-testid="lesson-following-core" onClick={() => void startLesson(core)}>
-            {t('nextCore', { title: core.title[language] })}
-          </Button>
-        )}
-        <Button look="outlined" data-testid="lesson-again" onClick={() => void restartLesson(builtInLesson(lesson.id) ?? lesson)}>
-          {t('work:lesson.restart')}
-        </Button>
-        <Button look="outlined" onClick={() => void leaveLesson()}>
-          {t('leave')}
-        </Button>
-      </div>
-    </>
-  );
-}
-
 function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   const { solved, chosen, prediction: asked } = useLesson();
   const prediction = asked && task.kind === 'deed' ? task.predictions[asked.index] : undefined;
@@ -173,6 +128,11 @@ export function LessonScene(): null {
     if (!task.view.tab && !task.view.explorer && !task.view.request) closeInspector();
     showLessonView(task.view);
   }, [task]);
+  const isDecisionOpened = useLesson(({ solved }) => solved && task?.kind === 'look' && task.at === 'decision');
+  useEffect(() => {
+    // A decision opens at its first step, but the task's explanation is about its result.
+    if (isDecisionOpened) showPictureStep(Number.MAX_SAFE_INTEGER);
+  }, [isDecisionOpened]);
   return null;
 }
 
@@ -202,7 +162,7 @@ export function LessonPanel(): React.JSX.Element | null {
       <div ref={place} className={styles['task']} data-solved={solved || undefined} tabIndex={-1} aria-live="polite">
         {task && <CurrentTask key={at} task={task} />}
         {at < 0 && <p>{t('preparing', { title: lesson.title[language] })}</p>}
-        {at === lesson.tasks.length && <Over lesson={lesson} />}
+        {at === lesson.tasks.length && <LessonEnd lesson={lesson} />}
       </div>
     </div>
   );
