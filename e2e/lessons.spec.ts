@@ -40,13 +40,15 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await page.getByTestId('lesson-show').click();
   await expect(pods(page, 'Running')).toHaveCount(5);
   await page.getByTestId('lesson-next').click();
-  await expect(page.getByTestId('lesson-following')).toBeVisible();
+  await expect(page.getByTestId('lesson-following')).toContainText('Next on the core path: YAML');
 
   await page.getByTestId('lesson-leave').click();
   await expect(lesson).toHaveCount(0);
   await expect(pods(page, 'Running')).toHaveCount(3);
   await page.getByTestId('lessons').click();
   await expect(page.getByTestId('lesson-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
+  await expect(page.getByTestId('course-progress')).toContainText('Core path: 1 of 18');
+  await expect(page.getByTestId('core-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
 });
 
 test('a URL opens a lesson, and an unknown lesson is reported', async ({ page }) => {

@@ -50,6 +50,7 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
     4: (_task, usual) => [choose('dashboard-view-as', 'default:intern'), ...usual()],
   },
   'data-that-follows': { 2: () => [clicks('the power switch of node-1', 'power-node-1')] },
+  'debugging-tools': { 4: () => ['kubectl port-forward pod/menu 9000:8080 &', 'curl localhost:9000'].map(typeLine) },
   federation: {
     2: (_task, usual) => [clicks('member2', 'enter-member2'), ...usual()],
     3: () => [clicks('All clusters', 'federation-back'), clicks('Send visitors to web', 'federation-visitors-toggle')],
@@ -58,6 +59,7 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
   'high-availability': {
     1: () => [clicks('the scheduler on cp-1, Cut off from the API server', 'component-kube-scheduler/cp-1', 'link-fault')],
   },
+  kustomize: { 3: writeFilesFirst, 4: writeFilesFirst },
   'limiting-cpu': {
     1: everyCode,
     2: everyCode,
@@ -77,4 +79,11 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
     7: () => [typeLine('nsenter -t $(pgrep unshare) -n ip addr')],
   },
   'running-containers': { 6: everyCode },
+  'writing-a-manifest': {
+    4: () => [
+      typeLine('kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml'),
+      typeLine("sed -i 's/replicas: 1/replicas: 2/' hello.yaml"),
+      applyFile('hello.yaml'),
+    ],
+  },
 };

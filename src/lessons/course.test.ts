@@ -1,6 +1,15 @@
 import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import { LANGUAGES } from '../i18n/index.ts';
-import { choicesOf, isClickable, isExercise, lessonBreaches, longestOptionScore, repeatedButtons } from '../testing/course-rules.ts';
+import {
+  choicesOf,
+  isClickable,
+  isExercise,
+  lessonBreaches,
+  longestOptionScore,
+  repeatedButtons,
+  unshownCommands,
+} from '../testing/course-rules.ts';
 import { CORE_PATH, LESSON_IDS } from './content/course.ts';
 import { CHAPTERS, LESSONS } from './content/index.ts';
 import type { Choice } from './lesson.ts';
@@ -53,4 +62,22 @@ test('a question can keep the order of its options', () => {
 test('the core path follows the course from its entry', () => {
   expect(CORE_PATH).toEqual(LESSON_IDS.filter((id) => CORE_PATH.includes(id)));
   expect([CORE_PATH[0], LESSON_IDS[0]]).toEqual(['first-pod', 'first-pod']);
+});
+
+test('the core path shows each command and flag before a task needs it', () => {
+  const core = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
+  expect(unshownCommands(core)).toEqual([]);
+  expect(unshownCommands(core.filter(({ id }) => id !== 'room-on-a-node'))).toContainEqual(expect.stringContaining('kubectl scale'));
+});
+
+const objectsIn = (text: string): readonly unknown[] =>
+  parseAllDocuments(text).map((document): unknown => {
+    expect(document.errors).toEqual([]);
+    return document.toJS();
+  });
+
+test('removing the # before fields gives the same valid YAML, with or without a space after it', () => {
+  const texts = LESSONS.flatMap(({ files }) => files.map(({ text }) => text)).filter((text) => /^ *#[ -]*[a-z]\w*:/m.test(text));
+  expect(texts).not.toEqual([]);
+  for (const text of texts) expect(objectsIn(text.replaceAll(/^( *)#/gm, '$1'))).toEqual(objectsIn(text.replaceAll(/^( *)# ?/gm, '$1')));
 });

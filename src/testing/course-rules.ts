@@ -5,7 +5,7 @@ import { splitCommand } from '../lessons/format/command.ts';
 import type { ValidDocument } from '../lessons/format/schema.ts';
 import { hasCondition } from '../lessons/goals/goal.ts';
 import type { Act, Choice, Lesson, Task, Text } from '../lessons/lesson.ts';
-import { RUNNABLE, WAIT } from '../lessons/tools.ts';
+import { PROMPT, RUNNABLE, WAIT } from '../lessons/tools.ts';
 
 export const isExercise = ({ id }: Lesson): boolean => /^(?:challenge|puzzle)-/.test(id);
 
@@ -51,6 +51,35 @@ export function repeatedButtons(lessons: readonly Lesson[]): readonly string[] {
       const repeated = names.filter((name) => seen.has(name));
       for (const name of names) seen.add(name);
       return repeated.map((name) => `${id}, task ${at + 1}: ${name}`);
+    }),
+  );
+}
+
+/** A solution uses these flags where a student types a generated name. */
+const SELECTOR_FLAGS: ReadonlySet<string> = new Set(['-l', '--field-selector']);
+
+/** Returns a command's program and verb, alone and with each of its flags. */
+function usagesOf(line: string): readonly string[] {
+  const [own = ''] = line.replace(PROMPT, '').split(' -- ');
+  const name = /^(?:kubectl (?:create |rollout )?\S+|docker \S+|\S+)/.exec(own)?.[0] ?? '';
+  const flags = (own.match(/(?<= )--?[a-z][\w-]*/g) ?? []).filter((flag) => !SELECTOR_FLAGS.has(flag));
+  return [name, ...flags.map((flag) => `${name} ${flag}`)];
+}
+
+/** Lists the tasks whose every solution needs a command or a flag that these lessons have not shown by then. Hints do not count. */
+export function unshownCommands(lessons: readonly Lesson[]): readonly string[] {
+  const shown = new Set<string>();
+  const show = (text: Text | undefined): void => {
+    for (const usage of codeIn(text?.en ?? '').flatMap(usagesOf)) shown.add(usage);
+  };
+  const unshownIn = (acts: readonly Act[]): readonly string[] =>
+    acts.flatMap((act) => ('command' in act && !WAIT.test(act.command) ? usagesOf(act.command) : [])).filter((usage) => !shown.has(usage));
+  return lessons.flatMap(({ id, tasks }) =>
+    tasks.flatMap((task, at) => {
+      show(task.ask);
+      const missing = task.kind === 'deed' ? [task.solution, ...(task.alternatives ?? [])].map(unshownIn) : [[]];
+      show(task.learned);
+      return missing.some(({ length }) => length === 0) ? [] : `${id}, task ${at + 1}: ${missing[0]?.join(', ')}`;
     }),
   );
 }

@@ -1,5 +1,5 @@
 id: a-full-disk
-revision: 2
+revision: 3
 title:
   en: A full disk
   zh-CN: 磁盘满了
@@ -52,11 +52,16 @@ tasks:
           en: Type `$ kubectl exec deploy/cache -- fallocate -l 90G /cache/big`, and let time pass. The kubelet checks the disk every ten seconds.
           zh-CN: 输入 `$ kubectl exec deploy/cache -- fallocate -l 90G /cache/big`，再让时间走一会儿。kubelet 每十秒检查一次磁盘。
     goal:
-      output:
-        of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.reason}'
-        equals: Evicted
+      - output:
+          of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.reason}'
+          equals: Evicted
+      - objects: { kind: pods, where: { status.message: { contains: low on resource } } }
     solution:
       run: kubectl exec deploy/cache -- fallocate -l 90G /cache/big
+    nearMisses:
+      - actions:
+          - { apply: cache.yaml, replace: [{ from: "emptyDir: {}", to: "emptyDir: {sizeLimit: 1Gi}" }] }
+          - run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
       en: First the kubelet looked for dead containers and unused images to remove. That freed too little, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows the attempt and the eviction.
       zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了写得最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
@@ -154,8 +159,8 @@ tasks:
     solution:
       run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
-      en: The write itself succeeded; the kubelet measured the volume a moment later and evicted the pod. This time its node had no disk pressure, and no other pod was at risk.
-      zh-CN: 写入本身成功了；稍后 kubelet 量了卷的大小，驱逐了这个 Pod。这一次它所在的节点没有出现磁盘压力，其他 Pod 也不会受牵连。
+      en: The write itself succeeded; the kubelet measured the volume a moment later and evicted the pod. With a limit, it does not wait until the whole node is short of disk space.
+      zh-CN: 写入本身成功了；kubelet 随后测量了卷的大小，驱逐了这个 Pod。有了限制，它就不必等到整个节点磁盘告急才动手。
 
 debrief:
   en: When a node’s disk runs low, its kubelet evicts pods, and a taint keeps new ones away. A `sizeLimit` has the one pod evicted long before the node is in trouble.

@@ -298,8 +298,8 @@ tasks:
         contains: 'GET / '
     solution: *direct
     learned:
-      en: 'The shop is open and reachable: the pods, the Service and the network all work. Only name resolution is broken.'
-      zh-CN: 商店开着门，路也是通的：Pod、Service 和网络都正常。那就只是域名解析的问题。
+      en: 'The shop answers. A request to a cluster IP needs no DNS: if it gets through while the name fails, then the pods, the Service and the network work, and only name resolution is broken.'
+      zh-CN: 商店有响应。访问集群 IP 不需要 DNS：如果用地址能通、用名字不通，就说明 Pod、Service 和网络都正常，坏的只是域名解析。
 
   - ask:
       en: The customer’s `/etc/resolv.conf` has the address of its DNS server. Which Service, in any namespace, has that address? Enter its name.

@@ -1,5 +1,5 @@
 id: a-name-for-many
-revision: 2
+revision: 3
 title:
   en: One name for many pods
   zh-CN: 多个 Pod，一个名字
@@ -55,8 +55,8 @@ setup:
 
 tasks:
   - ask:
-      en: Three shop pods have the label `app=shop`. `service.yaml` gives them one name, but does not yet say which pods it means. Add a `selector` under `spec`, and apply it.
-      zh-CN: 商店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。在 `spec` 下加上 `selector`，然后应用。
+      en: Three shop pods have the label `app=shop`. `service.yaml` gives them one name, but does not yet say which pods it means. Add `spec.selector`, with that label directly inside it, and apply the file.
+      zh-CN: 商店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。加上 `spec.selector`，在它下面直接写这个标签，然后应用。
     hints:
       - text:
           en: A Service’s `selector` takes the labels directly, without `matchLabels`.
@@ -87,9 +87,13 @@ tasks:
           en: Type `$ kubectl exec customer -- wget -qO- http://shop`
           zh-CN: 输入 `$ kubectl exec customer -- wget -qO- http://shop`
     goal:
-      output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
+      - output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
+      - ran: { command: 'wget.*shop' }
     solution: &call
       run: kubectl exec customer -- wget -qO- http://shop
+    nearMisses:
+      - actions:
+          - run: kubectl exec deploy/shop -- sh -c 'curl -s $(hostname)'
     learned:
       en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. **Packet path** shows each hop, with the rule that it used.
       zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。**数据包路径**会画出每一跳，以及它用到的规则。
@@ -157,9 +161,15 @@ tasks:
     goal:
       - objects: { kind: deployment, name: shop, where: { status.readyReplicas: { min: 2 } } }
       - traffic: { service: shop }
+      - objects: { kind: endpointslices, selector: kubernetes.io/service-name=shop, where: { 'endpoints[*].conditions.ready': true } }
     solution:
       - run: kubectl scale deployment shop --replicas=3
       - visitors: { service: shop, rate: 10 }
+    nearMisses:
+      - actions:
+          - run: kubectl set selector service shop app=shopp
+          - run: kubectl scale deployment shop --replicas=3
+          - { visitors: { service: shop, rate: 1 } }
     learned:
       en: Each dot is a request. The pods are new and have new addresses, but the visitors changed nothing. All call the one Service, and every pod gets about the same share.
       zh-CN: 每个圆点是一个请求。Pod 是新的，地址也是新的，访客却什么都不用改：请求都发往同一个 Service，每个 Pod 分到的比例大致相同。

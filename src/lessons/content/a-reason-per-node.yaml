@@ -119,8 +119,8 @@ tasks:
       - objects: { kind: deployment, name: telescope, where: { status.readyReplicas: 1 } }
     solution: *untaint
     learned:
-      en: The scheduler watches the nodes, and retries a pending pod as soon as a change could help it. node-1 still has too little CPU left, and node-3 still lacks the label `roof=open`.
-      zh-CN: 调度器一直监视着节点，一有可能带来转机的变化，就重试等待中的 Pod。node-1 剩余的 CPU 依然不够，node-3 也依然没有标签 `roof=open`。
+      en: The scheduler watches the nodes, and retries a pending pod as soon as a change could help it. The other two obstacles were too little CPU on node-1, and no label `roof=open` on node-3.
+      zh-CN: 调度器监视着节点，一有可能帮上忙的变化，就重试等待中的 Pod。另外两个障碍分别是 node-1 的 CPU 不够，以及 node-3 没有 `roof=open` 标签。
 
 debrief:
   en: For a pod without a node, the scheduler’s event counts the nodes by the reason that ruled them out. Make one node fit, and the pod is scheduled by itself.

@@ -71,8 +71,8 @@ tasks:
         - from: Greeter_1
           to: greeter-1
     learned:
-      en: 'Validation, which is part of Admit, rejected it: nothing was written to etcd, so no other component ever saw it. The second time it passed, and the scheduler took over.'
-      zh-CN: 是准入阶段中的校验拒绝的：什么都没写进 etcd，其他组件也毫不知情。第二次通过了，接着由调度器接手。
+      en: 'Validation, which is part of Admit, rejects a name like `Greeter_1`: nothing is written to etcd, so no other component ever sees it. A valid pod passes, and the scheduler takes over.'
+      zh-CN: '`Greeter_1` 这样的名字通不过准入阶段的校验：什么都不会写入 etcd，其他组件也就无从得知。合法的 Pod 通过之后，才由调度器接手。'
 
   - ask:
       en: 'Send an invalid name again, this time as alice: `$ kubectl run Greeter_2 --image=nginx:1.27 --as=alice`'

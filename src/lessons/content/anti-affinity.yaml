@@ -96,8 +96,8 @@ tasks:
     solution:
       apply: anti-affinity.yaml
     learned:
-      en: node-1 and node-3 already run a pod labelled `app=web`. Now a node failure can take down only one replica.
-      zh-CN: node-1 和 node-3 上已有带 `app=web` 标签的 Pod。现在一个节点故障最多影响一个副本。
+      en: The rule rejects every node that already runs a pod labelled `app=web`. With one replica on each node, a node failure can take down only one.
+      zh-CN: 凡是已经运行着 `app=web` Pod 的节点，都会被这条规则拒绝。每个节点只放一个副本，一个节点故障就最多损失一个。
 
   - ask:
       en: Add a fourth replica, `web-4`, with the same rule.

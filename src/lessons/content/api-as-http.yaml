@@ -77,8 +77,8 @@ tasks:
     solution:
       request: { method: PATCH, url: /apis/apps/v1/namespaces/default/deployments/web, body: '{ "spec": { "replicas": 3 } }' }
     learned:
-      en: The response reports one ready pod, because it came before any new pod existed. The API server only stored the new `spec`, and the controllers did the rest.
-      zh-CN: 响应里只有一个就绪的 Pod，因为那时新 Pod 还不存在。API 服务器只是存下了新的 `spec`，其余都由控制器完成。
+      en: The response to such a PATCH still has the old `status`, because it comes before any new pod exists. The API server only stores the new `spec`, and the controllers do the rest.
+      zh-CN: 这种 PATCH 的响应里，`status` 还是旧的，因为响应返回时新 Pod 还不存在。API 服务器只保存新的 `spec`，其余的事由控制器完成。
 
   - ask:
       en: Now try to delete the Deployment as the user `alice`, who has no roles. Click **Send**, and enter the HTTP status code of the response.

@@ -1,5 +1,5 @@
 id: behind-a-node
-revision: 2
+revision: 3
 title:
   en: The machine behind a node
   zh-CN: 节点背后的机器
@@ -60,8 +60,8 @@ tasks:
     solution:
       run: ssh node-2 systemctl start kubelet
     learned:
-      en: The web server never stopped, because it runs under the runtime, containerd. The kubelet found it through the CRI and left it alone. Any runtime with this interface would do, such as CRI-O.
-      zh-CN: Web 服务器一直没停，因为它归容器运行时 containerd 管。kubelet 通过 CRI 找到了它，没有动它。换成任何实现了这个接口的运行时都可以，比如 CRI-O。
+      en: Containers do not stop with the kubelet, because they run under the runtime, containerd. A kubelet that starts finds them through the CRI and leaves them alone. Any runtime with this interface would do, such as CRI-O.
+      zh-CN: 容器由运行时 containerd 管理，不会随 kubelet 一起停止。kubelet 启动后通过 CRI 找到它们，让它们继续运行。任何实现了这个接口的运行时都可以，比如 CRI-O。
 
   - ask:
       en: 'The kubelet also watches a directory. Put a manifest there: `$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`'
@@ -143,11 +143,16 @@ tasks:
           en: In the node’s shell, type `$ rm /etc/kubernetes/manifests/hello.yaml`
           zh-CN: 在节点的 shell 里输入 `$ rm /etc/kubernetes/manifests/hello.yaml`
     goal:
-      output:
-        of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name
-        matches: .
+      - output:
+          of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name
+          matches: .
+      - output: { of: ssh node-2 test -e /etc/kubernetes/manifests/hello.yaml, exitCode: 1 }
     solution:
       run: ssh node-2 rm /etc/kubernetes/manifests/hello.yaml
+    nearMisses:
+      - actions:
+          - run: ssh node-2 mv /etc/kubernetes/manifests/hello.yaml /tmp/hello.yaml
+          - run: ssh node-2 mv /tmp/hello.yaml /etc/kubernetes/manifests/hello.yaml
     learned:
       en: The kubelet stopped the container and then deleted the mirror pod. For a static pod, the source of truth is the file, not etcd.
       zh-CN: kubelet 结束了容器，再从 API 里撤走镜像 Pod。对静态 Pod 来说，说了算的是文件，不是 etcd。

@@ -1,4 +1,5 @@
 id: build-push-run
+revision: 2
 title:
   en: Build, push and run
   zh-CN: 构建、推送、运行
@@ -40,20 +41,17 @@ tasks:
       zh-CN: 镜像由一层层叠成，每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
-      en: 'Run `student/hello:v1` in the background with Docker, with its port 80 published as 8080. Then request its page: `$ curl localhost:8080`'
-      zh-CN: 用 Docker 在后台运行 `student/hello:v1`，把它的 80 端口发布为 8080。然后访问它的页面：`$ curl localhost:8080`
+      en: 'Run the image: `$ docker run -d -p 8080:80 student/hello:v1`. `-d` keeps it in the background, and `-p` leads the machine’s port 8080 to the container’s port 80. Then request its page: `$ curl localhost:8080`'
+      zh-CN: 运行这个镜像：`$ docker run -d -p 8080:80 student/hello:v1`。`-d` 表示后台运行，`-p` 把机器的 8080 端口接到容器的 80 端口。然后访问它的页面：`$ curl localhost:8080`
     view: node
     hints:
       - text:
-          en: You need `$ docker run`, with `-d` for the background and `-p` for the port. The machine’s port comes first.
-          zh-CN: 要用 `$ docker run`：`-d` 表示后台运行，`-p` 发布端口，机器的端口写在前面。
-      - text:
-          en: Type `$ docker run -d --name hello -p 8080:80 student/hello:v1`, and then the `curl` command.
-          zh-CN: 输入 `$ docker run -d --name hello -p 8080:80 student/hello:v1`，再运行那条 `curl` 命令。
+          en: Type both commands in the terminal. The options go before the image’s name, and the machine’s port comes first.
+          zh-CN: 在终端里依次输入这两条命令。选项要写在镜像名前面，两个端口中机器的写在前面。
     goal:
       ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
     solution:
-      - run: docker run -d --name hello -p 8080:80 student/hello:v1
+      - run: docker run -d -p 8080:80 student/hello:v1
       - run: curl localhost:8080
     learned:
       en: The container ran the ENTRYPOINT with the image’s files and its ENV. One image can start any number of containers. Here, localhost stands for the Docker host.
@@ -125,27 +123,35 @@ tasks:
             - objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': { matches: ImagePull } }, count: 3 }
             - objects: { kind: pods, where: { spec.nodeName: node-1 }, count: 1 }
     goal:
-      any:
-        - objects:
-            kind: pods
-            selector: app=hello
-            where:
-              status.containerStatuses[*].state.waiting.reason: { matches: ImagePull }
-        - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
+      - any:
+          - objects:
+              kind: pods
+              selector: app=hello
+              where:
+                status.containerStatuses[*].state.waiting.reason: { matches: ImagePull }
+          - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
+      - objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
     solution:
       run: kubectl create deployment hello --image=student/hello:v1 --replicas=3
+    nearMisses:
+      - actions:
+          - run: kubectl create deployment hello --image=student/hello:v9 --replicas=3
     learned:
-      en: The kubelet uses containerd, which does not see Docker’s images, even on node-1. Every node asks the registry, which has never heard of this image.
-      zh-CN: kubelet 用的是 containerd，即使在 node-1 上，它也看不到 Docker 的镜像。每个节点都向镜像仓库要，可仓库里根本没有这个镜像。
+      en: The kubelet uses containerd, which does not see Docker’s images, even on node-1. Every node asks the registry, so no pod can start until the image has been uploaded there.
+      zh-CN: kubelet 用的是 containerd，即使在 node-1 上，它也看不到 Docker 的镜像。每个节点都向镜像仓库要，所以镜像上传到仓库之前，Pod 一个也启动不了。
 
   - ask:
       en: 'Upload the image to the registry: `docker push student/hello:v1`. The kubelets try again by themselves, until all three pods run.'
       zh-CN: 把镜像上传到镜像仓库：`docker push student/hello:v1`。kubelet 会自己重试，直到三个 Pod 都运行起来。
     view: { name: node, section: images }
     goal:
-      objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
+      - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
+      - objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }
     solution:
       run: docker push student/hello:v1
+    nearMisses:
+      - actions:
+          - run: kubectl set image deployment hello hello=nginx:1.27
     learned:
       en: Each node pulled the layers that it lacked, and started the same program with the same files.
       zh-CN: 每个节点拉取了自己缺少的层，然后用同样的文件启动了同样的程序。

@@ -1,5 +1,5 @@
 id: calico
-revision: 2
+revision: 3
 title:
   en: Calico and isolation
   zh-CN: Calico 与网络隔离
@@ -138,10 +138,15 @@ tasks:
     goal:
       - objects: { kind: networkpolicies }
       - ran: { command: wget, output: { contains: timed out } }
+      - output: { of: kubectl exec client -- wget -qO- -T 1 web, exitCode: 1 }
     solution:
       - apply: deny.yaml
         replace: [{ from: "spec:\n", to: "spec:\n  podSelector:\n    matchLabels: {app: web}\n" }]
       - *call
+    nearMisses:
+      - actions:
+          - { apply: deny.yaml, replace: [{ from: "spec:\n", to: "spec:\n  podSelector:\n    matchLabels: {app: wbe}\n" }] }
+          - run: kubectl exec client -- wget -qO- -T 3 web:8080
     learned:
       en: Calico dropped the packet. The network plugin enforces policies, so with Flannel the same object would have no effect.
       zh-CN: Calico 丢弃了这个包。策略由网络插件执行，所以换成 Flannel，同一个对象不会有任何效果。

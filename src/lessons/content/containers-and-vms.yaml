@@ -1,5 +1,5 @@
 id: containers-and-vms
-revision: 2
+revision: 3
 title:
   en: Containers and virtual machines
   zh-CN: 容器与虚拟机
@@ -26,11 +26,19 @@ tasks:
       en: 'Look from outside the container: `ssh node-1 ps -ef` lists nginx among the machine’s processes. What is its PID there? `docker inspect --format "{{.State.Pid}}" web`'
       zh-CN: 从容器外面看：`ssh node-1 ps -ef` 列出的进程里就有 nginx。它在这台机器上的 PID 是多少？`docker inspect --format "{{.State.Pid}}" web`
     hints:
+      - when: { output: { of: 'docker inspect --format {{.State.Status}} web', equals: exited } }
+        text:
+          en: 'A stopped container has no process, so Docker prints 0. Start it again: `$ docker start web`'
+          zh-CN: 停止的容器没有进程，所以 Docker 输出 0。重新启动它：`$ docker start web`
       - text:
           en: 'The PID is the number of the process. The second command prints only that number: enter it.'
           zh-CN: PID 就是进程号。第二条命令只输出这个数字，把它填进来即可。
     goal:
-      answer: { from: 'docker inspect --format {{.State.Pid}} web' }
+      - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
+      - answer: { from: 'docker inspect --format {{.State.Pid}} web' }
+    nearMisses:
+      - actions:
+          - run: docker stop web
     learned:
       en: The host sees the container’s program as one of its own processes. It could not see the processes inside a virtual machine.
       zh-CN: 在宿主机看来，容器里的程序就是自己的一个进程。换成虚拟机，宿主机就看不到里面的进程了。
@@ -87,9 +95,12 @@ tasks:
       zh-CN: 虚拟机开机通常要几十秒。测一测一个容器从创建到删除要多久：`ssh node-1 time docker run --rm nginx:1.27 true`
     view: { name: node, section: virtual-machines }
     goal:
-      ran: { command: 'time docker run' }
+      - ran: { command: 'time docker run .*nginx:1\.27 +true', output: { matches: 'real\s+0m ?0\.' } }
     solution:
       run: ssh node-1 time docker run --rm nginx:1.27 true
+    nearMisses:
+      - actions:
+          - run: ssh node-1 time docker run --rm ngnix:1.27 true
     learned:
       en: A fraction of a second, because starting a container only starts a process. That is why Kubernetes replaces containers instead of repairing them.
       zh-CN: 不到一秒，因为启动容器只是启动一个进程。所以 Kubernetes 不修复容器，而是直接换一个新的。

@@ -72,8 +72,8 @@ tasks:
       objects: { kind: websites, name: blog, where: { spec.replicas: 2 } }
     solution: [*define, *create]
     learned:
-      en: 'The API server validates and stores the Website, and `kubectl get websites` lists it. But no pod appears: nobody is watching this kind.'
-      zh-CN: API 服务器会校验并保存 Website，`kubectl get websites` 也能列出它。但没有 Pod 出现：没有谁在监视这种资源。
+      en: 'The API server validates and stores the Website, and `kubectl get websites` lists it. That alone starts no pod: it takes a controller that watches this kind.'
+      zh-CN: API 服务器校验并保存了这个 Website，`kubectl get websites` 也能列出它。但光是这样不会有 Pod，还得有控制器来监视这种类型。
 
   - ask:
       en: Apply `website-operator.yaml`. It runs an **operator**, a controller for the new kind, in an ordinary pod. Watch what happens to `blog` once that pod runs.
@@ -121,8 +121,8 @@ tasks:
       - run: kubectl scale deployment website-operator -n website-system --replicas=0
       - run: kubectl delete service blog
     learned:
-      en: This time nothing heals. The pods keep running, but nobody restores the Service.
-      zh-CN: 这一次没有自愈。Pod 还在运行，但没有谁来恢复 Service。
+      en: This time nothing heals. Running pods do not need the operator, but without it nobody restores the Service.
+      zh-CN: 这一次没有自愈。已在运行的 Pod 不依赖 Operator，但少了它，就没有谁来恢复 Service。
 
   - ask:
       en: With the operator still stopped, delete the Website `blog`. Add `--wait=false`, so that kubectl returns at once.
@@ -156,8 +156,8 @@ tasks:
     solution:
       run: kubectl scale deployment website-operator -n website-system --replicas=1
     learned:
-      en: The operator cleaned up and removed the finalizer. The garbage collector then followed the owner references and deleted the rest.
-      zh-CN: Operator 完成清理并移除了 Finalizer。随后垃圾收集器沿着属主引用删除了其余对象。
+      en: The Website is gone. A running operator cleans up first, and then removes its finalizer. After that, the garbage collector follows the owner references and deletes the rest.
+      zh-CN: Website 删掉了。Operator 运行时会先做清理，再移除自己的 Finalizer；随后垃圾收集器沿着属主引用删除其余对象。
 
 debrief:
   en: A CustomResourceDefinition adds a kind, which the API server only validates and stores. An operator gives it a meaning, and only for as long as it runs.

@@ -1,5 +1,5 @@
 id: daemonset
-revision: 2
+revision: 3
 title:
   en: 'DaemonSet: an agent for the nodes'
   zh-CN: DaemonSet：节点上的代理
@@ -82,8 +82,8 @@ tasks:
           goal:
             objects: { kind: pods, selector: app=agent, where: { spec.nodeName: node-1 }, count: 1, every: true }
     learned:
-      en: The DaemonSet looks healthy, and node-2 has no agent. That is easy to miss.
-      zh-CN: DaemonSet 看上去一切正常，node-2 上却没有代理。这一点很容易被忽略。
+      en: Without a toleration, a DaemonSet skips a tainted node such as node-2, and still looks healthy. That is easy to miss.
+      zh-CN: 没有容忍度时，DaemonSet 会跳过 node-2 这样带污点的节点，看上去却一切正常。这一点很容易被忽略。
 
   - ask:
       en: Get an agent onto node-2 as well, and leave its taint `only=data:NoSchedule` in place.
@@ -91,6 +91,7 @@ tasks:
     goal:
       - objects: { kind: daemonset, name: agent, where: { status.numberReady: { min: 2 }, status.updatedNumberScheduled: { min: 2 } } }
       - objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': only } }
+      - objects: { kind: pods, selector: app=agent, where: { spec.nodeName: node-2 } }
     hints:
       - text:
           en: The pod template needs a toleration.
@@ -101,6 +102,9 @@ tasks:
     solution:
       apply: agent.yaml
       replace: [{ from: 'containers:', to: "tolerations: [{key: only, value: data, effect: NoSchedule}]\n      containers:" }]
+    nearMisses:
+      - actions:
+          - { fault: { type: nodeAdd, node: { name: node-3 } } }
     learned:
       en: Now there is one on each node. Log collectors, network plugins and kube-proxy run this way, and often tolerate every taint.
       zh-CN: 现在每个节点上都有一个了。日志收集器、网络插件和 kube-proxy 都是这样运行的，而且往往容忍所有污点。

@@ -1,5 +1,5 @@
 id: dashboard-and-metrics
-revision: 2
+revision: 3
 title:
   en: The Dashboard and monitoring
   zh-CN: Dashboard 与监控
@@ -61,8 +61,8 @@ tasks:
     solution:
       run: kubectl scale deployment worker --replicas=2
     learned:
-      en: The button sent the same request as kubectl would. The controllers cannot tell the difference.
-      zh-CN: 这个按钮发出的请求和 kubectl 的一样，控制器看不出区别。
+      en: The Dashboard’s button sends the same request as kubectl. The controllers cannot tell the difference.
+      zh-CN: Dashboard 的按钮和 kubectl 发出的是同样的请求，控制器分辨不出区别。
 
   - ask:
       en: Open **Monitoring**, and press **Pods** below the charts. How much CPU does one `worker` pod use? Enter it in millicores, rounded to a hundred.
@@ -132,8 +132,12 @@ tasks:
       - output:
           of: kubectl auth can-i list pods -n kube-system --as=system:serviceaccount:default:intern
           matches: ^no
+      - output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:intern', matches: ^no }
     solution:
       run: kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern
+    nearMisses:
+      - actions:
+          - run: kubectl create rolebinding intern --clusterrole=edit --serviceaccount=default:intern
     learned:
       en: The API server decides what each user sees, not the Dashboard. With the role `view`, the intern can list pods, but cannot delete one or read a Secret.
       zh-CN: 每个用户能看到什么由 API 服务器决定，而不是 Dashboard。有了 `view` 角色，intern 可以列出 Pod，但不能删除 Pod，也不能读取 Secret。

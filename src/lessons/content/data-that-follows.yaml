@@ -1,5 +1,5 @@
 id: data-that-follows
-revision: 2
+revision: 3
 title:
   en: Which data follows its pod?
   zh-CN: 哪些数据能跟着 Pod 走？
@@ -52,7 +52,8 @@ tasks:
       en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
       zh-CN: 也可以在**故障**菜单里关机。Pod 可以容忍节点失联五分钟。
     goal:
-      objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
+      - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
+      - objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
     solution: &off
       fault: { type: nodeStop, node: node-1 }
     predict:
@@ -88,6 +89,10 @@ tasks:
             - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2, status.phase: Pending } }
             - objects: { kind: pods, selector: app=cache, where: { spec.nodeName: { exists: false } } }
             - objects: { kind: pods, selector: app=photos, where: { spec.nodeName: { not: node-1 }, status.phase: Running }, count: 2 }
+    nearMisses:
+      - actions:
+          - run: kubectl cordon node-1
+          - run: kubectl delete pods -l app=db
     learned:
       en: '`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` gets a Multi-Attach error: its ReadWriteOnce disk is still attached to `node-1`.'
       zh-CN: '`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 遇到 Multi-Attach 错误：它的 ReadWriteOnce 磁盘还挂接在 `node-1` 上。'
@@ -107,8 +112,8 @@ tasks:
     solution:
       run: kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force
     learned:
-      en: A countdown has started. The attach/detach controller gives the node six minutes to unmount the disk, and then detaches it by force.
-      zh-CN: 倒计时开始了。attach/detach 控制器给节点六分钟卸载磁盘，超时就强制解除挂接。
+      en: The old pod is gone, but that alone does not free a disk. The attach/detach controller gives a silent node six minutes to unmount it, and then detaches it by force.
+      zh-CN: 旧 Pod 没了，但光是这样还不能释放磁盘。对于失联的节点，控制器会留出六分钟等它卸载，之后才强制解除挂接。
 
   - ask:
       en: You know that the machine is off, so say so instead of waiting. Give `node-1` the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.

@@ -1,5 +1,5 @@
 id: data-that-stays
-revision: 2
+revision: 3
 title:
   en: Persistent data
   zh-CN: 留得住的数据
@@ -85,8 +85,8 @@ tasks:
     solution:
       run: kubectl delete pods -l app=diary
     learned:
-      en: 'There are two lines now, from two pods: `kubectl logs deploy/diary`. The new pod names the same claim, so it gets the same volume.'
-      zh-CN: 现在有两行了，分别来自两个 Pod：`kubectl logs deploy/diary`。新 Pod 引用同一个 PVC，所以得到同一个卷。
+      en: 'The old line is still there, above the new one: `kubectl logs deploy/diary`. Every pod that names the same claim gets the same volume.'
+      zh-CN: 原来那一行还在，新的一行写在它下面：`kubectl logs deploy/diary`。只要引用同一个 PVC，Pod 得到的就是同一个卷。
 
   - ask:
       en: Now delete the Deployment, and only that.
@@ -94,19 +94,23 @@ tasks:
     goal:
       - objects: { kind: deployment, name: diary, count: 0 }
       - objects: { kind: pods, selector: app=diary, count: 0 }
+      - objects: { kind: pvc, name: book, where: { status.phase: Bound, metadata.deletionTimestamp: { exists: false } } }
     hints:
       - text:
           en: '`$ kubectl delete deployment diary`'
           zh-CN: '`$ kubectl delete deployment diary`'
     solution:
       run: kubectl delete deployment diary
+    nearMisses:
+      - actions:
+          - run: kubectl delete -f diary.yaml
     learned:
       en: Nothing is running any more. The Deployment did not own the claim, which is still Bound, and the volume still holds the diary.
       zh-CN: 已经没有东西在运行了。Deployment 不是 PVC 的属主，所以 PVC 仍然是 Bound，日记还在卷里。
 
   - ask:
-      en: Delete the claim `book`, and watch its volume.
-      zh-CN: 删除 PVC `book`，看看它的卷会怎样。
+      en: Delete the claim `book`, and watch its volume. For kubectl, its kind is `pvc`.
+      zh-CN: 删除 PVC `book`，看看它的卷会怎样。在 kubectl 里，这种类型写作 `pvc`。
     view: flow
     goal: &gone
       - objects: { kind: pvc, name: book, count: 0 }

@@ -1,5 +1,5 @@
 id: declarative-and-imperative
-revision: 2
+revision: 3
 title:
   en: Declarative and imperative
   zh-CN: 声明式与命令式
@@ -43,8 +43,8 @@ tasks:
       - run: kubectl run one --image=nginx:1.27
       - run: kubectl run two --image=nginx:1.27
     learned:
-      en: Two pods run. The number two is stored nowhere, because only you know the goal.
-      zh-CN: 两个 Pod 跑起来了。但“两个”这个数字没有存在任何地方，目标只有你知道。
+      en: The pods run. The number two is stored nowhere, because only you know the goal.
+      zh-CN: Pod 都运行起来了。“两个”这个数字没有记录在任何地方，目标只有你自己知道。
 
   - ask:
       en: '**Declarative** means stating the result. Make `web.yaml` ask for two web servers, and apply it.'
@@ -79,8 +79,12 @@ tasks:
     goal:
       - objects: { kind: pods, selector: run, count: 0 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
+      - objects: { kind: events, where: { reason: SuccessfulCreate }, count: { min: 3 } }
     solution:
       run: kubectl delete pods --all
+    nearMisses:
+      - actions:
+          - run: kubectl delete pods one two
     learned:
       en: '`one` and `two` have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
       zh-CN: '`one` 和 `two` 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选一轮创建 Pod 的看看。'

@@ -1,5 +1,5 @@
 id: detective
-revision: 2
+revision: 3
 title:
   en: Three mistakes in the bakery
   zh-CN: 面包店里的三个错误
@@ -30,9 +30,9 @@ files:
             containers:
               - name: nginx
                 image: ngnix:1.27
-                # livenessProbe:
-                #   httpGet: {path: /, port: 8080}
-                #   periodSeconds: 5
+                #livenessProbe:
+                #  httpGet: {path: /, port: 8080}
+                #  periodSeconds: 5
   - name: service.yaml
     text: |
       apiVersion: v1
@@ -70,8 +70,8 @@ tasks:
       zh-CN: ErrImagePull：没有叫 `ngnix` 的镜像。API 服务器无从得知，只有去拉取的 kubelet 才会发现。
 
   - ask:
-      en: 'Try the colleague’s probe as it is: remove the `# ` before its three lines in `bakery.yaml`, apply the file, and watch the pods.'
-      zh-CN: 原样试试同事写的探针：在 `bakery.yaml` 里去掉那三行前面的 `# `，应用文件，观察 Pod。
+      en: 'Try the colleague’s probe as it is: remove the `#` before its three lines in `bakery.yaml`, apply the file, and watch the pods.'
+      zh-CN: 原样试试同事写的探针：在 `bakery.yaml` 里去掉那三行前面的 `#`，应用文件，观察 Pod。
     predict:
       - ask:
           en: Both servers are healthy. You are about to add a colleague’s liveness probe, which has a mistake and always fails. What will happen?
@@ -101,9 +101,9 @@ tasks:
             - &probe
               apply: bakery.yaml
               replace:
-                - { from: '# livenessProbe', to: livenessProbe }
-                - { from: '#   httpGet', to: '  httpGet' }
-                - { from: '#   periodSeconds', to: '  periodSeconds' }
+                - { from: '#livenessProbe', to: livenessProbe }
+                - { from: '#  httpGet', to: '  httpGet' }
+                - { from: '#  periodSeconds', to: '  periodSeconds' }
             - run: sleep 60
           goal:
             objects: { kind: pods, selector: app=bakery, where: { 'status.containerStatuses[0].restartCount': { min: 2 } }, count: 2, every: true }

@@ -170,8 +170,8 @@ tasks:
     goal:
       answer: { is: ['12', twelve, 十二] }
     learned:
-      en: The host cannot reach member1 to delete its four pods, and a member runs on without the host. Press **Reconnect**, and Karmada removes them.
-      zh-CN: 联邦控制平面连不上 member1，删不掉那四个 Pod，而成员集群自己照样运行。点击**恢复**，Karmada 就会清理它们。
+      en: While member1 is cut off, the host cannot delete its four pods, and a member runs on without the host. After **Reconnect**, Karmada removes them.
+      zh-CN: member1 断开期间，联邦控制平面连不上它，删不掉那四个 Pod，而成员集群自己照样运行。点击**恢复**，Karmada 就会清理它们。
 
 debrief:
   en: A federation does for clusters what a cluster does for nodes. Failover is off by default, because a cluster that looks dead may still be running your application.

@@ -116,12 +116,12 @@ tasks:
       - *open
       - run: curl http://172.18.0.2:30080
     learned:
-      en: The shop answers through node-1. But customers would need to know a node’s IP address and an unusual port, and if that node fails they cannot reach the shop.
-      zh-CN: 通过 node-1 访问到了商店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
+      en: The shop answers on this port of any node. But customers would need to know a node’s IP address and an unusual port, and if that node fails they cannot reach the shop.
+      zh-CN: 通过任何一个节点的这个端口都能访问商店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
 
   - ask:
-      en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find the Service’s EXTERNAL-IP, and connect to it.'
-      zh-CN: 在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。查出 Service 的 EXTERNAL-IP，再访问它。
+      en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find its EXTERNAL-IP with `$ kubectl get service shop`, and `curl` that address.'
+      zh-CN: 在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。用 `$ kubectl get service shop` 查出 EXTERNAL-IP，再用 `curl` 访问它。
     hints:
       - when: { objects: { kind: service, name: shop, where: { spec.type: { not: LoadBalancer } } } }
         text:

@@ -73,8 +73,8 @@ tasks:
       - fault: { type: link, a: kube-apiserver, b: kube-scheduler/cp-1, cut: true }
       - run: sleep 20
     learned:
-      en: The leader could not renew its Lease and stopped itself. A few seconds later the Lease expired, and a standby took it.
-      zh-CN: leader 无法为 Lease 续约，便自行停止。几秒后 Lease 过期，由待命的实例接手。
+      en: The leader did not renew its Lease, so a standby took it. A leader that is cut off stops itself a few seconds before its Lease expires.
+      zh-CN: 领导者没有续期 Lease，于是备用实例接手了。被切断的领导者会在 Lease 过期前几秒自行退出。
 
   - ask:
       en: The Lease is an ordinary object, called `kube-scheduler`, in the namespace `kube-system`. Read it. For how many seconds does it last without a renewal?

@@ -1,5 +1,5 @@
 id: keep-a-node-free
-revision: 2
+revision: 3
 title:
   en: A dedicated node
   zh-CN: 专用节点
@@ -59,15 +59,16 @@ tasks:
     solution:
       run: kubectl taint nodes node-1 only=data:NoSchedule
     learned:
-      en: NoSchedule keeps new pods out. `archive` was there already, and can stay; the effect NoExecute would evict it. `kubectl describe node node-1` lists the taint.
-      zh-CN: NoSchedule 只挡新来的 Pod。`archive` 早已在那里，可以留下；换成 NoExecute 则会驱逐它。`kubectl describe node node-1` 会列出这个污点。
+      en: NoSchedule keeps new pods out. A pod that was there already, like `archive`, can stay; the effect NoExecute would evict it. `kubectl describe node node-1` lists the taint.
+      zh-CN: NoSchedule 只挡新的 Pod。像 `archive` 这样原本就在的可以留下；换成 NoExecute 才会驱逐。`kubectl describe node node-1` 会列出这个污点。
 
   - ask:
       en: Test the taint. Create a Deployment `web` with three replicas of `nginx:1.27`, and follow the decisions.
       zh-CN: 检验一下这个污点。创建名为 `web` 的 Deployment，运行三个 `nginx:1.27` 副本，并观察决策。
     view: scheduling
     goal:
-      objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 3 } } }
+      - objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 3 } } }
+      - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': only } }
     hints:
       - when: { objects: { kind: deployment, name: web, where: { spec.replicas: { max: 2 } } } }
         text:
@@ -81,6 +82,10 @@ tasks:
           zh-CN: '`$ kubectl create deployment web --image=nginx:1.27 --replicas=3`'
     solution:
       run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+    nearMisses:
+      - actions:
+          - run: kubectl taint nodes node-1 only-
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
     learned:
       en: In each decision TaintToleration rejected node-1, even though it has room.
       zh-CN: 每次决策中 TaintToleration 都排除了 node-1，尽管它还有空间。
@@ -90,10 +95,7 @@ tasks:
       zh-CN: 让数据库容忍污点 `only=data:NoSchedule`。在 `database.yaml` 的 `tolerations` 里加一项，写上污点的 `key`、`value` 和 `effect`，再应用。
     view: flow
     goal:
-      objects:
-        kind: pods
-        selector: app=database
-        where: { 'spec.tolerations[key=only].value': data, spec.nodeName: { exists: true } }
+      - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].value': data, 'spec.tolerations[key=only].effect': { matches: '^(NoSchedule)?$' }, spec.nodeName: { exists: true } } }
     hints:
       - text:
           en: A taint is written as `key=value:effect`.
@@ -129,9 +131,12 @@ tasks:
           actions: *tolerate
           goal:
             objects: { kind: pods, selector: app=database, where: { spec.nodeName: node-3 } }
+    nearMisses:
+      - actions:
+          - { apply: database.yaml, replace: [{ from: "tolerations: []", to: "tolerations: [{key: only, value: data, effect: NoExecute}]" }] }
     learned:
-      en: The database may run on node-1 now, but nothing says that it must.
-      zh-CN: 数据库现在可以去 node-1 了，但没有什么要求它非去不可。
+      en: The toleration lets the database run on node-1, but does not say that it must.
+      zh-CN: 容忍度只是允许数据库在 node-1 上运行，并不要求它必须去那里。
 
   - ask:
       en: Make the database require a node with the label `disk=fast`. Add a `nodeSelector`, the short form of required node affinity, next to `tolerations`, and apply it.
@@ -150,8 +155,8 @@ tasks:
       apply: database.yaml
       replace: [{ from: 'containers:', to: "nodeSelector: {disk: fast}\n      containers:" }]
     learned:
-      en: 'No node has the label `disk=fast` yet, so all three are rejected. The taint is not among the reasons: the pod tolerates it.'
-      zh-CN: 还没有节点带标签 `disk=fast`，所以三个都被排除。理由里没有污点：Pod 容忍它。
+      en: Until some node has the label `disk=fast`, all of them are rejected. A taint that the pod tolerates is not among the reasons.
+      zh-CN: 只要还没有节点带 `disk=fast` 标签，所有节点就都会被拒绝。Pod 已经容忍的污点不会出现在原因里。
 
   - ask:
       en: Make it possible for the database to start on node-1.
@@ -168,8 +173,8 @@ tasks:
     solution:
       run: kubectl label node node-1 disk=fast
     learned:
-      en: The new label made the scheduler retry the pending pod at once.
-      zh-CN: 新标签让调度器立刻重试了等待中的 Pod。
+      en: The database runs on node-1. When a node gets a label that a pending pod needs, the scheduler retries that pod at once.
+      zh-CN: 数据库在 node-1 上运行起来了。节点一旦有了等待中的 Pod 需要的标签，调度器就会立即重试。
 
 debrief:
   en: A taint keeps pods out, and a toleration only lets one in. To dedicate a node, also label it and make its pods select that label.

@@ -1,5 +1,5 @@
 id: labels-and-selectors
-revision: 2
+revision: 3
 title:
   en: Labels and selectors
   zh-CN: 标签与选择算符
@@ -136,13 +136,19 @@ tasks:
             - objects: { kind: pods, where: { metadata.generateName: shop- }, count: 1 }
             - objects: { kind: pods, count: 4 }
     goal:
-      objects:
-        kind: replicaset
-        name: shop
-        where:
-          status.readyReplicas: 3
+      - objects:
+          kind: replicaset
+          name: shop
+          where:
+            status.readyReplicas: 3
+      - objects: { kind: pod, name: stable, where: { 'metadata.ownerReferences[0].name': shop } }
+      - objects: { kind: pod, name: canary, where: { 'metadata.ownerReferences[0].name': shop } }
     solution:
       apply: replicaset.yaml
+    nearMisses:
+      - actions:
+          - run: kubectl delete pod canary
+          - { apply: replicaset.yaml }
     learned:
       en: The ReplicaSet adopted `stable` and `canary`, because they match and had no owner. It created only the third pod.
       zh-CN: '`stable` 和 `canary` 符合选择算符，又没有属主，所以被 ReplicaSet 接管了。它只新建了第三个 Pod。'

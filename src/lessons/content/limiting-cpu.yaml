@@ -41,8 +41,8 @@ tasks:
     solution:
       run: ssh node-1 'mkdir -p /sys/fs/cgroup/cpudemo; pgrep -n busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs'
     learned:
-      en: The kernel filled the directory with control files. The process still gets 200 %, because the new cgroup has no limit.
-      zh-CN: 内核自动在目录里生成了控制文件。新的 cgroup 还没有限制，所以进程仍然用掉 200%。
+      en: The kernel filled the directory with control files. A new cgroup has no limit, so moving a process into it does not slow it down.
+      zh-CN: 内核在这个目录里生成了各种控制文件。新建的 cgroup 没有任何限制，所以光把进程移进去，它并不会变慢。
 
   - ask:
       en: 'Allow it 10,000 µs of CPU time in every 100,000 µs: `$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`. Then look at `$ top` again.'

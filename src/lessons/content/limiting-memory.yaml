@@ -1,5 +1,5 @@
 id: limiting-memory
-revision: 2
+revision: 3
 title:
   en: Limiting memory
   zh-CN: 限制内存
@@ -33,9 +33,7 @@ tasks:
       en: Log in with `ssh node-1`. Make a cgroup named `memorydemo`, as you did for the CPU, and write `100M` to its file `memory.max`.
       zh-CN: 用 `ssh node-1` 登录。像限制 CPU 时那样，创建一个名为 `memorydemo` 的 cgroup，再把 `100M` 写入它的 `memory.max` 文件。
     goal:
-      output:
-        of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max
-        matches: ^\d+$
+      - output: { of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max, equals: '104857600' }
     hints:
       - text:
           en: 'A cgroup is a directory: `$ mkdir /sys/fs/cgroup/memorydemo`'
@@ -45,6 +43,9 @@ tasks:
           zh-CN: '`$ echo 100M > /sys/fs/cgroup/memorydemo/memory.max`'
     solution:
       run: ssh node-1 'mkdir -p /sys/fs/cgroup/memorydemo; echo 100M > /sys/fs/cgroup/memorydemo/memory.max'
+    nearMisses:
+      - actions:
+          - run: ssh node-1 'mkdir /sys/fs/cgroup/memorydemo; echo 10M > /sys/fs/cgroup/memorydemo/memory.max'
     learned:
       en: The processes in this cgroup may use 100 MiB together. In cgroup version 1, this file was memory.limit_in_bytes.
       zh-CN: 这个 cgroup 里的进程合计最多使用 100 MiB。在 cgroup v1 中，这个文件叫 memory.limit_in_bytes。

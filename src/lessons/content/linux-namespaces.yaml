@@ -1,5 +1,5 @@
 id: linux-namespaces
-revision: 2
+revision: 3
 title:
   en: Linux namespaces
   zh-CN: Linux 命名空间
@@ -50,13 +50,16 @@ tasks:
       en: 'Log in with `ssh node-1` and list the network namespaces: `$ lsns -t net`. Then run a command in nginx’s: `$ nsenter -t $(pgrep -o nginx) -n ip addr`'
       zh-CN: 用 `ssh node-1` 登录，列出网络命名空间：`$ lsns -t net`。然后在 nginx 的网络命名空间里运行命令：`$ nsenter -t $(pgrep -o nginx) -n ip addr`
     goal:
-      ran: { command: 'nsenter .*(-n|--net).* ip a' }
+      - ran: { command: 'nsenter .*(-n|--net).* ip a', output: { matches: 'inet 10\.244\..*eth0' } }
     hints:
       - text:
           en: Type both at the node’s prompt. `-t` names the process, and `-n` its network namespace.
           zh-CN: 两条命令都要在节点的提示符下输入。`-t` 指定进程，`-n` 表示它的网络命名空间。
     solution:
       run: ssh node-1 'nsenter -t $(pgrep -o nginx) -n ip addr'
+    nearMisses:
+      - actions:
+          - run: ssh node-1 nsenter -t 1 -n ip addr
     learned:
       en: You saw the pod’s eth0 and IP address without kubectl.
       zh-CN: 不用 kubectl，你也看到了 Pod 的 eth0 和 IP 地址。
@@ -160,8 +163,8 @@ tasks:
     solution:
       run: ssh node-1 'nsenter -t $(pgrep unshare) -n ip addr'
     learned:
-      en: 'It has no eth0: a new network namespace has only a loopback device. For a pod, the network plugin adds a veth pair, an address and routes.'
-      zh-CN: 里面没有 eth0：新的网络命名空间只有回环设备。对于 Pod，网络插件会为它添加 veth pair、地址和路由。
+      en: A new network namespace has no eth0, only a loopback device. For a pod, the network plugin adds a veth pair, an address and routes.
+      zh-CN: 新的网络命名空间里没有 eth0，只有回环设备。Pod 的 veth 对、地址和路由，都是网络插件加上去的。
 
 debrief:
   en: A container is a process in its own pid, network, mount, UTS and IPC namespaces. `/proc/PID/ns` names them, `nsenter` joins them, and `unshare` makes new ones.

@@ -1,4 +1,5 @@
 id: maintenance
+revision: 2
 title:
   en: Drain a node without downtime
   zh-CN: 不中断服务，腾空节点
@@ -117,8 +118,8 @@ tasks:
     solution:
       run: kubectl drain node-1 --ignore-daemonsets
     learned:
-      en: The node is cordoned, so no new pods are scheduled there. But evicting its pod would violate the budget. kubectl retries every five seconds; leave it running.
-      zh-CN: 节点已被封锁，不再接收新 Pod。但它上面的 Pod 不许驱逐，否则会违反预算。kubectl 每五秒重试一次，让它继续。
+      en: The node is cordoned, so no new pods are scheduled there. A drain then evicts its pods. While that would violate a budget, kubectl retries every five seconds; leave it running.
+      zh-CN: 节点已被标记为不可调度，新的 Pod 不会再来。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。让它继续运行。
 
   - ask:
       en: 'kubectl is still trying to drain the node. Let it succeed without touching the budget: change `servers.yaml`, and apply it.'
@@ -131,17 +132,22 @@ tasks:
           en: 'Set `replicas: 4`. If you stopped the drain, type `$ kubectl drain node-1 --ignore-daemonsets` again.'
           zh-CN: '改成 `replicas: 4`。如果你已经结束了腾空命令，再输入一次 `$ kubectl drain node-1 --ignore-daemonsets`。'
     goal:
-      output:
-        of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name
-        equals: ''
+      - output:
+          of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name
+          equals: ''
+      - objects: { kind: deployment, name: web, where: { spec.replicas: { min: 4 } } }
+      - objects: { kind: pdb, name: web }
     solution:
       apply: servers.yaml
       replace:
         - from: 'replicas: 3'
           to: 'replicas: 4'
+    nearMisses:
+      - actions:
+          - run: kubectl delete pdb web
     learned:
-      en: The new pod had to be ready before the old one could be evicted. The node is empty, and at least three servers were available throughout.
-      zh-CN: 新 Pod 就绪之后，旧的才能离开。节点腾空了，而应答的服务器始终不少于三个。
+      en: No web server is left on the node. The budget allows an eviction only once a fourth pod is ready, so a drain never leaves fewer than three.
+      zh-CN: 这个节点上已经没有 Web 服务器了。要等第四个 Pod 就绪，干扰预算才允许驱逐，所以腾空不会让可用的服务器少于三个。
 
   - ask:
       en: The new kernel is installed, but node-1 is still cordoned. Let it take pods again, with kubectl’s verb `uncordon`.

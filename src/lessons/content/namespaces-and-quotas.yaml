@@ -1,5 +1,5 @@
 id: namespaces-and-quotas
-revision: 2
+revision: 3
 title:
   en: Namespaces, quotas and LimitRange
   zh-CN: 命名空间、配额与 LimitRange
@@ -81,8 +81,8 @@ tasks:
       - run: kubectl get pods -n team --as=mei
       - run: kubectl get pods --as=mei
     learned:
-      en: The RoleBinding gave her the built-in role `edit` in `team`. Her permissions end at the namespace.
-      zh-CN: 这个 RoleBinding 在 `team` 里授予了她内置角色 `edit`。出了这个命名空间，她就没有权限。
+      en: A RoleBinding gives a role, such as the built-in `edit`, in one namespace. Her permissions in `team` do not reach `default`.
+      zh-CN: RoleBinding 只在一个命名空间里授予角色，比如内置的 `edit`。她在 `team` 里的权限到不了 `default`。
 
   - ask:
       en: 'Give the team one CPU: apply `quota.yaml`. Then scale `web` in the namespace `team` to seven.'
@@ -140,8 +140,8 @@ tasks:
       - apply: quota.yaml
       - run: kubectl scale deployment web -n team --replicas=7
     learned:
-      en: Every new pod is refused. A quota on CPU requests admits only pods that say how much they request.
-      zh-CN: 新的 Pod 全被拒绝了。有了 CPU 请求的配额，只有写明请求值的 Pod 才能通过准入。
+      en: New pods are refused. A quota on CPU requests admits only pods that say how much they request, and only while they fit.
+      zh-CN: 新的 Pod 被拒绝了。有了 CPU 请求的配额，Pod 必须写明请求多少，而且不超出配额，才能创建。
 
   - ask:
       en: A LimitRange fills in missing requests. In `defaults.yaml`, replace `AMOUNT` so that exactly four new pods fit into the quota. Apply it, and wait for the ReplicaSet to try again.
@@ -166,9 +166,14 @@ tasks:
           where:
             status.conditions[type=Ready].status: 'True'
             spec.containers[0].resources.requests.cpu: { exists: true }
+      - objects: { kind: pods, namespace: team, where: { 'spec.containers[0].resources.requests.cpu': { matches: '^(20[1-9]|2[1-4]\d|250)m$' } } }
     solution:
       apply: defaults.yaml
       replace: [{ from: AMOUNT, to: 250m }]
+    nearMisses:
+      - actions:
+          - run: kubectl scale deployment web -n team --replicas=5
+          - { apply: defaults.yaml, replace: [{ from: "AMOUNT", to: "100m" }] }
     learned:
       en: 'Four new pods got the default request. A fifth would exceed the quota, so the rest are refused: `kubectl describe quota -n team`'
       zh-CN: 四个新 Pod 得到了默认的请求值。再多一个就会超出配额，所以其余的都被拒绝：`kubectl describe quota -n team`

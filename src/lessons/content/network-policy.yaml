@@ -126,8 +126,8 @@ tasks:
     solution: &call
       run: kubectl exec client -- wget -qO- -T 3 web
     learned:
-      en: No policy selects `web-a`, so it accepts every connection.
-      zh-CN: 没有策略选中 `web-a`，所以它接受所有连接。
+      en: The request got through. As long as no policy selects a pod, it accepts every connection.
+      zh-CN: 请求成功了。只要没有策略选中某个 Pod，它就接受所有连接。
 
   - ask:
       en: '`deny.yaml` allows no incoming connection to the pods that it selects. Make it select the label `app=web`, apply it, and send the request again.'

@@ -1,5 +1,5 @@
 id: no-request-lost
-revision: 2
+revision: 3
 title:
   en: A rollout that drops no request
   zh-CN: 不丢请求的滚动更新
@@ -32,9 +32,9 @@ files:
             containers:
               - name: nginx
                 image: nginx:1.26
-                # readinessProbe:
-                #   httpGet: {path: /, port: 80}
-                #   periodSeconds: 2
+                #readinessProbe:
+                #  httpGet: {path: /, port: 80}
+                #  periodSeconds: 2
                 lifecycle:
                   preStop:
                     sleep: {seconds: 3}
@@ -103,14 +103,20 @@ tasks:
           count: 3
           every: true
       - *failures
+      - objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].readinessProbe': { exists: false } } }
     solution: *release
+    nearMisses:
+      - actions:
+          - { visitors: { service: shop, rate: 1 } }
+          - { apply: shop.yaml, replace: [{ from: "nginx:1.26", to: "nginx:1.27" }, { from: "#readinessProbe:", to: "readinessProbe: {tcpSocket: {port: 80}}" }] }
+          - run: kubectl delete pods -l app=shop
     learned:
       en: Without a probe, a pod counts as ready the moment its container starts. It got requests that it could not answer, and an old pod was stopped too early.
       zh-CN: 没有探针时，容器一启动，Pod 就被当作就绪。它收到了还无法响应的请求，旧 Pod 也被过早地停掉了。
 
   - ask:
-      en: Remove the `# ` before the three lines of `readinessProbe`, change the image to `nginx:1.28`, and apply. To see the difference first, press **Compare two futures**.
-      zh-CN: 去掉 `readinessProbe` 那三行前面的 `# `，把镜像改为 `nginx:1.28` 并应用。想先看看差别，可以点击**对比实验**。
+      en: Remove the `#` before the three lines of `readinessProbe`, change the image to `nginx:1.28`, and apply. To see the difference first, press **Compare two futures**.
+      zh-CN: 去掉 `readinessProbe` 那三行前面的 `#`，把镜像改为 `nginx:1.28` 并应用。想先看看差别，可以点击**对比实验**。
     hints:
       - when: { objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].readinessProbe': { exists: false } } } }
         text:
@@ -131,9 +137,9 @@ tasks:
       apply: shop.yaml
       replace:
         - { from: 'nginx:1.27', to: 'nginx:1.28' }
-        - { from: '# readinessProbe', to: readinessProbe }
-        - { from: '#   httpGet', to: '  httpGet' }
-        - { from: '#   periodSeconds', to: '  periodSeconds' }
+        - { from: '#readinessProbe', to: readinessProbe }
+        - { from: '#  httpGet', to: '  httpGet' }
+        - { from: '#  periodSeconds', to: '  periodSeconds' }
     learned:
       en: Now a pod joins the Service only when it answers the probe, and only then may an old one go. The rollout takes longer and loses nothing.
       zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也到那时才能停止。更新慢了一些，但一个请求也没丢。

@@ -114,8 +114,8 @@ tasks:
         - { from: 'host: TODO', to: 'host: example.com' }
         - { from: 'name: TODO', to: 'name: shop' }
     learned:
-      en: 'The API server has stored it, and nothing else has happened: `kubectl get ingress web` shows no address. An Ingress has no effect without an ingress controller.'
-      zh-CN: API 服务器把它存了下来，此外什么也没发生：`kubectl get ingress web` 没有显示地址。没有 Ingress 控制器，Ingress 不会生效。
+      en: 'The API server has stored it: `kubectl get ingress web`. Until an ingress controller runs, an Ingress has no address and no effect.'
+      zh-CN: API 服务器把它存下来了：`kubectl get ingress web`。在 Ingress 控制器运行之前，Ingress 没有地址，也不起任何作用。
 
   - ask:
       en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.

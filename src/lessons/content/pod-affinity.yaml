@@ -1,5 +1,5 @@
 id: pod-affinity
-revision: 2
+revision: 3
 title:
   en: Next to another pod
   zh-CN: 和另一个 Pod 在一起
@@ -90,6 +90,7 @@ tasks:
     goal:
       - objects: { kind: pod, name: cache, count: 0 }
       - objects: { kind: pod, name: queue, where: { metadata.labels.app: cache } }
+      - objects: { kind: pod, name: web, where: { spec.nodeName: node-2 } }
     hints:
       - text:
           en: You need `kubectl`’s verbs `delete` and `label`.
@@ -132,6 +133,10 @@ tasks:
           goal:
             - objects: { kind: pod, name: cache, count: 0 }
             - objects: { kind: pod, name: web, where: { spec.nodeName: node-2, status.phase: Running } }
+    nearMisses:
+      - actions:
+          - run: kubectl delete pods cache web
+          - run: kubectl label pod queue app=cache --overwrite
     learned:
       en: '`web` keeps running where it is. That is what `IgnoredDuringExecution` in the rule’s name means.'
       zh-CN: '`web` 留在原处继续运行。规则名字里的 `IgnoredDuringExecution` 就是这个意思。'

@@ -1,4 +1,5 @@
 id: pods-and-templates
+revision: 2
 title:
   en: Pods and their templates
   zh-CN: Pod 与模板
@@ -44,10 +45,12 @@ tasks:
           en: Type `$ kubectl exec neighbour -- wget -qO- -T 3 localhost`
           zh-CN: 输入 `$ kubectl exec neighbour -- wget -qO- -T 3 localhost`
     goal:
-      ran:
-        command: neighbour.*wget.*localhost
+      - ran: { command: 'neighbour.*wget.*localhost', output: { contains: refused } }
     solution:
       run: kubectl exec neighbour -- wget -qO- -T 3 localhost
+    nearMisses:
+      - actions:
+          - run: kubectl exec neighbours -- wget -qO- -T 3 localhost
     learned:
       en: Refused. Each pod has its own address and ports. Only the containers inside one pod share localhost.
       zh-CN: 连接被拒绝。每个 Pod 有自己的地址和端口。只有同一个 Pod 里的容器才共享 localhost。
@@ -123,8 +126,8 @@ tasks:
     solution:
       run: kubectl delete pods -l app=web
     learned:
-      en: The replacements have new names and addresses, and the new template. A Deployment does this replacing for you, a few pods at a time.
-      zh-CN: 替代的 Pod 有新的名字、新的地址，用的是新模板。Deployment 会替你完成这种替换，每次换几个。
+      en: Both run 1.28. A replacement gets a new name and address, and the current template. A Deployment does this replacing for you, a few pods at a time.
+      zh-CN: 两个都是 1.28 了。补建的 Pod 有新的名字和地址，用的是当前的模板。Deployment 可以替你分批完成这种替换。
 
 debrief:
   en: Each pod has its own address and ports, even beside others on one node. A template affects only the pods that are made from it later, so pods are replaced rather than changed.

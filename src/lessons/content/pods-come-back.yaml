@@ -1,5 +1,5 @@
 id: pods-come-back
-revision: 2
+revision: 3
 title:
   en: Pods come back
   zh-CN: Pod 会回来
@@ -83,8 +83,8 @@ tasks:
     solution:
       run: kubectl exec deploy/web -- nginx -s quit
     learned:
-      en: The kubelet on the pod’s node restarted the container. It is still the same pod, with the same name and IP address. `kubectl get pods` shows one restart.
-      zh-CN: 是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里多了一次重启。
+      en: The kubelet on the pod’s node restarted the container. It is still the same pod, with the same name and IP address. `kubectl get pods` counts its restarts.
+      zh-CN: 是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里的重启次数增加了。
 
   - ask:
       en: Now delete a whole pod. Any one will do, and `kubectl get pods` lists their names.
@@ -97,18 +97,23 @@ tasks:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
     goal:
-      output:
-        of: kubectl get events --field-selector reason=SuccessfulCreate -o name
-        matches: (?:event\S+\s*){4}
+      - output:
+          of: kubectl get events --field-selector reason=SuccessfulCreate -o name
+          matches: (?:event\S+\s*){4}
+      - objects: { kind: events, where: { reason: Killing } }
+      - objects: { kind: deployment, name: web }
     solution:
       run: kubectl delete pods --field-selector spec.nodeName=node-1
+    nearMisses:
+      - actions:
+          - run: kubectl scale deployment web --replicas=4
     learned:
       en: The ReplicaSet controller created another pod, with a new name and none of the old one’s files. That suits a **stateless** application like this. A **stateful** one, such as a database, needs storage that outlives its pods.
       zh-CN: ReplicaSet 控制器补建了一个 Pod：名字是新的，旧 Pod 写的文件一个也没有。像这样的**无状态**应用不在乎这一点；数据库之类的**有状态**应用，则需要不随 Pod 消失的存储。
 
   - ask:
-      en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find the ReplicaSet’s name, and delete it.
-      zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。查出这个 ReplicaSet 的名字，把它删掉。
+      en: The pods belong to a ReplicaSet, and the ReplicaSet belongs to the Deployment. Find its name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
+      zh-CN: Pod 属于 ReplicaSet，ReplicaSet 属于 Deployment。用 `$ kubectl get replicasets` 查出它的名字，再像删除 Pod 那样把它删掉。
     hints:
       - text:
           en: '`get` and `delete` work for every kind. Write `replicaset` where you wrote `pod`.'

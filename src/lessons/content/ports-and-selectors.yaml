@@ -1,5 +1,5 @@
 id: ports-and-selectors
-revision: 2
+revision: 3
 title:
   en: Ports and selectors
   zh-CN: 端口与选择算符
@@ -80,10 +80,16 @@ tasks:
         text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
-    goal: &refused
-      ran: { command: wget.*web, output: { contains: refused } }
+    goal:
+      - &refused
+        ran: { command: wget.*web, output: { contains: refused } }
+      - objects: { kind: service, name: web, where: { spec.selector.app: { not: web } } }
     solution: &call
       run: kubectl exec client -- wget -qO- -T 3 web
+    nearMisses:
+      - actions:
+          - { apply: service.yaml, replace: [{ from: "app: website", to: "app: web" }] }
+          - *call
     learned:
       en: 'DNS knows the name, but the Service has no endpoints: its selector matches no pod. The request never leaves node-1.'
       zh-CN: DNS 认得这个名字，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求没能离开 node-1。
@@ -142,7 +148,14 @@ tasks:
     goal:
       - objects: { kind: service, name: web, where: { spec.selector.app: web, 'spec.ports[0].targetPort': 80 } }
       - ran: { command: wget.*web }
+      - objects: { kind: pods, selector: app=web }
+      - *refused
     solution: *select
+    nearMisses:
+      - actions:
+          - run: kubectl delete pods -l app=web
+          - { apply: service.yaml, replace: [{ from: "app: website", to: "app: web" }] }
+          - *call
     learned:
       en: Now a request reaches a pod, but on port 80, where nothing listens. The error reads as before, so look at the endpoints to tell the two apart.
       zh-CN: 现在请求能到达 Pod 了，但到的是 80 端口，那里没有程序监听。报错和刚才一样，要看有没有端点才能区分这两种错误。
@@ -165,8 +178,8 @@ tasks:
         replace: [{ from: 'targetPort: 80', to: 'targetPort: http' }]
       - *call
     learned:
-      en: The Service now turns its port 80 into the pods’ port `http`, which is 8080. With a named targetPort, each pod may use a different number.
-      zh-CN: Service 现在把自己的 80 端口转到 Pod 的 `http` 端口，也就是 8080。`targetPort` 写成名字时，各个 Pod 可以使用不同的端口号。
+      en: The Service now forwards to the pods’ port `http`, which is 8080. The number works as `targetPort` too, but with a name, each pod may use a different number.
+      zh-CN: Service 现在转发到 Pod 的 `http` 端口，也就是 8080。`targetPort` 写数字也行，但写成名字时，各个 Pod 可以使用不同的端口号。
 
   - ask:
       en: Clients want to call `web:9000` instead. Make that work without touching the pods, and try it from `client`.

@@ -1,5 +1,5 @@
 id: priority
-revision: 2
+revision: 3
 title:
   en: Priority and preemption
   zh-CN: 优先级与抢占
@@ -79,8 +79,10 @@ tasks:
   - ask:
       en: '`shop` gets its priority from the PriorityClass `high`. Apply `preemption.yaml`, and watch the other pods.'
       zh-CN: '`shop` 的优先级来自名为 `high` 的 PriorityClass。应用 `preemption.yaml`，留意其他几个 Pod。'
-    goal: &placed
-      objects: { kind: pod, name: shop, where: { spec.nodeName: node-2 } }
+    goal:
+      - &placed
+        objects: { kind: pod, name: shop, where: { spec.nodeName: node-2 } }
+      - objects: { kind: events, where: { reason: Preempted, involvedObject.name: mail } }
     solution: &shop
       apply: preemption.yaml
     predict:
@@ -113,6 +115,10 @@ tasks:
         experiment:
           actions: *shop
           goal: [*placed, { objects: { kind: pod, name: mail, count: 0 } }]
+    nearMisses:
+      - actions:
+          - run: kubectl delete pod mail
+          - { apply: preemption.yaml }
     learned:
       en: The first attempt found no room, so the scheduler preempted `mail`. Once that had terminated, another attempt chose node-2.
       zh-CN: 第一次尝试找不到空间，于是调度器抢占了 `mail`。等它终止后，再次尝试选中了 node-2。

@@ -108,12 +108,12 @@ tasks:
         contains: ImagePullBackOff
     solution: *typo
     learned:
-      en: 'There are at most five pods, and at least three are available: `maxSurge` and `maxUnavailable` both default to 25%. The three old pods keep serving.'
-      zh-CN: Pod 最多五个，其中至少三个可用：`maxSurge` 和 `maxUnavailable` 默认都是 25%。三个旧 Pod 仍在继续服务。
+      en: 'The rollout is stuck. `maxSurge` and `maxUnavailable` both default to 25%: with four replicas, that allows five pods at most, and leaves three old ones serving.'
+      zh-CN: 更新卡住了。`maxSurge` 和 `maxUnavailable` 默认都是 25%：对四个副本来说，就是 Pod 最多五个，并且留下三个旧的继续服务。
 
   - ask:
-      en: Roll `web` back to the version that worked, without touching the file. `$ kubectl rollout` has a subcommand for it.
-      zh-CN: 不改文件，把 `web` 回滚到能用的那个版本。`$ kubectl rollout` 有专门的子命令。
+      en: Roll `web` back to the version that worked, without touching the file. The command is `$ kubectl rollout undo`, followed by the object’s kind and name.
+      zh-CN: 不改文件，把 `web` 回滚到能用的那个版本。命令是 `$ kubectl rollout undo`，后面跟对象的类型和名字。
     hints:
       - text:
           en: The Deployment has kept its older ReplicaSets. `$ kubectl rollout --help` lists what you can do with them.

@@ -1,5 +1,5 @@
 id: room-on-a-node
-revision: 2
+revision: 3
 title:
   en: Which node, and why
   zh-CN: 选哪个节点，为什么
@@ -86,8 +86,8 @@ tasks:
     solution:
       apply: report.yaml
     learned:
-      en: The pod stays Pending, because none of the 3 nodes is big enough. The scheduler records why in the pod’s status and waits for something to change.
-      zh-CN: Pod 停在 Pending：3 个节点都不够大。调度器把原因写进了 Pod，等情况有变再试。
+      en: The pod stays Pending, because no node has enough CPU for it. The scheduler records why in the pod’s status and waits for something to change.
+      zh-CN: Pod 停在 Pending：没有哪个节点的 CPU 够它用。调度器把原因写进了 Pod，等情况有变再试。
 
   - ask:
       en: 'Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the inspector.'
@@ -97,8 +97,8 @@ tasks:
       en: The pod is the small card with a ring. “Decisions” above it leads there, too.
       zh-CN: Pod 就是那张带圆环的小卡片。它上方的“调度决策”也能到那里。
     learned:
-      en: Each card is a node, and names the plugin that rejected it. One rejection is enough to rule a node out. “Details” goes through the decision in full.
-      zh-CN: 每张卡片是一个节点，上面写着拒绝它的插件。只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。
+      en: Each card is a node. One that cannot take the pod names the plugin that rejected it, and one rejection is enough. “Details” goes through the decision in full.
+      zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着拒绝它的插件，只要有一个插件拒绝，节点就出局。“详情”里有完整的决策过程。
 
   - ask:
       en: The report does not need so much. Make it request 2 CPUs in `report.yaml`, and apply it again.
@@ -154,9 +154,9 @@ tasks:
       zh-CN: 模板变了，于是 Deployment 换了一个新 Pod。各插件按剩余资源、分散程度和已有镜像给节点打分，总分最高者胜出，同分则随机选一个。
 
   - ask:
-      en: The cluster has 12 CPUs. Scale `report` to four pods, and enter how many of them get a node.
-      zh-CN: 集群一共有 12 个 CPU。把 `report` 扩容到四个 Pod，然后填入其中有几个分到了节点。
-    view: scheduling
+      en: 'The cluster has 12 CPUs. Ask for four pods, this time without the file: `$ kubectl scale deployment report --replicas=4`. Enter how many of them get a node.'
+      zh-CN: 集群一共有 12 个 CPU。这次不改文件，直接扩容到四个 Pod：`$ kubectl scale deployment report --replicas=4`。填入其中有几个分到了节点。
+    view: flow
     hints:
       - when: { objects: { kind: deployment, name: report, where: { spec.replicas: { not: 4 } } } }
         text:
@@ -168,8 +168,13 @@ tasks:
     goal:
       - objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }
       - answer: { is: [3, three, 三, 三个, 3个, 3 个] }
+      - objects: { kind: pods, selector: app=report, where: { spec.nodeName: { exists: true } }, count: { max: 3 } }
     solution:
       run: kubectl scale deployment report --replicas=4
+    nearMisses:
+      - actions:
+          - run: kubectl delete pod idle
+          - run: kubectl scale deployment report --replicas=4
     learned:
       en: The cluster has more than 2 CPUs left in all, but no single node has. A pod must fit on one node, so the fourth stays Pending.
       zh-CN: 整个集群剩下的 CPU 不止 2 个，但没有哪个节点单独剩这么多。一个 Pod 必须完整地放进一个节点，所以第四个停在 Pending。

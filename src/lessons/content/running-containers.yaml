@@ -1,5 +1,5 @@
 id: running-containers
-revision: 2
+revision: 3
 title:
   en: Working with a container
   zh-CN: 操作容器
@@ -68,8 +68,8 @@ tasks:
       - run: docker exec web hostname
       - run: docker exec web touch /note
     learned:
-      en: 'Both commands saw the container’s host name and files, not the machine’s. For a shell, add a terminal: `docker exec -it web sh`. Leave it with `exit`.'
-      zh-CN: 这两条命令看到的是容器的主机名和文件，而不是机器的。想要 shell，就加上终端：`docker exec -it web sh`，用 `exit` 退出。
+      en: 'Such a command sees the container’s host name and files, not the machine’s. For a shell, add a terminal: `docker exec -it web sh`. Leave it with `exit`.'
+      zh-CN: 这样运行的命令看到的是容器的主机名和文件，而不是机器的。想要 shell，就加上终端：`docker exec -it web sh`，用 `exit` 退出。
 
   - ask:
       en: 'Stop the container: `docker stop web`'
@@ -128,9 +128,15 @@ tasks:
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - ran: { command: 'ls|cat', output: { contains: note } }
+      - output: { of: docker exec web ls /note /usr/share/nginx/html/index.html, exitCode: 0 }
     solution:
       - run: docker start web
       - run: docker exec web ls /note /usr/share/nginx/html
+    nearMisses:
+      - actions:
+          - run: docker rm web
+          - run: docker run -d --name web nginx:1.27
+          - run: docker exec web ls /note
     learned:
       en: 'Both files are there. It is the same container with a new process: `docker inspect --format "{{.State.Pid}}" web`'
       zh-CN: 两个文件都在。还是同一个容器，进程却是新的：`docker inspect --format "{{.State.Pid}}" web`

@@ -127,8 +127,8 @@ tasks:
       replace:
         - { from: 'image: nginx', to: 'image: nginxinc/nginx-unprivileged' }
     learned:
-      en: This image listens on port 8080 and writes only to `/tmp`, where every user may write.
-      zh-CN: 这个镜像监听 8080 端口，只往 `/tmp` 写文件，而任何用户都能写 `/tmp`。
+      en: The unprivileged image listens on port 8080 and writes only to `/tmp`, where every user may write.
+      zh-CN: 非特权版的镜像监听 8080 端口，而且只往 `/tmp` 里写文件，那里任何用户都可以写。
 
   - ask:
       en: 'Now set `readOnlyRootFilesystem: true`, and get nginx running again.'

@@ -1,5 +1,5 @@
 id: service-discovery
-revision: 2
+revision: 3
 title:
   en: Finding a Service
   zh-CN: 服务发现
@@ -130,8 +130,14 @@ tasks:
     goal:
       - ran: { command: exec.*early }
       - ran: { command: env }
+      - output: { of: kubectl exec early -- printenv WEB_SERVICE_HOST, exitCode: 1 }
     solution:
       run: kubectl exec early -- env
+    nearMisses:
+      - actions:
+          - run: kubectl delete pod early --now
+          - { apply: pods.yaml }
+          - run: kubectl exec early -- env
     learned:
       en: The pod has no WEB variables. The kubelet sets variables for the Services that exist when a container starts, and never updates them.
       zh-CN: 这个 Pod 没有以 WEB 开头的变量。kubelet 只为容器启动时已存在的 Service 设置变量，之后不再更新。
@@ -170,9 +176,13 @@ tasks:
           zh-CN: 输入 `$ kubectl exec early -- wget -qO- -T 3 web`
     goal:
       - ran: { command: exec.*early }
-      - ran: { command: wget, output: { contains: Hello } }
+      - ran: { command: 'wget.*\bweb\b', output: { contains: Hello } }
     solution:
       run: kubectl exec early -- wget -qO- -T 3 web
+    nearMisses:
+      - actions:
+          - run: kubectl exec early -- wget -qO- -T 3 wbe
+          - run: kubectl exec late -- sh -c 'wget -qO- $WEB_SERVICE_HOST'
     learned:
       en: Scroll up to the first hop, and select it. The pod added its first search domain, and asked CoreDNS for web.default.svc.cluster.local. Older texts describe kube-dns, which CoreDNS has replaced.
       zh-CN: 向上滚动，选中第一跳。Pod 加上了第一个搜索域，向 CoreDNS 查询 web.default.svc.cluster.local。旧教材里讲的 kube-dns 已被 CoreDNS 取代。

@@ -131,6 +131,8 @@ tasks:
         equals: variable green, file green
     solution:
       run: kubectl rollout restart deployment painter
+    alternatives:
+      - run: kubectl delete pods -l app=painter
     learned:
       en: 'A new container gets the new value. The usual way is `kubectl rollout restart deployment painter`: it writes a timestamp to the pod template, so the Deployment replaces its pods.'
       zh-CN: 新容器拿到的是新值。通常的做法是 `kubectl rollout restart deployment painter`：它把时间写进 Pod 模板，模板变了，Deployment 就更换 Pod。

@@ -1,5 +1,5 @@
 id: sidecar-and-init
-revision: 2
+revision: 3
 title:
   en: A pod with a sidecar and an init container
   zh-CN: 带边车容器和 Init 容器的 Pod
@@ -85,11 +85,15 @@ tasks:
           en: Type `$ kubectl exec shop -c log-reader -- wget -qO- localhost`
           zh-CN: 输入 `$ kubectl exec shop -c log-reader -- wget -qO- localhost`
     goal:
-      output:
-        of: kubectl logs shop -c log-reader
-        contains: '"GET / HTTP/1.1" 200'
+      - output:
+          of: kubectl logs shop -c log-reader
+          contains: '"GET / HTTP/1.1" 200'
+      - ran: { command: exec.*log-reader }
     solution:
       run: kubectl exec shop -c log-reader -- wget -qO- localhost
+    nearMisses:
+      - actions:
+          - run: kubectl exec shop -- curl -s localhost
     learned:
       en: 'The sidecar reached nginx as `localhost`. Volumes carry the rest: `prepare` wrote the page, and `kubectl logs shop -c log-reader` shows the line that nginx wrote.'
       zh-CN: 边车容器通过 `localhost` 访问到了 nginx。其余靠卷传递：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
@@ -170,8 +174,8 @@ tasks:
       - apply: twins.yaml
         replace: [{ from: "second\n      image: nginx:1.27", to: "second\n      image: redis:7" }]
     learned:
-      en: Redis listens on port 6379, so both fit. Put containers in one pod only if they must share its network or volumes.
-      zh-CN: Redis 监听 6379 端口，两者就不冲突了。只有必须共用网络或卷的容器，才值得放进同一个 Pod。
+      en: On different ports, such as nginx’s 80 and Redis’s 6379, two servers fit. Put containers in one pod only if they must share its network or volumes.
+      zh-CN: 只要端口不同，比如 nginx 的 80 和 Redis 的 6379，两个服务器就能共存。只有必须共用网络或卷的容器，才该放进同一个 Pod。
 
 debrief:
   en: The containers of a pod share one address and its ports, and can share volumes. An init container finishes before the others start, and a sidecar keeps running beside them.

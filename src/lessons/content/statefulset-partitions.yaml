@@ -1,5 +1,5 @@
 id: statefulset-partitions
-revision: 2
+revision: 3
 title:
   en: 'StatefulSet: order and partitions'
   zh-CN: StatefulSet：顺序与分区
@@ -78,14 +78,15 @@ tasks:
       - run: kubectl delete pods -l app=web
       - run: kubectl delete pod db-0
     learned:
-      en: The stateless pod got a new random name. `db-0` came back as `db-0`, and with that name it found its claim `data-db-0` again.
-      zh-CN: 无状态的 Pod 换了一个随机的新名字。`db-0` 回来后还叫 `db-0`，并凭这个名字找回了自己的 PVC `data-db-0`。
+      en: 'A Deployment’s pod gets a new random name. A StatefulSet’s pod keeps its name, and by that name finds its claim again: `data-db-0` for `db-0`.'
+      zh-CN: Deployment 补建的 Pod 会得到新的随机名字。StatefulSet 的 Pod 名字不变，并凭名字找回自己的 PVC：`db-0` 对应 `data-db-0`。
 
   - ask:
       en: 'Stage an update: change the image to `nginx:1.28` and apply it. Leave `partition: 5` as it is.'
       zh-CN: '预备一次更新：把镜像改成 `nginx:1.28` 并应用。`partition: 5` 保持不变。'
     goal:
-      objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
+      - objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
+      - objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: { min: 4 } } }
     hints:
       - text:
           en: 'In `db.yaml`, write `image: nginx:1.28`.'
@@ -93,6 +94,9 @@ tasks:
     solution:
       apply: db.yaml
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
+    nearMisses:
+      - actions:
+          - { apply: db.yaml, replace: [{ from: "nginx:1.27", to: "nginx:1.28" }, { from: "partition: 5", to: "partition: 3" }] }
     learned:
       en: No pod changed. A pod is updated only if its ordinal is at least the partition, and no ordinal here reaches 5.
       zh-CN: 没有 Pod 被更新。只有序号大于等于 `partition` 的 Pod 才会更新；这里没有序号达到 5。

@@ -128,8 +128,8 @@ tasks:
       - { apply: spread.yaml, replace: [{ from: web-4, to: web-5 }] }
       - { apply: spread.yaml, replace: [{ from: web-5, to: web-6 }] }
     learned:
-      en: 3 against 2 is allowed, but 4 against 2 is not. A zone that cannot take pods still counts, so `web-6` waits although zone-a has room.
-      zh-CN: 3 比 2 是允许的，4 比 2 就不行了。放不下 Pod 的可用区也参与计算，所以 zone-a 虽然有空间，`web-6` 也只能等待。
+      en: 3 against 2 is allowed, but 4 against 2 is not. A zone that cannot take pods still counts, so a pod can wait although zone-a has room.
+      zh-CN: 3 比 2 可以，4 比 2 就不行。放不下 Pod 的可用区也照样参与计算，所以即使 zone-a 还有空间，Pod 也可能只能等着。
 
   - ask:
       en: Better unbalanced than not running. Start `web-7` with `ScheduleAnyway` in place of `DoNotSchedule`.
@@ -151,8 +151,8 @@ tasks:
         - { from: web-6, to: web-7 }
         - { from: DoNotSchedule, to: ScheduleAnyway }
     learned:
-      en: 'It runs in zone-a. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node.'
-      zh-CN: 它运行在 zone-a。这条约束现在只用于打分：web Pod 少的可用区得分高，但没有节点会因此被排除。
+      en: 'It has a node. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node.'
+      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不拒绝任何节点。
 
 debrief:
   en: A spread constraint limits the difference between zones, not the number of pods in one. `DoNotSchedule` makes it a filter, and `ScheduleAnyway` a score.

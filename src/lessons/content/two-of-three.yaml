@@ -88,8 +88,8 @@ tasks:
     solution:
       fault: { type: componentStop, component: etcd/etcd-2 }
     learned:
-      en: Raft also elects the leader. After a second or two without a heartbeat, a follower started an election. It won a majority and is the leader for a new term.
-      zh-CN: leader 也是靠 Raft 选出来的。一两秒听不到心跳后，一个 follower 发起选举，得到过半的选票，成为新任期的 leader。
+      en: Raft also elects the leader. If the followers hear no heartbeat for a second or two, one starts an election, and with a majority it leads for a new term. Losing a follower needs no election.
+      zh-CN: 领导者也由 Raft 选出。跟随者一两秒收不到心跳，就会发起选举，得票过半者成为新任期的领导者。如果停掉的是跟随者，就不需要选举。
 
   - ask:
       en: For a moment there was no leader. What happened to a write that arrived during the election?

@@ -123,8 +123,8 @@ tasks:
     solution:
       run: kubectl scale deployment web --replicas=5
     learned:
-      en: kubectl says “scaled”, but there are still three pods. The API server has only stored the desired state. Acting on it is the controllers’ job.
-      zh-CN: kubectl 说“scaled”，可还是三个。API 服务器只是记下了期望状态，实现它是控制器的工作。
+      en: kubectl says “scaled” as soon as the API server has stored the desired state. Acting on it is the controllers’ job, so no pod is added while they are stopped.
+      zh-CN: API 服务器一存下期望状态，kubectl 就显示“scaled”。落实它是控制器的事，所以控制器停着的时候，Pod 不会增加。
 
   - ask:
       en: Start the controller manager again, and wait.

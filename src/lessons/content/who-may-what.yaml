@@ -1,5 +1,5 @@
 id: who-may-what
-revision: 2
+revision: 3
 title:
   en: Who can do what
   zh-CN: 谁可以做什么
@@ -111,8 +111,8 @@ tasks:
         - { from: 'resources: []', to: 'resources: [pods]' }
         - { from: 'verbs: []', to: 'verbs: [get, list, watch]' }
     learned:
-      en: A Role says what is allowed in one namespace, but not for whom, so the robot is still denied. The API group `""` is that of pods; Deployments are in `apps`.
-      zh-CN: Role 说明在某个命名空间里可以做什么，但没说谁可以做，所以 robot 仍会被拒绝。API 组 `""` 是 Pod 所在的组，Deployment 则在 `apps` 组。
+      en: A Role says what is allowed in one namespace, but not for whom, so by itself it gives the robot nothing. The API group `""` is that of pods; Deployments are in `apps`.
+      zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁，所以光有它，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
 
   - ask:
       en: Create a RoleBinding, with any name, that gives the Role `reader` to the service account `default:robot`.
@@ -129,11 +129,15 @@ tasks:
           en: Type `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
           zh-CN: 输入 `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
     goal:
-      output:
-        of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
-        equals: yes
+      - output:
+          of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
+          equals: yes
+      - output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:robot', matches: ^no }
     solution:
       run: kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot
+    nearMisses:
+      - actions:
+          - run: kubectl create rolebinding robot --clusterrole=edit --serviceaccount=default:robot
     learned:
       en: 'It can now read pods, but not change them: `kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`'
       zh-CN: 现在它可以读取 Pod，但不能修改：`kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`

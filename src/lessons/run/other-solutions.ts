@@ -1,6 +1,6 @@
 // Tries a task's other right solutions and its near misses, each from the moment at which the task began.
 import type { SavedSession } from '../../protocol/index.ts';
-import type { TaskContext } from '../goals/check.ts';
+import { type TaskContext, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type Lesson, filesBefore } from '../lesson.ts';
 import { type ClusterDriver, returnTo, settle } from './driver.ts';
@@ -32,7 +32,7 @@ export async function tryOtherSolutions(
       await performAll(actions, files, driver);
       await settle(driver);
       await driver.update({ type: 'advance', us: GRACE_US, maxMessages: 300_000 });
-      const { holds, items } = await checkTask(task, driver, context);
+      const { holds, items } = await checkTask(task, driver, { ...context, answer: await rightAnswer(task.goal, driver) });
       const firstUnmet = items.findIndex((item) => !item.holds) + 1;
       if (holds) problems.push({ task: at, code: 'nearMissPasses', entry });
       else if (fails !== undefined && fails !== firstUnmet)

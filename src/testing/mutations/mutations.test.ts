@@ -5,7 +5,7 @@ import { fnv1a } from '../../base/prng.ts';
 import { SERVER_PANIC } from '../../base/server-panic.ts';
 import { LANGUAGES } from '../../i18n/index.ts';
 import { LESSONS } from '../../lessons/content/index.ts';
-import { type Act, type Lesson, appliedFile } from '../../lessons/lesson.ts';
+import { type Act, type Lesson, appliedFile, filesBefore } from '../../lessons/lesson.ts';
 import type { FieldProblem, FileText } from '../../protocol/index.ts';
 import { parseLine } from '../../shell/parser.ts';
 import { adviseOnText } from '../../ui/actions/advice/command-text.ts';
@@ -31,9 +31,13 @@ const TIMEOUT_MS = 60_000 * (SEEDS.length + 2);
 const solutionsOf = ({ tasks }: Lesson): readonly Act[] => tasks.flatMap((task) => (task.kind === 'deed' ? task.solution : []));
 const commandsOf = (lesson: Lesson): readonly string[] => solutionsOf(lesson).flatMap((act) => ('command' in act ? act.command : []));
 
+/** These lessons start with gaps and YAML mistakes, so their files are taken as the solutions leave them. */
+const UNFINISHED_IDS: ReadonlySet<string> = new Set(['yaml-and-objects', 'writing-a-manifest']);
+
 function manifestsOf(lesson: Lesson): readonly FileText[] {
   const written = solutionsOf(lesson).flatMap((act) => ('apply' in act && act.text ? (appliedFile(act, []) ?? []) : []));
-  return [...lesson.files, ...written]
+  const files = UNFINISHED_IDS.has(lesson.id) ? filesBefore(lesson, lesson.tasks.length) : [...lesson.files, ...written];
+  return files
     .filter(({ name, text }) => name.endsWith('.yaml') && /^kind:/m.test(text))
     .map(({ name, text }) => ({ name: `${lesson.id}/${name}`, text }));
 }

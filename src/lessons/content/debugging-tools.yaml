@@ -1,0 +1,163 @@
+id: debugging-tools
+title:
+  en: Three ways into a pod
+  zh-CN: 查看 Pod 的三件工具
+about:
+  en: Examine a pod with logs --previous, debug and port-forward.
+  zh-CN: 用 logs --previous、debug 和 port-forward 查明 Pod 里的情况。
+cluster:
+  nodes: 1
+view: apps
+
+setup:
+  - run: kubectl apply -f pods.yaml
+    files:
+      - name: pods.yaml
+        text: |
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: orders
+          spec:
+            containers:
+              - name: orders
+                image: busybox:1.36
+                command:
+                  - sh
+                  - -c
+                  - |
+                    echo waiting for orders
+                    if [ -e /queue/taken ]; then sleep infinity; fi
+                    touch /queue/taken
+                    echo "fatal: order 5832 has no price"
+                    exit 1
+                volumeMounts:
+                  - {name: queue, mountPath: /queue}
+            volumes:
+              - {name: queue, emptyDir: {}}
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: menu
+          spec:
+            containers:
+              - name: app
+                image: traefik/whoami:v1.10
+                env:
+                  - {name: WHOAMI_PORT_NUMBER, value: "8080"}
+  - run: sleep 30
+
+tasks:
+  - ask:
+      en: The pod `orders` runs, but it has restarted once. Read `$ kubectl logs orders`, and then run that again with `--previous`. Enter the number of the order that made it crash.
+      zh-CN: Pod `orders` 正在运行，但它重启过一次。先看 `$ kubectl logs orders`，再加上 `--previous` 看一次。是哪个订单让它崩溃的？填入订单号。
+    predict:
+      - ask:
+          en: The program in the pod `orders` printed an error and crashed. The kubelet restarted it, and now it runs. What does `$ kubectl logs orders` show?
+          zh-CN: Pod `orders` 里的程序打印了一条错误后崩溃了。kubelet 重启了它，现在运行正常。`$ kubectl logs orders` 会显示什么？
+        options:
+          - text:
+              en: Everything since the pod was created
+              zh-CN: Pod 创建以来的全部输出
+            because:
+              en: A log belongs to one container, and a restart makes a new container.
+              zh-CN: 日志属于某一个容器，而重启得到的是新容器。
+          - text:
+              en: Only the lines since the restart
+              zh-CN: 只有重启之后的输出
+            right: true
+            because:
+              en: The new container has a new log, with no sign of the crash.
+              zh-CN: 新容器的日志是新的，看不出崩溃过。
+          - text:
+              en: The kubelet’s report of the crash
+              zh-CN: kubelet 对这次崩溃的报告
+            because:
+              en: The kubelet reports in the pod’s status. A log has only what the program printed.
+              zh-CN: kubelet 的报告写在 Pod 的状态里，日志里只有程序自己打印的内容。
+        experiment:
+          goal:
+            - output: { of: kubectl logs orders, equals: waiting for orders }
+            - output: { of: kubectl logs orders --previous, contains: order 5832 }
+    hints:
+      - text:
+          en: Type `$ kubectl logs orders --previous`, and read its last line.
+          zh-CN: 输入 `$ kubectl logs orders --previous`，看最后一行。
+    goal:
+      answer: { is: 5832 }
+    solution:
+      - run: kubectl logs orders
+      - run: kubectl logs orders --previous
+    learned:
+      en: '`--previous` reads the container before the current one. That log goes with the pod, so read it before you delete a pod that crashes.'
+      zh-CN: '`--previous` 读的是上一个容器的日志。Pod 一删，这份日志也就没了，所以删除崩溃的 Pod 之前要先看它。'
+
+  - ask:
+      en: 'The pod `menu` has one container, `app`, with a web server. Try to list its processes: `$ kubectl exec menu -- ps`'
+      zh-CN: Pod `menu` 只有一个容器 `app`，里面是一个 Web 服务器。试着列出它的进程：`$ kubectl exec menu -- ps`
+    hints:
+      - text:
+          en: 'Type the command in the terminal. It is meant to fail: read the end of the error.'
+          zh-CN: 在终端里输入这条命令。它本来就会失败，请看报错的结尾。
+    goal:
+      ran: { command: exec.*menu, output: { contains: executable file not found } }
+    solution:
+      run: kubectl exec menu -- ps
+    learned:
+      en: '`exec` can run only what is in the image. Like many production images, this one has the server and no tools, not even a shell.'
+      zh-CN: '`exec` 只能运行镜像里有的程序。和许多生产环境的镜像一样，这个镜像里只有服务器本身，没有任何工具，连 shell 都没有。'
+
+  - ask:
+      en: 'Bring your own tools in an extra container: `$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`. Once it runs, repeat the `exec` with `-c tools` after `menu`.'
+      zh-CN: 那就另加一个容器，把工具带进去：`$ kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600`。等它运行起来，在刚才那条 `exec` 的 `menu` 后面加上 `-c tools`，再试一次。
+    view: { name: node, select: pods/default/menu }
+    hints:
+      - text:
+          en: '`-c` chooses the container: `$ kubectl exec menu -c tools -- ps`'
+          zh-CN: '`-c` 用来指定容器：`$ kubectl exec menu -c tools -- ps`'
+      - text:
+          en: If the server is not in the list, `--target` was missing. An added container cannot be changed, so add another with a new name.
+          zh-CN: 如果列表里没有服务器，说明漏了 `--target`。加进去的容器不能修改，请换个名字再加一个。
+    goal:
+      - objects: { kind: pod, name: menu, where: { 'spec.ephemeralContainers[*].targetContainerName': app } }
+      - ran: { command: '\bps\b', output: { contains: whoami } }
+    solution:
+      - run: kubectl debug menu -c tools --target=app --image=busybox:1.36 -- sleep 3600
+      - run: kubectl exec menu -c tools -- ps
+    nearMisses:
+      - actions:
+          - run: kubectl debug menu -c tools --image=busybox:1.36 -- sleep 3600
+          - run: kubectl exec menu -c tools -- ps
+    learned:
+      en: '`debug` added an **ephemeral container**, without a restart. It shares the pod’s network, and `--target` lets it see the server’s process, `whoami`. With `-it` and no command, you get a shell at once.'
+      zh-CN: '`debug` 往 Pod 里加入了一个**临时容器**，不需要重启。它与 Pod 共用网络，`--target` 还让它看得到服务器的进程 `whoami`。如果加上 `-it` 且不写命令，就直接进入 shell。'
+
+  - ask:
+      en: '`menu` listens on port 8080, but has no Service. Open a tunnel to it from port 9000 of your own machine: `$ kubectl port-forward pod/menu 9000:8080 &`. Then request `localhost:9000` with `curl`.'
+      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的 9000 端口开一条通往它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问 `localhost:9000`。'
+    view: flow
+    hints:
+      - text:
+          en: Your own port comes first, and the pod’s second. The `&` leaves the command running while you type the next.
+          zh-CN: 本机的端口写在前面，Pod 的写在后面。`&` 让命令在后台继续运行，你可以接着输入下一条。
+      - text:
+          en: While the tunnel is open, type `$ curl localhost:9000`
+          zh-CN: 趁隧道开着，输入 `$ curl localhost:9000`
+    goal:
+      ran: { command: '^(curl|wget).*(localhost|127\.0\.0\.1)', output: { contains: 'Hostname: menu' } }
+    solution:
+      - run: kubectl port-forward pod/menu 9000:8080
+      - run: curl localhost:9000
+    nearMisses:
+      - actions:
+          - run: kubectl port-forward pod/menu 8080:9000
+          - run: curl localhost:8080
+    learned:
+      en: The request went through kubectl, the API server and the kubelet to this one pod. If a pod answers this way but not through its Service, look at the Service and the network.
+      zh-CN: 请求经过 kubectl、API 服务器和 kubelet，到达了这一个 Pod。如果这样能访问，通过 Service 却不行，就该去检查 Service 和网络。
+
+debrief:
+  en: Use `logs --previous` after a restart, and `debug` when an image has no tools. `port-forward` reaches one pod without publishing it, for as long as the command runs.
+  zh-CN: 容器重启过，就用 `logs --previous`；镜像里没有工具，就用 `debug`。`port-forward` 不必对外发布就能访问一个 Pod，命令一结束，隧道也就关闭。
+docs: /docs/tasks/debug/debug-application/debug-running-pod/

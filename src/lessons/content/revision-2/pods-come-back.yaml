@@ -1,0 +1,15 @@
+same: id title about cluster view files setup debrief docs
+revision: 2
+tasks:
+  - from: 1
+    same: ask predict hints goal solution learned
+  - from: 2
+    same: ask hints solution learned
+    goal:
+      output:
+        of: kubectl get events --field-selector reason=SuccessfulCreate -o name
+        matches: (?:event\S+\s*){4}
+  - from: 3
+    same: ask hints goal solution learned
+  - from: 4
+    same: ask hints goal solution learned

@@ -1,0 +1,215 @@
+id: yaml-and-objects
+title:
+  en: YAML and the shape of an object
+  zh-CN: YAML 与对象的结构
+about:
+  en: Indentation, dashes and dotted paths, and the five parts of an object.
+  zh-CN: 读懂缩进、短横线和字段路径，认识对象的五个部分。
+cluster:
+  nodes: 2
+view: apps
+
+files:
+  - name: page.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+      name: page
+      spec:
+        containers:
+          - name: nginx
+            image: nginx:1.27
+  - name: pair.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: pair
+      spec:
+        containers:
+          - name: nginx
+            image: nginx:1.27
+          - name: redis
+          - image: redis:7
+  - name: two.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: left
+      spec:
+        containers:
+          - {name: nginx, image: "nginx:1.27"}
+
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: right
+      spec:
+        containers:
+          - {name: nginx, image: "nginx:1.27"}
+  - name: site.yaml
+    text: |
+      apiVersion: v1
+      kind: Deployment
+      metadata:
+        name: site
+      spec:
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+
+tasks:
+  - ask:
+      en: 'A manifest describes an object in YAML, in lines of `key: value`. Indenting a field puts it inside the one above. In `page.yaml`, move `name: page` inside `metadata` with two spaces, and apply the file.'
+      zh-CN: '清单用 YAML 描述对象，每行写成 `key: value`。字段向右缩进，就表示它属于上一层。在 `page.yaml` 里给 `name: page` 缩进两个空格，把它放进 `metadata`，然后应用。'
+    hints:
+      - text:
+          en: Type two spaces at the start of line 4. Keep the space after the colon.
+          zh-CN: 在第 4 行的行首输入两个空格。冒号和空格都要用半角，冒号后面的空格不能省。
+    goal:
+      objects: { kind: pod, name: page, where: { status.phase: Running } }
+    solution:
+      apply: page.yaml
+      replace: [{ from: 'name: page', to: '  name: page' }]
+    nearMisses:
+      - actions: { apply: page.yaml }
+    learned:
+      en: Four fields start at the left edge. `apiVersion` and `kind` say what type of object this is, `metadata` says which one, and `spec` says what you want of it.
+      zh-CN: 顶格写的字段有四个：`apiVersion` 和 `kind` 说明对象的类型，`metadata` 说明它是哪一个，`spec` 写的是你对它的期望。
+
+  - ask:
+      en: 'Documentation names a field by its path: `metadata.name` is `name` inside `metadata`. In `page.yaml`, add the field `metadata.labels.team` with the value `blue`, and apply it.'
+      zh-CN: 文档用路径来指称字段：`metadata.name` 就是 `metadata` 里的 `name`。在 `page.yaml` 里加上字段 `metadata.labels.team`，值为 `blue`，然后应用。
+    view: { name: apps, section: labels }
+    hints:
+      - text:
+          en: Do not type the dots. Each dot means a new line, two spaces further in, and `metadata` is already there.
+          zh-CN: 不要照抄那些点。每个点表示另起一行，再缩进两格；`metadata` 已经有了，不用再写。
+      - text:
+          en: 'Below `name: page`, and in line with it, write `labels:`. On the next line, after four spaces, write `team: blue`.'
+          zh-CN: '在 `name: page` 下面写 `labels:`，与它对齐；下一行空四格，写 `team: blue`。'
+    goal:
+      objects: { kind: pod, name: page, where: { metadata.labels.team: blue } }
+    solution:
+      apply: page.yaml
+      replace: [{ from: "name: page\n", to: "name: page\n  labels:\n    team: blue\n" }]
+    nearMisses:
+      - actions: { apply: page.yaml, replace: [{ from: "name: page\n", to: "name: page\n  labels.team: blue\n" }] }
+    learned:
+      en: 'The pod has the label `team=blue`. Fields that line up have the same parent, and their order does not matter. Braces say the same in one line: `labels: {team: blue}`.'
+      zh-CN: 'Pod 有了标签 `team=blue`。对齐的字段属于同一层，先后顺序无所谓。也可以用花括号写成一行：`labels: {team: blue}`。'
+
+  - ask:
+      en: A dash starts one item of a list. The pod in `pair.yaml` should have two containers, each with a `name` and an `image`, but its list has three items. Correct it, and apply it.
+      zh-CN: 短横线表示列表中一项的开始。`pair.yaml` 里的 Pod 应该有两个容器，各有 `name` 和 `image`，可现在列表里有三项。改正后应用。
+    view: apps
+    hints:
+      - text:
+          en: 'The first container is right: only its first field has a dash.'
+          zh-CN: 第一个容器写得没错：只有它的第一个字段前面有短横线。
+      - text:
+          en: Replace the dash in the last line with a space, so that `image` lines up with `name`.
+          zh-CN: 把最后一行的短横线换成空格，让 `image` 与 `name` 对齐。
+    goal:
+      objects:
+        kind: pod
+        name: pair
+        where: { 'spec.containers[1]': { exists: true }, 'spec.containers[2]': { exists: false }, status.phase: Running }
+    solution:
+      apply: pair.yaml
+      replace: [{ from: '- image', to: '  image' }]
+    nearMisses:
+      - actions: { apply: pair.yaml, replace: [{ from: "    - name: redis\n    - image: redis:7\n", to: '' }] }
+    learned:
+      en: 'Two items make two containers. A path counts items from 0, so an error about `spec.containers[1].image` means the second container. A short list also fits in brackets: `[a, b]`.'
+      zh-CN: 列表有两项，就是两个容器。路径里的序号从 0 开始，所以报错中的 `spec.containers[1].image` 指的是第二个容器。简短的列表也可以写成 `[a, b]`。
+
+  - ask:
+      en: One file can hold several objects, with a line of `---` between them. An empty line is not enough. Separate the two pods in `two.yaml`, and apply it.
+      zh-CN: 一个文件可以写多个对象，中间用一行 `---` 隔开，只留空行是不够的。把 `two.yaml` 里的两个 Pod 隔开，然后应用。
+    hints:
+      - text:
+          en: Write `---` on the empty line 8, with no spaces before it.
+          zh-CN: 在空着的第 8 行顶格写上 `---`。
+    goal:
+      - objects: { kind: pod, name: left, where: { status.phase: Running } }
+      - objects: { kind: pod, name: right, where: { status.phase: Running } }
+    solution:
+      apply: two.yaml
+      replace: [{ from: "\n\n", to: "\n---\n" }]
+    nearMisses:
+      - actions: { apply: two.yaml }
+    learned:
+      en: Both pods run. kubectl sends the objects one by one, so each needs its own `apiVersion`, `kind` and `metadata`.
+      zh-CN: 两个 Pod 都运行起来了。kubectl 会把对象逐个发送，所以每个对象都要有自己的 `apiVersion`、`kind` 和 `metadata`。
+
+  - ask:
+      en: '`apiVersion` must fit the `kind`, and in `site.yaml` it does not. Look up the right one with `kubectl api-resources | grep Deployment`. Correct the file, and apply it.'
+      zh-CN: '`apiVersion` 必须与 `kind` 配套，`site.yaml` 里的却对不上。用 `kubectl api-resources | grep Deployment` 查出正确的值，改好文件后应用。'
+    hints:
+      - text:
+          en: 'It is the word with a slash. Write `apiVersion: apps/v1` in the first line.'
+          zh-CN: '就是带斜杠的那一列。把第一行改成 `apiVersion: apps/v1`。'
+    goal:
+      objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 1 } } }
+    solution:
+      apply: site.yaml
+      replace: [{ from: 'apiVersion: v1', to: 'apiVersion: apps/v1' }]
+    learned:
+      en: '`apps/v1` is version 1 of the API group `apps`. Pods and Services are in the core group, which is written without a name: just `v1`.'
+      zh-CN: '`apps/v1` 表示 API 组 `apps` 的第 1 版。Pod 和 Service 属于核心组，不写组名，只写 `v1`。'
+
+  - ask:
+      en: 'Read the first pod back from the cluster: `$ kubectl get pod page -o yaml`. Find the field `status.podIP`, and enter its value.'
+      zh-CN: 从集群里把第一个 Pod 读出来：`$ kubectl get pod page -o yaml`。找到字段 `status.podIP`，填入它的值。
+    predict:
+      - ask:
+          en: You are about to ask the cluster for the pod `page` as YAML. What will you get?
+          zh-CN: 接下来你要让集群以 YAML 格式返回 Pod `page`。你会得到什么？
+        options:
+          - text:
+              en: The file, exactly as you wrote it
+              zh-CN: 你写的那个文件，一字不差
+            because:
+              en: The cluster stores an object, not your file, and its components add fields to that object.
+              zh-CN: 集群保存的是对象而不是文件，各个组件还会往对象里添加字段。
+          - text:
+              en: Your fields, and many more
+              zh-CN: 你写的字段，外加许多字段
+            right: true
+            because:
+              en: The API server filled in defaults, and the scheduler and the kubelet added theirs.
+              zh-CN: API 服务器补上了默认值，调度器和 kubelet 也写入了各自的字段。
+          - text:
+              en: Only a report on how it runs
+              zh-CN: 只有一份运行状况的报告
+            because:
+              en: The `spec` stays in the object, so that it can be compared with what is running.
+              zh-CN: '`spec` 一直留在对象里，这样才能拿它和实际状况对比。'
+        experiment:
+          goal:
+            output: { of: kubectl get pod page -o yaml, matches: '(?s)team: blue.*\nspec:.*restartPolicy: Always.*\nstatus:.*podIP' }
+    hints:
+      - text:
+          en: '`status` is the last part of the output, and `podIP` is a few lines from its end. `hostIP` is the node’s address.'
+          zh-CN: '`status` 是输出的最后一部分，`podIP` 就在倒数几行。`hostIP` 是节点的地址，别看错了。'
+    goal:
+      answer: { from: "kubectl get pod page -o 'jsonpath={.status.podIP}'" }
+    solution:
+      run: kubectl get pod page -o yaml
+    learned:
+      en: '`status` is the fifth part: the cluster’s report on how things are. You read it, and leave it out of your files.'
+      zh-CN: '`status` 是对象的第五个部分，是集群报告的实际状况。它是给你读的，不用写进文件。'
+
+debrief:
+  en: Indentation nests fields, a dash starts a list item, and `---` starts another object. You write `apiVersion`, `kind`, `metadata` and `spec`, and the cluster reports in `status`.
+  zh-CN: 缩进表示层级，短横线开始列表中的一项，`---` 开始另一个对象。`apiVersion`、`kind`、`metadata` 和 `spec` 由你来写，`status` 由集群填写。
+docs: /docs/concepts/overview/working-with-objects/
