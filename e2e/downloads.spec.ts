@@ -1,7 +1,7 @@
 /** Manifests from the web. A route answers or aborts every https request, so none reaches a real host. */
 import type { BrowserContext, Page, Request } from '@playwright/test';
 import { exportSite } from '../src/server/export-site.ts';
-import { filesWithoutFetch } from '../src/server/no-fetch.ts';
+import { filesForFlags } from '../src/server/download-source.ts';
 import { StaticHost } from './static-host.ts';
 import { expect, expectAccessible, test } from './support.ts';
 import { openWorld } from './world.ts';
@@ -91,7 +91,7 @@ test('a site without downloads asks nothing, and a pasted file stands in', async
   const host = new StaticHost();
   await host.start();
   try {
-    exportSite('dist', host.site, filesWithoutFetch('dist'));
+    exportSite('dist', host.site, filesForFlags('dist', { 'no-fetch': true }));
     await page.goto(host.url());
     await expect(page.locator('main')).toHaveAttribute('data-booted', { timeout: 120_000 });
     await page.keyboard.press('Control+Backquote');
@@ -102,6 +102,29 @@ test('a site without downloads asks nothing, and a pasted file stands in', async
     await enter(page, `kubectl create configmap pasted --dry-run=client -o yaml > web-2.yaml; ${command}`);
     await expect(log).toContainText('configmap/pasted created');
     expect(requests).toEqual([]);
+  } finally {
+    host.dispose();
+  }
+});
+
+test('a site with a mirror asks again, and downloads only from there', async ({ page, context }) => {
+  const requests = await mockWeb(context);
+  const host = new StaticHost();
+  await host.start();
+  try {
+    exportSite('dist', host.site, filesForFlags('dist', { mirror: 'https://mirror.example/raw' }));
+    await page.addInitScript(() => localStorage.setItem('wheelhouse.downloads', 'allow'));
+    await page.goto(host.url());
+    await expect(page.locator('main')).toHaveAttribute('data-booted', { timeout: 120_000 });
+    await expect(page.locator('meta[http-equiv]')).not.toHaveAttribute('content', /github/);
+    await page.keyboard.press('Control+Backquote');
+    await enter(page, 'kubectl apply -f https://k8s.io/examples/first/a.yaml');
+    await expect(page.getByTestId('fetch-dialog')).toContainText('mirror.example sees your IP address');
+    await page.getByTestId('fetch-allow').click();
+    await expect(page.getByTestId('terminal-log')).toContainText('configmap/first created');
+    expect(requests.map((request) => request.url())).toEqual([
+      'https://mirror.example/raw/kubernetes/website/main/content/en/examples/first/a.yaml',
+    ]);
   } finally {
     host.dispose();
   }

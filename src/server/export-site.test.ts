@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { exportSite } from './export-site.ts';
-import { filesWithoutFetch } from './no-fetch.ts';
+import { filesForFlags } from './download-source.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'wheelhouse-'));
 const INDEX = readFileSync('index.html', 'utf8');
@@ -41,7 +41,7 @@ it('closes the policy with --no-fetch, and has the service worker cache that pag
   const workerOf = (page: string): string => `revision:"${createHash('sha256').update(page).digest('base64')}"`;
   const [open, closed] = [pageWith("'self' https://raw.githubusercontent.com"), pageWith("'self'")];
   const [built, target] = [createFolder({ 'index.html': open, 'sw.js': workerOf(open) }), createFolder({})];
-  exportSite(built, target, filesWithoutFetch(built));
+  exportSite(built, target, filesForFlags(built, { 'no-fetch': true }));
   expect(readFileSync(join(target, 'index.html'), 'utf8')).toBe(closed);
   expect(readFileSync(join(target, 'sw.js'), 'utf8')).toBe(workerOf(closed));
 });

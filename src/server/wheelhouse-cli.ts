@@ -4,21 +4,22 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { readPort, reportError } from './cli-errors.ts';
 import { exportSite } from './export-site.ts';
-import { filesWithoutFetch } from './no-fetch.ts';
+import { filesForFlags } from './download-source.ts';
 import { openBrowser } from './open-browser.ts';
 import { UsageError } from './users.ts';
 
 const DEFAULT_PORT = '5180';
 const HELP = { help: { type: 'boolean', short: 'h' } } as const;
-const NO_FETCH = { 'no-fetch': { type: 'boolean' } } as const;
+const DOWNLOADS = { 'no-fetch': { type: 'boolean' }, mirror: { type: 'string' } } as const;
 
 const USAGE = `Usage:
-  wheelhouse [--port N] [--host ADDRESS] [--no-open] [--no-fetch]
+  wheelhouse [--port N] [--host ADDRESS] [--no-open] [--no-fetch | --mirror URL]
       Serve the page, and the bridge that connects kubectl on this machine to it.
       --port ${DEFAULT_PORT}        port to listen on; 0 picks a free port
       --host 127.0.0.1   address to listen on; 0.0.0.0 shares the page with your network
       --no-open          do not open a browser
       --no-fetch         do not let the page download manifests from GitHub
+      --mirror URL       download them from this mirror of raw.githubusercontent.com
 
   wheelhouse serve [OPTIONS]
       Serve a simulated cluster to real clients, without the page. See wheelhouse serve --help.
@@ -32,24 +33,24 @@ const USAGE = `Usage:
   wheelhouse check FILE...
       Validate lesson files and solve them without a browser.
 
-  wheelhouse export DIR [--no-fetch]
+  wheelhouse export DIR [--no-fetch | --mirror URL]
       Write the page to DIR as a static site.
 
   wheelhouse --version`;
 
-const EXPORT_USAGE = `Usage: wheelhouse export DIR [--no-fetch]
+const EXPORT_USAGE = `Usage: wheelhouse export DIR [--no-fetch | --mirror URL]
 
 Writes the page to DIR as a static site that works under any path of any web server.
 DIR is created if needed. An earlier export is updated, and no other file is overwritten.
-With --no-fetch, the page cannot download manifests from GitHub.`;
+With --no-fetch, the page cannot download manifests from GitHub. With --mirror, it downloads them from that address.`;
 
 function runExport(args: string[], packageRoot: string): void {
-  const { values, positionals } = parseArgs({ args, options: { ...HELP, ...NO_FETCH }, allowPositionals: true });
+  const { values, positionals } = parseArgs({ args, options: { ...HELP, ...DOWNLOADS }, allowPositionals: true });
   if (values.help) return console.log(EXPORT_USAGE);
   const [target, ...extra] = positionals;
   if (!target || extra.length > 0) throw new UsageError('expected one directory: wheelhouse export DIR');
   const site = join(packageRoot, 'dist');
-  const count = exportSite(site, target, values['no-fetch'] ? filesWithoutFetch(site) : undefined);
+  const count = exportSite(site, target, filesForFlags(site, values));
   console.log(`Wrote ${count} files to ${resolve(target)}. Upload them to any web server.`);
 }
 
@@ -59,7 +60,7 @@ async function runPage(args: string[], packageRoot: string): Promise<void> {
     allowPositionals: true,
     options: {
       ...HELP,
-      ...NO_FETCH,
+      ...DOWNLOADS,
       version: { type: 'boolean', short: 'v' },
       port: { type: 'string', default: DEFAULT_PORT },
       host: { type: 'string', default: '127.0.0.1' },
@@ -76,7 +77,7 @@ async function runPage(args: string[], packageRoot: string): Promise<void> {
   const port = readPort(values.port);
   const { servePage } = await import('./page-server.ts');
   const site = join(packageRoot, 'dist');
-  const replaced = values['no-fetch'] ? filesWithoutFetch(site) : undefined;
+  const replaced = filesForFlags(site, values);
   const { localUrl, networkUrls } = await servePage({ site, port, host: values.host, replaced });
   console.log(`Wheelhouse on ${localUrl}`);
   for (const url of networkUrls) console.log(`On your network: ${url}`);

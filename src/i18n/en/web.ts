@@ -5,7 +5,7 @@ export default {
     address: 'The command asks for',
     url: 'Your browser would request',
     privacy:
-      'GitHub sees your IP address and this site’s name. No cookies are sent. The limits are {{megabytes}} MB and {{seconds}} seconds.',
+      '{{host}} sees your IP address and this site’s name. No cookies are sent. The limits are {{megabytes}} MB and {{seconds}} seconds.',
     clicked: 'You clicked this command instead of typing it, so the page always asks.',
     remember: 'Remember my answer for all files from GitHub',
     deny: 'Do not download',

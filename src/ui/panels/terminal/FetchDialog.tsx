@@ -46,7 +46,9 @@ export function FetchDialog({ question }: { readonly question: Question }): Reac
         <dt>{t('dialog.url')}</dt>
         <dd>{url}</dd>
       </dl>
-      <p className={styles['remark']}>{t('dialog.privacy', { megabytes: SIZE_MAX_MB, seconds: TIME_MAX_SECONDS })}</p>
+      <p className={styles['remark']}>
+        {t('dialog.privacy', { host: new URL(url).host, megabytes: SIZE_MAX_MB, seconds: TIME_MAX_SECONDS })}
+      </p>
       {isClicked ? (
         <p className={styles['remark']}>{t('dialog.clicked')}</p>
       ) : (

@@ -7,6 +7,7 @@ const WEBSITE = '/kubernetes/website/main/content';
 const REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^raw\.github(?:usercontent)?\.com(\/.+)$/, '$1'],
   [/^(?:www\.)?(?:k8s|kubernetes)\.io(\/examples\/.+)$/, `${WEBSITE}/en$1`],
+  [/^(?:www\.)?(?:k8s|kubernetes)\.io\/zh(\/examples\/.+)$/, `${WEBSITE}/zh-cn$1`],
   [/^(?:www\.)?(?:k8s|kubernetes)\.io(\/[a-z]{2}(?:-[a-z]{2})?\/examples\/.+)$/, `${WEBSITE}$1`],
   [/^(?:www\.)?github\.com(\/[^/]+\/[^/]+)\/(?:blob|raw)(\/[^/]+\/.+)$/, '$1$2'],
 ];
@@ -20,11 +21,11 @@ function parse(address: string): URL | undefined {
 }
 
 /** Returns the URL to request, or undefined if the file is on another host. A user name, a password and a query are left out. */
-export function rawUrlOf(address: string): string | undefined {
+export function rawUrlOf(address: string, source = WEB_ORIGIN): string | undefined {
   const url = parse(address);
   const place = url ? url.host + url.pathname : '';
   const rule = REWRITES.find(([pattern]) => pattern.test(place));
-  return rule && WEB_ORIGIN + place.replace(...rule);
+  return rule && source + place.replace(...rule);
 }
 
 /** Whether a real client would get GitHub's page about the file instead of the file. */

@@ -1,6 +1,8 @@
 // The open question whether a file may be downloaded, and the remembered answer.
 import { create } from 'zustand';
 import { readStored, writeStored } from '../../../../state/storage.ts';
+import { WEB_ORIGIN } from '../../../../protocol/web-origin.ts';
+import { downloadSource } from './source.ts';
 
 export type Consent = 'allow' | 'deny';
 
@@ -14,7 +16,9 @@ export interface Question {
   answer(consent: Consent): void;
 }
 
-const KEY = 'downloads';
+const SOURCE = downloadSource() ?? WEB_ORIGIN;
+/** Consent to one host is no consent to another. */
+const KEY = SOURCE === WEB_ORIGIN ? 'downloads' : `downloads.${SOURCE}`;
 
 /** Reads the storage each time, because another tab may have changed it. */
 export const rememberedConsent = (): Consent | undefined => (['allow', 'deny'] as const).find((each) => each === readStored(KEY));

@@ -71,6 +71,7 @@ describe('addresses', () => {
   it.each([
     [POD, `${EXAMPLES}/a/pod.yaml`],
     ['http://www.kubernetes.io/examples/pod.yaml#top', `${EXAMPLES}/pod.yaml`],
+    ['https://k8s.io/zh/examples/pod.yaml', `${RAW}/kubernetes/website/main/content/zh-cn/examples/pod.yaml`],
     ['https://kubernetes.io/zh-cn/examples/pod.yaml', `${RAW}/kubernetes/website/main/content/zh-cn/examples/pod.yaml`],
     ['https://github.com/o/r/blob/v1/a/b.yaml?raw=true', `${RAW}/o/r/v1/a/b.yaml`],
     ['https://github.com/o/r/raw/refs/heads/main/b.yaml', `${RAW}/o/r/refs/heads/main/b.yaml`],

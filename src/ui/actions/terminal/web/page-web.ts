@@ -10,16 +10,13 @@ import { isGitHubPage, rawUrlOf } from './addresses.ts';
 import { type Consent, type Question, rememberedConsent, useConsent } from './consent.ts';
 import { type GetFailure, SIZE_MAX_MB, TIME_MAX_SECONDS, getText } from './get.ts';
 import type { Web, WebAnswer } from './requests.ts';
+import { downloadSource } from './source.ts';
 import './texts.ts';
 
 interface Failure {
   readonly reason: GetFailure['reason'] | 'otherHost' | 'switchedOff' | 'denied' | 'alwaysDenied';
   readonly status?: number;
 }
-
-/** The development server has no policy in its page, and always allows downloads. */
-const isSwitchedOff = (): boolean =>
-  document.querySelector('meta[http-equiv="Content-Security-Policy"]')?.getAttribute('content')?.includes(WEB_ORIGIN) === false;
 
 /** Shows the question in the terminal's panel. Ctrl+C withdraws it. */
 function ask(asked: Omit<Question, 'answer'>, signal: AbortSignal): Promise<Consent> {
@@ -63,7 +60,7 @@ function isOtherFile({ id, text }: EditorFile, address: string): boolean {
 
 /** Answers with the user's tab of the wanted name, or else opens an empty one to paste the file into. */
 function withoutDownload(address: string, wanted: string, { reason, status }: Failure): WebAnswer {
-  const values = { address, status, host: new URL(WEB_ORIGIN).host, megabytes: SIZE_MAX_MB, seconds: TIME_MAX_SECONDS };
+  const values = { address, status, host: new URL(downloadSource() ?? WEB_ORIGIN).host, megabytes: SIZE_MAX_MB, seconds: TIME_MAX_SECONDS };
   const failure = i18next.t(`failure.${reason}`, { ns: 'web', ...values });
   const same = fileNamed(wanted);
   const own = same && !isOtherFile(same, address) ? same : undefined;
@@ -96,7 +93,7 @@ export function webOfLine(isTyped: boolean): Web {
   let isDenied = false;
 
   async function download(address: string, url: string, signal: AbortSignal): Promise<string | Failure> {
-    if (isSwitchedOff()) return { reason: 'switchedOff' };
+    if (downloadSource() === undefined) return { reason: 'switchedOff' };
     const remembered = rememberedConsent();
     if (remembered === 'deny') return { reason: 'alwaysDenied' };
     if (!isDenied && !(isTyped && remembered) && (await ask({ address, url, isClicked: !isTyped }, signal)) === 'deny') isDenied = true;
@@ -109,7 +106,7 @@ export function webOfLine(isTyped: boolean): Web {
     const supplied = lessonTab(tab);
     if (supplied?.text.trim()) return { text: supplied.text, note: i18next.t('fromLesson', { ns: 'web', name: tab }) };
     if (signal.aborted) return { problem: '' };
-    const url = rawUrlOf(address);
+    const url = rawUrlOf(address, downloadSource());
     if (url === undefined) return withoutDownload(address, tab, { reason: 'otherHost' });
     const pending = results.get(url) ?? download(address, url, signal);
     results.set(url, pending);
