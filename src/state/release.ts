@@ -9,7 +9,13 @@ export const useReloadReason = create<{ readonly reason: ReloadReason | undefine
 
 let registration: ServiceWorkerRegistration | undefined;
 
+let isReplaced = false;
+
+/** Whether another tab has activated a new release. The files of this one are then gone, whatever the connection. */
+export const isOutdated = (): boolean => isReplaced;
+
 export function suggestReload(reason: ReloadReason | undefined): void {
+  if (reason && isReplaced) return useReloadReason.setState({ reason: 'newRelease' });
   // `linkNotOpened` is about the same failed download, and says more.
   if (reason !== 'missingChunk' || useReloadReason.getState().reason !== 'linkNotOpened') useReloadReason.setState({ reason });
 }
@@ -40,6 +46,22 @@ function watchForUpdates(current: ServiceWorkerRegistration): void {
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'visible') check();
   });
+}
+
+/** Offers a reload when another tab activates a new release. */
+export function watchForReplacement(): void {
+  try {
+    const { serviceWorker } = navigator;
+    let hadController = serviceWorker.controller !== null;
+    serviceWorker.addEventListener('controllerchange', () => {
+      // The first installation also takes control of the page.
+      isReplaced = hadController;
+      hadController = true;
+      if (isReplaced) suggestReload('newRelease');
+    });
+  } catch {
+    // There is no service worker over plain http, or with storage blocked.
+  }
 }
 
 /** Caches the release for offline use. Over plain http, or with storage blocked, the page works without it. */

@@ -10,7 +10,7 @@ import { notify, reasonOf } from '../kit/notices.ts';
 import type { FramePort } from '../actions/session/frame-port.ts';
 import { InternalErrorBanner } from './InternalErrorBanner.tsx';
 import styles from './SessionBanner.module.css';
-import { reloadPage, useReloadReason } from '../../state/release.ts';
+import { isOutdated, reloadPage, useReloadReason } from '../../state/release.ts';
 
 /** Shows the progress of a long replay with a stop button, and then any problem with the session. */
 function ReplayBanner(): React.JSX.Element | null {
@@ -57,7 +57,7 @@ function NotDownloadedBanner(): React.JSX.Element | null {
   return (
     <div className={styles['banner']} role="alert" data-testid="session-not-downloaded">
       <Icon name="alert" />
-      <p className={styles['text']}>{t('sessionNotDownloaded')}</p>
+      <p className={styles['text']}>{isOutdated() ? t('release:newRelease') : t('sessionNotDownloaded')}</p>
       <Button look="outlined" onClick={reloadPage}>
         {t('release:retry')}
       </Button>

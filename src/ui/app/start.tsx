@@ -7,7 +7,7 @@ import i18next from 'i18next';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { isEmbedded } from '../../state/embed.ts';
-import { registerServiceWorker, reloadPage } from '../../state/release.ts';
+import { registerServiceWorker, reloadPage, watchForReplacement } from '../../state/release.ts';
 import { runLaterDownloads } from '../actions/defer.ts';
 import { App } from './App.tsx';
 import { startPersistence } from '../actions/files/persistence.ts';
@@ -42,6 +42,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
 export function connectToHost(opened: Promise<void>): void {
   const downloaded = runLaterDownloads(opened);
   if (import.meta.env.DEV || isEmbedded) return;
+  watchForReplacement();
   void downloaded.then(registerServiceWorker);
   const bridge = document.querySelector<HTMLMetaElement>('meta[name="wheelhouse-bridge"]');
   if (bridge) void opened.then(() => import('./bridge-socket.ts')).then(({ connectBridgeSocket }) => connectBridgeSocket(bridge.content));

@@ -1,7 +1,7 @@
 // Lazily loaded parts of the page. They load on first use, or earlier when the browser is idle.
 import { type ComponentType, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { reloadPage } from '../../state/release.ts';
+import { isOutdated, reloadPage } from '../../state/release.ts';
 import { Button } from './Button.tsx';
 import { cx } from './classNames.ts';
 import { Icon } from './Icon.tsx';
@@ -80,14 +80,14 @@ export async function preloadLazyModules(): Promise<void> {
 }
 
 function NotLoaded({ onClose }: { readonly onClose: (() => void) | undefined }): React.JSX.Element {
-  const { t } = useTranslation('errors');
+  const { t } = useTranslation(['errors', 'release']);
   return (
     <div className={cx(styles['broken'], onClose && styles['over'])} role="alert" data-testid="not-loaded">
       <h2 className={styles['title']}>
         <Icon name="alert" />
         {t('notLoaded')}
       </h2>
-      <p className={styles['do']}>{t('notLoadedDo')}</p>
+      <p className={styles['do']}>{isOutdated() ? t('release:newRelease') : t('notLoadedDo')}</p>
       <div className={styles['actions']}>
         <Button look="outlined" onClick={reloadPage}>
           {t('reload')}
