@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { WEB_ORIGIN } from './src/protocol/web-origin.ts';
 import { bridge } from './src/server/bridge-plugin.ts';
 import { policyHeader } from './src/server/framing.ts';
+import { BUILD_TARGETS, oldestBrowsers } from './tools/browsers.ts';
 import { defaultPicture } from './tools/default-picture-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
@@ -83,6 +84,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    oldestBrowsers(),
     contentSecurityPolicy(),
     policyHeaders(),
     preloadFirstView(),
@@ -97,15 +99,15 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    plugins: () => [oldestBrowsers()],
     rolldownOptions: {
       output: {
         // Vite drops annotations such as `@__PURE__` only from the page's scripts.
         comments: { annotation: false },
-        // The worker's static imports are one chunk, because workers cannot preload their imports.
+        // The simulator's static imports are one chunk, because workers cannot preload their imports.
         codeSplitting: {
           groups: [
-            // The entry stays apart: WebKit runs a worker's entry a second time if a chunk imports it, which starts a second simulator.
-            { name: 'simulator', tags: ['$initial'], test: (id) => !id.endsWith('src/worker/worker.ts'), priority: 1 },
+            { name: 'simulator', test: (id) => id.endsWith('src/worker/simulator.ts'), priority: 1 },
             // So is kubectl: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
             { name: 'kubectl', test: (id) => id.endsWith('src/kubectl/run.ts') },
           ],
@@ -117,9 +119,9 @@ export default defineConfig({
   experimental: { bundledDev: true },
   server: { port: 5173 },
   build: {
-    target: 'es2023',
+    target: BUILD_TARGETS,
     license: { fileName: 'third-party-licenses.md' },
-    // Every targeted browser supports modulepreload natively.
+    // Without modulepreload, as in Safari 16, the first view only takes one more round trip.
     modulePreload: { polyfill: false },
     rolldownOptions: {
       // Ignore warnings about jq-wasm's Node imports, which it uses only when running in Node.

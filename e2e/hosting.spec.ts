@@ -125,13 +125,26 @@ test('works offline after one visit, is installable, and switches to a new relea
     expect((await loadedScripts()).filter((name) => name.endsWith('.next.js'))).toEqual([]);
   });
 
+  const otherTab = await page.context().newPage();
   await test.step('accepting it loads only new chunks and keeps the cluster', async () => {
+    await openAt(otherTab, host.url());
+    await otherTab.getByTestId('reload-banner').getByRole('button', { name: 'Later' }).click();
+    await page.bringToFront();
     host.stop();
     await Promise.all([page.waitForEvent('load'), banner.getByRole('button', { name: 'Reload' }).click()]);
     await expect(page.getByTestId('apply')).toBeEnabled({ timeout: 60_000 });
     await expectOutput(page, 'kubectl get configmap -o name', 'configmap/kept');
     expect(new Set((await loadedScripts()).map((name) => name.endsWith('.next.js')))).toEqual(new Set([true]));
     await expect(banner).toBeHidden();
+  });
+
+  await test.step('another tab of the old release offers Reload, below its views', async () => {
+    await otherTab.bringToFront();
+    const offer = otherTab.getByTestId('reload-banner');
+    await expect(offer).toContainText('A new version of Wheelhouse is ready');
+    await expect(offer).toBeInViewport({ ratio: 1 });
+    const bottom = await otherTab.locator('main').evaluate((main) => main.getBoundingClientRect().bottom);
+    expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(bottom);
   });
 });
 
@@ -153,9 +166,11 @@ test.describe('when scripts cannot be loaded', () => {
     }
     await page.unrouteAll();
 
-    host.removeScripts(/^worker-/);
-    await page.reload();
-    await expect(banner).toContainText('Check your connection, then reload');
+    for (const script of [/^simulator-/, /^worker-/]) {
+      host.removeScripts(script);
+      await page.reload();
+      await expect(banner).toContainText('Check your connection, then reload');
+    }
 
     host.removeScripts(/^index-/);
     await page.reload();

@@ -1,10 +1,11 @@
-/** The `wheelhouse` command, installed outside the checkout from `npm pack` and from a git URL. */
+/** The `wheelhouse` command, installed outside the checkout from a release's file and from a git URL. */
 import { type ChildProcess, type SpawnSyncReturns, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { APIRequestContext, Page } from '@playwright/test';
+import manifest from '../package.json' with { type: 'json' };
 import { expect, test } from './support.ts';
 
 const IS_WINDOWS = process.platform === 'win32';
@@ -24,7 +25,7 @@ test.afterEach(() => {
 
 function npm(args: readonly string[], cwd: string, env: NodeJS.ProcessEnv = {}): void {
   const options = { cwd, env: { ...process.env, ...env }, shell: IS_WINDOWS, encoding: 'utf8', timeout: INSTALL_TIMEOUT_MS } as const;
-  const { status, stderr } = spawnSync('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], options);
+  const { status, stderr } = spawnSync('npm', ['--prefer-offline', '--no-audit', '--no-fund', ...args], options);
   expect(status, stderr).toBe(0);
 }
 
@@ -85,8 +86,12 @@ function commitWorkingTree(repository: string): void {
 }
 
 test('the packed package serves the page, the bridge, the API and kubectl, and exports the site', async ({ page, request }) => {
-  npm(['pack', '--pack-destination', folder], '.', { WHEELHOUSE_REUSE_BUILD: '1' });
-  const [tarball] = readdirSync(folder);
+  npm(['run', 'release', '--', '--out', folder, '--address', 'https://school.example/k8s', '--tag', `v${manifest.version}`], '.', {
+    WHEELHOUSE_REUSE_BUILD: '1',
+  });
+  const tarball = `wheelhouse-${manifest.version}.tgz`;
+  expect(readdirSync(folder).sort()).toEqual(['site', `wheelhouse-${manifest.version}-site.zip`, tarball]);
+  expect(readFileSync(join(folder, 'site/index.html'), 'utf8')).toContain('content="https://school.example/k8s/preview.jpg"');
   writeFileSync(join(folder, 'package.json'), '{}');
   npm(['install', `./${tarball}`], folder);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['wheelhouse']);
@@ -118,12 +123,15 @@ test('the packed package serves the page, the bridge, the API and kubectl, and e
   });
 
   await test.step('help and errors', () => {
+    expect(wheelhouse.run('--version').stdout).toBe(`${manifest.version}\n`);
     expect(wheelhouse.run('--help')).toMatchObject({ status: 0, stdout: expect.stringContaining('wheelhouse export DIR') });
     for (const [args, message] of [
       [['--port', new URL(url).port], 'is already in use'],
       [['--port', 'http'], '--port http: expected a number from 0 to 65535'],
       [['--prot', '1'], "Unknown option '--prot'"],
       [['exprot'], 'unexpected argument "exprot"'],
+      [['export', 'site', '--mirror', 'https://mirror.example/;a'], 'expected an address without a query'],
+      [['export', 'site', '--mirror', 'https://mirror.example', '--no-fetch'], 'exclude each other'],
       [['export'], 'expected one directory'],
       [['serve', '--state', 'none.json'], 'wheelhouse serve --help lists the options'],
       [['kubectl', '--state', 'none.json', 'get', 'pods'], '--state none.json: ENOENT'],

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { type Page, chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { findBrowser, preferHeadlessShell } from '../tools/find-browser.mjs';
+import { type Frame, animatedWebP } from './animation.ts';
 import { LAUNCH_OPTIONS } from './browser.ts';
 import { handIn } from './homework.ts';
 import { clearStorage, settled } from './support.ts';
@@ -12,9 +13,12 @@ import { setSpeed } from './world.ts';
 const STUDENTS = { en: ['Student 1', 'Student 2'], 'zh-CN': ['学生甲', '学生乙'] } as const;
 type Language = keyof typeof STUDENTS;
 
+const VIEWPORT = { width: 1366, height: 768 };
+/** The time for which the README's animation shows each step. */
+const STEP_MS = 2_000;
 const ACTION_TIMEOUT_MS = 120_000;
 
-async function save(page: Page, name: string, language: Language, testId?: string): Promise<void> {
+async function capture(page: Page, testId?: string): Promise<Buffer> {
   await page.mouse.move(0, 0);
   await settled(page);
   const box = testId === undefined ? null : await page.getByTestId(testId).boundingBox();
@@ -26,7 +30,11 @@ async function save(page: Page, name: string, language: Language, testId?: strin
     ...(box && { clip: { ...box, scale: 1 } }),
   });
   await devTools.detach();
-  writeFileSync(`docs/pictures/${name}.${language}.webp`, Buffer.from(data, 'base64'));
+  return Buffer.from(data, 'base64');
+}
+
+async function save(page: Page, name: string, language: Language, testId?: string): Promise<void> {
+  writeFileSync(`docs/pictures/${name}.${language}.webp`, await capture(page, testId));
 }
 
 /** Presses a playback key, and waits until the page shows the next step. */
@@ -44,9 +52,19 @@ async function flow(page: Page, language: Language): Promise<void> {
   await page.getByTestId('apply').click();
   await page.locator('[data-testid=play][data-playing=true]').click();
   await page.keyboard.press('Escape');
-  while ((await page.locator('[data-step=network]').count()) === 0) await step(page, 'ArrowRight');
-  await page.locator('[data-testid=story-arrow]:not([data-moving])').waitFor();
-  await save(page, 'flow', language);
+  const frames: Frame[] = [];
+  for (;;) {
+    await page.locator('[data-testid=story-arrow][data-moving]').first().waitFor({ state: 'detached' });
+    frames.push({ picture: await capture(page), durationMs: STEP_MS });
+    if ((await page.locator('[data-step=network]').count()) > 0) {
+      await save(page, 'flow', language);
+      if (language === 'en') await page.screenshot({ path: 'public/preview.jpg', quality: 70 });
+    }
+    if ((await page.locator('[data-testid=narrator][data-result=done]').count()) > 0) break;
+    await step(page, 'ArrowRight');
+  }
+  // Help bundles docs/pictures, and does not show the animation.
+  writeFileSync(`docs/flow.${language}.webp`, animatedWebP(frames, VIEWPORT.width, VIEWPORT.height));
 }
 
 async function scheduling(page: Page, language: Language): Promise<void> {
@@ -89,7 +107,7 @@ const server = await preview({ logLevel: 'warn', preview: { host: '127.0.0.1', p
 const browser = await chromium.launch({ ...LAUNCH_OPTIONS, executablePath: preferHeadlessShell(await findBrowser()) });
 try {
   const baseURL = server.resolvedUrls?.local[0];
-  const page = await browser.newPage({ baseURL, viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', serviceWorkers: 'block' });
+  const page = await browser.newPage({ baseURL, viewport: VIEWPORT, reducedMotion: 'reduce', serviceWorkers: 'block' });
   page.setDefaultTimeout(ACTION_TIMEOUT_MS);
   // tsx wraps named functions in this helper, including those that are evaluated in the page.
   await page.addInitScript('globalThis.__name = (named) => named');

@@ -42,9 +42,9 @@ test('a first visit shows the cluster, takes an edit and queues Apply while the 
   const needed = [...new Set(paths)].filter((path) => !EDITOR.test(path));
   const bytes = needed.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   expect(bytes / 1024, needed.join('\n')).toBeLessThanOrEqual(FIRST_APPLY_MAX_KIB);
-  // Any other import of kubectl's file would cost a round trip after the cluster has booted.
+  // The simulator has loaded the bundler's runtime. Any other import of kubectl's file would cost a round trip after the cluster has booted.
   const kubectl = readFileSync(`dist${needed.find((path) => path.includes('/kubectl-'))}`, 'utf8');
-  expect(kubectl.match(/(?<=from"\.\/)[a-z]+/g)).toEqual(['simulator']);
+  expect(kubectl.match(/(?<=from"\.\/)[a-z]+/g)).toEqual(['rolldown', 'simulator']);
   await expect(pods(page, 'Running')).toHaveCount(2);
 
   releaseEditor();

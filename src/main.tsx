@@ -1,3 +1,4 @@
+import { loadPolyfills } from './polyfills/load.ts';
 import { isWatching } from './state/watch.ts';
 
 /** Without the page's code, only the static message in index.html can report the failure. */
@@ -15,5 +16,6 @@ async function startSimulator(root: HTMLElement): Promise<void> {
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
-if (isWatching) import('./ui/app/watch/start.tsx').then(({ startWatchPage }) => startWatchPage(root)).catch(reportNotLoaded);
-else startSimulator(root).catch(reportNotLoaded);
+loadPolyfills()
+  .then(() => (isWatching ? import('./ui/app/watch/start.tsx').then(({ startWatchPage }) => startWatchPage(root)) : startSimulator(root)))
+  .catch(reportNotLoaded);

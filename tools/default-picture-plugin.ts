@@ -11,13 +11,17 @@ import { DEFAULT_CONFIG, DEFAULT_PICTURE_ID } from '../src/state/config.ts';
 const WORKER_SCOPE = `
 const { parentPort, workerData } = require('node:worker_threads');
 Object.defineProperty(globalThis, 'navigator', { value: {} });
+const events = new EventTarget();
 Object.assign(globalThis, {
   self: globalThis,
   importScripts() {},
   postMessage: (message) => parentPort.postMessage(message),
-  addEventListener: (_, listener) => parentPort.on('message', (data) => listener({ data })),
+  addEventListener: events.addEventListener.bind(events),
+  removeEventListener: events.removeEventListener.bind(events),
+  dispatchEvent: events.dispatchEvent.bind(events),
+  reportError: (error) => Promise.reject(error),
 });
-import(workerData);`;
+import(workerData).then(() => parentPort.on('message', (data) => events.dispatchEvent(new MessageEvent('message', { data }))));`;
 
 async function runInWorker(script: string, command: Command): Promise<Reply> {
   const worker = new Worker(WORKER_SCOPE, { eval: true, execArgv: [], workerData: pathToFileURL(script).href });

@@ -5,6 +5,7 @@ import { join, resolve, sep } from 'node:path';
 import { build } from 'esbuild';
 import type { Plugin } from 'vite';
 import type { PrecacheEntry } from 'workbox-precaching';
+import { BUILD_TARGETS } from './browsers.ts';
 
 function precacheEntry(site: string, url: string): PrecacheEntry {
   const hash = createHash('sha256')
@@ -19,7 +20,7 @@ export async function writeServiceWorker(site: string): Promise<void> {
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll(sep, '/'))
     // Skip dot files, which web servers often refuse to serve.
-    .filter((file) => file !== 'sw.js' && !/^\.|\.(md|map)$/.test(file) && statSync(join(site, file)).isFile())
+    .filter((file) => !['sw.js', 'preview.jpg'].includes(file) && !/^\.|\.(md|map)$/.test(file) && statSync(join(site, file)).isFile())
     .sort()
     .map((file) => precacheEntry(site, file));
   const entryScript = /<script type="module"[^>]* src="[^"]*(assets\/[^"]+)"/.exec(readFileSync(join(site, 'index.html'), 'utf8'))?.[1];
@@ -29,7 +30,7 @@ export async function writeServiceWorker(site: string): Promise<void> {
     outfile: join(site, 'sw.js'),
     bundle: true,
     minify: true,
-    target: 'es2023',
+    target: BUILD_TARGETS,
     define: { RELEASE: JSON.stringify({ files, entryScript }), 'process.env.NODE_ENV': '"production"' },
   });
 }

@@ -1,13 +1,17 @@
-/** `npm run e2e:firefox` and `npm run e2e:webkit`: the main journey on the production build in dist/. */
+/** `npm run e2e:firefox`, `e2e:old-firefox` and `e2e:webkit`: the main journey on the production build in dist/. */
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { preview } from 'vite';
 import type { Driver } from './driver.ts';
 import { startFirefox } from './firefox.ts';
 import { STEPS } from './journey.ts';
-import { startWebKit } from './webkit.ts';
+import { startOldFirefox, startWebKit } from './webdriver.ts';
 
-const BROWSERS: Readonly<Record<string, () => Promise<Driver>>> = { firefox: startFirefox, webkit: startWebKit };
+const BROWSERS: Readonly<Record<string, () => Promise<Driver>>> = {
+  firefox: startFirefox,
+  'old-firefox': startOldFirefox,
+  webkit: startWebKit,
+};
 
 /** Downloads that a navigation interrupts, and a resize that is put off to the next frame. A missing file fails its step anyway. */
 const HARMLESS = /dynamically imported module|Importing a module script|Failed to load|load failed|ResizeObserver loop/i;

@@ -6,9 +6,10 @@ function reportMissingChunks(worker: Worker): void {
     if (!(event instanceof ErrorEvent)) report();
   });
   worker.addEventListener('message', (event) => {
-    if (event.data !== 'missingChunk') return;
+    if (event.data !== 'missingChunk' && event.data !== 'missingSimulator') return;
     event.stopImmediatePropagation();
-    report();
+    if (event.data === 'missingSimulator') worker.dispatchEvent(new Event('error'));
+    else report();
   });
 }
 

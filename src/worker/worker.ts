@@ -1,62 +1,10 @@
-// The worker's side of the protocol. The simulation runs only here.
-import { commands } from '../kubectl/lazy-modules.ts';
-import { holdWhileAlive } from '../protocol/liveness.ts';
-import { imageLayouts } from '../sim/node/images/lazy-modules.ts';
-import { buffersOf } from './marks.ts';
-import { CommandRunner } from './runner.ts';
-import type { CommandEnvelope, DownloadReport, LivenessMessage, ReplayProgressReport, ReplyEnvelope } from '../protocol/index.ts';
+// The entry of the simulator's worker.
+import { startAfterPolyfills } from '../polyfills/start-worker.ts';
 
-const PROGRESS_INTERVAL_MS = 100;
-/** A seek that ends sooner than this reports no progress. */
-const SEEK_DELAY_MS = 500;
-/** A download that ends sooner than this is not reported. */
-const DOWNLOAD_DELAY_MS = 300;
-let reportedMs = -Infinity;
+/** Browsers mark a failed download of a module only by its message. */
+const NOT_DOWNLOADED = /imported module|module script|load failed/i;
 
-function reportProgress(fraction: number): void {
-  if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
-  reportedMs = performance.now();
-  self.postMessage({ type: 'replayProgress', fraction } satisfies ReplayProgressReport);
-}
-
-const reportDownload = (isDownloading: boolean): void => self.postMessage({ type: 'download', isDownloading } satisfies DownloadReport);
-
-async function followDownload(download: Promise<boolean>): Promise<void> {
-  const timer = setTimeout(() => reportDownload(true), DOWNLOAD_DELAY_MS);
-  if (!(await download)) self.postMessage('missingChunk');
-  clearTimeout(timer);
-  reportDownload(false);
-}
-
-const runner = new CommandRunner({ onReplayProgress: reportProgress, onDownload: (download) => void followDownload(download) });
-
-async function handle({ id, command }: CommandEnvelope): Promise<void> {
-  reportedMs = command.type === 'open' ? -Infinity : performance.now() + SEEK_DELAY_MS;
-  const reply = await runner.run(command);
-  const envelope: ReplyEnvelope = { id, reply };
-  self.postMessage(envelope, { transfer: reply.type === 'update' ? [...buffersOf(reply.marks)] : [] });
-  // After the first answer, any request or ending container may read an image's files, and a miss in a large cluster is slow to replay.
-  if (reply.type === 'update' && reply.outputs.some(({ exitCode }) => exitCode !== undefined)) imageLayouts.load().catch(() => undefined);
-}
-
-const holding = holdWhileAlive(self.name);
-let alive: Promise<void> | undefined;
-
-/** Sends the name of the liveness lock before the first command, which may take long. */
-function announceLock(): Promise<void> {
-  const sign: LivenessMessage = { type: 'alive', lock: self.name };
-  alive ??= holding.then((held) => {
-    if (held) self.postMessage(sign);
-  });
-  return alive;
-}
-
-/** Runs commands in arrival order, even if one has to wait for a download. */
-let last: Promise<void> = Promise.resolve();
-
-self.addEventListener('message', ({ data }: MessageEvent<CommandEnvelope>) => {
-  last = last.then(announceLock).then(() => handle(data));
+startAfterPolyfills(() => import('./simulator.ts')).catch((error: unknown) => {
+  if (NOT_DOWNLOADED.test(String(error))) self.postMessage('missingSimulator');
+  else reportError(error);
 });
-reportDownload(false);
-// kubectl downloads while the cluster boots. A failure is reported by the first command that needs it.
-commands.load().catch(() => undefined);

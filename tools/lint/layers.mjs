@@ -13,20 +13,21 @@ const SIMULATOR = ['sim', 'kubectl'];
 /** @type {Record<string, {values: string[], types: string[]}>} */
 const LAYERS = {
   base: { values: [], types: [] },
+  polyfills: { values: [], types: [] },
   go: { values: ['base'], types: [] },
   shell: { values: ['base', 'go'], types: [] },
   catalog: { values: ['base', 'go'], types: [] },
   sim: { values: FOUNDATION, types: [] },
   kubectl: { values: [...FOUNDATION, 'sim'], types: [] },
   protocol: { values: FOUNDATION, types: SIMULATOR },
-  worker: { values: [...FOUNDATION, ...SIMULATOR, 'protocol'], types: [] },
+  worker: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'polyfills'], types: [] },
   server: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'worker', 'i18n', 'state', 'lessons'], types: [] },
   i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
   view: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
   state: { values: [...FOUNDATION, 'protocol', 'view', 'i18n'], types: SIMULATOR },
   lessons: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'i18n'], types: SIMULATOR },
-  ui: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'i18n'], types: SIMULATOR },
-  main: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n'], types: SIMULATOR },
+  ui: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'i18n', 'polyfills'], types: SIMULATOR },
+  main: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n', 'polyfills'], types: SIMULATOR },
 };
 
 /** The shared folders of src/sim. Each may import those before it. */

@@ -10,6 +10,8 @@ import styles from './PanelBoundary.module.css';
 interface BoundaryProps {
   /** The panel's display name. */
   readonly name: string;
+  /** A simpler panel to show in place of the failure. */
+  readonly fallback?: ReactNode;
   readonly children: ReactNode;
 }
 interface BoundaryState {
@@ -32,6 +34,7 @@ export class PanelBoundary extends Component<BoundaryProps, BoundaryState> {
   override render(): ReactNode {
     const { error, where = '' } = this.state;
     if (error === undefined) return this.props.children;
+    if (this.props.fallback) return this.props.fallback;
     return (
       <BrokenPanel name={this.props.name} error={error} where={where} onRetry={() => this.setState({ error: undefined, where: '' })} />
     );

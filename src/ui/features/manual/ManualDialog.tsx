@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { version } from '../../../../package.json';
 import type { ViewId } from '../../../protocol/index.ts';
 import { TOP_BAR_ID } from '../../actions/layout.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -43,6 +44,7 @@ export function ManualDialog({ view, onClose }: ManualDialogProps): React.JSX.El
               ))}
             </fieldset>
           ))}
+          <small data-testid="version">Wheelhouse {version}</small>
         </nav>
         <ManualPage source={sourceOf(language, place.page)} place={place} onOpen={setPlace} />
       </div>

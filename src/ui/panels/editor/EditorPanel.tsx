@@ -18,6 +18,7 @@ import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import styles from './EditorPanel.module.css';
 import { activateNeighbour, activeFile, addFile, type EditorFile, useFiles, useHiddenFiles } from '../../actions/files/files.ts';
 import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
+import { PanelBoundary } from '../../kit/PanelBoundary.tsx';
 import { FileTabs } from './FileTabs.tsx';
 import type { MonacoText } from './monaco/MonacoText.tsx';
 import { PlainText } from './PlainText.tsx';
@@ -118,6 +119,7 @@ function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
 function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'errors']);
   const loading = useFullEditor();
+  const plain = <PlainText key={file.id} file={file} />;
   return (
     <>
       {file.text.length > LARGE_BYTES && (
@@ -134,7 +136,13 @@ function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
         </div>
       )}
       <div className={styles['text']}>
-        {loading.kind === 'ready' ? <loading.Full file={file} /> : <PlainText key={file.id} file={file} />}
+        {loading.kind === 'ready' ? (
+          <PanelBoundary name="Monaco" fallback={plain}>
+            <loading.Full file={file} />
+          </PanelBoundary>
+        ) : (
+          plain
+        )}
       </div>
     </>
   );

@@ -1,1 +1,3 @@
-import 'monaco-editor/editor/editor.worker.js';
+import { startAfterPolyfills } from '../../../../polyfills/start-worker.ts';
+
+startAfterPolyfills(() => import('monaco-editor/editor/editor.worker.js')).catch(reportError);

@@ -1,1 +1,3 @@
-import 'monaco-yaml/yaml.worker.js';
+import { startAfterPolyfills } from '../../../../polyfills/start-worker.ts';
+
+startAfterPolyfills(() => import('monaco-yaml/yaml.worker.js')).catch(reportError);

@@ -1,4 +1,4 @@
-/** Drives WebKitGTK, which has Safari's engine, over WebDriver. It needs `WebKitWebDriver` and a display, such as that of `xvfb-run`. */
+/** Drives WebKitGTK and the oldest supported Firefox over classic WebDriver. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
@@ -31,7 +31,11 @@ async function freePort(): Promise<number> {
 const sendTo =
   (base: string): Send =>
   async <T>(method: string, path: string, body?: object) => {
-    const response = await fetch(base + path, { method, body: body ? JSON.stringify(body) : null });
+    const response = await fetch(base + path, {
+      method,
+      headers: { 'content-type': 'application/json' },
+      body: body ? JSON.stringify(body) : null,
+    });
     const { value } = (await response.json()) as { value: T };
     if (!response.ok) throw new Error(`WebDriver ${method} ${path}: ${JSON.stringify(value)}`);
     return value;
@@ -58,28 +62,39 @@ function actionsOf(send: Send): Omit<Driver, 'version' | 'close'> {
   };
 }
 
-export async function startWebKit(): Promise<Driver> {
+async function startSession(program: string, env: NodeJS.ProcessEnv, options: object): Promise<Driver> {
   const port = await freePort();
-  // A virtual display has no GPU, and emulating one is slow.
-  const env = { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
-  const server = spawn('WebKitWebDriver', [`--port=${port}`], { env, stdio: 'inherit' });
+  const server = spawn(program, [`--port=${port}`], { env: { ...process.env, ...env }, stdio: ['ignore', 'ignore', 'inherit'] });
   await once(server, 'spawn').catch((cause: unknown) => {
-    throw new Error('WebKitWebDriver was not found. Install webkit2gtk-driver.', { cause });
+    throw new Error(`${program} was not found. CONTRIBUTING.md says what to install.`, { cause });
   });
   process.on('exit', () => server.kill());
 
   const base = `http://127.0.0.1:${port}`;
-  await waitUntil('WebKitWebDriver to start', () => fetch(`${base}/status`).then(Boolean, () => false));
-  type Session = { sessionId: string; capabilities: { browserVersion: string } };
-  const capabilities = { alwaysMatch: { timeouts: { script: TIMEOUT_MS, pageLoad: TIMEOUT_MS } } };
+  await waitUntil(`${program} to start`, () => fetch(`${base}/status`).then(Boolean, () => false));
+  type Session = { sessionId: string; capabilities: { browserName: string; browserVersion: string } };
+  const capabilities = { alwaysMatch: { ...options, timeouts: { script: TIMEOUT_MS, pageLoad: TIMEOUT_MS } } };
   const session = await sendTo(base)<Session>('POST', '/session', { capabilities });
   const send = sendTo(`${base}/session/${session.sessionId}`);
   await send('POST', '/window/rect', WINDOW_SIZE);
   return {
     ...actionsOf(send),
-    version: `WebKitGTK ${session.capabilities.browserVersion}`,
+    version: `${session.capabilities.browserName} ${session.capabilities.browserVersion}`,
     close: async () => {
       await send('DELETE', '').finally(() => server.kill());
     },
   };
+}
+
+/** A virtual display has no GPU, and emulating one is slow. */
+export const startWebKit = (): Promise<Driver> => startSession('WebKitWebDriver', { WEBKIT_DISABLE_COMPOSITING_MODE: '1' }, {});
+
+/** `$OLD_FIREFOX_BIN` names the `bin` folder of conda-forge's `firefox` and `geckodriver`. */
+export function startOldFirefox(): Promise<Driver> {
+  const folder = process.env['OLD_FIREFOX_BIN'] ?? '$OLD_FIREFOX_BIN';
+  return startSession(
+    `${folder}/geckodriver`,
+    {},
+    { 'moz:firefoxOptions': { binary: `${folder}/FirefoxApp/firefox`, args: ['-headless'] } },
+  );
 }

@@ -1,0 +1,34 @@
+/** Joins screenshots into an animated WebP, as the container specification of that format describes. */
+
+export interface Frame {
+  /** A lossy WebP file of the animation's size. */
+  readonly picture: Buffer;
+  readonly durationMs: number;
+}
+
+const HAS_ANIMATION = 2;
+const FILE_HEADER_BYTES = 12;
+
+function littleEndian(value: number, bytes: number): Buffer {
+  const buffer = Buffer.alloc(bytes);
+  buffer.writeUIntLE(value, 0, bytes);
+  return buffer;
+}
+
+function chunk(name: string, ...parts: readonly Buffer[]): Buffer {
+  const body = Buffer.concat(parts);
+  return Buffer.concat([Buffer.from(name), littleEndian(body.length, 4), body, Buffer.alloc(body.length % 2)]);
+}
+
+function imageChunkOf(picture: Buffer): Buffer {
+  const start = picture.indexOf('VP8 ', FILE_HEADER_BYTES) + 8;
+  return chunk('VP8 ', picture.subarray(start, start + picture.readUInt32LE(start - 4)));
+}
+
+export function animatedWebP(frames: readonly Frame[], width: number, height: number): Buffer {
+  const size = Buffer.concat([littleEndian(width - 1, 3), littleEndian(height - 1, 3)]);
+  const topLeft = Buffer.alloc(6);
+  const endlessLoop = chunk('ANIM', Buffer.alloc(6));
+  const chunks = frames.map(({ picture, durationMs }) => chunk('ANMF', topLeft, size, littleEndian(durationMs, 4), imageChunkOf(picture)));
+  return chunk('RIFF', Buffer.from('WEBP'), chunk('VP8X', littleEndian(HAS_ANIMATION, 4), size), endlessLoop, ...chunks);
+}

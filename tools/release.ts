@@ -1,0 +1,26 @@
+// npm run release -- [--out DIR] [--tag vX.Y.Z] [--address URL]
+// Writes the package, the site as a ZIP, and the same site in DIR/site for publishing at URL.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import manifest from '../package.json' with { type: 'json' };
+import { setSiteAddress, writeSite } from './release-site.ts';
+
+const { out, tag, address } = parseArgs({
+  options: { out: { type: 'string', default: '.cache/release' }, tag: { type: 'string' }, address: { type: 'string' } },
+}).values;
+
+if (tag !== undefined && tag !== `v${manifest.version}`) {
+  console.error(`The tag ${tag} does not name the version in package.json. Tag v${manifest.version}, or change the version.`);
+  process.exit(2);
+}
+mkdirSync(out, { recursive: true });
+// Packing builds the page.
+execFileSync(process.execPath, [process.env['npm_execpath'] ?? '', 'pack', '--loglevel=warn', '--pack-destination', out], {
+  stdio: 'inherit',
+});
+const site = join(out, 'site');
+writeFileSync(join(out, `wheelhouse-${manifest.version}-site.zip`), writeSite(site));
+if (address) setSiteAddress(site, address);
+console.log(`Wrote the release to ${out}`);
