@@ -91,6 +91,7 @@ function taskBreaches(task: Task): readonly string[] {
       .toSorted()
       .join();
   const rules: Readonly<Record<string, boolean>> = {
+    'says what is wanted after a miss': task.kind !== 'deed' || task.checklist !== undefined || task.wanted !== undefined,
     'has a hint before the solution': isClickable(task) || task.hints.length > 0,
     'has the same commands in both languages': commandsIn(task.ask.en) === commandsIn(task.ask['zh-CN']),
   };

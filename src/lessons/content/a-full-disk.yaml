@@ -51,6 +51,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec deploy/cache -- fallocate -l 90G /cache/big`, and let time pass. The kubelet checks the disk every ten seconds.
           zh-CN: 输入 `$ kubectl exec deploy/cache -- fallocate -l 90G /cache/big`，再让时间走一会儿。kubelet 每十秒检查一次磁盘。
+    wanted:
+      en: A 90G file in `/cache`, until the kubelet reacts.
+      zh-CN: '`/cache` 里有一个 90G 的文件，直到 kubelet 作出反应。'
     goal:
       - output:
           of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.reason}'
@@ -80,6 +83,9 @@ tasks:
         text:
           en: The taint is gone by now. Its key was `node.kubernetes.io/disk-pressure`.
           zh-CN: 污点现在已经消失了。它的键是 `node.kubernetes.io/disk-pressure`。
+    wanted:
+      en: In the answer box, the key of the node’s taint.
+      zh-CN: 在答案框里填入该节点上污点的键。
     goal:
       answer: { is: [node.kubernetes.io/disk-pressure, disk-pressure, 'node.kubernetes.io/disk-pressure:NoSchedule'] }
     solution:
@@ -98,6 +104,9 @@ tasks:
       - text:
           en: 'Write `emptyDir: {sizeLimit: 1Gi}`.'
           zh-CN: '写成 `emptyDir: {sizeLimit: 1Gi}`。'
+    wanted:
+      en: 'One running pod, whose `emptyDir` has `sizeLimit: 1Gi`.'
+      zh-CN: '一个运行中的 Pod，它的 `emptyDir` 带有 `sizeLimit: 1Gi`。'
     goal:
       output:
         of: kubectl get pods --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.volumes[*].emptyDir.sizeLimit}'
@@ -152,6 +161,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec deploy/cache -- fallocate -l 2G /cache/big`
           zh-CN: 输入 `$ kubectl exec deploy/cache -- fallocate -l 2G /cache/big`
+    wanted:
+      en: A 2G file in `/cache` of the pod with the limit, until the kubelet reacts.
+      zh-CN: 带限制的 Pod 的 `/cache` 里有一个 2G 的文件，直到 kubelet 作出反应。
     goal:
       output:
         of: kubectl get pods --field-selector status.phase=Failed -o 'jsonpath={.items[*].status.message}'

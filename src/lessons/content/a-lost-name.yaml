@@ -245,6 +245,9 @@ tasks:
       - text:
           en: Type `$ kubectl logs customer --tail=3`
           zh-CN: 输入 `$ kubectl logs customer --tail=3`
+    wanted:
+      en: The error in the log of `customer`, printed with `kubectl logs`.
+      zh-CN: 用 `kubectl logs` 输出 `customer` 日志里的错误。
     goal:
       ran: { command: logs, output: { contains: bad address } }
     solution:
@@ -292,6 +295,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec customer -- wget -qO- http://10.96.0.80`
           zh-CN: 输入 `$ kubectl exec customer -- wget -qO- http://10.96.0.80`
+    wanted:
+      en: A request to the cluster IP that arrives at a shop pod.
+      zh-CN: 发往集群 IP 的请求到达商店的某个 Pod。
     goal:
       output:
         of: kubectl logs -l app=shop --tail=-1
@@ -312,6 +318,9 @@ tasks:
       - text:
           en: Find that address in `$ kubectl get services -A`
           zh-CN: 在 `$ kubectl get services -A` 的输出里找这个地址。
+    wanted:
+      en: In the answer box, the name of the Service with the DNS server’s address.
+      zh-CN: 在答案框里填入拥有 DNS 服务器地址的 Service 的名字。
     goal:
       answer: { is: [kube-dns, kube-system/kube-dns, kube-dns.kube-system] }
     learned:
@@ -329,6 +338,9 @@ tasks:
       - text:
           en: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` names a word in the Corefile. It should be `forward`.'
           zh-CN: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` 会指出 Corefile 里的一个词，它应该是 `forward`。'
+    wanted:
+      en: A corrected `coredns.yaml`, applied to the cluster.
+      zh-CN: 改正后的 `coredns.yaml` 已应用到集群。
     goal:
       objects: { kind: configmap, name: coredns, namespace: kube-system, where: { data.Corefile: { matches: '(?m)^\s+forward \. ' } } }
     solution:
@@ -349,6 +361,9 @@ tasks:
       - text:
           en: Type `$ kubectl rollout restart deployment coredns -n kube-system`
           zh-CN: 输入 `$ kubectl rollout restart deployment coredns -n kube-system`
+    wanted:
+      en: The line `bought` in the log of `customer`.
+      zh-CN: '`customer` 的日志里出现 `bought`。'
     goal:
       output:
         of: kubectl logs customer --tail=2

@@ -64,6 +64,9 @@ tasks:
       - text:
           en: 'Add `selector:` in line with `ports:`. Below it, two spaces further in, write `app: shop`.'
           zh-CN: '加一行 `selector:`，与 `ports:` 对齐；下一行再缩进两格，写 `app: shop`。'
+    wanted:
+      en: A Service `shop` whose selector matches the ready pods with `app=shop`.
+      zh-CN: 名为 `shop` 的 Service，其选择算符能选中带 `app=shop` 的就绪 Pod。
     goal:
       objects:
         kind: endpointslices
@@ -86,6 +89,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec customer -- wget -qO- http://shop`
           zh-CN: 输入 `$ kubectl exec customer -- wget -qO- http://shop`
+    wanted:
+      en: A `wget` from `customer` to the name `shop`, which arrives at a shop pod.
+      zh-CN: 从 `customer` 用 `wget` 按名字访问 `shop`，请求到达商店的 Pod。
     goal:
       - output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
       - ran: { command: 'wget.*shop' }
@@ -138,6 +144,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment shop --replicas=0`, then `$ kubectl exec customer -- wget -qO- http://shop`
           zh-CN: 先输入 `$ kubectl scale deployment shop --replicas=0`，再输入 `$ kubectl exec customer -- wget -qO- http://shop`
+    wanted:
+      en: Zero replicas of `shop`, and after that a `wget` from `customer`.
+      zh-CN: '`shop` 的副本数为零，之后再从 `customer` 运行一次 `wget`。'
     goal:
       - objects: { kind: deployment, name: shop, where: { spec.replicas: 0 } }
       - ran: { command: wget, output: { contains: refused } }
@@ -158,6 +167,9 @@ tasks:
       - text:
           en: The button is on the card of the Service `shop`.
           zh-CN: 按钮在 Service `shop` 的卡片上。
+    wanted:
+      en: Ready pods of `shop`, and visitors on its Service.
+      zh-CN: '`shop` 有就绪的 Pod，并且有访客在访问它的 Service。'
     goal:
       - objects: { kind: deployment, name: shop, where: { status.readyReplicas: { min: 2 } } }
       - traffic: { service: shop }

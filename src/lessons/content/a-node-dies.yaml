@@ -42,6 +42,9 @@ tasks:
   - ask:
       en: 'A pod runs on every node. Cut the power to node-2: “Faults”, then “Stop a node”. Wait until the cluster notices.'
       zh-CN: 每个节点上都有一个 Pod。给 node-2 断电：“故障”→“停止节点”。等待集群察觉。
+    wanted:
+      en: node-2 without power, until the cluster has noticed.
+      zh-CN: node-2 保持断电，直到集群察觉。
     goal:
       objects:
         kind: node
@@ -89,6 +92,9 @@ tasks:
   - ask:
       en: Only two of the three desired pods are serving, yet nothing happens. Wait, and watch the clock.
       zh-CN: 现在只有两个 Pod 在服务，要求是三个，却什么都没发生。等一等，留意时钟。
+    wanted:
+      en: Three ready pods of `web` again.
+      zh-CN: '`web` 重新有三个就绪的 Pod。'
     goal:
       objects:
         kind: deployment
@@ -140,6 +146,9 @@ tasks:
       - text:
           en: Count them in the picture, or type `$ kubectl get pods -o wide`
           zh-CN: 在图里数一数，或者输入 `$ kubectl get pods -o wide`
+    wanted:
+      en: node-2 Ready, and in the answer box the number of web pods on it.
+      zh-CN: node-2 已 Ready，并在答案框里填入它上面 web 的 Pod 数。
     goal:
       - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
       - answer: { is: [0, none, zero, 零, 0个, 0 个] }

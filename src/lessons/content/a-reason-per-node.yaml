@@ -66,6 +66,9 @@ tasks:
       - text:
           en: Type `$ kubectl describe pods -l app=telescope`, and read the last line.
           zh-CN: 输入 `$ kubectl describe pods -l app=telescope`，读最后一行。
+    wanted:
+      en: The scheduler’s message about the Pending pod, printed in the terminal.
+      zh-CN: 在终端里输出调度器对这个 Pending Pod 的说明。
     goal:
       ran: { command: kubectl, output: { contains: 0/3 nodes are available } }
     solution:
@@ -114,6 +117,9 @@ tasks:
       - text:
           en: 'A trailing minus removes a taint: `$ kubectl taint nodes node-2 cleaning-`'
           zh-CN: 末尾加减号表示删除污点：`$ kubectl taint nodes node-2 cleaning-`
+    wanted:
+      en: The obstacle from the cleaning removed, and `telescope` ready.
+      zh-CN: 清扫遗留的障碍已去掉，`telescope` 已就绪。
     goal:
       - objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': { not: cleaning } } }
       - objects: { kind: deployment, name: telescope, where: { status.readyReplicas: 1 } }

@@ -29,6 +29,9 @@ tasks:
   - ask:
       en: 'Store something small, a ConfigMap with one setting, and watch the stages in the API server light up: `kubectl create configmap greeting --from-literal=WORD=hello`'
       zh-CN: 存一个小对象：只有一项配置的 ConfigMap。看 API 服务器里的各个阶段依次亮起：`kubectl create configmap greeting --from-literal=WORD=hello`
+    wanted:
+      en: A ConfigMap named `greeting`.
+      zh-CN: 一个名为 `greeting` 的 ConfigMap。
     goal:
       output:
         of: kubectl get configmap greeting -o name
@@ -61,6 +64,9 @@ tasks:
       - text:
           en: 'Set `name: greeter-1` under `metadata`.'
           zh-CN: '把 `metadata` 下的名称改成 `name: greeter-1`。'
+    wanted:
+      en: The pod of `greeter.yaml` accepted and Running.
+      zh-CN: '`greeter.yaml` 里的 Pod 被接受，并处于 Running。'
     goal:
       output:
         of: kubectl get pods -o 'jsonpath={.items[*].status.phase}'
@@ -111,6 +117,9 @@ tasks:
       - text:
           en: Type the command in the terminal. `--as` lets an administrator act as another user.
           zh-CN: 在终端里输入这条命令。管理员可以用 `--as` 以其他用户的身份发出请求。
+    wanted:
+      en: An attempt to create the pod with `--as=alice`.
+      zh-CN: 带上 `--as=alice` 尝试创建这个 Pod。
     goal:
       ran: { command: '--as[= ]', output: { matches: 'Forbidden.*cannot create' } }
     solution:

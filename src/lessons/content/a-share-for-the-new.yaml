@@ -114,6 +114,9 @@ tasks:
   - ask:
       en: 'Two versions of a shop are running and a Gateway API controller is installed, but no traffic can get in yet. `gateway.yaml` defines an entry point: apply it and wait for its address.'
       zh-CN: 商店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用它，等地址出现。
+    wanted:
+      en: A Gateway `web` that has an address.
+      zh-CN: 名为 `web` 的 Gateway 已有地址。
     goal:
       output:
         of: kubectl get gateway web -o jsonpath={.status.addresses[0].value}
@@ -134,6 +137,9 @@ tasks:
       - text:
           en: Replace `TODO` with `web` and apply. Then type `$ curl http://203.0.113.2`
           zh-CN: 把 `TODO` 换成 `web` 并应用，再输入 `$ curl http://203.0.113.2`
+    wanted:
+      en: The shop’s answer, fetched with `curl` from the Gateway’s address.
+      zh-CN: 用 `curl` 从 Gateway 的地址得到商店的响应。
     goal:
       ran: { command: 'curl.*203\.0\.113\.', output: { contains: Hello } }
     solution:
@@ -185,6 +191,9 @@ tasks:
       - text:
           en: 'Each entry under `backendRefs` has its own `weight`. Write `weight: 3` in the first and `weight: 1` in the second.'
           zh-CN: '`backendRefs` 下每一项都有自己的 `weight`。第一项写 `weight: 3`，第二项写 `weight: 1`。'
+    wanted:
+      en: In the HTTPRoute `shop`, weight 3 for `shop-v1` and 1 for `shop-v2`.
+      zh-CN: HTTPRoute `shop` 里 `shop-v1` 的权重是 3，`shop-v2` 是 1。
     goal:
       objects:
         kind: httproute
@@ -209,6 +218,9 @@ tasks:
       - text:
           en: Give `shop-v2` the weight 0, and apply.
           zh-CN: 把 `shop-v2` 的权重设为 0，然后应用。
+    wanted:
+      en: A route that sends nothing to `shop-v2`, whose pod still runs.
+      zh-CN: 路由不再把请求发给 `shop-v2`，而它的 Pod 仍在运行。
     goal:
       - objects:
           kind: httproute

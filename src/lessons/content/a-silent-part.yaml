@@ -83,6 +83,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
+    wanted:
+      en: Five replicas of `web`, before anything is repaired.
+      zh-CN: 在修复任何东西之前，把 `web` 的副本数改成五。
     goal:
       objects: { kind: deployment, name: web, where: { status.replicas: 5, status.readyReplicas: 3 } }
     solution: *scale
@@ -98,6 +101,9 @@ tasks:
       - text:
           en: “Faults”, then “Restore a link”.
           zh-CN: “故障”→“恢复连接”。
+    wanted:
+      en: Five ready pods of `web`.
+      zh-CN: '`web` 有五个就绪的 Pod。'
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     solution: *restore

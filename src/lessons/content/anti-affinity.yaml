@@ -91,6 +91,9 @@ tasks:
   - ask:
       en: Two web pods are running. The third must not share a node with them. Apply `anti-affinity.yaml`, then follow the decision.
       zh-CN: 已有两个 web Pod 在运行，第三个不能和它们共用节点。应用 `anti-affinity.yaml`，然后观察这次决策。
+    wanted:
+      en: A pod `web-3` on the node that has no web pod.
+      zh-CN: Pod `web-3` 位于还没有 web Pod 的节点上。
     goal:
       objects: { kind: pod, name: web-3, where: { spec.nodeName: node-2 } }
     solution:
@@ -103,6 +106,9 @@ tasks:
       en: Add a fourth replica, `web-4`, with the same rule.
       zh-CN: 用同样的规则再加第四个副本 `web-4`。
     view: flow
+    wanted:
+      en: A pod `web-4` with the same rule, while the other three still run.
+      zh-CN: 其他三个还在运行时，再加一个规则相同的 Pod `web-4`。
     goal: &waits
       objects: { kind: pod, name: web-4, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
@@ -151,6 +157,9 @@ tasks:
       en: Free node-1 for `web-4`, by deleting the web pod that runs there.
       zh-CN: 删除 node-1 上的那个 web Pod，给 `web-4` 腾出位置。
     view: { name: scheduling, select: pods/default/web-4 }
+    wanted:
+      en: A node for the pod `web-4`.
+      zh-CN: Pod `web-4` 分到节点。
     goal:
       objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } }
     hints:

@@ -27,6 +27,9 @@ tasks:
       - text:
           en: 'It is one of `kind`, `metadata`, `spec` and `status`: the one that you never write yourself.'
           zh-CN: 答案在 `kind`、`metadata`、`spec` 和 `status` 之中，是你从来不用自己写的那个。
+    wanted:
+      en: A GET of the Deployment `web`, and in the answer box the name of the part.
+      zh-CN: 对 Deployment `web` 发一次 GET，并在答案框里填入那一部分的名字。
     goal:
       - request: { method: GET, url: /deployments/web }
       - answer: { is: [status, .status] }
@@ -72,6 +75,9 @@ tasks:
               kubectl patch deployment web -p '{"spec":{"replicas":3}}' -o 'jsonpath={.spec.replicas} {.status.readyReplicas}'
           goal:
             ran: { command: patch, output: { equals: 3 1 } }
+    wanted:
+      en: Exactly three ready pods of `web`.
+      zh-CN: '`web` 正好有三个就绪的 Pod。'
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 3 } }
     solution:
@@ -90,6 +96,9 @@ tasks:
       - text:
           en: It is the number with three digits at the start of the response, before `Forbidden`.
           zh-CN: 就是响应开头、`Forbidden` 前面的那个三位数。
+    wanted:
+      en: The request sent as `alice`, and its status code in the answer box.
+      zh-CN: 以 `alice` 的身份发出请求，并在答案框里填入状态码。
     goal:
       - request: { url: /deployments, user: alice }
       - answer: { is: [403, 403 Forbidden] }
@@ -115,6 +124,9 @@ tasks:
       - text:
           en: 'The stages are listed above the response: Authenticate, Authorize, Admit and Store. Which one failed?'
           zh-CN: 响应上方列出了各个阶段：认证、鉴权、准入、存储。哪一个没有通过？
+    wanted:
+      en: The POST sent, and the refusing stage in the answer box.
+      zh-CN: 发出这个 POST，并在答案框里填入拒绝它的阶段。
     goal:
       - request: { method: POST, url: /pods }
       - answer: { is: [Admit, admission, NamespaceLifecycle, 准入, 准入阶段, 准入控制] }
@@ -137,6 +149,9 @@ tasks:
       - text:
           en: The response to `/apis/batch/v1` lists the resources. Names with a `/` are only parts of them.
           zh-CN: '`/apis/batch/v1` 的响应列出了各种资源。名字里带 `/` 的只是它们的子资源。'
+    wanted:
+      en: A GET of `/apis/batch/v1`, and the other resource in the answer box.
+      zh-CN: 对 `/apis/batch/v1` 发一次 GET，并在答案框里填入另一种资源。
     goal:
       - request: { method: GET, url: ^/apis/batch/v1 }
       - answer: { is: [cronjobs, cronjob] }
@@ -154,6 +169,9 @@ tasks:
       - text:
           en: In the picture, follow the line from etcd. It ends at the component that answered all your requests.
           zh-CN: 在图中顺着 etcd 的连线找，另一端就是一直在响应你的请求的那个组件。
+    wanted:
+      en: In the answer box, the component that talks to etcd.
+      zh-CN: 在答案框里填入与 etcd 通信的组件。
     goal:
       answer: { is: [API server, the API server, apiserver, api-server, kube-apiserver, API 服务器, API服务器] }
     learned:

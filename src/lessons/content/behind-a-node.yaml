@@ -35,6 +35,9 @@ tasks:
       - text:
           en: Read the line that starts with `Active:`, and enter the word that follows.
           zh-CN: 找到以 `Active:` 开头的那一行，填入紧跟其后的单词。
+    wanted:
+      en: In the answer box, the word after `Active:` in the status.
+      zh-CN: 在答案框里填入状态中 `Active:` 后面的单词。
     goal:
       answer: { is: [inactive, inactive (dead), dead] }
     learned:
@@ -51,6 +54,9 @@ tasks:
       - text:
           en: Type `$ ssh node-2 systemctl start kubelet`
           zh-CN: 输入 `$ ssh node-2 systemctl start kubelet`
+    wanted:
+      en: A running kubelet on node-2, so that the node is Ready.
+      zh-CN: node-2 上的 kubelet 在运行，节点变为 Ready。
     goal:
       objects:
         kind: node
@@ -70,6 +76,9 @@ tasks:
       - text:
           en: Type the command in the terminal. `<` sends it your `hello.yaml`, and `tee` writes that to a file on the node.
           zh-CN: 在终端里输入这条命令。`<` 把你的 `hello.yaml` 传给它，`tee` 再把内容写进节点上的文件。
+    wanted:
+      en: A running static pod `hello-node-2`, from a file on node-2.
+      zh-CN: 由 node-2 上的文件产生的静态 Pod `hello-node-2` 在运行。
     goal:
       objects:
         kind: pods
@@ -123,6 +132,9 @@ tasks:
       - text:
           en: Type `$ kubectl delete pod hello-node-2`
           zh-CN: 输入 `$ kubectl delete pod hello-node-2`
+    wanted:
+      en: '`hello-node-2` deleted with kubectl, while its file stays on the node.'
+      zh-CN: 用 kubectl 删除 `hello-node-2`，而它的文件仍留在节点上。
     goal:
       - ran: { command: delete, output: { matches: 'hello-node-2.* deleted' } }
       - objects: { kind: pod, name: hello-node-2, where: { status.phase: Running } }
@@ -142,6 +154,9 @@ tasks:
       - text:
           en: In the node’s shell, type `$ rm /etc/kubernetes/manifests/hello.yaml`
           zh-CN: 在节点的 shell 里输入 `$ rm /etc/kubernetes/manifests/hello.yaml`
+    wanted:
+      en: The static pod stopped by its kubelet, with nothing left on node-2 that would start it again.
+      zh-CN: kubelet 停掉这个静态 Pod，且 node-2 上不再有会让它重新启动的东西。
     goal:
       - output:
           of: kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name

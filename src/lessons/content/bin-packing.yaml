@@ -85,6 +85,9 @@ tasks:
   - ask:
       en: This scheduler scores with MostAllocated. node-1 is empty and node-2 is half full. Apply `bin-packing.yaml`, then follow the decision.
       zh-CN: 这个调度器按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后观察这次决策。
+    wanted:
+      en: The pod `web` scheduled, with the file and the nodes unchanged.
+      zh-CN: 在文件和节点都不改动的情况下，Pod `web` 完成调度。
     goal:
       objects: { kind: pod, name: web, where: { spec.nodeName: node-2 } }
     solution:
@@ -97,6 +100,9 @@ tasks:
       en: In `bin-packing.yaml`, rename the pod to `web-2`, make it request 2 CPUs, and apply it.
       zh-CN: 在 `bin-packing.yaml` 里把 Pod 改名为 `web-2`，让它请求 2 个 CPU，再应用。
     view: flow
+    wanted:
+      en: A pod `web-2` that requests 2 CPUs, scheduled while `web` still runs.
+      zh-CN: '`web` 还在运行时，请求 2 个 CPU 的 Pod `web-2` 完成调度。'
     goal: &placed
       objects: { kind: pod, name: web-2, where: { spec.nodeName: node-3 } }
     hints:
@@ -145,6 +151,9 @@ tasks:
       en: This is the decision for `web-2`. Follow it, and enter the name of the plugin that rejected node-2.
       zh-CN: 这是 `web-2` 的调度决策。逐步查看，然后输入排除了 node-2 的那个插件的名字。
     view: { name: scheduling, select: pods/default/web-2 }
+    wanted:
+      en: In the answer box, the plugin that rejected node-2.
+      zh-CN: 在答案框里填入排除了 node-2 的插件。
     goal:
       answer: { is: NodeResourcesFit }
     hints:

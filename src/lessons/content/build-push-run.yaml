@@ -32,6 +32,9 @@ tasks:
   - ask:
       en: 'The Dockerfile starts FROM a small image, sets a variable, adds two files and names the program to start. Build it: `docker build -t student/hello:v1 .`'
       zh-CN: 这个 Dockerfile 以一个小镜像为基础（FROM），设置一个变量，加入两个文件，并指定要启动的程序。构建它：`docker build -t student/hello:v1 .`
+    wanted:
+      en: An image named exactly `student/hello:v1`.
+      zh-CN: 一个名字正好是 `student/hello:v1` 的镜像。
     goal:
       output: { of: 'docker image inspect student/hello:v1', exitCode: 0 }
     solution:
@@ -48,6 +51,9 @@ tasks:
       - text:
           en: Type both commands in the terminal. The options go before the image’s name, and the machine’s port comes first.
           zh-CN: 在终端里依次输入这两条命令。选项要写在镜像名前面，两个端口中机器的写在前面。
+    wanted:
+      en: The container’s page, fetched with `curl` from port 8080.
+      zh-CN: 用 `curl` 从 8080 端口取到容器的页面。
     goal:
       ran: { command: 'curl .*:8080', output: { contains: ', on ' } }
     solution:
@@ -122,6 +128,9 @@ tasks:
           goal:
             - objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': { matches: ImagePull } }, count: 3 }
             - objects: { kind: pods, where: { spec.nodeName: node-1 }, count: 1 }
+    wanted:
+      en: A Deployment `hello` with three replicas of `student/hello:v1`.
+      zh-CN: 名为 `hello` 的 Deployment，有三个 `student/hello:v1` 副本。
     goal:
       - any:
           - objects:
@@ -144,6 +153,9 @@ tasks:
       en: 'Upload the image to the registry: `docker push student/hello:v1`. The kubelets try again by themselves, until all three pods run.'
       zh-CN: 把镜像上传到镜像仓库：`docker push student/hello:v1`。kubelet 会自己重试，直到三个 Pod 都运行起来。
     view: { name: node, section: images }
+    wanted:
+      en: Three ready pods of `hello`. The pushed image must have the name that they ask for.
+      zh-CN: '`hello` 有三个就绪的 Pod。推送的镜像必须与它们要的镜像同名。'
     goal:
       - objects: { kind: deployment, name: hello, where: { status.readyReplicas: 3 } }
       - objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { matches: 'student/hello:v[12]$' } } }

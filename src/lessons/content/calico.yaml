@@ -68,6 +68,9 @@ tasks:
         text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `client` to `web` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget, output: { contains: Hello } }
     solution: &call
@@ -115,6 +118,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec client -- ip route`
           zh-CN: 输入 `$ kubectl exec client -- ip route`
+    wanted:
+      en: In the answer box, the IP address of the pod’s default gateway.
+      zh-CN: 在答案框里填入这个 Pod 默认网关的 IP 地址。
     goal:
       answer: { is: 169.254.1.1 }
     solution:
@@ -135,6 +141,9 @@ tasks:
           en: 'In line with `policyTypes`, add `podSelector: {matchLabels: {app: web}}`.'
           zh-CN: '加一行 `podSelector: {matchLabels: {app: web}}`，与 `policyTypes` 对齐。'
       - *type
+    wanted:
+      en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
+      zh-CN: 有针对 `app=web` 的 NetworkPolicy，之后的一次 `wget` 被它拦下。
     goal:
       - objects: { kind: networkpolicies }
       - ran: { command: wget, output: { contains: timed out } }

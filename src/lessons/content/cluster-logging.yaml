@@ -28,6 +28,9 @@ tasks:
       - text:
           en: Type `$ ssh node-1 ls /var/log/containers`
           zh-CN: 输入 `$ ssh node-1 ls /var/log/containers`
+    wanted:
+      en: The files in `/var/log/containers` of node-1, listed with `ls`.
+      zh-CN: 用 `ls` 列出 node-1 上 `/var/log/containers` 里的文件。
     goal:
       ran: { command: '\bls\b', output: { contains: default_ } }
     solution:
@@ -39,6 +42,9 @@ tasks:
   - ask:
       en: Apply `logging.yaml`. It runs Fluentd on every node, and one Elasticsearch. Wait until lines appear in the search.
       zh-CN: 应用 `logging.yaml`：它在每个节点上运行一个 Fluentd，再运行一个 Elasticsearch。等到搜索结果里出现日志。
+    wanted:
+      en: The lines of the pod `payment` in Elasticsearch.
+      zh-CN: Pod `payment` 的日志进入 Elasticsearch。
     goal:
       output:
         of: kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=declined
@@ -92,6 +98,9 @@ tasks:
       - text:
           en: Once the pod is gone, type `$ kubectl logs payment`
           zh-CN: 等 Pod 消失后，输入 `$ kubectl logs payment`
+    wanted:
+      en: The pod `payment` gone, and after that `kubectl logs` for it.
+      zh-CN: Pod `payment` 已消失，之后再对它运行 `kubectl logs`。
     goal:
       - objects: { kind: pods, name: payment, count: 0 }
       - ran: { command: 'logs.*payment', output: { matches: 'not found|No resources' } }
@@ -105,6 +114,9 @@ tasks:
   - ask:
       en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?
       zh-CN: '`payment` 被删除之前记录过一次刷卡被拒（**declined**）。搜索这行日志，其中的 ticket 编号是多少？'
+    wanted:
+      en: In the answer box, the ticket number in the line with `declined`.
+      zh-CN: 在答案框里填入含有 `declined` 的那一行里的单号。
     goal:
       answer: { is: '4711' }
     hints:
@@ -125,6 +137,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale statefulset elasticsearch -n logging --replicas=0`, and then `$ sleep 30`
           zh-CN: 输入 `$ kubectl scale statefulset elasticsearch -n logging --replicas=0`，再输入 `$ sleep 30`
+    wanted:
+      en: The pod `elasticsearch-0` gone, and 30 s passed with the button.
+      zh-CN: Pod `elasticsearch-0` 已消失，再用按钮让时间过去 30 秒。
     goal:
       - objects: { kind: pods, name: elasticsearch-0, namespace: logging, count: 0 }
       - ran: { command: sleep }
@@ -138,6 +153,9 @@ tasks:
   - ask:
       en: Elasticsearch might stay down for hours. How many lines can wait in each Fluentd? Find the setting in `logging.yaml`.
       zh-CN: Elasticsearch 也许要停几个小时。每个 Fluentd 最多能积压多少行？在 `logging.yaml` 里找到这项配置。
+    wanted:
+      en: In the answer box, the number of lines that a buffer holds.
+      zh-CN: 在答案框里填入一个缓冲区能存的行数。
     goal:
       answer: { is: '500' }
     hints:
@@ -158,6 +176,9 @@ tasks:
       - text:
           en: 'Scale it to one again: `$ kubectl scale statefulset elasticsearch -n logging --replicas=1`'
           zh-CN: 把它扩容回一个副本：`$ kubectl scale statefulset elasticsearch -n logging --replicas=1`
+    wanted:
+      en: One ready pod of `elasticsearch`, and a successful retry by Fluentd.
+      zh-CN: '`elasticsearch` 有一个就绪的 Pod，且 Fluentd 重试成功。'
     goal:
       - objects: { kind: statefulset, name: elasticsearch, namespace: logging, where: { status.readyReplicas: 1 } }
       - output: { of: kubectl logs -n logging -l app=fluentd, contains: retry succeeded }

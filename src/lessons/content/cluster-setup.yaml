@@ -22,6 +22,9 @@ tasks:
       - text:
           en: Type `$ kubectl get nodes`. In the error, the port follows the address and a colon.
           zh-CN: 输入 `$ kubectl get nodes`。错误信息里，地址和冒号后面的就是端口。
+    wanted:
+      en: In the answer box, the port in kubectl’s error.
+      zh-CN: 在答案框里填入 kubectl 报错里的端口。
     goal:
       answer: { is: 6443 }
     solution:
@@ -63,6 +66,9 @@ tasks:
             - run: sleep 90
           goal:
             ran: { command: kubeadm init, output: { contains: kubelet is not healthy after } }
+    wanted:
+      en: A `kubeadm init` on cp-1 that gets as far as waiting for the kubelet.
+      zh-CN: 在 cp-1 上运行 `kubeadm init`，一直进行到等待 kubelet 那一步。
     goal:
       ran: { command: kubeadm init, output: { matches: 'kubelet is (not )?healthy after' } }
     solution:
@@ -74,6 +80,9 @@ tasks:
   - ask:
       en: 'Undo the attempt with `ssh cp-1 kubeadm reset --force`. Then turn swap off now, `ssh cp-1 swapoff -a`, and for later boots: `ssh cp-1 sed -i /swap/d /etc/fstab`'
       zh-CN: 先用 `ssh cp-1 kubeadm reset --force` 撤销这次尝试。再关闭 swap：`ssh cp-1 swapoff -a`，并让它重启后也不再开启：`ssh cp-1 sed -i /swap/d /etc/fstab`
+    wanted:
+      en: cp-1 reset, with swap off and no swap line in `/etc/fstab`.
+      zh-CN: cp-1 已重置，swap 已关闭，`/etc/fstab` 里没有 swap 那一行。
     goal:
       - output: { of: ssh cp-1 test -e /etc/kubernetes/kubelet.conf, exitCode: 1 }
       - output: { of: ssh cp-1 free, matches: 'Swap: +0 ' }
@@ -97,6 +106,9 @@ tasks:
       - text:
           en: If it fails, or you left out the range, run `$ ssh cp-1 kubeadm reset --force` first.
           zh-CN: 如果失败了，或者漏写了地址范围，先运行 `$ ssh cp-1 kubeadm reset --force`。
+    wanted:
+      en: A control plane on cp-1, with the pod range `10.244.0.0/16`.
+      zh-CN: cp-1 上有控制平面，Pod 地址段是 `10.244.0.0/16`。
     goal:
       - objects: { kind: node, name: cp-1, where: { spec.podCIDR: { matches: '^10\.244\.' } } }
       - objects: { kind: deployment, name: coredns, namespace: kube-system }
@@ -117,6 +129,9 @@ tasks:
         text:
           en: If SELinux has already stopped the plugin, relax it, and type `$ kubectl delete pods --all -n kube-flannel` to retry at once.
           zh-CN: 如果插件已经被 SELinux 拦住，先放宽 SELinux，再输入 `$ kubectl delete pods --all -n kube-flannel` 让它立刻重试。
+    wanted:
+      en: Flannel running on cp-1, so that the node is Ready.
+      zh-CN: Flannel 在 cp-1 上运行，节点变为 Ready。
     goal:
       objects:
         kind: node
@@ -140,6 +155,9 @@ tasks:
       - text:
           en: Type `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
           zh-CN: 输入 `$ ssh node-2 "swapoff -a; sed -i /swap/d /etc/fstab; setenforce 0; systemctl disable --now firewalld"`
+    wanted:
+      en: Swap off and SELinux relaxed on both node-1 and node-2.
+      zh-CN: node-1 和 node-2 都关闭了 swap，并放宽了 SELinux。
     goal:
       - output: { of: ssh node-1 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
       - output: { of: ssh node-2 "free; getenforce", matches: '(?s)Swap: +0 .*(Permissive|Disabled)' }
@@ -157,6 +175,9 @@ tasks:
       - text:
           en: The part in `$(…)` runs first, and its output becomes the command for node-1. kubeadm keeps trying for five minutes.
           zh-CN: '`$(…)` 里的部分先运行，它的输出就是交给 node-1 的命令。kubeadm 会持续尝试五分钟。'
+    wanted:
+      en: The whole `kubeadm join` command, run on node-1 to its end.
+      zh-CN: 在 node-1 上把完整的 `kubeadm join` 命令运行到结束。
     goal:
       any:
         - ran: { command: kubeadm join, output: { contains: validate the identity } }
@@ -178,6 +199,9 @@ tasks:
       - text:
           en: Type `$ ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`, and the same for node-2. After a join that failed halfway, run `kubeadm reset --force` on that worker.
           zh-CN: 输入 `$ ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)`，node-2 同理。如果加入到一半失败了，先在那台机器上运行 `kubeadm reset --force`。
+    wanted:
+      en: Three nodes that are Ready.
+      zh-CN: 三个节点都是 Ready。
     goal:
       objects:
         kind: node

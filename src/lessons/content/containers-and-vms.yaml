@@ -14,6 +14,9 @@ tasks:
   - ask:
       en: 'node-1 is a machine with its own Linux kernel, like a virtual machine. Start a web server on it in a container: `docker run -d --name web nginx:1.27`'
       zh-CN: node-1 和虚拟机一样，是一台有自己 Linux 内核的机器。用容器在上面启动一个 Web 服务器：`docker run -d --name web nginx:1.27`
+    wanted:
+      en: A running Docker container named `web`.
+      zh-CN: 一个名为 `web`、正在运行的 Docker 容器。
     goal:
       output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
     solution:
@@ -33,6 +36,9 @@ tasks:
       - text:
           en: 'The PID is the number of the process. The second command prints only that number: enter it.'
           zh-CN: PID 就是进程号。第二条命令只输出这个数字，把它填进来即可。
+    wanted:
+      en: In the answer box, the PID that the machine gives the running container `web`.
+      zh-CN: 在答案框里填入运行中的容器 `web` 在机器上的 PID。
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - answer: { from: 'docker inspect --format {{.State.Pid}} web' }
@@ -81,6 +87,9 @@ tasks:
       - text:
           en: A command that is not a button is for you to type. Type it in the terminal, and press Enter.
           zh-CN: 不是按钮的命令需要你自己输入。在终端里输入它，再按回车。
+    wanted:
+      en: A kernel version, printed by `uname -r` in a Docker container.
+      zh-CN: 在 Docker 容器里用 `uname -r` 输出内核版本。
     goal:
       ran: { command: 'docker .*uname', output: { matches: '\d+\.\d+\.\d+' } }
     solution:
@@ -94,6 +103,9 @@ tasks:
       en: 'A virtual machine usually takes tens of seconds to boot. Time a whole container, from its creation to its removal: `ssh node-1 time docker run --rm nginx:1.27 true`'
       zh-CN: 虚拟机开机通常要几十秒。测一测一个容器从创建到删除要多久：`ssh node-1 time docker run --rm nginx:1.27 true`
     view: { name: node, section: virtual-machines }
+    wanted:
+      en: The time of `docker run --rm nginx:1.27 true` on node-1, with the image already there.
+      zh-CN: 在镜像已经下载好的 node-1 上，给 `docker run --rm nginx:1.27 true` 计时。
     goal:
       - ran: { command: 'time docker run .*nginx:1\.27 +true', output: { matches: 'real\s+0m ?0\.' } }
     solution:

@@ -36,6 +36,9 @@ tasks:
   - ask:
       en: '`backup.yaml` asks for a backup every minute. Apply it, and watch the countdown until two Jobs have finished.'
       zh-CN: '`backup.yaml` 要求每分钟备份一次。应用它，看着倒计时，等到两个 Job 完成。'
+    wanted:
+      en: Two Jobs of `backup` that have succeeded.
+      zh-CN: '`backup` 有两个 Job 已成功。'
     goal:
       objects: { kind: jobs, where: { status.succeeded: 1 }, count: { min: 2 } }
     solution:
@@ -47,6 +50,9 @@ tasks:
   - ask:
       en: Change the schedule so that the backup runs at 02:30 every night, and apply it.
       zh-CN: 修改计划，让备份在每天凌晨 02:30 运行，然后应用。
+    wanted:
+      en: A schedule of `backup` that means 02:30 every day. The minute comes first.
+      zh-CN: '`backup` 的时间表表示每天 02:30。分钟写在最前面。'
     goal:
       objects: { kind: cronjob, name: backup, where: { spec.schedule: { matches: '^30 +0?2 +\* +\* +\*$' } } }
     hints:
@@ -66,6 +72,9 @@ tasks:
   - ask:
       en: 'You need a backup now. Run one from the same template: `kubectl create job now --from=cronjob/backup`'
       zh-CN: 现在就需要一次备份。用同一个模板运行一次：`kubectl create job now --from=cronjob/backup`
+    wanted:
+      en: A Job named `now` that has succeeded.
+      zh-CN: 名为 `now` 的 Job 已成功。
     goal:
       objects: { kind: job, name: now, where: { status.succeeded: 1 } }
     solution:
@@ -77,6 +86,9 @@ tasks:
   - ask:
       en: Go back to a backup every minute, and make each take 150 seconds instead of 5. Apply the file, and watch two of them come due.
       zh-CN: 把计划改回每分钟一次，并让每次备份耗时 150 秒，而不是 5 秒。应用后，观察接下来的两次备份。
+    wanted:
+      en: A backup every minute that takes 150 seconds, with no concurrency policy yet.
+      zh-CN: 每分钟一次、每次 150 秒的备份，此时还不设并发策略。
     goal: &overlap
       objects: { kind: jobs, where: { status.active: 1 }, count: { min: 2 } }
     hints:
@@ -121,6 +133,9 @@ tasks:
   - ask:
       en: Backups must not overlap, and a running one must be left to finish. Set the right policy, and apply it. `$ kubectl explain cronjob.spec.concurrencyPolicy` lists the choices.
       zh-CN: 备份不能重叠，而且正在运行的必须让它做完。设置合适的策略并应用。`$ kubectl explain cronjob.spec.concurrencyPolicy` 会列出可选的值。
+    wanted:
+      en: The `concurrencyPolicy` that skips a run while another is active.
+      zh-CN: '`concurrencyPolicy` 设为“上一次没结束就跳过这一次”的那个值。'
     goal:
       objects: { kind: cronjob, name: backup, where: { spec.concurrencyPolicy: Forbid } }
     hints:

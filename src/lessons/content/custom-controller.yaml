@@ -68,6 +68,9 @@ tasks:
       - text:
           en: 'Add the line `spec:` to `website.yaml`, and below it, indented, `replicas: 2`. The image has a default.'
           zh-CN: '在 `website.yaml` 里加一行 `spec:`，下一行缩进后写 `replicas: 2`。镜像有默认值，可以不写。'
+    wanted:
+      en: The kind Website, and a Website `blog` that asks for two replicas.
+      zh-CN: 有 Website 这个类别，且名为 `blog` 的 Website 要求两个副本。
     goal:
       objects: { kind: websites, name: blog, where: { spec.replicas: 2 } }
     solution: [*define, *create]
@@ -79,6 +82,9 @@ tasks:
       en: Apply `website-operator.yaml`. It runs an **operator**, a controller for the new kind, in an ordinary pod. Watch what happens to `blog` once that pod runs.
       zh-CN: 应用 `website-operator.yaml`。它在一个普通的 Pod 里运行 **Operator**，也就是这种新资源的控制器。看看这个 Pod 启动后 `blog` 有什么变化。
     view: apps
+    wanted:
+      en: A running operator, and two ready replicas of `blog`.
+      zh-CN: Operator 在运行，`blog` 有两个就绪的副本。
     goal:
       objects: { kind: websites, name: blog, where: { status.readyReplicas: 2 } }
     solution:
@@ -94,6 +100,9 @@ tasks:
       - text:
           en: 'It has the Website’s name: `$ kubectl delete deployment blog`'
           zh-CN: 它和 Website 同名：`$ kubectl delete deployment blog`
+    wanted:
+      en: The Deployment `blog` deleted, while the operator runs.
+      zh-CN: 在 Operator 运行时删除 Deployment `blog`。
     goal:
       - ran: { command: delete, output: { matches: 'deployment.*blog.* deleted' } }
       - objects: { kind: deployment, name: blog, where: { status.readyReplicas: 2 } }
@@ -114,6 +123,9 @@ tasks:
       - text:
           en: Once the operator’s pod is gone, type `$ kubectl delete service blog`
           zh-CN: 等 Operator 的 Pod 消失后，输入 `$ kubectl delete service blog`
+    wanted:
+      en: No pod in `website-system`, and no Service `blog`.
+      zh-CN: '`website-system` 里没有 Pod，Service `blog` 也不存在。'
     goal:
       - objects: { kind: pods, namespace: website-system, count: 0 }
       - objects: { kind: services, name: blog, count: 0 }
@@ -131,6 +143,9 @@ tasks:
       - text:
           en: 'kubectl treats the new kind like any other: `$ kubectl delete website blog --wait=false`'
           zh-CN: kubectl 对待新资源和其他资源一样：`$ kubectl delete website blog --wait=false`
+    wanted:
+      en: The Website `blog` deleted, while the operator is stopped.
+      zh-CN: 在 Operator 停止时删除 Website `blog`。
     goal:
       objects: { kind: websites, name: blog, where: { metadata.deletionTimestamp: { exists: true } } }
     solution:
@@ -149,6 +164,9 @@ tasks:
       - text:
           en: 'Start the operator again: `$ kubectl scale deployment website-operator -n website-system --replicas=1`'
           zh-CN: 重新启动 Operator：`$ kubectl scale deployment website-operator -n website-system --replicas=1`
+    wanted:
+      en: The Website and its pods gone, cleaned up by the operator.
+      zh-CN: Website 及其 Pod 都由 Operator 清理掉。
     goal:
       - objects: { kind: pods, namespace: website-system }
       - objects: { kind: websites, count: 0 }

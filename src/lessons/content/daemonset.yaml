@@ -38,6 +38,9 @@ tasks:
   - ask:
       en: Turn the Deployment in `agent.yaml` into a DaemonSet, which has no `replicas`, and apply it.
       zh-CN: 把 `agent.yaml` 里的 Deployment 改成 DaemonSet（它没有 `replicas`），再应用。
+    wanted:
+      en: A DaemonSet `agent` with a ready pod.
+      zh-CN: 名为 `agent` 的 DaemonSet 有就绪的 Pod。
     goal:
       objects: { kind: daemonset, name: agent, where: { status.numberReady: { min: 1 } } }
     hints:
@@ -88,6 +91,9 @@ tasks:
   - ask:
       en: Get an agent onto node-2 as well, and leave its taint `only=data:NoSchedule` in place.
       zh-CN: 让 node-2 上也运行代理，但不要去掉它的污点 `only=data:NoSchedule`。
+    wanted:
+      en: A ready agent on node-2, which keeps its taint.
+      zh-CN: node-2 保留污点，上面也有就绪的 agent。
     goal:
       - objects: { kind: daemonset, name: agent, where: { status.numberReady: { min: 2 }, status.updatedNumberScheduled: { min: 2 } } }
       - objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': only } }
@@ -112,6 +118,9 @@ tasks:
   - ask:
       en: Add a node from the Faults menu.
       zh-CN: 在“故障”菜单里添加一个节点。
+    wanted:
+      en: A third node, with a ready agent on each of the three.
+      zh-CN: 有第三个节点，三个节点上都有就绪的 agent。
     goal:
       objects: { kind: daemonset, name: agent, where: { status.numberReady: { min: 3 } } }
     solution:
@@ -123,6 +132,9 @@ tasks:
   - ask:
       en: 'Now remove a node: click its name, then **Remove this node** in the inspector.'
       zh-CN: 现在移除一个节点：点击它的名字，再在检查器里点击 **移除这个节点**。
+    wanted:
+      en: A node removed, and at most two agents left.
+      zh-CN: 移除一个节点，最多剩下两个 agent。
     goal:
       - fault: { type: nodeRemove }
       - objects: { kind: pods, selector: app=agent, count: { max: 2 } }

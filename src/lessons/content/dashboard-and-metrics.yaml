@@ -42,6 +42,9 @@ tasks:
   - ask:
       en: The Dashboard is an add-on that runs in a pod. Press **Install the Dashboard**.
       zh-CN: Dashboard 是运行在 Pod 里的附加组件。点击**安装 Dashboard**。
+    wanted:
+      en: A ready pod of the Dashboard.
+      zh-CN: Dashboard 的 Pod 已就绪。
     goal:
       objects: { kind: deployment, name: kubernetes-dashboard, namespace: kubernetes-dashboard, where: { status.readyReplicas: 1 } }
     solution:
@@ -56,6 +59,9 @@ tasks:
     hint:
       en: Click the name `worker`, then **Scale**.
       zh-CN: 点击名称 `worker`，再点击**扩缩**。
+    wanted:
+      en: Exactly two ready pods of `worker`.
+      zh-CN: '`worker` 正好有两个就绪的 Pod。'
     goal:
       objects: { kind: deployment, name: worker, where: { status.readyReplicas: 2 } }
     solution:
@@ -104,6 +110,9 @@ tasks:
       - text:
           en: 'The terminal has the same numbers: `$ kubectl top pods`'
           zh-CN: 终端里也能查到同样的数字：`$ kubectl top pods`
+    wanted:
+      en: In the answer box, the millicores that one worker pod uses.
+      zh-CN: 在答案框里填入一个 worker Pod 用了多少毫核。
     goal:
       answer: { is: [600m, 600, 600 m, 599m, 599, 601m, 601] }
     learned:
@@ -125,6 +134,9 @@ tasks:
       - text:
           en: Type `$ kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern`
           zh-CN: 输入 `$ kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern`
+    wanted:
+      en: '`intern` may list pods in `default`, but neither delete them nor list those in `kube-system`.'
+      zh-CN: '`intern` 能列出 `default` 里的 Pod，但不能删除，也不能列出 `kube-system` 里的。'
     goal:
       - output:
           of: kubectl auth can-i list pods --as=system:serviceaccount:default:intern

@@ -37,6 +37,9 @@ tasks:
   - ask:
       en: Apply `three-disks.yaml`. It starts `cache` on a local disk, `db` on a cloud disk and `photos` on a shared file system. Each pod adds a line to a diary when it starts.
       zh-CN: 应用 `three-disks.yaml`。它会启动三个应用程序：`cache` 用本地磁盘，`db` 用云盘，`photos` 用共享文件系统。每个 Pod 启动时都会写一行日记。
+    wanted:
+      en: All four pods of the file Running.
+      zh-CN: 文件里的四个 Pod 都处于 Running。
     goal:
       objects: { kind: pods, where: { status.phase: Running }, count: 4 }
     solution:
@@ -51,6 +54,9 @@ tasks:
     hint:
       en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
       zh-CN: 也可以在**故障**菜单里关机。Pod 可以容忍节点失联五分钟。
+    wanted:
+      en: node-1 without power, until `db` has a new pod on node-2.
+      zh-CN: node-1 保持断电，直到 `db` 在 node-2 上有新的 Pod。
     goal:
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 } }
       - objects: { kind: node, name: node-1, where: { 'status.conditions[type=Ready].status': Unknown } }
@@ -100,6 +106,9 @@ tasks:
   - ask:
       en: The old `db` pod stays Terminating, because no kubelet confirms that it has stopped. Delete it with `--force`.
       zh-CN: 旧的 `db` Pod 一直是 Terminating，因为没有 kubelet 来确认它已经停止。加上 `--force` 删除它。
+    wanted:
+      en: No pod of `db` on node-1, not even a Terminating one.
+      zh-CN: node-1 上没有 `db` 的 Pod，连 Terminating 的也没有。
     goal:
       objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 }
     hints:
@@ -118,6 +127,9 @@ tasks:
   - ask:
       en: You know that the machine is off, so say so instead of waiting. Give `node-1` the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
       zh-CN: 你知道机器已经关了，那就不必等，直接告诉集群：给 `node-1` 加上污点 `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`。
+    wanted:
+      en: The `out-of-service` taint on node-1, and `db` Running on node-2.
+      zh-CN: node-1 带有 `out-of-service` 污点，`db` 在 node-2 上运行。
     goal:
       - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': node.kubernetes.io/out-of-service } }
       - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2, status.phase: Running } }
@@ -138,6 +150,9 @@ tasks:
       en: Older books name Ceph or GlusterFS directly in the pod. Apply `old-ceph.yaml` to see what happens today.
       zh-CN: 旧教材会在 Pod 里直接写 Ceph 或 GlusterFS。应用 `old-ceph.yaml`，看看现在会怎样。
     view: flow
+    wanted:
+      en: The pod `old-ceph` applied as it is, and given a node.
+      zh-CN: 原样应用 Pod `old-ceph`，并分到节点。
     goal:
       objects: { kind: pod, name: old-ceph, where: { status.phase: Pending, spec.nodeName: { exists: true } } }
     solution:
@@ -150,6 +165,9 @@ tasks:
       en: Bring the file up to date. Rename the pod to `new-ceph`, make its volume use the claim `photos`, and apply it.
       zh-CN: 把这个文件改成现在的写法：把 Pod 改名为 `new-ceph`，让它的卷使用 PVC `photos`，再应用。
     view: storage
+    wanted:
+      en: A running pod `new-ceph` whose volume is the claim `photos`.
+      zh-CN: Pod `new-ceph` 在运行，它的卷是 PVC `photos`。
     goal:
       objects:
         kind: pods

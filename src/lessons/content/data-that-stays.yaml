@@ -51,6 +51,9 @@ tasks:
   - ask:
       en: 'The pod in `diary.yaml` writes in a diary at each start, but its `emptyDir` dies with it. Use the file’s PersistentVolumeClaim: replace `emptyDir` with a `persistentVolumeClaim` whose `claimName` is `book`, and apply.'
       zh-CN: '`diary.yaml` 里的 Pod 每次启动都写一行日记，但 `emptyDir` 会随 Pod 一起消失。改用文件里的持久卷申领（PVC）：把 `emptyDir` 换成 `persistentVolumeClaim`，其 `claimName` 为 `book`，再应用。'
+    wanted:
+      en: A running pod of `diary` whose volume is the claim `book`.
+      zh-CN: '`diary` 有运行中的 Pod，它的卷是 PVC `book`。'
     goal:
       - objects: { kind: pods, selector: app=diary, where: { 'spec.volumes[*].persistentVolumeClaim.claimName': book, status.phase: Running } }
     hints:
@@ -71,6 +74,9 @@ tasks:
   - ask:
       en: Delete the pod, and watch the diary when its replacement starts.
       zh-CN: 删除这个 Pod，等新的 Pod 启动时看看日记。
+    wanted:
+      en: A replacement pod that writes into the same diary.
+      zh-CN: 顶替的新 Pod 接着写同一本日记。
     goal:
       output:
         of: kubectl logs deploy/diary
@@ -91,6 +97,9 @@ tasks:
   - ask:
       en: Now delete the Deployment, and only that.
       zh-CN: 现在删除 Deployment，别的不要删。
+    wanted:
+      en: The Deployment `diary` and its pod gone, and the claim `book` still there.
+      zh-CN: Deployment `diary` 及其 Pod 已删除，而 PVC `book` 还在。
     goal:
       - objects: { kind: deployment, name: diary, count: 0 }
       - objects: { kind: pods, selector: app=diary, count: 0 }
@@ -112,6 +121,9 @@ tasks:
       en: Delete the claim `book`, and watch its volume. For kubectl, its kind is `pvc`.
       zh-CN: 删除 PVC `book`，看看它的卷会怎样。在 kubectl 里，这种类型写作 `pvc`。
     view: flow
+    wanted:
+      en: The claim `book` deleted, with no pod that still uses it.
+      zh-CN: PVC `book` 已删除，也没有 Pod 还在用它。
     goal: &gone
       - objects: { kind: pvc, name: book, count: 0 }
       - objects: { kind: pv, count: 0 }

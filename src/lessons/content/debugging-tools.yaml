@@ -84,6 +84,9 @@ tasks:
       - text:
           en: Type `$ kubectl logs orders --previous`, and read its last line.
           zh-CN: 输入 `$ kubectl logs orders --previous`，看最后一行。
+    wanted:
+      en: In the answer box, the order number at the end of the previous container’s log.
+      zh-CN: 在答案框里填入上一个容器日志末尾的订单号。
     goal:
       answer: { is: 5832 }
     solution:
@@ -100,6 +103,9 @@ tasks:
       - text:
           en: 'Type the command in the terminal. It is meant to fail: read the end of the error.'
           zh-CN: 在终端里输入这条命令。它本来就会失败，请看报错的结尾。
+    wanted:
+      en: An attempt to run `ps` in the container `app` of `menu`.
+      zh-CN: 尝试在 `menu` 的容器 `app` 里运行 `ps`。
     goal:
       ran: { command: exec.*menu, output: { contains: executable file not found } }
     solution:
@@ -119,6 +125,9 @@ tasks:
       - text:
           en: If the server is not in the list, `--target` was missing. An added container cannot be changed, so add another with a new name.
           zh-CN: 如果列表里没有服务器，说明漏了 `--target`。加进去的容器不能修改，请换个名字再加一个。
+    wanted:
+      en: A debug container with `--target=app`, and `ps` run in it.
+      zh-CN: 有带 `--target=app` 的调试容器，并在其中运行 `ps`。
     goal:
       - objects: { kind: pod, name: menu, where: { 'spec.ephemeralContainers[*].targetContainerName': app } }
       - ran: { command: '\bps\b', output: { contains: whoami } }
@@ -144,6 +153,9 @@ tasks:
       - text:
           en: While the tunnel is open, type `$ curl localhost:9000`
           zh-CN: 趁隧道开着，输入 `$ curl localhost:9000`
+    wanted:
+      en: The answer of `menu`, fetched from `localhost` while the tunnel is open.
+      zh-CN: 在隧道打开时，从 `localhost` 得到 `menu` 的响应。
     goal:
       ran: { command: '^(curl|wget).*(localhost|127\.0\.0\.1)', output: { contains: 'Hostname: menu' } }
     solution:

@@ -37,6 +37,9 @@ tasks:
       - text:
           en: 'Only the name differs: `$ kubectl run two --image=nginx:1.27`'
           zh-CN: 只有名字不同：`$ kubectl run two --image=nginx:1.27`
+    wanted:
+      en: Two running pods, each made with `kubectl run`.
+      zh-CN: 两个运行中的 Pod，都用 `kubectl run` 创建。
     goal:
       objects: { kind: pods, selector: run, where: { status.phase: Running }, count: { min: 2 } }
     solution:
@@ -56,6 +59,9 @@ tasks:
       - text:
           en: 'Set `replicas: 2`, and click **Apply**.'
           zh-CN: '改成 `replicas: 2`，再点击**应用**。'
+    wanted:
+      en: A Deployment `web` with exactly two ready pods.
+      zh-CN: 名为 `web` 的 Deployment 正好有两个就绪的 Pod。
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
     solution:
@@ -76,6 +82,9 @@ tasks:
       - text:
           en: Type `$ kubectl delete pods --all`
           zh-CN: 输入 `$ kubectl delete pods --all`
+    wanted:
+      en: All four pods deleted, with the Deployment left in place.
+      zh-CN: 四个 Pod 都删除，Deployment 保留不动。
     goal:
       - objects: { kind: pods, selector: run, count: 0 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
@@ -100,6 +109,9 @@ tasks:
       - text:
           en: Type `$ kubectl run one --image=nginx:1.27` twice.
           zh-CN: 把 `$ kubectl run one --image=nginx:1.27` 运行两次。
+    wanted:
+      en: The same `kubectl run` command, given twice.
+      zh-CN: 同一条 `kubectl run` 命令运行两次。
     goal:
       ran: { command: 'kubectl run ', output: { contains: AlreadyExists } }
     solution:
@@ -152,6 +164,9 @@ tasks:
         text:
           en: 'Now click **Apply**, with `replicas: 2` in the file.'
           zh-CN: '现在点击**应用**，文件里仍然是 `replicas: 2`。'
+    wanted:
+      en: '`web` scaled with a command, and then the file with two replicas applied.'
+      zh-CN: 先用命令扩缩 `web`，再应用写着两个副本的文件。
     goal: *restored
     solution: *drift
     learned:

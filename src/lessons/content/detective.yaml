@@ -60,6 +60,9 @@ tasks:
       - text:
           en: '`$ kubectl describe pods -l app=bakery` names the image that cannot be pulled. Read it letter by letter.'
           zh-CN: '`$ kubectl describe pods -l app=bakery` 会指出哪个镜像拉不下来。逐个字母读一遍。'
+    wanted:
+      en: Exactly two pods of `bakery`, both ready.
+      zh-CN: '`bakery` 正好有两个 Pod，都已就绪。'
     goal:
       objects: { kind: pods, selector: app=bakery, where: { 'status.conditions[type=Ready].status': 'True' }, count: 2, every: true }
     solution:
@@ -111,6 +114,9 @@ tasks:
       - text:
           en: '`livenessProbe` must line up with `image`. Change none of its values yet.'
           zh-CN: '`livenessProbe` 要和 `image` 对齐。里面的值先不要改。'
+    wanted:
+      en: The probe applied as the colleague wrote it, until it has an effect on a pod.
+      zh-CN: 原样应用同事写的探针，直到它对 Pod 产生影响。
     goal:
       objects: { kind: pods, selector: app=bakery, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
     solution: *probe
@@ -128,6 +134,9 @@ tasks:
       - text:
           en: The connection is refused. nginx listens on port 80, so the probe must use that port.
           zh-CN: 连接被拒绝了。nginx 监听的是 80 端口，探针也要用这个端口。
+    wanted:
+      en: Two ready pods of `bakery`, with a liveness probe that succeeds.
+      zh-CN: '`bakery` 有两个就绪的 Pod，且存活探针能通过。'
     goal:
       objects:
         kind: pods
@@ -153,6 +162,9 @@ tasks:
         text:
           en: 'Compare its `selector` with the labels of the pods: `$ kubectl get pods --show-labels`'
           zh-CN: 把它的 `selector` 和 Pod 的标签对比一下：`$ kubectl get pods --show-labels`
+    wanted:
+      en: A request from `customer` to `http://bakery` that can reach a server.
+      zh-CN: 从 `customer` 访问 `http://bakery` 的请求能到达服务器。
     goal:
       connects: { from: run=customer, to: bakery, port: 80 }
     solution:

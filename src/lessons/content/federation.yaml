@@ -49,6 +49,9 @@ tasks:
       - text:
           en: 'Give member1 `weight: 2`, and apply the file under **All clusters**.'
           zh-CN: '给 member1 写上 `weight: 2`，在**全部集群**下应用这个文件。'
+    wanted:
+      en: 'Eight ready replicas: four in member1, and two in each of the others.'
+      zh-CN: 八个就绪的副本：member1 四个，另外两个成员各两个。
     goal:
       - output:
           of: kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'
@@ -70,6 +73,9 @@ tasks:
       - text:
           en: Type `$ kubectl --context member2 get deployment web`
           zh-CN: 输入 `$ kubectl --context member2 get deployment web`
+    wanted:
+      en: In the answer box, the `replicas` of `web` in member2.
+      zh-CN: 在答案框里填入 member2 中 `web` 的 `replicas`。
     goal:
       answer: { from: "kubectl --context member2 get deployment web -o 'jsonpath={.spec.replicas}'" }
     learned:
@@ -79,6 +85,9 @@ tasks:
   - ask:
       en: Under **All clusters**, press **Send visitors to web**. They come through a load balancer in front of all three members.
       zh-CN: 在**全部集群**中点击**向 web 发送访客流量**。访客经过三个成员前面的同一个负载均衡器。
+    wanted:
+      en: Visitors on the Service `web`.
+      zh-CN: 有访客在访问 Service `web`。
     goal:
       traffic: { service: web }
     solution:
@@ -120,6 +129,9 @@ tasks:
             - &noticed { output: { of: kubectl --context karmada get cluster member1 --no-headers, contains: 'False' } }
             - output: { of: "kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'", equals: 4 2 2 }
             - output: { of: "kubectl --context member1 get deployment web -o 'jsonpath={.status.readyReplicas}'", equals: '4' }
+    wanted:
+      en: member1 cut off, until Karmada reports it as not ready.
+      zh-CN: member1 保持断开，直到 Karmada 报告它未就绪。
     goal: *noticed
     solution: *cut
     learned:
@@ -133,6 +145,9 @@ tasks:
       - text:
           en: The switch is at the top of the host. member1 must still be cut off.
           zh-CN: 开关在联邦控制平面的右上方。member1 必须仍处于断开状态。
+    wanted:
+      en: Eight ready replicas, assigned only to member2 and member3.
+      zh-CN: 八个就绪的副本，只分配给 member2 和 member3。
     goal:
       - output:
           of: kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].name}'
@@ -167,6 +182,9 @@ tasks:
       - text:
           en: 'Ask each member, also the one that is cut off: `$ kubectl --context member1 get pods`'
           zh-CN: 每个成员都问一遍，包括断开的那个：`$ kubectl --context member1 get pods`
+    wanted:
+      en: In the answer box, the sum of the web pods in all three members.
+      zh-CN: 在答案框里填入三个成员里 web 的 Pod 总数。
     goal:
       answer: { is: ['12', twelve, 十二] }
     learned:

@@ -41,6 +41,9 @@ tasks:
     hint:
       en: The Apply button is below the editor; Ctrl+Enter does the same. “Skip to result” goes straight to the end.
       zh-CN: “应用”按钮在编辑器下方，也可以按 Ctrl+Enter。点“跳到结果”可直接看结局。
+    wanted:
+      en: A Deployment `web` with exactly three ready pods.
+      zh-CN: 名为 `web` 的 Deployment 正好有三个就绪的 Pod。
     goal:
       objects:
         kind: deployment
@@ -98,6 +101,9 @@ tasks:
     hint:
       en: 'In the terminal it is one line: `kubectl scale deployment web --replicas=5`'
       zh-CN: 在终端里只要一行：`kubectl scale deployment web --replicas=5`
+    wanted:
+      en: Exactly five ready pods of the Deployment `web`.
+      zh-CN: Deployment `web` 正好有五个就绪的 Pod。
     goal:
       objects:
         kind: deployment

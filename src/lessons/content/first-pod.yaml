@@ -26,6 +26,9 @@ tasks:
   - ask:
       en: Kubernetes (K8s, born of Google’s Borg) orchestrates containers across machines. Its control plane, once called Master, decides; nodes run the containers in pods. Apply `hello.yaml` to start one.
       zh-CN: Kubernetes（简称 K8s，源自 Google 的 Borg）在多台机器上编排容器。控制平面负责决策，旧称 Master（主节点）；工作节点把容器放在 Pod 中运行。应用 `hello.yaml`，启动一个 Pod。
+    wanted:
+      en: A pod named `hello` that is Running.
+      zh-CN: 一个名为 `hello`、处于 Running 的 Pod。
     goal:
       objects:
         kind: pods
@@ -68,6 +71,9 @@ tasks:
   - ask:
       en: 'Run a second program inside the container to request a page from the web server: `kubectl exec hello -- curl -s http://hello`'
       zh-CN: 在容器里再运行一个程序，向 Web 服务器请求网页：`kubectl exec hello -- curl -s http://hello`
+    wanted:
+      en: A request for the page `/` in the log of the pod `hello`.
+      zh-CN: Pod `hello` 的日志里有一条对页面 `/` 的请求。
     goal:
       output:
         of: kubectl logs hello
@@ -111,6 +117,9 @@ tasks:
             - run: sleep 120
           goal:
             objects: { kind: pods, count: 0 }
+    wanted:
+      en: No pod at all, also none that you have added.
+      zh-CN: 一个 Pod 都不剩，包括你自己另外创建的。
     goal:
       output:
         of: kubectl get pods -o name

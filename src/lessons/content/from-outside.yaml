@@ -55,6 +55,9 @@ tasks:
       - text:
           en: 'Run it in your own terminal, not in a pod: `$ curl http://shop`'
           zh-CN: 直接在你的终端里运行，不要进入 Pod：`$ curl http://shop`
+    wanted:
+      en: A `curl` to `http://shop` from your terminal, not from a pod.
+      zh-CN: 在你的终端里（不是在 Pod 里）用 `curl` 访问 `http://shop`。
     goal:
       ran: { command: ^curl.*shop }
     solution:
@@ -110,6 +113,9 @@ tasks:
       - text:
           en: Type `$ curl http://172.18.0.2:30080`
           zh-CN: 输入 `$ curl http://172.18.0.2:30080`
+    wanted:
+      en: The shop’s page, fetched with `curl` from `172.18.0.2:30080`.
+      zh-CN: 用 `curl` 从 `172.18.0.2:30080` 取到商店的页面。
     goal:
       ran: { command: 'curl.*:30080', output: { matches: Welcome to nginx|200 OK } }
     solution:
@@ -133,6 +139,9 @@ tasks:
       - text:
           en: 'The load balancer listens on the Service’s port, 80: `$ curl http://203.0.113.2`'
           zh-CN: 负载均衡器监听的是 Service 的 80 端口：`$ curl http://203.0.113.2`
+    wanted:
+      en: The shop’s page, fetched with `curl` from the Service’s EXTERNAL-IP.
+      zh-CN: 用 `curl` 从 Service 的 EXTERNAL-IP 取到商店的页面。
     goal:
       ran: { command: 'curl.*203\.0\.113\.', output: { matches: Welcome to nginx|200 OK } }
     solution:

@@ -62,6 +62,9 @@ tasks:
     hint:
       en: Or use “Faults”, then “Cut a link”, and choose the link to kube-scheduler/cp-1.
       zh-CN: 也可以打开“故障”菜单，切断通向 kube-scheduler/cp-1 的连接。
+    wanted:
+      en: The scheduler on cp-1 cut off, until its Lease has run out.
+      zh-CN: cp-1 上的调度器保持断开，直到它的 Lease 到期。
     goal:
       objects:
         kind: lease
@@ -87,6 +90,9 @@ tasks:
       - text:
           en: Type `$ kubectl get lease kube-scheduler -n kube-system -o yaml`, and read `leaseDurationSeconds`.
           zh-CN: 输入 `$ kubectl get lease kube-scheduler -n kube-system -o yaml`，查看 `leaseDurationSeconds`。
+    wanted:
+      en: In the answer box, the Lease’s duration in seconds.
+      zh-CN: 在答案框里填入 Lease 的有效秒数。
     goal:
       answer: { from: "kubectl get lease kube-scheduler -n kube-system -o 'jsonpath={.spec.leaseDurationSeconds}'" }
     learned:
@@ -103,6 +109,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=4`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=4`
+    wanted:
+      en: cp-1 powered off, and four ready pods of `web`.
+      zh-CN: cp-1 已断电，`web` 有四个就绪的 Pod。
     goal:
       - fault: { type: componentStop, component: control-plane/cp-1 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
@@ -124,6 +133,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
+    wanted:
+      en: cp-1 and cp-2 both off, and after that a `kubectl scale`.
+      zh-CN: cp-1 和 cp-2 都已断电，之后再运行 `kubectl scale`。
     goal:
       - fault: { type: componentStop, component: control-plane/cp-2 }
       - ran: { command: scale, exitCode: 1 }
@@ -143,6 +155,9 @@ tasks:
       - text:
           en: Follow a request from the visitors to a pod. Does it pass through the control plane?
           zh-CN: 顺着一个请求从访客看到 Pod：它经过控制平面吗？
+    wanted:
+      en: In the answer box, the number of requests that fail now.
+      zh-CN: 在答案框里填入现在失败的请求数。
     goal:
       answer: { is: [0, 0%, 0 %, none, zero, 零, 0个, 0 个] }
     learned:
@@ -160,6 +175,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
+    wanted:
+      en: A working control plane, and five ready pods of `web`.
+      zh-CN: 控制平面恢复工作，`web` 有五个就绪的 Pod。
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     solution:

@@ -54,6 +54,9 @@ tasks:
   - ask:
       en: 'node-1 has a fast disk and should be reserved for databases. Taint it: `kubectl taint nodes node-1 only=data:NoSchedule`'
       zh-CN: node-1 有快速磁盘，要留给数据库。给它加一个污点：`kubectl taint nodes node-1 only=data:NoSchedule`
+    wanted:
+      en: The taint `only=data:NoSchedule` on node-1.
+      zh-CN: node-1 带有污点 `only=data:NoSchedule`。
     goal:
       objects: { kind: node, name: node-1, where: { 'spec.taints[key=only].effect': NoSchedule } }
     solution:
@@ -66,6 +69,9 @@ tasks:
       en: Test the taint. Create a Deployment `web` with three replicas of `nginx:1.27`, and follow the decisions.
       zh-CN: 检验一下这个污点。创建名为 `web` 的 Deployment，运行三个 `nginx:1.27` 副本，并观察决策。
     view: scheduling
+    wanted:
+      en: A Deployment `web` with three ready pods, while node-1 keeps its taint.
+      zh-CN: node-1 保留污点，名为 `web` 的 Deployment 有三个就绪的 Pod。
     goal:
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: { min: 3 } } }
       - objects: { kind: node, name: node-1, where: { 'spec.taints[*].key': only } }
@@ -94,6 +100,9 @@ tasks:
       en: Let the database tolerate the taint. In `database.yaml`, add an entry to `tolerations` with the taint’s `key`, `value` and `effect`, and apply it. The taint is `only=data:NoSchedule`.
       zh-CN: 让数据库容忍污点 `only=data:NoSchedule`。在 `database.yaml` 的 `tolerations` 里加一项，写上污点的 `key`、`value` 和 `effect`，再应用。
     view: flow
+    wanted:
+      en: A scheduled database pod that tolerates `only=data:NoSchedule`.
+      zh-CN: 数据库的 Pod 容忍 `only=data:NoSchedule`，并完成调度。
     goal:
       - objects: { kind: pods, selector: app=database, where: { 'spec.tolerations[key=only].value': data, 'spec.tolerations[key=only].effect': { matches: '^(NoSchedule)?$' }, spec.nodeName: { exists: true } } }
     hints:
@@ -142,6 +151,9 @@ tasks:
       en: Make the database require a node with the label `disk=fast`. Add a `nodeSelector`, the short form of required node affinity, next to `tolerations`, and apply it.
       zh-CN: 让数据库要求节点带有 `disk=fast` 标签。在 `tolerations` 旁边加上 `nodeSelector`（必需的节点亲和性的简写），再应用。
     view: scheduling
+    wanted:
+      en: 'A database pod whose `nodeSelector` is `disk: fast`.'
+      zh-CN: '数据库 Pod 的 `nodeSelector` 是 `disk: fast`。'
     goal:
       objects: { kind: pods, selector: app=database, where: { spec.nodeSelector.disk: fast, 'status.conditions[type=PodScheduled].status': { exists: true } } }
     hints:
@@ -161,6 +173,9 @@ tasks:
   - ask:
       en: Make it possible for the database to start on node-1.
       zh-CN: 想办法让数据库在 node-1 上启动。
+    wanted:
+      en: A database pod that is Running on node-1.
+      zh-CN: 数据库的 Pod 在 node-1 上运行。
     goal:
       objects: { kind: pods, selector: app=database, where: { spec.nodeName: node-1, status.phase: Running } }
     hints:

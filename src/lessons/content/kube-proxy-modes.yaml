@@ -71,6 +71,9 @@ tasks:
   - ask:
       en: Four pods stand behind the Service. Press **Send visitors** on its card, and watch the share of requests that each pod gets.
       zh-CN: Service 后面有四个 Pod。点击它卡片上的**发送访客流量**，观察每个 Pod 分到的请求比例。
+    wanted:
+      en: Visitors on the Service `shop`.
+      zh-CN: 有访客在访问 Service `shop`。
     goal:
       traffic: { service: shop }
     solution:
@@ -86,6 +89,9 @@ tasks:
       - text:
           en: 'The order matters: apply the file with `mode: ipvs` first, and restart afterwards.'
           zh-CN: '注意顺序：先应用写着 `mode: ipvs` 的文件，再重启。'
+    wanted:
+      en: The mode `ipvs` applied, and kube-proxy restarted after that.
+      zh-CN: 已应用 `ipvs` 模式，之后重启了 kube-proxy。
     goal:
       - output: { of: ssh node-1 sudo ipvsadm -Ln, contains: ':80 rr' }
       - output: { of: ssh node-2 sudo ipvsadm -Ln, contains: ':80 rr' }
@@ -109,6 +115,9 @@ tasks:
       - text:
           en: 'Write `mode: nftables` and apply. Then type `$ kubectl -n kube-system rollout restart daemonset/kube-proxy`'
           zh-CN: '改成 `mode: nftables` 并应用，再输入 `$ kubectl -n kube-system rollout restart daemonset/kube-proxy`'
+    wanted:
+      en: The mode `nftables` applied, and kube-proxy restarted after that.
+      zh-CN: 已应用 `nftables` 模式，之后重启了 kube-proxy。
     goal:
       output: { of: ssh node-1 sudo nft list ruleset, contains: numgen random }
     solution:
@@ -164,6 +173,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec client -- wget -qO- -T 3 shop`
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 shop`
+    wanted:
+      en: kube-proxy stopped on node-1, and a `wget` from `client` to `shop`.
+      zh-CN: 停止 node-1 上的 kube-proxy，再从 `client` 用 `wget` 访问 `shop`。
     goal: [*stop, *answered]
     solution: [*stop, *call]
     learned:

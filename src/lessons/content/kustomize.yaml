@@ -60,6 +60,9 @@ tasks:
       - text:
           en: Use the terminal in this lesson. The Apply button sends one file as it is, but `-k` takes a folder and builds it first.
           zh-CN: 这一课请使用终端。“应用”按钮只会原样提交一个文件，而 `-k` 接受的是目录，会先构建再提交。
+    wanted:
+      en: A running shop pod that reads the generated ConfigMap. `-f` does not generate it.
+      zh-CN: 商店的 Pod 在运行，并读取生成的 ConfigMap。用 `-f` 不会生成它。
     goal:
       objects:
         kind: pods
@@ -81,6 +84,9 @@ tasks:
       - text:
           en: '`kustomize` only prints. To create the objects, type `$ kubectl apply -k prod`'
           zh-CN: '`kustomize` 只负责打印。要创建对象，请输入 `$ kubectl apply -k prod`'
+    wanted:
+      en: Three ready pods of `shop` in the namespace `prod`.
+      zh-CN: 命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
     goal:
       objects: { kind: deployment, name: shop, namespace: prod, where: { spec.replicas: 3, status.readyReplicas: 3 } }
     solution:
@@ -102,6 +108,9 @@ tasks:
       - text:
           en: 'Add the line `images: [{name: nginx, newTag: "1.27"}]`, and type `$ kubectl apply -k prod`'
           zh-CN: '加一行 `images: [{name: nginx, newTag: "1.27"}]`，再输入 `$ kubectl apply -k prod`'
+    wanted:
+      en: '`nginx:1.27` in all pods of `prod`, and still `nginx:1.28` in `default`.'
+      zh-CN: '`prod` 里的 Pod 都用 `nginx:1.27`，`default` 里仍是 `nginx:1.28`。'
     goal:
       - objects: { kind: pods, namespace: prod, where: { 'spec.containers[0].image': 'nginx:1.27', status.phase: Running }, every: true }
       - objects: { kind: deployment, name: shop, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
@@ -175,6 +184,9 @@ tasks:
       - text:
           en: Write `COLOR=green`, and type `$ kubectl apply -k prod`. Applying `base` changes only the test environment.
           zh-CN: 改成 `COLOR=green`，再输入 `$ kubectl apply -k prod`。应用 `base` 只会改变测试环境。
+    wanted:
+      en: The variable `COLOR` is `green` in the pods of `prod`.
+      zh-CN: '`prod` 里 Pod 的变量 `COLOR` 是 `green`。'
     goal:
       - objects: { kind: configmaps, namespace: prod, where: { data.COLOR: green } }
       - *isGreen

@@ -94,6 +94,9 @@ tasks:
       - text:
           en: Type `$ kubectl get pods -l "track in (stable,canary)"`
           zh-CN: 输入 `$ kubectl get pods -l "track in (stable,canary)"`
+    wanted:
+      en: A list of just the pods `canary` and `stable`, selected by the label `track`.
+      zh-CN: 按标签 `track` 筛选，只列出 `canary` 和 `stable` 两个 Pod。
     goal:
       ran: { command: track, output: { matches: '^(NAME.*\n)?(pod/)?canary.*\n(pod/)?stable.*$' } }
     solution:
@@ -135,6 +138,9 @@ tasks:
           goal:
             - objects: { kind: pods, where: { metadata.generateName: shop- }, count: 1 }
             - objects: { kind: pods, count: 4 }
+    wanted:
+      en: A ReplicaSet `shop` with three ready pods, and `stable` and `canary` with their labels unchanged.
+      zh-CN: 名为 `shop` 的 ReplicaSet 有三个就绪的 Pod，`stable` 和 `canary` 都还在，标签不变。
     goal:
       - objects:
           kind: replicaset
@@ -156,6 +162,9 @@ tasks:
   - ask:
       en: 'Take a pod out of the set without deleting it: `kubectl label pod canary track=debug --overwrite`'
       zh-CN: 不删除 Pod，把它移出这个集合：`kubectl label pod canary track=debug --overwrite`
+    wanted:
+      en: The pod `canary` outside the set, and three ready pods in it.
+      zh-CN: Pod `canary` 还在，但已离开集合；集合里有三个就绪的 Pod。
     goal:
       - objects:
           kind: pod
@@ -185,6 +194,9 @@ tasks:
       - text:
           en: Type `$ kubectl label pod trial track=stable --overwrite`
           zh-CN: 输入 `$ kubectl label pod trial track=stable --overwrite`
+    wanted:
+      en: The pod `trial` relabelled as `track=stable`, while the ReplicaSet has its three pods.
+      zh-CN: 在 ReplicaSet 已有三个 Pod 时，把 Pod `trial` 的标签改成 `track=stable`。
     goal:
       - objects: { kind: pods, selector: track=trial, count: 0 }
       - objects: { kind: events, where: { reason: SuccessfulDelete } }
@@ -205,6 +217,9 @@ tasks:
       - text:
           en: 'Under `selector`, write `app: blog`.'
           zh-CN: '在 `selector` 下写 `app: blog`。'
+    wanted:
+      en: A ReplicationController `blog` with two ready pods.
+      zh-CN: 名为 `blog` 的 ReplicationController 有两个就绪的 Pod。
     goal:
       objects:
         kind: replicationcontroller

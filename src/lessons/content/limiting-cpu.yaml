@@ -14,6 +14,9 @@ tasks:
   - ask:
       en: 'Log in with `ssh node-1` and start a program that only burns CPU: `$ busyloop &`. Watch it with `$ top`, and press `q` to leave.'
       zh-CN: 用 `ssh node-1` 登录，启动一个只消耗 CPU 的程序：`$ busyloop &`。用 `$ top` 观察它，按 `q` 退出。
+    wanted:
+      en: A running `busyloop` on node-1.
+      zh-CN: '`busyloop` 在 node-1 上运行。'
     goal:
       output:
         of: ssh node-1 pgrep busyloop
@@ -34,6 +37,9 @@ tasks:
     hint:
       en: cgroup.procs takes one PID at a time. If busyloop runs more than once, stop them with `$ pkill busyloop` and start one.
       zh-CN: cgroup.procs 一次只接受一个 PID。如果启动了多个 busyloop，先用 `$ pkill busyloop` 全部结束，再启动一个。
+    wanted:
+      en: The PID of `busyloop` in `cgroup.procs` of the cgroup `cpudemo`.
+      zh-CN: '`busyloop` 的 PID 写在 cgroup `cpudemo` 的 `cgroup.procs` 里。'
     goal:
       output:
         of: ssh node-1 cat /sys/fs/cgroup/cpudemo/cgroup.procs
@@ -47,6 +53,9 @@ tasks:
   - ask:
       en: 'Allow it 10,000 µs of CPU time in every 100,000 µs: `$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`. Then look at `$ top` again.'
       zh-CN: 每 100,000 微秒只允许它使用 10,000 微秒 CPU：`$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`。然后再看看 `$ top`。
+    wanted:
+      en: One `busyloop` in `cpudemo`, with a quota of 10000 in 100000.
+      zh-CN: '`cpudemo` 里有一个 `busyloop`，配额是每 100000 中的 10000。'
     goal: &tenth
       output:
         of: ssh node-1 top -bn1
@@ -89,6 +98,9 @@ tasks:
   - ask:
       en: 'Do what the container runtime does for `limits.cpu: 500m`: change the quota so that busyloop gets that much.'
       zh-CN: '照着容器运行时处理 `limits.cpu: 500m` 的办法，修改配额，让 busyloop 正好得到这么多 CPU。'
+    wanted:
+      en: '`busyloop` using half a CPU.'
+      zh-CN: '`busyloop` 用到半个 CPU。'
     goal:
       output:
         of: ssh node-1 top -bn1

@@ -32,6 +32,9 @@ tasks:
   - ask:
       en: Log in with `ssh node-1`. Make a cgroup named `memorydemo`, as you did for the CPU, and write `100M` to its file `memory.max`.
       zh-CN: 用 `ssh node-1` 登录。像限制 CPU 时那样，创建一个名为 `memorydemo` 的 cgroup，再把 `100M` 写入它的 `memory.max` 文件。
+    wanted:
+      en: '`100M` written to `/sys/fs/cgroup/memorydemo/memory.max` on node-1.'
+      zh-CN: 把 `100M` 写入 node-1 的 `/sys/fs/cgroup/memorydemo/memory.max`。
     goal:
       - output: { of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.max, equals: '104857600' }
     hints:
@@ -53,6 +56,9 @@ tasks:
   - ask:
       en: Start a program that keeps allocating, `$ malloc &`, and move it into `memorydemo`. Watch it until it reaches the limit.
       zh-CN: 启动一个不断申请内存的程序：`$ malloc &`，把它移进 `memorydemo`。观察它，直到它达到限制值。
+    wanted:
+      en: '`malloc` in the cgroup `memorydemo`, until it reaches the limit.'
+      zh-CN: '`malloc` 在 cgroup `memorydemo` 里，直到它达到限制值。'
     goal: &killed
       output:
         of: ssh node-1 cat /sys/fs/cgroup/memorydemo/memory.events
@@ -100,6 +106,9 @@ tasks:
   - ask:
       en: A pod’s memory limit is the same file. Leave the node with `$ exit`, and apply `leak.yaml`, a pod that leaks memory.
       zh-CN: Pod 的内存限制用的也是这个文件。用 `$ exit` 离开节点，然后应用 `leak.yaml`，这是一个内存泄漏的 Pod。
+    wanted:
+      en: The pod `leak` applied, until it reaches its memory limit.
+      zh-CN: 应用 Pod `leak`，直到它达到内存限制值。
     goal:
       objects: { kind: pods, name: leak, where: { 'status.containerStatuses[*].state.terminated.reason': OOMKilled } }
     solution:
@@ -111,6 +120,9 @@ tasks:
   - ask:
       en: Find the exit code of the container in `leak`, and enter it.
       zh-CN: 查出 `leak` 里容器的退出码，并输入。
+    wanted:
+      en: In the answer box, the exit code of the container in `leak`.
+      zh-CN: 在答案框里填入 `leak` 中容器的退出码。
     goal:
       answer: { from: "kubectl get pod leak -o 'jsonpath={.status.containerStatuses[0].state.terminated.exitCode}'" }
     hints:

@@ -18,6 +18,9 @@ tasks:
   - ask:
       en: 'Pod web runs nginx, which is PID 1 inside its container. Which PID does the node give it? Ask the node: `ssh node-1 pgrep -o nginx`'
       zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。节点给它的 PID 是多少？问问节点：`ssh node-1 pgrep -o nginx`
+    wanted:
+      en: In the answer box, the PID of the first nginx process on node-1.
+      zh-CN: 在答案框里填入 node-1 上第一个 nginx 进程的 PID。
     goal:
       answer:
         from: ssh node-1 pgrep -o nginx
@@ -32,6 +35,9 @@ tasks:
   - ask:
       en: The folder `/proc/PID/ns` has a link for each namespace of a process. Run `$ ssh node-1 ls -la /proc/PID/ns`, with nginx’s PID on the node in place of PID. Which number does its `ipc` namespace have?
       zh-CN: 进程的每个命名空间，在 `/proc/PID/ns` 目录里都有一个链接。把 PID 换成 nginx 在节点上的编号，运行 `$ ssh node-1 ls -la /proc/PID/ns`。它的 `ipc` 命名空间编号是多少？
+    wanted:
+      en: In the answer box, the number in brackets after `ipc`.
+      zh-CN: 在答案框里填入 `ipc` 后面方括号里的数字。
     goal:
       answer:
         from: ssh node-1 'lsns -t ipc -p $(pgrep -o nginx) -n -o NS'
@@ -49,6 +55,9 @@ tasks:
   - ask:
       en: 'Log in with `ssh node-1` and list the network namespaces: `$ lsns -t net`. Then run a command in nginx’s: `$ nsenter -t $(pgrep -o nginx) -n ip addr`'
       zh-CN: 用 `ssh node-1` 登录，列出网络命名空间：`$ lsns -t net`。然后在 nginx 的网络命名空间里运行命令：`$ nsenter -t $(pgrep -o nginx) -n ip addr`
+    wanted:
+      en: '`ip addr`, run through `nsenter` with `-n`.'
+      zh-CN: 通过带 `-n` 的 `nsenter` 运行 `ip addr`。
     goal:
       - ran: { command: 'nsenter .*(-n|--net).* ip a', output: { matches: 'inet 10\.244\..*eth0' } }
     hints:
@@ -67,6 +76,9 @@ tasks:
   - ask:
       en: On the node, run `hostname` in the network namespace of nginx. Then run it in its UTS namespace instead, with `-u`.
       zh-CN: 在节点上，先在 nginx 的网络命名空间里运行 `hostname`，再改用 `-u`，在它的 UTS 命名空间里运行一次。
+    wanted:
+      en: '`hostname` run through `nsenter` twice: with `-n`, and with `-u`.'
+      zh-CN: 通过 `nsenter` 运行两次 `hostname`：一次带 `-n`，一次带 `-u`。
     goal:
       - ran: { command: 'nsenter .*(-n|--net) .*hostname' }
       - ran: { command: 'nsenter .*(-u|--uts) .*hostname' }
@@ -116,6 +128,9 @@ tasks:
   - ask:
       en: nginx serves the folder `/usr/share/nginx/html`, which the node does not have. List it with `ls`, in the mount namespace of nginx.
       zh-CN: nginx 的网页放在 `/usr/share/nginx/html`，节点上却没有这个目录。进入 nginx 的挂载命名空间，用 `ls` 列出它。
+    wanted:
+      en: A listing that shows `index.html`, made through `nsenter`.
+      zh-CN: 通过 `nsenter` 列出目录，结果里有 `index.html`。
     goal:
       ran: { command: 'nsenter |^ls', output: { contains: index.html } }
     hints:
@@ -134,6 +149,9 @@ tasks:
   - ask:
       en: Now give a process a network namespace of its own. On the node, run `$ unshare -fn sleep 3600 &`, then `$ lsns -t net` again.
       zh-CN: 现在让一个进程拥有自己的网络命名空间。在节点上运行 `$ unshare -fn sleep 3600 &`，再运行一次 `$ lsns -t net`。
+    wanted:
+      en: A running `sleep` on node-1, in a network namespace of its own.
+      zh-CN: node-1 上有一个 `sleep` 在自己的网络命名空间里运行。
     goal:
       output:
         of: ssh node-1 lsns -t net
@@ -151,6 +169,9 @@ tasks:
   - ask:
       en: List the addresses in your new namespace, as you did for nginx. Its process is called `unshare`.
       zh-CN: 像刚才对 nginx 那样，列出这个新命名空间里的地址。它的进程名是 `unshare`。
+    wanted:
+      en: '`ip addr`, run through `nsenter` with the PID of `unshare`.'
+      zh-CN: 用 `unshare` 的 PID，通过 `nsenter` 运行 `ip addr`。
     goal:
       ran: { command: 'nsenter .*(unshare|\d|\$!).* ip [al]' }
     hints:

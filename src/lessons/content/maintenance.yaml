@@ -60,6 +60,9 @@ tasks:
       - text:
           en: 'Write `minAvailable: 3`.'
           zh-CN: '写成 `minAvailable: 3`。'
+    wanted:
+      en: A budget `web` that needs all three healthy pods.
+      zh-CN: 名为 `web` 的干扰预算要求三个 Pod 全部健康。
     goal:
       objects:
         kind: pdb
@@ -109,6 +112,9 @@ tasks:
             - ran: { command: drain, output: { contains: disruption budget }, exitCode: 1 }
             - objects: { kind: pods, where: { spec.nodeName: node-1 }, count: 1 }
             - objects: { kind: pods, count: 3 }
+    wanted:
+      en: A drain of node-1 that has begun.
+      zh-CN: 已开始腾空 node-1。
     goal:
       objects:
         kind: node
@@ -131,6 +137,9 @@ tasks:
       - text:
           en: 'Set `replicas: 4`. If you stopped the drain, type `$ kubectl drain node-1 --ignore-daemonsets` again.'
           zh-CN: '改成 `replicas: 4`。如果你已经结束了腾空命令，再输入一次 `$ kubectl drain node-1 --ignore-daemonsets`。'
+    wanted:
+      en: No web pod on node-1, with three always ready and the budget kept. If you stopped the drain, start it again.
+      zh-CN: 保留干扰预算，始终有三个 Pod 就绪，而 node-1 上不再有 web 的 Pod。如果腾空被你中止了，请重新运行。
     goal:
       - output:
           of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name
@@ -159,6 +168,9 @@ tasks:
       - text:
           en: Type `$ kubectl uncordon node-1`
           zh-CN: 输入 `$ kubectl uncordon node-1`
+    wanted:
+      en: node-1 schedulable again.
+      zh-CN: node-1 重新可以调度。
     goal:
       output:
         of: kubectl get node node-1 -o jsonpath={.spec.unschedulable}

@@ -98,6 +98,9 @@ tasks:
       - text:
           en: '`$ kubectl get hpa` shows its current metrics. The first measurements take about a minute.'
           zh-CN: '`$ kubectl get hpa` 会显示它当前的指标。第一次测量大约需要一分钟。'
+    wanted:
+      en: An autoscaler with at most 6 pods and a target of 50%, which has measured its one pod.
+      zh-CN: 自动扩缩器最多用 6 个 Pod，目标是 50%，并已测量过唯一的那个 Pod。
     goal:
       - *configured
       - output:
@@ -149,6 +152,9 @@ tasks:
     hint:
       en: Ten requests a second are enough. `crowd.yaml` makes the load with a pod instead, as you would in a real cluster.
       zh-CN: 每秒十个请求就够了。`crowd.yaml` 则用一个 Pod 来制造负载，真实集群里就是这么做的。
+    wanted:
+      en: Enough visitors that `counter` has at least three ready pods.
+      zh-CN: 访客足够多，使 `counter` 至少有三个就绪的 Pod。
     goal:
       output:
         of: kubectl get deployment counter -o jsonpath={.status.readyReplicas}
@@ -161,6 +167,9 @@ tasks:
   - ask:
       en: 'Send the crowd home: drag the slider of the Visitors card to 0, or delete the pod `crowd` if you used it. Watch the autoscaler’s countdown.'
       zh-CN: 让人群散去：把访客卡片的滑块拖到 0；如果用的是 `crowd` 这个 Pod，就删除它。注意自动扩缩器的倒计时。
+    wanted:
+      en: No load, until `counter` is back to one pod.
+      zh-CN: 没有负载，直到 `counter` 回到一个 Pod。
     goal:
       objects: { kind: deployment, name: counter, where: { status.replicas: 1 } }
     solution:

@@ -48,6 +48,9 @@ tasks:
       - text:
           en: Type `$ kubectl create deployment web -n team --image=nginx:1.27`
           zh-CN: 输入 `$ kubectl create deployment web -n team --image=nginx:1.27`
+    wanted:
+      en: In the namespace `team`, a Deployment `web` with one ready pod.
+      zh-CN: 命名空间 `team` 里名为 `web` 的 Deployment 有一个就绪的 Pod。
     goal:
       objects:
         kind: deployment
@@ -72,6 +75,9 @@ tasks:
       - text:
           en: Type `$ kubectl get pods -n team --as=mei`, and then `$ kubectl get pods --as=mei`
           zh-CN: 先输入 `$ kubectl get pods -n team --as=mei`，再输入 `$ kubectl get pods --as=mei`
+    wanted:
+      en: 'The binding for mei, and two lists with `--as=mei`: in `team` and in `default`.'
+      zh-CN: 有给 mei 的绑定，并用 `--as=mei` 在 `team` 和 `default` 里各列一次。
     goal:
       - ran: { command: '--as[= ]mei', exitCode: 0 }
       - ran: { command: '--as[= ]mei', output: { contains: in the namespace "default" } }
@@ -129,6 +135,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web -n team --replicas=7`
           zh-CN: 输入 `$ kubectl scale deployment web -n team --replicas=7`
+    wanted:
+      en: The quota applied first, and then `web` in `team` scaled to seven.
+      zh-CN: 先应用配额，再把 `team` 里的 `web` 扩到七个。
     goal:
       objects:
         kind: deployment
@@ -157,6 +166,9 @@ tasks:
         text:
           en: Existing pods keep the request that they were given. After you correct the file, type `$ kubectl delete pods --all -n team`
           zh-CN: 已有的 Pod 会保留当初补上的请求值。改好文件后，输入 `$ kubectl delete pods --all -n team`
+    wanted:
+      en: Exactly four ready pods with a CPU request in `team`.
+      zh-CN: '`team` 里正好有四个带 CPU 请求值的就绪 Pod。'
     goal:
       - objects: { kind: pods, namespace: team, count: 4, where: { 'spec.containers[0].resources.requests.cpu': { exists: true } } }
       - objects:

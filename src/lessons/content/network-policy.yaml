@@ -121,6 +121,9 @@ tasks:
         text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `client` to `web` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget, output: { contains: Hello } }
     solution: &call
@@ -138,6 +141,9 @@ tasks:
           en: Under `podSelector`, replace `TODO` with `web`, and apply.
           zh-CN: 把 `podSelector` 下的 `TODO` 换成 `web`，然后应用。
       - *type
+    wanted:
+      en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
+      zh-CN: 有针对 `app=web` 的 NetworkPolicy，之后的一次 `wget` 被它拦下。
     goal:
       - objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web } }
       - ran: { command: wget, output: { contains: timed out } }
@@ -159,6 +165,9 @@ tasks:
       - text:
           en: Type `$ kubectl label pod client role=frontend`
           zh-CN: 输入 `$ kubectl label pod client role=frontend`
+    wanted:
+      en: '`client` reaches `web` and `stranger` does not, with `allow.yaml` as it is.'
+      zh-CN: 不改 `allow.yaml`，`client` 能访问 `web`，而 `stranger` 不能。
     goal:
       - objects: { kind: pod, name: client, where: { metadata.labels.role: frontend } }
       - &answers
@@ -223,6 +232,9 @@ tasks:
           en: 'Write `app: web` and `port: 8080`, and apply.'
           zh-CN: '写成 `app: web` 和 `port: 8080`，然后应用。'
       - *type
+    wanted:
+      en: An egress policy that allows only `app=web` on port 8080, and then a `wget` to `web`.
+      zh-CN: 出站策略只允许 `app=web` 的 8080 端口，之后再用 `wget` 访问 `web`。
     goal: [*lost, *byAddress]
     solution: [*confine, *call]
     learned:
@@ -239,6 +251,9 @@ tasks:
       - text:
           en: 'At the end, in line with `- to:`, add `- ports: [{port: 53, protocol: UDP}]`.'
           zh-CN: '在末尾加一行 `- ports: [{port: 53, protocol: UDP}]`，与 `- to:` 对齐。'
+    wanted:
+      en: '`client` reaches `web` by name, but not example.com.'
+      zh-CN: '`client` 能按名字访问 `web`，但不能访问 example.com。'
     goal:
       - *answers
       - output: { of: kubectl exec client -- wget -qO- -T 3 example.com, exitCode: 1 }

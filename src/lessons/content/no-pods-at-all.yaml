@@ -83,6 +83,9 @@ tasks:
       - text:
           en: 'The pods name a ServiceAccount that does not exist: `$ kubectl create serviceaccount singer`'
           zh-CN: Pod 指定的 ServiceAccount 不存在：`$ kubectl create serviceaccount singer`
+    wanted:
+      en: Two ready pods of `choir`.
+      zh-CN: '`choir` 有两个就绪的 Pod。'
     goal:
       objects: { kind: deployment, name: choir, where: { status.readyReplicas: 2 } }
     solution:
@@ -106,6 +109,9 @@ tasks:
       - text:
           en: In `choir.yaml`, set both `replicas` and the quota’s `pods` to 3, and apply it.
           zh-CN: 在 `choir.yaml` 里把 `replicas` 和配额的 `pods` 都改成 3，然后应用。
+    wanted:
+      en: Three ready pods of `choir`.
+      zh-CN: '`choir` 有三个就绪的 Pod。'
     goal:
       objects: { kind: deployment, name: choir, where: { status.readyReplicas: 3 } }
     solution:

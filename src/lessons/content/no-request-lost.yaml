@@ -95,6 +95,9 @@ tasks:
         text:
           en: 'If the rollout ended before they came, start another: `$ kubectl rollout restart deployment/shop`'
           zh-CN: 如果访客到来之前更新就结束了，再触发一次：`$ kubectl rollout restart deployment/shop`
+    wanted:
+      en: Visitors first, and then an update of all three pods, still without a probe.
+      zh-CN: 先有访客，再更新全部三个 Pod，此时还不加探针。
     goal:
       - objects:
           kind: pods
@@ -125,6 +128,9 @@ tasks:
       - text:
           en: Keep the visitors on, and wait until no request has failed for 30 seconds.
           zh-CN: 保持访客流量，等到连续 30 秒没有请求失败。
+    wanted:
+      en: Three ready pods with a `readinessProbe`, and visitors whose requests do not fail.
+      zh-CN: 三个带 `readinessProbe` 的就绪 Pod，并且访客的请求没有失败。
     goal:
       - objects:
           kind: pods

@@ -52,6 +52,9 @@ tasks:
   - ask:
       en: The pod requires `disk=ssd` and prefers `network=fast`. Apply `node-affinity.yaml`, then follow the decision.
       zh-CN: 这个 Pod 要求节点带有 `disk=ssd`，并且偏好 `network=fast`。应用 `node-affinity.yaml`，然后观察这次决策。
+    wanted:
+      en: The pod `web` scheduled, with the file and the nodes unchanged.
+      zh-CN: 在文件和节点都不改动的情况下，Pod `web` 完成调度。
     goal:
       objects: { kind: pod, name: web, where: { spec.nodeName: node-3 } }
     solution:
@@ -64,6 +67,9 @@ tasks:
       en: In `node-affinity.yaml`, rename the pod to `web-2`, make it prefer `network=fibre`, and apply it. It must still require an SSD.
       zh-CN: 在 `node-affinity.yaml` 里把 Pod 改名为 `web-2`，把偏好改成 `network=fibre`，再应用。对 SSD 的要求保持不变。
     view: flow
+    wanted:
+      en: A scheduled pod `web-2` that requires `disk=ssd` and prefers `network=fibre`.
+      zh-CN: Pod `web-2` 要求 `disk=ssd`、偏好 `network=fibre`，并完成调度。
     goal: &placed
       objects: { kind: pod, name: web-2, where: { spec.nodeName: node-2 } }
     hints:
@@ -114,6 +120,9 @@ tasks:
       en: Now require something that no node has. Rename the pod to `web-3`, make it require `disk=nvme`, and apply it.
       zh-CN: 再试试要求一个所有节点都没有的标签。把 Pod 改名为 `web-3`，让它要求 `disk=nvme`，再应用。
     view: { name: scheduling, select: pods/default/web-2 }
+    wanted:
+      en: A pod `web-3` that requires `disk=nvme`.
+      zh-CN: Pod `web-3` 要求 `disk=nvme`。
     goal:
       objects: { kind: pod, name: web-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:

@@ -103,6 +103,9 @@ tasks:
       - text:
           en: 'Write `host: example.com`, and `name: shop` under `service`.'
           zh-CN: '写上 `host: example.com`，并在 `service` 下写 `name: shop`。'
+    wanted:
+      en: An Ingress `web` whose first rule sends example.com to `shop`.
+      zh-CN: 名为 `web` 的 Ingress，第一条规则把 example.com 转给 `shop`。
     goal:
       objects:
         kind: ingress
@@ -120,6 +123,9 @@ tasks:
   - ask:
       en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.
       zh-CN: 安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。
+    wanted:
+      en: A running controller that has given the Ingress an address.
+      zh-CN: 控制器在运行，并已给 Ingress 分配地址。
     goal:
       output:
         of: kubectl get ingress web -o jsonpath={.status.loadBalancer.ingress[0].ip}
@@ -141,6 +147,9 @@ tasks:
       - text:
           en: Type `$ curl -H Host:example.com http://203.0.113.2/`
           zh-CN: 输入 `$ curl -H Host:example.com http://203.0.113.2/`
+    wanted:
+      en: A request for the host example.com that the controller passes to `shop`.
+      zh-CN: 一个主机名为 example.com 的请求由控制器转给 `shop`。
     goal:
       output:
         of: kubectl logs -n ingress-nginx -l app.kubernetes.io/name=ingress-nginx --tail=-1
@@ -206,6 +215,9 @@ tasks:
       - text:
           en: Type `$ curl -H Host:example.com http://203.0.113.2/blog/today`
           zh-CN: 输入 `$ curl -H Host:example.com http://203.0.113.2/blog/today`
+    wanted:
+      en: A `curl` to `/blog/today` that a blog pod answers.
+      zh-CN: 用 `curl` 访问 `/blog/today`，由博客的 Pod 响应。
     goal: *answered
     solution: *blog
     learned:
@@ -219,6 +231,9 @@ tasks:
       - text:
           en: 'The answer names the pod after `Hostname`: `$ curl -H Host:example.com http://203.0.113.2/blogger`'
           zh-CN: 响应里 `Hostname` 后面是应答的 Pod：`$ curl -H Host:example.com http://203.0.113.2/blogger`
+    wanted:
+      en: In the answer box, the Service that answers `/blogger`.
+      zh-CN: 在答案框里填入响应 `/blogger` 的 Service。
     goal:
       answer: { is: shop }
     solution:

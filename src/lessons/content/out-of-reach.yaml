@@ -96,6 +96,9 @@ tasks:
       - text:
           en: nginx does not serve the `path` that the probe requests. Change it to `/`, and apply the file.
           zh-CN: 探针请求的 `path` 在 nginx 上不存在。把它改成 `/`，再应用文件。
+    wanted:
+      en: Exactly two pods of `ferry`, to which the Service can send requests.
+      zh-CN: '`ferry` 正好有两个 Pod，且 Service 能把请求发给它们。'
     goal:
       objects: { kind: pods, selector: app=ferry, where: { 'status.conditions[type=Ready].status': 'True' }, count: 2, every: true }
     solution:
@@ -155,6 +158,9 @@ tasks:
       - text:
           en: 'The passenger needs a ticket: `$ kubectl label pod passenger ticket=valid`'
           zh-CN: 乘客需要一张船票：`$ kubectl label pod passenger ticket=valid`
+    wanted:
+      en: '`passenger` reaches `http://ferry`, and nothing is deleted.'
+      zh-CN: '`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
     goal:
       - objects: { kind: networkpolicy, name: ferry }
       - output: { of: 'kubectl exec passenger -- curl -sS -m 2 http://ferry', exitCode: 0 }
@@ -179,6 +185,9 @@ tasks:
       - text:
           en: After the fix, type `$ kubectl exec passenger -- curl -sS -m 3 http://night`
           zh-CN: 改好之后输入 `$ kubectl exec passenger -- curl -sS -m 3 http://night`
+    wanted:
+      en: A `curl` from `passenger` to `http://night` that succeeds.
+      zh-CN: 从 `passenger` 用 `curl` 成功访问 `http://night`。
     goal:
       ran: { command: 'curl.*night', exitCode: 0 }
     solution:

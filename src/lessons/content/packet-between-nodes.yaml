@@ -96,6 +96,9 @@ tasks:
       - text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `client` to `web` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget, output: { contains: RemoteAddr } }
     solution: *call
@@ -113,6 +116,9 @@ tasks:
       - text:
           en: The gateway follows `default via`.
           zh-CN: '`default via` 后面的就是网关。'
+    wanted:
+      en: In the answer box, the address after `default via`.
+      zh-CN: 在答案框里填入 `default via` 后面的地址。
     goal:
       answer: { is: 10.244.1.1 }
     solution:
@@ -131,6 +137,9 @@ tasks:
       - text:
           en: In the line for 10.244.2.0/24, the device follows `dev`.
           zh-CN: 在 10.244.2.0/24 那一行，`dev` 后面的就是设备。
+    wanted:
+      en: In the answer box, the name after `dev` in the route to 10.244.2.0/24.
+      zh-CN: 在答案框里填入去往 10.244.2.0/24 的路由中 `dev` 后面的名字。
     goal:
       answer: { is: flannel.1 }
     solution:
@@ -149,6 +158,9 @@ tasks:
       - text:
           en: 'It is the address of node-2: `$ kubectl get nodes -o wide`'
           zh-CN: 它就是 node-2 的地址：`$ kubectl get nodes -o wide`
+    wanted:
+      en: In the answer box, the destination address of the outer packet.
+      zh-CN: 在答案框里填入外层数据包的目的地址。
     goal:
       answer: { is: [172.18.0.3, '172.18.0.3:8472'] }
     learned:

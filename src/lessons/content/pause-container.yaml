@@ -43,6 +43,9 @@ tasks:
   - ask:
       en: Note the pod’s IP address in `$ kubectl get pod -o wide`. Then kill its program, `$ ssh node-1 pkill -9 sleep`, and compare the address once it runs again.
       zh-CN: 记下 `$ kubectl get pod -o wide` 里 Pod 的 IP 地址。然后杀死它的程序：`$ ssh node-1 pkill -9 sleep`，等它重新运行后再比较地址。
+    wanted:
+      en: The pod `alone` ready again, after a restart of its container.
+      zh-CN: Pod `alone` 的容器重启之后，它再次就绪。
     goal: &restarted
       objects:
         kind: pods
@@ -98,6 +101,9 @@ tasks:
       en: 'Leave an orphan behind in the pod: `$ kubectl exec alone -- sh -c "sleep 1 &"`. After it ends, look for state Z: `$ kubectl exec alone -- ps -o pid,ppid,stat,comm`'
       zh-CN: 在 Pod 里留下一个孤儿进程：`$ kubectl exec alone -- sh -c "sleep 1 &"`。等它结束后，找找状态 Z：`$ kubectl exec alone -- ps -o pid,ppid,stat,comm`
     view: node
+    wanted:
+      en: A process in state Z in the pod `alone`.
+      zh-CN: Pod `alone` 里有状态为 Z 的进程。
     goal:
       output:
         of: kubectl exec alone -- ps -o stat
@@ -115,6 +121,9 @@ tasks:
   - ask:
       en: Turn on `shareProcessNamespace` in `shared.yaml`, and apply it. When the pod `shared` runs, leave an orphan there too.
       zh-CN: 在 `shared.yaml` 里开启 `shareProcessNamespace` 并应用。等 Pod `shared` 运行后，在里面同样留下一个孤儿进程。
+    wanted:
+      en: 'A pod `shared` with `shareProcessNamespace: true`, and an orphan started in it with `&`.'
+      zh-CN: 'Pod `shared` 带有 `shareProcessNamespace: true`，并在其中用 `&` 留下孤儿进程。'
     goal:
       - objects: { kind: pod, name: shared, where: { spec.shareProcessNamespace: true } }
       - ran: { command: exec .*shared.*&, exitCode: 0 }
@@ -137,6 +146,9 @@ tasks:
   - ask:
       en: '`shared` has no zombie, so its PID 1 collected the orphan. List the pod’s processes, and enter the name of that program.'
       zh-CN: '`shared` 里没有僵尸进程，说明它的 PID 1 回收了孤儿进程。列出这个 Pod 的进程，输入那个程序的名字。'
+    wanted:
+      en: In the answer box, the program with PID 1 in `shared`.
+      zh-CN: 在答案框里填入 `shared` 中 PID 为 1 的程序。
     goal:
       answer: { is: [pause, /pause] }
     hints:

@@ -75,6 +75,9 @@ tasks:
   - ask:
       en: The pod must share a node with a pod labelled `app=cache`. Apply `pod-affinity.yaml`, then follow the decision.
       zh-CN: 这个 Pod 必须和带 `app=cache` 标签的 Pod 在同一个节点。应用 `pod-affinity.yaml`，然后观察这次决策。
+    wanted:
+      en: A pod `web` on the node of the pod `cache`.
+      zh-CN: Pod `web` 与 Pod `cache` 在同一个节点上。
     goal:
       objects: { kind: pod, name: web, where: { spec.nodeName: node-2 } }
     solution:
@@ -87,6 +90,9 @@ tasks:
       en: 'Move the cache to node-3: delete the pod `cache`, and give the pod `queue` the label `app=cache`.'
       zh-CN: 把缓存换到 node-3：删除 Pod `cache`，再给 Pod `queue` 打上 `app=cache` 标签。
     view: flow
+    wanted:
+      en: No pod `cache`, the label `app=cache` on `queue`, and `web` left alone.
+      zh-CN: Pod `cache` 已删除，`queue` 带有标签 `app=cache`，`web` 保持不动。
     goal:
       - objects: { kind: pod, name: cache, count: 0 }
       - objects: { kind: pod, name: queue, where: { metadata.labels.app: cache } }
@@ -145,6 +151,9 @@ tasks:
       en: 'Get a web server next to the new cache: start a pod `web-2` with the same rule.'
       zh-CN: 让新的缓存旁边也有 Web 服务器：用同样的规则启动一个名为 `web-2` 的 Pod。
     view: { name: scheduling, select: pods/default/web }
+    wanted:
+      en: A pod `web-2` that its pod affinity has put on node-3.
+      zh-CN: Pod `web-2` 凭 Pod 亲和性调度到 node-3。
     goal:
       objects: { kind: pod, name: web-2, where: { spec.nodeName: node-3, spec.affinity.podAffinity: { exists: true } } }
     hints:

@@ -44,6 +44,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec neighbour -- wget -qO- -T 3 localhost`
           zh-CN: 输入 `$ kubectl exec neighbour -- wget -qO- -T 3 localhost`
+    wanted:
+      en: A `wget` to `localhost`, run with `kubectl exec` in `neighbour`.
+      zh-CN: 用 `kubectl exec` 在 `neighbour` 里以 `wget` 访问 `localhost`。
     goal:
       - ran: { command: 'neighbour.*wget.*localhost', output: { contains: refused } }
     solution:
@@ -93,6 +96,9 @@ tasks:
       - text:
           en: 'Change the last line to `image: nginx:1.28`, and click **Apply**.'
           zh-CN: '把最后一行改成 `image: nginx:1.28`，再点击**应用**。'
+    wanted:
+      en: The image `nginx:1.28` in the template of the ReplicaSet `web`.
+      zh-CN: ReplicaSet `web` 的模板里镜像是 `nginx:1.28`。
     goal:
       objects:
         kind: replicaset
@@ -114,6 +120,9 @@ tasks:
       - text:
           en: 'Pods are disposable: `$ kubectl delete pods -l app=web`'
           zh-CN: Pod 可以随时丢弃：`$ kubectl delete pods -l app=web`
+    wanted:
+      en: Exactly two web pods, both ready and with `nginx:1.28`.
+      zh-CN: 正好两个 web Pod，都已就绪，镜像都是 `nginx:1.28`。
     goal:
       objects:
         kind: pods

@@ -76,6 +76,9 @@ tasks:
       - text:
           en: Type the command in the terminal. `deploy/web` picks one of the Deployment’s pods, and what follows `--` runs inside it.
           zh-CN: 在终端里输入这条命令。`deploy/web` 会选中这个 Deployment 的一个 Pod，`--` 后面的内容在其中运行。
+    wanted:
+      en: A container of `web` that was restarted inside its pod.
+      zh-CN: '`web` 的某个容器在原来的 Pod 里重启过。'
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}'
@@ -96,6 +99,9 @@ tasks:
       - text:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
+    wanted:
+      en: One pod of `web` deleted, and replaced by a new one.
+      zh-CN: '`web` 的一个 Pod 被删除，并由新的 Pod 顶替。'
     goal:
       - output:
           of: kubectl get events --field-selector reason=SuccessfulCreate -o name
@@ -121,6 +127,9 @@ tasks:
       - text:
           en: Type `$ kubectl get replicasets`, and then `$ kubectl delete replicaset NAME`
           zh-CN: 先输入 `$ kubectl get replicasets`，再输入 `$ kubectl delete replicaset NAME`
+    wanted:
+      en: The ReplicaSet deleted with `kubectl delete`, and then three ready pods.
+      zh-CN: 用 `kubectl delete` 删除 ReplicaSet，之后有三个就绪的 Pod。
     goal:
       - ran: { command: delete, output: { matches: 'replicaset.* deleted' } }
       - objects: { kind: replicasets, where: { status.readyReplicas: 3 } }
@@ -140,6 +149,9 @@ tasks:
       - text:
           en: 'Everything here belongs to the Deployment: `$ kubectl delete deployment web`'
           zh-CN: 这里的一切都属于这个 Deployment：`$ kubectl delete deployment web`
+    wanted:
+      en: No Deployment, ReplicaSet or pod left.
+      zh-CN: 不再有任何 Deployment、ReplicaSet 和 Pod。
     goal:
       output:
         of: kubectl get deployments,replicasets,pods -o name

@@ -80,6 +80,9 @@ tasks:
         text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `client` to `web`, before you correct the Service.
+      zh-CN: 在改正 Service 之前，从 `client` 用 `wget` 访问 `web`。
     goal:
       - &refused
         ran: { command: wget.*web, output: { contains: refused } }
@@ -145,6 +148,9 @@ tasks:
           en: Leave `targetPort` at 80 for now, to see how that mistake looks.
           zh-CN: '`targetPort` 先保持 80，看看这个错误有什么表现。'
       - *type
+    wanted:
+      en: A selector that matches the web pods, `targetPort` still 80, and another `wget` to `web`.
+      zh-CN: 选择算符能选中 web 的 Pod，`targetPort` 仍是 80，再用 `wget` 访问一次 `web`。
     goal:
       - objects: { kind: service, name: web, where: { spec.selector.app: web, 'spec.ports[0].targetPort': 80 } }
       - ran: { command: wget.*web }
@@ -171,6 +177,9 @@ tasks:
           en: 'Set `targetPort: http`, and apply.'
           zh-CN: '改成 `targetPort: http`，然后应用。'
       - *type
+    wanted:
+      en: A `wget` from `client` to `web` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget.*web, output: { contains: Hello } }
     solution:
@@ -195,6 +204,9 @@ tasks:
       - text:
           en: 'Set `port: 9000` and apply. Then type `$ kubectl exec client -- wget -qO- -T 3 web:9000`'
           zh-CN: '改成 `port: 9000` 并应用，再输入 `$ kubectl exec client -- wget -qO- -T 3 web:9000`'
+    wanted:
+      en: A `wget` from `client` to `web:9000` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web:9000` 并得到响应。
     goal:
       ran: { command: 'wget.*:9000', output: { contains: Hello } }
     solution:

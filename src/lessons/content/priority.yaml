@@ -79,6 +79,9 @@ tasks:
   - ask:
       en: '`shop` gets its priority from the PriorityClass `high`. Apply `preemption.yaml`, and watch the other pods.'
       zh-CN: '`shop` 的优先级来自名为 `high` 的 PriorityClass。应用 `preemption.yaml`，留意其他几个 Pod。'
+    wanted:
+      en: The pod `shop` scheduled, with the file and the other pods unchanged.
+      zh-CN: 在文件和其他 Pod 都不改动的情况下，Pod `shop` 完成调度。
     goal:
       - &placed
         objects: { kind: pod, name: shop, where: { spec.nodeName: node-2 } }
@@ -127,6 +130,9 @@ tasks:
       en: Start `shop-2`, with the same priority and a request of 3 CPUs, and follow the decision.
       zh-CN: 再启动 `shop-2`，优先级不变，请求 3 个 CPU，然后观察这次决策。
     view: { name: scheduling, select: pods/default/shop }
+    wanted:
+      en: A scheduled pod `shop-2`, with the class `high` and a request of 3 CPUs.
+      zh-CN: 优先级为 `high`、请求 3 个 CPU 的 Pod `shop-2` 完成调度。
     goal:
       objects: { kind: pod, name: shop-2, where: { spec.nodeName: node-3 } }
     hints:
@@ -149,6 +155,9 @@ tasks:
   - ask:
       en: Start one more of that size, `shop-3`.
       zh-CN: 再启动一个同样大小的 `shop-3`。
+    wanted:
+      en: A pod `shop-3` like `shop-2`, while the earlier pods stay.
+      zh-CN: 先前的 Pod 都保留，再加一个与 `shop-2` 相同的 Pod `shop-3`。
     goal:
       objects: { kind: pod, name: shop-3, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:

@@ -88,6 +88,9 @@ tasks:
       - text:
           en: Look for the line `QoS Class` in `$ kubectl describe pod request-only`
           zh-CN: 在 `$ kubectl describe pod request-only` 的输出里找 `QoS Class` 这一行。
+    wanted:
+      en: Three running pods, and the QoS class of `request-only` in the answer box.
+      zh-CN: 三个 Pod 在运行，并在答案框里填入 `request-only` 的 QoS 类。
     goal:
       - objects: { kind: pods, where: { status.phase: Running }, count: { min: 3 } }
       - answer: { is: Burstable }
@@ -143,6 +146,9 @@ tasks:
         text:
           en: Apply cannot change the limits of an existing pod. Type `$ kubectl delete pod busy`, and apply the file again.
           zh-CN: 应用文件改不了已有 Pod 的资源限制。先输入 `$ kubectl delete pod busy`，再应用一次。
+    wanted:
+      en: A running pod `busy` with a CPU limit of `500m`, until it has been measured.
+      zh-CN: CPU 限制值为 `500m` 的 Pod `busy` 在运行，直到测出它的用量。
     goal:
       output:
         of: kubectl top pod busy --no-headers
@@ -186,6 +192,9 @@ tasks:
             apply: hungry.yaml
           goal:
             objects: { kind: pods, selector: app=hungry, where: { 'status.containerStatuses[*].lastState.terminated.reason': OOMKilled } }
+    wanted:
+      en: '`hungry` running with its limit of 100Mi, until it reaches that.'
+      zh-CN: '`hungry` 带着 100Mi 的限制值运行，直到用满。'
     goal:
       objects:
         kind: pods
@@ -208,6 +217,9 @@ tasks:
       - text:
           en: Raise the limit in `hungry.yaml` to `300Mi`, and apply it again.
           zh-CN: 把 `hungry.yaml` 里的内存限制提高到 `300Mi`，再应用一次。
+    wanted:
+      en: A ready pod of `hungry`, with a memory limit that covers what it needs.
+      zh-CN: '`hungry` 的 Pod 已就绪，内存限制值够它使用。'
     goal:
       - objects:
           kind: pods

@@ -46,6 +46,9 @@ tasks:
       - text:
           en: 'The image is in the pod template. Change that line to `image: nginx:1.28`, and apply.'
           zh-CN: '镜像写在 Pod 模板里。把那一行改成 `image: nginx:1.28`，然后应用。'
+    wanted:
+      en: Exactly four pods of `web`, all ready and with `nginx:1.28`.
+      zh-CN: '`web` 正好有四个 Pod，全部就绪，镜像都是 `nginx:1.28`。'
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
@@ -102,6 +105,9 @@ tasks:
       - text:
           en: 'Write `image: nginx:1.82` and apply. The new pods then show `ImagePullBackOff`.'
           zh-CN: '改成 `image: nginx:1.82` 并应用，新 Pod 随后会显示 `ImagePullBackOff`。'
+    wanted:
+      en: A pod of `web` in ImagePullBackOff.
+      zh-CN: '`web` 有 Pod 处于 ImagePullBackOff。'
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].status.containerStatuses[0].state.waiting.reason}'
@@ -121,6 +127,9 @@ tasks:
       - text:
           en: Type `$ kubectl rollout undo deployment web`
           zh-CN: 输入 `$ kubectl rollout undo deployment web`
+    wanted:
+      en: Exactly four pods of `web`, all ready and with an image that exists.
+      zh-CN: '`web` 正好有四个 Pod，全部就绪，用的是真实存在的镜像。'
     goal:
       output:
         of: kubectl get pods -l app=web -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
@@ -145,6 +154,9 @@ tasks:
       - text:
           en: 'Below `replicas`, and in line with it, add `strategy: {rollingUpdate: {maxUnavailable: 0}}`.'
           zh-CN: '在 `replicas` 下面加一行 `strategy: {rollingUpdate: {maxUnavailable: 0}}`，与它对齐。'
+    wanted:
+      en: '`nginx:1.82` applied, with a `maxUnavailable` that keeps all four old pods.'
+      zh-CN: 已应用 `nginx:1.82`，且 `maxUnavailable` 能保住全部四个旧 Pod。
     goal:
       objects:
         kind: deployment

@@ -79,6 +79,9 @@ tasks:
   - ask:
       en: Every node has 4 CPUs. The pod in `report.yaml` requests 6. Apply it.
       zh-CN: 每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 要 6 个。应用它。
+    wanted:
+      en: A pod of `report` that stays Pending, because it requests 6 CPUs.
+      zh-CN: '`report` 的 Pod 因为请求 6 个 CPU 而保持 Pending。'
     goal:
       output:
         of: kubectl get pods -l app=report -o 'jsonpath={.items[*].status.conditions[?(@.type=="PodScheduled")].message}'
@@ -145,6 +148,9 @@ tasks:
       - text:
           en: 'Set `cpu: "2"`, and click **Apply**.'
           zh-CN: '改成 `cpu: "2"`，再点击**应用**。'
+    wanted:
+      en: One running pod of `report` that requests `2` CPUs. `2m` would be two thousandths of one.
+      zh-CN: '`report` 有一个运行中的 Pod，请求 `2` 个 CPU。`2m` 只是千分之二个。'
     goal:
       - objects: { kind: deployment, name: report, where: { status.readyReplicas: 1, status.replicas: 1 } }
       - objects: { kind: pods, selector: app=report, where: { 'spec.containers[0].resources.requests.cpu': '2', status.phase: Running } }
@@ -165,6 +171,9 @@ tasks:
       - text:
           en: Count the `report` pods that have a node in `$ kubectl get pods -o wide`
           zh-CN: 在 `$ kubectl get pods -o wide` 的输出里，数一数有节点的 `report` Pod。
+    wanted:
+      en: Four replicas of `report`, and in the answer box how many of them have a node.
+      zh-CN: '`report` 有四个副本，并在答案框里填入分到节点的个数。'
     goal:
       - objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }
       - answer: { is: [3, three, 三, 三个, 3个, 3 个] }

@@ -27,6 +27,9 @@ tasks:
         text:
           en: A container `web` exists, with other options. Remove it with `$ docker rm -f web`, and run the command again.
           zh-CN: 容器 `web` 已经存在，但选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
+    wanted:
+      en: A running container `web`, with port 80 published as 8080 and `/srv/site` mounted.
+      zh-CN: 容器 `web` 在运行，80 端口发布为 8080，并挂载了 `/srv/site`。
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - output: { of: docker port web, matches: '80/tcp.*:8080' }
@@ -40,6 +43,9 @@ tasks:
   - ask:
       en: 'Copy a page in: `docker cp index.html web:/usr/share/nginx/html/index.html`. Then ask for it: `curl localhost:8080`'
       zh-CN: 复制一个页面进去：`docker cp index.html web:/usr/share/nginx/html/index.html`。然后访问它：`curl localhost:8080`
+    wanted:
+      en: The copied page, fetched with `curl`.
+      zh-CN: 用 `curl` 取到复制进去的页面。
     goal:
       ran:
         command: curl
@@ -62,6 +68,9 @@ tasks:
       - text:
           en: Type `$ docker exec web touch /note`
           zh-CN: 输入 `$ docker exec web touch /note`
+    wanted:
+      en: A file `/note` in the running container `web`.
+      zh-CN: 运行中的容器 `web` 里有文件 `/note`。
     goal:
       output: { of: docker exec web cat /note, exitCode: 0 }
     solution:
@@ -105,6 +114,9 @@ tasks:
           goal:
             - ran: { command: docker stop, exitCode: 0 }
             - output: { of: docker exec web cat /note /usr/share/nginx/html/index.html, contains: Hello, exitCode: 0 }
+    wanted:
+      en: The container `web` stopped, but not removed.
+      zh-CN: 容器 `web` 已停止，但没有删除。
     goal:
       output:
         of: docker inspect --format {{.State.Status}} web
@@ -125,6 +137,9 @@ tasks:
       - text:
           en: Type `$ docker exec web ls /note /usr/share/nginx/html`
           zh-CN: 输入 `$ docker exec web ls /note /usr/share/nginx/html`
+    wanted:
+      en: '`web` running again, and `ls /note` run inside it.'
+      zh-CN: '`web` 再次运行，并在其中运行过 `ls /note`。'
     goal:
       - output: { of: 'docker inspect --format {{.State.Status}} web', equals: running }
       - ran: { command: 'ls|cat', output: { contains: note } }

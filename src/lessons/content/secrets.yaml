@@ -42,6 +42,9 @@ tasks:
   - ask:
       en: 'Pod `app` cannot start, because its Secret is missing. Create it: `kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`'
       zh-CN: Pod `app` 无法启动，因为它需要的 Secret 不存在。创建它：`kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`
+    wanted:
+      en: A Secret `db` with the keys `user` and `password`, so that `app` is ready.
+      zh-CN: 名为 `db` 的 Secret 含有键 `user` 和 `password`，`app` 因此就绪。
     goal:
       objects:
         kind: pod
@@ -64,6 +67,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec app -- printenv DB_USER`, and then `$ kubectl exec app -- cat /etc/db/password`
           zh-CN: 先输入 `$ kubectl exec app -- printenv DB_USER`，再输入 `$ kubectl exec app -- cat /etc/db/password`
+    wanted:
+      en: 'Two commands in `app`: one prints the user `shop`, the other the password `tulip`.'
+      zh-CN: 在 `app` 里运行两条命令：一条输出用户 `shop`，一条输出密码 `tulip`。
     goal:
       - ran: { command: 'env|DB_USER', output: { contains: shop } }
       - ran: { command: cat, output: { contains: tulip } }
@@ -111,6 +117,9 @@ tasks:
       - text:
           en: Type `$ echo b3JjaGlk | base64 -d`, and enter what it prints.
           zh-CN: 输入 `$ echo b3JjaGlk | base64 -d`，把输出填进来。
+    wanted:
+      en: In the answer box, the decoded password of the Secret `mail`.
+      zh-CN: 在答案框里填入 Secret `mail` 解码后的密码。
     goal:
       answer: { is: orchid }
     solution:

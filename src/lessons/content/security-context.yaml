@@ -52,6 +52,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec deploy/web -- id`
           zh-CN: 输入 `$ kubectl exec deploy/web -- id`
+    wanted:
+      en: '`id`, run with `kubectl exec` in the unchanged pod of `web`.'
+      zh-CN: 用 `kubectl exec` 在未改动的 `web` Pod 里运行 `id`。
     goal:
       ran:
         command: exec .*(id|whoami)
@@ -99,6 +102,9 @@ tasks:
       - text:
           en: 'Under `securityContext`, set `runAsUser: 1000`, and click **Apply**.'
           zh-CN: '把 `securityContext` 下的值改成 `runAsUser: 1000`，再点击**应用**。'
+    wanted:
+      en: The same nginx image, started as user 1000.
+      zh-CN: 同一个 nginx 镜像以用户 1000 启动。
     goal:
       output:
         of: kubectl logs deploy/web
@@ -115,6 +121,9 @@ tasks:
       - text:
           en: 'In `web.yaml`, set `image: nginxinc/nginx-unprivileged:1.27`, and click **Apply**.'
           zh-CN: '在 `web.yaml` 里改成 `image: nginxinc/nginx-unprivileged:1.27`，再点击**应用**。'
+    wanted:
+      en: An nginx that starts its workers, and is not root.
+      zh-CN: nginx 成功启动工作进程，而且不是 root。
     goal:
       - output:
           of: kubectl exec deploy/web -- id -u
@@ -140,6 +149,9 @@ tasks:
       - text:
           en: 'A volume stays writable. Mount the spare one there: `volumeMounts: [{name: scratch, mountPath: /tmp}]`'
           zh-CN: '卷仍然是可写的。把备用的卷挂载到那里：`volumeMounts: [{name: scratch, mountPath: /tmp}]`'
+    wanted:
+      en: 'A ready nginx with `readOnlyRootFilesystem: true`.'
+      zh-CN: '带 `readOnlyRootFilesystem: true` 的 nginx 已就绪。'
     goal:
       - objects:
           kind: pods

@@ -42,6 +42,9 @@ tasks:
         text:
           en: The pod already runs as `default`, and its account cannot be changed. Type `$ kubectl delete pod monitor`, and apply the file again.
           zh-CN: 这个 Pod 已经以 `default` 的身份运行，而账号不能修改。输入 `$ kubectl delete pod monitor`，再重新应用文件。
+    wanted:
+      en: 'A ready pod `monitor` with `serviceAccountName: monitor`.'
+      zh-CN: '带 `serviceAccountName: monitor` 的 Pod `monitor` 已就绪。'
     goal:
       objects: { kind: pod, name: monitor, where: { spec.serviceAccountName: monitor, 'status.conditions[type=Ready].status': 'True' } }
     solution:
@@ -61,6 +64,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec monitor -- ls /var/run/secrets/kubernetes.io/serviceaccount`
           zh-CN: 输入 `$ kubectl exec monitor -- ls /var/run/secrets/kubernetes.io/serviceaccount`
+    wanted:
+      en: The files in that directory of `monitor`, listed with `ls`.
+      zh-CN: 用 `ls` 列出 `monitor` 里这个目录下的文件。
     goal:
       ran: { command: '\b(ls|find)\b', output: { matches: '(?s)ca\.crt.*token' } }
     solution:
@@ -72,6 +78,9 @@ tasks:
   - ask:
       en: 'The program must list nodes. Nodes are in no namespace, so define a ClusterRole: `kubectl create clusterrole node-reader --verb=list --resource=nodes`'
       zh-CN: 这个程序需要列出节点。节点不属于任何命名空间，所以要定义 ClusterRole：`kubectl create clusterrole node-reader --verb=list --resource=nodes`
+    wanted:
+      en: A ClusterRole named `node-reader`.
+      zh-CN: 一个名为 `node-reader` 的 ClusterRole。
     goal:
       objects:
         kind: clusterrole
@@ -123,6 +132,9 @@ tasks:
       - text:
           en: Type `$ kubectl create rolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`, and then `$ kubectl get nodes --as=system:serviceaccount:default:monitor`
           zh-CN: 先输入 `$ kubectl create rolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`，再输入 `$ kubectl get nodes --as=system:serviceaccount:default:monitor`
+    wanted:
+      en: A RoleBinding of `node-reader` to `monitor`, and a `kubectl get` as that account.
+      zh-CN: 有把 `node-reader` 给 `monitor` 的 RoleBinding，并以该账号运行 `kubectl get`。
     goal:
       - objects: { kind: rolebindings, where: { roleRef.name: node-reader, 'subjects[*].name': monitor } }
       - ran: { command: 'get .*--as[= ].*:monitor|--as[= ].*:monitor.* get ' }
@@ -141,6 +153,9 @@ tasks:
       - text:
           en: Type `$ kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`
           zh-CN: 输入 `$ kubectl create clusterrolebinding monitor --clusterrole=node-reader --serviceaccount=default:monitor`
+    wanted:
+      en: The account `default:monitor` may list nodes.
+      zh-CN: 账号 `default:monitor` 可以列出节点。
     goal:
       output:
         of: kubectl get nodes --as=system:serviceaccount:default:monitor

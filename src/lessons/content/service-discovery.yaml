@@ -127,6 +127,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec early -- env`
           zh-CN: 输入 `$ kubectl exec early -- env`
+    wanted:
+      en: '`env`, run with `kubectl exec` in `early`.'
+      zh-CN: 用 `kubectl exec` 在 `early` 里运行 `env`。
     goal:
       - ran: { command: exec.*early }
       - ran: { command: env }
@@ -152,6 +155,9 @@ tasks:
       - text:
           en: Enter the name of the variable that starts with WEB and ends with HOST.
           zh-CN: 填写以 WEB 开头、以 HOST 结尾的那个变量名。
+    wanted:
+      en: The pod `late`, and the variable’s name in the answer box.
+      zh-CN: 有 Pod `late`，并在答案框里填入变量的名字。
     goal:
       - objects: { kind: pod, name: late }
       - answer: { is: [WEB_SERVICE_HOST, WEB_PORT_80_TCP_ADDR] }
@@ -174,6 +180,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec early -- wget -qO- -T 3 web`
           zh-CN: 输入 `$ kubectl exec early -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `early` to `web` that gets an answer.
+      zh-CN: 从 `early` 用 `wget` 访问 `web` 并得到响应。
     goal:
       - ran: { command: exec.*early }
       - ran: { command: 'wget.*\bweb\b', output: { contains: Hello } }
@@ -198,6 +207,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`
           zh-CN: 输入 `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`
+    wanted:
+      en: A `wget` from `guest` that reaches `web` by a name, not by its address.
+      zh-CN: 从 `guest` 用 `wget` 按名字（不是地址）访问到 `web`。
     goal:
       - ran: { command: exec.*guest }
       - ran: { command: 'wget.*web\.default', output: { contains: Hello } }

@@ -56,6 +56,9 @@ tasks:
   - ask:
       en: 'The container in `painter.yaml` reads a colour in two ways: from an environment variable and from a file. Apply it.'
       zh-CN: '`painter.yaml` 里的容器用两种方式读取颜色：环境变量和文件。应用它。'
+    wanted:
+      en: A running `painter` that logs `variable blue, file blue`.
+      zh-CN: '`painter` 在运行，日志是 `variable blue, file blue`。'
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1
@@ -105,6 +108,9 @@ tasks:
       - text:
           en: 'The ConfigMap is at the top of `painter.yaml`. Set `color: green` under `data`, and click **Apply**.'
           zh-CN: 'ConfigMap 在 `painter.yaml` 的开头。把 `data` 下的值改成 `color: green`，再点击**应用**。'
+    wanted:
+      en: The ConfigMap changed to `green`, while the container that started with blue keeps running.
+      zh-CN: ConfigMap 改成 `green`，而以蓝色启动的那个容器继续运行。
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1
@@ -125,6 +131,9 @@ tasks:
       - text:
           en: 'Delete the pod, or let the Deployment replace it: `$ kubectl rollout restart deployment painter`'
           zh-CN: 可以删除 Pod，也可以让 Deployment 来更换：`$ kubectl rollout restart deployment painter`
+    wanted:
+      en: The line `variable green, file green` in the log of `painter`.
+      zh-CN: '`painter` 的日志是 `variable green, file green`。'
     goal:
       output:
         of: kubectl logs deploy/painter --tail=1

@@ -62,6 +62,9 @@ tasks:
   - ask:
       en: Apply `shop.yaml`, and watch the order in which its three containers start.
       zh-CN: 应用 `shop.yaml`，观察它的三个容器按什么顺序启动。
+    wanted:
+      en: A pod `shop` that is ready.
+      zh-CN: 名为 `shop` 的 Pod 已就绪。
     goal:
       objects:
         kind: pods
@@ -84,6 +87,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec shop -c log-reader -- wget -qO- localhost`
           zh-CN: 输入 `$ kubectl exec shop -c log-reader -- wget -qO- localhost`
+    wanted:
+      en: A successful request to nginx, sent with `-c log-reader`.
+      zh-CN: 带上 `-c log-reader`，向 nginx 成功发出一次请求。
     goal:
       - output:
           of: kubectl logs shop -c log-reader
@@ -138,6 +144,9 @@ tasks:
       - text:
           en: Once the pod runs, type `$ kubectl logs twins -c second`
           zh-CN: Pod 运行起来后，输入 `$ kubectl logs twins -c second`
+    wanted:
+      en: The log of the container that restarts in `twins`. Choose it with `-c`.
+      zh-CN: 输出 `twins` 里重启的那个容器的日志。用 `-c` 指定容器。
     goal:
       - objects: { kind: pods, name: twins, where: { 'status.containerStatuses[name=second].restartCount': { min: 1 } } }
       - ran: { command: logs, output: { contains: Address already in use } }
@@ -159,6 +168,9 @@ tasks:
       - text:
           en: 'Change the last line of `twins.yaml` to `image: redis:7`, and click **Apply**.'
           zh-CN: '把 `twins.yaml` 的最后一行改成 `image: redis:7`，再点击**应用**。'
+    wanted:
+      en: A new, ready pod `twins`, whose two servers use different ports.
+      zh-CN: 新建的 Pod `twins` 已就绪，两个服务器使用不同的端口。
     goal:
       - objects:
           kind: pod

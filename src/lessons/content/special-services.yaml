@@ -148,6 +148,9 @@ tasks:
       - text:
           en: 'Put `clusterIP: None` in line with `selector`, and apply before you look the name up.'
           zh-CN: '`clusterIP: None` 要与 `selector` 对齐。先应用，再查询名字。'
+    wanted:
+      en: A headless Service `peers`, and after that a lookup of its name.
+      zh-CN: '`peers` 是无头 Service，之后再查询一次它的名字。'
     goal: *both
     solution: *headless
     learned:
@@ -169,6 +172,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec client -- wget -qO- -T 3 legacy`
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 legacy`
+    wanted:
+      en: A `wget` from `client` to `legacy` that the outside server answers.
+      zh-CN: 从 `client` 用 `wget` 访问 `legacy`，由外部服务器响应。
     goal:
       ran: { command: wget.*legacy, output: { contains: info.cern.ch } }
     solution:
@@ -195,6 +201,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
           zh-CN: 输入 `$ kubectl exec client -- nslookup archive.default.svc.cluster.local`
+    wanted:
+      en: A lookup of `archive` that returns 188.184.67.127.
+      zh-CN: 查询 `archive` 得到 188.184.67.127。
     goal:
       ran: { command: '(?:nslookup|getent|ping).*archive', output: { contains: 188.184.67.127 } }
     solution:
@@ -218,6 +227,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec client -- wget -qO- -T 3 partner`
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 partner`
+    wanted:
+      en: A `wget` from `client` to `partner` that example.com answers.
+      zh-CN: 从 `client` 用 `wget` 访问 `partner`，由 example.com 响应。
     goal:
       ran: { command: wget.*partner, output: { contains: Example Domain } }
     solution:

@@ -64,6 +64,9 @@ tasks:
       - text:
           en: Type `$ kubectl create secret generic storehouse --from-literal=grain=rye`
           zh-CN: 输入 `$ kubectl create secret generic storehouse --from-literal=grain=rye`
+    wanted:
+      en: A pod of `mill` whose container has been created.
+      zh-CN: '`mill` 的 Pod 里的容器已经创建出来。'
     goal:
       objects: { kind: pods, selector: app=mill, where: { 'status.containerStatuses[*].containerID': { contains: containerd } } }
     solution:
@@ -110,6 +113,9 @@ tasks:
       - text:
           en: The program misses a variable. Compare its name with the one under `env`, letter by letter.
           zh-CN: 程序缺一个变量。把它的名字和 `env` 下面写的逐个字母对一遍。
+    wanted:
+      en: One pod of `mill` that keeps running.
+      zh-CN: '`mill` 有一个能持续运行的 Pod。'
     goal:
       objects: { kind: deployment, name: mill, where: { status.availableReplicas: 1 } }
     solution:
@@ -130,6 +136,9 @@ tasks:
       - text:
           en: It needs over 150 MB. Raise `memory` under `limits`, for example to `200Mi`.
           zh-CN: 它要用 150 MB 以上的内存。调高 `limits` 下的 `memory`，比如改成 `200Mi`。
+    wanted:
+      en: One pod of `mill` that keeps running with `150M`.
+      zh-CN: '`mill` 有一个用 `150M` 也能持续运行的 Pod。'
     goal:
       objects: { kind: replicasets, where: { 'spec.template.spec.containers[0].command[*]': { contains: 150M }, status.availableReplicas: 1 } }
     solution:

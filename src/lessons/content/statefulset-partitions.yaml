@@ -48,6 +48,9 @@ tasks:
   - ask:
       en: '`web` is **stateless**: it keeps no data, so any pod can replace another. A database is **stateful**: each member has its own data. Apply the StatefulSet in `db.yaml`, and watch the names and the order of its pods.'
       zh-CN: '`web` 是**无状态**的：它不保存数据，Pod 之间可以互相替代。数据库是**有状态**的：每个成员都有自己的数据。应用 `db.yaml` 里的 StatefulSet，注意 Pod 的名字和启动顺序。'
+    wanted:
+      en: Four ready pods of `db`.
+      zh-CN: '`db` 有四个就绪的 Pod。'
     goal: &four
       objects:
         kind: pods
@@ -63,6 +66,9 @@ tasks:
   - ask:
       en: Delete the pod of `web`, and then `db-0`. Compare the names of their replacements.
       zh-CN: 先删除 `web` 的 Pod，再删除 `db-0`。比较两个新 Pod 的名字。
+    wanted:
+      en: A pod of `web` and one of `db` deleted, and then four ready pods of `db`.
+      zh-CN: '`web` 和 `db` 各删除一个 Pod，之后 `db` 有四个就绪的 Pod。'
     goal:
       - ran: { command: delete .*web, exitCode: 0 }
       - ran: { command: delete .*db-\d, exitCode: 0 }
@@ -84,6 +90,9 @@ tasks:
   - ask:
       en: 'Stage an update: change the image to `nginx:1.28` and apply it. Leave `partition: 5` as it is.'
       zh-CN: '预备一次更新：把镜像改成 `nginx:1.28` 并应用。`partition: 5` 保持不变。'
+    wanted:
+      en: The image `nginx:1.28` in the template of `db`, with the partition still 5.
+      zh-CN: '`db` 的模板里镜像是 `nginx:1.28`，分区仍是 5。'
     goal:
       - objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': 'nginx:1.28' } }
       - objects: { kind: statefulset, name: db, where: { spec.updateStrategy.rollingUpdate.partition: { min: 4 } } }
@@ -104,6 +113,9 @@ tasks:
   - ask:
       en: Try the new version as a canary. Set the partition so that exactly one pod is updated, and apply it.
       zh-CN: 用金丝雀发布试试新版本：调整 `partition`，让恰好一个 Pod 得到更新，再应用。
+    wanted:
+      en: Four ready pods of `db`, exactly one of them with `nginx:1.28`.
+      zh-CN: '`db` 有四个就绪的 Pod，其中正好一个是 `nginx:1.28`。'
     goal: &canary
       output:
         of: &versions kubectl get pods -l app=db -o 'jsonpath={.items[*].spec.containers[0].image}/{.items[*].status.containerStatuses[0].ready}'
@@ -129,6 +141,9 @@ tasks:
   - ask:
       en: Delete `db-1`, and look at the version of its replacement.
       zh-CN: 删除 `db-1`，看看新 Pod 的版本。
+    wanted:
+      en: '`db-1` deleted and replaced, with the partition unchanged.'
+      zh-CN: 分区不变，`db-1` 被删除并重建。
     goal: &returned
       - ran: { command: 'delete .*db-[012]', exitCode: 0 }
       - *canary
@@ -170,6 +185,9 @@ tasks:
   - ask:
       en: Finish the rollout, at once or in phases, and watch the order.
       zh-CN: 完成这次更新，一步到位或分阶段都可以，注意更新的顺序。
+    wanted:
+      en: Four ready pods of `db`, all with `nginx:1.28`.
+      zh-CN: '`db` 有四个就绪的 Pod，全部是 `nginx:1.28`。'
     goal:
       output:
         of: *versions

@@ -53,6 +53,9 @@ tasks:
       - text:
           en: 'Add the line `clusterIP: 10.96.0.80`.'
           zh-CN: '加一行 `clusterIP: 10.96.0.80`。'
+    wanted:
+      en: A Service `web` with the cluster IP 10.96.0.80. One with another address must be deleted first.
+      zh-CN: Service `web` 的集群 IP 是 10.96.0.80。如果它已有别的地址，要先删除。
     goal:
       objects: { kind: service, name: web, where: { spec.clusterIP: 10.96.0.80 } }
     solution:
@@ -99,6 +102,9 @@ tasks:
       - text:
           en: The loop must run inside the pod, so keep the single quotes. Each answer names its pod after `Hostname`.
           zh-CN: 循环要在 Pod 里运行，所以别漏掉单引号。每个响应的 `Hostname` 后面是应答的 Pod。
+    wanted:
+      en: Answers to `wget` from 10.96.0.80.
+      zh-CN: 用 `wget` 访问 10.96.0.80 并得到响应。
     goal: &answered
       ran: { command: wget, output: { contains: Hello } }
     solution: &six
@@ -118,6 +124,9 @@ tasks:
       - text:
           en: 'The up arrow brings the loop back: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
           zh-CN: 按上方向键可以调出刚才的循环：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
+    wanted:
+      en: '`sessionAffinity: ClientIP` in the Service, and the requests sent again.'
+      zh-CN: 'Service 带有 `sessionAffinity: ClientIP`，并重新发送这些请求。'
     goal:
       - objects: { kind: service, name: web, where: { spec.sessionAffinity: ClientIP } }
       - *answered

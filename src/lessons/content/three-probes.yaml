@@ -99,6 +99,9 @@ tasks:
       - text:
           en: Type the command in the terminal. The probe must then fail three times in a row.
           zh-CN: 在终端里输入这条命令，然后等探针连续失败三次。
+    wanted:
+      en: One shop pod without its page, and no other probe yet.
+      zh-CN: 商店的一个 Pod 没有了页面，此时还不加别的探针。
     goal:
       - objects: { kind: events, where: { message: { matches: 'Readiness probe failed.*404' } } }
       - objects:
@@ -120,6 +123,9 @@ tasks:
       - text:
           en: Copy the last three lines with their indentation, and rename the copy to `livenessProbe`.
           zh-CN: 把最后三行连同缩进复制一份，再把复制出来的那个改名为 `livenessProbe`。
+    wanted:
+      en: Ready shop pods with both probes on `/index.html` and port 80.
+      zh-CN: 商店的 Pod 都已就绪，两种探针都检查 80 端口的 `/index.html`。
     goal:
       objects:
         kind: pods
@@ -148,6 +154,9 @@ tasks:
       - text:
           en: Type `$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
           zh-CN: 输入 `$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
+    wanted:
+      en: The page removed from a pod that has the liveness probe.
+      zh-CN: 从带存活探针的某个 Pod 里删掉页面。
     goal:
       - objects: { kind: events, where: { involvedObject.name: { matches: ^shop- }, message: { contains: failed liveness probe } } }
       - objects:
@@ -195,6 +204,9 @@ tasks:
               kind: pods
               selector: app=slow
               where: { 'status.containerStatuses[0].restartCount': { min: 4 }, 'status.conditions[type=Ready].status': 'False' }
+    wanted:
+      en: '`slow.yaml` applied unchanged, until a probe has an effect.'
+      zh-CN: 原样应用 `slow.yaml`，直到探针产生影响。
     goal:
       - objects: { kind: pods, selector: app=slow, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
       - objects: { kind: events, where: { involvedObject.name: { matches: ^slow- }, message: { contains: failed liveness probe } } }
@@ -214,6 +226,9 @@ tasks:
       - text:
           en: 'Under `startupProbe`, write `httpGet: {path: /, port: 80}`, `periodSeconds: 3` and `failureThreshold: 20`.'
           zh-CN: '在 `startupProbe` 下面写 `httpGet: {path: /, port: 80}`、`periodSeconds: 3` 和 `failureThreshold: 20`。'
+    wanted:
+      en: A ready pod of `slow`, with a `startupProbe` and its `livenessProbe`.
+      zh-CN: '`slow` 的 Pod 已就绪，带有 `startupProbe` 和原来的 `livenessProbe`。'
     goal:
       objects:
         kind: pods

@@ -78,6 +78,9 @@ tasks:
   - ask:
       en: In `spread.yaml`, `maxSkew` is the difference allowed between zones. Apply it.
       zh-CN: '`spread.yaml` 里的 `maxSkew` 是各可用区之间允许的差距。应用这个文件。'
+    wanted:
+      en: The pod `web-4` scheduled, with the file and the other pods unchanged.
+      zh-CN: 在文件和其他 Pod 都不改动的情况下，Pod `web-4` 完成调度。
     goal: &placed
       objects: { kind: pod, name: web-4, where: { spec.nodeName: node-3 } }
     solution: &fourth
@@ -114,6 +117,9 @@ tasks:
       en: Each zone now has two web pods, and node-3 has no room for more. Add `web-5` and then `web-6` with the same rule, and follow the decisions.
       zh-CN: 现在每个可用区都有两个 web Pod，node-3 已经放不下更多了。用同样的规则先后添加 `web-5` 和 `web-6`，并观察决策。
     view: { name: scheduling, select: pods/default/web-4 }
+    wanted:
+      en: Both `web-5` and `web-6`, with the same labels and rule.
+      zh-CN: '`web-5` 和 `web-6` 都已创建，标签和规则不变。'
     goal:
       objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
@@ -134,6 +140,9 @@ tasks:
   - ask:
       en: Better unbalanced than not running. Start `web-7` with `ScheduleAnyway` in place of `DoNotSchedule`.
       zh-CN: 不均衡总比不运行好。把 `DoNotSchedule` 换成 `ScheduleAnyway`，启动 `web-7`。
+    wanted:
+      en: 'A scheduled pod with `whenUnsatisfiable: ScheduleAnyway`.'
+      zh-CN: '带 `whenUnsatisfiable: ScheduleAnyway` 的 Pod 完成调度。'
     goal:
       objects:
         kind: pods

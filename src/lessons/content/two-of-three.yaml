@@ -50,6 +50,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=4`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=4`
+    wanted:
+      en: Exactly one member of etcd stopped, and four ready pods of `web`.
+      zh-CN: etcd 正好停止一个成员，`web` 有四个就绪的 Pod。
     goal:
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 4 } }
       - output:
@@ -68,6 +71,9 @@ tasks:
     hint:
       en: “Faults”, then “Start a control plane component”.
       zh-CN: “故障”→“启动控制平面的组件”。
+    wanted:
+      en: All members of etcd and all other components running.
+      zh-CN: etcd 的所有成员和其他组件都在运行。
     goal:
       output:
         of: kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'
@@ -81,6 +87,9 @@ tasks:
   - ask:
       en: Now stop the leader, marked with a star. To see the votes, open the “Story” menu and choose Messages.
       zh-CN: 现在停掉 leader，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
+    wanted:
+      en: 'Exactly one member of etcd stopped: the leader.'
+      zh-CN: etcd 正好停止一个成员，即领导者。
     goal:
       output:
         of: kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'
@@ -171,6 +180,9 @@ tasks:
       - text:
           en: Type `$ kubectl get pods`, and wait for its answer.
           zh-CN: 输入 `$ kubectl get pods`，等它返回。
+    wanted:
+      en: Two members of etcd stopped, and after that a kubectl command.
+      zh-CN: etcd 停止两个成员，之后再运行一条 kubectl 命令。
     goal:
       - ran: { command: ^kubectl, exitCode: 1 }
       - output:
@@ -193,6 +205,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
+    wanted:
+      en: Two members of etcd running, and five ready pods of `web`.
+      zh-CN: etcd 有两个成员在运行，`web` 有五个就绪的 Pod。
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     solution:

@@ -76,6 +76,9 @@ tasks:
       - text:
           en: A StorageClass has no `spec`. Both fields line up with `metadata`.
           zh-CN: StorageClass 没有 `spec`，这两个字段都与 `metadata` 对齐。
+    wanted:
+      en: A StorageClass `manual` with both values. One with other values must be deleted first.
+      zh-CN: 名为 `manual` 的 StorageClass 带有这两个值。如果它已有别的值，要先删除。
     goal:
       objects:
         kind: storageclass
@@ -91,6 +94,9 @@ tasks:
   - ask:
       en: '`diary.yaml` has a claim for 1Gi of this class, and a pod that writes a line to it at each start. Apply it.'
       zh-CN: '`diary.yaml` 里有一个 PVC，向这个 StorageClass 申领 1Gi；还有一个 Pod，每次启动都往卷里写一行。应用它。'
+    wanted:
+      en: The claim `book` and the pod `diary`, before any volume exists.
+      zh-CN: 在还没有任何卷的时候，创建 PVC `book` 和 Pod `diary`。
     goal: &waiting
       - objects: { kind: pvc, name: book, where: { spec.storageClassName: manual, status.phase: Pending } }
       - objects: { kind: pod, name: diary, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
@@ -141,6 +147,9 @@ tasks:
       - text:
           en: 'Add `storageClassName: manual`, `accessModes: [ReadWriteOnce]` and `capacity: {storage: 5Gi}`.'
           zh-CN: '加上 `storageClassName: manual`、`accessModes: [ReadWriteOnce]` 和 `capacity: {storage: 5Gi}`。'
+    wanted:
+      en: A volume `disk` of `5Gi` that is bound to `book`, and `diary` Running.
+      zh-CN: '`5Gi` 的卷 `disk` 已绑定到 `book`，`diary` 在运行。'
     goal:
       - objects: { kind: pv, name: disk, where: { spec.capacity.storage: 5Gi, spec.claimRef.name: book } }
       - objects: { kind: pod, name: diary, where: { spec.nodeName: node-2, status.phase: Running } }
@@ -158,6 +167,9 @@ tasks:
       - text:
           en: '`-f` deletes every object that the file names. Leave the volume alone.'
           zh-CN: '`-f` 会删除文件里写到的所有对象。卷不要删。'
+    wanted:
+      en: The pod and the claim deleted, and the volume left alone.
+      zh-CN: Pod 和 PVC 都已删除，卷保持不动。
     goal:
       - objects: { kind: pvc, name: book, count: 0 }
       - &released
@@ -171,6 +183,9 @@ tasks:
   - ask:
       en: Apply `diary.yaml` again, and see whether the new claim gets the volume.
       zh-CN: 再次应用 `diary.yaml`，看看新的 PVC 能不能得到这个卷。
+    wanted:
+      en: A new claim `book` and pod `diary`, with the volume left alone.
+      zh-CN: 重新创建 PVC `book` 和 Pod `diary`，卷保持不动。
     goal:
       - all: *waiting
       - *released
@@ -187,6 +202,9 @@ tasks:
       - text:
           en: A patch changes only the fields that it names, and `null` removes one. Keep both kinds of quotes.
           zh-CN: 补丁只改动它写到的字段，`null` 表示删除该字段。单引号和双引号都不能少。
+    wanted:
+      en: The volume `disk` bound again, and `diary` Running on it.
+      zh-CN: 卷 `disk` 再次绑定，`diary` 用它运行。
     goal:
       - objects: { kind: pv, name: disk, where: { status.phase: Bound } }
       - objects: { kind: pod, name: diary, where: { status.phase: Running } }

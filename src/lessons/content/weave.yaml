@@ -58,6 +58,9 @@ tasks:
       - text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
+    wanted:
+      en: A `wget` from `client` to `web` that gets an answer.
+      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget, output: { contains: Hello } }
     solution:
@@ -100,6 +103,9 @@ tasks:
       - text:
           en: Find the line with `dev weave`, and enter the range at its start, with the slash and the number.
           zh-CN: 找到带 `dev weave` 的那一行，填写行首的网段，包括斜杠和后面的数字。
+    wanted:
+      en: In the answer box, the range with its prefix length, as the route gives it.
+      zh-CN: 在答案框里照路由填入地址段，要带前缀长度。
     goal:
       answer: { is: 10.32.0.0/12 }
     solution:

@@ -60,6 +60,9 @@ tasks:
       - text:
           en: Type `$ curl http://203.0.113.2`
           zh-CN: 输入 `$ curl http://203.0.113.2`
+    wanted:
+      en: The controller manager stopped, and a `curl` to 203.0.113.2.
+      zh-CN: 控制器管理器已停止，并用 `curl` 访问 203.0.113.2。
     goal:
       - ran: { command: curl, output: { matches: 'nginx' } }
       - output:
@@ -113,6 +116,9 @@ tasks:
       - text:
           en: Type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
+    wanted:
+      en: Five replicas of `web` asked for, while the controller manager is stopped.
+      zh-CN: 在控制器管理器停止期间，把 `web` 的副本数改成五。
     goal:
       objects:
         kind: deployment
@@ -132,6 +138,9 @@ tasks:
     hint:
       en: “Faults”, then “Start a control plane component”.
       zh-CN: “故障”→“启动控制平面的组件”。
+    wanted:
+      en: A running controller manager, and five ready pods of `web`.
+      zh-CN: 控制器管理器在运行，`web` 有五个就绪的 Pod。
     goal:
       objects:
         kind: deployment
@@ -155,6 +164,9 @@ tasks:
       - text:
           en: Type `$ kubectl get pods`, and then `$ curl http://203.0.113.2`
           zh-CN: 先输入 `$ kubectl get pods`，再输入 `$ curl http://203.0.113.2`
+    wanted:
+      en: The API server stopped, and then both a kubectl command and a `curl`.
+      zh-CN: API 服务器已停止，之后 kubectl 命令和 `curl` 各试一次。
     goal:
       - fault: { type: componentStop, component: kube-apiserver }
       - ran: { command: ^kubectl, exitCode: 1 }

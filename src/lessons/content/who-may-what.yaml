@@ -31,6 +31,9 @@ tasks:
   - ask:
       en: 'A program needs to monitor the pods here. Give it a service account: `kubectl create serviceaccount robot`'
       zh-CN: 要让一个程序监控这里的 Pod。先给它一个服务账号：`kubectl create serviceaccount robot`
+    wanted:
+      en: A service account named `robot`.
+      zh-CN: 一个名为 `robot` 的服务账号。
     goal:
       output:
         of: kubectl get serviceaccount robot -o name
@@ -81,6 +84,9 @@ tasks:
       - text:
           en: Type `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
           zh-CN: 输入 `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
+    wanted:
+      en: The same question with `--as=system:serviceaccount:default:robot`.
+      zh-CN: 带上 `--as=system:serviceaccount:default:robot` 再问一次。
     goal:
       ran: { command: '--as[= ].?system:serviceaccount:default:robot' }
     solution:
@@ -103,6 +109,9 @@ tasks:
       - text:
           en: 'Write `resources: [pods]` and `verbs: [get, list, watch]`.'
           zh-CN: '写成 `resources: [pods]` 和 `verbs: [get, list, watch]`。'
+    wanted:
+      en: A Role `reader` with the three verbs on the resource `pods`.
+      zh-CN: 名为 `reader` 的 Role 允许对资源 `pods` 使用这三个动词。
     goal:
       objects: { kind: role, name: reader, where: { 'rules[*].resources[*]': pods, 'rules[*].verbs[*]': list } }
     solution:
@@ -128,6 +137,9 @@ tasks:
       - text:
           en: Type `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
           zh-CN: 输入 `$ kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot`
+    wanted:
+      en: The account `default:robot` may list pods, but not delete them.
+      zh-CN: 账号 `default:robot` 可以列出 Pod，但不能删除。
     goal:
       - output:
           of: kubectl auth can-i list pods --as=system:serviceaccount:default:robot

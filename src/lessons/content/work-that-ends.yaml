@@ -47,6 +47,9 @@ tasks:
   - ask:
       en: Each pod of the Job in `letters.yaml` writes one letter. Change it so that five are written, two at a time. Apply it, and watch until all are done.
       zh-CN: '`letters.yaml` 里的 Job，每个 Pod 写一封信。修改它，让它一共写五封，每次两封。应用后一直看到全部写完。'
+    wanted:
+      en: A Job `letters` with five succeeded pods, run two at a time.
+      zh-CN: 名为 `letters` 的 Job 每次运行两个 Pod，共成功五个。
     goal:
       objects: { kind: job, name: letters, where: { spec.parallelism: 2, status.succeeded: 5 } }
     hints:
@@ -74,6 +77,9 @@ tasks:
   - ask:
       en: The five pods are still listed, as Completed. Read the log of one of them.
       zh-CN: 那五个 Pod 还列在那里，状态是 Completed。查看其中一个的日志。
+    wanted:
+      en: The log of one pod of `letters`, printed with `kubectl logs`.
+      zh-CN: 用 `kubectl logs` 输出 `letters` 某个 Pod 的日志。
     goal:
       ran: { command: logs, output: { contains: a letter } }
     hints:
@@ -92,6 +98,9 @@ tasks:
   - ask:
       en: Lower `backoffLimit` in `stamps.yaml` to 2, and apply it. Wait until the Job gives up.
       zh-CN: 把 `stamps.yaml` 里的 `backoffLimit` 降到 2，再应用。等到 Job 放弃为止。
+    wanted:
+      en: 'A Job `stamps` with `backoffLimit: 2` that has given up.'
+      zh-CN: '带 `backoffLimit: 2` 的 Job `stamps` 已放弃重试。'
     goal:
       objects: { kind: job, name: stamps, where: { spec.backoffLimit: 2, 'status.conditions[type=Failed].reason': BackoffLimitExceeded } }
     hints:

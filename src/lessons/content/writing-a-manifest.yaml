@@ -53,6 +53,9 @@ tasks:
       - text:
           en: 'A kind starts with a capital letter, and a name has none: `kind: Pod`, `name: trial` and `image: nginx:1.27`.'
           zh-CN: '类型的首字母要大写，名字只能小写：`kind: Pod`、`name: trial`、`image: nginx:1.27`。'
+    wanted:
+      en: A running Pod `trial` with the image `nginx:1.27`.
+      zh-CN: 名为 `trial`、镜像是 `nginx:1.27` 的 Pod 在运行。
     goal:
       objects: { kind: pod, name: trial, where: { 'spec.containers[0].image': { contains: nginx }, status.phase: Running } }
     solution:
@@ -75,6 +78,9 @@ tasks:
       - text:
           en: 'The second is `containers:`. Below it, two spaces further in, write `- name: nginx`, and then `image: nginx:1.27` in line with `name`.'
           zh-CN: '第二处写 `containers:`。下一行再缩进两格，写 `- name: nginx`；再下一行写 `image: nginx:1.27`，与 `name` 对齐。'
+    wanted:
+      en: A Deployment `site` with two ready pods.
+      zh-CN: 名为 `site` 的 Deployment 有两个就绪的 Pod。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 2 } } }
     solution:
@@ -126,6 +132,9 @@ tasks:
       - text:
           en: Type or paste the whole command in the terminal. `--dry-run=client` keeps the object out of the cluster, and `-o yaml` prints it.
           zh-CN: 在终端里输入或粘贴整条命令。`--dry-run=client` 表示不提交给集群，`-o yaml` 表示把对象打印出来。
+    wanted:
+      en: The YAML of a Deployment `hello` with that image, printed by `--dry-run=client -o yaml`.
+      zh-CN: 用 `--dry-run=client -o yaml` 输出使用该镜像的 Deployment `hello` 的 YAML。
     goal:
       ran: { command: create deploy.*--dry-run, output: { matches: '(?s)kind: Deployment.*name: hello\n.*gcr\.io/google-samples/hello-app:1\.0' } }
     solution: *generate
@@ -145,6 +154,9 @@ tasks:
       - text:
           en: 'Open `hello.yaml` in the editor, set `replicas: 2`, and click **Apply**.'
           zh-CN: '在编辑器里打开 `hello.yaml`，改成 `replicas: 2`，再点击**应用**。'
+    wanted:
+      en: A Deployment `hello` with exactly two ready pods of `hello-app`.
+      zh-CN: 名为 `hello` 的 Deployment 正好有两个就绪的 `hello-app` Pod。
     goal:
       objects:
         kind: deployment
@@ -184,6 +196,9 @@ tasks:
       - text:
           en: 'Scroll up in the output, or filter it: `$ kubectl explain service.spec.ports | grep required-`'
           zh-CN: 向上翻看输出，或者过滤一下：`$ kubectl explain service.spec.ports | grep required-`
+    wanted:
+      en: In the answer box, the field that is marked `-required-`.
+      zh-CN: 在答案框里填入标有 `-required-` 的字段。
     goal:
       answer: { is: [port, service.spec.ports.port] }
     solution:
@@ -206,6 +221,9 @@ tasks:
       - text:
           en: 'Compare your file with a generated one: `$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`'
           zh-CN: 生成一份来对照：`$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`
+    wanted:
+      en: A Service `hello` that selects `app=hello`, and whose port 80 reaches port 8080.
+      zh-CN: 名为 `hello` 的 Service 选中 `app=hello`，它的 80 端口通到 8080 端口。
     goal:
       - objects: { kind: service, name: hello, where: { spec.selector.app: hello } }
       - connects: { from: run=client, to: hello, port: 80 }

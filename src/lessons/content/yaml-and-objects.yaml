@@ -74,6 +74,9 @@ tasks:
       - text:
           en: Type two spaces at the start of line 4. Keep the space after the colon.
           zh-CN: 在第 4 行的行首输入两个空格。冒号和空格都要用半角，冒号后面的空格不能省。
+    wanted:
+      en: A pod named `page` that is Running.
+      zh-CN: 一个名为 `page`、处于 Running 的 Pod。
     goal:
       objects: { kind: pod, name: page, where: { status.phase: Running } }
     solution:
@@ -96,6 +99,9 @@ tasks:
       - text:
           en: 'Below `name: page`, and in line with it, write `labels:`. On the next line, after four spaces, write `team: blue`.'
           zh-CN: '在 `name: page` 下面写 `labels:`，与它对齐；下一行空四格，写 `team: blue`。'
+    wanted:
+      en: 'In the pod `page`, `team: blue` inside `labels`, inside `metadata`.'
+      zh-CN: 'Pod `page` 的 `metadata` 里有 `labels`，其中有 `team: blue`。'
     goal:
       objects: { kind: pod, name: page, where: { metadata.labels.team: blue } }
     solution:
@@ -118,6 +124,9 @@ tasks:
       - text:
           en: Replace the dash in the last line with a space, so that `image` lines up with `name`.
           zh-CN: 把最后一行的短横线换成空格，让 `image` 与 `name` 对齐。
+    wanted:
+      en: A running pod `pair` with exactly two containers.
+      zh-CN: Pod `pair` 在运行，正好有两个容器。
     goal:
       objects:
         kind: pod
@@ -139,6 +148,9 @@ tasks:
       - text:
           en: Write `---` on the empty line 8, with no spaces before it.
           zh-CN: 在空着的第 8 行顶格写上 `---`。
+    wanted:
+      en: Two running pods, `left` and `right`.
+      zh-CN: '`left` 和 `right` 两个 Pod 都在运行。'
     goal:
       - objects: { kind: pod, name: left, where: { status.phase: Running } }
       - objects: { kind: pod, name: right, where: { status.phase: Running } }
@@ -158,6 +170,9 @@ tasks:
       - text:
           en: 'It is the word with a slash. Write `apiVersion: apps/v1` in the first line.'
           zh-CN: '就是带斜杠的那一列。把第一行改成 `apiVersion: apps/v1`。'
+    wanted:
+      en: A Deployment `site` with a ready pod.
+      zh-CN: 名为 `site` 的 Deployment 有就绪的 Pod。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 1 } } }
     solution:
@@ -201,6 +216,9 @@ tasks:
       - text:
           en: '`status` is the last part of the output, and `podIP` is a few lines from its end. `hostIP` is the node’s address.'
           zh-CN: '`status` 是输出的最后一部分，`podIP` 就在倒数几行。`hostIP` 是节点的地址，别看错了。'
+    wanted:
+      en: In the answer box, the IP address of the pod `page`.
+      zh-CN: 在答案框里填入 Pod `page` 的 IP 地址。
     goal:
       answer: { from: "kubectl get pod page -o 'jsonpath={.status.podIP}'" }
     solution:
