@@ -8,7 +8,7 @@
 //   every zone is down   stopped: in such an outage, it is probably the control plane that is cut off
 import type { Node } from '../../api/generated/types.ts';
 import type { Scope } from '../controller.ts';
-import { createTaintQueue, setEvictionRate } from './taint-queue.ts';
+import { cloneTaintQueue, createTaintQueue, setEvictionRate } from './taint-queue.ts';
 import type { TaintQueue } from './taint-queue.ts';
 
 /** Fewer failed nodes than this never make a zone unhealthy, however small it is. */
@@ -37,6 +37,12 @@ export function zoneIdOf({ metadata: { labels } }: Node): string {
   const region = labels?.['topology.kubernetes.io/region'] ?? labels?.['failure-domain.beta.kubernetes.io/region'] ?? '';
   const zone = labels?.['topology.kubernetes.io/zone'] ?? labels?.['failure-domain.beta.kubernetes.io/zone'] ?? '';
   return `${region}/${zone}`;
+}
+
+export function cloneZones(zones: AvailabilityZones): AvailabilityZones {
+  const copy: AvailabilityZones = new Map();
+  for (const [id, zone] of zones) copy.set(id, { ...zone, queue: cloneTaintQueue(zone.queue) });
+  return copy;
 }
 
 export function trackZone(zones: AvailabilityZones, id: string, scope: ClockAndOptions): void {

@@ -3,6 +3,7 @@ import { CowMap } from '../../../base/cow-map.ts';
 import type { Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Round, Scope } from '../controller.ts';
 import type { Steps } from '../steps.ts';
+import { cloneZones } from './availability-zones.ts';
 import type { AvailabilityZones } from './availability-zones.ts';
 
 /** The last heartbeat of a node. Immutable. */
@@ -33,7 +34,7 @@ export function cloneState({ heartbeats, registered, unmarked, zones, taintDueUs
     heartbeats: heartbeats.clone(),
     registered: registered.clone(),
     unmarked: new Set(unmarked),
-    zones: structuredClone(zones),
+    zones: cloneZones(zones),
     taintDueUs,
   };
 }

@@ -29,6 +29,10 @@ export function createTaintQueue(nodesPerSecond: number, nowUs: number): TaintQu
   return { requested: new Set(), waitingSinceUs: new Map(), nodesPerSecond, progress: 1, progressAtUs: nowUs };
 }
 
+export function cloneTaintQueue(queue: TaintQueue): TaintQueue {
+  return { ...queue, requested: new Set(queue.requested), waitingSinceUs: new Map(queue.waitingSinceUs) };
+}
+
 /** Makes a node wait for its taint, unless that is already requested. Returns whether the request is new. */
 export function requestTaint(queue: TaintQueue, name: string, nowUs: number): boolean {
   if (queue.requested.has(name)) return false;
