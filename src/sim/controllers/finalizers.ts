@@ -1,9 +1,13 @@
 // Helpers to add and remove finalizers.
 import type { ApiObject } from '../api/meta.ts';
 
+export function hasFinalizer({ metadata }: ApiObject, finalizer: string): boolean {
+  return metadata.finalizers?.includes(finalizer) ?? false;
+}
+
 /** Whether the object is being deleted and still has the finalizer. */
-export function isHeld({ metadata }: ApiObject, finalizer: string): boolean {
-  return metadata.deletionTimestamp !== undefined && (metadata.finalizers?.includes(finalizer) ?? false);
+export function isHeld(object: ApiObject, finalizer: string): boolean {
+  return object.metadata.deletionTimestamp !== undefined && hasFinalizer(object, finalizer);
 }
 
 /** Returns a copy with the finalizer added, or undefined if it is already present. */

@@ -4,13 +4,14 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Round, Scope, Write } from '../controller.ts';
 import { TestKit } from '../testing/testkit.ts';
-import { applyChange, newGraph } from './graph.ts';
-import type { Graph } from './graph.ts';
+import { recordChange } from './changes.ts';
 import { garbageCollector } from './index.ts';
+import { initState } from './state.ts';
+import type { State } from './state.ts';
 import { proceed, reconcile } from './sync.ts';
 import type { Progress } from './sync.ts';
 
-function kit(): TestKit<Graph, unknown> {
+function kit(): TestKit<State, unknown> {
   return new TestKit(garbageCollector as never);
 }
 
@@ -126,15 +127,15 @@ describe('garbage collector after a conflict', () => {
 
   /** Answers the requests of the sync of `kid`, whose owner is gone, and returns the round after the last answer. */
   function roundAfter(...answers: readonly (ApiObject | number)[]): Round<Progress> {
-    const graph = newGraph();
+    const state = initState();
     const scope = {} as Scope;
-    applyChange(graph, { type: 'added', informer: 'configmaps', object: kid } as Change, () => {});
+    recordChange(state, { type: 'added', informer: 'configmaps', object: kid } as Change, () => {});
     return answers.reduce<Round<Progress>>(
       ({ writes = [], progress }, answer) => {
         const result = typeof answer === 'number' ? { code: answer, body: configMap('') } : { code: 200, body: answer };
-        return proceed('uid-of-kid', progress as Progress, [{ write: writes[0] as Write, ...result }], graph, scope);
+        return proceed('uid-of-kid', progress as Progress, [{ write: writes[0] as Write, ...result }], state, scope);
       },
-      reconcile('uid-of-kid', graph, scope),
+      reconcile('uid-of-kid', state, scope),
     );
   }
 

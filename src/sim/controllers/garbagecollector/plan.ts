@@ -1,9 +1,11 @@
 // Plans what the garbage collector does about an object, from the observation alone.
 import type { ApiObject } from '../../api/meta.ts';
+import { hasFinalizer } from '../finalizers.ts';
+import type { Address } from './address.ts';
+import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER } from './names.ts';
 import { OWNER_STATES } from './observe.ts';
 import type { Observation } from './observe.ts';
-import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER, hasFinalizer } from './graph.ts';
-import type { GraphNode, Identity } from './graph.ts';
+import type { KnownObject } from './ownership.ts';
 import type { ReferenceEdit } from './requests.ts';
 
 export interface Deletion {
@@ -19,14 +21,14 @@ export type Operation =
   | {
       readonly type: 'editOwners';
       readonly purpose: 'orphan' | 'removeOwners' | 'unblockOwners';
-      readonly objects: readonly Identity[];
+      readonly objects: readonly Address[];
       readonly edits: readonly ReferenceEdit[];
     }
   | { readonly type: 'dropFinalizer'; readonly finalizer: string }
   | { readonly type: 'enqueue'; readonly uids: readonly string[] }
   | { readonly type: 'forget' }
-  /** Retries until an informer has seen the object, since its deletion could otherwise go unnoticed. Without `node`, the graph is asked. */
-  | { readonly type: 'requireObserved'; readonly node?: GraphNode };
+  /** Retries until an informer has seen the object, since its deletion could otherwise go unnoticed. Without `known`, the state is read. */
+  | { readonly type: 'requireObserved'; readonly known?: KnownObject };
 
 /** The policy that an object asks for with a finalizer. */
 const POLICIES = [
@@ -42,26 +44,29 @@ const removalOf = ({ uid }: { readonly uid: string }): ReferenceEdit => ({ $patc
  * Example: a Deployment is deleted in the foreground. Its ReplicaSet has no other owner and has pods, so it is deleted in the foreground
  * too. The pods have no dependents, and are deleted with the Background policy.
  */
-function planForDependent(node: GraphNode, { object, owners, dependents }: Observation & { readonly type: 'owned' }): readonly Operation[] {
-  const objects = [node.identity];
+function planForDependent(
+  known: KnownObject,
+  { object, owners, dependents }: Observation & { readonly type: 'owned' },
+): readonly Operation[] {
+  const objects = [known.address];
   const lost = OWNER_STATES.flatMap((wanted) => owners.filter(({ state }) => state === wanted && state !== 'present'));
   if (lost.length === 0) return [{ type: 'requireObserved' }];
   if (lost.length < owners.length)
     return [
       { type: 'editOwners', purpose: 'removeOwners', objects, edits: lost.map(removalOf) },
-      { type: 'requireObserved', node },
+      { type: 'requireObserved', known },
     ];
   const isAwaited = dependents.length > 0 && lost.some(({ state }) => state === 'foregroundDeletion');
   const requestedPolicy = POLICIES.find(([finalizer]) => hasFinalizer(object, finalizer))?.[1];
   const policy = isAwaited ? 'Foreground' : (requestedPolicy ?? 'Background');
   const deletion: Operation = { type: 'delete', object, policy, requiresSameVersion: true };
   // A dependent that itself waits may close a cycle, in which everyone would wait forever. So this object stops blocking its owners.
-  if (!isAwaited || !dependents.some(({ deletingDependents }) => deletingDependents)) return [deletion];
-  const edits = node.owners.filter((owner) => owner.blockOwnerDeletion).map((owner) => ({ ...owner, blockOwnerDeletion: false }));
+  if (!isAwaited || !dependents.some((each) => each.deletion === 'foreground')) return [deletion];
+  const edits = known.ownerReferences.filter((owner) => owner.blockOwnerDeletion).map((owner) => ({ ...owner, blockOwnerDeletion: false }));
   return [{ type: 'editOwners', purpose: 'unblockOwners', objects, edits }, deletion];
 }
 
-export function planOperations(node: GraphNode, observation: Observation): readonly Operation[] {
+export function planOperations(known: KnownObject, observation: Observation): readonly Operation[] {
   switch (observation.type) {
     case 'gone':
       return [{ type: 'forget' }];
@@ -72,16 +77,16 @@ export function planOperations(node: GraphNode, observation: Observation): reado
         {
           type: 'editOwners',
           purpose: 'orphan',
-          objects: observation.dependents.map(({ identity }) => identity),
-          edits: [removalOf(node.identity)],
+          objects: observation.dependents.map(({ address }) => address),
+          edits: [removalOf(known.address)],
         },
         { type: 'dropFinalizer', finalizer: ORPHAN_FINALIZER },
       ];
     case 'awaitingDependents': {
-      const uids = observation.dependents.filter((each) => !each.deletingDependents).map(({ identity }) => identity.uid);
+      const uids = observation.dependents.filter((each) => each.deletion !== 'foreground').map(({ address }) => address.uid);
       return [observation.dependents.length > 0 ? { type: 'enqueue', uids } : { type: 'dropFinalizer', finalizer: FOREGROUND_FINALIZER }];
     }
     case 'owned':
-      return planForDependent(node, observation);
+      return planForDependent(known, observation);
   }
 }

@@ -7,15 +7,17 @@ import { errorText, isNotFound, isSuccess } from '../api-errors.ts';
 import type { Scope, Write, WriteResult } from '../controller.ts';
 import { customInformer } from '../discovery.ts';
 import type { Resource } from '../discovery.ts';
+import { hasFinalizer } from '../finalizers.ts';
 import { SyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { write } from '../writes.ts';
-import { hasFinalizer, mappingOf } from './graph.ts';
-import type { Graph, Identity } from './graph.ts';
+import type { Address } from './address.ts';
+import { findResource } from './state.ts';
+import type { State } from './state.ts';
 
 export interface Sync {
   readonly steps: Steps;
-  readonly graph: Graph;
+  readonly state: State;
   readonly scope: Scope;
   /** The keys that this round enqueues. */
   readonly enqueue: string[];
@@ -26,13 +28,13 @@ export type ReferenceEdit = OwnerReference | { readonly $patch: 'delete'; readon
 
 const UNSUPPORTED_MEDIA_TYPE = 415;
 
-export function resourceFor({ steps, graph }: Sync, of: Pick<Identity, 'apiVersion' | 'kind'>): Resource {
-  const resource = steps.remember(() => mappingOf(graph, of));
+export function resourceFor({ steps, state }: Sync, of: Pick<Address, 'apiVersion' | 'kind'>): Resource {
+  const resource = steps.remember(() => findResource(state, of.apiVersion, of.kind));
   if (!resource) throw new SyncError(`unable to get REST mapping for ${of.apiVersion}/${of.kind}.`);
   return resource;
 }
 
-export function lookUp(purpose: string, { gvr, namespaced }: Resource, { namespace, name }: Identity): Write {
+export function lookUp(purpose: string, { gvr, namespaced }: Resource, { namespace, name }: Address): Write {
   return write(purpose, getRequest(gvr, namespaced ? namespace : '', name));
 }
 
@@ -61,13 +63,15 @@ function asMergePatch({ scope }: Sync, { purpose, spec }: Write, edits: readonly
 export function editOwners(
   sync: Sync,
   purpose: string,
-  objects: readonly Identity[],
+  objects: readonly Address[],
   edits: readonly ReferenceEdit[],
 ): readonly WriteResult[] {
-  const patches = objects.map((id) =>
+  const patches = objects.map((address) =>
     write(
       purpose,
-      patchRequest(resourceFor(sync, id).gvr, id.namespace, id.name, 'strategic', { metadata: { uid: id.uid, ownerReferences: edits } }),
+      patchRequest(resourceFor(sync, address).gvr, address.namespace, address.name, 'strategic', {
+        metadata: { uid: address.uid, ownerReferences: edits },
+      }),
     ),
   );
   const results = sync.steps.attemptAll(patches);
@@ -77,12 +81,12 @@ export function editOwners(
   return merges.length === refused.length ? sync.steps.attemptAll(merges) : results;
 }
 
-export function dropFinalizer(sync: Sync, id: Identity, finalizer: string): void {
-  const resource = resourceFor(sync, id);
-  const object = objectIn(sync.steps.attempt(lookUp('finalizerOwner', resource, id)));
+export function dropFinalizer(sync: Sync, address: Address, finalizer: string): void {
+  const resource = resourceFor(sync, address);
+  const object = objectIn(sync.steps.attempt(lookUp('finalizerOwner', resource, address)));
   if (!object || !hasFinalizer(object, finalizer)) return;
   const { resourceVersion, finalizers = [] } = object.metadata;
   const others = finalizers.filter((name) => name !== finalizer);
   const patch = { metadata: { resourceVersion, finalizers: others.length > 0 ? others : null } };
-  requireSuccess(sync.steps.attempt(write('removeFinalizer', patchRequest(resource.gvr, id.namespace, id.name, 'merge', patch))));
+  requireSuccess(sync.steps.attempt(write('removeFinalizer', patchRequest(resource.gvr, address.namespace, address.name, 'merge', patch))));
 }
