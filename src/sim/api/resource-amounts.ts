@@ -61,11 +61,6 @@ export class Resources {
     if (other.scalar) for (const [name, amount] of other.scalar) this.set(name, this.get(name) + times * amount);
   }
 
-  clear(): void {
-    this.milliCPU = this.memory = this.ephemeralStorage = 0;
-    this.scalar = undefined;
-  }
-
   raiseTo(other: Resources): void {
     this.milliCPU = Math.max(this.milliCPU, other.milliCPU);
     this.memory = Math.max(this.memory, other.memory);

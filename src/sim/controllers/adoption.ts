@@ -17,6 +17,7 @@ export interface ClaimRules {
   /** Added on adoption and removed on release. */
   readonly finalizer?: string;
   matches(candidate: ApiObject): boolean;
+  /** Called with the stored object after each successful patch. */
   wrote?(object: ApiObject): void;
 }
 
@@ -28,7 +29,7 @@ const OWNERSHIP_CHANGES = {
 
 const isLive = ({ metadata }: ApiObject): boolean => metadata.deletionTimestamp === undefined;
 
-/** The cached owner may be gone by now, and the garbage collector would then delete what it adopts. */
+/** Reads the owner from the API server. If it is gone or being deleted, the garbage collector would delete whatever it adopted. */
 export function whyCannotAdopt(steps: Steps, owner: ApiObject, resource: Resource): string | undefined {
   const { namespace = '', name = '' } = owner.metadata;
   const answer = steps.attempt(write('recheckOwner', getRequest(resource, namespace, name)));
@@ -36,7 +37,8 @@ export function whyCannotAdopt(steps: Steps, owner: ApiObject, resource: Resourc
 }
 
 /**
- * Returns the candidates that the owner controls afterwards, as cached. Throws SyncError only once all patches have been tried.
+ * Adopts and releases `candidates`, each of which is an orphan or belongs to this owner. Returns those that the owner controls afterwards,
+ * as cached. Throws SyncError only once all patches have been tried.
  *
  * Example: the owner selects app=web. An orphan labelled app=web is adopted, and an owned pod relabelled app=debug is released.
  */

@@ -17,7 +17,7 @@ const rolesIn = (scope: Scope): ClusterRole[] => [...scope.informer('clusterrole
 function decide(role: ClusterRole, scope: Scope): Decision {
   const { aggregationRule } = role;
   // A role without rules is stored with null.
-  const own = role.rules ?? [];
+  const currentRules = role.rules ?? [];
   if (!aggregationRule) return END;
   const name = keyOf(role);
   const others = rolesIn(scope)
@@ -26,9 +26,10 @@ function decide(role: ClusterRole, scope: Scope): Decision {
   const selected = (aggregationRule.clusterRoleSelectors ?? [])
     .flatMap((selector) => others.filter(({ metadata }) => matchesLabelSelector(selector, metadata.labels)))
     .flatMap((other) => other.rules ?? []);
-  const texts = selected.map(canonicalJson);
-  const rules = selected.filter((_, at) => texts.indexOf(texts[at] as string) === at);
-  if (canonicalJson(rules) === canonicalJson(own)) return END;
+  const serialized = selected.map(canonicalJson);
+  // Of equal rules, only the first is kept.
+  const rules = selected.filter((_, at) => serialized.indexOf(serialized[at] as string) === at);
+  if (canonicalJson(rules) === canonicalJson(currentRules)) return END;
   const patch = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules };
   const actions = [{ code: 'aggregateRules', params: { name, count: rules.length } }];
   return {
@@ -36,7 +37,14 @@ function decide(role: ClusterRole, scope: Scope): Decision {
       ...patchRequest(CLUSTER_ROLES, '', name, 'apply', patch),
       options: { fieldManager: NAME, force: true },
     }),
-    explanation: { about: 'plan', controller: NAME, key: name, observed: { rules: own.length }, desired: { rules: rules.length }, actions },
+    explanation: {
+      about: 'plan',
+      controller: NAME,
+      key: name,
+      observed: { rules: currentRules.length },
+      desired: { rules: rules.length },
+      actions,
+    },
   };
 }
 

@@ -14,7 +14,10 @@ import { END, write } from './writes.ts';
 const FINALIZER = 'kubernetes.io/pvc-protection';
 const CLAIMS = 'persistentvolumeclaims';
 
-/** A pod that has been shut down no longer holds its own ephemeral claim, which would otherwise hold the pod in turn. */
+/**
+ * Whether a scheduled pod uses the claim. A pod that was shut down does not use its ephemeral claim, or each would block the other's
+ * deletion.
+ */
 function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
   const isShutDown = pod.metadata.deletionTimestamp !== undefined && pod.metadata.deletionGracePeriodSeconds === 0;
   const holdsEphemeral = !isShutDown && !claimOwnerError(pod, claim);

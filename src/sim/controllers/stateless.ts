@@ -23,7 +23,7 @@ interface Rules<T> {
   /** The informer of the objects to sync. */
   readonly informer: string;
   decide(object: T, scope: Scope, answer?: WriteResult): Decision;
-  /** The request to which NotFound is as good as success, by purpose. It ends the sync. */
+  /** The purpose of the request for which NotFound ends the sync without an error. */
   readonly ignoreNotFoundFor?: string;
   /** Reports a failed request, if the server's message is not enough. */
   failure?(object: T, answer: WriteResult): Round<never>;

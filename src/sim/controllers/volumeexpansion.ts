@@ -1,4 +1,4 @@
-// Notes on a claim that asks for more space that it waits for a CSI resizer. No volume is resized here.
+// Records an ExternalExpanding event on a claim that requests more storage than it has. The resizing is left to a CSI resizer.
 import type { PersistentVolume, PersistentVolumeClaim } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
 import { compareQuantities } from '../api/quantity.ts';

@@ -15,8 +15,8 @@ export type TermList = 'requiredAffinity' | 'requiredAntiAffinity' | 'preferredA
 /** The terms to match, and the pod whose spec has them. */
 export interface TermSource {
   readonly owner: 'incoming' | 'placed';
-  /** The lists of terms, each with the factor on its terms' weights. A required term weighs 1. */
-  readonly lists: readonly (readonly [list: TermList, factor: number])[];
+  /** The lists of terms to match. Each match adds `factor` times the term's weight; a required term weighs 1. */
+  readonly lists: readonly { readonly list: TermList; readonly factor: number }[];
   /** Whether a pod counts only if it matches every term, as required affinity demands. */
   readonly needsAllTerms?: boolean;
 }
@@ -26,14 +26,14 @@ interface Match {
   readonly weight: number;
 }
 
-export const noLabels = (): undefined => undefined;
+export const noNamespaceLabels = (): undefined => undefined;
 
 /** The groups of placed pods that may have a match. */
 function groupsFor({ owner, lists }: TermSource, pod: PodInfo, groups: PodGroups): Iterable<PodGroup> {
   if (owner === 'placed')
-    return lists.every(([list]) => list === 'requiredAntiAffinity') ? groups.withRequiredAntiAffinity : groups.withAffinity;
+    return lists.every(({ list }) => list === 'requiredAntiAffinity') ? groups.withRequiredAntiAffinity : groups.withAffinity;
   const namespaces = new Set<string>();
-  for (const [list] of lists)
+  for (const { list } of lists)
     for (const { scope } of pod[list]) {
       if (scope.type !== 'named') return groups.all();
       for (const name of scope.names) namespaces.add(name);
@@ -45,7 +45,7 @@ function groupsFor({ owner, lists }: TermSource, pod: PodInfo, groups: PodGroups
 
 /** The matches of one incoming pod, summed by topology key and domain. */
 export class AffinityMatches {
-  /** One for each key, in the order of first use. */
+  /** One for each topology key, in the order of first use. */
   readonly topologySums: DomainSums[] = [];
   private readonly handle: Handle;
   private readonly pod: PodInfo;
@@ -55,7 +55,7 @@ export class AffinityMatches {
     this.pod = pod;
     for (const source of sources)
       for (const group of groupsFor(source, pod, handle.cache.groups()))
-        for (const { key, weight } of this.matchesWith(group.sample, source)) this.sumsFor(key).addGroup(group, weight);
+        for (const { key, weight } of this.matchesWith(group.sample, source)) this.getOrCreateSums(key).addGroup(group, weight);
   }
 
   /** Whether no match falls in any domain. */
@@ -63,7 +63,12 @@ export class AffinityMatches {
     return this.topologySums.every(({ pods }) => pods === 0);
   }
 
-  sumsFor(key: string): DomainSums {
+  /** Adds these terms' topology keys to `topologySums`, even if no pod matches them. */
+  includeKeysOf(terms: readonly AffinityTerm[]): void {
+    for (const { topologyKey } of terms) this.getOrCreateSums(topologyKey);
+  }
+
+  getOrCreateSums(key: string): DomainSums {
     let sums = this.topologySums.find(({ topology }) => topology.key === key);
     if (!sums) {
       sums = new DomainSums(this.handle.cache.topology(key));
@@ -74,16 +79,16 @@ export class AffinityMatches {
 
   /** Counts a pod that the cache does not hold (1), such as a nominated pod, or discounts one that it does (-1), such as a victim. */
   adjustForPod(placed: PodInfo, source: TermSource, slot: number, sign: 1 | -1): void {
-    for (const { key, weight } of this.matchesWith(placed, source)) this.sumsFor(key).add(slot, sign, weight);
+    for (const { key, weight } of this.matchesWith(placed, source)) this.getOrCreateSums(key).add(slot, sign, weight);
   }
 
   matchesWith(placed: PodInfo, { owner, lists, needsAllTerms }: TermSource): readonly Match[] {
     const matches: Match[] = [];
     const termOwner = owner === 'placed' ? placed : this.pod;
-    for (const [list, factor] of lists)
+    for (const { list, factor } of lists)
       for (const term of termOwner[list]) {
         const isMatch =
-          owner === 'placed' ? this.selects(term, this.pod) : this.selects(term, placed) || termSelects(term, placed, noLabels);
+          owner === 'placed' ? this.selects(term, this.pod) : this.selects(term, placed) || termSelects(term, placed, noNamespaceLabels);
         if (isMatch) matches.push({ key: term.topologyKey, weight: factor * (list.startsWith('required') ? 1 : term.weight) });
         else if (needsAllTerms) return [];
       }

@@ -3,7 +3,7 @@
 import { CowMap } from '../../base/cow-map.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
-import type { Owner } from './node-info.ts';
+import type { CacheToken } from './node-info.ts';
 import { NodeInfo } from './node-info.ts';
 import type { PodMemo } from './node-memo.ts';
 import { PodMemos } from './node-memo.ts';
@@ -28,7 +28,7 @@ export interface ImageState {
 }
 
 export class SchedulerCache {
-  private owner: Owner = { owner: true };
+  private token: CacheToken = { isCacheToken: true };
   private infos: NodeInfo[] = [];
   private slots = new Map<string, number>();
   private tree = new NodeTree();
@@ -53,7 +53,7 @@ export class SchedulerCache {
     copy.images = new Map(this.images);
     copy.#versions = new Float64Array(this.infos.length).fill(1);
     copy.#lastVersion = 1;
-    this.owner = { owner: true };
+    this.token = { isCacheToken: true };
     return copy;
   }
 
@@ -212,12 +212,12 @@ export class SchedulerCache {
     if (slot === undefined) {
       slot = this.infos.length;
       this.slots.set(name, slot);
-      this.infos.push(new NodeInfo(name, slot, this.owner));
+      this.infos.push(new NodeInfo(name, slot, this.token));
     }
     this.bumpVersion(slot);
     let info = this.at(slot);
-    if (info.owner !== this.owner) {
-      info = info.clone(this.owner);
+    if (info.cacheToken !== this.token) {
+      info = info.clone(this.token);
       this.infos[slot] = info;
     }
     return info;

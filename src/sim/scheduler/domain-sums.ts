@@ -4,9 +4,10 @@ import type { Topology } from './topology-index.ts';
 
 /** A group on at least this many nodes is read from its own counts by domain, instead of being added up node by node. */
 const LARGE_GROUP_NODES = 64;
-/** Each part costs a read for every node that is looked at. */
+/** Limits the arrays in `parts`, because `at` reads each of them for every node. */
 const MAX_PARTS = 4;
 
+/** Pod counts by domain id, and the weight of each of those pods. */
 interface Part {
   readonly byDomain: Int32Array;
   weight: number;

@@ -5,9 +5,12 @@ import { Resources } from '../api/resource-amounts.ts';
 import type { Labels } from '../api/selectors.ts';
 import type { HostPort, PodInfo } from './pod-info.ts';
 
-/** Marks the cache that may change an info in place. */
-export interface Owner {
-  readonly owner: true;
+/**
+ * Identifies a scheduler cache, for copy-on-write. Cloned caches share their NodeInfos: a cache changes one in place only if it carries
+ * that cache's token, and clones it first otherwise. Tokens are compared by identity.
+ */
+export interface CacheToken {
+  readonly isCacheToken: true;
 }
 
 const NO_AMOUNTS = new Resources();
@@ -16,7 +19,7 @@ const NO_IMAGES: ReadonlySet<string> = new Set();
 const NONE: readonly never[] = [];
 const ANY_ADDRESS = '0.0.0.0';
 
-/** By the list in a node's status, which most updates leave as it is. */
+/** Caches the image names by the identity of `status.images`, which most node updates keep. */
 const imageNames = new WeakMap<object, ReadonlySet<string>>();
 
 function imagesOf({ status }: Node): ReadonlySet<string> {
@@ -26,47 +29,49 @@ function imagesOf({ status }: Node): ReadonlySet<string> {
   return found;
 }
 
-const sameNumber = (a: HostPort, b: HostPort): boolean => a.port === b.port && a.protocol === b.protocol;
+const samePortAndProtocol = (a: HostPort, b: HostPort): boolean => a.port === b.port && a.protocol === b.protocol;
 const withoutPorts = (held: readonly HostPort[], freed: readonly HostPort[]): readonly HostPort[] =>
-  held.filter((port) => !freed.some((each) => sameNumber(each, port) && each.ip === port.ip));
+  held.filter((port) => !freed.some((each) => samePortAndProtocol(each, port) && each.ip === port.ip));
 
-/** Only `pods` and `used` change in place. Everything else is replaced as a whole, so copies share it. */
+/** Only `pods` and `requestedTotals` change in place. Everything else is replaced as a whole, so copies share it. */
 export class NodeInfo {
   readonly pods: PodInfo[] = [];
   /** The sum of the pods' requests. */
-  readonly used = new Resources();
-  /** The node's allocatable amounts. */
-  capacity = NO_AMOUNTS;
+  readonly requestedTotals = new Resources();
+  /** The node's `status.allocatable`. */
+  allocatableTotals = NO_AMOUNTS;
   allowedPodNumber = 0;
+  /** This and `nonZeroMemory` sum the requests for scoring, where a container without a request counts with a default. */
   nonZeroMilliCPU = 0;
   nonZeroMemory = 0;
-  /** Undefined while only pods name this node. */
+  /** Undefined if pods are bound to a node that the cache has not seen yet, or that was deleted. */
   node: Node | undefined = undefined;
   labels = NO_LABELS;
   images = NO_IMAGES;
   name: string;
+  /** The node's index in the cache's arrays. */
   slot: number;
-  owner: Owner;
+  cacheToken: CacheToken;
   private ports: readonly HostPort[] = NONE;
   private claimKeys: readonly string[] = NONE;
 
-  constructor(name: string, slot: number, owner: Owner) {
+  constructor(name: string, slot: number, cacheToken: CacheToken) {
     this.name = name;
     this.slot = slot;
-    this.owner = owner;
+    this.cacheToken = cacheToken;
   }
 
   allocatable(resource: string): number {
-    return this.capacity.get(resource);
+    return this.allocatableTotals.get(resource);
   }
 
   requested(resource: string): number {
-    return this.used.get(resource);
+    return this.requestedTotals.get(resource);
   }
 
   portInUse(wanted: HostPort): boolean {
     return this.ports.some(
-      (held) => sameNumber(held, wanted) && (held.ip === wanted.ip || held.ip === ANY_ADDRESS || wanted.ip === ANY_ADDRESS),
+      (held) => samePortAndProtocol(held, wanted) && (held.ip === wanted.ip || held.ip === ANY_ADDRESS || wanted.ip === ANY_ADDRESS),
     );
   }
 
@@ -79,8 +84,8 @@ export class NodeInfo {
     this.node = node;
     this.labels = node.metadata.labels ?? NO_LABELS;
     this.images = imagesOf(node);
-    this.capacity = new Resources();
-    this.capacity.addList(allocatable);
+    this.allocatableTotals = new Resources();
+    this.allocatableTotals.addList(allocatable);
     this.allowedPodNumber = value(allocatable?.['pods'] ?? 0);
   }
 
@@ -93,7 +98,7 @@ export class NodeInfo {
 
   addPod(info: PodInfo): void {
     this.pods.push(info);
-    this.used.add(info.requests);
+    this.requestedTotals.add(info.requests);
     this.nonZeroMilliCPU += info.nonZero.milliCPU;
     this.nonZeroMemory += info.nonZero.memory;
     if (info.hostPorts.length > 0) this.ports = this.ports.concat(info.hostPorts);
@@ -108,7 +113,7 @@ export class NodeInfo {
     if (at < 0) return;
     for (let i = at + 1; i < pods.length; i++) pods[i - 1] = pods[i] as PodInfo;
     pods.pop();
-    this.used.add(info.requests, -1);
+    this.requestedTotals.add(info.requests, -1);
     this.nonZeroMilliCPU -= info.nonZero.milliCPU;
     this.nonZeroMemory -= info.nonZero.memory;
     if (info.hostPorts.length > 0) this.ports = withoutPorts(this.ports, info.hostPorts);
@@ -121,35 +126,26 @@ export class NodeInfo {
     return info;
   }
 
-  /** Swaps in a version of a pod that takes the same from the node. Returns false if `before` is not here. */
+  /** Replaces a pod with a version that has the same requests, host ports and claims. Returns false if `before` is not on the node. */
   replacePod(before: PodInfo, after: PodInfo): boolean {
     const at = this.pods.indexOf(before);
     if (at >= 0) this.pods[at] = after;
     return at >= 0;
   }
 
-  clone(owner: Owner): NodeInfo {
-    const copy = new NodeInfo(this.name, this.slot, owner);
-    copy.copyFrom(this);
+  clone(cacheToken: CacheToken): NodeInfo {
+    const copy = new NodeInfo(this.name, this.slot, cacheToken);
+    for (let i = 0; i < this.pods.length; i++) copy.pods[i] = this.pods[i] as PodInfo;
+    copy.requestedTotals.add(this.requestedTotals);
+    copy.allocatableTotals = this.allocatableTotals;
+    copy.allowedPodNumber = this.allowedPodNumber;
+    copy.nonZeroMilliCPU = this.nonZeroMilliCPU;
+    copy.nonZeroMemory = this.nonZeroMemory;
+    copy.node = this.node;
+    copy.labels = this.labels;
+    copy.images = this.images;
+    copy.ports = this.ports;
+    copy.claimKeys = this.claimKeys;
     return copy;
-  }
-
-  /** Takes everything but the owner, and reuses this info's storage. */
-  copyFrom(other: NodeInfo): void {
-    for (let i = 0; i < other.pods.length; i++) this.pods[i] = other.pods[i] as PodInfo;
-    this.pods.length = other.pods.length;
-    this.used.clear();
-    this.used.add(other.used);
-    this.capacity = other.capacity;
-    this.allowedPodNumber = other.allowedPodNumber;
-    this.nonZeroMilliCPU = other.nonZeroMilliCPU;
-    this.nonZeroMemory = other.nonZeroMemory;
-    this.node = other.node;
-    this.labels = other.labels;
-    this.images = other.images;
-    this.name = other.name;
-    this.slot = other.slot;
-    this.ports = other.ports;
-    this.claimKeys = other.claimKeys;
   }
 }

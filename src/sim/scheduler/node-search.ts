@@ -21,7 +21,7 @@ export interface Search {
   readonly filterRows: readonly FilterRow[];
   /** A filter returned an error, which ends the attempt. */
   readonly failure: Status | undefined;
-  /** How far the next search's start moves. Undefined if the search did not use its start. */
+  /** The number of nodes visited, by which the next search's start moves. Undefined if at most the nominated node was tried. */
   readonly advance: number | undefined;
 }
 
@@ -74,7 +74,8 @@ export function searchNodes(cycle: Cycle, settings: SearchSettings): Search {
     const pass = search.feasible.length === 0 ? plan(cycle, settings) : undefined;
     if (pass) search = runPass(cycle, pass);
   }
-  if (cycle.candidates) cycle.absent = unresolvable('', `node(s) didn't satisfy plugin(s) [${cycle.narrowedBy.toSorted().join(' ')}]`);
+  if (cycle.candidates)
+    cycle.unevaluatedStatus = unresolvable('', `node(s) didn't satisfy plugin(s) [${cycle.narrowedBy.toSorted().join(' ')}]`);
   return search;
 }
 
@@ -92,7 +93,7 @@ function runPass(cycle: Cycle, { slots, offset, enough, isNominated }: Pass): Se
   for (let at = offset; visited < slots.length && found < enough && failure === undefined; visited++) {
     const slot = slots[at] ?? 0;
     if (++at === slots.length) at = 0;
-    const verdict = cycle.check(slot);
+    const verdict = cycle.filterCached(slot);
     if (cycle.detail) filterRows.push(filterRow(cycle, cache.at(slot), verdict));
     if (verdict === undefined) feasible[found++] = slot;
     else if (verdict.code === 'Error') failure = verdict;

@@ -29,6 +29,7 @@ class DomainTotals {
 
 /** Equal pods, counted per node: `counts[i]` of them are on the node with `slots[i]`. */
 export class PodGroup {
+  /** One pod that stands for the whole group when selectors are matched. */
   readonly sample: PodInfo;
   readonly slots: number[] = [];
   readonly counts: number[] = [];

@@ -44,7 +44,7 @@ class TrialNode {
 
   constructor(context: PostFilterContext, node: NodeInfo, evictable: Pods) {
     this.context = context;
-    this.copy = node.clone(node.owner);
+    this.copy = node.clone(node.cacheToken);
     this.evictable = this.present = evictable;
   }
 
@@ -58,7 +58,7 @@ class TrialNode {
     this.keepOnly(this.evictable);
   }
 
-  /** Successive selections begin alike, so only their ends are exchanged. */
+  /** Leaves only these evictable pods on the copy. The prefix that they share with the previous selection is not touched. */
   private keepOnly(wanted: Pods): void {
     const { context, copy, present } = this;
     let common = 0;
@@ -69,15 +69,15 @@ class TrialNode {
   }
 }
 
-/** The pods that a budget covers beyond the disruptions that it allows. */
-function protectedBy({ metadata, spec, status }: PodDisruptionBudget, ranked: Pods): Pods {
+/** Returns the pods whose eviction would violate the budget: those it selects, after the first `disruptionsAllowed`. */
+function protectedBy({ metadata, spec, status }: PodDisruptionBudget, evictablePods: Pods): Pods {
   const selector = selectorOf(spec?.selector);
   const isCovered = ({ namespace, name, labels }: PodInfo): boolean =>
     namespace === metadata.namespace &&
     Object.keys(labels).length > 0 &&
     matchesSelector(selector, labels) &&
     !Object.hasOwn(status?.disruptedPods ?? {}, name);
-  return selector.requirements.length === 0 ? [] : ranked.filter(isCovered).slice(Math.max(0, status?.disruptionsAllowed ?? 0));
+  return selector.requirements.length === 0 ? [] : evictablePods.filter(isCovered).slice(Math.max(0, status?.disruptionsAllowed ?? 0));
 }
 
 /**
@@ -90,16 +90,16 @@ function protectedBy({ metadata, spec, status }: PodDisruptionBudget, ranked: Po
 export function candidateOn(context: PostFilterContext, node: NodeInfo, budgets: readonly PodDisruptionBudget[]): Candidate | Status {
   const startOf = ({ startTimeUs }: PodInfo): number => startTimeUs ?? context.handle.unixUs;
   const byPriorityThenAge = (a: PodInfo, b: PodInfo): number => b.priority - a.priority || startOf(a) - startOf(b);
-  const ranked = node.pods.filter(({ priority }) => priority < context.pod.priority).sort(byPriorityThenAge);
-  if (ranked.length === 0) return NO_VICTIMS;
-  const protectedPods = new Set(budgets.flatMap((budget) => protectedBy(budget, ranked)));
-  const trial = new TrialNode(context, node, ranked);
+  const evictablePods = node.pods.filter(({ priority }) => priority < context.pod.priority).sort(byPriorityThenAge);
+  if (evictablePods.length === 0) return NO_VICTIMS;
+  const protectedPods = new Set(budgets.flatMap((budget) => protectedBy(budget, evictablePods)));
+  const trial = new TrialNode(context, node, evictablePods);
   const rejection = trial.filterWith([]);
   if (rejection) {
     trial.restore();
     return rejection;
   }
-  const protectedFirst = ranked.toSorted((a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)));
+  const protectedFirst = evictablePods.toSorted((a, b) => Number(protectedPods.has(b)) - Number(protectedPods.has(a)));
   let reprieved: Pods = [];
   for (const pod of protectedFirst) {
     const staying = [...reprieved, pod];

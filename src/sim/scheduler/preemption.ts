@@ -17,7 +17,7 @@ export interface PreemptionResult {
   readonly rules: readonly RuleDetail[];
 }
 
-/** Without budgets, the result depends only on the node, so it holds until the node changes. */
+/** Returns a function that finds a node's victims. If there are no PodDisruptionBudgets, results are cached until the node changes. */
 function nodeExaminer(context: PostFilterContext): (node: NodeInfo) => Candidate | Status {
   const budgets = context.handle.listers.list('poddisruptionbudgets');
   if (budgets.length > 0) return (node) => candidateOn(context, node, budgets);

@@ -24,6 +24,7 @@ import { requeueTestFor } from './queueing-hints.ts';
 export const FLUSH_UNSCHEDULABLE_US = 30 * SECOND_US;
 const MAX_UNSCHEDULABLE_US = 300 * SECOND_US;
 
+/** How a pod left the backoff queue: it was never in it, its backoff ended, or an idle scheduler took it early. */
 export type Backoff = 'none' | 'ended' | 'cutShort';
 /** The names under which Kubernetes reports the states. */
 type Place = 'active' | 'backoff' | 'unschedulable';
@@ -51,15 +52,16 @@ export interface QueuedPod extends SortablePod {
   /** The plugins whose events the pod waits for. */
   readonly unschedulablePlugins: readonly string[];
   readonly gatedBy: NodeRejection | undefined;
-  /** The label of the event that led to the next attempt, the message that brought it, and what became of the backoff since. */
+  /** The label of the event that led to the next attempt. */
   readonly wokenBy: string;
+  /** The id of the message that brought that event. */
   readonly causedBy: number;
   readonly backoff: Backoff;
 }
 
-const changed = (item: QueuedPod, changes: Partial<QueuedPod>): QueuedPod => extend(item, changes);
-const woken = (item: QueuedPod, wokenBy: string, ctx: QueueContext): QueuedPod =>
-  changed(item, { wokenBy, causedBy: ctx.messageId, backoff: 'none' });
+const withChanges = (item: QueuedPod, changes: Partial<QueuedPod>): QueuedPod => extend(item, changes);
+const withWakeEvent = (item: QueuedPod, wokenBy: string, ctx: QueueContext): QueuedPod =>
+  withChanges(item, { wokenBy, causedBy: ctx.messageId, backoff: 'none' });
 const profileOf = ({ pod }: QueuedPod, ctx: QueueContext): Framework | undefined =>
   ctx.frameworkOf(pod.spec?.schedulerName ?? 'default-scheduler');
 
@@ -74,15 +76,15 @@ export function backoffEndUs({ timestampUs, errorsInARow, rejections }: QueuedPo
   return Math.floor((timestampUs + waitUs) / SECOND_US) * SECOND_US;
 }
 
-/** When the backoff is over. */
-const retryUs = (item: QueuedPod, ctx: QueueContext): number =>
+/** The time at which the pod may return to the active queue; 0 if it has never failed. */
+const retryAtUs = (item: QueuedPod, ctx: QueueContext): number =>
   item.errorsInARow + item.rejections === 0 ? 0 : backoffEndUs(item, ctx) + SECOND_US;
 
 function orderOf(queue: QueueName, ctx: QueueContext): Less<QueuedPod> {
   // All profiles have the same QueueSort plugin.
   let sort: Framework['queueSort'];
   return (a, b) => {
-    const leadUs = queue === 'active' ? 0 : retryUs(b, ctx) - retryUs(a, ctx);
+    const leadUs = queue === 'active' ? 0 : retryAtUs(b, ctx) - retryAtUs(a, ctx);
     if (leadUs !== 0) return leadUs > 0;
     sort ??= profileOf(a, ctx)?.queueSort;
     return sort?.less(a, b) || (!sort?.less(b, a) && a.arrival < b.arrival);
@@ -134,7 +136,7 @@ export class SchedulingQueue {
   /** When the next backoff is over. */
   nextBackoffUs(ctx: QueueContext): number | undefined {
     const firsts = BACKOFF_QUEUES.flatMap((queue) => this.queues[queue].peek(orderOf(queue, ctx)) ?? []);
-    return firsts.length > 0 ? Math.min(...firsts.map((item) => retryUs(item, ctx))) : undefined;
+    return firsts.length > 0 ? Math.min(...firsts.map((item) => retryAtUs(item, ctx))) : undefined;
   }
 
   list(place: Place): readonly QueuedPod[] {
@@ -175,11 +177,11 @@ export class SchedulingQueue {
     if (this.inProgress.has(key)) return;
     const found = this.find(key);
     if (!found) return this.add(pod, ctx);
-    const item = changed(found.item, { pod, priority });
+    const item = withChanges(found.item, { pod, priority });
     const queue = this.queueOf(key);
     if (queue) return this.queues[queue].set(item, orderOf(queue, ctx));
     const event = podUpdateEvents(before, pod).find((each) => requeueTestFor(each, before, pod, ctx.listers)(item, profileOf(item, ctx)));
-    if (event) this.move(woken(item, event.label, ctx), ctx);
+    if (event) this.move(withWakeEvent(item, event.label, ctx), ctx);
     else this.unschedulable.set(key, item);
   }
 
@@ -194,7 +196,7 @@ export class SchedulingQueue {
     const item = this.queues[queue].pop(orderOf(queue, ctx));
     if (!item) return undefined;
     this.inProgress.set(item.key, true);
-    return changed(item, { attempts: item.attempts + 1, backoff: queue === 'active' ? item.backoff : 'cutShort' });
+    return withChanges(item, { attempts: item.attempts + 1, backoff: queue === 'active' ? item.backoff : 'cutShort' });
   }
 
   done(key: string): void {
@@ -206,8 +208,8 @@ export class SchedulingQueue {
     const isError = plugins.length === 0;
     const rejections = isError ? taken.rejections : taken.rejections + 1;
     const errorsInARow = isError ? taken.errorsInARow + 1 : 0;
-    const failed = changed(taken, { timestampUs: ctx.unixUs, rejections, errorsInARow, unschedulablePlugins: plugins });
-    const item = woken(failed, 'ScheduleAttemptFailure', ctx);
+    const failed = withChanges(taken, { timestampUs: ctx.unixUs, rejections, errorsInARow, unschedulablePlugins: plugins });
+    const item = withWakeEvent(failed, 'ScheduleAttemptFailure', ctx);
     this.done(item.key);
     this.move(item, ctx, !isError);
   }
@@ -234,27 +236,27 @@ export class SchedulingQueue {
     for (const queue of BACKOFF_QUEUES) {
       const heap = this.queues[queue];
       const order = orderOf(queue, ctx);
-      for (let item = heap.peek(order); item && retryUs(item, ctx) <= ctx.unixUs; item = heap.peek(order))
-        this.move(changed(item, { backoff: 'ended' }), ctx);
+      for (let item = heap.peek(order); item && retryAtUs(item, ctx) <= ctx.unixUs; item = heap.peek(order))
+        this.move(withChanges(item, { backoff: 'ended' }), ctx);
     }
   }
 
   private release(isDue: (item: QueuedPod) => boolean, label: string, ctx: QueueContext): void {
     const due: QueuedPod[] = [];
     this.unschedulable.forEach((item) => isDue(item) && due.push(item));
-    for (const item of due) this.move(woken(item, label, ctx), ctx);
+    for (const item of due) this.move(withWakeEvent(item, label, ctx), ctx);
   }
 
-  /** Puts a pod in the state that its gates and its backoff call for. */
+  /** Moves a pod to the unschedulable pods if it was just rejected or is gated, and else to a backoff queue or the active queue. */
   private move(item: QueuedPod, ctx: QueueContext, isRejected = false): void {
     this.delete(item.key);
     if (isRejected) return this.unschedulable.set(item.key, item);
     const gatedBy = preEnqueueRejection(item, ctx);
-    if (gatedBy) return this.unschedulable.set(item.key, changed(item, { gatedBy, unschedulablePlugins: [gatedBy.plugin] }));
-    const isBackoffOver = retryUs(item, ctx) <= ctx.unixUs;
+    if (gatedBy) return this.unschedulable.set(item.key, withChanges(item, { gatedBy, unschedulablePlugins: [gatedBy.plugin] }));
+    const isBackoffOver = retryAtUs(item, ctx) <= ctx.unixUs;
     const backoffQueue = item.errorsInARow > 0 ? 'backoffAfterError' : 'backoff';
     const queue = isBackoffOver ? 'active' : backoffQueue;
-    this.queues[queue].set(item.gatedBy ? changed(item, { gatedBy }) : item, orderOf(queue, ctx));
+    this.queues[queue].set(item.gatedBy ? withChanges(item, { gatedBy: undefined }) : item, orderOf(queue, ctx));
   }
 
   private queueOf(key: string): QueueName | undefined {

@@ -14,7 +14,7 @@ interface Scorer {
 interface Usage extends ResourceSpec {
   /** Counts only for a pod that asks for it. */
   readonly isOptional: boolean;
-  /** 0 if the resource takes no part. */
+  /** The node's allocatable amount, or 0 if the resource is not scored. */
   capacity: number;
   used: number;
   wanted: number;
@@ -114,13 +114,14 @@ export function fitScorer({ type, resources, requestedToCapacityRatio }: Scoring
 export function balanceScorer(resources: readonly ResourceSpec[]): Scorer {
   const measure = usageReader(resources, (node, resource) => node.requested(resource));
   const shares = new Float64Array(resources.length);
-  /** 100 if all resources are equally full, less by the standard deviation of their shares. `pods` is 1 with the new pod. */
-  const balance = (usages: readonly Usage[], pods: 0 | 1): number => {
+  /** 100 if all resources are equally full, less by the standard deviation of the fractions that are requested. */
+  const balance = (usages: readonly Usage[], when: 'beforePod' | 'afterPod'): number => {
     let count = 0;
     let sum = 0;
     for (const usage of usages) {
       if (!isScored(usage)) continue;
-      const share = Math.min(1, (usage.used + pods * usage.wanted) / usage.capacity);
+      const requested = when === 'afterPod' ? usage.used + usage.wanted : usage.used;
+      const share = Math.min(1, requested / usage.capacity);
       shares[count++] = share;
       sum += share;
     }
@@ -136,7 +137,7 @@ export function balanceScorer(resources: readonly ResourceSpec[]): Scorer {
   return {
     score(node, amounts) {
       const usages = measure(node, amounts);
-      const improvement = balance(usages, 1) - balance(usages, 0);
+      const improvement = balance(usages, 'afterPod') - balance(usages, 'beforePod');
       return 50 + Math.trunc((50 + improvement) / 2);
     },
     explain(node, amounts) {
@@ -146,7 +147,7 @@ export function balanceScorer(resources: readonly ResourceSpec[]): Scorer {
           code: 'share',
           params: { resource, used, wanted, capacity },
         })),
-        { code: 'balance', params: { before: balance(usages, 0), after: balance(usages, 1) } },
+        { code: 'balance', params: { before: balance(usages, 'beforePod'), after: balance(usages, 'afterPod') } },
       ];
     },
   };

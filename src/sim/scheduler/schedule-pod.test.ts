@@ -187,13 +187,13 @@ describe('the cache', () => {
     cache.setNode(node('n', 'z'));
     const waiting = pod('p', '3');
     cache.assumePod(waiting, 'n');
-    expect([cache.node('n')?.used.milliCPU, cache.isAssumed('default/p')]).toEqual([3000, true]);
+    expect([cache.node('n')?.requestedTotals.milliCPU, cache.isAssumed('default/p')]).toEqual([3000, true]);
     cache.setPod(pod('p', '3', { nodeName: 'n' }));
-    expect([cache.node('n')?.used.milliCPU, cache.isAssumed('default/p'), cache.podCount]).toEqual([3000, false, 1]);
+    expect([cache.node('n')?.requestedTotals.milliCPU, cache.isAssumed('default/p'), cache.podCount]).toEqual([3000, false, 1]);
     cache.forgetPod('default/p');
-    expect(cache.node('n')?.used.milliCPU).toBe(3000);
+    expect(cache.node('n')?.requestedTotals.milliCPU).toBe(3000);
     cache.removePod('default/p');
-    expect([cache.node('n')?.used.milliCPU, cache.podCount]).toEqual([0, 0]);
+    expect([cache.node('n')?.requestedTotals.milliCPU, cache.podCount]).toEqual([0, 0]);
     cache.assumePod(waiting, 'n');
     cache.forgetPod('default/p');
     expect(cache.node('n')?.pods).toEqual([]);
@@ -204,7 +204,7 @@ describe('the cache', () => {
     cache.setPod(pod('p', '1', { nodeName: 'n' }));
     expect([cache.nodeCount, cache.node('n')]).toEqual([0, undefined]);
     cache.setNode(node('n', 'z'));
-    expect([cache.nodeCount, cache.node('n')?.used.milliCPU]).toEqual([1, 1000]);
+    expect([cache.nodeCount, cache.node('n')?.requestedTotals.milliCPU]).toEqual([1, 1000]);
     cache.removeNode('n');
     expect(cache.nodeCount).toBe(0);
   });
@@ -216,7 +216,7 @@ describe('the cache', () => {
     const copy = cache.clone();
     copy.removePod('default/p');
     cache.setPod(pod('q', '2', { nodeName: 'n' }));
-    expect([copy.node('n')?.used.milliCPU, cache.node('n')?.used.milliCPU]).toEqual([0, 3000]);
+    expect([copy.node('n')?.requestedTotals.milliCPU, cache.node('n')?.requestedTotals.milliCPU]).toEqual([0, 3000]);
   });
 });
 

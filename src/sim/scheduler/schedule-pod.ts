@@ -31,7 +31,7 @@ export interface ScheduleInput extends SearchSettings {
 
 interface Choice {
   readonly node: NodeInfo;
-  /** Which of the feasible nodes have the highest total. */
+  /** The indices, among the feasible nodes, of those with the highest total. */
   readonly best: readonly number[];
   readonly total?: number;
   readonly runnerUp?: { readonly node: string; readonly total: number } | undefined;
@@ -42,19 +42,19 @@ interface Choice {
 export function schedulePod(input: ScheduleInput): Attempt {
   const { framework, handle, pod, startNodeIndex } = input;
   const { nodeCount } = handle.cache;
-  if (nodeCount === 0) return unplaced(pod, { outcome: 'noNodes', message: NO_NODES_MESSAGE, nextStartNodeIndex: startNodeIndex });
+  if (nodeCount === 0) return failedAttempt(pod, { outcome: 'noNodes', message: NO_NODES_MESSAGE, nextStartNodeIndex: startNodeIndex });
   const uid = pod.pod.metadata.uid ?? '';
   const ties = input.tiesByIdentity ? identityTieBreaker(uid) : randomTieBreaker(input.random);
   const cycle = new Cycle(framework, handle, pod, ties, input.detail);
-  const refusal = cycle.runPreFilter();
-  cycle.absent = refusal;
-  const search = refusal ? NO_SEARCH : searchNodes(cycle, input);
+  const preFilterStatus = cycle.runPreFilter();
+  cycle.unevaluatedStatus = preFilterStatus;
+  const search = preFilterStatus ? NO_SEARCH : searchNodes(cycle, input);
   const nextStartNodeIndex = search.advance === undefined ? startNodeIndex : (startNodeIndex + search.advance) % nodeCount;
-  const decision = decide(cycle, refusal, search);
-  if (decision === undefined) return unplaced(pod, { ...unschedulable(cycle, refusal, search), nextStartNodeIndex });
+  const decision = decide(cycle, preFilterStatus, search);
+  if (decision === undefined) return failedAttempt(pod, { ...handleUnschedulable(cycle, preFilterStatus, search), nextStartNodeIndex });
   if ('code' in decision) {
-    const detail = detailOf(cycle, refusal, search, undefined);
-    return unplaced(pod, { outcome: 'error', message: messageOf(decision), nextStartNodeIndex, detail });
+    const detail = detailOf(cycle, preFilterStatus, search, undefined);
+    return failedAttempt(pod, { outcome: 'error', message: messageOf(decision), nextStartNodeIndex, detail });
   }
   const { node, best, total, runnerUp } = decision;
   const attempt: { -readonly [K in keyof Attempt]: Attempt[K] } = {
@@ -63,12 +63,12 @@ export function schedulePod(input: ScheduleInput): Attempt {
     outcome: 'scheduled',
     node: node.name,
     tied: best.length,
-    evaluatedNodes: search.feasible.length + cycle.refused.length,
+    evaluatedNodes: search.feasible.length + cycle.rejected.length,
     feasibleNodes: search.feasible.length,
     nextStartNodeIndex,
     writes: writesFor(cycle, node),
     unschedulablePlugins: rejectingPlugins(cycle, undefined),
-    detail: detailOf(cycle, refusal, search, decision),
+    detail: detailOf(cycle, preFilterStatus, search, decision),
   };
   if (total !== undefined) attempt.total = total;
   if (runnerUp !== undefined) attempt.runnerUp = runnerUp;
@@ -78,14 +78,14 @@ export function schedulePod(input: ScheduleInput): Attempt {
 }
 
 /** Returns the chosen node or a plugin's error; undefined if no node fits. */
-function decide(cycle: Cycle, refusal: Status | undefined, { feasible, failure }: Search): Choice | Status | undefined {
+function decide(cycle: Cycle, preFilterStatus: Status | undefined, { feasible, failure }: Search): Choice | Status | undefined {
   if (failure) return status(failure.plugin, 'Error', `running "${failure.plugin}" filter plugin: ${messageOf(failure)}`);
   if (feasible.length > 0) return choose(cycle, feasible);
-  return refusal && !isRejected(refusal) ? refusal : undefined;
+  return preFilterStatus && !isRejected(preFilterStatus) ? preFilterStatus : undefined;
 }
 
 /** Completes the record of an attempt that placed no pod. */
-function unplaced({ key, pod }: PodInfo, known: Partial<Attempt> & Pick<Attempt, 'outcome' | 'nextStartNodeIndex'>): Attempt {
+function failedAttempt({ key, pod }: PodInfo, known: Partial<Attempt> & Pick<Attempt, 'outcome' | 'nextStartNodeIndex'>): Attempt {
   const { nextStartNodeIndex } = known;
   const empty = { tied: 0, evaluatedNodes: 0, feasibleNodes: 0, nextStartNodeIndex, writes: [], unschedulablePlugins: [] };
   return { pod: key, uid: pod.metadata.uid ?? '', ...empty, ...known };
@@ -110,7 +110,7 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   const active = cycle.runPreScore(feasible);
   if ('code' in active) return active;
   const totals = zeroedColumn(0, feasible.length);
-  const columns = scoreColumns(cycle, active, feasible, totals);
+  const columns = addPluginScores(cycle, active, feasible, totals);
   const { best, second } = topScorers(totals);
   const winner = best[cycle.tieBreaker.pick(best.length, (index) => nodeAt(best[index] ?? 0).name)] ?? 0;
   const otherBest = best[0] === winner ? best[1] : best[0];
@@ -153,8 +153,8 @@ interface ScoreColumn {
   readonly normalized: Float64Array;
 }
 
-/** Each plugin's scores for all feasible nodes, normalised and added to the totals with its weight. Returns them for the table. */
-function scoreColumns(cycle: Cycle, active: readonly ActiveScore[], feasible: Int32Array, totals: Float64Array): readonly ScoreColumn[] {
+/** Adds each plugin's normalised, weighted scores to `totals`. Returns the columns of the score table if the cycle records details. */
+function addPluginScores(cycle: Cycle, active: readonly ActiveScore[], feasible: Int32Array, totals: Float64Array): readonly ScoreColumn[] {
   const columns: ScoreColumn[] = [];
   const scores = zeroedColumn(1, feasible.length);
   for (const entry of active) {
@@ -213,38 +213,44 @@ function writesFor(cycle: Cycle, node: NodeInfo): readonly BindWrite[] {
 
 // ---- failure ----
 
-function rejectingPlugins(cycle: Cycle, refusal: Status | undefined): readonly string[] {
+function rejectingPlugins(cycle: Cycle, preFilterStatus: Status | undefined): readonly string[] {
   const names = new Set(cycle.narrowedBy);
-  if (refusal !== undefined) names.add(refusal.plugin);
+  if (preFilterStatus !== undefined) names.add(preFilterStatus.plugin);
   for (const each of cycle.rejectionCounts().keys()) names.add(each.plugin);
   names.delete('');
   return [...names].sort();
 }
 
-function unschedulable(
+/** Builds the FailedScheduling message and runs PostFilter, which may choose victims to preempt. */
+function handleUnschedulable(
   cycle: Cycle,
-  refusal: Status | undefined,
+  preFilterStatus: Status | undefined,
   search: Search,
 ): Omit<Attempt, 'pod' | 'uid' | 'tied' | 'feasibleNodes' | 'nextStartNodeIndex' | 'writes'> {
   const fitError = fitErrorMessage({
     nodes: cycle.handle.cache.nodeCount,
-    preFilterMessage: messageOf(refusal),
+    preFilterMessage: messageOf(preFilterStatus),
     refusals: cycle.rejectionCounts(),
-    absent: cycle.absent,
+    absent: cycle.unevaluatedStatus,
   });
   const preemption = cycle.runPostFilter();
   return {
     outcome: 'unschedulable',
-    evaluatedNodes: cycle.refused.length,
+    evaluatedNodes: cycle.rejected.length,
     fitError,
     message: preemption.message === '' ? fitError : `${fitError} ${preemption.message}`,
-    unschedulablePlugins: rejectingPlugins(cycle, refusal),
+    unschedulablePlugins: rejectingPlugins(cycle, preFilterStatus),
     preemption,
-    detail: detailOf(cycle, refusal, search, undefined),
+    detail: detailOf(cycle, preFilterStatus, search, undefined),
   };
 }
 
-function detailOf(cycle: Cycle, refusal: Status | undefined, search: Search, choice: Choice | undefined): AttemptDetail | undefined {
+function detailOf(
+  cycle: Cycle,
+  preFilterStatus: Status | undefined,
+  search: Search,
+  choice: Choice | undefined,
+): AttemptDetail | undefined {
   if (!cycle.detail) return undefined;
   const scored = choice?.scoreRows !== undefined;
   const feasible = Array.from(search.feasible, (slot) => cycle.handle.cache.at(slot));
@@ -252,11 +258,11 @@ function detailOf(cycle: Cycle, refusal: Status | undefined, search: Search, cho
   return {
     preFilter: {
       plugins: cycle.preFilterRows,
-      status: refusal?.code ?? 'Success',
-      ...(refusal !== undefined && { plugin: refusal.plugin, message: messageOf(refusal) }),
+      status: preFilterStatus?.code ?? 'Success',
+      ...(preFilterStatus !== undefined && { plugin: preFilterStatus.plugin, message: messageOf(preFilterStatus) }),
       ...(cycle.candidates !== undefined && { nodes: [...cycle.candidates].sort() }),
     },
-    ...(refusal === undefined && { filter: search.filterRows }),
+    ...(preFilterStatus === undefined && { filter: search.filterRows }),
     feasible: feasible.map((node) => node.name),
     ...(scored && { preScore: cycle.preScoreRows, score: choice.scoreRows, columns: choice.columns }),
     scored,

@@ -16,7 +16,7 @@ export function hasAllTopologyKeys(topologies: readonly Topology[], slot: number
 export class DomainCounts {
   readonly rule: SpreadRule;
   readonly topology: Topology;
-  /** Only nodes in all of these topologies are counted. */
+  /** Only nodes that have the label of each of these topologies are counted. */
   private readonly required: readonly Topology[];
   /** By domain id. */
   private readonly pods: Int32Array;
@@ -24,7 +24,7 @@ export class DomainCounts {
   private readonly isEligibleDomain: Uint8Array;
   private readonly hasEnoughDomains: boolean;
   private lowest: number;
-  /** How many domains hold each number of pods. It lets `adjust` follow the lowest count without visiting the domains. */
+  /** How many eligible domains hold each number of pods. Lets `adjust` follow the lowest count without visiting the domains. */
   private histogram: Map<number, number> | undefined = undefined;
 
   constructor(cache: SchedulerCache, rule: SpreadRule, required: readonly Topology[], podsPerSlot: Int32Array) {
@@ -70,7 +70,7 @@ export class DomainCounts {
   /** Counts one pod more or less on the node. */
   adjust(node: NodeInfo, step: 1 | -1): void {
     if (!hasAllTopologyKeys(this.required, node.slot) || !this.rule.isEligible(node)) return;
-    if (this.histogram === undefined) this.pods.forEach((pods, domain) => this.updateHistogram(pods, this.isEligibleDomain[domain] ?? 0));
+    if (this.histogram === undefined) this.buildHistogram();
     const domain = this.topology.idAt(node.slot);
     const from = this.podsIn(domain);
     const to = from + step;
@@ -79,6 +79,12 @@ export class DomainCounts {
     const remaining = this.updateHistogram(from, -1);
     const wasOnlyLowest = from === this.lowest && remaining === 0;
     if (to < this.lowest || wasOnlyLowest) this.lowest = to;
+  }
+
+  private buildHistogram(): void {
+    this.pods.forEach((pods, domain) => {
+      if (this.isEligibleDomain[domain] === 1) this.updateHistogram(pods, 1);
+    });
   }
 
   /** Changes the number of domains that hold this many pods, and returns it. */
@@ -91,7 +97,7 @@ export class DomainCounts {
 }
 
 /** Calls `build` with each rule and its matching pods by node slot. Neighbouring rules with equal selectors share one count. */
-export function mapWithPods<T>(
+export function mapRulesWithPodCounts<T>(
   handle: Handle,
   namespace: string,
   rules: readonly SpreadRule[],

@@ -31,7 +31,7 @@ export interface SpreadRule {
   isEligible(node: NodeInfo): boolean;
 }
 
-/** The pod's own constraints with this action or, if it has none at all, the defaults. */
+/** Compiles the pod's constraints with this `whenUnsatisfiable`. A pod with no constraints at all gets the defaults. */
 export function spreadRules(
   pod: Pod,
   listers: Listers,

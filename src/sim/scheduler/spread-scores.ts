@@ -5,7 +5,7 @@
 import type { ScoreTerm } from './framework/attempt.ts';
 import type { Handle } from './framework/plugin.ts';
 import { MAX_NODE_SCORE } from './framework/plugin.ts';
-import { DomainCounts, hasAllTopologyKeys, mapWithPods } from './spread-counts.ts';
+import { DomainCounts, hasAllTopologyKeys, mapRulesWithPodCounts } from './spread-counts.ts';
 import type { SpreadRule } from './spread-rules.ts';
 import { HOSTNAME } from './spread-rules.ts';
 import type { Topology } from './topology-index.ts';
@@ -37,7 +37,7 @@ function countValues(topology: Topology, slots: Int32Array): number {
 }
 
 export class SpreadScorer {
-  /** A node outside one of these topologies is ignored, and scores 0. */
+  /** A node that lacks the label of one of these topologies is ignored, and scores 0. */
   private readonly required: readonly Topology[];
   private readonly terms: readonly Term[];
   private lowest = Infinity;
@@ -46,7 +46,7 @@ export class SpreadScorer {
   constructor(handle: Handle, namespace: string, rules: readonly SpreadRule[], required: readonly Topology[], feasible: Int32Array) {
     const scored = required.length === 0 ? feasible : feasible.filter((slot) => hasAllTopologyKeys(required, slot));
     this.required = required;
-    this.terms = mapWithPods(handle, namespace, rules, (rule, podsPerSlot) => {
+    this.terms = mapRulesWithPodCounts(handle, namespace, rules, (rule, podsPerSlot) => {
       const topology = handle.cache.topology(rule.topologyKey);
       const counts = rule.topologyKey === HOSTNAME ? undefined : new DomainCounts(handle.cache, rule, required, podsPerSlot);
       const domains = counts ? countValues(topology, scored) : scored.length;

@@ -8,20 +8,20 @@ import type { Listers } from './listers.ts';
 export const NO_VOLUME = "node(s) didn't find available persistent volumes to bind";
 export const NO_SPACE = 'node(s) did not have enough free storage';
 
-/** A claim that waits for its pod's node, and everything about it that does not depend on that node. */
+/** An unbound claim with WaitForFirstConsumer, and the data for binding it that is the same on every node. */
 export interface UnboundClaim {
   readonly claim: PersistentVolumeClaim;
   readonly storageClass: StorageClass;
   /** The node for which provisioning has begun. */
   readonly selectedNode: string | undefined;
-  /** The existing volumes that would do, the best first: those reserved for the claim, then by size. */
-  readonly choices: readonly PersistentVolume[];
-  /** The pools with enough space. Undefined if space does not matter. */
-  readonly pools: readonly CSIStorageCapacity[] | undefined;
+  /** The existing volumes that match the claim: first those reserved for it, then the available ones from the smallest up. */
+  readonly matchingVolumes: readonly PersistentVolume[];
+  /** The class's CSIStorageCapacity objects with room for the claim. Undefined without a storage request or capacity tracking. */
+  readonly sufficientCapacities: readonly CSIStorageCapacity[] | undefined;
 }
 
-/** The largest volume that a pool can make, in bytes; −1 if it does not say. */
-export const poolLimit = ({ maximumVolumeSize, capacity }: CSIStorageCapacity): number => value(maximumVolumeSize ?? capacity ?? -1);
+/** The largest volume that can be provisioned from a CSIStorageCapacity, in bytes; −1 if it reports no size. */
+export const maxVolumeBytes = ({ maximumVolumeSize, capacity }: CSIStorageCapacity): number => value(maximumVolumeSize ?? capacity ?? -1);
 
 export function unboundClaimOf(claim: PersistentVolumeClaim, storageClass: StorageClass, listers: Listers): UnboundClaim {
   const selectedNode = claim.metadata.annotations?.[SELECTED_NODE];
@@ -34,20 +34,22 @@ export function unboundClaimOf(claim: PersistentVolumeClaim, storageClass: Stora
     .filter((volume) => suits(volume, claim, ON_OFFER))
     .sort((a, b) => compareQuantities(storageOf(a.spec?.capacity), storageOf(b.spec?.capacity)));
   const request = claim.spec?.resources?.requests?.['storage'];
-  const pools =
+  const sufficientCapacities =
     request !== undefined && listers.get('csidrivers', storageClass.provisioner)?.spec.storageCapacity
-      ? listers.list('csistoragecapacities').filter((pool) => isOfClass(pool.storageClassName) && poolLimit(pool) >= value(request))
+      ? listers
+          .list('csistoragecapacities')
+          .filter((capacity) => isOfClass(capacity.storageClassName) && maxVolumeBytes(capacity) >= value(request))
       : undefined;
   return {
     claim,
     storageClass,
     selectedNode,
-    choices: [...volumes.filter((volume) => suits(volume, claim, 'reserved')), ...available],
-    pools,
+    matchingVolumes: [...volumes.filter((volume) => suits(volume, claim, 'reserved')), ...available],
+    sufficientCapacities,
   };
 }
 
-/** Claims that have a node come first. Of the others the smallest chooses first. */
+/** Claims with a selected node come first, and then the others from the smallest request up. */
 export function byBindingOrder(a: UnboundClaim, b: UnboundClaim): number {
   const aNeedsNode = a.selectedNode === undefined;
   const bNeedsNode = b.selectedNode === undefined;
@@ -55,9 +57,10 @@ export function byBindingOrder(a: UnboundClaim, b: UnboundClaim): number {
   return aNeedsNode && bNeedsNode ? compareQuantities(size(a), size(b)) : Number(aNeedsNode) - Number(bNeedsNode);
 }
 
-interface Sources {
-  readonly taken: ReadonlyMap<PersistentVolume, PersistentVolumeClaim>;
-  readonly provisioned: readonly PersistentVolumeClaim[];
+interface VolumePlan {
+  /** The existing volumes to bind, each with its claim. */
+  readonly bindings: ReadonlyMap<PersistentVolume, PersistentVolumeClaim>;
+  readonly toProvision: readonly PersistentVolumeClaim[];
   /** Why the node cannot serve all claims. */
   readonly reason: string | undefined;
 }
@@ -68,28 +71,33 @@ interface Sources {
  * Example: claims for 1Gi and 4Gi find volumes of 2Gi and 5Gi. On a node that can access both, each claim gets one. On a node that can
  * access only the 5Gi volume, the 1Gi claim takes it, and the 4Gi claim needs a provisioner.
  */
-export function sourcesOn(node: Node, claims: readonly UnboundClaim[]): Sources {
-  const taken = new Map<PersistentVolume, PersistentVolumeClaim>();
-  const provisioned: PersistentVolumeClaim[] = [];
+export function planVolumesOn(node: Node, claims: readonly UnboundClaim[]): VolumePlan {
+  const bindings = new Map<PersistentVolume, PersistentVolumeClaim>();
+  const toProvision: PersistentVolumeClaim[] = [];
   const isProvisioningElsewhere = claims.some(({ selectedNode }) => selectedNode !== undefined && selectedNode !== node.metadata.name);
   let reason = isProvisioningElsewhere ? NO_VOLUME : undefined;
   for (const unbound of claims) {
-    const { claim, choices } = unbound;
-    // A claim with a reserved volume takes no other, even where that one is out of reach.
-    const choice = choices.find((volume) => !taken.has(volume) && (suits(volume, claim, 'reserved') || volumeFitsNode(volume, node)));
-    if (choice && volumeFitsNode(choice, node)) taken.set(choice, claim);
+    const { claim, matchingVolumes } = unbound;
+    // A claim with a reserved volume takes no other, even if the node cannot access the reserved one.
+    const choice = matchingVolumes.find(
+      (volume) => !bindings.has(volume) && (suits(volume, claim, 'reserved') || volumeFitsNode(volume, node)),
+    );
+    if (choice && volumeFitsNode(choice, node)) bindings.set(choice, claim);
     else {
-      provisioned.push(claim);
+      toProvision.push(claim);
       reason ??= whyNotProvisionable(unbound, node);
     }
   }
-  return { taken, provisioned, reason };
+  return { bindings, toProvision, reason };
 }
 
 function whyNotProvisionable(
-  { storageClass: { provisioner, allowedTopologies }, pools }: UnboundClaim,
+  { storageClass: { provisioner, allowedTopologies }, sufficientCapacities }: UnboundClaim,
   { metadata: { labels } }: Node,
 ): string | undefined {
   if (!provisioner || provisioner === 'kubernetes.io/no-provisioner' || !topologyAllowed(allowedTopologies, labels)) return NO_VOLUME;
-  return !pools || pools.some(({ nodeTopology }) => nodeTopology && matchesLabelSelector(nodeTopology, labels)) ? undefined : NO_SPACE;
+  return !sufficientCapacities ||
+    sufficientCapacities.some(({ nodeTopology }) => nodeTopology && matchesLabelSelector(nodeTopology, labels))
+    ? undefined
+    : NO_SPACE;
 }

@@ -23,7 +23,7 @@ export interface ClaimUse {
   readonly ownerError: string | undefined;
 }
 
-export function usesOf(pod: Pod, listers: Listers): readonly ClaimUse[] {
+export function claimUsesOf(pod: Pod, listers: Listers): readonly ClaimUse[] {
   return claimsOfPod(pod).map(({ name, ephemeral }) => {
     const key = keyFor(pod.metadata.namespace, name);
     const claim = listers.get('persistentvolumeclaims', key);
@@ -46,20 +46,21 @@ export function usesOf(pod: Pod, listers: Listers): readonly ClaimUse[] {
 }
 
 /** The claims that the pod names itself, without those of ephemeral volumes. */
-export const namedUsesOf = (pod: Pod, listers: Listers): readonly ClaimUse[] => usesOf(pod, listers).filter(({ ephemeral }) => !ephemeral);
+export const namedClaimUsesOf = (pod: Pod, listers: Listers): readonly ClaimUse[] =>
+  claimUsesOf(pod, listers).filter(({ ephemeral }) => !ephemeral);
 
-/** Returns a message if the claim stands in the pod's way. */
+/** Returns a message if the claim makes the pod unschedulable. */
 export type ClaimRule = (use: ClaimUse) => string | false | undefined;
 
-export const MISSING: ClaimRule = ({ claim, name }) => !claim && `persistentvolumeclaim "${name}" not found`;
+export const claimNotFound: ClaimRule = ({ claim, name }) => !claim && `persistentvolumeclaim "${name}" not found`;
 
-/** Returns the message of the first rule that the first faulty claim breaks. */
-export function firstFault(uses: readonly ClaimUse[], rules: readonly ClaimRule[]): string | undefined {
+/** Checks each claim against the rules in order, and returns the first message. */
+export function firstClaimRuleError(uses: readonly ClaimUse[], rules: readonly ClaimRule[]): string | undefined {
   return uses.flatMap((use) => rules.flatMap((rule) => rule(use) || []))[0];
 }
 
 /** Registers for new objects of a kind, and for the updates that `helps` accepts. */
-export function onAddOr<T extends ApiObject>(resource: EventResource, helps: (before: T, after: T) => boolean): EventRegistration {
+export function onAddOrUpdateIf<T extends ApiObject>(resource: EventResource, helps: (before: T, after: T) => boolean): EventRegistration {
   return { resource, action: Action.Add | Action.UpdateOther, hint: (_pod, before, after) => !before || helps(before as T, after as T) };
 }
 

@@ -6,7 +6,7 @@ import type { Controller, Enqueue, Round, Scope } from '../controller.ts';
 import { ownerIn } from '../owners.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
-import { scheduleOf, untilNextUs } from './scheduled-times.ts';
+import { scheduleOf, timeToNextScheduleUs } from './scheduled-times.ts';
 import { explainCronJob, syncCronJob } from './sync.ts';
 import type { SyncInput } from './sync.ts';
 
@@ -38,11 +38,11 @@ function onCronJob({ type, object, old }: Change, scope: Scope, enqueue: Enqueue
   const cronJob = object as CronJob;
   const { spec } = cronJob;
   const before = (old as CronJob | undefined)?.spec;
-  const table =
+  const newSchedule =
     type === 'updated' && before && (before.schedule !== spec.schedule || before.timeZone !== spec.timeZone)
       ? scheduleOf(cronJob)
       : undefined;
-  enqueue(keyOf(object), table ? Math.max(0, untilNextUs(cronJob, table, scope.unixUs)) : 0);
+  enqueue(keyOf(object), newSchedule ? Math.max(0, timeToNextScheduleUs(cronJob, newSchedule, scope.unixUs)) : 0);
 }
 
 function onJob({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {

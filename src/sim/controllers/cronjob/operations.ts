@@ -19,6 +19,7 @@ export interface Effect {
   readonly status?: CronJobStatus;
   /** A newer copy of the CronJob to go on with. */
   readonly cronJob?: CronJob;
+  /** An operation to perform straight after this one. */
   readonly next?: Operation;
   /** Ends the sync, with an error or else without a requeue. */
   readonly end?: SyncError | 'quietly';
@@ -52,16 +53,16 @@ const statusWithJob = (cronJob: CronJob, job: Job, scheduledUs: number): CronJob
 
 const getJob = (namespace: string, name: string): Write => write('getJob', getRequest(JOBS, namespace, name));
 
-export const deleteJob = (namespace: string, { metadata: { name = '', uid } }: Job, ifRefused?: SyncError): ApiCall => ({
+export const deleteJob = (namespace: string, { metadata: { name = '', uid } }: Job, errorOnFailure?: SyncError): ApiCall => ({
   action: { code: 'deleteJob', params: { name } },
   request: write('deleteJob', deleteRequest(JOBS, namespace, name, { propagationPolicy: 'Background' })),
   on: {
     success: (_, cronJob) => ({ status: statusWithoutJob(cronJob, uid), event: ['Normal', 'SuccessfulDelete', `Deleted job ${name}`] }),
-    failure: (answer) => ({ event: ['Warning', 'FailedDelete', `Deleted job: ${errorText(answer)}`], end: ifRefused }),
+    failure: (answer) => ({ event: ['Warning', 'FailedDelete', `Deleted job: ${errorText(answer)}`], end: errorOnFailure }),
   },
 });
 
-/** A running Job that the status does not list: the cached CronJob may just be behind. */
+/** Rereads the CronJob when its status does not list a running Job, and warns only if the fresh copy does not list it either. */
 export const checkUnlistedJob = ({ metadata: { namespace = '', name = '' } }: CronJob, job: Job): ApiCall => ({
   request: write('refetch', getRequest(CRON_JOBS, namespace, name)),
   on: {
@@ -72,7 +73,7 @@ export const checkUnlistedJob = ({ metadata: { namespace = '', name = '' } }: Cr
   },
 });
 
-/** A listed Job that the cache does not have. */
+/** Reads a Job that is in `status.active` but not in the cache, and takes it off the list if it is gone. */
 export const checkMissingJob = (namespace: string, { name = '', uid }: ObjectReference): ApiCall => ({
   request: getJob(namespace, name),
   on: {
@@ -84,7 +85,8 @@ export const checkMissingJob = (namespace: string, { name = '', uid }: ObjectRef
   },
 });
 
-export const replaceJob = (namespace: string, { name = '' }: ObjectReference): ApiCall => ({
+/** Reads an active Job and deletes it, for concurrencyPolicy Replace. Its successor is created by a separate operation. */
+export const deleteActiveJob = (namespace: string, { name = '' }: ObjectReference): ApiCall => ({
   request: getJob(namespace, name),
   on: {
     success: ({ body }) => ({ next: deleteJob(namespace, body as Job, new SyncError(`could not replace job ${namespace}/${name}`)) }),

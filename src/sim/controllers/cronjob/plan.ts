@@ -11,13 +11,13 @@ import {
   deleteJob,
   checkUnlistedJob,
   isListedActive,
-  replaceJob,
+  deleteActiveJob,
   checkMissingJob,
   statusWithoutJob,
 } from './operations.ts';
 import type { Operation, EventText } from './operations.ts';
 import type { ZonedSchedule } from './scheduled-times.ts';
-import { missedSchedulesOf, scheduleOf, untilNextUs } from './scheduled-times.ts';
+import { missedSchedulesOf, scheduleOf, timeToNextScheduleUs } from './scheduled-times.ts';
 
 type Stage = (cronJob: CronJob) => readonly Operation[];
 
@@ -60,7 +60,7 @@ function recordSuccess({ status }: CronJob, job: Job): readonly Operation[] {
   return isNewer ? [{ status: { lastSuccessfulTime: endTime } }] : [];
 }
 
-/** Undefined for a CronJob that is to start nothing. */
+/** Returns undefined if the CronJob is suspended or being deleted, or if its schedule is invalid. */
 const scheduleInUse = (cronJob: CronJob): ZonedSchedule | undefined =>
   cronJob.metadata.deletionTimestamp === undefined && !cronJob.spec.suspend ? scheduleOf(cronJob) : undefined;
 
@@ -94,7 +94,7 @@ function startJob(cronJob: CronJob, job: Job, scheduledUs: number): readonly Ope
     Forbid: [
       { event: ['Normal', 'JobAlreadyActive', 'Not starting job because prior execution is running and concurrency policy is Forbid'] },
     ],
-    Replace: [...active.map((entry) => replaceJob(namespace, entry)), start],
+    Replace: [...active.map((entry) => deleteActiveJob(namespace, entry)), start],
   };
   return (active.length > 0 && byPolicy[cronJob.spec.concurrencyPolicy ?? '']) || [start];
 }
@@ -136,5 +136,5 @@ export function stagesFor(jobs: readonly Job[], nowUs: number): readonly Stage[]
 /** The delay until the sync after one that got through all its stages. */
 export function nextSyncUs(cronJob: CronJob, nowUs: number): number | undefined {
   const zoned = scheduleInUse(cronJob);
-  return zoned && untilNextUs(cronJob, zoned, nowUs);
+  return zoned && timeToNextScheduleUs(cronJob, zoned, nowUs);
 }

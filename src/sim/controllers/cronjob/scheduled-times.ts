@@ -10,7 +10,7 @@ export interface ZonedSchedule {
   readonly zone: string;
 }
 
-/** The scheduled times that are due. Their number is an estimate, and undefined if the schedule runs out. */
+/** The scheduled times that are due. `count` is an estimate, and undefined if the schedule has no further times, as with 30 February. */
 interface MissedSchedules {
   readonly count: number | undefined;
   readonly latestUs?: number;
@@ -20,7 +20,8 @@ type Fields = Extract<CronSchedule, { kind: 'fields' }>;
 type End = 'earliest' | 'latest';
 
 const DAY_S = 86_400;
-const THURSDAY = 4;
+/** The weekday of 1970-01-01, a Thursday. */
+const EPOCH_WEEKDAY = 4;
 const HORIZON_YEARS = 5;
 /** A timer fires this long after a scheduled time, so that the Job is due by then. */
 const MARGIN_US = 100_000;
@@ -37,10 +38,10 @@ const localDay = (zone: string, unixS: number): number => Math.floor((unixS + zo
 /** Days are counted from 1970-01-01. */
 function matchesDay({ month, dayOfMonth, dayOfWeek }: Fields, day: number): boolean {
   const [, monthNumber, date] = civilFromDays(day);
-  const weekday = (((day + THURSDAY) % 7) + 7) % 7;
+  const weekday = (((day + EPOCH_WEEKDAY) % 7) + 7) % 7;
   const matchesDate = dayOfMonth.values.has(date);
   const matchesWeekday = dayOfWeek.values.has(weekday);
-  // If a schedule restricts both fields, cron is content with either.
+  // If a schedule restricts both fields, a day needs to match only one of them.
   const matchesFields = dayOfMonth.any || dayOfWeek.any ? matchesDate && matchesWeekday : matchesDate || matchesWeekday;
   return month.values.has(monthNumber) && matchesFields;
 }
@@ -115,8 +116,8 @@ export function missedSchedulesOf(cronJob: CronJob, zoned: ZonedSchedule, nowUs:
   return missedSince(Math.max(lastScheduleUsOf(cronJob), nowUs - deadlineUs), zoned, nowUs);
 }
 
-/** How long the controller can leave the CronJob alone. */
-export function untilNextUs(cronJob: CronJob, zoned: ZonedSchedule, nowUs: number): number {
+/** The delay until just after the next scheduled time. */
+export function timeToNextScheduleUs(cronJob: CronJob, zoned: ZonedSchedule, nowUs: number): number {
   const lastScheduleUs = lastScheduleUsOf(cronJob);
   const { count, latestUs = count === 0 ? lastScheduleUs : nowUs } = missedSince(lastScheduleUs, zoned, nowUs);
   return (nextTime(zoned, latestUs) ?? nowUs) - nowUs + MARGIN_US;

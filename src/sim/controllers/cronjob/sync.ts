@@ -19,7 +19,7 @@ export interface SyncInput {
 
 interface Progress {
   readonly cronJob: CronJob;
-  readonly isEdited: boolean;
+  readonly hasStatusChanged: boolean;
   readonly end?: Effect['end'];
 }
 
@@ -41,20 +41,20 @@ function perform(steps: Steps, before: Progress, operation: Operation): Progress
   } = 'request' in operation ? send(steps, operation, before.cronJob) : operation;
   if (event) steps.event({ about: cronJob, type: event[0], reason: event[1], message: event[2] });
   const edited = status && { ...cronJob, status: { ...cronJob.status, ...status } };
-  const after = { cronJob: edited ?? cronJob, isEdited: before.isEdited || edited !== undefined, end };
+  const after = { cronJob: edited ?? cronJob, hasStatusChanged: before.hasStatusChanged || edited !== undefined, end };
   return next ? perform(steps, after, next) : after;
 }
 
 export function syncCronJob(input: SyncInput, steps: Steps, clock: () => number): Outcome {
   const performAll = (start: Progress, operations: readonly Operation[]): Progress =>
     operations.reduce((progress, operation) => perform(steps, progress, operation), start);
-  const pruned = performAll({ cronJob: input.cronJob, isEdited: false }, pruneHistory(input.cronJob, input.jobs));
+  const pruned = performAll({ cronJob: input.cronJob, hasStatusChanged: false }, pruneHistory(input.cronJob, input.jobs));
   const nowUs = steps.remember(clock);
-  const { cronJob, isEdited, end } = stagesFor(input.jobs, nowUs).reduce(
+  const { cronJob, hasStatusChanged, end } = stagesFor(input.jobs, nowUs).reduce(
     (progress, stage) => performAll(progress, stage(progress.cronJob)),
     pruned,
   );
-  if (isEdited) steps.write(write('updateStatus', updateRequest(CRON_JOBS, cronJob, 'status')));
+  if (hasStatusChanged) steps.write(write('updateStatus', updateRequest(CRON_JOBS, cronJob, 'status')));
   if (end instanceof SyncError) throw end;
   return end ? {} : { requeueAfterUs: nextSyncUs(cronJob, nowUs) };
 }

@@ -1,4 +1,5 @@
-// Creates the revision of a DaemonSet's template. Its name is a hash and may be taken, so each request names what its answers lead to.
+// Creates the ControllerRevision of a DaemonSet's template. If a revision with other data has its name, the set's collision count is raised
+// and the sync fails, so that the next sync tries another name.
 import type { ControllerRevision, DaemonSet } from '../../api/generated/types.ts';
 import { computeHash } from '../../api/hash.ts';
 import { CONTROLLER_REVISIONS, DAEMON_SETS } from '../../api/resources.ts';
@@ -10,7 +11,7 @@ import { controllerRef } from '../owners.ts';
 import { SyncError, toSyncError } from '../steps.ts';
 import { write } from '../writes.ts';
 import { HASH_LABEL } from './daemon.ts';
-import type { Work } from './work.ts';
+import type { SyncContext } from './context.ts';
 
 interface ApiCall {
   readonly request: Write;
@@ -19,7 +20,7 @@ interface ApiCall {
 }
 type Next = ApiCall | { readonly current: ControllerRevision } | SyncError;
 
-function creation(set: DaemonSet, draft: ControllerRevision): ApiCall {
+function createCall(set: DaemonSet, draft: ControllerRevision): ApiCall {
   const { name: setName = '', namespace = '', annotations } = set.metadata;
   const template = set.spec?.template ?? {};
   const cachedCount = set.status?.collisionCount;
@@ -59,10 +60,10 @@ function creation(set: DaemonSet, draft: ControllerRevision): ApiCall {
   };
 }
 
-/** `draft` has the number and the data. Throws SyncError. */
-export function createRevision({ set, steps }: Work, draft: ControllerRevision): ControllerRevision {
+/** `draft` supplies the revision number and the template data; the metadata is added here. Throws SyncError. */
+export function createRevision({ set, steps }: SyncContext, draft: ControllerRevision): ControllerRevision {
   steps.action('createRevision', { revision: draft.revision });
-  let next: Next = creation(set, draft);
+  let next: Next = createCall(set, draft);
   while ('request' in next) {
     const answer: WriteResult = steps.attempt(next.request);
     next = (next.on[answerKind(answer)] ?? toSyncError)(answer);

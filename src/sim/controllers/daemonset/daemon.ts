@@ -8,7 +8,7 @@ export const HASH_LABEL = 'controller-revision-hash';
 const GENERATION_LABEL = 'pod-template-generation';
 const NODE_NAME = 'metadata.name';
 
-/** A daemon keeps running on a node in trouble. The last one applies only to pods on the host's network. */
+/** Every daemon pod gets these tolerations, except that network-unavailable, the last, is only for pods with hostNetwork. */
 const AUTOMATIC_TOLERATIONS = (
   [
     ['not-ready', 'NoExecute'],
@@ -31,7 +31,7 @@ const ELIGIBLE: Eligibility = { mayStart: true, mayStay: true };
 const NO_NEW_PODS: Eligibility = { mayStart: false, mayStay: true };
 const INELIGIBLE: Eligibility = { mayStart: false, mayStay: false };
 
-const signature = ({ key, operator, effect, value = '' }: Toleration): string => [key, operator, effect, value].join(' ');
+const tolerationKey = ({ key, operator, effect, value = '' }: Toleration): string => [key, operator, effect, value].join(' ');
 
 class Daemon {
   private readonly set: DaemonSet;
@@ -40,13 +40,15 @@ class Daemon {
   private readonly pod: Pod & { readonly spec: NonNullable<Pod['spec']> };
 
   constructor(set: DaemonSet) {
-    const written = set.metadata.annotations?.['deprecated.daemonset.template.generation'] ?? '';
+    const configured = set.metadata.annotations?.['deprecated.daemonset.template.generation'] ?? '';
     const spec = set.spec?.template.spec;
-    const automatic = new Map(AUTOMATIC_TOLERATIONS.slice(0, spec?.hostNetwork ? undefined : -1).map((each) => [signature(each), each]));
-    const own = (spec?.tolerations ?? []).map((each) => automatic.get(signature(each)) ?? each);
+    const automatic = new Map(
+      AUTOMATIC_TOLERATIONS.slice(0, spec?.hostNetwork ? undefined : -1).map((each) => [tolerationKey(each), each]),
+    );
+    const own = (spec?.tolerations ?? []).map((each) => automatic.get(tolerationKey(each)) ?? each);
     const tolerations = [...own, ...[...automatic.values()].filter((each) => !own.includes(each))];
     this.set = set;
-    this.generation = /^[+-]?\d+$/.test(written) ? String(BigInt(written)) : undefined;
+    this.generation = /^[+-]?\d+$/.test(configured) ? String(BigInt(configured)) : undefined;
     this.pod = { apiVersion: 'v1', kind: 'Pod', metadata: {}, spec: { ...spec, containers: spec?.containers ?? [], tolerations } };
   }
 
@@ -64,28 +66,29 @@ class Daemon {
     return isSelected ? (node.spec?.taints?.reduce(applyTaint, ELIGIBLE) ?? ELIGIBLE) : INELIGIBLE;
   }
 
-  /** How many of `nodes` nodes may have a second pod, or none that is available, during an update. */
+  /** Resolves maxSurge and maxUnavailable to numbers of nodes, rounding percentages up. If both are 0, one node may be unavailable. */
   limits(nodes: number): { readonly surge: number; readonly unavailable: number } {
     const strategy = this.set.spec?.updateStrategy;
-    const written = strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : undefined;
+    const configured = strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : undefined;
     const count = (amount: number | string = 0): number =>
       typeof amount === 'number' ? amount : Math.ceil((Number(/^(\d+)%$/.exec(amount)?.[1] ?? 0) * nodes) / 100);
-    const surge = count(written?.maxSurge);
-    const unavailable = count(written?.maxUnavailable);
+    const surge = count(configured?.maxSurge);
+    const unavailable = count(configured?.maxUnavailable);
     return { surge, unavailable: surge === 0 && unavailable === 0 ? Math.min(1, nodes) : unavailable };
   }
 
-  get surges(): boolean {
+  get hasMaxSurge(): boolean {
     return this.limits(1).surge > 0;
   }
 
+  /** Whether the pod was created from the set's current template. */
   isCurrent({ metadata: { labels } }: Pod, hash: string): boolean {
     return (
       (this.generation !== undefined && labels?.[GENERATION_LABEL] === this.generation) || (hash !== '' && labels?.[HASH_LABEL] === hash)
     );
   }
 
-  podOn(node: string, hash: string): Pod {
+  newPodFor(node: string, hash: string): Pod {
     const { set, generation, pod } = this;
     const { labels, annotations, finalizers } = set.spec?.template.metadata ?? {};
     const { affinity } = pod.spec;

@@ -80,7 +80,7 @@ describe('a DaemonSet', () => {
 describe('the pods of a DaemonSet', () => {
   it('tolerate node condition taints and keep their own tolerations', () => {
     const own: Toleration = { key: 'team', operator: 'Exists' };
-    const pod = daemonOf(daemonSet('app:v1', {}, { tolerations: [own], hostNetwork: true })).podOn('a', 'h') as Pod;
+    const pod = daemonOf(daemonSet('app:v1', {}, { tolerations: [own], hostNetwork: true })).newPodFor('a', 'h') as Pod;
     expect(pod.spec?.tolerations?.map(({ key, effect }) => `${key}:${effect ?? ''}`)).toEqual([
       'team:',
       'node.kubernetes.io/not-ready:NoExecute',

@@ -1,4 +1,4 @@
-// Which DaemonSets a change of a pod, a node or a revision concerns.
+// Enqueues the DaemonSets that a change of a pod, a node or a ControllerRevision affects.
 import { SECOND_US } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { DaemonSet, Node, Pod } from '../../api/generated/types.ts';

@@ -11,7 +11,7 @@ import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
 import { FailedPods } from './backoff.ts';
 import { explainDaemonSet, syncDaemonSet } from './sync.ts';
-import type { SyncHost, SyncInput } from './work.ts';
+import type { SyncHost, SyncInput } from './context.ts';
 import { onNode, onPod, onRevision } from './handlers.ts';
 
 interface State {

@@ -4,49 +4,52 @@ import { isPodReady } from '../../api/conditions.ts';
 import type { Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { isActive, isAvailable, isTerminal } from '../pods.ts';
-import type { Replacement } from './rolling-update.ts';
+import type { PodChanges } from './rolling-update.ts';
 import { HASH_LABEL, daemonOf } from './daemon.ts';
-import type { Work } from './work.ts';
+import type { SyncContext } from './context.ts';
 
 /** Bound pods first, then the oldest. */
 export const boundThenOldest = by(({ metadata, spec }: Pod) => `${spec?.nodeName ? 0 : 1}${metadata.creationTimestamp}/${metadata.name}`);
 
-/** `waitsUs` has the remaining backoff of each failed pod that stays for now. */
-export function placement(
-  work: Work,
+/**
+ * Returns the nodes that need a pod and the pods to delete, and records an event for each finished pod among them. `waitsUs` has the
+ * remaining backoff of each failed pod that stays for now.
+ */
+export function planPlacement(
+  context: SyncContext,
   hash: string,
   byNode: ReadonlyMap<string, readonly Pod[]>,
-): Replacement & { readonly waitsUs: readonly number[] } {
+): PodChanges & { readonly waitsUs: readonly number[] } {
   const nodes: string[] = [];
   const pods: Pod[] = [];
   const waitsUs: number[] = [];
   const unvisited = new Map(byNode);
-  for (const node of work.nodes) {
+  for (const node of context.nodes) {
     const { name = '' } = node.metadata;
-    const { mayStart, mayStay } = daemonOf(work.set).eligibility(node);
+    const { mayStart, mayStay } = daemonOf(context.set).eligibility(node);
     const present = byNode.get(name) ?? [];
     unvisited.delete(name);
     const live = present.filter(isActive);
     // A terminating or finished pod blocks its replacement, unless maxSurge allows two pods on a node.
-    const lacksPod = present.length === 0 || (live.length === 0 && daemonOf(work.set).surges);
+    const lacksPod = present.length === 0 || (live.length === 0 && daemonOf(context.set).hasMaxSurge);
     if (mayStart && lacksPod) nodes.push(name);
     if (!mayStay) {
       pods.push(...present.filter(({ metadata }) => metadata.deletionTimestamp === undefined));
       continue;
     }
     for (const pod of present.filter(isTerminal)) {
-      const waitUs = reportFinishedPod(work, pod, name);
+      const waitUs = checkFinishedPod(context, pod, name);
       if (waitUs > 0) waitsUs.push(waitUs);
       else pods.push(pod);
     }
-    if (live.length > 1) pods.push(...excessPods(work, hash, live.sort(boundThenOldest)));
+    if (live.length > 1) pods.push(...excessPods(context, hash, live.sort(boundThenOldest)));
   }
   const forMissingNodes = [...unvisited.values()].flat().filter(({ spec }) => !spec?.nodeName);
   return { nodes, pods: [...pods, ...forMissingNodes], waitsUs };
 }
 
-/** Announces the deletion of a finished pod, or returns how long it has to wait. */
-function reportFinishedPod({ set, steps, host }: Work, pod: Pod, node: string): number {
+/** Returns the backoff that remains before a finished pod may be deleted. If there is none, records an event about the deletion. */
+function checkFinishedPod({ set, steps, host }: SyncContext, pod: Pod, node: string): number {
   const isFailed = pod.status?.phase === 'Failed';
   const waitUs = isFailed ? steps.remember(() => host.failedPodWaitUs(node)) : 0;
   const [type, reason, state, verb] = isFailed
@@ -58,8 +61,8 @@ function reportFinishedPod({ set, steps, host }: Work, pod: Pod, node: string): 
 }
 
 /** A node keeps the first of its pods. With maxSurge it keeps an updated and an outdated one, while only the outdated one is serving. */
-function excessPods({ set, unixUs }: Work, hash: string, live: readonly Pod[]): readonly Pod[] {
-  if (!daemonOf(set).surges) return live.slice(1);
+function excessPods({ set, unixUs }: SyncContext, hash: string, live: readonly Pod[]): readonly Pod[] {
+  if (!daemonOf(set).hasMaxSurge) return live.slice(1);
   const isUpdated = ({ metadata }: Pod): boolean => metadata.labels?.[HASH_LABEL] === hash;
   const updated = live.find(isUpdated);
   const outdated = live.find((pod) => !isUpdated(pod));

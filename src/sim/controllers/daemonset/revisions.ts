@@ -9,8 +9,8 @@ import { deleteRevision, holds, renumberRevision, revisionData } from '../revisi
 import { write } from '../writes.ts';
 import { createRevision } from './create-revision.ts';
 import { HASH_LABEL, targetNode } from './daemon.ts';
-import { readOwnedPods, ownership } from './work.ts';
-import type { Work } from './work.ts';
+import { readOwnedPods, adoptionRules } from './context.ts';
+import type { SyncContext } from './context.ts';
 
 /** A revision as the latest answer showed it. A `duplicate` has the template of the current one, but not a higher number. */
 interface Entry {
@@ -24,14 +24,14 @@ export interface History {
   readonly current: Entry;
   readonly isRecorded: boolean;
   /** One more than any old revision's number. */
-  readonly number: number;
+  readonly nextNumber: number;
 }
 
 type Repair =
   | { readonly type: 'label' | 'create' | 'renumber' | 'delete'; readonly entry: Entry }
   | { readonly type: 'labelPod'; readonly pod: Pod };
 
-/** Looking at the pods may send requests, so an invariant does that only when it is broken. */
+/** Returns the repairs that the invariant needs. Calling `pods` may adopt or release pods, so it is called only when a repair is due. */
 type Invariant = (history: History, set: DaemonSet, pods: () => readonly Pod[]) => readonly Repair[];
 
 const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL];
@@ -52,8 +52,8 @@ const noDuplicates: Invariant = (history, _, pods) => {
   ];
 };
 
-const currentIsNewest: Invariant = ({ current, number }) =>
-  current.revision.revision < number ? [{ type: 'renumber', entry: current }] : [];
+const currentIsNewest: Invariant = ({ current, nextNumber }) =>
+  current.revision.revision < nextNumber ? [{ type: 'renumber', entry: current }] : [];
 
 const withinLimit: Invariant = (history, { spec }, pods) => {
   const old = withRole(history, 'old');
@@ -79,13 +79,13 @@ function historyOf(set: DaemonSet, revisions: readonly ControllerRevision[]): Hi
     revision,
     role: revision === newest ? 'current' : matches.includes(revision) ? 'duplicate' : 'old',
   }));
-  const number = 1 + Math.max(0, ...entries.map(({ role, revision }) => (role === 'old' ? revision.revision : 0)));
-  const current = entries.find(({ role }) => role === 'current') ?? { role: 'current', revision: { ...draft, revision: number } };
-  return { entries, current, isRecorded: newest !== undefined, number };
+  const nextNumber = 1 + Math.max(0, ...entries.map(({ role, revision }) => (role === 'old' ? revision.revision : 0)));
+  const current = entries.find(({ role }) => role === 'current') ?? { role: 'current', revision: { ...draft, revision: nextNumber } };
+  return { entries, current, isRecorded: newest !== undefined, nextNumber };
 }
 
-function carryOut(work: Work, { current, number }: History, repair: Repair): void {
-  const { steps } = work;
+function carryOut(context: SyncContext, { current, nextNumber }: History, repair: Repair): void {
+  const { steps } = context;
   if (repair.type === 'labelPod') {
     const { namespace = '', name = '' } = repair.pod.metadata;
     const patch = { metadata: { labels: { [HASH_LABEL]: hashOf(current.revision) ?? '' } } };
@@ -102,28 +102,31 @@ function carryOut(work: Work, { current, number }: History, repair: Repair): voi
       break;
     }
     case 'create':
-      entry.revision = createRevision(work, revision);
+      entry.revision = createRevision(context, revision);
       break;
     case 'renumber':
-      entry.revision = renumberRevision(steps, revision, number);
+      entry.revision = renumberRevision(steps, revision, nextNumber);
       break;
     case 'delete':
       deleteRevision(steps, revision);
   }
 }
 
-function enforce(work: Work, history: History, invariants: readonly Invariant[]): void {
+function enforce(context: SyncContext, history: History, invariants: readonly Invariant[]): void {
   for (const invariant of invariants)
-    for (const repair of invariant(history, work.set, () => readOwnedPods(work))) carryOut(work, history, repair);
+    for (const repair of invariant(history, context.set, () => readOwnedPods(context))) carryOut(context, history, repair);
 }
 
-/** Returns the hash that marks the pods of the current template. */
-export function recordTemplate(work: Work): { readonly hash: string; readonly history: History } {
-  const history = historyOf(work.set, claim(work.steps, work.revisions, { ...ownership(work), resource: CONTROLLER_REVISIONS }));
-  enforce(work, history, [allAreLabelled, templateIsRecorded, noDuplicates, currentIsNewest]);
+/** Ensures that the current template has exactly one revision, with the highest number. Returns the hash that labels its pods. */
+export function recordTemplate(context: SyncContext): { readonly hash: string; readonly history: History } {
+  const history = historyOf(
+    context.set,
+    claim(context.steps, context.revisions, { ...adoptionRules(context), resource: CONTROLLER_REVISIONS }),
+  );
+  enforce(context, history, [allAreLabelled, templateIsRecorded, noDuplicates, currentIsNewest]);
   return { hash: hashOf(history.current.revision) ?? '', history };
 }
 
-export function trimHistory(work: Work, history: History): void {
-  enforce(work, history, [withinLimit]);
+export function trimHistory(context: SyncContext, history: History): void {
+  enforce(context, history, [withinLimit]);
 }

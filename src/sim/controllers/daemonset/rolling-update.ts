@@ -3,9 +3,10 @@ import type { DaemonSet, Node, Pod } from '../../api/generated/types.ts';
 import { isAvailable } from '../pods.ts';
 import { daemonOf } from './daemon.ts';
 
-export interface Replacement {
+export interface PodChanges {
+  /** The pods to delete. */
   readonly pods: readonly Pod[];
-  /** The nodes that get a new pod alongside the old one. */
+  /** The nodes on which to create a pod. */
   readonly nodes: readonly string[];
 }
 
@@ -34,41 +35,50 @@ interface NodeStage {
 
 function stageOf({ set, hash, unixUs }: RollingInput, name: string, pods: readonly Pod[]): NodeStage {
   const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
-  const fresh = alive.filter((pod) => daemonOf(set).isCurrent(pod, hash));
-  const old = alive.filter((pod) => !fresh.includes(pod));
-  const works = (version: readonly Pod[]): boolean => version.some((pod) => isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs));
-  const at = (stage: Stage): NodeStage => ({ name, stage, old, isServing: stage !== 'crowded' && works(old.length > 0 ? old : fresh) });
-  if (fresh.length > 1 || old.length > 1) return at('crowded');
+  const updated = alive.filter((pod) => daemonOf(set).isCurrent(pod, hash));
+  const old = alive.filter((pod) => !updated.includes(pod));
+  const hasAvailable = (version: readonly Pod[]): boolean =>
+    version.some((pod) => isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs));
+  const at = (stage: Stage): NodeStage => ({
+    name,
+    stage,
+    old,
+    isServing: stage !== 'crowded' && hasAvailable(old.length > 0 ? old : updated),
+  });
+  if (updated.length > 1 || old.length > 1) return at('crowded');
   if (alive.length === 0) return at('empty');
-  if (alive.length === 2) return at(works(fresh) ? 'replaced' : 'surging');
-  if (old.length === 1) return at(works(old) ? 'outdated' : 'broken');
-  return at(works(fresh) ? 'updated' : 'starting');
+  if (alive.length === 2) return at(hasAvailable(updated) ? 'replaced' : 'surging');
+  if (old.length === 1) return at(hasAvailable(old) ? 'outdated' : 'broken');
+  return at(hasAvailable(updated) ? 'updated' : 'starting');
 }
 
 const first = <T>(count: number, items: readonly T[]): readonly T[] => items.slice(0, Math.max(0, count));
 
-export function replacement(input: RollingInput): Replacement {
-  const wanted = new Set(
+export function planRollingUpdate(input: RollingInput): PodChanges {
+  const eligibleNodes = new Set(
     input.nodes.filter((node) => daemonOf(input.set).eligibility(node).mayStart).map((node) => node.metadata.name ?? ''),
   );
-  const nodes = [...new Set([...input.byNode.keys(), ...wanted])].map((name) => stageOf(input, name, input.byNode.get(name) ?? []));
+  const nodes = [...new Set([...input.byNode.keys(), ...eligibleNodes])].map((name) => stageOf(input, name, input.byNode.get(name) ?? []));
   const inStage = (...stages: readonly Stage[]): readonly NodeStage[] => nodes.filter(({ stage }) => stages.includes(stage));
-  const { surge, unavailable } = daemonOf(input.set).limits(wanted.size);
-  if (surge === 0) {
-    const unsettled = nodes.length - inStage('outdated', 'updated').length;
-    return { pods: [...inStage('broken'), ...first(unavailable - unsettled, inStage('outdated'))].flatMap(({ old }) => old), nodes: [] };
+  const { surge: maxSurge, unavailable: maxUnavailable } = daemonOf(input.set).limits(eligibleNodes.size);
+  if (maxSurge === 0) {
+    const unavailableNodes = nodes.length - inStage('outdated', 'updated').length;
+    return {
+      pods: [...inStage('broken'), ...first(maxUnavailable - unavailableNodes, inStage('outdated'))].flatMap(({ old }) => old),
+      nodes: [],
+    };
   }
   // With surge, a node that should no longer run the pod gets no new pod. Its old pod is deleted if it is unavailable, or if enough other
   // pods are available.
-  const stays = ({ name }: NodeStage): boolean => wanted.has(name);
-  const finished = inStage('replaced', 'broken').filter((node) => node.stage === 'replaced' || !stays(node));
+  const isEligible = ({ name }: NodeStage): boolean => eligibleNodes.has(name);
+  const finished = inStage('replaced', 'broken').filter((node) => node.stage === 'replaced' || !isEligible(node));
   const spare = first(
-    nodes.filter(({ isServing }) => isServing).length - wanted.size,
-    inStage('outdated').filter((node) => !stays(node)),
+    nodes.filter(({ isServing }) => isServing).length - eligibleNodes.size,
+    inStage('outdated').filter((node) => !isEligible(node)),
   );
-  const next = first(surge - inStage('surging', 'crowded').length, inStage('outdated').filter(stays));
+  const next = first(maxSurge - inStage('surging', 'crowded').length, inStage('outdated').filter(isEligible));
   return {
     pods: [...finished, ...spare].flatMap(({ old }) => old),
-    nodes: [...inStage('broken').filter(stays), ...next].map(({ name }) => name),
+    nodes: [...inStage('broken').filter(isEligible), ...next].map(({ name }) => name),
   };
 }

@@ -11,16 +11,19 @@ import { SyncError } from '../steps.ts';
 import { write } from '../writes.ts';
 import { boundThenOldest } from './placement.ts';
 import { daemonOf } from './daemon.ts';
-import type { Work } from './work.ts';
+import type { SyncContext } from './context.ts';
 
-/** Returns when to count again, if a pod is ready but not available yet. `isObserved` says whether the sync acted on the set's spec. */
+/**
+ * Writes the status if it has changed. Returns the delay until the next sync if a pod is ready but not available yet. `observedGeneration`
+ * advances only with `hasActedOnSpec`.
+ */
 export function publishStatus(
-  work: Work,
+  context: SyncContext,
   byNode: ReadonlyMap<string, readonly Pod[]>,
   hash: string,
-  isObserved: boolean,
+  hasActedOnSpec: boolean,
 ): number | undefined {
-  const { set, nodes, unixUs } = work;
+  const { set, nodes, unixUs } = context;
   const { minReadySeconds = 0 } = set.spec ?? {};
   const eligible = nodes.filter((node) => daemonOf(set).eligibility(node).mayStart);
   const pods = eligible.flatMap(({ metadata }) => byNode.get(metadata.name ?? '')?.toSorted(boundThenOldest)[0] ?? []);
@@ -36,19 +39,19 @@ export function publishStatus(
   };
   const differs = (Object.keys(counts) as (keyof typeof counts)[]).some((field) => (counts[field] ?? 0) !== (set.status?.[field] ?? 0));
   if (differs || (set.status?.observedGeneration ?? 0) < (set.metadata.generation ?? 0))
-    store(work, (copy) => ({
+    writeStatus(context, (copy) => ({
       ...copy,
       status: {
         ...copy.status,
         ...counts,
-        observedGeneration: (isObserved ? set.metadata.generation : copy.status?.observedGeneration) || undefined,
+        observedGeneration: (hasActedOnSpec ? set.metadata.generation : copy.status?.observedGeneration) || undefined,
       },
     }));
   return minReadySeconds > 0 && counts.numberReady !== available ? minReadySeconds * SECOND_US : undefined;
 }
 
 /** Writes the status, and after a failure once more on a fresh copy. */
-function store({ key, set, steps, host }: Work, withStatus: (copy: DaemonSet) => DaemonSet): void {
+function writeStatus({ key, set, steps, host }: SyncContext, withStatus: (copy: DaemonSet) => DaemonSet): void {
   const send = (copy: DaemonSet): WriteResult =>
     steps.attempt(write('updateStatus', updateRequest(DAEMON_SETS, withStatus(copy), 'status')));
   let answer = send(set);

@@ -10,13 +10,13 @@ import { SyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { write } from '../writes.ts';
 import { recordTemplate, trimHistory } from './revisions.ts';
-import { placement } from './placement.ts';
-import { replacement } from './rolling-update.ts';
-import type { Replacement } from './rolling-update.ts';
+import { planPlacement } from './placement.ts';
+import { planRollingUpdate } from './rolling-update.ts';
+import type { PodChanges } from './rolling-update.ts';
 import { publishStatus } from './status.ts';
 import { daemonOf } from './daemon.ts';
-import { readPodsByNode } from './work.ts';
-import type { SyncHost, SyncInput, Work } from './work.ts';
+import { readPodsByNode } from './context.ts';
+import type { SyncHost, SyncInput, SyncContext } from './context.ts';
 
 /** The most creations, and the most deletions, of one plan. */
 const MAX_REQUESTS = 250;
@@ -38,28 +38,28 @@ export function explainDaemonSet({ key, set: { status } }: SyncInput, actions: r
 }
 
 export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
-  const work: Work = { ...input, steps, host };
+  const context: SyncContext = { ...input, steps, host };
   const { set } = input;
   const selectsAll = selectorOf(set.spec?.selector).requirements.length === 0;
-  if (selectsAll) report(work, 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
+  if (selectsAll) report(context, 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
   if (selectsAll || set.metadata.deletionTimestamp !== undefined) return {};
 
-  const { hash, history } = recordTemplate(work);
+  const { hash, history } = recordTemplate(context);
   const isCacheCurrent = (): boolean => steps.remember(() => host.satisfied());
   const mayAct = isCacheCurrent();
   let waitsUs: readonly number[] = [];
-  const podFailure = failureOf(() => {
+  const podFailure = catchSyncError(() => {
     if (!mayAct) return steps.action('waitForCache', {});
-    const plan = placement(work, hash, readPodsByNode(work));
+    const plan = planPlacement(context, hash, readPodsByNode(context));
     ({ waitsUs } = plan);
-    carryOut(work, hash, plan, 'excess');
+    carryOut(context, hash, plan, 'excess');
     if (set.spec?.updateStrategy?.type === 'RollingUpdate' && isCacheCurrent())
-      carryOut(work, hash, replacement({ ...input, hash, byNode: readPodsByNode(work) }), 'update');
-    return trimHistory(work, history);
+      carryOut(context, hash, planRollingUpdate({ ...input, hash, byNode: readPodsByNode(context) }), 'update');
+    return trimHistory(context, history);
   });
-  const byNode = readPodsByNode(work);
-  const statusFailure = failureOf(() => {
-    const recountUs = publishStatus(work, byNode, hash, mayAct);
+  const byNode = readPodsByNode(context);
+  const statusFailure = catchSyncError(() => {
+    const recountUs = publishStatus(context, byNode, hash, mayAct);
     if (recountUs !== undefined) waitsUs = [...waitsUs, recountUs];
   });
   const failure = podFailure ?? statusFailure;
@@ -67,7 +67,7 @@ export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): O
   return waitsUs.length > 0 ? { requeueAfterUs: Math.min(...waitsUs) } : {};
 }
 
-function failureOf(part: () => void): SyncError | undefined {
+function catchSyncError(part: () => void): SyncError | undefined {
   try {
     part();
     return undefined;
@@ -77,57 +77,57 @@ function failureOf(part: () => void): SyncError | undefined {
   }
 }
 
-function report({ set, steps }: Work, type: 'Normal' | 'Warning', reason: string, message: string): void {
+function report({ set, steps }: SyncContext, type: 'Normal' | 'Warning', reason: string, message: string): void {
   steps.event({ about: set, type, reason, message });
 }
 
 /** The real controller starts a goroutine for each request of a batch, and Go runs the last one first. */
 const inSendingOrder = <T>(batch: readonly T[]): readonly T[] => [...batch.slice(-1), ...batch.slice(0, -1)];
 
-function carryOut(work: Work, hash: string, plan: Replacement, why: string): void {
+function carryOut(context: SyncContext, hash: string, plan: PodChanges, why: string): void {
   const nodes = plan.nodes.slice(0, MAX_REQUESTS);
   const pods = plan.pods.slice(0, MAX_REQUESTS);
-  work.steps.once(() => work.host.expect(nodes.length, pods.map(keyOf)));
-  const errors = new Set([...createPods(work, hash, nodes, 1), ...deletePods(work, inSendingOrder(pods), why)]);
+  context.steps.once(() => context.host.expect(nodes.length, pods.map(keyOf)));
+  const errors = new Set([...createPods(context, hash, nodes, 1), ...deletePods(context, inSendingOrder(pods), why)]);
   if (errors.size > 0) throw new SyncError([...errors].join(', '));
 }
 
 /** Sends one batch, and if all goes well the rest in batches of twice the size. Returns the errors. */
-function createPods(work: Work, hash: string, nodes: readonly string[], size: number): readonly string[] {
-  const { set, steps, host } = work;
-  const batch = inSendingOrder(nodes.slice(0, size));
-  const rest = nodes.slice(size);
+function createPods(context: SyncContext, hash: string, nodes: readonly string[], batchSize: number): readonly string[] {
+  const { set, steps, host } = context;
+  const batch = inSendingOrder(nodes.slice(0, batchSize));
+  const rest = nodes.slice(batchSize);
   for (const node of batch) steps.action('createPod', { node });
   const answers = steps.attemptAll(
-    batch.map((node) => write('createPod', createRequest(PODS, daemonOf(set).podOn(node, hash), set.metadata.namespace ?? ''))),
+    batch.map((node) => write('createPod', createRequest(PODS, daemonOf(set).newPodFor(node, hash), set.metadata.namespace ?? ''))),
   );
   const errors: string[] = [];
   for (const answer of answers) {
     if (isSuccess(answer)) {
       host.wrote('pods', answer.body);
-      report(work, 'Normal', 'SuccessfulCreate', `Created pod: ${answer.body.metadata.name}`);
+      report(context, 'Normal', 'SuccessfulCreate', `Created pod: ${answer.body.metadata.name}`);
     } else if (!isNamespaceTerminating(answer)) {
       errors.push(errorText(answer));
-      report(work, 'Warning', 'FailedCreate', `Error creating: ${errorText(answer)}`);
+      report(context, 'Warning', 'FailedCreate', `Error creating: ${errorText(answer)}`);
     }
   }
   if (errors.length > 0) steps.once(() => host.notCreated(errors.length + rest.length));
-  return errors.length === 0 && rest.length > 0 ? createPods(work, hash, rest, 2 * size) : errors;
+  return errors.length === 0 && rest.length > 0 ? createPods(context, hash, rest, 2 * batchSize) : errors;
 }
 
 /** Returns the errors. */
-function deletePods(work: Work, pods: readonly Pod[], why: string): readonly string[] {
-  const { steps, host } = work;
+function deletePods(context: SyncContext, pods: readonly Pod[], why: string): readonly string[] {
+  const { steps, host } = context;
   for (const { metadata } of pods) steps.action('deletePod', { pod: metadata.name ?? '', why });
   const answers = steps.attemptAll(
     pods.map(({ metadata: { namespace = '', name = '' } }) => write('deletePod', deleteRequest(PODS, namespace, name))),
   );
   return answers.flatMap((answer, at) => {
     const pod = pods[at] as Pod;
-    if (isSuccess(answer)) report(work, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`);
+    if (isSuccess(answer)) report(context, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`);
     else steps.once(() => host.notDeleted(keyOf(pod)));
     if (isSuccess(answer) || isNotFound(answer)) return [];
-    report(work, 'Warning', 'FailedDelete', `Error deleting: ${errorText(answer)}`);
+    report(context, 'Warning', 'FailedDelete', `Error deleting: ${errorText(answer)}`);
     return [`unable to delete pods: ${errorText(answer)}`];
   });
 }

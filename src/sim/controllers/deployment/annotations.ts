@@ -1,4 +1,4 @@
-// A Deployment's annotations travel with its template, to the new ReplicaSet and back in a rollback. A few are private to their object.
+// A Deployment's annotations are copied to its new ReplicaSet, and back in a rollback. Those in `PRIVATE` are never copied.
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { boundsOf } from './bounds.ts';
 import { REVISION, readRevision } from './history.ts';

@@ -1,4 +1,4 @@
-// The bounds within which a Deployment's rollout moves.
+// Turns a Deployment's replicas, maxSurge and maxUnavailable into limits on its numbers of pods.
 import type { Deployment } from '../../api/generated/types.ts';
 
 export interface Bounds {
@@ -26,7 +26,7 @@ export function boundsOf({ spec }: Deployment): Bounds {
   return { desired, maxPods, minAvailable, isRolling };
 }
 
-/** The size that the current ReplicaSet may take while the old ones hold `oldSize` pods. A lack of room never shrinks it. */
+/** The replicas that the current ReplicaSet may have while the old ones have `oldSize`. Exceeding maxSurge never scales it down. */
 export function allowedSizeOf({ desired, maxPods, isRolling }: Bounds, oldSize: number, size: number): number {
   return isRolling ? Math.min(desired, Math.max(size, maxPods - oldSize)) : desired;
 }

@@ -1,5 +1,5 @@
 // The revision step: the Deployment's template has a ReplicaSet, and both carry the highest revision number.
-// At most one request creates or annotates the ReplicaSet, and the Deployment is then updated from the result.
+// At most one request creates or updates the ReplicaSet, and the Deployment is then updated from the result.
 import { findCondition } from '../../api/conditions.ts';
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { computeHash } from '../../api/hash.ts';
@@ -17,7 +17,7 @@ import { REVISION, latestRevisions } from './history.ts';
 import type { RevisionSets } from './history.ts';
 import { TEMPLATE_HASH, sameTemplate } from './templates.ts';
 import { totalsOf } from './totals.ts';
-import { noteProgress, report, statusWrite } from './sync-state.ts';
+import { setProgressing, report, statusWrite } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
 
 const MAX_NAME_CHARS = 253;
@@ -98,12 +98,13 @@ function create(sync: Sync): RevisionResult {
   return AFTER_CREATION[answerKind(answer)]({ sync, answer, name, key: keyOf(replicaSet), revision: annotations?.[REVISION] });
 }
 
-function refresh(sync: Sync, current: ReplicaSet): RevisionResult {
+/** Copies the Deployment's annotations and minReadySeconds to its current ReplicaSet, and gives that the highest revision number. */
+function updateCurrent(sync: Sync, current: ReplicaSet): RevisionResult {
   const { deployment, sets } = sync;
   const own = current.metadata.annotations;
   const annotations = newReplicaSetAnnotations(deployment, own ?? {}, nextRevision(sets.old));
-  const wantedSeconds = deployment.spec?.minReadySeconds ?? 0;
-  if (sameLabels(own ?? annotations, annotations) && (current.spec?.minReadySeconds ?? 0) === wantedSeconds) {
+  const wantedMinReadySeconds = deployment.spec?.minReadySeconds ?? 0;
+  if (sameLabels(own ?? annotations, annotations) && (current.spec?.minReadySeconds ?? 0) === wantedMinReadySeconds) {
     const lacksCondition = !findCondition(deployment.status?.conditions, PROGRESSING);
     const progress = lacksCondition
       ? (['True', REASON.foundNewReplicaSet, `Found new replica set "${current.metadata.name}"`] as const)
@@ -111,22 +112,20 @@ function refresh(sync: Sync, current: ReplicaSet): RevisionResult {
     return { current, revision: annotations[REVISION], progress };
   }
   const { minReadySeconds: _, ...rest } = current.spec ?? { selector: {} };
-  const spec = wantedSeconds === 0 ? rest : { ...rest, minReadySeconds: wantedSeconds };
-  return {
-    current: applyEdit(sync, { type: 'annotate', replicaSet: { ...current, metadata: { ...current.metadata, annotations }, spec } }),
-  };
+  const spec = wantedMinReadySeconds === 0 ? rest : { ...rest, minReadySeconds: wantedMinReadySeconds };
+  return { current: applyEdit(sync, { type: 'update', replicaSet: { ...current, metadata: { ...current.metadata, annotations }, spec } }) };
 }
 
 export function syncRevision(sync: Sync, mayCreate: boolean): RevisionSets {
   const { deployment, sets, steps } = sync;
   const { metadata, status } = deployment;
   let result: RevisionResult = {};
-  if (sets.current) result = refresh(sync, sets.current);
+  if (sets.current) result = updateCurrent(sync, sets.current);
   else if (mayCreate) result = create(sync);
   const { current, revision, progress, takenName, error } = result;
   if (revision !== undefined && revision !== metadata.annotations?.[REVISION])
     sync.deployment = { ...deployment, metadata: { ...metadata, annotations: { ...metadata.annotations, [REVISION]: revision } } };
-  if (progress) noteProgress(sync, ...progress);
+  if (progress) setProgressing(sync, ...progress);
   if (takenName) {
     const collisionCount = (status?.collisionCount ?? 0) + 1;
     steps.action('countCollision', { name: takenName, collisionCount });

@@ -46,15 +46,16 @@ function scaleProportionally({ deployment, desired, maxPods, running }: ScalingI
   return targets.map(([replicaSet, size], index) => [replicaSet, index === 0 ? Math.max(0, size + remaining) : size]);
 }
 
-const countsOf = (replicaSet: ReplicaSet): readonly (number | undefined)[] => [
-  sizeOf(replicaSet),
-  recordedBounds(replicaSet).desired,
-  replicaSet.status?.availableReplicas ?? 0,
-];
+/** Whether the ReplicaSet was scaled for this number of replicas, has them all, and all are available. */
+const hasAllReplicas = (replicaSet: ReplicaSet, desired: number): boolean =>
+  sizeOf(replicaSet) === desired &&
+  recordedBounds(replicaSet).desired === desired &&
+  (replicaSet.status?.availableReplicas ?? 0) === desired;
 
 /** The first rule that applies decides the sizes. */
 const SCALING_RULES: readonly {
-  readonly why: string;
+  readonly why: Resize['why'];
+  readonly refreshesAnnotations?: boolean;
   applies(input: ScalingInput): boolean;
   targets(input: ScalingInput): readonly Target[];
 }[] = [
@@ -68,26 +69,30 @@ const SCALING_RULES: readonly {
   },
   {
     why: 'saturated',
-    applies: ({ current, desired }) => current !== undefined && countsOf(current).every((count) => count === desired),
+    applies: ({ current, desired }) => current !== undefined && hasAllReplicas(current, desired),
     targets: ({ old }) => old.filter(isRunning).map((replicaSet) => [replicaSet, 0]),
   },
-  { why: 'proportion', applies: ({ isRolling }) => isRolling, targets: scaleProportionally },
+  { why: 'proportion', refreshesAnnotations: true, applies: ({ isRolling }) => isRolling, targets: scaleProportionally },
 ];
 
 export function planSizes(deployment: Deployment, sets: RevisionSets): readonly Resize[] {
   const input = { ...sets, ...boundsOf(deployment), deployment, running: allOf(sets).filter(isRunning) };
   const rule = SCALING_RULES.find((each) => each.applies(input));
-  return rule?.targets(input).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why: rule.why })) ?? [];
+  if (!rule) return [];
+  const { why, refreshesAnnotations } = rule;
+  return rule.targets(input).map(([replicaSet, size]) => ({ type: 'resize', replicaSet, size, why, refreshesAnnotations }));
 }
 
-const isIdle = (replicaSet: ReplicaSet): boolean =>
+const isScaledToZero = (replicaSet: ReplicaSet): boolean =>
   sizeOf(replicaSet) === 0 &&
   !replicaSet.status?.replicas &&
   (replicaSet.status?.observedGeneration ?? 0) >= (replicaSet.metadata.generation ?? 0);
 
-/** Deletes the idle ReplicaSets that are older than the newest `revisionHistoryLimit` revisions. */
+/** Deletes the empty ReplicaSets that are older than the newest `revisionHistoryLimit` revisions. */
 export function planDeletions({ spec }: Deployment, old: readonly ReplicaSet[]): readonly Edit[] {
   const history = inHistoryOrder(old.filter(({ metadata }) => metadata.deletionTimestamp === undefined));
   const isExpired = (at: number): boolean => history.length - at > (spec?.revisionHistoryLimit ?? Infinity);
-  return history.flatMap((replicaSet, at) => (isExpired(at) && isIdle(replicaSet) ? [{ type: 'delete', replicaSet } as const] : []));
+  return history.flatMap((replicaSet, at) =>
+    isExpired(at) && isScaledToZero(replicaSet) ? [{ type: 'delete', replicaSet } as const] : [],
+  );
 }

@@ -17,11 +17,14 @@ export interface Resize {
   readonly type: 'resize';
   readonly replicaSet: ReplicaSet;
   readonly size: number;
-  readonly why: string;
+  /** The reason that the explanation shows. It has no effect on the request. */
+  readonly why: 'new' | 'old' | 'unhealthy' | 'recreate' | 'scaled' | 'saturated' | 'proportion';
+  /** Writes even an unchanged size if the desired-replicas or max-replicas annotation is out of date, as proportional scaling needs. */
+  readonly refreshesAnnotations?: boolean;
 }
 
-/** For `create` and `annotate`, `replicaSet` is the object to write. */
-export type Edit = Resize | { readonly type: 'create' | 'annotate' | 'delete'; readonly replicaSet: ReplicaSet };
+/** For `create` and `update`, `replicaSet` is the object to write. An update changes its annotations and minReadySeconds. */
+export type Edit = Resize | { readonly type: 'create' | 'update' | 'delete'; readonly replicaSet: ReplicaSet };
 
 interface Request {
   readonly write: Write;
@@ -32,23 +35,24 @@ interface Request {
 function requestFor(deployment: Deployment, edit: Edit): Request {
   const { replicaSet } = edit;
   const { name = '', namespace = '', annotations } = replicaSet.metadata;
-  const purpose = `${edit.type}ReplicaSet`;
   const replicas = sizeOf(replicaSet);
   const revision = annotations?.[REVISION] ?? '';
-  const request = (spec: Write['spec'], params: Action['params']): Request => ({
+  const request = (purpose: string, spec: Write['spec'], params: Action['params']): Request => ({
     write: write(purpose, spec),
     action: { code: purpose, params: { name, ...params } },
   });
   switch (edit.type) {
     case 'create':
       return {
-        ...request(createRequest(REPLICA_SETS, replicaSet, namespace), { replicas, revision: Number(revision) }),
+        ...request('createReplicaSet', createRequest(REPLICA_SETS, replicaSet, namespace), { replicas, revision: Number(revision) }),
         sizes: { from: 0, to: replicas },
       };
-    case 'annotate':
-      return request(updateRequest(REPLICA_SETS, replicaSet), { revision });
+    case 'update':
+      return request('annotateReplicaSet', updateRequest(REPLICA_SETS, replicaSet), { revision });
     case 'delete':
-      return request(deleteRequest(REPLICA_SETS, namespace, name), { revisionHistoryLimit: deployment.spec?.revisionHistoryLimit ?? 0 });
+      return request('deleteReplicaSet', deleteRequest(REPLICA_SETS, namespace, name), {
+        revisionHistoryLimit: deployment.spec?.revisionHistoryLimit ?? 0,
+      });
     case 'resize': {
       const metadata = { ...replicaSet.metadata, annotations: { ...annotations, ...sizeAnnotations(deployment) } };
       const resized = { ...replicaSet, metadata, spec: { ...replicaSet.spec, replicas: edit.size } };
@@ -62,7 +66,7 @@ function requestFor(deployment: Deployment, edit: Edit): Request {
   }
 }
 
-/** Returns the answer, even if it is a failure. */
+/** Sends the edit, and records an event if it scaled the ReplicaSet. Returns the answer, even if it is a failure. */
 export function attemptEdit(sync: Sync, edit: Edit): WriteResult {
   const { write: request, action, sizes: { from, to } = { from: 0, to: 0 } } = requestFor(sync.deployment, edit);
   sync.steps.action(action.code, action.params);
@@ -74,15 +78,14 @@ export function attemptEdit(sync: Sync, edit: Edit): WriteResult {
   return answer;
 }
 
-/** Proportional scaling also writes an unchanged size, to record which size of the Deployment that share belongs to. */
-function isNeedless(deployment: Deployment, { replicaSet, size, why }: Resize): boolean {
+function isAlreadyApplied(deployment: Deployment, { replicaSet, size, refreshesAnnotations }: Resize): boolean {
   const isRecorded = ([key, value]: readonly [string, string]): boolean => replicaSet.metadata.annotations?.[key] === value;
-  return size === sizeOf(replicaSet) && (why !== 'proportion' || Object.entries(sizeAnnotations(deployment)).every(isRecorded));
+  return size === sizeOf(replicaSet) && (!refreshesAnnotations || Object.entries(sizeAnnotations(deployment)).every(isRecorded));
 }
 
-/** Returns the ReplicaSet as it is now. A failure fails the sync. */
+/** Sends the edit unless it would change nothing, and returns the resulting ReplicaSet. Throws SyncError. */
 export function applyEdit(sync: Sync, edit: Edit): ReplicaSet {
-  if (edit.type === 'resize' && isNeedless(sync.deployment, edit)) return edit.replicaSet;
+  if (edit.type === 'resize' && isAlreadyApplied(sync.deployment, edit)) return edit.replicaSet;
   const answer = attemptEdit(sync, edit);
   if (isSuccess(answer)) return answer.body as ReplicaSet;
   if (edit.type === 'delete' && isNotFound(answer)) return edit.replicaSet;

@@ -18,7 +18,7 @@ export function requestedRevision({ metadata }: Deployment): number | undefined 
 const without = (members: Readonly<Record<string, string>> | undefined, key: string): Record<string, string> =>
   Object.fromEntries(Object.entries(members ?? {}).filter(([each]) => each !== key));
 
-/** Removes the request, whether or not it can be met. */
+/** Copies the requested revision's template into the Deployment. The rollback annotation is removed even if that revision is not found. */
 export function rollBack(sync: Sync, replicaSets: readonly ReplicaSet[]): void {
   const { deployment, steps } = sync;
   const { name } = deployment.metadata;

@@ -50,10 +50,11 @@ const PROGRESS_MEASURES: readonly ((status: DeploymentStatus) => number)[] = [
   ({ updatedReplicas = 0 }) => updatedReplicas,
   ({ readyReplicas = 0 }) => readyReplicas,
   ({ availableReplicas = 0 }) => availableReplicas,
+  // This one grows as the number of old replicas falls.
   ({ updatedReplicas = 0, replicas = 0 }) => updatedReplicas - replicas,
 ];
 
-function timeLeftUs({ deployment: { spec, status }, unixUs }: Observations): number {
+function timeToDeadlineUs({ deployment: { spec, status }, unixUs }: Observations): number {
   const condition = findCondition(status?.conditions, PROGRESSING);
   if (!condition || condition.reason === REASON.timedOut) return Infinity;
   return (parseTime(condition.lastUpdateTime ?? '') ?? 0) + (spec?.progressDeadlineSeconds ?? 0) * SECOND_US - unixUs;
@@ -65,7 +66,7 @@ function trendOf(observed: Observations): Trend {
   const { deployment, counts } = observed;
   if (isComplete(deployment, counts)) return 'complete';
   if (PROGRESS_MEASURES.some((measure) => measure(counts) > measure(deployment.status ?? {}))) return 'advanced';
-  return timeLeftUs(observed) < 0 ? 'overdue' : 'waiting';
+  return timeToDeadlineUs(observed) < 0 ? 'overdue' : 'waiting';
 }
 
 const COMPLETE = ['True', REASON.newReplicaSetAvailable, 'has successfully progressed'] as const;
@@ -108,7 +109,7 @@ const replicaFailure: Rule = ({ sets: { current, old } }) => {
   return { type: REPLICA_FAILURE, condition: failure && { ...failure, lastUpdateTime: failure.lastTransitionTime } };
 };
 
-/** Undefined if the stored status already says the same. */
+/** Returns an outcome that writes the new status, or undefined if the stored status is the same. */
 function updateStatusIfChanged({ steps }: Sync, observed: Observations, rules: readonly Rule[]): Outcome | undefined {
   const { deployment, counts, terminatingReplicas } = observed;
   const stored = deployment.status ?? {};
@@ -129,17 +130,17 @@ function updateStatusIfChanged({ steps }: Sync, observed: Observations, rules: r
   return { lastWrite: statusWrite({ ...deployment, status }) };
 }
 
-/** For a sync that does not advance the rollout, and so leaves Progressing alone. */
-export function syncPlainStatus(sync: Sync, sets: RevisionSets): Outcome {
+/** Updates the counts and the Available condition, for a sync that does not advance the rollout. */
+export function syncAvailabilityStatus(sync: Sync, sets: RevisionSets): Outcome {
   return updateStatusIfChanged(sync, observe(sync, sets), [available]) ?? {};
 }
 
-/** A rollout that stands still is looked at again just after its deadline. */
+/** Updates the counts and all conditions. If nothing has changed in an unfinished rollout, requeues it for just after its deadline. */
 export function syncRolloutStatus(sync: Sync, sets: RevisionSets): Outcome {
   const observed = observe(sync, sets);
   const written = updateStatusIfChanged(sync, observed, [available, progressing, replicaFailure]);
   if (written) return written;
-  const leftUs = isComplete(observed.deployment, observed.counts) ? Infinity : timeLeftUs(observed);
+  const leftUs = isComplete(observed.deployment, observed.counts) ? Infinity : timeToDeadlineUs(observed);
   if (leftUs === Infinity) return {};
   return { requeueAfterUs: leftUs < SECOND_US ? 'limited' : leftUs + SECOND_US };
 }

@@ -44,7 +44,7 @@ export function report({ steps, deployment }: Sync, type: 'Normal' | 'Warning', 
 }
 
 /** Sets Progressing on the working copy. Returns false if the Deployment has no deadline, and so no such condition. */
-export function noteProgress(sync: Sync, status: 'True' | 'False' | 'Unknown', reason: string, message: string): boolean {
+export function setProgressing(sync: Sync, status: 'True' | 'False' | 'Unknown', reason: string, message: string): boolean {
   const { deployment, input } = sync;
   if (!hasProgressDeadline(deployment)) return false;
   const conditions = mergeConditions(deployment, [conditionUpdate(PROGRESSING, status, reason, message, input.unixUs)]);

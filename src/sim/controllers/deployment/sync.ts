@@ -1,4 +1,4 @@
-// One sync of a Deployment. Its state picks one mode, and only the last mode advances a rollout.
+// One sync of a Deployment, which is in one of four modes: deleted, paused, rolling back or running. Only the last advances a rollout.
 import { findCondition } from '../../api/conditions.ts';
 import type { ReplicaSet } from '../../api/generated/types.ts';
 import { DEPLOYMENTS, REPLICA_SETS } from '../../api/resources.ts';
@@ -18,8 +18,8 @@ import type { RevisionSets } from './history.ts';
 import { isRunning } from './totals.ts';
 import { requestedRevision, rollBack } from './rollback.ts';
 import { recreate, rollOut } from './rollout.ts';
-import { syncPlainStatus } from './status-rules.ts';
-import { allOf, noteProgress, statusWrite, writeStatus } from './sync-state.ts';
+import { syncAvailabilityStatus } from './status-rules.ts';
+import { allOf, setProgressing, statusWrite, writeStatus } from './sync-state.ts';
 import type { Sync, SyncInput } from './sync-state.ts';
 
 const STRATEGIES = new Map([
@@ -51,17 +51,18 @@ export function syncDeployment(input: SyncInput, steps: Steps, cached: (key: str
   });
   const sync: Sync = { input, steps, deployment, cached, sets: revisionSetsOf(deployment, owned) };
   const mode = modeOf(input);
-  if (mode !== MODES.deleted) notePause(sync);
-  return mode(sync, syncRevision(sync, mode === MODES.rollingBack));
+  if (mode !== MODES.deleted) syncPausedCondition(sync);
+  const mayCreateReplicaSet = mode === MODES.rollingBack;
+  return mode(sync, syncRevision(sync, mayCreateReplicaSet));
 }
 
-/** Each mode follows the revision step and gets its result. */
+/** Each mode runs after `syncRevision`, and gets the ReplicaSets that it returned. */
 const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (sync: Sync, sets: RevisionSets) => Outcome>> = {
-  deleted: syncPlainStatus,
+  deleted: syncAvailabilityStatus,
   paused(sync, sets) {
     const deletions = requestedRevision(sync.deployment) === undefined ? planDeletions(sync.deployment, sets.old) : [];
     applyEdits(sync, [...planSizes(sync.deployment, sets), ...deletions]);
-    return syncPlainStatus(sync, sets);
+    return syncAvailabilityStatus(sync, sets);
   },
   rollingBack(sync, sets) {
     rollBack(sync, allOf(sets));
@@ -76,7 +77,7 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
     if (wasScaled) {
       const found = syncRevision(sync, false);
       applyEdits(sync, planSizes(sync.deployment, found));
-      return syncPlainStatus(sync, found);
+      return syncAvailabilityStatus(sync, found);
     }
     const type = sync.deployment.spec?.strategy?.type ?? '';
     const strategy = STRATEGIES.get(type);
@@ -103,15 +104,15 @@ function reportEmptySelector({ deployment }: SyncInput, steps: Steps): Outcome {
   return {};
 }
 
-/** Marks a pause or its end in Progressing, so that the paused time does not count against the deadline. */
-function notePause(sync: Sync): void {
+/** Writes a pause or its end to the Progressing condition, so that the paused time does not count against the deadline. */
+function syncPausedCondition(sync: Sync): void {
   const { spec, status } = sync.deployment;
   const reason = findCondition(status?.conditions, PROGRESSING)?.reason;
   const isPaused = spec?.paused === true;
   const wasPaused = reason === REASON.paused;
   if (reason === REASON.timedOut || isPaused === wasPaused) return;
   const [action, state] = isPaused ? (['pause', 'paused'] as const) : (['resume', 'resumed'] as const);
-  if (!noteProgress(sync, 'Unknown', REASON[state], `Deployment is ${state}`)) return;
+  if (!setProgressing(sync, 'Unknown', REASON[state], `Deployment is ${state}`)) return;
   sync.steps.action(action, {});
   writeStatus(sync);
 }

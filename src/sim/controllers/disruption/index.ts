@@ -15,8 +15,9 @@ import { isTerminal, podCondition } from '../pods.ts';
 import { END, onlyResult, write } from '../writes.ts';
 import { expectedCounts, goSelector, groupOf, uncachedOwners } from './health.ts';
 import type { Scale, Scales } from './health.ts';
-import { assess, failedStatus } from './status.ts';
+import { computeStatus, failedStatus } from './status.ts';
 
+// The prefixes of queue keys: sync a budget, warn about a pod that matches several budgets, and reset a pod's stale DisruptionTarget.
 const BUDGET = 'budget/';
 const POD = 'pod/';
 const STALE = 'stale/';
@@ -47,18 +48,18 @@ export const disruptionController: Controller<undefined, Progress> = {
     const [budget, another] = budgetsOf(pod, scope);
     if (budget) enqueue(BUDGET + keyOf(budget));
     if (another && type !== 'deleted') enqueue(POD + keyOf(pod));
-    if (type !== 'deleted' && isMarked(pod)) enqueue(STALE + keyOf(pod));
+    if (type !== 'deleted' && awaitsDisruption(pod)) enqueue(STALE + keyOf(pod));
   },
   effortUs: (key, _state, scope) => (budgetOf(key, scope)?.status?.expectedPods ?? 0) * US_PER_POD,
   reconcile(key, _state, scope) {
     const name = key.slice(key.indexOf('/') + 1);
     if (key.startsWith(BUDGET)) {
       const budget = budgetOf(key, scope);
-      return budget ? begin(budget, scope) : END;
+      return budget ? readScalesThenSync(budget, scope) : END;
     }
     const pod = scope.informer('pods').get(name) as Pod | undefined;
     if (!pod) return END;
-    return key.startsWith(POD) ? { events: ambiguous(pod, scope) } : clearMark(pod, scope);
+    return key.startsWith(POD) ? { events: multipleBudgetWarnings(pod, scope) } : resetDisruptionTarget(pod, scope);
   },
   proceed(key, progress, results, _state, scope) {
     if (progress.step === 'scales') return sync(progress.budget, scope, scalesOf(progress.owners, results, scope));
@@ -68,7 +69,7 @@ export const disruptionController: Controller<undefined, Progress> = {
     if (isNotFound(result)) return END;
     if (progress.step !== 'status' || result.code === 409) return { error: errorText(result) };
     const budget = budgetOf(key, scope);
-    return budget ? fail(budget, errorText(result), scope) : END;
+    return budget ? writeFailedStatus(budget, errorText(result), scope) : END;
   },
 };
 
@@ -87,7 +88,7 @@ function budgetsOf(pod: Pod, scope: Scope): readonly PodDisruptionBudget[] {
   return found;
 }
 
-function ambiguous(pod: Pod, scope: Scope): readonly EventDraft[] {
+function multipleBudgetWarnings(pod: Pod, scope: Scope): readonly EventDraft[] {
   const budgets = budgetsOf(pod, scope);
   if (budgets.length < 2) return [];
   const { namespace, name } = pod.metadata;
@@ -104,7 +105,7 @@ function podsOf(budget: PodDisruptionBudget, scope: Scope): readonly Pod[] {
 }
 
 /** Reads the scale of owners that are not cached. Any kind with a scale subresource can be an owner. */
-function begin(budget: PodDisruptionBudget, scope: Scope): Round<Progress> {
+function readScalesThenSync(budget: PodDisruptionBudget, scope: Scope): Round<Progress> {
   const owners = uncachedOwners(budget, podsOf(budget, scope), scope);
   const writes = owners.flatMap((owner): readonly Write[] => {
     const resource = ownerResource(owner, scope);
@@ -161,7 +162,7 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
       reason: 'CalculateExpectedPodCountFailed',
       message: `Failed to calculate the number of expected pods: ${expected.problem}`,
     });
-    return { ...fail(budget, expected.problem, scope), events };
+    return { ...writeFailedStatus(budget, expected.problem, scope), events };
   }
   if (expected.unmanaged) {
     const message =
@@ -169,11 +170,11 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
       'which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
     events.push({ about: budget, type: 'Warning', reason: 'UnmanagedPods', message });
   }
-  const { status, hasChanged, overdue, recheckUs } = assess(budget, pods, expected, scope.unixUs);
+  const { status, hasChanged, overdue, recheckUs } = computeStatus(budget, pods, expected, scope.unixUs);
   const { namespace } = budget.metadata;
-  for (const about of overdue)
+  for (const pod of overdue)
     events.push({
-      about,
+      about: pod,
       type: 'Warning',
       reason: 'NotDeleted',
       message: `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`,
@@ -195,21 +196,21 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
   };
 }
 
-function fail(budget: PodDisruptionBudget, problem: string, scope: Scope): Round<Progress> {
+function writeFailedStatus(budget: PodDisruptionBudget, problem: string, scope: Scope): Round<Progress> {
   const next: PodDisruptionBudget = { ...budget, status: failedStatus(budget, problem, scope.unixUs) };
   return { writes: [write('failSafe', updateRequest(POD_DISRUPTION_BUDGETS, next, 'status'))], progress: { step: 'failed' } };
 }
 
 // ---- stale DisruptionTarget conditions ----
 
-function isMarked(pod: Pod): boolean {
+function awaitsDisruption(pod: Pod): boolean {
   if (pod.metadata.deletionTimestamp !== undefined || isTerminal(pod)) return false;
   const condition = podCondition(pod, 'DisruptionTarget');
   return condition?.status === 'True' && condition.reason !== 'TerminationByKubelet';
 }
 
-function clearMark(pod: Pod, scope: Scope): Round<Progress> {
-  if (!isMarked(pod)) return END;
+function resetDisruptionTarget(pod: Pod, scope: Scope): Round<Progress> {
+  if (!awaitsDisruption(pod)) return END;
   const since = parseTime(podCondition(pod, 'DisruptionTarget')?.lastTransitionTime ?? '') ?? scope.unixUs;
   const leftUs = since + STALE_US - scope.unixUs;
   if (leftUs > 0) return { requeueAfterUs: leftUs };

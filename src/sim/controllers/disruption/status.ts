@@ -9,15 +9,15 @@ import type { ExpectedCounts } from './health.ts';
 
 type Status = PodDisruptionBudgetStatus;
 
-/** How long an evicted pod is expected to be deleted. */
+/** An evicted pod stays in `disruptedPods` for at most this long. If its deletion has not begun by then, it can count as healthy again. */
 const EVICTION_TIMEOUT_US = 120 * SECOND_US;
-const TYPE = 'DisruptionAllowed';
-const STATUS_OF = { SufficientPods: 'True', InsufficientPods: 'False', SyncFailed: 'False' } as const;
+const CONDITION_TYPE = 'DisruptionAllowed';
+const STATUS_BY_REASON = { SufficientPods: 'True', InsufficientPods: 'False', SyncFailed: 'False' } as const;
 
-interface Assessment {
+interface StatusResult {
   readonly status: Status;
   readonly hasChanged: boolean;
-  /** Pods that were evicted and are still there. */
+  /** Pods in `disruptedPods` whose deletion has not begun within `EVICTION_TIMEOUT_US`. */
   readonly overdue: readonly Pod[];
   /** The time until the next pod becomes overdue. */
   readonly recheckUs: number | undefined;
@@ -25,14 +25,18 @@ interface Assessment {
 
 function conditionsFor(
   { status: stored }: PodDisruptionBudget,
-  { reason, message, generation }: { readonly reason: keyof typeof STATUS_OF; readonly message: string; readonly generation?: number },
+  {
+    reason,
+    message,
+    generation,
+  }: { readonly reason: keyof typeof STATUS_BY_REASON; readonly message: string; readonly generation?: number },
   unixUs: number,
 ): readonly Condition[] {
   const conditions = stored?.conditions ?? [];
-  const old = conditions.find(({ type }) => type === TYPE);
-  const status = STATUS_OF[reason];
+  const old = conditions.find(({ type }) => type === CONDITION_TYPE);
+  const status = STATUS_BY_REASON[reason];
   const wanted: Condition = {
-    type: TYPE,
+    type: CONDITION_TYPE,
     status,
     ...(generation !== undefined && { observedGeneration: generation }),
     lastTransitionTime: old?.status === status ? old.lastTransitionTime : formatTime(unixUs),
@@ -44,10 +48,10 @@ function conditionsFor(
 
 const comparable = (status: Status | undefined): unknown => ({ ...status, disruptedPods: Object.entries(status?.disruptedPods ?? {}) });
 
-export function assess(budget: PodDisruptionBudget, pods: readonly Pod[], expected: ExpectedCounts, unixUs: number): Assessment {
+export function computeStatus(budget: PodDisruptionBudget, pods: readonly Pod[], expected: ExpectedCounts, unixUs: number): StatusResult {
   const evictedAt = new Map(Object.entries(budget.status?.disruptedPods ?? {}));
-  const timeOf = ({ metadata }: Pod): string | undefined => evictedAt.get(metadata.name ?? '');
-  const leftUs = (pod: Pod): number => (parseTime(timeOf(pod) ?? '') ?? 0) + EVICTION_TIMEOUT_US - unixUs;
+  const evictionTimeOf = ({ metadata }: Pod): string | undefined => evictedAt.get(metadata.name ?? '');
+  const timeUntilOverdueUs = (pod: Pod): number => (parseTime(evictionTimeOf(pod) ?? '') ?? 0) + EVICTION_TIMEOUT_US - unixUs;
   const groups: Record<'terminating' | 'undisrupted' | 'disrupted' | 'overdue', Pod[]> = {
     terminating: [],
     undisrupted: [],
@@ -56,8 +60,8 @@ export function assess(budget: PodDisruptionBudget, pods: readonly Pod[], expect
   };
   const groupOf = (pod: Pod): keyof typeof groups => {
     if (pod.metadata.deletionTimestamp !== undefined) return 'terminating';
-    if (timeOf(pod) === undefined) return 'undisrupted';
-    return leftUs(pod) < 0 ? 'overdue' : 'disrupted';
+    if (evictionTimeOf(pod) === undefined) return 'undisrupted';
+    return timeUntilOverdueUs(pod) < 0 ? 'overdue' : 'disrupted';
   };
   for (const pod of pods) groups[groupOf(pod)].push(pod);
 
@@ -70,17 +74,17 @@ export function assess(budget: PodDisruptionBudget, pods: readonly Pod[], expect
     currentHealthy: healthy,
     desiredHealthy: expected.healthy,
     ...(disrupted.length > 0 && {
-      disruptedPods: Object.fromEntries(disrupted.map((pod) => [pod.metadata.name ?? '', timeOf(pod) ?? ''])),
+      disruptedPods: Object.fromEntries(disrupted.map((pod) => [pod.metadata.name ?? '', evictionTimeOf(pod) ?? ''])),
     }),
     disruptionsAllowed: allowed,
     expectedPods: expected.pods,
     observedGeneration: generation,
   };
-  const recheckUs = disrupted.length > 0 ? Math.min(...disrupted.map(leftUs)) : undefined;
+  const recheckUs = disrupted.length > 0 ? Math.min(...disrupted.map(timeUntilOverdueUs)) : undefined;
   return { status, hasChanged: !jsonEqual(comparable(status), comparable(budget.status)), overdue, recheckUs };
 }
 
-/** A budget that cannot be worked out allows nothing. */
+/** The status after a failed sync, which allows no disruptions. */
 export function failedStatus(budget: PodDisruptionBudget, message: string, unixUs: number): Status {
   const conditions = conditionsFor(budget, { reason: 'SyncFailed', message, generation: budget.status?.observedGeneration }, unixUs);
   return { ...budget.status, disruptionsAllowed: 0, conditions };

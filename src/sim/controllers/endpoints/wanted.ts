@@ -12,16 +12,16 @@ const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 /** Builds on the metadata of the cached object, if there is one. */
 export function wantedEndpoints(
   service: Service,
-  all: readonly EndpointSubset[],
+  allSubsets: readonly EndpointSubset[],
   cached: Endpoints | undefined,
   triggerTime: string | undefined,
 ): Endpoints {
   const { name, namespace, labels: { [HEADLESS]: _headless, ...inherited } = {} } = service.metadata;
   const isHeadless = (service.spec?.clusterIP || 'None') === 'None';
   const labels = { ...inherited, ...(isHeadless && { [HEADLESS]: '' }), [MANAGED_BY]: 'endpoint-controller' };
-  const subsets = truncate(all);
+  const subsets = truncate(allSubsets);
   const { [OVER_CAPACITY]: _overCapacity, ...kept } = withTriggerTime(cached?.metadata.annotations, triggerTime) ?? {};
-  const allAnnotations = subsets === all ? kept : { ...kept, [OVER_CAPACITY]: 'truncated' };
+  const allAnnotations = subsets === allSubsets ? kept : { ...kept, [OVER_CAPACITY]: 'truncated' };
   const annotations = Object.keys(allAnnotations).length > 0 ? allAnnotations : undefined;
   return {
     apiVersion: 'v1',
@@ -31,17 +31,17 @@ export function wantedEndpoints(
   };
 }
 
-/** Splits the metadata into the labels that come from the Service and the marks of the controller that are worth a write. */
-function comparedMetadata({ metadata }: Endpoints): { readonly inherited: Labels; readonly marks: string } {
+/** Returns the labels that come from the Service, and a text that changes with the managed-by label and the over-capacity annotation. */
+function comparedMetadata({ metadata }: Endpoints): { readonly inherited: Labels; readonly controllerFields: string } {
   const { [HEADLESS]: _headless, [MANAGED_BY]: manager, ...inherited } = metadata.labels ?? {};
-  return { inherited, marks: `${manager} ${metadata.annotations?.[OVER_CAPACITY] !== undefined}` };
+  return { inherited, controllerFields: `${manager} ${metadata.annotations?.[OVER_CAPACITY] !== undefined}` };
 }
 
-/** Whether writing `wanted` would tell nothing new. Neither the trigger time nor the headless label counts. */
+/** Whether the cached object needs no update. Differences in the trigger time and the headless label are ignored. */
 export function isUpToDate(cached: Endpoints, wanted: Endpoints, service: Service): boolean {
-  const { inherited, marks } = comparedMetadata(cached);
+  const { inherited, controllerFields } = comparedMetadata(cached);
   return (
-    marks === comparedMetadata(wanted).marks &&
+    controllerFields === comparedMetadata(wanted).controllerFields &&
     sameLabels(inherited, service.metadata.labels) &&
     sameSubsets(cached.subsets, wanted.subsets ?? [])
   );

@@ -9,7 +9,7 @@ import type { SlicePlan } from './layout.ts';
 import { portSet } from './ports.ts';
 import { endpointsOf } from './slice-hints.ts';
 import type { HintResult, ServiceHints, SliceChanges, Slices } from './slice-hints.ts';
-import { familiesOf, labelsFor, wantedBy } from './wanted.ts';
+import { familiesOf, labelsFor, wantedEndpointGroups } from './wanted.ts';
 import type { Family, Labels, Wanted } from './wanted.ts';
 
 interface Input {
@@ -28,17 +28,17 @@ export interface Changes extends HintResult {
 }
 
 /** The key for the slices that the Service does not own. No set of ports has this key. */
-const FOREIGN = '';
+const NOT_OWNED = '';
 
-const referenceTo = (service: Service, slice: EndpointSlice): OwnerReference | undefined =>
+const ownerReferenceTo = (service: Service, slice: EndpointSlice): OwnerReference | undefined =>
   slice.metadata.ownerReferences?.find(({ uid }) => uid === service.metadata.uid);
 
 /** Groups slices by the key of their ports. Slices are removed in the order of the groups. */
 function groupByPorts(service: Service, { groups }: Wanted, slices: Slices): ReadonlyMap<string, Slices> {
-  const byPorts = new Map([FOREIGN, ...groups.keys()].map((key): [string, EndpointSlice[]] => [key, []]));
+  const byPorts = new Map([NOT_OWNED, ...groups.keys()].map((key): [string, EndpointSlice[]] => [key, []]));
   for (const slice of slices) {
-    const owner = referenceTo(service, slice);
-    const key = owner?.apiVersion === 'v1' && owner.kind === 'Service' ? portSet(slice.ports ?? []).key : FOREIGN;
+    const owner = ownerReferenceTo(service, slice);
+    const key = owner?.apiVersion === 'v1' && owner.kind === 'Service' ? portSet(slice.ports ?? []).key : NOT_OWNED;
     if (!byPorts.has(key)) byPorts.set(key, []);
     byPorts.get(key)?.push(slice);
   }
@@ -52,7 +52,7 @@ function placeholder(slices: Slices, labels: Labels): SlicePlan {
   return { stored: isReusable ? sole : undefined, ports: [], endpoints: [], isDirty: false };
 }
 
-/** The object for a planned slice: the stored object itself if that is right. */
+/** Builds the EndpointSlice for a plan. Returns the stored object itself if it needs no update. */
 function sliceFor({ stored, ports, endpoints, isDirty }: SlicePlan, service: Service, addressType: Family, labels: Labels): EndpointSlice {
   if (!stored) {
     const { name, namespace } = service.metadata;
@@ -63,26 +63,26 @@ function sliceFor({ stored, ports, endpoints, isDirty }: SlicePlan, service: Ser
   return { ...stored, ...(isDirty && { metadata: { ...stored.metadata, labels } }), ...(endpoints.length > 0 && { endpoints }) };
 }
 
-function difference({ service, existing, limit }: Input, family: Family, wanted: Wanted): SliceChanges & { readonly remove: Slices } {
+function diffSlices({ service, existing, limit }: Input, family: Family, wanted: Wanted): SliceChanges & { readonly remove: Slices } {
   const labels = labelsFor(service);
   const slices = existing.filter(({ addressType }) => addressType === family);
   const byPorts = groupByPorts(service, wanted, slices);
   const filled = [...wanted.groups].flatMap(([key, group]) => planSlices(group, byPorts.get(key) ?? [], labels, limit));
   const plans = filled.length > 0 ? filled : [placeholder(slices, labels)];
   const targets = plans.map((plan) => ({ from: plan.stored, to: sliceFor(plan, service, family, labels) }));
-  const successors = new Map(targets.map(({ from, to }) => [from, to]));
+  const plannedByStored = new Map(targets.map(({ from, to }) => [from, to]));
   return {
     create: targets.filter(({ from }) => !from).map(({ to }) => to),
     update: targets.filter(({ from, to }) => from && from !== to).map(({ to }) => to),
-    unchanged: slices.filter((slice) => successors.get(slice) === slice),
-    remove: [...byPorts.values()].flat().filter((slice) => !successors.has(slice)),
+    unchanged: slices.filter((slice) => plannedByStored.get(slice) === slice),
+    remove: [...byPorts.values()].flat().filter((slice) => !plannedByStored.has(slice)),
   };
 }
 
 /** A creation and a removal make one update if the new slice takes the name of the old one. */
 function reuseNames(service: Service, changes: Changes): Changes {
   const { create, update, remove } = changes;
-  const reused = remove.filter((slice) => referenceTo(service, slice)).slice(0, create.length);
+  const reused = remove.filter((slice) => ownerReferenceTo(service, slice)).slice(0, create.length);
   const renamed = reused.map(({ metadata: { name } }, at) => {
     const created = create.at(-1 - at) as EndpointSlice;
     return { ...created, metadata: { ...created.metadata, name } };
@@ -100,8 +100,8 @@ export function changesFor(input: Input): Changes {
   const families = familiesOf(service);
   let { hints } = input;
   const parts = families.map((family) => {
-    const wanted = wantedBy(service, family, pods, nodes);
-    const draft = difference(input, family, wanted);
+    const wanted = wantedEndpointGroups(service, family, pods, nodes);
+    const draft = diffSlices(input, family, wanted);
     const hinted = withHints(service, family, draft, hints, nodes);
     hints = hinted.hints;
     return reuseNames(service, { ...hinted, remove: draft.remove, problems: wanted.problems });

@@ -4,7 +4,7 @@ import { Informer } from '../../client/informer.ts';
 import { withHints } from './hints.ts';
 import { NO_HINTS } from './slice-hints.ts';
 import type { HintResult, ServiceHints } from './slice-hints.ts';
-import { isOverloaded, sharesOf } from './topology-mode.ts';
+import { isOverloaded, cpuSharesByZone } from './topology-mode.ts';
 
 interface NodeSpec {
   readonly zone?: string;
@@ -161,7 +161,7 @@ describe('hints of topology-mode Auto', () => {
 
   it('does not count control plane nodes', () => {
     expect(
-      sharesOf(
+      cpuSharesByZone(
         nodes([
           { cpu: '8', labels: { 'node-role.kubernetes.io/control-plane': '' } },
           { zone: 'za', cpu: '1' },

@@ -4,14 +4,14 @@ import type { Endpoint, EndpointHints, Service } from '../../api/generated/types
 import type { Informer } from '../../client/informer.ts';
 import { DISABLED, applyHints, forgotten, isReady } from './slice-hints.ts';
 import type { HintEvent, HintResult, ServiceHints, SliceChanges } from './slice-hints.ts';
-import { byTopology, sharesOf } from './topology-mode.ts';
+import { withTopologyHints, cpuSharesByZone } from './topology-mode.ts';
 
 const MODE = 'service.kubernetes.io/topology-mode';
 const DEPRECATED_MODE = 'service.kubernetes.io/topology-aware-hints';
 
 /** Sets or removes hints on the slices being written, and also updates otherwise unchanged slices whose hints are wrong. */
 export function withHints(service: Service, family: string, draft: SliceChanges, before: ServiceHints, nodes: Informer): HintResult {
-  if (isAuto(service)) return byTopology(family, draft, before, sharesOf(nodes));
+  if (isAuto(service)) return withTopologyHints(family, draft, before, cpuSharesByZone(nodes));
   const events: readonly HintEvent[] = before.populated
     ? [{ type: 'Warning', reason: DISABLED, message: `Topology Aware Hints has been disabled, addressType: ${family}` }]
     : [];

@@ -13,7 +13,7 @@ import { NO_HINTS, isNodeReady, zoneOf } from './slice-hints.ts';
 import type { ServiceHints } from './slice-hints.ts';
 import { changesFor } from './changes.ts';
 import type { Changes } from './changes.ts';
-import { isOverloaded, sharesOf } from './topology-mode.ts';
+import { isOverloaded, cpuSharesByZone } from './topology-mode.ts';
 import { DELETED, forgetSlice, isChangedExternally, isStale } from './tracker.ts';
 import type { SliceGenerations } from './tracker.ts';
 import { effortUs, triggerTime, withTriggerTime } from './trigger-time.ts';
@@ -113,7 +113,7 @@ function onNode({ type, object, old }: Change, state: State, scope: Scope, enque
   if (state.hints.size === 0) return;
   const [node, before] = [object as Node, old as Node | undefined];
   if (type === 'updated' && before && isNodeReady(before) === isNodeReady(node) && zoneOf(before) === zoneOf(node)) return;
-  const shares = sharesOf(scope.informer('nodes'));
+  const shares = cpuSharesByZone(scope.informer('nodes'));
   for (const [key, hints] of state.hints) if (isOverloaded(hints, shares)) enqueue(key);
 }
 

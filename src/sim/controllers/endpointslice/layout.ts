@@ -12,7 +12,7 @@ export interface SlicePlan {
   readonly stored?: EndpointSlice;
   readonly ports: Group['ports'];
   readonly endpoints: readonly Endpoint[];
-  /** Whether the stored slice is wrong, quite apart from any new endpoints. */
+  /** Whether the slice needs a write even if it gets no new endpoints. */
   readonly isDirty: boolean;
 }
 
@@ -42,7 +42,7 @@ function keepExisting(stored: EndpointSlice, unassigned: Map<string, Endpoint>):
 
 /**
  * Plans the slices of a group, with those that need a write in the order of the writes. A stored slice that loses all its endpoints is left
- * out. The group's endpoints are used up.
+ * out. Endpoints that stay in their slice are deleted from the group's map.
  *
  * Example: the limit is 100, and two unchanged slices hold 95 endpoints each. Five new endpoints go into one of them. Ten go into a new
  * slice, because that takes one write and filling both would take two.

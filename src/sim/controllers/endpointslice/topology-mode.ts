@@ -11,7 +11,7 @@ import type { HintEvent, HintResult, ServiceHints, SliceChanges, Slices, Zones }
 
 const CONTROL_PLANE_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
 /** An endpoint may carry this much more than its fair load. */
-const OVERLOAD = 0.2;
+const MAX_OVERLOAD = 0.2;
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((a, b) => a + b, 0);
 const add = (counts: Map<string, number>, zone: string, amount: number): Map<string, number> =>
@@ -23,11 +23,12 @@ const mapZones = (zones: Zones, value: (old: number, zone: string) => number): M
 const readyIn = (slices: Slices): readonly Endpoint[] => slices.flatMap(endpointsOf).filter(isReady);
 const servedZones = ({ hints }: Endpoint): readonly string[] => hints?.forZones?.map(({ name }) => name) ?? [];
 
-/** The fewest of `total` endpoints that each zone can do with. */
-const minimumsOf = (shares: Zones, total: number): Zones => mapZones(shares, (share) => Math.ceil(share * total * (1 / (1 + OVERLOAD))));
+/** The fewest of `total` endpoints that each zone needs to stay within `MAX_OVERLOAD`. */
+const minimumsOf = (shares: Zones, total: number): Zones =>
+  mapZones(shares, (share) => Math.ceil(share * total * (1 / (1 + MAX_OVERLOAD))));
 
 /** Returns each zone's part of the CPU of the ready workers, in name order. Undefined if that is unknown or there is only one zone. */
-export function sharesOf(nodes: Informer): Zones | undefined {
+export function cpuSharesByZone(nodes: Informer): Zones | undefined {
   const workers = ([...nodes.objects.values()] as Node[])
     .filter((node) => isNodeReady(node) && CONTROL_PLANE_LABELS.every((label) => node.metadata.labels?.[label] === undefined))
     .map((node) => [zoneOf(node) ?? '', milliValue(node.status?.allocatable?.['cpu'] ?? '0')] as const)
@@ -44,7 +45,7 @@ export function isOverloaded({ families }: ServiceHints, shares: Zones | undefin
   return [...families.values()].some((counts) => counts.size > 0 && !fits(counts));
 }
 
-export function byTopology(family: string, draft: SliceChanges, before: ServiceHints, shares: Zones | undefined): HintResult {
+export function withTopologyHints(family: string, draft: SliceChanges, before: ServiceHints, shares: Zones | undefined): HintResult {
   const event = (type: HintEvent['type'], reason: string, text: string): HintEvent[] => [
     { type, reason, message: `${text}, addressType: ${family}` },
   ];
@@ -56,7 +57,7 @@ export function byTopology(family: string, draft: SliceChanges, before: ServiceH
   const rewrite = (slices: Slices, keepsUnready: boolean): Slices =>
     slices.map((slice) =>
       withSliceHints(slice, (endpoint) => {
-        const name = plan.serves.get(endpoint);
+        const name = plan.hintedZones.get(endpoint);
         if (name !== undefined) return { forZones: [{ name }] };
         return keepsUnready ? endpoint.hints : undefined;
       }),
@@ -73,7 +74,7 @@ interface Plan {
   /** The slices that are written only for their hints. */
   readonly outdated: Slices;
   /** The zone that each ready endpoint of a written slice serves. */
-  readonly serves: ReadonlyMap<Endpoint, string>;
+  readonly hintedZones: ReadonlyMap<Endpoint, string>;
   /** The endpoints that serve each zone, over all slices. */
   readonly counts: Zones;
 }
@@ -87,7 +88,7 @@ function planHints({ create, update, unchanged }: SliceChanges, shares: Zones): 
   if (total < shares.size) return `Insufficient number of endpoints ${sizes}`;
   if (slack < 0) return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${sizes}`;
 
-  const { kept, outdated } = keepWithin(
+  const { kept, outdated } = keepHintsWithin(
     mapZones(minimums, (minimum) => minimum + slack),
     unchanged,
   );
@@ -95,9 +96,9 @@ function planHints({ create, update, unchanged }: SliceChanges, shares: Zones): 
   const ownZones = unhinted.flatMap(({ zone }) => zone ?? []);
   if (ownZones.length < unhinted.length) return 'One or more endpoints do not have a zone specified';
 
-  const supply = tally(ownZones, kept);
+  const endpointsByZone = tally(ownZones, kept);
   const { movedFrom, destinations } = rebalance(
-    mapZones(shares, (share, zone) => (supply.get(zone) ?? 0) - Math.max(share * total, minimums.get(zone) ?? 0)),
+    mapZones(shares, (share, zone) => (endpointsByZone.get(zone) ?? 0) - Math.max(share * total, minimums.get(zone) ?? 0)),
   );
   let moves = 0;
   const zones = ownZones.map((ownZone) => {
@@ -106,11 +107,11 @@ function planHints({ create, update, unchanged }: SliceChanges, shares: Zones): 
     movedFrom.set(ownZone, leftToMove - 1);
     return destinations[moves++] ?? ownZone;
   });
-  return { outdated, serves: new Map(unhinted.map((endpoint, at) => [endpoint, zones[at] ?? ''])), counts: tally(zones, kept) };
+  return { outdated, hintedZones: new Map(unhinted.map((endpoint, at) => [endpoint, zones[at] ?? ''])), counts: tally(zones, kept) };
 }
 
 /** Keeps the hints of as many slices as stay within the zones' maximums, which saves writes. */
-function keepWithin(maximums: Zones, slices: Slices): { readonly kept: Zones; readonly outdated: Slices } {
+function keepHintsWithin(maximums: Zones, slices: Slices): { readonly kept: Zones; readonly outdated: Slices } {
   let kept: Zones = new Map();
   const outdated: EndpointSlice[] = [];
   for (const slice of slices) {

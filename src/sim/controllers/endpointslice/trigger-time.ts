@@ -1,4 +1,4 @@
-// The trigger time tells when the change happened that a write of endpoints publishes. It is the oldest timestamp that is new to a sync.
+// Computes the last-change-trigger-time annotation: the time of the earliest pod or Service change since the previous sync.
 import type { Pod, Service } from '../../api/generated/types.ts';
 import { podCondition } from '../pods.ts';
 

@@ -64,8 +64,8 @@ function endpointOf(service: Service, pod: Pod, node: Node | undefined, addresse
   };
 }
 
-/** A running pod with any address opens the group of its ports, even if it adds no endpoint of this family. */
-export function wantedBy(service: Service, family: Family, pods: readonly Pod[], nodes: Informer): Wanted {
+/** Groups the pods' endpoints by ports. Every unfinished pod with an IP gets a group, which stays empty if no IP is of this family. */
+export function wantedEndpointGroups(service: Service, family: Family, pods: readonly Pod[], nodes: Informer): Wanted {
   const groups = new Map<string, Group>();
   const problems: string[] = [];
   for (const pod of pods) {

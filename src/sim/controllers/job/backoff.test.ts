@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND_US, formatTime } from '../../../base/time.ts';
 import type { ContainerStatus, Pod } from '../../api/generated/types.ts';
-import { NO_FAILURES, finishedUs, nextRecord, remainingUs } from './backoff.ts';
+import { NO_FAILURES, finishedUs, nextRecord, remainingBackoffUs } from './backoff.ts';
 
 const at = (seconds: number): string => formatTime(seconds * SECOND_US);
 const container = (name: string, end?: number): ContainerStatus => ({
@@ -23,9 +23,9 @@ const endedAt = (...ends: readonly number[]): readonly Pod[] => ends.map((end) =
 
 describe("a Job's backoff", () => {
   it('doubles from ten seconds to ten minutes', () => {
-    const waits = [0, 1, 2, 6, 7, 2000].map((failures) => remainingUs({ failures, lastFailureUs: 0 }, 0) / SECOND_US);
+    const waits = [0, 1, 2, 6, 7, 2000].map((failures) => remainingBackoffUs({ failures, lastFailureUs: 0 }, 0) / SECOND_US);
     expect(waits).toEqual([0, 10, 20, 320, 600, 600]);
-    expect(remainingUs({ failures: 1, lastFailureUs: 0 }, 11 * SECOND_US)).toBe(0);
+    expect(remainingBackoffUs({ failures: 1, lastFailureUs: 0 }, 11 * SECOND_US)).toBe(0);
   });
 
   it('counts the failures after the last success', () => {

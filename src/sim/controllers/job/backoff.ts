@@ -17,7 +17,7 @@ export const NO_FAILURES: BackoffRecord = { failures: 0, lastFailureUs: 0 };
 /** The wait after the first, second, … failure. The last entry holds for all longer streaks. */
 const WAITS_S = [10, 20, 40, 80, 160, 320, 600];
 
-export function remainingUs({ failures, lastFailureUs }: BackoffRecord, unixUs: number): number {
+export function remainingBackoffUs({ failures, lastFailureUs }: BackoffRecord, unixUs: number): number {
   const waitS = WAITS_S[Math.min(failures, WAITS_S.length) - 1];
   return waitS === undefined ? 0 : Math.max(0, lastFailureUs + waitS * SECOND_US - unixUs);
 }
@@ -35,7 +35,10 @@ export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], fai
     .reduce((streak, { endUs, isFailure }) => (isFailure ? { failures: streak.failures + 1, lastFailureUs: endUs } : NO_FAILURES), before);
 }
 
-/** Returns when a pod ended: the latest time in the first of four sources that has all its times. */
+/**
+ * Returns when a pod ended. That is the first known of: the end of its last container, the time it became unready, the time its deletion
+ * was requested, and its creation.
+ */
 export function finishedUs(pod: Pod): number {
   const { metadata, status } = pod;
   const sidecars = sidecarsOf(pod.spec).map(({ name }) => name);

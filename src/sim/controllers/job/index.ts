@@ -15,7 +15,7 @@ import type { BackoffRecord } from './backoff.ts';
 import { uidOf } from './context.ts';
 import type { SyncInput } from './context.ts';
 import type { SyncHost } from './sync-host.ts';
-import { isTracked } from './pod-marks.ts';
+import { isTracked } from './pod-metadata.ts';
 import { isFinished } from './status.ts';
 import { explainJob, syncJob } from './sync.ts';
 

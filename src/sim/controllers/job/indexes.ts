@@ -1,12 +1,12 @@
-// The indexes of an Indexed Job. A set of them is a list of runs, because there may be 100,000.
+// The indexes of an Indexed Job. A set of them is stored as ranges, because there may be 100,000.
 import type { Job, Pod } from '../../api/generated/types.ts';
 
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
 
 /** From the first index up to, but not including, the second. */
-type Run = readonly [number, number];
-/** Ascending runs with gaps between them. */
-export type IndexSet = readonly Run[];
+type IndexRange = readonly [number, number];
+/** Ascending ranges with gaps between them. */
+export type IndexSet = readonly IndexRange[];
 
 export const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === 'Indexed';
 
@@ -16,8 +16,8 @@ export function indexOf({ metadata }: Pod): number {
   return /^\+?\d+$/.test(text) ? Number(text) : -1;
 }
 
-/** Merges runs that overlap or touch: [0, 2), [2, 3) and [5, 6) become [0, 3) and [5, 6), which the status shows as `0-2,5`. */
-export function union(...lists: readonly (readonly Run[])[]): IndexSet {
+/** Merges ranges that overlap or touch: [0, 2), [2, 3) and [5, 6) become [0, 3) and [5, 6), which the status shows as `0-2,5`. */
+export function union(...lists: readonly (readonly IndexRange[])[]): IndexSet {
   const set: [number, number][] = [];
   for (const [from, to] of lists.flat().sort((a, b) => a[0] - b[0])) {
     const last = set.at(-1);
@@ -40,12 +40,12 @@ export function parseIndexes(text: string | undefined, completions: number): Ind
 }
 
 export function formatIndexes(set: IndexSet): string {
-  const formatRun = ([from, to]: Run): string => {
+  const formatRange = ([from, to]: IndexRange): string => {
     const length = to - from;
     if (length === 1) return `${from}`;
     return length === 2 ? `${from},${to - 1}` : `${from}-${to - 1}`;
   };
-  return set.map(formatRun).join(',');
+  return set.map(formatRange).join(',');
 }
 
 /** Returns up to `count` of the lowest indexes below `completions` that are not taken. */

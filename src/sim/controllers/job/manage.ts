@@ -1,15 +1,19 @@
-// Decides which pods a Job that is not over should gain or lose.
+// Decides which pods to create or delete for an unfinished Job.
 import type { Job, Pod } from '../../api/generated/types.ts';
-import { BATCH_PERIOD_US, finishedUs, remainingUs } from './backoff.ts';
+import { BATCH_PERIOD_US, finishedUs, remainingBackoffUs } from './backoff.ts';
 import { allFailuresOf } from './pod-summary.ts';
 import type { PodSummary } from './pod-summary.ts';
 import { firstFreeIndexes, indexesOf, isIndexed, union } from './indexes.ts';
-import { podFor } from './pod-marks.ts';
+import { podFor } from './pod-metadata.ts';
 import { surplusOf } from './surplus.ts';
 
 export type PodPlan =
   | { readonly type: 'keep' }
-  | { readonly type: 'create' | 'remove' | 'stop'; readonly pods: readonly Pod[] }
+  | { readonly type: 'create'; readonly pods: readonly Pod[] }
+  /** Removes the pods' tracking finalizer first, so that they do not count as failed. */
+  | { readonly type: 'deleteUncounted'; readonly pods: readonly Pod[] }
+  /** Leaves the finalizer, so that the pods are still counted. For a Job that has succeeded or failed. */
+  | { readonly type: 'deleteCounted'; readonly pods: readonly Pod[] }
   | { readonly type: 'backOff'; readonly waitUs: number };
 
 const MAX_PODS_PER_SYNC = 500;
@@ -18,12 +22,12 @@ const MAX_PODS_PER_SYNC = 500;
 export function planPods(job: Job, summary: PodSummary, unixUs: number): PodPlan {
   const { suspend, completions, parallelism = 1, podReplacementPolicy } = job.spec ?? {};
   const { active, successes } = summary;
-  if (suspend) return { type: 'remove', pods: surplusOf(job, active, active.length) };
+  if (suspend) return { type: 'deleteUncounted', pods: surplusOf(job, active, active.length) };
   // Without `completions`, the first success means that the work is done, and the other pods are left to notice that.
   const wantedForWorkQueue = successes > 0 ? active.length : parallelism;
   const wanted = completions === undefined ? wantedForWorkQueue : Math.max(0, Math.min(completions - successes, parallelism));
   const excess = surplusOf(job, active, Math.max(0, active.length - wanted));
-  if (excess.length > 0) return { type: 'remove', pods: excess.slice(0, MAX_PODS_PER_SYNC) };
+  if (excess.length > 0) return { type: 'deleteUncounted', pods: excess.slice(0, MAX_PODS_PER_SYNC) };
   const existing = podReplacementPolicy === 'Failed' ? [...active, ...summary.terminating] : active;
   const missing = Math.min(wanted - existing.length, MAX_PODS_PER_SYNC);
   return missing > 0 ? planCreations(job, summary, existing, missing, unixUs) : { type: 'keep' };
@@ -45,10 +49,13 @@ function planCreations(
     return {
       index,
       lastFailed,
-      waitUs: lastFailed ? remainingUs({ failures: allFailuresOf(lastFailed) + 1, lastFailureUs: finishedUs(lastFailed) }, unixUs) : 0,
+      waitUs: lastFailed
+        ? remainingBackoffUs({ failures: allFailuresOf(lastFailed) + 1, lastFailureUs: finishedUs(lastFailed) }, unixUs)
+        : 0,
     };
   });
-  const waitUs = failedIndexes ? Math.min(...missingPods.map((each) => each.waitUs)) : remainingUs(backoff, unixUs);
+  const hasBackoffPerIndex = failedIndexes !== undefined;
+  const waitUs = hasBackoffPerIndex ? Math.min(...missingPods.map((each) => each.waitUs)) : remainingBackoffUs(backoff, unixUs);
   if (waitUs > 0 && waitUs < Infinity) return { type: 'backOff', waitUs: Math.max(waitUs, BATCH_PERIOD_US) };
   return {
     type: 'create',

@@ -10,7 +10,7 @@ import type { Controller, Enqueue, Scope } from '../controller.ts';
 import { ownedIndexValue } from '../owners.ts';
 import { END, endAfter, write } from '../writes.ts';
 import { JOB_RETRIES, isExternal, ownerOf } from './index.ts';
-import { UNTRACK_PATCH, isTracked } from './pod-marks.ts';
+import { UNTRACK_PATCH, isTracked } from './pod-metadata.ts';
 import { isFinished } from './status.ts';
 
 /** The part of the job controller that cleans up after finished or deleted Jobs. */

@@ -7,7 +7,7 @@ import { errorText, isNamespaceTerminating, isNotFound, isSuccess } from '../api
 import type { WriteResult } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
-import { UNTRACK_PATCH } from './pod-marks.ts';
+import { UNTRACK_PATCH } from './pod-metadata.ts';
 import type { SyncHost } from './sync-host.ts';
 
 /** The number of pods deleted, and the first error. */
@@ -61,12 +61,12 @@ export class JobPods {
   }
 
   /** Deletes the pods of a finished Job. They keep their finalizer, so they are still counted. */
-  deleteAll(pods: readonly Pod[]): Removal {
+  deleteCounted(pods: readonly Pod[]): Removal {
     return this.removal(pods, this.delete(pods));
   }
 
   /** Deletes excess pods. Their finalizer is removed first, so they are not counted as failed. */
-  removeAll(pods: readonly Pod[]): Removal {
+  deleteUncounted(pods: readonly Pod[]): Removal {
     this.steps.once(() => this.host.expectDeletions(pods.map(keyOf)));
     const released = this.steps.attemptAll(
       pods.map(({ metadata: { namespace = '', name = '' } }) => ({

@@ -7,16 +7,16 @@ import { uidOf } from './context.ts';
 import type { SyncInput } from './context.ts';
 import { has, indexOf, indexesOf, isIndexed, parseIndexes, sizeOf, union } from './indexes.ts';
 import type { IndexSet } from './indexes.ts';
-import { earlierFailures, isTracked } from './pod-marks.ts';
-import { isCounted, ruleFor } from './policy.ts';
+import { earlierFailures, isTracked } from './pod-metadata.ts';
+import { countsAsFailure, matchingFailureRule } from './policy.ts';
 
 export interface PodSummary {
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   readonly terminating: readonly Pod[];
-  /** The pods that still have their finalizer, and so are not in a counter yet. */
+  /** The pods that still have the tracking finalizer, and so are not in `status.succeeded` or `status.failed` yet. */
   readonly withFinalizer: readonly Pod[];
-  /** The totals, whether or not the counters show them yet. */
+  /** This and `failures` include the pods that the status does not count yet. */
   readonly successes: number;
   readonly failures: number;
   readonly succeededIndexes: IndexSet;
@@ -29,11 +29,11 @@ export interface PodSummary {
 
 export const hasSucceeded = ({ status }: Pod): boolean => status?.phase === 'Succeeded';
 
-/** A pod that is being deleted has failed already, unless the Job waits for its end before replacing it. */
+/** A terminating pod counts as failed, unless podReplacementPolicy is Failed. */
 export const hasFailed = ({ spec }: Job, pod: Pod): boolean =>
   pod.status?.phase === 'Failed' || (spec?.podReplacementPolicy !== 'Failed' && isTerminating(pod));
 
-/** Whether the pod does a part of the Job's work. In an Indexed Job that takes a valid index. */
+/** False only for a pod of an Indexed Job whose index is missing or out of range. */
 export const countsForJob = (job: Job, pod: Pod): boolean =>
   !isIndexed(job) || (indexOf(pod) >= 0 && indexOf(pod) < (job.spec?.completions ?? 0));
 
@@ -46,32 +46,33 @@ export function summarizePods({ job, released, backoff }: SyncInput, pods: reado
   const tracked = pods.filter((pod) => isTracked(pod) && countsForJob(job, pod));
   const succeeded = tracked.filter(hasSucceeded);
   const failed = tracked.filter((pod) => hasFailed(job, pod));
-  const except = (list: readonly Pod[], uids: readonly string[]): readonly Pod[] => {
+  const unreleasedExcept = (list: readonly Pod[], uids: readonly string[]): readonly Pod[] => {
     const listed = new Set(uids);
     return list.filter((pod) => !released.has(uidOf(pod)) && !listed.has(uidOf(pod)));
   };
-  const newSuccesses = except(succeeded, listedSuccesses);
-  const newFailures = except(failed, listedFailures);
+  const newSuccesses = unreleasedExcept(succeeded, listedSuccesses);
+  const newFailures = unreleasedExcept(failed, listedFailures);
 
   const limit = spec?.backoffLimitPerIndex;
   const failsIndex = (pod: Pod): boolean =>
-    ruleFor(job, pod)?.action === 'FailIndex' || (isCounted(job, pod) && earlierFailures(pod, 'counted') >= (limit ?? Infinity));
-  const extended = (text: string | undefined, more: readonly Pod[]): IndexSet =>
+    matchingFailureRule(job, pod)?.action === 'FailIndex' ||
+    (countsAsFailure(job, pod) && earlierFailures(pod, 'counted') >= (limit ?? Infinity));
+  const withIndexesOf = (text: string | undefined, more: readonly Pod[]): IndexSet =>
     union(parseIndexes(text, spec?.completions ?? 0), indexesOf(more));
-  const succeededIndexes = isIndexed(job) ? extended(status?.completedIndexes, succeeded) : [];
-  const failedIndexes = limit === undefined ? undefined : extended(status?.failedIndexes, failed.filter(failsIndex));
+  const succeededIndexes = isIndexed(job) ? withIndexesOf(status?.completedIndexes, succeeded) : [];
+  const failedIndexes = limit === undefined ? undefined : withIndexesOf(status?.failedIndexes, failed.filter(failsIndex));
   const active = pods.filter(isActive);
   return {
     pods,
     active,
     terminating: pods.filter(isTerminating),
-    withFinalizer: except(pods.filter(isTracked), []),
+    withFinalizer: unreleasedExcept(pods.filter(isTracked), []),
     successes: isIndexed(job) ? sizeOf(succeededIndexes) : (status?.succeeded ?? 0) + listedSuccesses.length + newSuccesses.length,
-    failures: (status?.failed ?? 0) + listedFailures.length + newFailures.filter((pod) => isCounted(job, pod)).length,
+    failures: (status?.failed ?? 0) + listedFailures.length + newFailures.filter((pod) => countsAsFailure(job, pod)).length,
     succeededIndexes,
     failedIndexes,
     lastFailedPods: failedIndexes
-      ? lastFailedByIndex(except(failed, []), union(succeededIndexes, failedIndexes, indexesOf(active)))
+      ? lastFailedByIndex(unreleasedExcept(failed, []), union(succeededIndexes, failedIndexes, indexesOf(active)))
       : new Map(),
     backoff: nextRecord(backoff, newSuccesses, newFailures),
   };

@@ -1,11 +1,11 @@
-// The rules by which a Job's author says what a failed pod means, and when the Job has done enough.
+// Evaluates a Job's podFailurePolicy and successPolicy.
 import type { Job, Pod, PodFailurePolicyRule } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { parseIndexes, sizeOf, union } from './indexes.ts';
 import type { IndexSet } from './indexes.ts';
 
 /** Returns the action of the first rule of podFailurePolicy that matches the pod, and a sentence about the match. */
-export function ruleFor({ spec }: Job, pod: Pod): { readonly action: string; readonly message: string } | undefined {
+export function matchingFailureRule({ spec }: Job, pod: Pod): { readonly action: string; readonly message: string } | undefined {
   return spec?.podFailurePolicy?.rules.flatMap((rule, at) =>
     describeMatches(rule, pod).map((text) => ({ action: rule.action, message: `${text} matching ${rule.action} rule at index ${at}` })),
   )[0];
@@ -27,8 +27,8 @@ function describeMatches({ onExitCodes, onPodConditions = [] }: PodFailurePolicy
 }
 
 /** Whether the pod's failure counts towards the backoff limits. */
-export function isCounted(job: Job, pod: Pod): boolean {
-  return ruleFor(job, pod)?.action !== 'Ignore';
+export function countsAsFailure(job: Job, pod: Pod): boolean {
+  return matchingFailureRule(job, pod)?.action !== 'Ignore';
 }
 
 /** Returns the position of the first rule of successPolicy that is met, or −1. */

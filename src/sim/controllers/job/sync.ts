@@ -1,4 +1,4 @@
-// One sync of a Job: summarise its pods, check whether it has succeeded or failed, create or delete pods, and count those that ended.
+// One sync of a Job: summarise its pods, check whether it has succeeded or failed, create or delete pods, and write its status.
 import { formatTime, parseTime } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -15,11 +15,11 @@ import type { JobContext, SyncInput } from './context.ts';
 import { planPods } from './manage.ts';
 import type { PodPlan } from './manage.ts';
 import { JobPods } from './pod-control.ts';
-import { TRACKING_FINALIZER } from './pod-marks.ts';
+import { TRACKING_FINALIZER } from './pod-metadata.ts';
 import { changedCondition, draftOf } from './status.ts';
 import type { SyncHost } from './sync-host.ts';
-import { countPods } from './tracking.ts';
-import { byCompletions, checkTermination } from './termination.ts';
+import { writeStatusAndReleasePods } from './tracking.ts';
+import { resultFromCompletions, checkTermination } from './termination.ts';
 
 export function explainJob({ key, job: { spec, status } }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { active = 0, succeeded = 0, failed = 0 } = status ?? {};
@@ -29,31 +29,31 @@ export function explainJob({ key, job: { spec, status } }: SyncInput, actions: r
 }
 
 export function syncJob(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
-  const { job, unixUs, satisfied } = input;
+  const { job, unixUs, satisfied: isCacheCurrent } = input;
   const draft = draftOf(job);
   const context: JobContext = { job, draft, steps, host, unixUs };
   const summary = summarizePods(input, claimPods(context, input.pods));
   const { result, untilDeadlineUs } = checkTermination(job, summary, unixUs - (parseTime(draft.startTime ?? '') ?? unixUs));
   if (!job.spec?.suspend) draft.startTime ??= formatTime(unixUs);
 
-  const isManaged = !result && satisfied && job.metadata.deletionTimestamp === undefined;
+  const mayScalePods = !result && isCacheCurrent && job.metadata.deletionTimestamp === undefined;
   let plan: PodPlan = { type: 'keep' };
-  if (result) plan = { type: 'stop', pods: summary.active };
-  else if (isManaged) plan = planPods(job, summary, unixUs);
-  const failure = carryOut(context, summary, plan);
-  // The Job does not end while a pod may be running that has not been told to stop.
-  const areAllStopping = satisfied && !failure;
-  let ending = areAllStopping ? result : undefined;
-  if (!result && draft.active === 0) ending = byCompletions(job, summary);
-  if (isManaged && !ending) noteSuspension(context);
-  countPods(context, summary, ending);
-  if (failure) throw failure;
+  if (result) plan = { type: 'deleteCounted', pods: summary.active };
+  else if (mayScalePods) plan = planPods(job, summary, unixUs);
+  const requestError = carryOut(context, summary, plan);
+  // A result is recorded only once every active pod is being deleted: the cache misses none, and no deletion failed.
+  const areAllStopping = isCacheCurrent && !requestError;
+  let resultToRecord = areAllStopping ? result : undefined;
+  if (!result && draft.active === 0) resultToRecord = resultFromCompletions(job, summary);
+  if (mayScalePods && !resultToRecord) syncSuspendedCondition(context);
+  writeStatusAndReleasePods(context, summary, resultToRecord);
+  if (requestError) throw requestError;
 
   const waitUs = Math.min(untilDeadlineUs ?? Infinity, plan.type === 'backOff' ? plan.waitUs : Infinity);
   return waitUs < Infinity ? { requeueAfterUs: waitUs } : {};
 }
 
-/** A pod that was adopted just now has the finalizer, although the cache does not show it. */
+/** Adopts and releases pods, and returns the Job's own. A newly adopted pod is returned with the finalizer that the cache lacks. */
 function claimPods({ job, steps, host }: JobContext, candidates: readonly Pod[]): readonly Pod[] {
   const selector = selectorOf(job.spec?.selector);
   return claim(steps, candidates, {
@@ -66,33 +66,33 @@ function claimPods({ job, steps, host }: JobContext, candidates: readonly Pod[])
   }).map((pod) => (controllerOf(pod) ? pod : { ...pod, metadata: { ...pod.metadata, finalizers: [TRACKING_FINALIZER] } }));
 }
 
-/** Sends the requests of a plan, and enters the resulting numbers of pods in the draft. */
+/** Sends the requests of a plan, and sets `active`, `terminating` and `ready` in the draft status. Returns the error, if any. */
 function carryOut({ job, draft, steps, host }: JobContext, { active, terminating }: PodSummary, plan: PodPlan): SyncError | undefined {
   const requests = new JobPods(job, steps, host);
-  const deleting = new Set(plan.type === 'stop' || plan.type === 'remove' ? plan.pods : []);
-  const { created = 0, deleted = 0, failure } = send(requests, plan);
+  const deleting = new Set(plan.type === 'deleteCounted' || plan.type === 'deleteUncounted' ? plan.pods : []);
+  const { created = 0, deleted = 0, failure: requestError } = send(requests, plan);
   // The real controller reports no active pod while it backs off.
   draft.active = plan.type === 'backOff' ? 0 : active.length + created - deleted;
   draft.terminating = terminating.length + deleted;
   draft.ready = active.filter((pod) => !deleting.has(pod) && isPodReady(pod)).length;
-  return failure;
+  return requestError;
 }
 
 function send(requests: JobPods, plan: PodPlan): { readonly created?: number; readonly deleted?: number; readonly failure?: SyncError } {
   switch (plan.type) {
     case 'create':
       return requests.create(plan.pods);
-    case 'remove':
-      return requests.removeAll(plan.pods);
-    case 'stop':
-      return requests.deleteAll(plan.pods);
+    case 'deleteUncounted':
+      return requests.deleteUncounted(plan.pods);
+    case 'deleteCounted':
+      return requests.deleteCounted(plan.pods);
     default:
       return {};
   }
 }
 
-/** The clock of activeDeadlineSeconds starts anew when a Job is resumed. */
-function noteSuspension(context: JobContext): void {
+/** Updates the draft's Suspended condition, with an event if it changes. Resuming resets startTime, and so activeDeadlineSeconds. */
+function syncSuspendedCondition(context: JobContext): void {
   const { job, draft, unixUs } = context;
   const isSuspended = job.spec?.suspend === true;
   const state = isSuspended ? 'Suspended' : 'Resumed';

@@ -5,7 +5,7 @@ import type { Job, Pod } from '../../api/generated/types.ts';
 import { hasFailed } from './pod-summary.ts';
 import type { PodSummary } from './pod-summary.ts';
 import { sizeOf } from './indexes.ts';
-import { metSuccessRule, ruleFor } from './policy.ts';
+import { metSuccessRule, matchingFailureRule } from './policy.ts';
 import { conditionOf } from './status.ts';
 
 export interface JobResult {
@@ -28,20 +28,20 @@ export function checkTermination(
   runningUs: number,
 ): { readonly result?: JobResult; readonly untilDeadlineUs?: number } {
   const { activeDeadlineSeconds, suspend } = job.spec ?? {};
-  const result = recorded(job) ?? byFailures(job, summary);
+  const result = resultFromConditions(job) ?? resultFromFailures(job, summary);
   if (result) return { result };
   const untilDeadlineUs = activeDeadlineSeconds === undefined || suspend ? undefined : activeDeadlineSeconds * SECOND_US - runningUs;
   if (untilDeadlineUs !== undefined && untilDeadlineUs <= 0)
     return { result: failure('DeadlineExceeded', 'Job was active longer than specified deadline') };
-  return { result: byIndexes(job, summary), untilDeadlineUs };
+  return { result: resultFromIndexes(job, summary), untilDeadlineUs };
 }
 
-/** The ordinary end, which applies once no pod is active. */
-export function byCompletions({ spec }: Job, { successes }: PodSummary): JobResult | undefined {
+/** Returns success if enough pods have succeeded. The caller checks that none is active. */
+export function resultFromCompletions({ spec }: Job, { successes }: PodSummary): JobResult | undefined {
   return successes >= (spec?.completions ?? 1) ? success('CompletionsReached', 'Reached expected number of succeeded pods') : undefined;
 }
 
-function recorded({ status }: Job): JobResult | undefined {
+function resultFromConditions({ status }: Job): JobResult | undefined {
   return (['SuccessCriteriaMet', 'FailureTarget'] as const).flatMap((type) => {
     const condition = conditionOf(status?.conditions, type);
     return condition ? [{ type, reason: condition.reason ?? '', message: condition.message ?? '' }] : [];
@@ -56,9 +56,11 @@ function restartsOf({ status }: Pod): number {
   );
 }
 
-function byFailures(job: Job, { pods, failures }: PodSummary): JobResult | undefined {
+function resultFromFailures(job: Job, { pods, failures }: PodSummary): JobResult | undefined {
   const { backoffLimit = 6, template } = job.spec ?? {};
-  const fatal = pods.map((pod) => (hasFailed(job, pod) ? ruleFor(job, pod) : undefined)).find((rule) => rule?.action === 'FailJob');
+  const fatal = pods
+    .map((pod) => (hasFailed(job, pod) ? matchingFailureRule(job, pod) : undefined))
+    .find((rule) => rule?.action === 'FailJob');
   if (fatal) return failure('PodFailurePolicy', fatal.message);
   const restarts = template?.spec?.restartPolicy === 'OnFailure' ? pods.reduce((sum, pod) => sum + restartsOf(pod), 0) : 0;
   return failures > backoffLimit || restarts >= Math.max(backoffLimit, 1)
@@ -66,7 +68,7 @@ function byFailures(job: Job, { pods, failures }: PodSummary): JobResult | undef
     : undefined;
 }
 
-function byIndexes(job: Job, { succeededIndexes, failedIndexes = [], successes }: PodSummary): JobResult | undefined {
+function resultFromIndexes(job: Job, { succeededIndexes, failedIndexes = [], successes }: PodSummary): JobResult | undefined {
   const { maxFailedIndexes = Infinity, completions = 0 } = job.spec ?? {};
   const failed = sizeOf(failedIndexes);
   const rule = metSuccessRule(job, succeededIndexes);

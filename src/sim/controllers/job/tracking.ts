@@ -15,8 +15,8 @@ import type { PodSummary } from './pod-summary.ts';
 import { report, uidOf } from './context.ts';
 import type { JobContext } from './context.ts';
 import { formatIndexes, has, indexOf, isIndexed, parseIndexes } from './indexes.ts';
-import { UNTRACK_PATCH } from './pod-marks.ts';
-import { isCounted } from './policy.ts';
+import { UNTRACK_PATCH } from './pod-metadata.ts';
+import { countsAsFailure } from './policy.ts';
 import { changedCondition, conditionOf, countReleased, draftOf, statusOf, withCondition } from './status.ts';
 import type { StatusDraft } from './status.ts';
 import type { JobResult } from './termination.ts';
@@ -24,7 +24,7 @@ import type { JobResult } from './termination.ts';
 /** Keeps the status small. The other pods wait for the next sync. */
 const MAX_ENTRIES = 500;
 
-/** The parts of the status whose change is worth a write. */
+/** A change in one of these fields causes a status write. */
 const COMPARED_FIELDS = [
   'active',
   'ready',
@@ -37,36 +37,40 @@ const COMPARED_FIELDS = [
 ] as const;
 const comparable = (draft: StatusDraft): string => JSON.stringify(COMPARED_FIELDS.map((field) => draft[field]));
 
-/** Where the end of a pod is recorded. */
+/** The list that a finished pod is added to: the uncounted successes, the uncounted failures, `completedIndexes`, or none. */
 type Entry = 'success' | 'failure' | 'index' | 'none';
 
-export function countPods(context: JobContext, summary: PodSummary, result: JobResult | undefined): void {
+/**
+ * Writes the status, removes the finalizers of finished pods, and writes the status again with those pods counted. If there is a result and
+ * no pod is left to count, the second write marks the Job Complete or Failed.
+ */
+export function writeStatusAndReleasePods(context: JobContext, summary: PodSummary, result: JobResult | undefined): void {
   const { job, draft, steps, host, unixUs } = context;
   const trackedUids = new Set(summary.withFinalizer.map(uidOf));
   countReleased(draft, trackedUids);
-  const { toRelease, isFull } = record(context, summary, result);
+  const { toRelease, isFull } = listFinishedPods(context, summary, result);
   if (result && !conditionOf(draft.conditions, result.type)) draft.conditions = withCondition(draft.conditions, result, unixUs);
 
   let stored = job;
   if (comparable(draft) !== comparable(draftOf(job)) || toRelease.some(({ entry }) => entry === 'index')) {
-    stored = save(context, stored, 'adding uncounted pods to status');
+    stored = writeStatus(context, stored, 'adding uncounted pods to status');
     steps.once(() => host.keepBackoff(summary.backoff));
   }
-  const [refusal] = release(
+  const [releaseError] = removeFinalizers(
     context,
     toRelease.map(({ pod }) => pod),
     trackedUids,
   );
   const hasCounted = countReleased(draft, trackedUids);
   const areAllCounted =
-    !isFull && refusal === undefined && draft.uncountedSucceeded.length + draft.uncountedFailed.length === 0 && !draft.terminating;
-  if (result && areAllCounted) finish(context, stored, result);
-  else if (hasCounted) save(context, stored, 'removing uncounted pods from status');
-  if (refusal !== undefined) throw new SyncError(`tracking status: ${refusal}`);
+    !isFull && releaseError === undefined && draft.uncountedSucceeded.length + draft.uncountedFailed.length === 0 && !draft.terminating;
+  if (result && areAllCounted) writeFinalStatus(context, stored, result);
+  else if (hasCounted) writeStatus(context, stored, 'removing uncounted pods from status');
+  if (releaseError !== undefined) throw new SyncError(`tracking status: ${releaseError}`);
 }
 
-/** Enters the pods that may lose their finalizer in the draft, as many as fit. */
-function record(
+/** Adds finished pods to the draft status, up to `MAX_ENTRIES`, and returns those whose finalizer can then be removed. */
+function listFinishedPods(
   { job, draft }: JobContext,
   summary: PodSummary,
   result: JobResult | undefined,
@@ -78,7 +82,7 @@ function record(
     if (failures.has(uidOf(pod)) || !countsForJob(job, pod)) return 'none';
     if (!hasSucceeded(pod)) {
       const isFailure = hasFailed(job, pod) || result?.type === 'FailureTarget';
-      return isFailure && isCounted(job, pod) ? 'failure' : 'none';
+      return isFailure && countsAsFailure(job, pod) ? 'failure' : 'none';
     }
     if (isIndexed(job)) return has(storedIndexes, indexOf(pod)) ? 'none' : 'index';
     return successes.has(uidOf(pod)) ? 'none' : 'success';
@@ -106,8 +110,8 @@ function record(
   return { toRelease, isFull: last >= 0 };
 }
 
-/** Removes the finalizers, takes the pods that are rid of theirs out of `trackedUids`, and returns the errors. */
-function release({ steps, host }: JobContext, pods: readonly Pod[], trackedUids: Set<string>): readonly string[] {
+/** Removes the tracking finalizers and returns the errors. A pod that was patched or is gone is deleted from `trackedUids`. */
+function removeFinalizers({ steps, host }: JobContext, pods: readonly Pod[], trackedUids: Set<string>): readonly string[] {
   if (pods.length > 0) steps.once(() => host.expectReleases(pods.map(uidOf)));
   const answers = steps.attemptAll(
     pods.map(({ metadata: { namespace = '', name = '' } }) =>
@@ -124,7 +128,7 @@ function release({ steps, host }: JobContext, pods: readonly Pod[], trackedUids:
   });
 }
 
-function save({ draft, steps, host }: JobContext, stored: Job, purpose: string): Job {
+function writeStatus({ draft, steps, host }: JobContext, stored: Job, purpose: string): Job {
   const next: Job = { ...stored, status: statusOf(draft) };
   const answer = steps.attempt(write('updateStatus', updateRequest(JOBS, next, 'status')));
   if (!isSuccess(answer)) throw new SyncError(`tracking status: ${purpose}: ${errorText(answer)}`);
@@ -132,13 +136,13 @@ function save({ draft, steps, host }: JobContext, stored: Job, purpose: string):
   return answer.body as Job;
 }
 
-function finish(context: JobContext, stored: Job, { type, reason, message }: JobResult): void {
+function writeFinalStatus(context: JobContext, stored: Job, { type, reason, message }: JobResult): void {
   const { job, draft, steps, host, unixUs } = context;
   const isComplete = type === 'SuccessCriteriaMet';
   draft.conditions =
     changedCondition(draft.conditions, 'True', { type: isComplete ? 'Complete' : 'Failed', reason, message }, unixUs) ?? draft.conditions;
   if (isComplete) draft.completionTime = formatTime(unixUs);
-  save(context, stored, 'removing uncounted pods from status');
+  writeStatus(context, stored, 'removing uncounted pods from status');
   if (isComplete && draft.succeeded > (job.spec?.completions ?? Infinity))
     report(context, 'Warning', 'TooManySucceededPods', 'Too many succeeded pods running after completion count reached');
   if (isComplete) report(context, 'Normal', 'Completed', 'Job completed');

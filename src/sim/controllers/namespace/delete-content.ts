@@ -1,4 +1,5 @@
-// Deletes the objects of a namespace, one resource after another, by walking a table of stages.
+// Deletes the objects of a namespace, one resource after another: with deletecollection, or one by one where that is unsupported. A final
+// list shows which objects remain.
 import type { Namespace, Pod } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
@@ -13,7 +14,7 @@ import type { DeletionResult } from './remaining.ts';
 
 type StageName = 'deleteAll' | 'enumerate' | 'deleteEach' | 'verify';
 
-/** One round of requests, and the stage that follows each class of answer. Without one, the resource is done. A failure always ends it. */
+/** One round of requests. `ok` is the next stage after success, and `unsupported` after 404 or 405. Any other failure stops the stages. */
 interface Stage {
   requests(gvr: GroupVersionResource, namespace: string, listed: readonly ApiObject[]): readonly Write[];
   readonly ok?: StageName;
@@ -64,7 +65,7 @@ function resourcesBesidePods(scope: Scope): readonly GroupVersionResource[] {
     .map(({ gvr }) => gvr);
 }
 
-/** The first result is about pods. While any are left, the rest stays: they may depend on it, such as on a NetworkPolicy. */
+/** Deletes the pods first, and other resources only once no pod is left, because pods may depend on them, as on a NetworkPolicy. */
 export function deleteContent(namespace: Namespace, steps: Steps, scope: Scope): readonly DeletionResult[] {
   const { name = '' } = namespace.metadata;
   const others = steps.remember(() => resourcesBesidePods(scope));

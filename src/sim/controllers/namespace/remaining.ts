@@ -8,7 +8,7 @@ import type { RemainingContent } from './conditions.ts';
 /** The result of deleting all objects of one resource. */
 export interface DeletionResult {
   readonly gvr: GroupVersionResource;
-  /** The objects that survived their deletion. */
+  /** The objects that still exist after the delete requests. */
   readonly remaining: readonly ApiObject[];
   /** How long they may take to shut down. */
   readonly graceSeconds?: number;
@@ -25,7 +25,7 @@ export function graceSecondsOf(pods: readonly Pod[], { metadata }: Namespace, un
 
 const finalizersIn = ({ remaining }: DeletionResult): readonly string[] => remaining.flatMap(({ metadata }) => metadata.finalizers ?? []);
 
-/** How long to wait for the objects that are left; 0 if there are none, or nothing explains them. */
+/** How long to wait for the remaining objects; 0 if there are none, or if they have neither a grace period nor finalizers. */
 export function waitSecondsOf(result: DeletionResult): number {
   if (result.remaining.length === 0) return 0;
   return result.graceSeconds || (finalizersIn(result).length > 0 ? FINALIZER_WAIT_SECONDS : 0);

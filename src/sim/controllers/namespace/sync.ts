@@ -1,4 +1,4 @@
-// Takes a namespace that is being deleted from its first read to the removal of its finalizer.
+// One sync of a namespace that is being deleted: set it to Terminating, delete its content, report what remains, and remove its finalizer.
 import { SECOND_US, formatTime } from '../../../base/time.ts';
 import type { Namespace } from '../../api/generated/types.ts';
 import { NAMESPACES } from '../../api/resources.ts';
@@ -17,25 +17,25 @@ export type Progress = Journal<string>;
 const FINALIZER = 'kubernetes';
 const CONFLICT = 409;
 
-/** The namespace in an answer; undefined if it is gone and may be. Any other failure ends the sync. */
-function namespaceIn(answer: WriteResult, mayBeGone: boolean): Namespace | undefined {
+/** Returns the namespace in an answer, or undefined for NotFound if `mayBeGone` is set. Throws SyncError for any other failure. */
+function namespaceOrThrow(answer: WriteResult, mayBeGone: boolean): Namespace | undefined {
   if (isSuccess(answer)) return answer.body as Namespace;
   if (mayBeGone && isNotFound(answer)) return undefined;
   throw new SyncError(errorText(answer));
 }
 
 const read = (name: string, steps: Steps): Namespace | undefined =>
-  namespaceIn(steps.attempt(write('get', getRequest(NAMESPACES, '', name))), true);
+  namespaceOrThrow(steps.attempt(write('get', getRequest(NAMESPACES, '', name))), true);
 
 const statusUpdate = (namespace: Namespace): Write => write('updateStatus', updateRequest(NAMESPACES, namespace, 'status'));
 
-/** The namespace in the phase Terminating; undefined if it is not being deleted. */
+/** Reads the namespace and writes the phase Terminating if needed. Returns undefined if it is gone or not being deleted. */
 function markTerminating(name: string, steps: Steps): Namespace | undefined {
   const namespace = read(name, steps);
   if (namespace?.metadata.deletionTimestamp === undefined) return undefined;
   if (namespace.status?.phase === 'Terminating') return namespace;
   const answer = steps.attempt(statusUpdate({ ...namespace, status: { ...namespace.status, phase: 'Terminating' } }));
-  return answer.code === CONFLICT ? markTerminating(name, steps) : namespaceIn(answer, false);
+  return answer.code === CONFLICT ? markTerminating(name, steps) : namespaceOrThrow(answer, false);
 }
 
 function finalize(namespace: Namespace | undefined, steps: Steps): void {
@@ -45,7 +45,7 @@ function finalize(namespace: Namespace | undefined, steps: Steps): void {
   steps.action('finalizeNamespace', { finalizer: FINALIZER });
   const answer = steps.attempt(write('finalize', updateRequest(NAMESPACES, finalized, 'finalize')));
   if (answer.code === CONFLICT) finalize(read(namespace.metadata.name ?? '', steps), steps);
-  else namespaceIn(answer, true);
+  else namespaceOrThrow(answer, true);
 }
 
 function syncNamespace(name: string, steps: Steps, scope: Scope): Outcome {
@@ -53,15 +53,15 @@ function syncNamespace(name: string, steps: Steps, scope: Scope): Outcome {
   if (!namespace?.spec?.finalizers?.length) return {};
   const results = deleteContent(namespace, steps, scope);
   const content = contentOf(results, name);
-  const reported = steps.remember((): Namespace | undefined => {
+  const withNewConditions = steps.remember((): Namespace | undefined => {
     const conditions = nextConditions(namespace, content, formatTime(scope.unixUs));
     return conditions === namespace.status?.conditions ? undefined : { ...namespace, status: { ...namespace.status, conditions } };
   });
-  if (reported) steps.attempt(statusUpdate(reported));
+  if (withNewConditions) steps.attempt(statusUpdate(withNewConditions));
   if (content.errors.length > 0) throw new SyncError(content.errors.join(', '));
   const waitSeconds = Math.max(...results.map(waitSecondsOf));
   if (waitSeconds > 0) return { requeueAfterUs: (Math.floor(waitSeconds / 2) + 1) * SECOND_US };
-  finalize(reported ?? namespace, steps);
+  finalize(withNewConditions ?? namespace, steps);
   return {};
 }
 

@@ -6,7 +6,7 @@ import type { Scope } from '../controller.ts';
 import type { Heartbeat } from './state.ts';
 
 /** The conditions that the kubelet reports. */
-const REPORTED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
+const KUBELET_CONDITIONS = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
 export function readyOf(node: Node): NodeCondition | undefined {
   return findCondition(node.status?.conditions, 'Ready');
@@ -26,14 +26,19 @@ export function latestHeartbeat(node: Node, last: Heartbeat | undefined, scope: 
   return last ?? { seenUs: parseTime(node.metadata.creationTimestamp ?? '') ?? 0, ready, renewTime };
 }
 
-/** The node with its conditions set to Unknown, if it has been silent for too long and does not say so yet. */
+/** Returns the node with its conditions set to Unknown. Undefined if its grace period has not passed, or Ready is Unknown already. */
 export function withUnknownConditions(node: Node, { seenUs }: Heartbeat, scope: Scope): Node | undefined {
   const ready = readyOf(node);
   const graceUs = scope.option(ready ? 'node-monitor-grace-period' : 'node-startup-grace-period');
   if (scope.unixUs - seenUs <= graceUs || ready?.status === 'Unknown') return undefined;
   const lastTransitionTime = formatTime(scope.unixUs);
-  const stopped = { status: 'Unknown', reason: 'NodeStatusUnknown', message: 'Kubelet stopped posting node status.', lastTransitionTime };
-  const never = {
+  const stoppedPosting = {
+    status: 'Unknown',
+    reason: 'NodeStatusUnknown',
+    message: 'Kubelet stopped posting node status.',
+    lastTransitionTime,
+  };
+  const neverPosted = {
     status: 'Unknown',
     reason: 'NodeStatusNeverUpdated',
     message: 'Kubelet never posted node status.',
@@ -42,8 +47,8 @@ export function withUnknownConditions(node: Node, { seenUs }: Heartbeat, scope: 
   };
   const known = node.status?.conditions ?? [];
   const conditions = [
-    ...known.map((each) => (REPORTED.includes(each.type) && each.status !== 'Unknown' ? { ...each, ...stopped } : each)),
-    ...REPORTED.filter((type) => !findCondition(known, type)).map((type) => ({ type, ...never })),
+    ...known.map((each) => (KUBELET_CONDITIONS.includes(each.type) && each.status !== 'Unknown' ? { ...each, ...stoppedPosting } : each)),
+    ...KUBELET_CONDITIONS.filter((type) => !findCondition(known, type)).map((type) => ({ type, ...neverPosted })),
   ];
   return { ...node, status: { ...node.status, conditions } };
 }

@@ -5,8 +5,8 @@ import { keyOf } from '../../api/meta.ts';
 import type { Controller, Round, Scope } from '../controller.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
-import { isOnUnreadyNode, runTask } from './jobs.ts';
-import { cloneState, initState } from './state.ts';
+import { isOnUnreadyNode, runTask } from './tasks.ts';
+import { TASK, cloneState, initState } from './state.ts';
 import type { TaskContext, State } from './state.ts';
 
 function advance(journal: Journal<string>, state: State, scope: Scope): Round<Journal<string>> {
@@ -41,10 +41,11 @@ export const nodeLifecycleController: Controller<State, Journal<string>> = {
   onChange({ informer, type, object, old }, state, _scope, enqueue) {
     if (informer === 'nodes') {
       if (type === 'deleted') state.unmarked.delete(keyOf(object));
-      else enqueue(`node/${keyOf(object)}`);
+      else enqueue(`${TASK.syncNode}/${keyOf(object)}`);
     } else if (informer === 'pods' && type !== 'deleted') {
       const pod = object as Pod;
-      if (pod.spec?.nodeName !== (old as Pod | undefined)?.spec?.nodeName && isOnUnreadyNode(pod, state)) enqueue(`pod/${keyOf(pod)}`);
+      if (pod.spec?.nodeName !== (old as Pod | undefined)?.spec?.nodeName && isOnUnreadyNode(pod, state))
+        enqueue(`${TASK.markPod}/${keyOf(pod)}`);
     }
   },
   reconcile: (key, state, scope) => advance(beginSteps(key), state, scope),

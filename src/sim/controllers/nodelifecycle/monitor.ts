@@ -8,18 +8,19 @@ import { write } from '../writes.ts';
 import { reviewZones, taintQueueOf, trackZone, zoneIdOf } from './availability-zones.ts';
 import type { NodeTally } from './availability-zones.ts';
 import { latestHeartbeat, readyOf, withUnknownConditions } from './health.ts';
+import { TASK } from './state.ts';
 import type { TaskContext } from './state.ts';
 import { requestTaint, withdrawRequest } from './taint-queue.ts';
 import type { TaintQueue } from './taint-queue.ts';
-import { hasEvictionTaint, wrongEvictionTaints } from './taints.ts';
+import { hasNoExecuteTaint, wrongNoExecuteTaints } from './taints.ts';
 
 const MAX_WRITE_ROUNDS = 5;
-const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
+const EXCLUDE_DISRUPTION_LABEL = 'node.kubernetes.io/exclude-disruption';
 
-/** A node as it was read, and as it has to be written if it is silent. */
+/** A node as it was read. If its heartbeats have stopped, `updated` is the same node with its conditions set to Unknown. */
 interface Observation {
   readonly read: Node;
-  readonly written: Node | undefined;
+  readonly updated: Node | undefined;
 }
 
 /** The events to record and the keys to enqueue for one part of the pass. */
@@ -29,7 +30,7 @@ interface Effects {
 }
 
 const nameOf = (node: Node): string => node.metadata.name ?? '';
-const normal = (about: Node, reason: string, message: string): EventDraft => ({ about, type: 'Normal', reason, message });
+const normalEvent = (about: Node, reason: string, message: string): EventDraft => ({ about, type: 'Normal', reason, message });
 
 function emitEffects(context: TaskContext, gather: (effects: Effects) => void): void {
   context.emit(() => {
@@ -39,20 +40,20 @@ function emitEffects(context: TaskContext, gather: (effects: Effects) => void): 
   });
 }
 
-/** Compares the cached nodes with the registered ones. */
+/** Registers new nodes and forgets deleted ones, with an event for each. */
 function registerNodes(nodes: readonly Node[], { events, enqueue }: Effects, { state: { registered, zones }, scope }: TaskContext): void {
   for (const node of nodes) {
     const name = nameOf(node);
     trackZone(zones, zoneIdOf(node), scope);
     if (registered.has(name)) continue;
     registered.set(name, node);
-    events.push(normal(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`));
-    if (wrongEvictionTaints(node, 'True').length > 0) enqueue.push(`reachable/${name}`);
+    events.push(normalEvent(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`));
+    if (wrongNoExecuteTaints(node, 'True').length > 0) enqueue.push(`${TASK.removeNoExecute}/${name}`);
   }
   if (registered.size === nodes.length) return;
   for (const [name, node] of [...registered].filter(([each]) => !scope.informer('nodes').get(each))) {
     registered.delete(name);
-    events.push(normal(node, 'RemovingNode', `Node ${name} event: Removing Node ${name} from Controller`));
+    events.push(normalEvent(node, 'RemovingNode', `Node ${name} event: Removing Node ${name} from Controller`));
   }
 }
 
@@ -66,37 +67,40 @@ function checkHeartbeats(nodes: readonly Node[], context: TaskContext, round = 1
       const last = state.heartbeats.get(nameOf(read));
       const heartbeat = latestHeartbeat(read, last, scope);
       if (round === 1 && heartbeat !== last) state.heartbeats.set(nameOf(read), heartbeat);
-      return { read, written: withUnknownConditions(read, heartbeat, scope) };
+      return { read, updated: withUnknownConditions(read, heartbeat, scope) };
     }),
   );
-  const silent = observations.filter((each): each is Observation & { readonly written: Node } => each.written !== undefined);
+  const silent = observations.filter((each): each is Observation & { readonly updated: Node } => each.updated !== undefined);
   if (silent.length === 0) return observations;
-  const answers = steps.attemptAll(silent.map(({ written }) => write('updateStatus', updateRequest(NODES, written, 'status'))));
+  const answers = steps.attemptAll(silent.map(({ updated }) => write('updateStatus', updateRequest(NODES, updated, 'status'))));
   const stored = silent.filter((_, index) => answers[index] && isSuccess(answers[index]));
   steps.once(() => {
-    for (const { written } of stored) {
-      const heartbeat = state.heartbeats.get(nameOf(written));
-      if (heartbeat) state.heartbeats.set(nameOf(written), { ...heartbeat, ready: readyOf(written) });
+    for (const { updated } of stored) {
+      const heartbeat = state.heartbeats.get(nameOf(updated));
+      if (heartbeat) state.heartbeats.set(nameOf(updated), { ...heartbeat, ready: readyOf(updated) });
     }
   });
   const failed = round < MAX_WRITE_ROUNDS ? answers.filter((answer) => !isSuccess(answer)) : [];
   const rereads = steps.attemptAll(failed.map((answer) => write('getNode', getRequest(NODES, '', answer.write.spec.name))));
   const fresh = rereads.filter(isSuccess).map(({ body }) => body as Node);
-  return [...observations.filter(({ written }) => !written), ...stored, ...checkHeartbeats(fresh, context, round + 1)];
+  return [...observations.filter(({ updated }) => !updated), ...stored, ...checkHeartbeats(fresh, context, round + 1)];
 }
 
-/** Keeps a node's place in the taint queue of its zone right for this status of Ready. Returns whether it was newly queued. */
+/**
+ * Queues an unready node for its NoExecute taint, and takes a ready one out of the queue. A taint that does not match `ready` is corrected
+ * without the queue's rate limit. Returns whether the node was newly queued.
+ */
 function updateTaintQueue(node: Node, ready: string, queue: TaintQueue | undefined, { enqueue }: Effects, nowUs: number): boolean {
   const name = nameOf(node);
-  const hasWrongTaint = wrongEvictionTaints(node, ready).length > 0;
-  const waits = ready !== 'True' && !hasWrongTaint;
-  if (hasWrongTaint) enqueue.push(`${ready === 'True' ? 'reachable' : 'swap'}/${name}`);
+  const hasWrongTaint = wrongNoExecuteTaints(node, ready).length > 0;
+  const needsTaint = ready !== 'True' && !hasWrongTaint;
+  if (hasWrongTaint) enqueue.push(`${ready === 'True' ? TASK.removeNoExecute : TASK.setNoExecute}/${name}`);
   if (!queue) return false;
-  if (ready === 'True' || (waits && !hasEvictionTaint(node, ready))) withdrawRequest(queue, name);
-  return waits && requestTaint(queue, name, nowUs);
+  if (ready === 'True' || (needsTaint && !hasNoExecuteTaint(node, ready))) withdrawRequest(queue, name);
+  return needsTaint && requestTaint(queue, name, nowUs);
 }
 
-/** Returns the numbers of ready and unready nodes by zone. */
+/** Queues the taint changes and pod updates that each node needs. Returns the numbers of ready and unready nodes by zone. */
 function applyNodeHealth(
   observations: readonly Observation[],
   effects: Effects,
@@ -105,11 +109,11 @@ function applyNodeHealth(
   const counts = new Map<string, NodeTally>();
   const { nowUs } = scope;
   let hasQueued = false;
-  for (const { read, written } of observations) {
-    const node = written ?? read;
+  for (const { read, updated } of observations) {
+    const node = updated ?? read;
     const ready = readyOf(node)?.status;
     const zoneId = zoneIdOf(node);
-    if (node.metadata.labels?.[EXCLUDED] === undefined) {
+    if (node.metadata.labels?.[EXCLUDE_DISRUPTION_LABEL] === undefined) {
       let count = counts.get(zoneId);
       if (!count) counts.set(zoneId, (count = { ready: 0, notReady: 0 }));
       count[ready === 'True' ? 'ready' : 'notReady']++;
@@ -117,16 +121,16 @@ function applyNodeHealth(
     if (ready === undefined) continue;
     const name = nameOf(node);
     const queue = state.zones.get(zoneId)?.queue;
-    // A zone that is evicting nothing is left alone for a ready node.
-    const isQuiet = ready === 'True' && queue?.requested.size === 0;
-    if (queue && updateTaintQueue(node, ready, isQuiet ? undefined : queue, effects, nowUs)) hasQueued = true;
+    // A ready node only has to leave the queue, so an empty queue can be skipped.
+    const canSkipQueue = ready === 'True' && queue?.requested.size === 0;
+    if (queue && updateTaintQueue(node, ready, canSkipQueue ? undefined : queue, effects, nowUs)) hasQueued = true;
     const wasReady = readyOf(read)?.status === 'True';
-    const isUnmarked = state.unmarked.delete(name);
-    if (wasReady && written) effects.events.push(normal(node, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`));
-    const mustMarkPods = wasReady ? written !== undefined : isUnmarked;
-    if (mustMarkPods) effects.enqueue.push(`mark/${name}`);
+    const hasUnmarkedPods = state.unmarked.delete(name);
+    if (wasReady && updated) effects.events.push(normalEvent(node, 'NodeNotReady', `Node ${name} status is now: NodeNotReady`));
+    const mustMarkPods = wasReady ? updated !== undefined : hasUnmarkedPods;
+    if (mustMarkPods) effects.enqueue.push(`${TASK.markPodsOfNode}/${name}`);
   }
-  if (hasQueued) effects.enqueue.push('taint');
+  if (hasQueued) effects.enqueue.push(TASK.processTaintQueues);
   return counts;
 }
 
@@ -139,7 +143,7 @@ function applyZoneHealth(counts: ReadonlyMap<string, NodeTally>, effects: Effect
     if (outageBegan) updateTaintQueue(node as Node, 'True', taintQueueOf(state.zones, node as Node), effects, scope.nowUs);
     else if (heartbeat) state.heartbeats.set(name, { ...heartbeat, seenUs: scope.unixUs });
   }
-  if (outageEnded) effects.enqueue.push('taint');
+  if (outageEnded) effects.enqueue.push(TASK.processTaintQueues);
 }
 
 export function monitor(context: TaskContext): void {

@@ -1,10 +1,28 @@
-// The state of the node lifecycle controller, and the context of its tasks.
+// The state of the node lifecycle controller, and the keys and context of its tasks.
 import { CowMap } from '../../../base/cow-map.ts';
 import type { Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Round, Scope } from '../controller.ts';
 import type { Steps } from '../steps.ts';
 import { cloneZones } from './availability-zones.ts';
 import type { AvailabilityZones } from './availability-zones.ts';
+
+/** The first part of each task's queue key. */
+export const TASK = {
+  /** The periodic check of all nodes' heartbeats. */
+  monitor: '',
+  /** Takes nodes from the zones' rate-limited queues, and enqueues `setNoExecute` for them. */
+  processTaintQueues: 'taint',
+  /** Updates a node's NoSchedule taints and its beta labels. */
+  syncNode: 'node',
+  /** Gives a node the not-ready or the unreachable NoExecute taint, as its Ready condition requires, and removes the other. */
+  setNoExecute: 'swap',
+  /** Removes both of those taints. */
+  removeNoExecute: 'reachable',
+  /** Sets Ready to False on all pods of a node. */
+  markPodsOfNode: 'mark',
+  /** Sets Ready to False on a pod that has appeared on an unready node. */
+  markPod: 'pod',
+} as const;
 
 /** The last heartbeat of a node. Immutable. */
 export interface Heartbeat {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Node, Taint } from '../../api/generated/types.ts';
-import { evictionEdits, schedulingEdits } from './taints.ts';
+import { noExecuteEdits, noScheduleEdits } from './taints.ts';
 
 const PREFIX = 'node.kubernetes.io/';
 
@@ -19,13 +19,13 @@ function node(
   };
 }
 
-const words = (edits: ReturnType<typeof schedulingEdits>): readonly string[] =>
+const words = (edits: ReturnType<typeof noScheduleEdits>): readonly string[] =>
   edits.flatMap(({ verb, taints }) => taints.map(({ key }) => `${verb} ${key.slice(PREFIX.length)}`));
 
 describe('the taints of a node', () => {
   it('follow its conditions in their order, then its cordon, and leave other taints alone', () => {
     const conditions = { PIDPressure: 'True', Ready: 'False', DiskPressure: 'True', MemoryPressure: 'Unknown' };
-    const edits = schedulingEdits(node(conditions, ['disk-pressure', 'memory-pressure', 'other'], 'NoSchedule', true));
+    const edits = noScheduleEdits(node(conditions, ['disk-pressure', 'memory-pressure', 'other'], 'NoSchedule', true));
     expect(words(edits)).toEqual(['add pid-pressure', 'add not-ready', 'add unschedulable', 'remove memory-pressure']);
   });
 
@@ -34,6 +34,6 @@ describe('the taints of a node', () => {
     ['False', ['add not-ready', 'remove unreachable']],
     ['Unknown', ['add unreachable', 'remove not-ready']],
   ])('evict according to Ready %s', (ready, expected) => {
-    expect(words(evictionEdits(node({}, ['not-ready', 'unreachable'], 'NoExecute'), ready))).toEqual(expected);
+    expect(words(noExecuteEdits(node({}, ['not-ready', 'unreachable'], 'NoExecute'), ready))).toEqual(expected);
   });
 });

@@ -1,4 +1,4 @@
-// The taints that follow from a node's conditions, and the edits that bring a node into line.
+// Derives a node's taints from its conditions, and patches the node to add or remove them.
 import { formatTime } from '../../../base/time.ts';
 import type { Node, Taint } from '../../api/generated/types.ts';
 import { NODES } from '../../api/resources.ts';
@@ -41,7 +41,7 @@ interface TaintEdit {
   readonly taints: readonly Taint[];
 }
 
-export function schedulingEdits(node: Node): readonly TaintEdit[] {
+export function noScheduleEdits(node: Node): readonly TaintEdit[] {
   const facts = (node.status?.conditions ?? []).map(({ type, status }) => `${type} ${status}`);
   if (node.spec?.unschedulable) facts.push('unschedulable');
   const wanted = facts.map((fact) => NO_SCHEDULE[fact]).filter((each) => each !== undefined);
@@ -53,19 +53,19 @@ export function schedulingEdits(node: Node): readonly TaintEdit[] {
 }
 
 /** The NoExecute taints of a node that do not go with this status of Ready. */
-export function wrongEvictionTaints(node: Node, ready: string): readonly Taint[] {
+export function wrongNoExecuteTaints(node: Node, ready: string): readonly Taint[] {
   return node.spec?.taints ? common(ALL_NO_EXECUTE, node.spec.taints).filter((each) => each !== NO_EXECUTE[ready]) : [];
 }
 
-export function hasEvictionTaint(node: Node, ready: string): boolean {
+export function hasNoExecuteTaint(node: Node, ready: string): boolean {
   const wanted = NO_EXECUTE[ready];
   return wanted !== undefined && taintsOf(node).some((each) => sameTaint(each, wanted));
 }
 
 /** The wanted taint is added even if it is present, which renews its time. */
-export function evictionEdits(node: Node, ready: string): readonly TaintEdit[] {
+export function noExecuteEdits(node: Node, ready: string): readonly TaintEdit[] {
   const wanted = NO_EXECUTE[ready];
-  const removals = wrongEvictionTaints(node, ready).map((each): TaintEdit => ({ verb: 'remove', taints: [each] }));
+  const removals = wrongNoExecuteTaints(node, ready).map((each): TaintEdit => ({ verb: 'remove', taints: [each] }));
   return [{ verb: 'add', taints: wanted ? [wanted] : [] }, ...removals];
 }
 

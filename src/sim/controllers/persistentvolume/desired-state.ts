@@ -24,8 +24,8 @@ export const boundTo = (counterpart: ApiObject): DesiredState => ({ phase: 'Boun
 /** The API server takes an object's status and the rest of it in separate writes. */
 export type Part = 'object' | 'status';
 
-/** The object and its counterpart, which only the `bound` rules may read. */
-interface Facts extends DesiredState {
+/** The object and its counterpart. The counterpart exists only for the `bound` rules. */
+interface RuleInput extends DesiredState {
   readonly volume: PersistentVolume;
   readonly claim: PersistentVolumeClaim;
   readonly isNewPhase: boolean;
@@ -33,43 +33,43 @@ interface Facts extends DesiredState {
 
 const KEEP = Symbol('keep');
 /** Returns the value of a field: KEEP to leave it as it is, or undefined to remove it. */
-type Rule = (facts: Facts) => unknown;
+type Rule = (input: RuleInput) => unknown;
 
 /** A field follows the rule for the desired binding, or else `otherwise`. */
 interface Field extends Partial<Record<'bound' | 'unbound' | 'otherwise', Rule>> {
   readonly path: readonly string[];
-  /** When the field moves behind its siblings. The order of members is part of a message's digest. */
-  readonly goesLast?: (facts: Facts) => boolean;
+  /** Whether the field becomes the last key of its parent. Key order matters, because it is part of a message's digest. */
+  readonly goesLast?: (input: RuleInput) => boolean;
 }
 
-const absent: Rule = () => undefined;
-const withNewPhase = ({ isNewPhase }: Facts): boolean => isNewPhase;
-const isNewVolume = ({ claim, volume }: Facts): boolean => claim.spec?.volumeName !== volume.metadata.name;
-const hasEqualCapacity = ({ claim: { status }, volume: { spec } }: Facts): boolean =>
+const removeField: Rule = () => undefined;
+const ifPhaseChanges = ({ isNewPhase }: RuleInput): boolean => isNewPhase;
+const isNewVolume = ({ claim, volume }: RuleInput): boolean => claim.spec?.volumeName !== volume.metadata.name;
+const hasEqualCapacity = ({ claim: { status }, volume: { spec } }: RuleInput): boolean =>
   status?.capacity !== undefined && compareQuantities(storageOf(status.capacity), storageOf(spec?.capacity)) === 0;
 
 const PHASE: Field = { path: ['status', 'phase'], otherwise: ({ phase }) => phase };
 
 const CLAIM_FIELDS: readonly Field[] = [
   { path: ['spec', 'volumeName'], bound: ({ volume }) => volume.metadata.name },
-  { path: ['metadata', 'annotations', BOUND_BY_CONTROLLER], bound: (facts) => (isNewVolume(facts) ? 'yes' : KEEP) },
+  { path: ['metadata', 'annotations', BOUND_BY_CONTROLLER], bound: (input) => (isNewVolume(input) ? 'yes' : KEEP) },
   {
     path: ['metadata', 'annotations', BIND_COMPLETED],
-    bound: (facts) => (isNewVolume(facts) || !hasAnnotation(facts.claim, BIND_COMPLETED) ? 'yes' : KEEP),
+    bound: (input) => (isNewVolume(input) || !hasAnnotation(input.claim, BIND_COMPLETED) ? 'yes' : KEEP),
   },
-  { path: ['status', 'accessModes'], bound: ({ volume }) => volume.spec?.accessModes, otherwise: absent, goesLast: withNewPhase },
+  { path: ['status', 'accessModes'], bound: ({ volume }) => volume.spec?.accessModes, otherwise: removeField, goesLast: ifPhaseChanges },
   {
     // After binding, the capacity belongs to the resizer.
     path: ['status', 'capacity'],
-    bound: (facts) => (facts.isNewPhase && !hasEqualCapacity(facts) ? facts.volume.spec?.capacity : KEEP),
-    otherwise: absent,
-    goesLast: withNewPhase,
+    bound: (input) => (input.isNewPhase && !hasEqualCapacity(input) ? input.volume.spec?.capacity : KEEP),
+    otherwise: removeField,
+    goesLast: ifPhaseChanges,
   },
   {
     path: ['status', 'currentVolumeAttributesClassName'],
     bound: ({ claim, volume }) => (claim.status?.phase === 'Pending' ? volume.spec?.volumeAttributesClassName : KEEP),
-    otherwise: absent,
-    goesLast: withNewPhase,
+    otherwise: removeField,
+    goesLast: ifPhaseChanges,
   },
   PHASE,
 ];
@@ -89,13 +89,13 @@ const VOLUME_FIELDS: readonly Field[] = [
   {
     path: ['metadata', 'annotations', BOUND_BY_CONTROLLER],
     bound: ({ volume, claim }) => (hasAnnotation(volume, BOUND_BY_CONTROLLER) || suits(volume, claim, 'reserved') ? KEEP : 'yes'),
-    unbound: absent,
+    unbound: removeField,
   },
   PHASE,
   {
     path: ['status', 'message'],
     otherwise: ({ isNewPhase, warning }) => (isNewPhase ? warning?.message || undefined : KEEP),
-    goesLast: withNewPhase,
+    goesLast: ifPhaseChanges,
   },
 ];
 
@@ -118,11 +118,11 @@ function withField(parent: unknown, [key = '', ...rest]: readonly string[], valu
 /** Returns the object with one part in the desired state, or the object itself if that changes nothing. */
 export function wantedObject<T extends ApiObject>(object: T, part: Part, desired: DesiredState): T {
   const [volume, claim] = isVolume(object) ? [object, desired.counterpart] : [desired.counterpart, object];
-  const facts = { ...desired, volume, claim, isNewPhase: phaseOf(object) !== desired.phase } as Facts;
+  const input = { ...desired, volume, claim, isNewPhase: phaseOf(object) !== desired.phase } as RuleInput;
   return (isVolume(object) ? VOLUME_FIELDS : CLAIM_FIELDS)
     .filter(({ path }) => (part === 'status' ? path[0] === 'status' : path[0] !== 'status'))
     .reduce((wanted, field) => {
       const rule = field[desired.binding ?? 'otherwise'] ?? field.otherwise;
-      return rule ? (withField(wanted, field.path, rule(facts), field.goesLast?.(facts) ?? false) as T) : wanted;
+      return rule ? (withField(wanted, field.path, rule(input), field.goesLast?.(input) ?? false) as T) : wanted;
     }, object);
 }

@@ -1,4 +1,4 @@
-// Writes volumes and claims, and keeps the controller's own view of them, which is ahead of its informers.
+// Writes volumes and claims, and caches the results in the controller's state, which can therefore be newer than its informers.
 import type { CowMap } from '../../../base/cow-map.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
@@ -25,21 +25,21 @@ export interface BinderContext {
   readonly enqueue: string[];
 }
 
-/** Puts an object into the view. Returns false, and changes nothing, if the view has a newer version. */
-export function cacheIfNewer<T extends ApiObject>(view: CowMap<T>, object: T): boolean {
-  const known = view.get(keyOf(object));
+/** Caches an object. Returns false, and changes nothing, if the cache has a newer version. */
+export function cacheIfNewer<T extends ApiObject>(cache: CowMap<T>, object: T): boolean {
+  const known = cache.get(keyOf(object));
   const isStale = Number(known?.metadata.resourceVersion) > Number(object.metadata.resourceVersion);
-  if (!isStale && known !== object) view.set(keyOf(object), object);
+  if (!isStale && known !== object) cache.set(keyOf(object), object);
   return !isStale;
 }
 
 /** Explains and sends one update, and returns the stored object. Throws SyncError. */
-export function save<T extends ApiObject>(work: BinderContext, wanted: T, part: Part, action: Action, purpose = action.code): T {
-  const { state, steps } = work;
-  const [resource, view] = isVolume(wanted) ? [PERSISTENT_VOLUMES, state.volumes] : [PERSISTENT_VOLUME_CLAIMS, state.claims];
+export function save<T extends ApiObject>(context: BinderContext, wanted: T, part: Part, action: Action, purpose = action.code): T {
+  const { state, steps } = context;
+  const [resource, cache] = isVolume(wanted) ? [PERSISTENT_VOLUMES, state.volumes] : [PERSISTENT_VOLUME_CLAIMS, state.claims];
   steps.action(action.code, action.params);
   const stored = steps.write(write(purpose, updateRequest(resource, wanted, part === 'status' ? part : ''))).body as T;
-  cacheIfNewer(view as CowMap<ApiObject>, stored);
+  cacheIfNewer(cache as CowMap<ApiObject>, stored);
   return stored;
 }
 
@@ -61,11 +61,11 @@ function actionOf(object: ApiObject, part: Part, { phase, counterpart }: Desired
 }
 
 /** Brings a volume or a claim to a desired state by writing the parts that differ. Returns the latest version. Throws SyncError. */
-export function updateTo<T extends ApiObject>(work: BinderContext, object: T, desired: DesiredState): T {
-  const about = (['object', 'status'] as const).reduce((current, part) => {
+export function updateTo<T extends ApiObject>(context: BinderContext, object: T, desired: DesiredState): T {
+  const updated = (['object', 'status'] as const).reduce((current, part) => {
     const wanted = wantedObject(current, part, desired);
-    return wanted === current ? current : save(work, wanted, part, actionOf(current, part, desired));
+    return wanted === current ? current : save(context, wanted, part, actionOf(current, part, desired));
   }, object);
-  if (desired.warning && phaseOf(object) !== desired.phase) work.steps.event({ about, type: 'Warning', ...desired.warning });
-  return about;
+  if (desired.warning && phaseOf(object) !== desired.phase) context.steps.event({ about: updated, type: 'Warning', ...desired.warning });
+  return updated;
 }

@@ -10,7 +10,7 @@ import { cacheIfNewer } from './edits.ts';
 import type { State, BinderContext } from './edits.ts';
 import { continueRecycling, recycledVolumeName } from './recycle.ts';
 import { syncClaim } from './sync-claim.ts';
-import { advanceVolume } from './sync-volume.ts';
+import { reconcileVolume } from './sync-volume.ts';
 
 const NAME = 'persistentvolume-binder-controller';
 const VOLUME = 'volume/';
@@ -87,13 +87,13 @@ function beginRecycler(name: string, state: State, scope: Scope): Round<Progress
 /** A failed sync is not requeued. The next periodic resync retries it. */
 function run(journal: Progress, state: State, scope: Scope): Round<Progress> {
   const enqueue: string[] = [];
-  const { error: _forgiven, ...round } = runSteps(
+  const { error: _ignored, ...round } = runSteps(
     journal,
-    (subject, steps) => {
-      const work: BinderContext = { state, scope, steps, enqueue };
-      if (subject.kind === 'claim') syncClaim(work, subject.claim);
-      else if (subject.kind === 'recycler') continueRecycling(work, subject.volume);
-      else advanceVolume(work, subject.volume);
+    (target, steps) => {
+      const context: BinderContext = { state, scope, steps, enqueue };
+      if (target.kind === 'claim') syncClaim(context, target.claim);
+      else if (target.kind === 'recycler') continueRecycling(context, target.volume);
+      else reconcileVolume(context, target.volume);
       return {};
     },
     explain,
@@ -101,8 +101,8 @@ function run(journal: Progress, state: State, scope: Scope): Round<Progress> {
   return enqueue.length > 0 ? { ...round, enqueue } : round;
 }
 
-function explain(subject: SyncTarget, actions: readonly Action[]): PlanExplanation {
-  const object = subject.kind === 'claim' ? subject.claim : subject.volume;
+function explain(target: SyncTarget, actions: readonly Action[]): PlanExplanation {
+  const object = target.kind === 'claim' ? target.claim : target.volume;
   const phase = object.status?.phase ?? '';
   return { about: 'plan', controller: NAME, key: keyOf(object), observed: { phase }, desired: { phase: 'Bound' }, actions };
 }

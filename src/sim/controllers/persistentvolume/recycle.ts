@@ -53,17 +53,17 @@ function recyclerPod({ metadata, spec }: PersistentVolume, { source, minimumSeco
 }
 
 /** Starts the recycler pod unless it is already running. `volume` must be freshly read from the API server. */
-export function beginRecycling(work: BinderContext, volume: PersistentVolume): void {
-  const { steps, state } = work;
+export function beginRecycling(context: BinderContext, volume: PersistentVolume): void {
+  const { steps, state } = context;
   const { name = '' } = volume.metadata;
-  const users = steps.remember(() => usersOf(work, volume));
+  const users = steps.remember(() => usersOf(context, volume));
   if (users.length > 0) {
     steps.event({ about: volume, type: 'Normal', reason: 'VolumeFailedRecycle', message: `Volume is used by pods: ${users.join(',')}` });
     return;
   }
   const found = sourceOf(volume);
   if (!found) {
-    updateTo(work, volume, {
+    updateTo(context, volume, {
       phase: 'Failed',
       warning: { reason: 'VolumeFailedRecycle', message: 'No recycler plugin found for the volume!' },
     });
@@ -72,8 +72,8 @@ export function beginRecycling(work: BinderContext, volume: PersistentVolume): v
   steps.action('recycleVolume', { volume: name });
   const created = steps.attempt(write('createRecycler', createRequest(PODS, recyclerPod(volume, found), NAMESPACE)));
   if (isSuccess(created)) steps.once(() => state.recycling.set(name, { volume, podUid: created.body.metadata.uid ?? '' }));
-  else if (isAlreadyExists(created)) fail(work, volume, deleteStaleRecycler(work, name));
-  else fail(work, volume, `unexpected error creating recycler pod:  ${errorText(created)}`);
+  else if (isAlreadyExists(created)) markFailed(context, volume, deleteStaleRecycler(context, name));
+  else markFailed(context, volume, `unexpected error creating recycler pod:  ${errorText(created)}`);
 }
 
 /** Returns the pods that still reference a released volume's claim, unless the claim has been recreated. */
@@ -87,7 +87,7 @@ function usersOf({ state, scope }: BinderContext, { spec }: PersistentVolume): r
     .toSorted();
 }
 
-/** Deletes a pod that has the recycler's name, left from before a controller restart or created by a user. */
+/** Deletes a pod that has the recycler's name, left from before a controller restart or created by a user. Returns the error to report. */
 function deleteStaleRecycler({ steps }: BinderContext, volume: string): string {
   const deleted = steps.attempt(write('deleteRecycler', deleteRequest(PODS, NAMESPACE, PREFIX + volume)));
   if (isSuccess(deleted)) return 'old recycler pod found, will retry later';
@@ -95,8 +95,8 @@ function deleteStaleRecycler({ steps }: BinderContext, volume: string): string {
 }
 
 /** Handles a change of the recycler pod. Once it has finished, the volume becomes available or fails. */
-export function continueRecycling(work: BinderContext, volume: PersistentVolume): void {
-  const { steps, state, scope } = work;
+export function continueRecycling(context: BinderContext, volume: PersistentVolume): void {
+  const { steps, state, scope } = context;
   const { name = '' } = volume.metadata;
   const pod = steps.remember(() => scope.informer('pods').get(keyFor(NAMESPACE, PREFIX + name)) as Pod | undefined);
   if (pod && !isTerminal(pod)) return;
@@ -104,15 +104,15 @@ export function continueRecycling(work: BinderContext, volume: PersistentVolume)
   const deleted = steps.attempt(write('deleteRecycler', deleteRequest(PODS, NAMESPACE, PREFIX + name)));
   if (pod?.status?.phase !== 'Succeeded') {
     const problem = pod ? pod.status?.message || 'pod failed, pod.Status.Message unknown' : 'recycler pod was deleted';
-    fail(work, volume, `failed to recycle volume: ${problem}`);
-  } else if (!isSuccess(deleted)) fail(work, volume, `failed to delete recycler pod: ${errorText(deleted)}`);
+    markFailed(context, volume, `failed to recycle volume: ${problem}`);
+  } else if (!isSuccess(deleted)) markFailed(context, volume, `failed to delete recycler pod: ${errorText(deleted)}`);
   else {
     steps.event({ about: volume, type: 'Normal', reason: 'VolumeRecycled', message: 'Volume recycled' });
-    updateTo(work, volume, UNBOUND);
+    updateTo(context, volume, UNBOUND);
   }
 }
 
 /** Marks the volume as failed. Its next sync retries. */
-function fail(work: BinderContext, volume: PersistentVolume, problem: string): void {
-  updateTo(work, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedRecycle', message: `Recycle failed: ${problem}` } });
+function markFailed(context: BinderContext, volume: PersistentVolume, problem: string): void {
+  updateTo(context, volume, { phase: 'Failed', warning: { reason: 'VolumeFailedRecycle', message: `Recycle failed: ${problem}` } });
 }

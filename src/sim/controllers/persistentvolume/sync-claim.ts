@@ -19,7 +19,7 @@ import {
   withAnnotations,
 } from './claims.ts';
 
-interface Notice {
+interface ClaimEvent {
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly message: string;
@@ -30,33 +30,35 @@ type Decision =
   | { readonly step: 'lose'; readonly reason: string; readonly message: string }
   | { readonly step: 'setClass'; readonly name: string }
   | { readonly step: 'provision'; readonly provisioner: string }
-  /** `pending` also sets the claim's phase to Pending. */
-  | { readonly step: 'pending' | 'leave'; readonly notice?: Notice; readonly error?: string };
+  /** Both leave the claim unbound. `pending` sets its phase to Pending, and `leave` writes nothing. */
+  | { readonly step: 'pending' | 'leave'; readonly notice?: ClaimEvent; readonly error?: string };
 
-const normal = (reason: string, message: string): Notice => ({ type: 'Normal', reason, message });
-const warning = (reason: string, message: string): Notice => ({ type: 'Warning', reason, message });
+const normal = (reason: string, message: string): ClaimEvent => ({ type: 'Normal', reason, message });
+const warning = (reason: string, message: string): ClaimEvent => ({ type: 'Warning', reason, message });
 
-export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): void {
-  const { steps } = work;
+export function syncClaim(context: BinderContext, claim: PersistentVolumeClaim): void {
+  const { steps } = context;
   const name = claim.metadata.name ?? '';
   const hasVolume = hasAnnotation(claim, BIND_COMPLETED) || (claim.spec?.volumeName ?? '') !== '';
-  const decision = steps.remember(() => (hasVolume ? checkVolume(work, claim) : chooseVolume(work, claim)));
+  const decision = steps.remember(() => (hasVolume ? checkVolume(context, claim) : chooseVolume(context, claim)));
   switch (decision.step) {
-    case 'bind':
-      return void updateTo(work, claim, boundTo(updateTo(work, decision.volume, boundTo(claim))));
+    case 'bind': {
+      const boundVolume = updateTo(context, decision.volume, boundTo(claim));
+      return void updateTo(context, claim, boundTo(boundVolume));
+    }
     case 'lose':
-      return void updateTo(work, claim, { phase: 'Lost', warning: { reason: decision.reason, message: decision.message } });
+      return void updateTo(context, claim, { phase: 'Lost', warning: { reason: decision.reason, message: decision.message } });
     case 'setClass': {
       const wanted = { ...claim, spec: { ...claim.spec, storageClassName: decision.name } };
-      return void save(work, wanted, 'object', { code: 'setDefaultClass', params: { claim: name, class: decision.name } });
+      return void save(context, wanted, 'object', { code: 'setDefaultClass', params: { claim: name, class: decision.name } });
     }
     case 'provision':
-      return requestProvisioning(work, claim, decision.provisioner);
+      return requestProvisioning(context, claim, decision.provisioner);
     case 'pending':
     case 'leave':
       if (decision.notice) steps.event({ about: claim, ...decision.notice });
       if (decision.error !== undefined) throw new SyncError(decision.error);
-      if (decision.step === 'pending') updateTo(work, claim, { phase: 'Pending' });
+      if (decision.step === 'pending') updateTo(context, claim, { phase: 'Pending' });
   }
 }
 
@@ -64,22 +66,22 @@ export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): vo
 function checkVolume({ state }: BinderContext, claim: PersistentVolumeClaim): Decision {
   const name = claim.spec?.volumeName ?? '';
   const volume = state.volumes.get(name);
-  const holder = volume?.spec?.claimRef;
+  const claimRef = volume?.spec?.claimRef;
   const wasBound = hasAnnotation(claim, BIND_COMPLETED);
   if (!volume) {
     const message = `Bound claim has lost ${name === '' ? 'reference to' : 'its'} PersistentVolume. Data on the volume is lost!`;
     return wasBound ? { step: 'lose', reason: 'ClaimLost', message } : { step: 'pending' };
   }
-  if (!holder) {
+  if (!claimRef) {
     const problem = wasBound ? undefined : mismatch(volume, claim);
     if (problem === undefined) return { step: 'bind', volume };
     return { step: 'pending', notice: warning('VolumeMismatch', `Cannot bind to requested volume "${name}": ${problem}`) };
   }
-  if (wasBound ? holder.uid === claim.metadata.uid : suits(volume, claim, 'reserved')) return { step: 'bind', volume };
+  if (wasBound ? claimRef.uid === claim.metadata.uid : suits(volume, claim, 'reserved')) return { step: 'bind', volume };
   if (wasBound)
     return { step: 'lose', reason: 'ClaimMisbound', message: 'Two claims are bound to the same volume, this one is bound incorrectly' };
   const notice = warning('FailedBinding', `volume "${name}" already bound to a different claim.`);
-  const error = `invalid binding of claim "${keyOf(claim)}" to volume "${name}": volume already claimed by "${holder.namespace}/${holder.name}"`;
+  const error = `invalid binding of claim "${keyOf(claim)}" to volume "${name}": volume already claimed by "${claimRef.namespace}/${claimRef.name}"`;
   return { step: 'pending', notice, ...(hasAnnotation(claim, BOUND_BY_CONTROLLER) && { error }) };
 }
 
@@ -93,7 +95,10 @@ function chooseVolume({ state, scope }: BinderContext, claim: PersistentVolumeCl
   const fallback = className === '' && claim.spec?.storageClassName === undefined ? defaultClass(classes)?.metadata.name : undefined;
   if (fallback !== undefined) return { step: 'setClass', name: fallback };
   if (isDelayed && !hasSelectedNode(claim))
-    return { step: 'pending', notice: consumerNotice([...scope.informer('pods').byIndex('claim', keyOf(claim))] as readonly Pod[]) };
+    return {
+      step: 'pending',
+      notice: waitingForConsumerEvent([...scope.informer('pods').byIndex('claim', keyOf(claim))] as readonly Pod[]),
+    };
   if (className === '')
     return {
       step: 'pending',
@@ -108,7 +113,7 @@ function chooseVolume({ state, scope }: BinderContext, claim: PersistentVolumeCl
   return { step: 'leave', notice: warning('ProvisioningFailed', message) };
 }
 
-function consumerNotice(consumers: readonly Pod[]): Notice {
+function waitingForConsumerEvent(consumers: readonly Pod[]): ClaimEvent {
   const names = consumers.filter(({ spec }) => (spec?.nodeName ?? '') === '').map(({ metadata }) => metadata.name ?? '');
   return names.length === 0
     ? normal('WaitForFirstConsumer', 'waiting for first consumer to be created before binding')
@@ -116,13 +121,13 @@ function consumerNotice(consumers: readonly Pod[]): Notice {
 }
 
 /** Hands the claim to an external provisioner by setting the storage-provisioner annotation. */
-function requestProvisioning(work: BinderContext, claim: PersistentVolumeClaim, provisioner: string): void {
+function requestProvisioning(context: BinderContext, claim: PersistentVolumeClaim, provisioner: string): void {
   const isRequested = claim.metadata.annotations?.[STORAGE_PROVISIONER] === provisioner;
   const wanted = withAnnotations(claim, { [BETA_STORAGE_PROVISIONER]: provisioner, [STORAGE_PROVISIONER]: provisioner });
   const action = { code: 'requestProvisioning', params: { claim: claim.metadata.name ?? '', provisioner } };
-  const about = isRequested ? claim : save(work, wanted, 'object', action, 'setProvisioner');
+  const annotated = isRequested ? claim : save(context, wanted, 'object', action, 'setProvisioner');
   const message =
     `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator. ` +
     'If volume creation is delayed, please verify that the provisioner is running and correctly registered.';
-  work.steps.event({ about, ...normal('ExternalProvisioning', message) });
+  context.steps.event({ about: annotated, ...normal('ExternalProvisioning', message) });
 }

@@ -50,7 +50,7 @@ export const horizontalPodAutoscalerController: Controller<AutoscalerState, Jour
 function run(journal: Journal<SyncInput>, state: AutoscalerState, scope: Scope): Round<Journal<SyncInput>> {
   const { key, hpa } = journal.input;
   const { namespace = '' } = hpa.metadata;
-  const memory = (): ScaleHistory => state.memories.get(key) ?? EMPTY_HISTORY;
+  const history = (): ScaleHistory => state.memories.get(key) ?? EMPTY_HISTORY;
   const host: SyncHost = {
     unixUs: () => scope.unixUs,
     nowUs: () => scope.nowUs,
@@ -58,8 +58,8 @@ function run(journal: Journal<SyncInput>, state: AutoscalerState, scope: Scope):
     pods: (selector) => podsOf(scope, namespace, selector),
     conflictingAutoscalers: (pods) => conflictingAutoscalers(state, namespace, pods),
     noteSelector: (text) => state.selectors.set(key, text),
-    begin: (replicas) => state.memories.set(key, seedHistory(memory(), replicas, scope.nowUs)),
-    memory,
+    initHistory: (replicas) => state.memories.set(key, seedHistory(history(), replicas, scope.nowUs)),
+    history,
     saveHistory: (next) => state.memories.set(key, next),
     syncPeriodUs: scope.option(PERIOD),
     windowUs: scope.option('horizontal-pod-autoscaler-downscale-stabilization'),

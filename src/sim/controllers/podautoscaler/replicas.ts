@@ -49,16 +49,17 @@ interface Recommendation {
 /** Failed and terminating pods are `ignored`. `unknownPod` is a sample that belongs to none of the selected pods. */
 type PodState = 'ignored' | 'notYetReady' | 'missingMetrics' | 'measured' | 'unknownPod';
 
-/** One line of the calculation. */
-interface Row {
+/** The usage and the request of one pod. */
+interface PodUsage {
   readonly state: PodState;
   readonly usedMilli: number;
   readonly requestMilli: number;
 }
 
-const total = (rows: readonly Row[], column: 'usedMilli' | 'requestMilli'): number => rows.reduce((sum, row) => sum + row[column], 0);
-const inState = (rows: readonly Row[], ...states: readonly PodState[]): readonly Row[] =>
-  rows.filter(({ state }) => states.includes(state));
+const total = (usages: readonly PodUsage[], column: 'usedMilli' | 'requestMilli'): number =>
+  usages.reduce((sum, usage) => sum + usage[column], 0);
+const inState = (usages: readonly PodUsage[], ...states: readonly PodState[]): readonly PodUsage[] =>
+  usages.filter(({ state }) => states.includes(state));
 
 /**
  * Recommends a replica count.
@@ -67,31 +68,31 @@ const inState = (rows: readonly Row[], ...states: readonly PodState[]): readonly
  * metrics, it is assumed to be idle. The ratio is then 45 / 50 = 0.9, which reverses the direction, so the count stays at 4.
  */
 export function replicasFor(input: MetricInput, target: Target): Recommendation {
-  const rows = rowsOf(input, target);
-  const observed = inState(rows, 'measured', 'unknownPod');
-  const { ratio, ...load } = usageOf(observed, target);
-  const hasMissingMetrics = inState(rows, 'missingMetrics').length > 0;
-  const canIgnoreUnready = ratio <= 1 || inState(rows, 'notYetReady').length === 0;
-  const isCertain = !hasMissingMetrics && canIgnoreUnready;
-  const withAssumed = [...observed, ...assumedUsage(rows, ratio, target)];
-  const basis = isCertain
-    ? { pods: inState(rows, 'measured').length, ratio }
-    : { pods: withAssumed.length, ratio: usageOf(withAssumed, target).ratio };
+  const usages = podUsagesOf(input, target);
+  const observed = inState(usages, 'measured', 'unknownPod');
+  const { ratio, ...load } = compareWithTarget(observed, target);
+  const hasMissingMetrics = inState(usages, 'missingMetrics').length > 0;
+  const scalesUpWithUnreadyPods = ratio > 1 && inState(usages, 'notYetReady').length > 0;
+  const needsAssumedUsage = hasMissingMetrics || scalesUpWithUnreadyPods;
+  const withAssumed = [...observed, ...assumedUsage(usages, ratio, target)];
+  const basis = needsAssumedUsage
+    ? { pods: withAssumed.length, ratio: compareWithTarget(withAssumed, target).ratio }
+    : { pods: inState(usages, 'measured').length, ratio };
 
   const { current, settings } = input;
   const wanted = Math.ceil(basis.ratio * basis.pods);
   const isWithinTolerance = 1 - settings.tolerances.down <= basis.ratio && basis.ratio <= 1 + settings.tolerances.up;
   const directions = [ratio - 1, basis.ratio - 1, wanted - current].map(Math.sign);
-  const reversesDirection = !isCertain && directions.includes(1) && directions.includes(-1);
+  const reversesDirection = needsAssumedUsage && directions.includes(1) && directions.includes(-1);
   const plainRule = isWithinTolerance ? 'tolerance' : 'ratio';
   return {
     replicas: isWithinTolerance || reversesDirection ? current : wanted,
-    arithmetic: { ...basis, rule: isCertain ? plainRule : 'cautious' },
+    arithmetic: { ...basis, rule: needsAssumedUsage ? 'cautious' : plainRule },
     ...load,
   };
 }
 
-function rowsOf(input: MetricInput, target: Target): readonly Row[] {
+function podUsagesOf(input: MetricInput, target: Target): readonly PodUsage[] {
   const { pods, metrics, resource } = input;
   if (pods.length === 0) throw new SyncError('no pods returned by selector while calculating replica count');
   const known = new Set(pods.map(({ metadata }) => metadata.name));
@@ -103,13 +104,19 @@ function rowsOf(input: MetricInput, target: Target): readonly Row[] {
   if (unknownSamples.length === 0 && entries.every(({ state }) => state !== 'measured'))
     throw new SyncError('did not receive metrics for targeted pods (pods might be unready)');
   return [
-    ...entries.map(({ pod, ...row }) => ({ ...row, requestMilli: 'percent' in target ? requestOf(pod, resource, target.container) : 0 })),
-    ...unknownSamples.map(([, { milli }]): Row => ({ state: 'unknownPod', usedMilli: milli, requestMilli: 0 })),
+    ...entries.map(({ pod, ...usage }) => ({
+      ...usage,
+      requestMilli: 'percent' in target ? requestOf(pod, resource, target.container) : 0,
+    })),
+    ...unknownSamples.map(([, { milli }]): PodUsage => ({ state: 'unknownPod', usedMilli: milli, requestMilli: 0 })),
   ];
 }
 
-function usageOf(rows: readonly Row[], target: Target): Pick<Recommendation, 'averageMilli' | 'utilization'> & { readonly ratio: number } {
-  const counted = 'milli' in target ? rows : rows.filter(({ state }) => state !== 'unknownPod');
+function compareWithTarget(
+  usages: readonly PodUsage[],
+  target: Target,
+): Pick<Recommendation, 'averageMilli' | 'utilization'> & { readonly ratio: number } {
+  const counted = 'milli' in target ? usages : usages.filter(({ state }) => state !== 'unknownPod');
   const used = total(counted, 'usedMilli');
   const requested = total(counted, 'requestMilli');
   const averageMilli = Math.trunc(used / counted.length);
@@ -119,12 +126,16 @@ function usageOf(rows: readonly Row[], target: Target): Pick<Recommendation, 'av
   return { averageMilli, utilization, ratio: utilization / target.percent };
 }
 
-/** Pods without a usable sample count as idle before scaling up, and as busy before scaling down. */
-function assumedUsage(rows: readonly Row[], ratio: number, target: Target): readonly Row[] {
-  if (ratio > 1) return inState(rows, 'missingMetrics', 'notYetReady').map((row) => ({ ...row, usedMilli: 0 }));
-  const busy = ({ requestMilli }: Row): number =>
+/**
+ * Assumes a usage for the pods without a usable sample. When scaling up, pods that lack metrics or are not yet ready use nothing. When
+ * scaling down, unready pods are left out, and a pod that lacks metrics uses the target value or, for a utilization target, the greater of
+ * the target and 100% of its request.
+ */
+function assumedUsage(usages: readonly PodUsage[], ratio: number, target: Target): readonly PodUsage[] {
+  if (ratio > 1) return inState(usages, 'missingMetrics', 'notYetReady').map((usage) => ({ ...usage, usedMilli: 0 }));
+  const assumedMilli = ({ requestMilli }: PodUsage): number =>
     'milli' in target ? target.milli : Math.trunc((requestMilli * Math.max(100, target.percent)) / 100);
-  return ratio < 1 ? inState(rows, 'missingMetrics').map((row) => ({ ...row, usedMilli: busy(row) })) : [];
+  return ratio < 1 ? inState(usages, 'missingMetrics').map((usage) => ({ ...usage, usedMilli: assumedMilli(usage) })) : [];
 }
 
 function stateOf(pod: Pod, sample: PodMetric | undefined, { resource, settings }: MetricInput): PodState {

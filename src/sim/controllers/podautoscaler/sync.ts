@@ -31,10 +31,11 @@ export interface SyncHost {
   pods(selector: Selector): readonly Pod[];
   /** The keys of all autoscalers that select any of these pods. */
   conflictingAutoscalers(pods: readonly Pod[]): readonly string[];
+  /** Stores this autoscaler's selector for `conflictingAutoscalers`. */
   noteSelector(text: string): void;
   /** Starts the history at this size, unless there is one. */
-  begin(replicas: number): void;
-  memory(): ScaleHistory;
+  initHistory(replicas: number): void;
+  history(): ScaleHistory;
   saveHistory(history: ScaleHistory): void;
   readonly syncPeriodUs: number;
   readonly windowUs: number;
@@ -43,7 +44,7 @@ export interface SyncHost {
   readonly initialReadinessUs: number;
 }
 
-interface Work {
+interface SyncContext {
   readonly hpa: HorizontalPodAutoscaler;
   readonly steps: Steps;
   readonly host: SyncHost;
@@ -80,27 +81,28 @@ export function explainAutoscaler({ key, hpa: { spec, status } }: SyncInput, act
 export function syncAutoscaler({ hpa }: SyncInput, steps: Steps, host: SyncHost): Outcome {
   const unixUs = steps.remember(() => host.unixUs());
   const report = new Report(hpa, steps, unixUs);
-  const work = { hpa, steps, host, report, unixUs };
-  const scale = findScale(work);
+  const context = { hpa, steps, host, report, unixUs };
+  const scale = findScale(context);
   if (typeof scale === 'string') {
     report.event('Warning', 'FailedGetScale', scale);
     report.ableToScale('False', 'FailedGetScale', `the HPA controller was unable to get the target's current scale: ${scale}`);
     report.publish(report.stored);
   } else {
     report.ableToScale('True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
-    scaleTarget(work, scale);
+    scaleTarget(context, scale);
   }
   return { requeueAfterUs: host.syncPeriodUs };
 }
 
-function scaleTarget(work: Work, scale: Scale): void {
-  const { steps, host, report } = work;
+function scaleTarget(context: SyncContext, scale: Scale): void {
+  const { steps, host, report } = context;
   const current = scale.object.spec?.replicas ?? 0;
-  steps.once(() => host.begin(current));
-  const recommendation = recommendFromBounds(work, current) ?? recommendFromMetrics(work, current, scale.object.status?.selector);
-  const isApplied = 'size' in recommendation && (recommendation.size === current || resize(work, scale, current, recommendation));
-  const size = isApplied ? recommendation.size : undefined;
-  const lastScaleTime = size === undefined || size === current ? report.stored.lastScaleTime : formatTime(work.unixUs);
+  steps.once(() => host.initHistory(current));
+  const recommendation = recommendFromBounds(context, current) ?? recommendFromMetrics(context, current, scale.object.status?.selector);
+  const isAtRecommendedSize =
+    'size' in recommendation && (recommendation.size === current || resize(context, scale, current, recommendation));
+  const size = isAtRecommendedSize ? recommendation.size : undefined;
+  const lastScaleTime = size === undefined || size === current ? report.stored.lastScaleTime : formatTime(context.unixUs);
   const { metrics = [] } = recommendation;
   report.publish({
     ...(lastScaleTime && { lastScaleTime }),
@@ -112,15 +114,15 @@ function scaleTarget(work: Work, scale: Scale): void {
 }
 
 /** Returns the target's scale, or an error. */
-function findScale(work: Work): Scale | string {
-  const { apiVersion = '', kind } = work.hpa.spec.scaleTargetRef;
+function findScale(context: SyncContext): Scale | string {
+  const { apiVersion = '', kind } = context.hpa.spec.scaleTargetRef;
   const [group = '', ...extra] = apiVersion.split('/').slice(0, -1);
   if (extra.length > 0) return `unexpected GroupVersion string: ${apiVersion}`;
-  const resource = resourceOfKind(group, kind) ?? work.steps.remember(() => work.host.customResource(group, kind));
-  return resource ? readScale(work, resource.gvr) : `no matches for kind "${kind}" in group "${group}"`;
+  const resource = resourceOfKind(group, kind) ?? context.steps.remember(() => context.host.customResource(group, kind));
+  return resource ? readScale(context, resource.gvr) : `no matches for kind "${kind}" in group "${group}"`;
 }
 
-function readScale({ hpa, steps }: Work, gvr: GroupVersionResource): Scale | string {
+function readScale({ hpa, steps }: SyncContext, gvr: GroupVersionResource): Scale | string {
   const answer = steps.attempt(
     write('getScale', { ...getRequest(gvr, hpa.metadata.namespace ?? '', hpa.spec.scaleTargetRef.name), subresource: 'scale' }),
   );
@@ -128,7 +130,7 @@ function readScale({ hpa, steps }: Work, gvr: GroupVersionResource): Scale | str
 }
 
 /** A target that is outside the autoscaler's bounds needs no metrics. */
-function recommendFromBounds({ hpa, report }: Work, current: number): Recommendation | undefined {
+function recommendFromBounds({ hpa, report }: SyncContext, current: number): Recommendation | undefined {
   const { minReplicas = 1, maxReplicas } = hpa.spec;
   if (current === 0) {
     report.scalingActive('False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
@@ -141,9 +143,9 @@ function recommendFromBounds({ hpa, report }: Work, current: number): Recommenda
 }
 
 /** The metric that asks for the most replicas wins. While one is invalid, the others may scale up but not down. */
-function recommendFromMetrics(work: Work, current: number, selector: string | undefined): Recommendation {
-  const { hpa, steps, report } = work;
-  const target = targetOf(work, current, selector);
+function recommendFromMetrics(context: SyncContext, current: number, selector: string | undefined): Recommendation {
+  const { hpa, steps, report } = context;
+  const target = targetOf(context, current, selector);
   if (typeof target === 'string') return { error: target };
   const results = (hpa.spec.metrics ?? []).map((spec) => evaluateMetric(target, spec, steps));
   const metrics = results.map((result) => ('status' in result ? result.status : ({ type: '' } as unknown as MetricStatus)));
@@ -162,13 +164,13 @@ function recommendFromMetrics(work: Work, current: number, selector: string | un
   report.scalingActive('True', 'ValidMetricFound', `the HPA was able to successfully calculate a replica count from ${name}`);
   return {
     metrics,
-    size: applyScalingBehavior(work, current, winner),
+    size: applyScalingBehavior(context, current, winner),
     why: highest > current ? `${name} above target` : highest < current ? 'All metrics below target' : '',
   };
 }
 
-/** Returns what the metrics are measured on, or an error. */
-function targetOf({ hpa, steps, host, report, unixUs }: Work, replicas: number, selector: string | undefined): Target | string {
+/** Returns the pods and settings with which to evaluate the metrics. A missing or ambiguous selector is reported and returns an error. */
+function targetOf({ hpa, steps, host, report, unixUs }: SyncContext, replicas: number, selector: string | undefined): Target | string {
   if (!selector) {
     report.event('Warning', 'SelectorRequired', 'selector is required');
     report.scalingActive('False', 'InvalidSelector', "the HPA target's scale is missing a selector");
@@ -191,7 +193,11 @@ function targetOf({ hpa, steps, host, report, unixUs }: Work, replicas: number, 
 }
 
 /** Applies stabilization and rate limits to what a metric asks for. */
-function applyScalingBehavior({ hpa: { spec }, steps, host, report }: Work, current: number, winner: MetricResult | undefined): number {
+function applyScalingBehavior(
+  { hpa: { spec }, steps, host, report }: SyncContext,
+  current: number,
+  winner: MetricResult | undefined,
+): number {
   const request = {
     current,
     desired: winner?.replicas ?? 0,
@@ -200,7 +206,7 @@ function applyScalingBehavior({ hpa: { spec }, steps, host, report }: Work, curr
     calculation: winner?.calculation,
   };
   const { replicas, conditions } = steps.remember(() => {
-    const result = normalise(spec, { ...request, nowUs: host.nowUs(), windowUs: host.windowUs }, host.memory());
+    const result = normalise(spec, { ...request, nowUs: host.nowUs(), windowUs: host.windowUs }, host.history());
     host.saveHistory(result.memory);
     return result;
   });
@@ -208,11 +214,11 @@ function applyScalingBehavior({ hpa: { spec }, steps, host, report }: Work, curr
   return replicas;
 }
 
-/** Returns whether the target has the new size. */
-function resize(work: Work, scale: Scale, from: number, { size, why }: { readonly size: number; readonly why: string }): boolean {
-  const { hpa, steps, host, report } = work;
+/** Writes the new size and reports the result in an event and a condition. Returns whether the write succeeded. */
+function resize(context: SyncContext, scale: Scale, from: number, { size, why }: { readonly size: number; readonly why: string }): boolean {
+  const { hpa, steps, host, report } = context;
   steps.action(size > from ? 'scaleUp' : 'scaleDown', { from, to: size });
-  const error = writeScale(work, scale, size, MAX_ATTEMPTS);
+  const error = writeScale(context, scale, size, MAX_ATTEMPTS);
   if (error !== undefined) {
     report.event('Warning', 'FailedRescale', `New size: ${size}; reason: ${why}; error: ${error}`);
     report.ableToScale('False', 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${error}`);
@@ -220,17 +226,17 @@ function resize(work: Work, scale: Scale, from: number, { size, why }: { readonl
   }
   report.event('Normal', 'SuccessfulRescale', `New size: ${size}; reason: ${why}`);
   report.ableToScale('True', 'SucceededRescale', `the HPA controller was able to update the target scale to ${size}`);
-  steps.once(() => host.saveHistory(recordScaleEvent(hpa.spec, host.memory(), from, size, host.nowUs())));
+  steps.once(() => host.saveHistory(recordScaleEvent(hpa.spec, host.history(), from, size, host.nowUs())));
   return true;
 }
 
 /** Returns the error, if any. As in a real cluster, the scale is read again after every failure, even if no attempt follows. */
-function writeScale(work: Work, scale: Scale, replicas: number, attemptsLeft: number): string | undefined {
+function writeScale(context: SyncContext, scale: Scale, replicas: number, attemptsLeft: number): string | undefined {
   const resized = { ...scale.object, spec: { ...scale.object.spec, replicas } };
-  const answer = work.steps.attempt(write('updateScale', updateRequest(scale.gvr, resized, 'scale')));
+  const answer = context.steps.attempt(write('updateScale', updateRequest(scale.gvr, resized, 'scale')));
   if (isSuccess(answer)) return undefined;
-  const fresh = readScale(work, scale.gvr);
+  const fresh = readScale(context, scale.gvr);
   return answer.code === 409 && attemptsLeft > 1
-    ? writeScale(work, typeof fresh === 'string' ? scale : fresh, replicas, attemptsLeft - 1)
+    ? writeScale(context, typeof fresh === 'string' ? scale : fresh, replicas, attemptsLeft - 1)
     : errorText(answer);
 }

@@ -114,17 +114,17 @@ const scaleDown: Stage = (sync, context) => {
   return writes.length > 0 ? [{ writes, actions }] : NONE;
 };
 
-function store(set: PodSet, { kind }: SyncContext): readonly Batch[] {
+function statusUpdate(set: PodSet, { kind }: SyncContext): readonly Batch[] {
   return singleRequest(write('updateStatus', updateRequest(kind.gvr, set, 'status')));
 }
 
 const updateStatus: Stage = ({ set, counts, failure }, context) => {
   const status = newStatus(set, context.kind, counts, failure, context.scope.unixUs);
-  return statusIsCurrent(set, status) ? NONE : store({ ...set, status }, context);
+  return statusIsCurrent(set, status) ? NONE : statusUpdate({ ...set, status }, context);
 };
 
 const refetch: Stage = ({ set, unsavedStatus }, context) => (unsavedStatus ? reread('refetch', set, context) : NONE);
 const retryStatus: Stage = ({ latest, unsavedStatus }, context) =>
-  unsavedStatus ? store({ ...latest, status: unsavedStatus }, context) : NONE;
+  unsavedStatus ? statusUpdate({ ...latest, status: unsavedStatus }, context) : NONE;
 
 export const STAGES: readonly Stage[] = [recheckOwner, adoptAndRelease, scaleUp, scaleDown, updateStatus, refetch, retryStatus];

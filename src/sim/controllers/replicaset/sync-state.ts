@@ -107,24 +107,24 @@ const HANDLERS: Readonly<Record<Purpose, ResponseHandler>> = {
   refetch: { success: (sync, { body }) => (sync.latest = body), failure: abort },
 };
 
-/** Makes the next sync wait until the caches have what this round stored. */
-function awaitWrites({ set }: SyncState, answers: readonly WriteResult[], { kind, key, state }: SyncContext): void {
+/** Records the resourceVersions that this round wrote, so that the next sync waits until the caches have them. */
+function recordWrittenVersions({ set }: SyncState, answers: readonly WriteResult[], { kind, key, state }: SyncContext): void {
   const { uid = '' } = set.metadata;
-  let newestPod = 0;
+  let newestPodVersion = 0;
   for (const answer of answers) {
     const { purpose } = answer.write;
     if (!isSuccess(answer) || purpose === 'deletePod') continue;
     if (purpose === 'updateStatus') state.consistency.wroteAt(key, uid, kind.plural, answer.body.metadata.resourceVersion);
     else if (purpose.endsWith('Pod') && controllerOf(answer.body)?.uid === uid)
-      newestPod = Math.max(newestPod, Number(answer.body.metadata.resourceVersion));
+      newestPodVersion = Math.max(newestPodVersion, Number(answer.body.metadata.resourceVersion));
   }
-  if (newestPod > 0) state.consistency.wroteAt(key, uid, 'pods', String(newestPod));
+  if (newestPodVersion > 0) state.consistency.wroteAt(key, uid, 'pods', String(newestPodVersion));
 }
 
 /** Applies a round's responses to the sync's state, and returns the events that report them. */
 export function applyResponses(sync: SyncState, answers: readonly WriteResult[], context: SyncContext): readonly EventDraft[] {
   const events: EventDraft[] = [];
-  if (context.kind.readsOwnWrites) awaitWrites(sync, answers, context);
+  if (context.kind.readsOwnWrites) recordWrittenVersions(sync, answers, context);
   for (const answer of answers) {
     const { purpose, spec } = answer.write;
     const handler = HANDLERS[purpose as Purpose];

@@ -52,7 +52,7 @@ function initialState(set: PodSet, context: SyncContext): SyncState {
   };
 }
 
-/** The last round. It says what the set waits for, if anything. */
+/** Ends the sync with its error, or with an explanation if the set waits for minReadySeconds or for the cache. */
 function lastRound(sync: SyncState, events: readonly EventDraft[], { kind, key, state, scope }: SyncContext): Round<never> {
   const { set, counts, latest, nextAvailableUs } = sync;
   const error = sync.fatalError ?? sync.failure;

@@ -1,11 +1,11 @@
-// Takes a ResourceClaim away from pods that no longer need it, and frees it when none does.
+// Removes finished and deleted pods from a ResourceClaim's `reservedFor`, and deallocates the claim when none is left.
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyFor } from '../../api/meta.ts';
 import { CLAIM_FINALIZER } from '../../api/resource-claims.ts';
 import { PODS, RESOURCE_CLAIMS } from '../../api/resources.ts';
 import { deleteRequest, getRequest, updateRequest } from '../../client/requests.ts';
 import { isNotFound, isSuccess } from '../api-errors.ts';
-import type { Scope, Write } from '../controller.ts';
+import type { Scope, Write, WriteResult } from '../controller.ts';
 import { removedFinalizer } from '../finalizers.ts';
 import { isTerminal } from '../pods.ts';
 import { toSyncError } from '../steps.ts';
@@ -17,11 +17,11 @@ export function isDone(pod: Pod): boolean {
   return isTerminal(pod) || (pod.metadata.deletionTimestamp !== undefined && !pod.spec?.nodeName);
 }
 
-/** The UID in the answer; undefined for NotFound. Any other failure ends the sync. */
-function uidFrom(steps: Steps, request: Write): string | undefined {
+/** Sends a request and returns the object in the answer, or undefined for NotFound. Throws SyncError for any other failure. */
+function sendIgnoringNotFound(steps: Steps, request: Write): Partial<WriteResult['body']> | undefined {
   const result = steps.attempt(request);
   if (!isSuccess(result) && !isNotFound(result)) throw toSyncError(result);
-  return isSuccess(result) ? result.body.metadata?.uid : undefined;
+  return isSuccess(result) ? result.body : undefined;
 }
 
 export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Scope): void {
@@ -34,7 +34,7 @@ export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Sco
       return cached && cached.metadata.uid === pod.uid && !isDone(cached);
     });
   const consumers = reservedFor.filter(
-    (pod) => isLive(pod) ?? uidFrom(steps, write('getPod', getRequest(PODS, namespace, pod.name))) === pod.uid,
+    (pod) => isLive(pod) ?? sendIgnoringNotFound(steps, write('getPod', getRequest(PODS, namespace, pod.name)))?.metadata?.uid === pod.uid,
   );
   const isFree = consumers.length === 0;
   const isFreeAndDeleted = isFree && deletionTimestamp !== undefined;
@@ -48,5 +48,5 @@ export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Sco
   // A claim that was generated for a pod ends with that pod.
   const owner = controllerOf(claim);
   if (isFree && !isFreeAndDeleted && owner?.kind === 'Pod' && isLive(owner) === false)
-    uidFrom(steps, write('deleteClaim', deleteRequest(RESOURCE_CLAIMS, namespace, name)));
+    sendIgnoringNotFound(steps, write('deleteClaim', deleteRequest(RESOURCE_CLAIMS, namespace, name)));
 }

@@ -15,8 +15,8 @@ import { isDone } from './claims.ts';
 const ENTRY_ANNOTATION = 'resource.kubernetes.io/pod-claim-name';
 const MAX_PREFIX = 57;
 
-/** A task's place in the pod's order of work. It does not change when other tasks get done. */
-type Task = { readonly place: number } & (
+/** A pod's tasks run by ascending `order`. A task keeps its number when earlier ones are done. */
+type Task = { readonly order: number } & (
   | { readonly kind: 'generate'; readonly entry: string; readonly template: string }
   | { readonly kind: 'record' }
   | { readonly kind: 'reserve'; readonly claims: readonly ResourceResourceClaim[] }
@@ -28,17 +28,17 @@ function tasksOf(pod: Pod, scope: Scope, hasUnrecorded = false): readonly Task[]
   const cached = (key: string) => scope.informer('resourceclaims').get(key) as ResourceResourceClaim | undefined;
   const isOwn = (claim: ResourceResourceClaim | undefined): boolean => claim !== undefined && !resourceClaimOwnerError(pod, claim);
   const entries = pod.spec?.resourceClaims ?? [];
-  const generations = entries.flatMap((entry, place): readonly Task[] => {
+  const generations = entries.flatMap((entry, order): readonly Task[] => {
     const template = entry.resourceClaimTemplateName;
     const known = claimOf(pod, entry);
-    const isServed = known && (known.name === undefined || isOwn(cached(keyFor(pod.metadata.namespace, known.name))));
-    return template === undefined || isServed ? [] : [{ place, kind: 'generate', entry: entry.name, template }];
+    const needsNoNewClaim = known && (known.name === undefined || isOwn(cached(keyFor(pod.metadata.namespace, known.name))));
+    return template === undefined || needsNoNewClaim ? [] : [{ order, kind: 'generate', entry: entry.name, template }];
   });
   const claims = (pod.spec?.nodeName ? claimKeysOf(pod) : [])
     .flatMap((key) => cached(key) ?? [])
     .filter((claim) => claim.status?.allocation && canBeReserved(claim) && !isReservedFor(claim, pod));
-  const record: readonly Task[] = hasUnrecorded ? [{ place: entries.length, kind: 'record' }] : [];
-  const reserve: readonly Task[] = claims.length > 0 ? [{ place: entries.length + 1, kind: 'reserve', claims }] : [];
+  const record: readonly Task[] = hasUnrecorded ? [{ order: entries.length, kind: 'record' }] : [];
+  const reserve: readonly Task[] = claims.length > 0 ? [{ order: entries.length + 1, kind: 'reserve', claims }] : [];
   return [...generations, ...record, ...reserve];
 }
 
@@ -53,7 +53,7 @@ function namePrefix(...parts: readonly string[]): string {
   return parts.map((part) => part.slice(0, Math.trunc((part.length * MAX_PREFIX) / whole.length))).join('-');
 }
 
-/** Where an entry's claim comes from: an earlier sync that did not record it, a request, or nowhere. */
+/** The name of a claim that an earlier sync created but did not record, a request that creates the claim, or the reason for neither. */
 type Source = { readonly name: string | undefined } | { readonly request: Write } | { readonly problem: string };
 
 function sourceOf(pod: Pod, entry: string, templateName: string, scope: Scope): Source {
@@ -75,13 +75,13 @@ function sourceOf(pod: Pod, entry: string, templateName: string, scope: Scope): 
   return { request: write('createClaim', createRequest(RESOURCE_CLAIMS, body, namespace)) };
 }
 
-/** The name of the entry's claim. Trouble is reported on the pod, and ends the sync. */
-function obtain(pod: Pod, entry: string, source: Source, steps: Steps): string | undefined {
+/** Creates the entry's claim if needed, and returns its name. A failure is recorded as an event on the pod, and throws SyncError. */
+function ensureClaim(pod: Pod, entry: string, source: Source, steps: Steps): string | undefined {
   if ('name' in source) return source.name;
   if ('request' in source) {
     const answer = steps.attempt(source.request);
     const outcome = isSuccess(answer) ? { name: answer.body.metadata.name } : { problem: `create ResourceClaim : ${errorText(answer)}` };
-    return obtain(pod, entry, outcome, steps);
+    return ensureClaim(pod, entry, outcome, steps);
   }
   const message = `PodResourceClaim ${entry}: ${source.problem}`;
   steps.event({ about: pod, type: 'Warning', reason: 'FailedResourceClaimCreation', message });
@@ -92,13 +92,13 @@ function obtain(pod: Pod, entry: string, source: Source, steps: Steps): string |
 export function preparePodClaims(pod: Pod, steps: Steps, scope: Scope): void {
   const { namespace = '', name = '', uid } = pod.metadata;
   const resourceClaimStatuses: { readonly name: string; readonly resourceClaimName: string | undefined }[] = [];
-  const after = (done: number): Task | undefined =>
-    steps.remember(() => tasksOf(pod, scope, resourceClaimStatuses.length > 0).find(({ place }) => place > done));
-  for (let task = after(-1); task; task = after(task.place)) {
+  const nextTaskAfter = (done: number): Task | undefined =>
+    steps.remember(() => tasksOf(pod, scope, resourceClaimStatuses.length > 0).find(({ order }) => order > done));
+  for (let task = nextTaskAfter(-1); task; task = nextTaskAfter(task.order)) {
     if (task.kind === 'generate') {
       const { entry, template } = task;
       const source = steps.remember(() => sourceOf(pod, entry, template, scope));
-      resourceClaimStatuses.push({ name: entry, resourceClaimName: obtain(pod, entry, source, steps) });
+      resourceClaimStatuses.push({ name: entry, resourceClaimName: ensureClaim(pod, entry, source, steps) });
     } else if (task.kind === 'record') {
       const patch = { metadata: { uid }, status: { resourceClaimStatuses } };
       steps.write(write('claimStatuses', patchRequest(PODS, namespace, name, 'strategic', patch, 'status')));

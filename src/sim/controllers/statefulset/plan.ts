@@ -12,7 +12,7 @@ export type Operation =
 export interface PodsByOrdinal {
   readonly set: StatefulSet;
   readonly unixUs: number;
-  /** One place for each replica, by ascending ordinal. */
+  /** The pod of each desired ordinal, ascending; undefined where it is missing. */
   readonly slots: readonly (Pod | undefined)[];
   /** The pods outside the range of ordinals, the highest first. */
   readonly surplus: readonly Pod[];
@@ -55,7 +55,7 @@ const deletion = (pods: readonly Pod[], why: 'finished' | 'scaleDown'): Operatio
 });
 
 export function planPods(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
-  return members.set.spec?.podManagementPolicy === 'Parallel' ? inParallel(members, desired) : inOrder(members, desired);
+  return members.set.spec?.podManagementPolicy === 'Parallel' ? planParallel(members, desired) : planOrderedReady(members, desired);
 }
 
 /**
@@ -65,13 +65,13 @@ export function planPods(members: PodsByOrdinal, desired: DesiredPods): readonly
  * Example: with 2 replicas, web-0 and web-2 exist. The first sync creates web-1. Once that is available, a sync deletes web-2, and only
  * when that is gone does a rolling update start, with web-1.
  */
-function inOrder(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+function planOrderedReady(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
   const { slots } = members;
   const blockedAt = slots.findIndex((pod) => !pod || factsOf(pod).isTerminating || !isHealthy(members, pod));
   const healthy = (blockedAt < 0 ? slots : slots.slice(0, blockedAt)) as readonly Pod[];
   const repairs = healthy.map((pod): Operation => ({ type: 'repair', pod }));
   if (blockedAt < 0) {
-    const change = members.surplus.length > 0 ? scaleDownByOne(members) : update(members, desired);
+    const change = members.surplus.length > 0 ? scaleDownByOne(members) : planRollingUpdate(members, desired);
     return [...repairs, ...updateSurplusClaims(members), ...change];
   }
   const pod = slots[blockedAt];
@@ -91,7 +91,7 @@ function scaleDownByOne(members: PodsByOrdinal): readonly Operation[] {
 }
 
 /** Parallel waits for no pod. Its batches grow, so that an error which hits every request costs only a few. */
-function inParallel(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+function planParallel(members: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
   const { slots, surplus } = members;
   const planBatch = (indexes: readonly number[]): readonly Operation[] => {
     const pods = indexes.flatMap((index) => slots[index] ?? []);
@@ -105,7 +105,7 @@ function inParallel(members: PodsByOrdinal, desired: DesiredPods): readonly Oper
     ...batchesOf([...slots.keys()]).flatMap(planBatch),
     ...updateSurplusClaims(members),
     ...batchesOf(surplus.filter((pod) => !factsOf(pod).isTerminating)).map((pods) => deletion(pods, 'scaleDown')),
-    ...update(members, desired),
+    ...planRollingUpdate(members, desired),
   ];
 }
 
@@ -116,7 +116,7 @@ function batchesOf<T>(items: readonly T[]): readonly (readonly T[])[] {
 }
 
 /** A rolling update works from the highest ordinal down to the partition, and never passes an unavailable pod. */
-function update({ set, slots, unixUs }: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
+function planRollingUpdate({ set, slots, unixUs }: PodsByOrdinal, desired: DesiredPods): readonly Operation[] {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
   const index = slots.findLastIndex((pod) => !pod || factsOf(pod).revision !== desired.revision || isUnavailable(set, pod, unixUs));
   if (type === 'OnDelete' || index < (rollingUpdate?.partition ?? 0)) return [];

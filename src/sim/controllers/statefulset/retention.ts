@@ -6,12 +6,12 @@ import { slotOf } from './slots.ts';
 
 export interface Ownership {
   readonly claim: PersistentVolumeClaim;
-  /** The claim still belongs to an earlier pod of this name, and is about to be deleted with it. */
-  readonly awaitsDeletion: boolean;
+  /** The claim belongs to an earlier pod of this name and is about to be garbage collected, so a new pod must not use it. */
+  readonly isOwnedByPreviousPod: boolean;
   /** Someone else controls the claim, so the policy does not apply. */
   readonly hasOtherController: boolean;
   /** The references that the claim should have, if its own are wrong. */
-  readonly correction: readonly OwnerReference[] | undefined;
+  readonly correctedOwners: readonly OwnerReference[] | undefined;
 }
 
 const refersTo = (reference: OwnerReference, { apiVersion, kind, metadata }: ApiObject): boolean =>
@@ -27,25 +27,26 @@ export function ownershipOf(claim: PersistentVolumeClaim, set: StatefulSet, pod:
   const references = claim.metadata.ownerReferences ?? [];
   const { whenScaled, whenDeleted } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
   const possibleOwners: readonly ApiObject[] = [set, pod];
+  /** Whether the claim refers to an earlier object with this owner's name. */
   const isStaleFor = (owner: ApiObject): boolean =>
     (references.find((each) => refersTo(each, owner)) ?? owner.metadata).uid !== owner.metadata.uid;
-  const foreign = references.filter((each) => !possibleOwners.some((owner) => refersTo(each, owner)));
+  const otherOwners = references.filter((each) => !possibleOwners.some((owner) => refersTo(each, owner)));
   const hasOutdatedUid = references.some((each) =>
     possibleOwners.some((owner) => refersTo(each, owner) && each.uid !== owner.metadata.uid),
   );
   const isStale = possibleOwners.some(isStaleFor);
 
   const hasOtherController =
-    [whenScaled, whenDeleted].includes('Delete') && (hasOutdatedUid || foreign.some(({ controller }) => controller));
-  const goesWithPod = whenScaled === 'Delete' && !slotOf(set, pod).isWanted;
-  const deletedWith = [...(goesWithPod ? [pod] : []), ...(whenDeleted === 'Delete' ? [set] : [])];
+    [whenScaled, whenDeleted].includes('Delete') && (hasOutdatedUid || otherOwners.some(({ controller }) => controller));
+  const isDeletedWithPod = whenScaled === 'Delete' && !slotOf(set, pod).isWanted;
+  const deletedWith = [...(isDeletedWithPod ? [pod] : []), ...(whenDeleted === 'Delete' ? [set] : [])];
   const wanted = hasOtherController ? [] : deletedWith.slice(0, 1).map(controllerRef);
   const actual = references.filter(({ uid }) => possibleOwners.some(({ metadata }) => metadata.uid === uid));
   const isCorrect = actual.length >= wanted.length && actual.every(({ uid, controller }) => controller && uid === wanted[0]?.uid);
   return {
     claim,
-    awaitsDeletion: whenScaled === 'Delete' && isStaleFor(pod),
+    isOwnedByPreviousPod: whenScaled === 'Delete' && isStaleFor(pod),
     hasOtherController,
-    correction: isStale || isCorrect ? undefined : [...foreign, ...wanted],
+    correctedOwners: isStale || isCorrect ? undefined : [...otherOwners, ...wanted],
   };
 }

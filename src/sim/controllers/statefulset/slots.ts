@@ -9,9 +9,9 @@ const REVISION = 'controller-revision-hash';
 const MAX_ORDINAL = 2 ** 31 - 1;
 
 interface PodFacts {
-  /** The name without its number. Undefined if it ends in none. */
+  /** The pod's name without the ordinal suffix. Undefined if it has no such suffix. */
   readonly setName: string | undefined;
-  /** -1 without a usable number. */
+  /** -1 if the suffix is missing or too large. */
   readonly ordinal: number;
   readonly revision: string;
   readonly isTerminating: boolean;
@@ -81,7 +81,7 @@ export class Slot {
   newPod({ metadata, spec }: PodTemplateSpec, revision: string): Pod {
     const { set, name } = this;
     const { labels, annotations, finalizers } = metadata ?? {};
-    const volumes = this.volumesOver(spec?.volumes);
+    const volumes = this.withClaimVolumes(spec?.volumes);
     return {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -104,7 +104,7 @@ export class Slot {
     };
   }
 
-  /** The parts of a member pod that do not fit the slot, as they should be. Empty if all is well. */
+  /** Returns corrected metadata if the pod-name label is wrong, and a corrected spec if a claim's volume is. Empty if both are right. */
   corrections({ metadata, spec }: Pod): Partial<Pick<Pod, 'metadata' | 'spec'>> {
     const { name = '', labels } = metadata;
     const claimIn = (volume: string): string | undefined =>
@@ -114,12 +114,12 @@ export class Slot {
         metadata: { ...metadata, labels: { ...labels, [POD_NAME]: name, [POD_INDEX]: String(this.ordinal) } },
       }),
       ...(this.volumes.some((own) => claimIn(own.name) !== own.persistentVolumeClaim.claimName) && {
-        spec: spec && { ...spec, volumes: this.volumesOver(spec.volumes) },
+        spec: spec && { ...spec, volumes: this.withClaimVolumes(spec.volumes) },
       }),
     };
   }
 
-  private volumesOver(base: readonly Volume[] = []): readonly Volume[] {
+  private withClaimVolumes(base: readonly Volume[] = []): readonly Volume[] {
     return [...this.volumes, ...base.filter(({ name }) => this.volumes.every((own) => own.name !== name))];
   }
 }

@@ -6,10 +6,10 @@ import { write } from '../writes.ts';
 import { factsOf, rangeOf } from './slots.ts';
 import { isHealthy } from './plan.ts';
 import type { PodsByOrdinal } from './plan.ts';
-import { MAX_ATTEMPTS, failureOf, saveOne } from './work.ts';
-import type { Failure, Work } from './work.ts';
+import { MAX_ATTEMPTS, failureOf, saveOne } from './context.ts';
+import type { Failure, SyncContext } from './context.ts';
 
-/** The names of the revision that a rollout started from and of the one that it leads to. */
+/** The names of the revisions for `status.currentRevision` (`base`) and `status.updateRevision` (`target`). */
 export interface RevisionNames {
   readonly base: string;
   readonly target: string;
@@ -56,16 +56,16 @@ export function statusOf(
   };
 }
 
-export function publishStatus(work: Work, status: StatefulSetStatus): Failure {
-  const stored = work.set.status;
+export function publishStatus(context: SyncContext, status: StatefulSetStatus): Failure {
+  const stored = context.set.status;
   const hasChanged =
     (status.observedGeneration ?? 0) > (stored?.observedGeneration ?? 0) ||
     COMPARED.some((field) => (status[field] ?? 0) !== (stored?.[field] ?? 0));
   const send = (set: StatefulSet, attemptsLeft: number): Failure => {
     const next: StatefulSet = { ...set, status };
-    const answer = saveOne(work, 'statefulsets', write('updateStatus', updateRequest(STATEFUL_SETS, next, 'status')));
+    const answer = saveOne(context, 'statefulsets', write('updateStatus', updateRequest(STATEFUL_SETS, next, 'status')));
     if (answer.code !== 409 || attemptsLeft === 1) return failureOf(answer);
-    return send(work.steps.remember(() => work.caches.set(keyOf(set))) ?? set, attemptsLeft - 1);
+    return send(context.steps.remember(() => context.caches.set(keyOf(set))) ?? set, attemptsLeft - 1);
   };
-  return hasChanged ? send(work.set, MAX_ATTEMPTS) : undefined;
+  return hasChanged ? send(context.set, MAX_ATTEMPTS) : undefined;
 }

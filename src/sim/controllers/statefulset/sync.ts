@@ -11,7 +11,7 @@ import type { Action, Outcome, Steps } from '../steps.ts';
 import { Slot, factsOf, rangeOf } from './slots.ts';
 import { planPods, podsByOrdinal } from './plan.ts';
 import { perform } from './operations.ts';
-import type { Caches, Failure } from './work.ts';
+import type { Caches, Failure } from './context.ts';
 import { adoptHistory, recordTemplate } from './revisions.ts';
 import { publishStatus, statusOf } from './status.ts';
 
@@ -41,7 +41,7 @@ export function explainStatefulSet({ key, set }: SyncInput, actions: readonly Ac
 
 export function syncStatefulSet(input: SyncInput, steps: Steps, caches: Caches): Outcome {
   const { set, unixUs } = input;
-  const work = { set, steps, caches };
+  const context = { set, steps, caches };
   const selector = selectorOf(set.spec?.selector);
   const revisions = adoptHistory(set, input.revisions, steps);
   const pods = claim(steps, input.pods, {
@@ -60,14 +60,14 @@ export function syncStatefulSet(input: SyncInput, steps: Steps, caches: Caches):
   let failure: Failure;
   let replaced = 0;
   for (const operation of isDeleted ? [] : planPods(members, { revision: nameOf(target), podAt })) {
-    failure = perform(work, operation);
+    failure = perform(context, operation);
     if (failure) break;
     if (operation.type === 'delete' && operation.why === 'update') replaced++;
   }
 
   const counted = isDeleted ? pods : [...members.slots.filter((pod) => pod !== undefined), ...members.surplus];
   const status = statusOf(members, counted, { base: nameOf(base), target: nameOf(target), collisionCount }, replaced);
-  const statusFailure = publishStatus(work, status);
+  const statusFailure = publishStatus(context, status);
   const inUse = new Set([nameOf(base), nameOf(target), ...pods.map((pod) => factsOf(pod).revision)]);
   const unused = revisions.filter((revision) => !inUse.has(nameOf(revision)));
   for (const revision of unused.slice(0, Math.max(0, unused.length - (set.spec?.revisionHistoryLimit ?? 10))))

@@ -11,10 +11,10 @@ const { NodeResourcesFit: FIT, InterPodAffinity: AFFINITY, DefaultPreemption: PR
 const RATIO = 'RequestedToCapacityRatio';
 const ACTIONS = ['DoNotSchedule', 'ScheduleAnyway'];
 
-const upTo = (max: number): Rule<number> =>
+const fromZeroTo = (max: number): Rule<number> =>
   must((n) => n >= 0 && n <= max, `not in valid range [0, ${max === Infinity ? 'inf)' : `${max}]`}`);
 const labelKey: Rule<string> = (key, field) => qualifiedName(key).forEach((problem) => field.invalid(problem));
-const filled = (...rules: Rule<string>[]): Shape<string> =>
+const requiredText = (...rules: Rule<string>[]): Shape<string> =>
   text('', (value, field) => (value === '' ? field.required('can not be empty') : rules.forEach((rule) => rule(value, field))));
 
 const resources = (rule: Parameters<typeof eachItem<ResourceSpec>>[0]): Shape<readonly ResourceSpec[]> =>
@@ -29,7 +29,10 @@ const points: Shape<readonly UtilizationShapePoint[]> = list(
     const at = all.findIndex(({ utilization }, index) => utilization <= (all[index - 1]?.utilization ?? -Infinity));
     if (at > 0) field.items()[at]?.child('utilization').invalid('values must be sorted in increasing order');
   },
-  eachItem(({ utilization, score }, field) => [upTo(100)(utilization, field.child('utilization')), upTo(10)(score, field.child('score'))]),
+  eachItem(({ utilization, score }, field) => [
+    fromZeroTo(100)(utilization, field.child('utilization')),
+    fromZeroTo(10)(score, field.child('score')),
+  ]),
 );
 
 const scoringStrategy = object({
@@ -91,8 +94,8 @@ const nodeAffinity = object({
 const constraint = object(
   {
     maxSkew: integer(0, (skew, field) => skew > 0 || field.invalid('not in valid range (0, inf)', skew)),
-    topologyKey: filled(),
-    whenUnsatisfiable: mapped(filled(oneOf(...ACTIONS)), (action) => (ACTIONS.includes(action) ? action : 'ScheduleAnyway')),
+    topologyKey: requiredText(),
+    whenUnsatisfiable: mapped(requiredText(oneOf(...ACTIONS)), (action) => (ACTIONS.includes(action) ? action : 'ScheduleAnyway')),
     labelSelector: (field) =>
       field.isSet ? field.forbidden('constraint must not define a selector, as they deduced for each pod') : undefined,
     minDomains: ignored,
@@ -108,13 +111,13 @@ const distinctPairs = eachItem<Constraint>(
   (item, field, before) => before.map(pairOf).includes(pairOf(item)) && field.duplicate(pairOf(item)),
 );
 
-const TYPE = { apiVersion: ignored, kind: ignored };
+const TYPE_META = { apiVersion: ignored, kind: ignored };
 const PERCENTAGE = 'minCandidateNodesPercentage';
 const ABSOLUTE = 'minCandidateNodesAbsolute';
 
 const PLUGINS: Readonly<Record<keyof PluginArgs, Shape<unknown>>> = {
   NodeResourcesFit: object({
-    ...TYPE,
+    ...TYPE_META,
     ignoredResourceGroups: list(
       text(
         '',
@@ -126,14 +129,14 @@ const PLUGINS: Readonly<Record<keyof PluginArgs, Shape<unknown>>> = {
     scoringStrategy: (field) => (field.isSet ? scoringStrategy(field, {}) : FIT.scoringStrategy),
   }),
   NodeResourcesBalancedAllocation: object({
-    ...TYPE,
+    ...TYPE_META,
     resources: resources(({ name, weight }, field, before) => [
       before.some((other) => other.name === name) && field.child('name').duplicate(name),
       weight === 1 || field.child('weight').invalid('must be 1'),
     ]),
   }),
   PodTopologySpread: object(
-    { ...TYPE, defaultConstraints: list(constraint), defaultingType: text('System', oneOf('System', 'List')) },
+    { ...TYPE_META, defaultConstraints: list(constraint), defaultingType: text('System', oneOf('System', 'List')) },
     ({ defaultingType, defaultConstraints }, field) =>
       defaultingType === 'System' &&
       defaultConstraints.length > 0 &&
@@ -141,13 +144,17 @@ const PLUGINS: Readonly<Record<keyof PluginArgs, Shape<unknown>>> = {
     ({ defaultConstraints }, field) => distinctPairs(defaultConstraints, field.child('defaultConstraints')),
   ),
   InterPodAffinity: object({
-    ...TYPE,
-    hardPodAffinityWeight: integer(AFFINITY.hardPodAffinityWeight, upTo(100)),
+    ...TYPE_META,
+    hardPodAffinityWeight: integer(AFFINITY.hardPodAffinityWeight, fromZeroTo(100)),
     ignorePreferredTermsOfExistingPods: (field) => field.boolean(false),
   }),
-  NodeAffinity: object({ ...TYPE, addedAffinity: mapped(nodeAffinity, (_, field) => field.value ?? undefined) }),
+  NodeAffinity: object({ ...TYPE_META, addedAffinity: mapped(nodeAffinity, (_, field) => field.value ?? undefined) }),
   DefaultPreemption: object(
-    { ...TYPE, [PERCENTAGE]: integer(PREEMPTION[PERCENTAGE], upTo(100)), [ABSOLUTE]: integer(PREEMPTION[ABSOLUTE], upTo(Infinity)) },
+    {
+      ...TYPE_META,
+      [PERCENTAGE]: integer(PREEMPTION[PERCENTAGE], fromZeroTo(100)),
+      [ABSOLUTE]: integer(PREEMPTION[ABSOLUTE], fromZeroTo(Infinity)),
+    },
     (args, field) => {
       if (args[PERCENTAGE] !== 0 || args[ABSOLUTE] !== 0) return;
       field.child(PERCENTAGE).invalid(`cannot be zero at the same time as ${ABSOLUTE}`);
@@ -165,8 +172,8 @@ const argsOfPlugin: Shape<unknown> = (field, { name }) => {
 export function readPluginArgs(pluginConfig: Field): PluginArgs {
   const seen = new Set<string>();
   const entry: Shape<{ readonly name: string; readonly args: unknown }> = (field) => {
-    const once: Rule<string> = (name) => (seen.has(name) ? field.duplicate(name) : seen.add(name));
-    return object({ name: text('', once, oneOf(...Object.keys(PLUGINS))), args: argsOfPlugin })(field, {});
+    const isUnique: Rule<string> = (name) => (seen.has(name) ? field.duplicate(name) : seen.add(name));
+    return object({ name: text('', isUnique, oneOf(...Object.keys(PLUGINS))), args: argsOfPlugin })(field, {});
   };
   const entries = list(entry)(pluginConfig, {}).filter(({ args }) => args !== undefined);
   return { ...DEFAULT_PLUGIN_ARGS, ...Object.fromEntries(entries.map(({ name, args }) => [name, args])) };

@@ -1,5 +1,4 @@
-// Sorts a pod's ResourceClaims into those that hold devices, those that need devices and those that block the pod, and finds the
-// devices that each node can give.
+// Checks whether a pod's ResourceClaims keep it from every node, and allocates devices on a given node to those that have none.
 import type { AllocationResult, Node, Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { canBeReserved, isReservedFor } from '../../api/resource-claims.ts';

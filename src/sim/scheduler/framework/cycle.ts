@@ -34,8 +34,9 @@ export class Cycle implements PostFilterContext {
   /** The nodes to evaluate. Undefined means all nodes. */
   candidates: ReadonlySet<string> | undefined = undefined;
   /** Rejected nodes, in evaluation order. */
-  readonly refused: NodeInfo[] = [];
-  readonly refusals: Status[] = [];
+  readonly rejected: NodeInfo[] = [];
+  /** The status of each node in `rejected`, at the same index. */
+  readonly rejections: Status[] = [];
   private readonly counts = new Map<Status, number>();
   // Consecutive nodes are usually rejected for the same reason, so count them in runs.
   private lastRefusal: Status | undefined = undefined;
@@ -43,13 +44,14 @@ export class Cycle implements PostFilterContext {
   private memo: PodMemo | undefined = undefined;
   private scoreMemos: PodMemo['scores'] | undefined = undefined;
   /** Whether an earlier pod had the same spec. Results are cached only then. */
-  private isCommon = false;
+  private isRepeatedSpec = false;
   /** The status of nodes that were not evaluated. */
-  absent: Status | undefined = undefined;
+  unevaluatedStatus: Status | undefined = undefined;
   private readonly states: unknown[] = [];
   private readonly ran = new Set<string>();
   private readonly skipped = new Set<Plugin>();
   private filters: readonly ActiveFilter[] = [];
+  /** The plugins whose PreFilter state has to follow `addPod` and `removePod`. */
   private readonly extensions: { readonly plugin: Plugin; readonly state: unknown }[] = [];
 
   constructor(framework: Framework, handle: Handle, pod: PodInfo, tieBreaker: TieBreaker, detail: boolean) {
@@ -65,15 +67,15 @@ export class Cycle implements PostFilterContext {
     let rejection: Status | undefined;
     // After plain Unschedulable the other plugins are still asked, because preemption needs their states.
     const isUnresolvable = this.framework.preFilter.some((entry) => {
-      rejection = this.prepare(entry) ?? rejection;
+      rejection = this.runPreFilterPlugin(entry) ?? rejection;
       return rejection !== undefined && rejection.code !== 'Unschedulable';
     });
     if (!isUnresolvable) this.activateFilters();
     return rejection;
   }
 
-  /** Takes one plugin's PreFilter result into the cycle, and returns what stands in the pod's way. */
-  private prepare({ plugin, index }: Entry<PreFilterPlugin>): Status | undefined {
+  /** Runs one PreFilter plugin, stores its state and narrows the candidate nodes. Returns its rejection or error, if any. */
+  private runPreFilterPlugin({ plugin, index }: Entry<PreFilterPlugin>): Status | undefined {
     const { name } = plugin;
     const { status: answer, state, nodes } = plugin.preFilter(this.handle, this.pod);
     this.ran.add(name);
@@ -92,7 +94,7 @@ export class Cycle implements PostFilterContext {
     return answer?.code === 'Unschedulable' ? answer : undefined;
   }
 
-  /** Asks the PostFilter plugins until one settles the attempt. */
+  /** Runs the PostFilter plugins in order, until one returns something other than Unschedulable or Pending. */
   runPostFilter(): PreemptionOutcome {
     const answers: PostFilterAnswer[] = [];
     for (const plugin of this.framework.postFilter)
@@ -145,7 +147,7 @@ export class Cycle implements PostFilterContext {
   }
 
   /** Returns the filter result for the node in that slot, from the cache if possible. */
-  check(slot: number): Status | undefined {
+  filterCached(slot: number): Status | undefined {
     const {
       memo,
       handle: { cache, nominated },
@@ -161,7 +163,7 @@ export class Cycle implements PostFilterContext {
 
   /** Returns a plugin's cached raw scores for this pod spec; undefined if they cannot be cached. */
   scoreMemo(plugin: Plugin): ScoreMemo | undefined {
-    if (!this.isCommon || plugin.scoreNodeLocal !== true || this.scoreMemos === undefined) return undefined;
+    if (!this.isRepeatedSpec || plugin.scoreNodeLocal !== true || this.scoreMemos === undefined) return undefined;
     const { slotCount } = this.handle.cache;
     let memo = this.scoreMemos.get(plugin);
     if (memo === undefined || memo.slots < slotCount) this.scoreMemos.set(plugin, (memo = new ScoreMemo(slotCount)));
@@ -175,11 +177,11 @@ export class Cycle implements PostFilterContext {
     return this.withPodsAdded(node, nominated, (withPods) => this.runFilters(withPods)) ?? this.runFilters(node);
   }
 
-  /** Evaluates `ask` on a copy of the node with these pods added. */
-  private withPodsAdded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (withPods: NodeInfo) => T): T {
-    const withPods = node.clone(node.owner);
+  /** Evaluates `evaluate` on a copy of the node with these pods added. */
+  private withPodsAdded<T>(node: NodeInfo, pods: readonly PodInfo[], evaluate: (withPods: NodeInfo) => T): T {
+    const withPods = node.clone(node.cacheToken);
     for (const info of pods) this.addPod(info, withPods);
-    const answer = ask(withPods);
+    const answer = evaluate(withPods);
     for (const info of pods) this.removePod(info, withPods);
     return answer;
   }
@@ -195,8 +197,8 @@ export class Cycle implements PostFilterContext {
   }
 
   rejectNode(node: NodeInfo, refusal: Status): void {
-    this.refused.push(node);
-    this.refusals.push(refusal);
+    this.rejected.push(node);
+    this.rejections.push(refusal);
     if (refusal !== this.lastRefusal) {
       this.flushCount();
       this.lastRefusal = refusal;
@@ -226,16 +228,16 @@ export class Cycle implements PostFilterContext {
 
   rejectedNodes(code: Code): readonly NodeInfo[] {
     const nodes: NodeInfo[] = [];
-    for (let i = 0; i < this.refused.length; i++) {
-      const node = this.refused[i];
-      if (node !== undefined && this.refusals[i]?.code === code) nodes.push(node);
+    for (let i = 0; i < this.rejected.length; i++) {
+      const node = this.rejected[i];
+      if (node !== undefined && this.rejections[i]?.code === code) nodes.push(node);
     }
     return nodes;
   }
 
   rejectionOf(nodeName: string): Status | undefined {
-    const index = this.refused.findIndex((node) => node.name === nodeName);
-    return index < 0 ? this.absent : this.refusals[index];
+    const index = this.rejected.findIndex((node) => node.name === nodeName);
+    return index < 0 ? this.unevaluatedStatus : this.rejections[index];
   }
 
   /** Returns the Score plugins that are not skipped, with their states, or an error status. */
@@ -290,7 +292,7 @@ export class Cycle implements PostFilterContext {
       const memo = this.handle.cache.memo(schedulingPart(this.pod.pod.spec), this.framework);
       if (areNodeLocal) this.memo = memo;
       this.scoreMemos = memo.scores;
-      this.isCommon = memo.pods > 1;
+      this.isRepeatedSpec = memo.pods > 1;
     }
     for (const { plugin, index } of this.framework.preFilter)
       if (plugin.addPod !== undefined && !this.skipped.has(plugin)) this.extensions.push({ plugin, state: this.states[index] });

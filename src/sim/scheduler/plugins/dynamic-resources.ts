@@ -18,7 +18,7 @@ import type { Listers } from '../listers.ts';
 type Claim = ResourceResourceClaim;
 
 const NAME = 'DynamicResources';
-/** A request has at most this many alternatives. The first earns as many points, and each later one a point less. */
+/** A request has at most this many alternatives. The first scores this number, and each later one a point less. */
 const MAX_ALTERNATIVES = 8;
 const SKIP = { status: status(NAME, 'Skip') };
 const TOO_FEW_DEVICES = unresolvable(NAME, 'cannot allocate all claims');

@@ -2,7 +2,7 @@
 // preferred terms add up to one score.
 import type { Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { AffinityMatches, noLabels } from '../affinity-matches.ts';
+import { AffinityMatches, noNamespaceLabels } from '../affinity-matches.ts';
 import type { TermSource } from '../affinity-matches.ts';
 import { termSelects } from '../affinity-terms.ts';
 import type { DomainSums } from '../domain-sums.ts';
@@ -23,7 +23,7 @@ const SKIP = { status: status(NAME, 'Skip') };
 
 /** Required affinity admits only the domains with a match, and required anti-affinity only those without one. */
 interface Rule extends TermSource {
-  readonly lists: readonly [readonly ['requiredAffinity' | 'requiredAntiAffinity', 1]];
+  readonly lists: readonly [{ readonly list: 'requiredAffinity' | 'requiredAntiAffinity'; readonly factor: 1 }];
   readonly code: string;
   readonly refusal: Status;
 }
@@ -33,28 +33,28 @@ const RULES: readonly Rule[] = [
   {
     code: 'affinity',
     owner: 'incoming',
-    lists: [['requiredAffinity', 1]],
+    lists: [{ list: 'requiredAffinity', factor: 1 }],
     needsAllTerms: true,
     refusal: unresolvable(NAME, "node(s) didn't match pod affinity rules"),
   },
   {
     code: 'antiAffinity',
     owner: 'incoming',
-    lists: [['requiredAntiAffinity', 1]],
+    lists: [{ list: 'requiredAntiAffinity', factor: 1 }],
     needsAllTerms: false,
     refusal: unschedulable(NAME, "node(s) didn't match pod anti-affinity rules"),
   },
   {
     code: 'existingAntiAffinity',
     owner: 'placed',
-    lists: [['requiredAntiAffinity', 1]],
+    lists: [{ list: 'requiredAntiAffinity', factor: 1 }],
     needsAllTerms: false,
     refusal: unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules"),
   },
 ];
 
 const isAffinity = (rule: Rule): boolean => rule.needsAllTerms === true;
-const termsFor = ({ lists: [[list]] }: Rule, pod: PodInfo): PodInfo['requiredAffinity'] => pod[list];
+const termsFor = ({ lists: [{ list }] }: Rule, pod: PodInfo): PodInfo['requiredAffinity'] => pod[list];
 
 /** A rule as it applies to one incoming pod. */
 interface RuleState {
@@ -67,7 +67,8 @@ interface RuleState {
 function ruleStatesOf(handle: Handle, pod: PodInfo): readonly RuleState[] {
   return RULES.filter((rule) => rule.owner === 'placed' || termsFor(rule, pod).length > 0).map((rule) => {
     const matches = new AffinityMatches(handle, pod, [rule]);
-    if (isAffinity(rule)) for (const { topologyKey } of termsFor(rule, pod)) matches.sumsFor(topologyKey);
+    // `rejectsNode` checks only the keys in `topologySums`, and an affinity term without any match must still reject nodes.
+    if (isAffinity(rule)) matches.includeKeysOf(termsFor(rule, pod));
     return { rule, matches, matchesItself: isAffinity(rule) && matches.matchesWith(pod, rule).length > 0 };
   });
 }
@@ -89,7 +90,7 @@ function rejectsNode({ rule, matches, matchesItself }: RuleState, slot: number):
 function conflictsAt({ rule, matches }: RuleState, pod: PodInfo, slot: number): readonly FilterConflict[] {
   const path = `spec.affinity.${isAffinity(rule) ? 'podAffinity' : 'podAntiAffinity'}.requiredDuringSchedulingIgnoredDuringExecution`;
   const isOwn = rule.owner === 'incoming';
-  const topologySums = isOwn ? termsFor(rule, pod).map(({ topologyKey }) => matches.sumsFor(topologyKey)) : matches.topologySums;
+  const topologySums = isOwn ? termsFor(rule, pod).map(({ topologyKey }) => matches.getOrCreateSums(topologyKey)) : matches.topologySums;
   return topologySums.flatMap((sums, i) => {
     const topologyKey = sums.topology.key;
     const count = sums.at(slot);
@@ -105,25 +106,31 @@ const adjustBy =
     for (const { rule, matches } of states) matches.adjustForPod(placed, rule, slot, sign);
   };
 
-/** Whether all of the owner's terms for the rule select the other pod, as far as that shows without the labels of namespaces. */
+/**
+ * Whether the rule applies between a waiting pod and another pod: the one that `rule.owner` names has terms for it, and all of them select
+ * the other one. A namespaceSelector is matched as if namespaces had no labels.
+ */
 function ruleMatches(rule: Rule, waiting: Pod, other: ApiObject | undefined): boolean {
   if (!other) return false;
   const owner = rule.owner === 'incoming' ? waiting : (other as Pod);
   const subject = rule.owner === 'incoming' ? (other as Pod) : waiting;
   const terms = termsFor(rule, podInfoOf(owner));
-  return terms.length > 0 && terms.every((term) => termSelects(term, podInfoOf(subject), noLabels));
+  return terms.length > 0 && terms.every((term) => termSelects(term, podInfoOf(subject), noNamespaceLabels));
 }
 
-/** Another pod helps if it starts to match an affinity, or stops matching an anti-affinity. Its own terms end only with its deletion. */
-const podHelps: HintFunction = (pod, before, after) =>
+/**
+ * Queueing hint for a change of a placed pod. The waiting pod is retried if the placed pod starts to match its affinity, stops matching its
+ * anti-affinity, or is deleted and had an anti-affinity against it.
+ */
+const podChangeMayHelp: HintFunction = (pod, before, after) =>
   RULES.some((rule) => {
     if (rule.owner === 'placed' && after) return false;
     if (isAffinity(rule)) return ruleMatches(rule, pod, after) && !ruleMatches(rule, pod, before);
     return ruleMatches(rule, pod, before) && !ruleMatches(rule, pod, after);
   });
 
-/** A node may satisfy an affinity by entering a domain, and an anti-affinity by leaving one or by being new. */
-const nodeHelps: HintFunction = (pod, before, after) =>
+/** Queueing hint for a node. It may satisfy an affinity by entering a domain, and an anti-affinity by leaving one or by being new. */
+const nodeChangeMayHelp: HintFunction = (pod, before, after) =>
   RULES.filter(({ owner }) => owner === 'incoming').some((rule) =>
     termsFor(rule, podInfoOf(pod)).some(({ topologyKey }) => {
       const oldDomain = before?.metadata.labels?.[topologyKey];
@@ -135,20 +142,20 @@ const nodeHelps: HintFunction = (pod, before, after) =>
   );
 
 const EVENTS: readonly EventRegistration[] = [
-  { resource: 'AssignedPod', action: Action.Add | Action.Delete | Action.UpdatePodLabel, hint: podHelps },
+  { resource: 'AssignedPod', action: Action.Add | Action.Delete | Action.UpdatePodLabel, hint: podChangeMayHelp },
   { resource: 'UnscheduledPod', action: Action.UpdatePodLabel, hint: (pod, _before, after) => after?.metadata.uid === pod.metadata.uid },
-  { resource: 'Node', action: Action.Add | Action.UpdateNodeLabel, hint: nodeHelps },
+  { resource: 'Node', action: Action.Add | Action.UpdateNodeLabel, hint: nodeChangeMayHelp },
 ];
 
 const PREFERENCES: TermSource['lists'] = [
-  ['preferredAffinity', 1],
-  ['preferredAntiAffinity', -1],
+  { list: 'preferredAffinity', factor: 1 },
+  { list: 'preferredAntiAffinity', factor: -1 },
 ];
 
 export function interPodAffinity(args: InterPodAffinityArgs): Plugin<readonly RuleState[], readonly DomainSums[]> {
   const { hardPodAffinityWeight: hardWeight, ignorePreferredTermsOfExistingPods } = args;
   const scoring: readonly TermSource[] = [
-    { owner: 'placed', lists: hardWeight > 0 ? [['requiredAffinity', hardWeight], ...PREFERENCES] : PREFERENCES },
+    { owner: 'placed', lists: hardWeight > 0 ? [{ list: 'requiredAffinity', factor: hardWeight }, ...PREFERENCES] : PREFERENCES },
     { owner: 'incoming', lists: PREFERENCES },
   ];
   return {
@@ -168,7 +175,7 @@ export function interPodAffinity(args: InterPodAffinityArgs): Plugin<readonly Ru
     explainFilter: (states, pod, { slot }) =>
       states.filter((state) => rejectsNode(state, slot)).flatMap((state) => conflictsAt(state, pod, slot)),
     preScore(handle, pod) {
-      const isIgnored = ignorePreferredTermsOfExistingPods && PREFERENCES.every(([list]) => pod[list].length === 0);
+      const isIgnored = ignorePreferredTermsOfExistingPods && PREFERENCES.every(({ list }) => pod[list].length === 0);
       const matches = new AffinityMatches(handle, pod, isIgnored ? [] : scoring);
       return matches.isEmpty ? SKIP : { state: matches.topologySums };
     },
@@ -183,7 +190,7 @@ export function interPodAffinity(args: InterPodAffinityArgs): Plugin<readonly Ru
         params: { topologyKey: sums.topology.key, domain: domainOf(sums, slot) ?? '', sum: sums.at(slot) },
       })),
     normalization: 'minMax',
-    normalizeScore(_columns, scores) {
+    normalizeScore(_topologySums, scores) {
       let min = Infinity;
       let max = -Infinity;
       for (const score of scores) {

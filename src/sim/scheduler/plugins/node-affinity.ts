@@ -40,7 +40,7 @@ function requiredAffinities({ addedAffinity }: NodeAffinityArgs): readonly Requi
 /**
  * Narrows the search to the nodes that `matchFields` names, unless some term names none. Terms are ORed, and their fields ANDed.
  *
- * Example: one term requires the name a, and another both b and c. No node can satisfy the second, so only node a is filtered.
+ * Example: one term requires the name a, and another both b and c. No node can satisfy the second, so the filters run only on node a.
  */
 function nodesNamedBy({ spec }: Pod): { readonly nodes?: ReadonlySet<string> } | typeof TERMS_CONFLICT {
   const terms = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
@@ -52,7 +52,7 @@ function nodesNamedBy({ spec }: Pod): { readonly nodes?: ReadonlySet<string> } |
   return names.length > 0 ? { nodes: new Set(names) } : TERMS_CONFLICT;
 }
 
-/** The API server accepts preferences that compare a label with something other than an integer. */
+/** Returns an error for a Gt or Lt preference whose value is not an integer, which the API server does not reject. */
 function preferenceError(preferences: Preferences): { readonly status: Status } | undefined {
   const errors = preferences.flatMap(({ weight, preference }, i) =>
     (preference.matchExpressions ?? []).flatMap(({ operator, values }, j) => {

@@ -39,14 +39,17 @@ const SHORTAGE_STATUSES: readonly Status[] = Array.from({ length: 32 }, (_, shor
 
 function shortageOf(wanted: PodRequests, node: NodeInfo): number {
   let shortage = node.pods.length + 1 > node.allowedPodNumber ? PODS : 0;
-  if (wanted.milliCPU > 0 && wanted.milliCPU > node.capacity.milliCPU - node.used.milliCPU) {
-    shortage |= wanted.milliCPU > node.capacity.milliCPU ? CPU | BEYOND_CAPACITY : CPU;
+  if (wanted.milliCPU > 0 && wanted.milliCPU > node.allocatableTotals.milliCPU - node.requestedTotals.milliCPU) {
+    shortage |= wanted.milliCPU > node.allocatableTotals.milliCPU ? CPU | BEYOND_CAPACITY : CPU;
   }
-  if (wanted.memory > 0 && wanted.memory > node.capacity.memory - node.used.memory) {
-    shortage |= wanted.memory > node.capacity.memory ? MEMORY | BEYOND_CAPACITY : MEMORY;
+  if (wanted.memory > 0 && wanted.memory > node.allocatableTotals.memory - node.requestedTotals.memory) {
+    shortage |= wanted.memory > node.allocatableTotals.memory ? MEMORY | BEYOND_CAPACITY : MEMORY;
   }
-  if (wanted.ephemeralStorage > 0 && wanted.ephemeralStorage > node.capacity.ephemeralStorage - node.used.ephemeralStorage) {
-    shortage |= wanted.ephemeralStorage > node.capacity.ephemeralStorage ? EPHEMERAL_STORAGE | BEYOND_CAPACITY : EPHEMERAL_STORAGE;
+  if (
+    wanted.ephemeralStorage > 0 &&
+    wanted.ephemeralStorage > node.allocatableTotals.ephemeralStorage - node.requestedTotals.ephemeralStorage
+  ) {
+    shortage |= wanted.ephemeralStorage > node.allocatableTotals.ephemeralStorage ? EPHEMERAL_STORAGE | BEYOND_CAPACITY : EPHEMERAL_STORAGE;
   }
   return shortage;
 }

@@ -4,7 +4,7 @@ import type { Plugin } from '../framework/plugin.ts';
 import { status, unresolvable, unschedulable } from '../framework/status.ts';
 import type { Status } from '../framework/status.ts';
 import type { Listers } from '../listers.ts';
-import { MISSING, isOwnClaim, onAddOr, usesOf } from '../volumes.ts';
+import { claimNotFound, isOwnClaim, onAddOrUpdateIf, claimUsesOf } from '../volumes.ts';
 import type { ClaimUse } from '../volumes.ts';
 
 const NAME = 'NodeVolumeLimits';
@@ -51,14 +51,14 @@ function attachedDisks(listers: Listers, node: string, driver: string): readonly
 
 function refusalFor(use: ClaimUse | undefined): Status | undefined {
   if (use?.ownerError) return status(NAME, 'Error', use.ownerError);
-  return use && unresolvable(NAME, `looking up PVC ${use.key}: ${MISSING(use)}`);
+  return use && unresolvable(NAME, `looking up PVC ${use.key}: ${claimNotFound(use)}`);
 }
 
 /** Models NodeVolumeLimits: a CSI driver can attach only so many disks to a node. */
 export const nodeVolumeLimits: Plugin = {
   name: NAME,
   events: [
-    onAddOr<CSINode>('CSINode', (before, after) =>
+    onAddOrUpdateIf<CSINode>('CSINode', (before, after) =>
       limitsOf(after).some(({ driver, limit }) => limit > (limitsOf(before).find((old) => old.driver === driver)?.limit ?? 0)),
     ),
     { resource: 'AssignedPod', action: Action.Delete, hint: (_pod, before) => mayAttach(before as Pod) },
@@ -67,10 +67,10 @@ export const nodeVolumeLimits: Plugin = {
   ],
   preFilter: (_handle, { pod }) => (mayAttach(pod) ? {} : SKIP),
   filter(_state, { pod }, node, { listers }) {
-    const own = usesOf(pod, listers);
+    const own = claimUsesOf(pod, listers);
     const limits = limitsOf(listers.get('csinodes', node.name));
     const isLimited = limits.length > 0 && own.some(({ volume, storageClass }) => (volume ? volume.spec?.csi : storageClass));
-    const others = isLimited ? node.pods.flatMap((other) => usesOf(other.pod, listers)) : [];
+    const others = isLimited ? node.pods.flatMap((other) => claimUsesOf(other.pod, listers)) : [];
     const exceedsLimit = ({ driver, limit }: (typeof limits)[number]): boolean => {
       const mounted = disksOf(others, driver);
       const added = [...disksOf(own, driver)].filter((disk) => !mounted.has(disk)).length;

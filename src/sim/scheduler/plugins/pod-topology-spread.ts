@@ -13,7 +13,7 @@ import { status, unresolvable, unschedulable } from '../framework/status.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodTopologySpreadArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { DomainCounts, mapWithPods } from '../spread-counts.ts';
+import { DomainCounts, mapRulesWithPodCounts } from '../spread-counts.ts';
 import { SpreadScorer } from '../spread-scores.ts';
 import type { SpreadRule } from '../spread-rules.ts';
 import { spreadRules } from '../spread-rules.ts';
@@ -25,10 +25,11 @@ const TOO_SKEWED = unschedulable(NAME, REASON);
 const UNLABELLED = unresolvable(NAME, `${REASON} (missing required label)`);
 const SKIP = { status: status(NAME, 'Skip') };
 
-/** A DoNotSchedule constraint. `self` is 1 if it also counts the pod that is being scheduled. */
+/** A DoNotSchedule constraint. */
 interface HardConstraint {
   readonly counts: DomainCounts;
-  readonly self: number;
+  /** The amount that the incoming pod adds to its domain's count: 1 if it matches the selector, else 0. */
+  readonly incoming: number;
 }
 
 /**
@@ -37,21 +38,21 @@ interface HardConstraint {
  * Example: three zones hold 2, 2 and 1 matching pods, so the global minimum is 1. One more pod gives a skew of 2 in either of the first two
  * zones and of 1 in the third. With maxSkew 1, only the third zone's nodes pass.
  */
-function violationOf({ counts, self }: HardConstraint, slot: number): Status | undefined {
+function violationOf({ counts, incoming }: HardConstraint, slot: number): Status | undefined {
   const domain = counts.topology.idAt(slot);
   if (domain < 0) return UNLABELLED;
-  const skew = counts.podsIn(domain) + self - counts.globalMinimum;
+  const skew = counts.podsIn(domain) + incoming - counts.globalMinimum;
   return skew > counts.rule.maxSkew ? TOO_SKEWED : undefined;
 }
 
-function conflictOf({ counts, self }: HardConstraint, slot: number): FilterConflict {
+function conflictOf({ counts, incoming }: HardConstraint, slot: number): FilterConflict {
   const { index, topologyKey, maxSkew } = counts.rule;
   const paths = { pod: index < 0 ? 'spec' : `spec.topologySpreadConstraints[${index}]`, node: labelPath(topologyKey) };
   const id = counts.topology.idAt(slot);
   const domain = counts.topology.values[id];
   if (domain === undefined) return { code: 'missingLabel', ...paths, params: { topologyKey } };
   const count = Math.max(counts.podsIn(id), 0);
-  return { code: 'skew', ...paths, params: { topologyKey, domain, count, self, least: counts.globalMinimum, maxSkew } };
+  return { code: 'skew', ...paths, params: { topologyKey, domain, count, self: incoming, least: counts.globalMinimum, maxSkew } };
 }
 
 const adjustBy =
@@ -111,9 +112,9 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
       const rules = spreadRules(pod, handle.listers, args, 'DoNotSchedule');
       if (rules.length === 0) return SKIP;
       const required = topologiesOf(handle, rules);
-      const state = mapWithPods(handle, namespace, rules, (rule, podsPerSlot) => ({
+      const state = mapRulesWithPodCounts(handle, namespace, rules, (rule, podsPerSlot) => ({
         counts: new DomainCounts(handle.cache, rule, required, podsPerSlot),
-        self: Number(matchesSelector(rule.selector, labels)),
+        incoming: matchesSelector(rule.selector, labels) ? 1 : 0,
       }));
       return { state };
     },

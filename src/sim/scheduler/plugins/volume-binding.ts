@@ -14,14 +14,14 @@ import { Action } from '../framework/events.ts';
 import type { HintFunction } from '../framework/events.ts';
 import type { Plugin } from '../framework/plugin.ts';
 import { status, unresolvable } from '../framework/status.ts';
-import { NO_SPACE, NO_VOLUME, byBindingOrder, unboundClaimOf, poolLimit, sourcesOn } from '../volume-sources.ts';
+import { NO_SPACE, NO_VOLUME, byBindingOrder, unboundClaimOf, maxVolumeBytes, planVolumesOn } from '../volume-sources.ts';
 import type { UnboundClaim } from '../volume-sources.ts';
-import { MISSING, firstFault, isOwnClaim, onAddOr, usesOf } from '../volumes.ts';
+import { claimNotFound, firstClaimRuleError, isOwnClaim, onAddOrUpdateIf, claimUsesOf } from '../volumes.ts';
 import type { ClaimRule, ClaimUse } from '../volumes.ts';
 
 const NAME = 'VolumeBinding';
 const SKIP = { status: status(NAME, 'Skip') };
-const IMMEDIATE = { status: unresolvable(NAME, 'pod has unbound immediate PersistentVolumeClaims') };
+const UNBOUND_IMMEDIATE = { status: unresolvable(NAME, 'pod has unbound immediate PersistentVolumeClaims') };
 const AFFINITY_MISMATCH = "node(s) didn't match PersistentVolume's node affinity";
 const VOLUME_GONE = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 const REASON_ORDER = [AFFINITY_MISMATCH, NO_VOLUME, NO_SPACE, VOLUME_GONE];
@@ -30,7 +30,7 @@ const MIGRATED_PLUGINS = 'storage.alpha.kubernetes.io/migrated-plugins';
 const RULES: readonly ClaimRule[] = [
   ({ claim, ephemeral, name }) =>
     !claim && ephemeral && `waiting for ephemeral volume controller to create the persistentvolumeclaim "${name}"`,
-  MISSING,
+  claimNotFound,
   ({ claim, name, volumeName }) =>
     claim?.status?.phase === 'Lost' && `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${volumeName}"`,
   ({ claim, name }) => claim?.metadata.deletionTimestamp !== undefined && `persistentvolumeclaim "${name}" is being deleted`,
@@ -39,15 +39,16 @@ const RULES: readonly ClaimRule[] = [
 
 interface State {
   readonly bound: readonly ClaimUse[];
-  readonly waiting: readonly UnboundClaim[];
+  /** The unbound claims with WaitForFirstConsumer, in binding order. */
+  readonly unbound: readonly UnboundClaim[];
 }
 
-/** Lists the claims that a node cannot serve. The claims that wait succeed or fail together. */
+/** Lists the claims that cannot be used on a node. If any unbound claim can get no volume there, all unbound claims are listed. */
 function conflictsOn(
   node: Node,
-  { bound, waiting }: State,
+  { bound, unbound }: State,
 ): readonly { readonly code: string; readonly claim: string; readonly volume: string; readonly reason: string }[] {
-  const { reason } = sourcesOn(node, waiting);
+  const { reason } = planVolumesOn(node, unbound);
   return [
     ...bound
       .filter(({ volume }) => !volume || !volumeFitsNode(volume, node))
@@ -57,11 +58,11 @@ function conflictsOn(
         volume: volumeName,
         reason: volume ? AFFINITY_MISMATCH : VOLUME_GONE,
       })),
-    ...(reason ? waiting.map(({ claim }) => ({ code: 'unboundClaim', claim: claim.metadata.name ?? '', volume: '', reason })) : []),
+    ...(reason ? unbound.map(({ claim }) => ({ code: 'unboundClaim', claim: claim.metadata.name ?? '', volume: '', reason })) : []),
   ];
 }
 
-function annotate(resource: string, object: ApiObject, key: string, text: string): BindWrite {
+function annotatedUpdate(resource: string, object: ApiObject, key: string, text: string): BindWrite {
   const metadata = { ...object.metadata, annotations: { ...object.metadata.annotations, [key]: text } };
   return { verb: 'update', resource, object: { ...object, metadata } };
 }
@@ -89,26 +90,26 @@ export const volumeBinding: Plugin<State | undefined> = {
     { resource: 'PersistentVolume', action: Action.Add | Action.UpdateOther },
     { resource: 'PersistentVolumeClaim', action: Action.Add | Action.UpdateOther, hint: isOwnClaim('all') },
     { resource: 'CSIDriver', action: Action.UpdateOther, hint: stopsTrackingCapacity },
-    onAddOr<StorageClass>('StorageClass', (before, after) => !jsonEqual(before.allowedTopologies, after.allowedTopologies)),
-    onAddOr(
+    onAddOrUpdateIf<StorageClass>('StorageClass', (before, after) => !jsonEqual(before.allowedTopologies, after.allowedTopologies)),
+    onAddOrUpdateIf(
       'CSINode',
       (before, after) => before.metadata.annotations?.[MIGRATED_PLUGINS] !== after.metadata.annotations?.[MIGRATED_PLUGINS],
     ),
-    onAddOr<CSIStorageCapacity>('CSIStorageCapacity', (before, after) => poolLimit(after) > poolLimit(before)),
+    onAddOrUpdateIf<CSIStorageCapacity>('CSIStorageCapacity', (before, after) => maxVolumeBytes(after) > maxVolumeBytes(before)),
   ],
   preFilter({ listers }, { pod }) {
-    const uses = usesOf(pod, listers);
+    const uses = claimUsesOf(pod, listers);
     if (uses.length === 0) return SKIP;
-    const fault = firstFault(uses, RULES);
-    if (fault) return { status: unresolvable(NAME, fault) };
+    const claimError = firstClaimRuleError(uses, RULES);
+    if (claimError) return { status: unresolvable(NAME, claimError) };
     const bound = uses.filter(({ claim, volumeName }) => volumeName && claim?.metadata.annotations?.[BIND_COMPLETED] !== undefined);
-    const waiting = uses.flatMap(({ claim, volumeName, storageClass }) =>
+    const unbound = uses.flatMap(({ claim, volumeName, storageClass }) =>
       claim && !volumeName && storageClass?.volumeBindingMode === 'WaitForFirstConsumer'
         ? [unboundClaimOf(claim, storageClass, listers)]
         : [],
     );
-    const hasUnboundImmediate = bound.length + waiting.length < uses.length;
-    return hasUnboundImmediate ? IMMEDIATE : { state: { bound, waiting: waiting.sort(byBindingOrder) } };
+    const hasUnboundImmediate = bound.length + unbound.length < uses.length;
+    return hasUnboundImmediate ? UNBOUND_IMMEDIATE : { state: { bound, unbound: unbound.sort(byBindingOrder) } };
   },
   filter(state, _pod, { node }) {
     const conflicts = state && node ? conflictsOn(node, state) : [];
@@ -122,12 +123,12 @@ export const volumeBinding: Plugin<State | undefined> = {
   score: () => 0,
   preBind(state, _pod, { node, name }) {
     if (!state || !node) return [];
-    const { taken, provisioned } = sourcesOn(node, state.waiting);
+    const { bindings, toProvision } = planVolumesOn(node, state.unbound);
     return [
-      ...[...taken].map(([volume, claim]) =>
-        annotate('persistentvolumes', withClaimRef(volume, claim), 'pv.kubernetes.io/bound-by-controller', 'yes'),
+      ...[...bindings].map(([volume, claim]) =>
+        annotatedUpdate('persistentvolumes', withClaimRef(volume, claim), 'pv.kubernetes.io/bound-by-controller', 'yes'),
       ),
-      ...provisioned.map((claim) => annotate('persistentvolumeclaims', claim, SELECTED_NODE, name)),
+      ...toProvision.map((claim) => annotatedUpdate('persistentvolumeclaims', claim, SELECTED_NODE, name)),
     ];
   },
 };

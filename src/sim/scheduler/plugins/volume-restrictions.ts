@@ -4,7 +4,7 @@ import type { Plugin } from '../framework/plugin.ts';
 import { status, unresolvable, unschedulable } from '../framework/status.ts';
 import { podInfoOf } from '../pod-info.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { MISSING, firstFault, isOwnClaim, namedUsesOf } from '../volumes.ts';
+import { claimNotFound, firstClaimRuleError, isOwnClaim, namedClaimUsesOf } from '../volumes.ts';
 
 const NAME = 'VolumeRestrictions';
 const SKIP = { status: status(NAME, 'Skip') };
@@ -17,23 +17,25 @@ const CLAIM_IN_USE = unschedulable(
 /** A disk that a pod mounts directly. Two pods on a node can mount the same disk only if both mounts can be shared. */
 interface DiskMount {
   readonly disk: string;
-  readonly isShared: boolean | undefined;
+  readonly isShareable: boolean | undefined;
 }
 
 function diskMountsOf({ spec }: Pod): readonly DiskMount[] {
   const mounts: DiskMount[] = [];
   for (const { awsElasticBlockStore: ebs, gcePersistentDisk: gce, iscsi, rbd } of spec?.volumes ?? []) {
-    if (ebs) mounts.push({ disk: `ebs ${ebs.volumeID}`, isShared: false });
-    if (gce) mounts.push({ disk: `gce ${gce.pdName}`, isShared: gce.readOnly });
-    if (iscsi) mounts.push({ disk: `iscsi ${iscsi.iqn}`, isShared: iscsi.readOnly });
+    if (ebs) mounts.push({ disk: `ebs ${ebs.volumeID}`, isShareable: false });
+    if (gce) mounts.push({ disk: `gce ${gce.pdName}`, isShareable: gce.readOnly });
+    if (iscsi) mounts.push({ disk: `iscsi ${iscsi.iqn}`, isShareable: iscsi.readOnly });
     if (rbd)
-      mounts.push(...rbd.monitors.map((monitor) => ({ disk: `rbd ${monitor} ${rbd.pool ?? 'rbd'} ${rbd.image}`, isShared: rbd.readOnly })));
+      mounts.push(
+        ...rbd.monitors.map((monitor) => ({ disk: `rbd ${monitor} ${rbd.pool ?? 'rbd'} ${rbd.image}`, isShareable: rbd.readOnly })),
+      );
   }
   return mounts;
 }
 
 const hasDiskConflict = (other: Pod, mounts: readonly DiskMount[]): boolean =>
-  mounts.some((a) => diskMountsOf(other).some((b) => a.disk === b.disk && !(a.isShared && b.isShared)));
+  mounts.some((a) => diskMountsOf(other).some((b) => a.disk === b.disk && !(a.isShareable && b.isShareable)));
 
 function usedSameStorage(pod: Pod, deleted: Pod): boolean {
   const own = podInfoOf(pod);
@@ -68,9 +70,9 @@ export const volumeRestrictions: Plugin<State> = {
   preFilter({ listers, cache }, { pod, claimKeys }) {
     const mounts = diskMountsOf(pod);
     if (mounts.length + claimKeys.length === 0) return SKIP;
-    const uses = namedUsesOf(pod, listers);
-    const fault = firstFault(uses, [MISSING]);
-    if (fault) return { status: unresolvable(NAME, fault) };
+    const uses = namedClaimUsesOf(pod, listers);
+    const claimError = firstClaimRuleError(uses, [claimNotFound]);
+    if (claimError) return { status: unresolvable(NAME, claimError) };
     const exclusive = [
       ...new Set(uses.filter(({ claim }) => claim?.spec?.accessModes?.includes('ReadWriteOncePod')).map(({ key }) => key)),
     ];

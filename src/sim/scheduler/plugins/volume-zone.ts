@@ -4,7 +4,7 @@ import { Action } from '../framework/events.ts';
 import { labelPath } from '../framework/plugin.ts';
 import type { Plugin } from '../framework/plugin.ts';
 import { status, unresolvable } from '../framework/status.ts';
-import { MISSING, firstFault, isOwnClaim, namedUsesOf, onAddOr } from '../volumes.ts';
+import { claimNotFound, firstClaimRuleError, isOwnClaim, namedClaimUsesOf, onAddOrUpdateIf } from '../volumes.ts';
 import type { ClaimRule } from '../volumes.ts';
 
 const NAME = 'VolumeZone';
@@ -16,7 +16,7 @@ const KEYS = [BETA, STABLE].flatMap((prefix) => [`${prefix}/zone`, `${prefix}/re
 
 const RULES: readonly ClaimRule[] = [
   ({ name }) => !name && 'PersistentVolumeClaim had no name',
-  MISSING,
+  claimNotFound,
   ({ volumeName, volume }) => volumeName && !volume && `persistentvolume "${volumeName}" not found`,
   ({ volumeName, className }) => !volumeName && !className && 'PersistentVolumeClaim had no pv name and storageClass name',
   ({ volumeName, className, storageClass }) => !volumeName && !storageClass && `storageclass.storage.k8s.io "${className}" not found`,
@@ -57,13 +57,15 @@ export const volumeZone: Plugin<readonly Requirement[]> = {
       hint: (_pod, _before, after) => (after as StorageClass).volumeBindingMode === 'WaitForFirstConsumer',
     },
     { resource: 'PersistentVolumeClaim', action: Action.Add | Action.UpdateOther, hint: isOwnClaim('named') },
-    onAddOr('PersistentVolume', (before, after) => KEYS.some((key) => before.metadata.labels?.[key] !== after.metadata.labels?.[key])),
+    onAddOrUpdateIf('PersistentVolume', (before, after) =>
+      KEYS.some((key) => before.metadata.labels?.[key] !== after.metadata.labels?.[key]),
+    ),
   ],
   preFilter({ listers }, { pod, claimKeys }) {
     if (claimKeys.length === 0) return SKIP;
-    const uses = namedUsesOf(pod, listers);
-    const fault = firstFault(uses, RULES);
-    if (fault) return { status: unresolvable(NAME, fault) };
+    const uses = namedClaimUsesOf(pod, listers);
+    const claimError = firstClaimRuleError(uses, RULES);
+    if (claimError) return { status: unresolvable(NAME, claimError) };
     const state = uses.flatMap(({ volume }) => requirementsOf(volume));
     return state.length > 0 ? { state } : SKIP;
   },

@@ -10,10 +10,10 @@ import { write } from '../writes.ts';
 import { taintQueueOf } from './availability-zones.ts';
 import { readyOf } from './health.ts';
 import { monitor } from './monitor.ts';
-import { cachedNode } from './state.ts';
+import { TASK, cachedNode } from './state.ts';
 import type { TaskContext, State } from './state.ts';
 import { releaseNodes, retryTaint, timeToNextReleaseUs } from './taint-queue.ts';
-import { applyEdits, evictionEdits, schedulingEdits } from './taints.ts';
+import { applyEdits, noExecuteEdits, noScheduleEdits } from './taints.ts';
 
 type Task = (subject: string, context: TaskContext) => void;
 
@@ -26,8 +26,8 @@ export function isOnUnreadyNode(pod: Pod, { heartbeats }: State): boolean {
   return (heartbeats.get(pod.spec?.nodeName ?? '')?.ready?.status ?? 'True') !== 'True';
 }
 
-/** The pod with Ready set to False, unless it has no such condition or says so already. */
-function unready(pod: Pod, unixUs: number): Pod | undefined {
+/** Returns the pod with Ready set to False. Undefined if it has no Ready condition or needs no change. */
+function withReadyFalse(pod: Pod, unixUs: number): Pod | undefined {
   const ready = podCondition(pod, 'Ready');
   const observedGeneration = pod.metadata.generation;
   if (!ready || (ready.status === 'False' && ready.observedGeneration === observedGeneration)) return undefined;
@@ -36,12 +36,12 @@ function unready(pod: Pod, unixUs: number): Pod | undefined {
   return { ...pod, status: { ...pod.status, conditions: pod.status?.conditions?.map((each) => (each === ready ? marked : each)) } };
 }
 
-/** Returns the error, if the write failed. */
-function mark(pod: Pod, context: TaskContext): string | undefined {
-  const about = context.steps.remember(() => unready(pod, context.scope.unixUs));
-  const answer = about && context.steps.attempt(write('markPodNotReady', updateRequest(PODS, about, 'status')));
-  if (!about || !answer || isNotFound(answer)) return undefined;
-  context.emit(() => ({ events: [{ about, type: 'Warning', reason: 'NodeNotReady', message: 'Node is not ready' }] }));
+/** Writes Ready=False to the pod's status and records a NodeNotReady event. Returns the error, if the write failed. */
+function markNotReady(pod: Pod, context: TaskContext): string | undefined {
+  const updated = context.steps.remember(() => withReadyFalse(pod, context.scope.unixUs));
+  const answer = updated && context.steps.attempt(write('markPodNotReady', updateRequest(PODS, updated, 'status')));
+  if (!updated || !answer || isNotFound(answer)) return undefined;
+  context.emit(() => ({ events: [{ about: updated, type: 'Warning', reason: 'NodeNotReady', message: 'Node is not ready' }] }));
   return isSuccess(answer) ? undefined : errorText(answer);
 }
 
@@ -53,56 +53,56 @@ function mirrorLabels({ metadata: { name = '', labels = {} } }: Node, { steps }:
 }
 
 /** A task that does nothing unless its node is cached. */
-function onNode(work: (node: Node, context: TaskContext, name: string) => void): Task {
+function withCachedNode(work: (node: Node, context: TaskContext, name: string) => void): Task {
   return (name, context) => {
     const node = context.steps.remember(() => cachedNode(context.scope, name));
     if (node) work(node, context, name);
   };
 }
 
-const queueAgain = onNode((node, context, name) =>
+const retryNoExecuteTaint = withCachedNode((node, context, name) =>
   context.emit(() => {
     const queue = taintQueueOf(context.state.zones, node);
     if (queue) retryTaint(queue, name, context.scope.nowUs);
-    return { enqueue: ['taint'] };
+    return { enqueue: [TASK.processTaintQueues] };
   }),
 );
 
-/** Hands out the nodes that the zones' rate limits allow, and comes back at the first tick at which they allow more. */
-const releaseDueNodes: Task = (_subject, context) =>
+/** Enqueues the NoExecute tainting of as many nodes as the zones' rate limits allow, and requeues itself for when they allow more. */
+const processTaintQueues: Task = (_subject, context) =>
   context.emit(() => {
     const { state, scope } = context;
     const { nowUs } = scope;
     const isDue = nowUs >= state.taintDueUs;
     if (isDue) state.taintDueUs = Infinity;
     const zones = [...state.zones.values()];
-    const enqueue = isDue ? zones.flatMap(({ queue }) => releaseNodes(queue, nowUs)).map((name) => `swap/${name}`) : [];
-    const leastUs = Math.min(...zones.map(({ queue }) => timeToNextReleaseUs(queue, nowUs)));
-    const nextUs = Math.ceil((nowUs + Math.max(1, leastUs)) / TICK_US) * TICK_US;
+    const enqueue = isDue ? zones.flatMap(({ queue }) => releaseNodes(queue, nowUs)).map((name) => `${TASK.setNoExecute}/${name}`) : [];
+    const shortestWaitUs = Math.min(...zones.map(({ queue }) => timeToNextReleaseUs(queue, nowUs)));
+    const nextUs = Math.ceil((nowUs + Math.max(1, shortestWaitUs)) / TICK_US) * TICK_US;
     if (nextUs >= state.taintDueUs) return { enqueue };
     state.taintDueUs = nextUs;
     return { enqueue, requeueAfterUs: nextUs - nowUs };
   });
 
 const TASKS: Readonly<Record<string, Task>> = {
-  '': (_subject, context) => monitor(context),
-  taint: releaseDueNodes,
-  node: onNode((node, context, name) => {
-    applyEdits(name, schedulingEdits(node), context);
-    onNode(mirrorLabels)(name, context);
+  [TASK.monitor]: (_subject, context) => monitor(context),
+  [TASK.processTaintQueues]: processTaintQueues,
+  [TASK.syncNode]: withCachedNode((node, context, name) => {
+    applyEdits(name, noScheduleEdits(node), context);
+    withCachedNode(mirrorLabels)(name, context);
   }),
-  reachable: onNode((node, context, name) => applyEdits(name, evictionEdits(node, 'True'), context)),
-  swap: onNode((node, context, name) => {
+  [TASK.removeNoExecute]: withCachedNode((node, context, name) => applyEdits(name, noExecuteEdits(node, 'True'), context)),
+  [TASK.setNoExecute]: withCachedNode((node, context, name) => {
     const ready = readyOf(node)?.status;
-    const failure = ready === undefined || ready === 'True' ? undefined : applyEdits(name, evictionEdits(node, ready), context);
-    if (ready === undefined || (failure && !isNotFound(failure))) queueAgain(name, context);
+    const failure = ready === undefined || ready === 'True' ? undefined : applyEdits(name, noExecuteEdits(node, ready), context);
+    if (ready === undefined || (failure && !isNotFound(failure))) retryNoExecuteTaint(name, context);
   }),
-  mark(name, context) {
+  [TASK.markPodsOfNode](name, context) {
     const { steps, state, scope } = context;
     for (const pod of steps.remember(() => scope.informer('pods').byIndex('nodeName', name) as readonly Pod[]))
-      if (mark(pod, context) !== undefined) steps.once(() => state.unmarked.add(name));
+      if (markNotReady(pod, context) !== undefined) steps.once(() => state.unmarked.add(name));
   },
-  pod(key, context) {
+  [TASK.markPod](key, context) {
     const { steps, state, scope } = context;
     const pod = steps.remember(() => {
       const cached = scope.informer('pods').get(key) as Pod | undefined;
@@ -110,7 +110,7 @@ const TASKS: Readonly<Record<string, Task>> = {
       if (!cachedNode(scope, cached.spec?.nodeName ?? '')) throw new SyncError(`node "${cached.spec?.nodeName}" not found`);
       return cached;
     });
-    const error = pod && mark(pod, context);
+    const error = pod && markNotReady(pod, context);
     if (error !== undefined) throw new SyncError(error);
   },
 };

@@ -15,7 +15,7 @@ export interface Caches {
   wrote(informer: string, object: ApiObject): void;
 }
 
-export interface Work {
+export interface SyncContext {
   readonly set: StatefulSet;
   readonly steps: Steps;
   readonly caches: Caches;
@@ -23,15 +23,16 @@ export interface Work {
 
 export type Failure = SyncError | undefined;
 
-/** How often an update is sent while it meets conflicts. */
+/** The most attempts at an update that keeps failing with a conflict. */
 export const MAX_ATTEMPTS = 5;
 
 export const failureOf = (answer: WriteResult): Failure => (isSuccess(answer) ? undefined : toSyncError(answer));
 
-export function saveAll({ steps, caches }: Work, informer: string, writes: readonly Write[]): readonly WriteResult[] {
+export function saveAll({ steps, caches }: SyncContext, informer: string, writes: readonly Write[]): readonly WriteResult[] {
   const answers = steps.attemptAll(writes);
   for (const answer of answers) if (isSuccess(answer)) steps.once(() => caches.wrote(informer, answer.body));
   return answers;
 }
 
-export const saveOne = (work: Work, informer: string, write: Write): WriteResult => saveAll(work, informer, [write])[0] as WriteResult;
+export const saveOne = (context: SyncContext, informer: string, write: Write): WriteResult =>
+  saveAll(context, informer, [write])[0] as WriteResult;

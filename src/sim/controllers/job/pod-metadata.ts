@@ -2,7 +2,7 @@
 import type { Container, Job, Pod } from '../../api/generated/types.ts';
 import { controllerRef } from '../owners.ts';
 import { COMPLETION_INDEX } from './indexes.ts';
-import { isCounted } from './policy.ts';
+import { countsAsFailure } from './policy.ts';
 
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 export const UNTRACK_PATCH = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
@@ -17,17 +17,17 @@ type Counter = keyof typeof COUNTERS;
 const MAX_GENERATE_NAME = 58;
 const INDEX_VARIABLE = { name: 'JOB_COMPLETION_INDEX', valueFrom: { fieldRef: { fieldPath: `metadata.labels['${COMPLETION_INDEX}']` } } };
 
-/** How many earlier pods of this pod's index failed in that way. */
+/** The number of earlier failures of this pod's index that podFailurePolicy counted, or ignored. */
 export function earlierFailures({ metadata }: Pod, counter: Counter): number {
   const count = Number(metadata.annotations?.[COUNTERS[counter]]);
   return Number.isInteger(count) && count > 0 && count < 2 ** 31 ? count : 0;
 }
 
-function countersAfter(job: Job, replaced: Pod | undefined): Readonly<Record<string, string>> {
-  const raised = replaced && (isCounted(job, replaced) ? 'counted' : 'ignored');
+function failureCountAnnotations(job: Job, replaced: Pod | undefined): Readonly<Record<string, string>> {
+  const incremented = replaced && (countsAsFailure(job, replaced) ? 'counted' : 'ignored');
   return Object.fromEntries(
     (['counted', 'ignored'] as const).flatMap((counter) => {
-      const count = replaced ? earlierFailures(replaced, counter) + Number(counter === raised) : 0;
+      const count = replaced ? earlierFailures(replaced, counter) + Number(counter === incremented) : 0;
       return count > 0 || counter === 'counted' ? [[COUNTERS[counter], String(count)] as const] : [];
     }),
   );
@@ -60,7 +60,11 @@ export function podFor(job: Job, index: number | undefined, replaced: Pod | unde
       ...metadata,
       generateName: name.slice(0, MAX_GENERATE_NAME - suffix.length) + suffix,
       labels: { ...labels, ...indexEntry },
-      annotations: { ...annotations, ...indexEntry, ...(job.spec?.backoffLimitPerIndex !== undefined && countersAfter(job, replaced)) },
+      annotations: {
+        ...annotations,
+        ...indexEntry,
+        ...(job.spec?.backoffLimitPerIndex !== undefined && failureCountAnnotations(job, replaced)),
+      },
     },
     spec: {
       ...spec,
