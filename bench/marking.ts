@@ -1,19 +1,24 @@
 // Measures marking a class's attempts in the built page.
-import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
-import { parseLesson } from '../src/lessons/format/parse.ts';
+import type { Browser, Page } from '@playwright/test';
+import { createAssignment, itemOf } from '../src/lessons/homework/assignment.ts';
+import type { HandIn } from '../src/lessons/homework/hand-in.ts';
 import { type Attempt, formatAttempt } from '../src/lessons/homework/attempt.ts';
 import { solveLesson } from '../src/lessons/run/solve.ts';
 import { hostDriver } from '../src/server/host-driver.ts';
+import { classOf, lessonFromDisk } from '../src/testing/class-hand-ins.ts';
+import { platformExport } from '../src/testing/platform-export.ts';
 import { withBrowser } from './browser.ts';
+import { peakMiB } from './chromium-worker.ts';
 import { type Reading, percentile } from './lib.ts';
 
 const ATTEMPTS = 30;
+const STUDENTS = 60;
+const ASSIGNED = ['first-pod', 'first-deployment', 'pods-come-back', 'labels-and-selectors', 'secrets'];
 const PATIENCE_MS = 600_000;
 
 /** Creates the attempts. Every third student stops before the last change but still claims every task. */
 async function makeAttempts(): Promise<readonly Attempt[]> {
-  const lesson = parseLesson(readFileSync('src/lessons/content/rolling-update.yaml', 'utf8'), { builtIn: true });
+  const lesson = lessonFromDisk('rolling-update');
   const { session, progress } = await solveLesson(lesson, hostDriver());
   return Array.from({ length: ATTEMPTS }, (_, index) => ({
     student: `Student ${index + 1}`,
@@ -64,16 +69,53 @@ async function mark(page: Page, attempts: readonly Attempt[]): Promise<Watched> 
   return watched;
 }
 
+async function openHomework(browser: Browser, url: string): Promise<Page> {
+  const page = await browser.newPage({ serviceWorkers: 'block' });
+  page.setDefaultTimeout(PATIENCE_MS);
+  await Promise.all([page.waitForEvent('worker'), page.goto(url)]);
+  await page.getByTestId('lessons').click();
+  await page.getByTestId('lessons-tab-homework').click();
+  return page;
+}
+
+/** Marks a platform's export in a new browser. */
+function markExport(handIns: readonly Required<HandIn>[]): Promise<Watched & { readonly memoryMiB: number }> {
+  return withBrowser(async (browser, url) => {
+    const page = await openHomework(browser, url);
+    const zip = { name: 'export.zip', mimeType: 'application/zip', buffer: platformExport(handIns) };
+    const watched = page.evaluate(watchMarking);
+    const memoryMiB = await peakMiB(browser, () => Promise.all([watched, page.getByTestId('mark-files').setInputFiles(zip)]));
+    const full = await page.locator('[data-testid=class-score] [data-full=true]').count();
+    if (full !== (handIns.length * ASSIGNED.length * 2) / 3) throw new Error(`${full} attempts got full marks`);
+    return { ...(await watched), memoryMiB };
+  });
+}
+
+export async function classCost(): Promise<Reading> {
+  const lessons = ASSIGNED.map(lessonFromDisk);
+  const handIns = await classOf(createAssignment('Week 1', lessons.map(itemOf), []), lessons, STUDENTS);
+  const few = await markExport(handIns.slice(0, ATTEMPTS / lessons.length));
+  const all = await markExport(handIns);
+  const costRatio = all.totalMs / (STUDENTS * lessons.length) / (few.totalMs / ATTEMPTS);
+  return {
+    value: all.totalMs / 1000,
+    further: [
+      { name: 'assignment: time for each attempt, against 30 attempts', unit: '×', limit: 1, better: 'lower', value: costRatio },
+      {
+        name: 'assignment: peak memory, against 30 attempts',
+        unit: '×',
+        limit: 1.5,
+        better: 'lower',
+        value: all.memoryMiB / few.memoryMiB,
+      },
+      { name: 'assignment: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(all.frames, 95) },
+    ],
+  };
+}
+
 export async function markingCost(): Promise<Reading> {
   const attempts = await makeAttempts();
-  const { totalMs, frames } = await withBrowser(async (browser, url) => {
-    const page = await browser.newPage({ serviceWorkers: 'block' });
-    page.setDefaultTimeout(PATIENCE_MS);
-    await Promise.all([page.waitForEvent('worker'), page.goto(url)]);
-    await page.getByTestId('lessons').click();
-    await page.getByTestId('lessons-tab-homework').click();
-    return mark(page, attempts);
-  });
+  const { totalMs, frames } = await withBrowser(async (browser, url) => mark(await openHomework(browser, url), attempts));
   return {
     value: totalMs / 1000,
     further: [{ name: 'homework: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(frames, 95) }],

@@ -42,4 +42,11 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./checklist.ts')).verdictDelay(),
   },
   { name: 'homework: marking 30 attempts', unit: 's', better: 'lower', run: async () => (await import('./marking.ts')).markingCost() },
+  {
+    name: 'assignment: marking 60 × 5 attempts',
+    unit: 's',
+    better: 'lower',
+    timeoutMs: 1_800_000,
+    run: async () => (await import('./marking.ts')).classCost(),
+  },
 ];

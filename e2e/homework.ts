@@ -10,7 +10,12 @@ interface TextFile {
   readonly buffer: Buffer;
 }
 
-const fileOf = (name: string, text: string): TextFile => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+export const fileOf = (name: string, text: string): TextFile => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+export async function openHomework(page: Page): Promise<void> {
+  await page.getByTestId('lessons').click();
+  await page.getByTestId('lessons-tab-homework').click();
+}
 
 /** Clicks a button and returns the file that it downloads. */
 export async function downloadWith(page: Page, testId: string): Promise<TextFile> {

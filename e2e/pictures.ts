@@ -5,7 +5,7 @@ import { preview } from 'vite';
 import { findBrowser, preferHeadlessShell } from '../tools/find-browser.mjs';
 import { type Frame, animatedWebP } from './animation.ts';
 import { LAUNCH_OPTIONS } from './browser.ts';
-import { handIn } from './homework.ts';
+import { fileOf, handIn } from './homework.ts';
 import { clearStorage, settled } from './support.ts';
 import { setSpeed } from './world.ts';
 
@@ -90,8 +90,10 @@ async function lessonAndMarks(page: Page, language: Language): Promise<void> {
   await page.getByTestId('lesson').getByRole('button', { name: 'kubectl exec' }).click();
   await page.getByTestId('lesson-next').click();
   const later = await handIn(page, second);
-  await page.getByTestId('mark-files').setInputFiles([early, later]);
-  await page.getByTestId('mark-solved').nth(1).waitFor();
+  // Both attempts come from one cluster, which the table would note.
+  const separate = fileOf(later.name, later.buffer.toString().replace('"recording":"', '$&other'));
+  await page.getByTestId('mark-files').setInputFiles([early, separate]);
+  await page.getByTestId('mark-solved').nth(1).scrollIntoViewIfNeeded();
   await save(page, 'marks', language, 'lesson-list');
 }
 

@@ -1,5 +1,13 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
-import { type ClusterInfo, type LessonProgress, type Moment, type TaskRecord, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
+import {
+  type Assigned,
+  type ClusterInfo,
+  type LessonProgress,
+  type Moment,
+  type TaskRecord,
+  PREPARING,
+  lastChanged,
+} from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
 import { setGuide } from '../state/playback.ts';
@@ -46,7 +54,14 @@ export function showClusterLesson(): void {
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
   const hidesCauses = lesson !== undefined && at < lesson.tasks.length && isTroubleshooting(lesson);
-  useLesson.setState({ lesson, at, ...TASK_START, hidesCauses, countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran') });
+  useLesson.setState({
+    lesson,
+    at,
+    assigned: progress?.assigned,
+    ...TASK_START,
+    hidesCauses,
+    countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran'),
+  });
   showOpeningPrediction();
   editClusterAddress((address) => setLessonInAddress(address, lesson && progressAt(lesson, at)));
   checkSoon();
@@ -125,9 +140,10 @@ async function afterStep(isAtRest: boolean): Promise<Verdict> {
   return verdict;
 }
 
-/** Returns the cluster in which the user last worked on a lesson. */
-export function lastCluster(lesson: Lesson, clusters: readonly ClusterInfo[]): ClusterInfo | undefined {
-  return lastChanged(clusters.filter((info) => hasId(lesson, info.lesson?.id)));
+/** Returns the cluster in which the user last worked on a lesson, optionally only for one assignment. */
+export function lastCluster(lesson: Lesson, clusters: readonly ClusterInfo[], assigned?: Assigned): ClusterInfo | undefined {
+  const fits = (other: Assigned | undefined): boolean => (assigned ? other?.id === assigned.id : other?.hides !== 'help');
+  return lastChanged(clusters.filter((info) => hasId(lesson, info.lesson?.id) && fits(info.lesson?.assigned)));
 }
 
 export const isFinished = (progress: LessonProgress): boolean => progress.task >= (lessonFor(progress)?.tasks.length ?? 0);
@@ -139,8 +155,11 @@ export function unfinishedCluster(lesson: Lesson, clusters: readonly ClusterInfo
 }
 
 /** Starts a lesson in a new cluster and runs its set-up. Returns false if the cluster or an action of the set-up failed. */
-export async function begin(lesson: Lesson): Promise<boolean> {
-  const outcome = await createCluster(lesson.config, { origin: 'lesson', lesson: progressAt(lesson, PREPARING) });
+export async function begin(lesson: Lesson, assigned?: Assigned): Promise<boolean> {
+  const outcome = await createCluster(lesson.config, {
+    origin: 'lesson',
+    lesson: { ...progressAt(lesson, PREPARING), ...(assigned && { assigned }) },
+  });
   if (outcome !== 'opened') return outcome === 'superseded';
   const { generation } = useCluster.getState();
   const isOpen = (): boolean => useCluster.getState().generation === generation;
@@ -217,7 +236,7 @@ export function choose(option: number): void {
 /** Submits an answer to the current task. */
 export async function giveAnswer(answer: string): Promise<void> {
   const task = taskOf(useLesson.getState());
-  record({ answer });
+  record({ answer, firstAnswer: currentRecord().firstAnswer ?? answer });
   useLesson.setState({ wrongAnswer: undefined });
   await check(false);
   if (taskOf(useLesson.getState()) === task && !useLesson.getState().solved) useLesson.setState({ wrongAnswer: answer });

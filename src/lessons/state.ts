@@ -1,6 +1,6 @@
 // The user's position in a lesson. This module is part of the initial page load. player.ts, which updates it, loads on demand.
 import { create } from 'zustand';
-import type { LessonProgress } from '../state/clusters/cluster.ts';
+import type { Assigned, LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
 import { drillId } from './drills/seed.ts';
 import type { LessonProblem } from './format/problems.ts';
@@ -15,6 +15,8 @@ export interface LessonState {
    * lesson is finished.
    */
   readonly at: number;
+  /** Set if the lesson was started from an assignment. */
+  readonly assigned?: Assigned;
   /** Whether the goal depends on the typed commands. If so, even read-only commands are recorded in the session. */
   readonly countsCommands: boolean;
   /** Finding the fault is the exercise, and the student has not asked for its cause. */
@@ -66,10 +68,14 @@ export const useLessonDialog = create<{ readonly dialog: LessonDialog | undefine
 
 /** The prefix of a URL fragment that contains a lesson. */
 export const LESSON_FRAGMENT = 'lesson=';
-export const hasLessonLink = (): boolean => globalThis.location.hash.startsWith(`#${LESSON_FRAGMENT}`);
+export const ASSIGNMENT_FRAGMENT = 'assignment=';
+/** Whether the address contains a lesson, or an assignment's list of them. */
+export const hasLessonLink = (): boolean =>
+  [LESSON_FRAGMENT, ASSIGNMENT_FRAGMENT].some((prefix) => globalThis.location.hash.startsWith(`#${prefix}`));
 
 /** Whether the open lesson hides a control. All controls reappear after the last task. */
-export function isHidden({ lesson, at }: LessonState, control: Control): boolean {
+export function isHidden({ lesson, at, assigned }: LessonState, control: Control): boolean {
+  if (control === 'solution' && assigned?.hides) return true;
   return lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control);
 }
 

@@ -33,6 +33,9 @@ const USAGE = `Usage:
   wheelhouse check FILE...
       Validate lesson files and solve them without a browser.
 
+  wheelhouse mark [OPTIONS] PATH...
+      Mark the hand-ins in files, folders and ZIP archives. See wheelhouse mark --help.
+
   wheelhouse export DIR [--no-fetch | --mirror URL]
       Write the page to DIR as a static site.
 
@@ -72,7 +75,7 @@ async function runPage(args: string[], packageRoot: string): Promise<void> {
   if (values.version)
     return console.log((JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version);
   if (word !== undefined)
-    throw new UsageError(`unexpected argument "${word}": the first argument may be serve, watch, kubectl, check or export`);
+    throw new UsageError(`unexpected argument "${word}": the first argument may be serve, watch, kubectl, check, mark or export`);
   if (values.host.trim() === '') throw new UsageError('--host: expected an address, such as 127.0.0.1 or 0.0.0.0');
   const port = readPort(values.port);
   const { servePage } = await import('./page-server.ts');
@@ -95,8 +98,9 @@ export async function main(packageRoot: string): Promise<void> {
     } else if (command === 'export') runExport(args, packageRoot);
     else if (command === 'watch') await (await import('./watch/watch-cli.ts')).runWatch(args, join(packageRoot, 'dist'));
     else if (command === 'check') process.exitCode = await (await import('./check-lesson.ts')).checkLessons(args);
+    else if (command === 'mark') process.exitCode = await (await import('./mark-cli.ts')).markHandIns(args);
     else await runPage(process.argv.slice(2), packageRoot);
   } catch (error) {
-    reportError(error, command === 'watch' ? 'wheelhouse watch' : 'wheelhouse');
+    reportError(error, command === 'watch' || command === 'mark' ? `wheelhouse ${command}` : 'wheelhouse');
   }
 }

@@ -5,49 +5,62 @@ import type { LessonProgress } from '../../state/clusters/cluster.ts';
 import { checkProgress } from '../../state/clusters/progress.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import { readText } from '../../state/read-text.ts';
+import { cleanName, formatOf, parseJson } from './text.ts';
 
+export const ASSIGNMENT_FORMAT = 'wheelhouse-assignment';
+export const HAND_IN_FORMAT = 'wheelhouse-hand-in';
 const FORMAT = 'wheelhouse-attempt';
 const VERSION = 2;
 export const ATTEMPT_EXTENSION = '.attempt.json';
 export const ATTEMPT_MAX_MB = 8;
-export const NAME_MAX = 100;
 const MAX_BYTES = ATTEMPT_MAX_MB * 1024 * 1024;
 
 export interface Attempt {
   readonly student: string;
   readonly progress: LessonProgress;
   readonly session: SavedSession;
+  /** A random id from the student's browser. Two attempts share it only if one was made from the other. */
+  readonly recording?: string;
 }
 
 export type FileProblem = 'notAnAttempt' | 'damaged' | 'newer' | 'tooLarge' | 'unreadable';
 
-/** Serializes an attempt. Omits the lesson's source, because grading uses the teacher's copy. */
-export function formatAttempt({ student, progress: { id, revision, task, records }, session }: Attempt): string {
+/** Omits the lesson's source, because grading uses the teacher's copy. */
+export function savedPartOf({ progress: { id, revision, task, records }, session, recording }: Attempt): Omit<Attempt, 'student'> {
+  return { progress: { id, revision, task, records }, session, recording };
+}
+
+export function formatAttempt(attempt: Attempt): string {
   // Version 2 adds the revision, so any other attempt stays readable for pages that know only version 1.
-  const version = revision === undefined ? 1 : VERSION;
-  return `${JSON.stringify({ format: FORMAT, version, student, progress: { id, revision, task, records }, session })}\n`;
+  const version = attempt.progress.revision === undefined ? 1 : VERSION;
+  return `${JSON.stringify({ format: FORMAT, version, student: attempt.student, ...savedPartOf(attempt) })}\n`;
 }
 
-/** Recognises an attempt by its first field, because course platforms rename uploaded files. */
-export async function isAttempt(blob: Blob): Promise<boolean> {
+/** Recognises a Wheelhouse file by its content, because course platforms rename uploaded files. */
+export async function readFormat(blob: Blob): Promise<string | undefined> {
   const decoded = await readText(blob, MAX_BYTES);
-  return typeof decoded === 'object' && new RegExp(String.raw`^\s*\{\s*"format"\s*:\s*"${FORMAT}"`).test(decoded.text);
+  return typeof decoded === 'object' ? formatOf(decoded.text) : undefined;
 }
 
-function parseAttempt(text: string): Attempt | FileProblem {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return text.includes(FORMAT) ? 'damaged' : 'notAnAttempt';
-  }
+/** Whether a file is a single attempt, or the hand-in for an assignment. */
+export const isAttempt = async (blob: Blob): Promise<boolean> => [FORMAT, HAND_IN_FORMAT].includes((await readFormat(blob)) ?? '');
+
+export function checkAttempt(value: unknown, student: unknown): Attempt | 'damaged' | 'newer' {
+  if (!isObject(value)) return 'damaged';
+  const session = checkSession(value['session']);
+  const progress = checkProgress(value['progress']);
+  if (session === 'version') return 'newer';
+  if (session === 'broken' || !progress || typeof student !== 'string') return 'damaged';
+  const { recording } = value;
+  return { student: cleanName(student), progress, session, ...(typeof recording === 'string' && { recording: cleanName(recording) }) };
+}
+
+export function parseAttempt(text: string): Attempt | FileProblem {
+  const value = parseJson(text);
+  if (value === undefined) return text.includes(FORMAT) ? 'damaged' : 'notAnAttempt';
   if (!isObject(value) || value['format'] !== FORMAT) return 'notAnAttempt';
   const { version, student } = value;
-  const [session, progress] = [checkSession(value['session']), checkProgress(value['progress'])];
-  if (session === 'version' || (typeof version === 'number' && version > VERSION)) return 'newer';
-  if (session === 'broken' || !progress || typeof student !== 'string') return 'damaged';
-  const name = student.slice(0, NAME_MAX).replaceAll(/\p{Cc}/gu, ' ');
-  return { student: name.trim(), progress, session };
+  return typeof version === 'number' && version > VERSION ? 'newer' : checkAttempt(value, student);
 }
 
 export async function readAttempt(blob: Blob): Promise<Attempt | FileProblem> {

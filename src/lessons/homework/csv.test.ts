@@ -12,6 +12,10 @@ test.each(['=1+1', '+1', '-1', '@SUM(A1)', ' =1', '＝1', '007', '20261234567890
   },
 );
 
+test('leaves a student number as a roster has it', () => {
+  expect(formatCsv([['2023010101', { identifier: '007' }]])).toBe('\uFEFF"2023010101","007"\r\n');
+});
+
 test('leaves no formula where a line is split at semicolons', () => {
   expect(formatCsv([['May;=1+1']])).toBe(`\uFEFF"May;'=1+1"\r\n`);
 });

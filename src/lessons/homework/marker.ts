@@ -2,6 +2,7 @@
 import { isObject } from '../../base/is-object.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import type { TaskRecord } from '../../state/clusters/cluster.ts';
+import { hasCondition } from '../goals/goal.ts';
 import { type Lesson, hasId } from '../lesson.ts';
 import type { ClusterDriver } from '../run/driver.ts';
 import { type Marked, markSession } from '../run/mark.ts';
@@ -9,6 +10,7 @@ import { setUp } from '../run/solve.ts';
 import type { Attempt, FileProblem } from './attempt.ts';
 import { isNotDownloaded } from '../../state/worker-client.ts';
 import { isVersionOption } from '../../base/compat/versions.ts';
+import { comparable } from './text.ts';
 
 /** A replay could not get this far within the time limit, so such a file is rejected immediately. */
 const POSITION_MAX = 20_000_000;
@@ -17,14 +19,27 @@ const CLOCK_MAX_US = 7 * 24 * 3_600_000_000;
 const DRIFT_US = 10_000_000;
 export const TIME_LIMIT_S = 60;
 
-export type MarkProblem = FileProblem | 'otherLesson' | 'otherCluster' | 'tooLong' | 'notReplayed' | 'notDownloaded' | 'stopped';
+export type MarkProblem =
+  | FileProblem
+  | 'otherLesson'
+  | 'otherCluster'
+  | 'tooLong'
+  | 'notReplayed'
+  | 'notDownloaded'
+  | 'notUnpacked'
+  | 'cutText'
+  | 'isAssignment'
+  | 'otherAssignment'
+  | 'notAssigned'
+  | 'needsLesson';
 
 /**
  * `unconfirmed`: the attempt claims a solution that the replay does not confirm. `unrecorded`: this task or an earlier one was passed
  * without a record, as by a link to a later task. `unmarked`: a replay cannot verify this kind of task.
  * `unverified`: the replay differs from the student's run, so it says nothing about the task.
+ * `retried`: solved, but only first answers count and the first was wrong.
  */
-export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked' | 'unverified';
+export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unrecorded' | 'unmarked' | 'unverified' | 'retried';
 
 /** One mark can be earned for a task, or for each item if the task has a checklist. Both are indexes. */
 export interface MarkPlace {
@@ -45,6 +60,8 @@ export interface Marks {
   readonly solutionsShown: number;
   readonly wrongChoices: number;
 }
+
+export const HELP_COLUMNS = ['hints', 'solutionsShown', 'wrongChoices'] as const;
 
 export type ClosableDriver = ClusterDriver & { close(): void };
 
@@ -108,10 +125,24 @@ function marksOf(lesson: Lesson, { progress }: Attempt, { solved, items, isUnver
   };
 }
 
+/** Takes away the marks for questions whose first answer was wrong. Later tasks still count. */
+export function withFirstAnswers(marks: Marks, { tasks }: Lesson, { progress }: Attempt): Marks {
+  const isRetried = ({ task: index, item }: MarkPlace): boolean => {
+    const task = tasks[index];
+    const { choices = [], answer = '', firstAnswer = answer } = progress.records?.[index] ?? {};
+    if (task?.kind !== 'deed') return task?.kind === 'question' && !task.options[choices[0] ?? -1]?.right;
+    const { goal } = task.checklist?.[item ?? -1] ?? task;
+    return hasCondition(goal, 'answer') && comparable(firstAnswer) !== comparable(answer);
+  };
+  const retried = marks.places.map(isRetried);
+  const counted = marks.tasks.map((mark, index) => (mark === 'solved' && retried[index] ? 'retried' : mark));
+  return { ...marks, tasks: counted, solved: counted.filter((mark) => mark === 'solved').length };
+}
+
 /** Grades one attempt at a time. A simulator that fails or times out is replaced, so that the next attempt is unaffected. */
 export class Marker {
   private driver: ClosableDriver | undefined;
-  /** The session at the end of the set-up, for each revision of the lesson and its cluster. */
+  /** The session at the end of the set-up, for each cluster and set-up. */
   private readonly references = new Map<string, SavedSession>();
   private readonly lesson: Lesson;
   private readonly createDriver: () => ClosableDriver;
@@ -129,7 +160,11 @@ export class Marker {
     if (!hasId(this.lesson, id)) return 'otherLesson';
     const revised = await this.lessonIn(revision ?? 1).catch(() => 'notDownloaded' as const);
     if (revised === 'notDownloaded') return revised;
-    if (!revised) return 'newer';
+    return revised ? this.markAgainst(revised, attempt) : 'newer';
+  }
+
+  /** Grades an attempt against any lesson, which must be in the attempt's revision. */
+  async markAgainst(revised: Lesson, attempt: Attempt): Promise<Marks | MarkProblem> {
     const lesson = asReleased(revised, attempt.session);
     if (!isEqual(attempt.session.config, lesson.config)) return 'otherCluster';
     if (isEndless(attempt.session)) return 'tooLong';
@@ -155,7 +190,7 @@ export class Marker {
 
   private async replay(lesson: Lesson, attempt: Attempt): Promise<Marks | 'otherCluster'> {
     const driver = (this.driver ??= this.createDriver());
-    const key = JSON.stringify([lesson.revision, lesson.config.options]);
+    const key = JSON.stringify([lesson.config, lesson.before, lesson.files]);
     if (!this.references.has(key)) await setUp(lesson, driver);
     const reference = this.references.get(key) ?? (await driver.save());
     this.references.set(key, reference);

@@ -20,9 +20,20 @@ export interface TaskRecord {
   readonly choices?: readonly number[];
   /** The last text that was entered as the answer. */
   readonly answer?: string;
+  readonly firstAnswer?: string;
   /** The option chosen in each prediction, or -1 if the question was not asked. */
   readonly predictions?: readonly number[];
   readonly solvedAt?: SolvedMoment;
+}
+
+/** Ties a lesson's cluster to an item of an assignment. */
+export interface Assigned {
+  readonly id: string;
+  readonly item: number;
+  /** A random id, which copies of the cluster keep. */
+  readonly recording: string;
+  /** `solution`: “Do it for me” is off. `help`: so are hints, causes and ticks, as in a practice test. */
+  readonly hides?: 'solution' | 'help';
 }
 
 export interface LessonProgress {
@@ -35,6 +46,7 @@ export interface LessonProgress {
   readonly source?: string;
   /** Indexed by task. */
   readonly records?: readonly TaskRecord[];
+  readonly assigned?: Assigned;
 }
 
 /** The task index while a lesson's cluster is being set up. */

@@ -1,6 +1,6 @@
 // Validates lesson progress from a file or a link. Invalid parts are dropped.
 import { isObject } from '../../base/is-object.ts';
-import type { LessonProgress, SolvedMoment, TaskRecord } from './cluster.ts';
+import type { Assigned, LessonProgress, SolvedMoment, TaskRecord } from './cluster.ts';
 
 const RECORDS_MAX = 100;
 const isCount = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value >= 0;
@@ -17,27 +17,37 @@ function checkMoment(value: unknown): SolvedMoment | undefined {
 
 function checkRecord(value: unknown): TaskRecord {
   if (!isObject(value)) return {};
-  const { hints, solutionShown, choices, answer, predictions } = value;
+  const { hints, solutionShown, choices, answer, firstAnswer, predictions } = value;
   const solvedAt = checkMoment(value['solvedAt']);
   return {
     ...(isCount(hints) && { hints }),
     ...(solutionShown === true && { solutionShown }),
     ...(isNumbers(choices) && { choices }),
     ...(typeof answer === 'string' && { answer }),
+    ...(typeof firstAnswer === 'string' && { firstAnswer }),
     ...(isNumbers(predictions) && { predictions }),
     ...(solvedAt && { solvedAt }),
   };
+}
+
+function checkAssigned(value: unknown): Assigned | undefined {
+  if (!isObject(value)) return undefined;
+  const { id, item, recording, hides } = value;
+  if (typeof id !== 'string' || !isCount(item) || typeof recording !== 'string') return undefined;
+  return { id, item, recording, ...((hides === 'solution' || hides === 'help') && { hides }) };
 }
 
 export function checkProgress(value: unknown): LessonProgress | undefined {
   if (!isObject(value)) return undefined;
   const { id, revision, task, source, records } = value;
   if (typeof id !== 'string' || typeof task !== 'number' || !Number.isSafeInteger(task)) return undefined;
+  const assigned = checkAssigned(value['assigned']);
   return {
     id,
     ...(isCount(revision) && revision > 1 && { revision }),
     task: Math.max(0, task),
     ...(typeof source === 'string' && { source }),
     ...(Array.isArray(records) && { records: records.slice(0, RECORDS_MAX).map(checkRecord) }),
+    ...(assigned && { assigned }),
   };
 }

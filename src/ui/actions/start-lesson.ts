@@ -7,7 +7,7 @@ import { type Lesson, filesBefore } from '../../lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadLessonFor, loadRevisions } from '../../lessons/lookup.ts';
 import { begin, isFinished, lastCluster, next, showClusterLesson } from '../../lessons/player.ts';
 import { useLesson } from '../../lessons/state.ts';
-import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
+import type { Assigned, ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
 import { useCluster } from '../../state/clusters/current.ts';
 import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '../../state/clusters/open.ts';
 import { closeScheduling } from '../../state/scheduling.ts';
@@ -137,10 +137,15 @@ async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): 
   openLessonFiles(lesson, task, keepEdits);
 }
 
-/** Starts a lesson at its first task, in a new cluster. */
-export async function restartLesson(lesson: Lesson): Promise<void> {
+async function startAnew(lesson: Lesson, assigned: Assigned | undefined): Promise<void> {
   await prepareEditor(lesson, 0, false);
-  await beginOrLeave(lesson);
+  await beginOrLeave(lesson, assigned);
+}
+
+/** Starts a lesson at its first task, in a new cluster. If it is open for an assignment, it keeps that assignment and its revision. */
+export function restartLesson(lesson: Lesson): Promise<void> {
+  const { lesson: open, assigned } = useLesson.getState();
+  return assigned && open?.id === lesson.id ? startAnew(open, assigned) : startAnew(lesson, undefined);
 }
 
 /** Like `restartLesson`, but leaves the editor's files as they are, and only adds those that are missing. */
@@ -148,11 +153,11 @@ export async function resetLesson(lesson: Lesson): Promise<void> {
   closeInspector();
   closeScheduling();
   for (const file of lesson.files) if (!fileNamed(file.name)) openLessonFile(lesson, file, true);
-  await beginOrLeave(lesson);
+  await beginOrLeave(lesson, useLesson.getState().assigned);
 }
 
-async function beginOrLeave(lesson: Lesson): Promise<void> {
-  if (await begin(lesson)) return;
+async function beginOrLeave(lesson: Lesson, assigned: Assigned | undefined): Promise<void> {
+  if (await begin(lesson, assigned)) return;
   const { failure } = useWorld.getState();
   const reason = failure ? failureText(failure) : '';
   world.dismissFailure();
@@ -213,13 +218,13 @@ export async function importFiles(files: readonly SavedFile[], continued: readon
 }
 
 /** Opens a lesson where the user left or finished it, or starts it. */
-export async function startLesson(lesson: Lesson): Promise<void> {
-  const saved = lastCluster(lesson, await library.list());
-  if (!saved?.lesson || !(await loadLessonFor(saved.lesson))) return restartLesson(lesson);
+export async function startLesson(lesson: Lesson, assigned?: Assigned): Promise<void> {
+  const saved = lastCluster(lesson, await library.list(), assigned);
+  if (!saved?.lesson || !(await loadLessonFor(saved.lesson))) return startAnew(lesson, assigned);
   await restoreLessonFiles(saved);
   const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
   // After a failed download the saved cluster is still good, so the lesson does not start again.
-  if (outcome === 'missing' || outcome === 'failed') return restartLesson(lesson);
+  if (outcome === 'missing' || outcome === 'failed') return startAnew(lesson, assigned);
   const hasProgress = saved.lesson.task > 0 || saved.summary.inputs > lesson.before.length;
   if (outcome === 'opened' && hasProgress)
     notify(i18next.t(isFinished(saved.lesson) ? 'lesson.reopened' : 'lesson.continued', { ns: 'work' }), {

@@ -1,6 +1,7 @@
 // Puts picked or dropped files into the editor, and opens session files as new clusters.
 import i18next from 'i18next';
-import { isAttempt } from '../../lessons/homework/attempt.ts';
+import { ASSIGNMENT_FORMAT, isAttempt, readFormat } from '../../lessons/homework/attempt.ts';
+import { LIMITS as MARKING_LIMITS } from '../../lessons/homework/limits.ts';
 import { importCluster, library } from '../../state/clusters/open.ts';
 import { useLessonMenu } from '../actions/course-menu.ts';
 import { activateFile, flushEdits, showFile, useFiles } from '../actions/files/files.ts';
@@ -58,9 +59,10 @@ function describe({ files, sessions, refused, skipped }: ReadFiles): string {
 }
 
 /** Whether the files should be graded as homework: the Homework tab is open, or one of them is an attempt. */
-async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
+async function isHomework(picked: readonly PickedFile[] | 'tooMany'): Promise<boolean> {
   if (useLessonMenu.getState().tab === 'homework') return true;
-  for (const { path, blob } of picked) if (/\.json$/i.test(path) && (await isAttempt(blob))) return true;
+  if (picked === 'tooMany') return false;
+  for (const { path, blob } of picked.slice(0, MAX_FILES)) if (/\.json$/i.test(path) && (await isAttempt(blob))) return true;
   return false;
 }
 
@@ -73,10 +75,12 @@ const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?
 const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
 
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
-  if (picked !== 'tooMany' && (await isHomework(picked))) return (await import('../features/course/homework/marking.ts')).markFiles(picked);
+  const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
+  if (only && (await readFormat(only.blob)) === ASSIGNMENT_FORMAT)
+    return void (await (await import('../features/course/homework/assignments.ts')).openAssignment(only.blob));
+  if (await isHomework(picked)) return (await import('../features/course/homework/marking.ts')).markFiles(picked);
   const read = picked === 'tooMany' ? picked : await readFiles(picked);
   if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
-  const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
   if (only && isLesson(read.files[0]?.text ?? ''))
     return void (await (await import('../features/course/lessons/open.ts')).openLessonBlob(only.blob, only.path));
   const snapshots = read.files.filter(isFromCluster);
@@ -99,7 +103,7 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
 }
 
 export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
-  const inFolders = await filesInFolders(folders);
+  const inFolders = await filesInFolders(folders, MARKING_LIMITS.files);
   await open(
     inFolders === 'tooMany'
       ? inFolders

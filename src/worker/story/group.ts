@@ -23,16 +23,3 @@ export const lastPosition = (members: readonly Milestone[]): number => members.a
 
 /** Returns the last position before the activity that leads to a milestone and ends the wait for it. */
 export const endOfWait = ({ params, burst }: Milestone): number => Number(params['fromPosition'] ?? burst.firstPosition) - 1;
-
-/** Sorts items into lists by a key, and drops those without one. */
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K | undefined): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key === undefined) continue;
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}

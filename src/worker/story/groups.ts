@@ -1,7 +1,8 @@
 // Groups milestones into the steps of a story: parallel pods share a step, and repeats fold into one.
 import type { WaitReason } from '../../protocol/index.ts';
 import { ofType } from './choice.ts';
-import { MIN_WAIT_US, endOfWait, groupBy, lastPosition } from './group.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { MIN_WAIT_US, endOfWait, lastPosition } from './group.ts';
 import type { Group, GroupKind } from './group.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { splitPhases, splitRounds, unblocksController } from './phases.ts';

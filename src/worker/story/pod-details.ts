@@ -1,6 +1,7 @@
 // Adds what a single message does not say about the start and the end of a pod.
 import { ofType } from './choice.ts';
-import { endOfWait, groupBy } from './group.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { endOfWait } from './group.ts';
 import type { Milestone } from './milestone.ts';
 
 /** The kubelet sets up a volume such as a ConfigMap without calling a plugin. It has done so when it asks for the sandbox. */

@@ -19,12 +19,15 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<readonly Fi
 }
 
 /** Lists the files in dropped folders, at any depth. */
-export async function filesInFolders(folders: readonly FileSystemEntry[]): Promise<readonly PickedFile[] | 'tooMany'> {
+export async function filesInFolders(
+  folders: readonly FileSystemEntry[],
+  maxFiles = MAX_FILES,
+): Promise<readonly PickedFile[] | 'tooMany'> {
   const queue = [...folders];
   const files: PickedFile[] = [];
   let wanted = 0;
   for (const entry of queue) {
-    if (queue.length > MAX_ENTRIES || wanted > MAX_FILES) return 'tooMany';
+    if (queue.length > MAX_ENTRIES || wanted > maxFiles) return 'tooMany';
     const path = entry.fullPath.slice(1);
     if (isFolder(entry)) {
       if (folders.includes(entry) || !isSkippedFolder(entry.name)) queue.push(...(await childrenOf(entry)));

@@ -63,7 +63,7 @@ export function reportBadLink(problem: LinkProblem): void {
 }
 
 /** Shows the file that the session applied last. The user's own files stay. */
-async function showLastFile({ inputs }: SavedSession): Promise<void> {
+export async function showLastFile({ inputs }: SavedSession): Promise<void> {
   const last = inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : [])).at(-1);
   if (!last) return;
   await filesLoaded;

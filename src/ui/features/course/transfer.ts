@@ -21,7 +21,8 @@ const byChange = (a: ClusterInfo, b: ClusterInfo): number => a.changeOrder - b.c
 /** Returns the last cluster of each lesson, and the last finished one if another attempt is under way. The latest comes last. */
 function clustersToExport(clusters: readonly ClusterInfo[]): readonly ClusterInfo[] {
   const latest = new Map<string, ClusterInfo>();
-  for (const info of clusters.toSorted(byChange)) if (info.lesson) latest.set(`${info.lesson.id} ${isFinished(info.lesson)}`, info);
+  for (const info of clusters.toSorted(byChange))
+    if (info.lesson) latest.set(`${info.lesson.id} ${info.lesson.assigned?.id} ${isFinished(info.lesson)}`, info);
   return [...latest.values()].toSorted(byChange);
 }
 
@@ -43,7 +44,7 @@ function isFurther({ progress, session }: StartedLesson, clusters: readonly Clus
   const lesson = lessonFor(progress);
   if (!lesson) return false;
   const comparable = clusters.filter((info) => info.lesson && isFinished(info.lesson) === isFinished(progress));
-  const own = lastCluster(lesson, comparable);
+  const own = lastCluster(lesson, comparable, progress.assigned);
   if (!own?.lesson) return true;
   return progress.task === own.lesson.task ? session.inputs.length > own.summary.inputs : progress.task > own.lesson.task;
 }

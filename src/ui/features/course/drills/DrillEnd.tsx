@@ -4,19 +4,25 @@ import { useTranslation } from 'react-i18next';
 import { drillOf } from '../../../../lessons/drills/drill.ts';
 import { nextSeed } from '../../../../lessons/drills/seed.ts';
 import { finishedLessons } from '../../../../lessons/player.ts';
+import { useLesson } from '../../../../lessons/state.ts';
 import { startLesson } from '../../../actions/start-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { BackToAssignment } from '../homework/BackToAssignment.tsx';
 import { Debrief } from './Debrief.tsx';
 
 /** The buttons at the end of a drill. The debrief opens by itself. */
 export function DrillEnd({ seed }: { readonly seed: number }): React.JSX.Element {
   const { t } = useTranslation('drills');
   const [open, setOpen] = useState(true);
-  const next = (testId: string): React.JSX.Element => (
-    <Button look="primary" data-testid={testId} onClick={() => void startLesson(drillOf(nextSeed(finishedLessons(), seed)))}>
-      {t('next')}
-    </Button>
-  );
+  const isAssigned = useLesson(({ assigned }) => assigned !== undefined);
+  const next = (testId: string): React.JSX.Element =>
+    isAssigned ? (
+      <BackToAssignment onClick={() => setOpen(false)} />
+    ) : (
+      <Button look="primary" data-testid={testId} onClick={() => void startLesson(drillOf(nextSeed(finishedLessons(), seed)))}>
+        {t('next')}
+      </Button>
+    );
   return (
     <>
       {next('drill-next')}

@@ -1,26 +1,24 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ATTEMPT_EXTENSION, NAME_MAX, formatAttempt } from '../../../../lessons/homework/attempt.ts';
+import { ATTEMPT_EXTENSION, formatAttempt } from '../../../../lessons/homework/attempt.ts';
+import { NAME_MAX } from '../../../../lessons/homework/text.ts';
+import type { FileText } from '../../../../protocol/index.ts';
+import type { LessonProgress } from '../../../../state/clusters/cluster.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
 import { readStored, writeStored } from '../../../../state/storage.ts';
 import { world } from '../../../../state/store.ts';
 import course from '../Course.module.css';
-import { reportFailure } from '../../../actions/files/actions.ts';
-import { downloadText } from '../../../actions/files/download.ts';
-import { Button } from '../../../kit/Button.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
+import { SendButtons } from './SendButtons.tsx';
 
 const STUDENT = 'homework.student';
 
-/** Downloads the attempt at the open lesson, and returns the file's name. */
-async function downloadAttempt(student: string): Promise<string | undefined> {
-  const progress = useCluster.getState().info?.lesson;
-  if (!progress) return undefined;
+async function attemptFile(student: string, progress: LessonProgress): Promise<FileText> {
   writeStored(STUDENT, student);
+  const recording = progress.assigned?.recording ?? useCluster.getState().info?.id;
   const name = `${student}-${progress.id.split('.')[0]}${ATTEMPT_EXTENSION}`;
-  downloadText(name, formatAttempt({ student, progress, session: await world.save() }));
-  return name;
+  return { name, text: formatAttempt({ student, progress, session: await world.save(), recording }) };
 }
 
 export function HandIn(): React.JSX.Element {
@@ -28,18 +26,12 @@ export function HandIn(): React.JSX.Element {
   const language = usePreferences((state) => state.language);
   const lesson = useLesson((state) => (state.at >= 0 ? state.lesson : undefined));
   const [student, setStudent] = useState(() => readStored(STUDENT) ?? '');
-  const [saved, setSaved] = useState<string>();
-  if (!lesson) return <p className={course['note']}>{t('handInNoLesson')}</p>;
+  const progress = useCluster((state) => state.info?.lesson);
+  if (!lesson || !progress) return <p className={course['note']}>{t('handInNoLesson')}</p>;
   return (
     <>
       <p className={course['note']}>{t('handInExplain', { title: lesson.title[language] })}</p>
-      <form
-        className={course['row']}
-        onSubmit={(event) => {
-          event.preventDefault();
-          downloadAttempt(student.trim()).then(setSaved, reportFailure);
-        }}
-      >
+      <form className={course['row']}>
         <label>
           {t('yourName')}
           <input
@@ -53,10 +45,7 @@ export function HandIn(): React.JSX.Element {
             onChange={(event) => setStudent(event.target.value)}
           />
         </label>
-        <Button type="submit" look="primary" icon="download" data-testid="attempt-download">
-          {t('download')}
-        </Button>
-        <output className={course['outcome']}>{saved !== undefined && t('downloaded', { name: saved })}</output>
+        <SendButtons testId="attempt" label={t('download')} makeFile={() => attemptFile(student.trim(), progress)} />
       </form>
     </>
   );

@@ -1,125 +1,109 @@
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LESSONS } from '../../../../lessons/content/index.ts';
-import { useLesson } from '../../../../lessons/state.ts';
+import type { Assignment } from '../../../../lessons/homework/assignment.ts';
+import { emptyBook } from '../../../../lessons/homework/book.ts';
+import { useCluster } from '../../../../state/clusters/current.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import { Button } from '../../../kit/Button.tsx';
 import course from '../Course.module.css';
 import { FilePicker } from '../FilePicker.tsx';
-import { reportFailure } from '../../../actions/files/actions.ts';
-import { MAX_FILES } from '../../../actions/files/read-files.ts';
-import { Button } from '../../../kit/Button.tsx';
-import { usePreferences } from '../../../kit/preferences.ts';
+import { openAssignment, useStudent } from './assignments.ts';
+import { GiveOut } from './GiveOut.tsx';
 import { HandIn } from './HandIn.tsx';
-import styles from './Homework.module.css';
-import { chooseLesson, chooseLessonFile, markFiles, stopMarking, useMarking } from './marking.ts';
-import { MarksTable } from './MarksTable.tsx';
-import { downloadMarks } from './report.ts';
+import { addBook, deleteBook, openBook, useMarking } from './marking.ts';
+import { MarkingInput } from './MarkingInput.tsx';
+import { MyAssignment } from './MyAssignment.tsx';
+import { Results } from './Results.tsx';
+import { SetAssignment } from './SetAssignment.tsx';
 
-function mark(files: readonly File[]): void {
-  markFiles(files.map((file) => ({ path: file.webkitRelativePath || file.name, blob: file }))).catch(reportFailure);
-}
-
-function LessonChoice(): React.JSX.Element {
+function StudentSide(): React.JSX.Element {
   const { t } = useTranslation('homework');
-  const language = usePreferences((state) => state.language);
-  const { lesson, lessonError } = useMarking();
-  const open = useLesson((state) => state.lesson);
-  const lessons = [...new Map([lesson ?? [], open ?? [], LESSONS].flat().map((each) => [each.id, each])).values()];
+  const assignment = useStudent((state) => state.assignments[0]);
+  const progress = useCluster((state) => state.info?.lesson);
+  const hasSingleAttempt = !assignment || (progress !== undefined && !progress.assigned);
   return (
-    <div className={course['row']}>
-      <label>
-        {t('lesson')}
-        <select
-          value={lesson?.id ?? ''}
-          data-testid="mark-lesson"
-          onChange={({ target }) => chooseLesson(lessons.find(({ id }) => id === target.value))}
-        >
-          <option value="">{t('automatic')}</option>
-          {lessons.map(({ id, title }) => (
-            <option key={id} value={id}>
-              {title[language]}
-            </option>
-          ))}
-        </select>
-      </label>
+    <>
+      {assignment && <MyAssignment key={assignment.id} assignment={assignment} />}
+      {hasSingleAttempt && (
+        <section className={course['chapter']}>
+          <h3>{t('handInTitle')}</h3>
+          <HandIn />
+        </section>
+      )}
       <FilePicker
         look="outlined"
         icon="file"
         kind="file"
-        inputId="mark-lesson-file"
-        onPick={([file]) => file && void chooseLessonFile(file).catch(reportFailure)}
+        inputId="assignment-open"
+        onPick={([file]) => file && void openAssignment(file).catch(reportFailure)}
       >
-        {t('lessonFile')}
+        {t('assignment.open')}
       </FilePicker>
-      <output className={course['outcome']} data-problem>
-        {lessonError}
-      </output>
-    </div>
-  );
-}
-
-function Results(): React.JSX.Element {
-  const { t } = useTranslation('homework');
-  const { lesson, rows, isRunning } = useMarking();
-  const done = rows.filter(({ result }) => result && result !== 'stopped').length;
-  return (
-    <>
-      {lesson ? (
-        <div className={course['summary']}>
-          <label data-testid="mark-progress" data-running={isRunning}>
-            <span aria-live={isRunning ? 'off' : 'polite'}>{t('progress', { done, total: rows.length })}</span>
-            <progress className={course['bar']} value={done} max={rows.length} />
-          </label>
-          {isRunning ? (
-            <Button look="outlined" data-testid="mark-stop" onClick={stopMarking}>
-              {t('stop')}
-            </Button>
-          ) : (
-            <Button look="primary" icon="download" data-testid="mark-csv" onClick={() => downloadMarks(lesson, rows)}>
-              {t('csv')}
-            </Button>
-          )}
-        </div>
-      ) : (
-        rows.some(({ lessonId }) => lessonId !== undefined) && (
-          <p role="alert" className={styles['problem']} data-testid="mark-needs-lesson">
-            {t('needsLesson')}
-          </p>
-        )
-      )}
-      <MarksTable rows={rows} />
-      <p className={course['note']}>{t('legend')}</p>
     </>
   );
 }
 
-/** Both sides of homework: a student downloads an attempt, and a teacher marks a folder of them. */
-export function Homework(): React.JSX.Element {
+function BookChoice(): React.ReactNode {
   const { t } = useTranslation('homework');
-  const hasRows = useMarking((state) => state.rows.length > 0);
-  const problem = useMarking((state) => state.problem);
+  const openId = useMarking((state) => state.book.id);
+  const books = useMarking((state) => state.books);
+  const [deletedId, setDeletedId] = useState<string>();
+  const isAsking = deletedId === openId;
+  if (books.length === 0) return null;
   return (
     <>
-      <section className={course['chapter']}>
-        <h3>{t('handInTitle')}</h3>
-        <HandIn />
-      </section>
+      <label>
+        {t('table')}
+        <select value={openId} data-testid="mark-table" onChange={({ target }) => void openBook(target.value)}>
+          {[emptyBook(), ...books.filter(({ assignment }) => assignment)].map(({ id, assignment }) => (
+            <option key={id} value={id}>
+              {assignment ? `${assignment.title} (${id.slice(0, 4)})` : t('singleAttempts')}
+            </option>
+          ))}
+        </select>
+      </label>
+      <Button data-testid="mark-delete" onClick={() => setDeletedId(isAsking ? undefined : openId)}>
+        {t(isAsking ? 'keepTable' : 'deleteTable')}
+      </Button>
+      {isAsking && (
+        <Button
+          look="outlined"
+          icon="trash"
+          data-testid="mark-delete-confirm"
+          onClick={() => void deleteBook().then(() => setDeletedId(undefined))}
+        >
+          {t('deleteForGood')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Both sides of homework: a student does an assignment and hands it in, and a teacher sets and marks it. */
+export function Homework(): React.JSX.Element {
+  const { t } = useTranslation('homework');
+  const assignment = useMarking((state) => state.book.assignment);
+  const lessons = useMarking((state) => state.book.lessons);
+  const [isSetting, setSetting] = useState(false);
+  const finishSetting = async (created?: Assignment): Promise<void> => {
+    if (created) await addBook(emptyBook(created));
+    setSetting(false);
+  };
+  if (isSetting) return <SetAssignment onDone={(created) => void finishSetting(created)} />;
+  return (
+    <>
+      <StudentSide />
       <section className={course['chapter']}>
         <h3>{t('markTitle')}</h3>
-        <LessonChoice />
-        <div className={styles['drop']}>
-          <p>{t('drop')}</p>
-          <FilePicker look="outlined" icon="folder" kind="folder" inputId="mark-folder" onPick={mark}>
-            {t('chooseFolder')}
-          </FilePicker>
-          <FilePicker look="outlined" icon="file" kind="files" inputId="mark-files" onPick={mark}>
-            {t('chooseFiles')}
-          </FilePicker>
+        <div className={course['row']}>
+          <Button look="outlined" icon="add" data-testid="assignment-set" onClick={() => setSetting(true)}>
+            {t('set.open')}
+          </Button>
+          <BookChoice />
         </div>
-        {problem && (
-          <p role="alert" className={styles['problem']}>
-            {t(problem, { max: MAX_FILES })}
-          </p>
-        )}
-        {hasRows && <Results />}
+        {assignment && <GiveOut assignment={assignment} lessons={lessons} />}
+        <MarkingInput />
+        <Results />
       </section>
     </>
   );

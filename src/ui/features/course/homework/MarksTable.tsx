@@ -1,11 +1,17 @@
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Marks, type TaskMark, isVerified } from '../../../../lessons/homework/marker.ts';
+import { shallow } from 'zustand/shallow';
+import type { LessonRow } from '../../../../lessons/homework/lesson-table.ts';
+import { numberOf } from '../../../../lessons/homework/remarks.ts';
+import { HELP_COLUMNS, type Marks, type TaskMark, isVerified } from '../../../../lessons/homework/marker.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { Icon, type IconName } from '../../../kit/Icon.tsx';
 import styles from './Homework.module.css';
-import { type Row, openRow } from './marking.ts';
-import { HELP_COLUMNS, numberOf, remarkOf } from './report.ts';
+import { openWork } from './open-work.ts';
+
+function open({ work, name }: LessonRow, task?: number): void {
+  if (work) openWork(work, name, task).catch(reportFailure);
+}
 
 const ICONS: Readonly<Record<TaskMark, IconName>> = {
   solved: 'check',
@@ -13,10 +19,11 @@ const ICONS: Readonly<Record<TaskMark, IconName>> = {
   unconfirmed: 'alert',
   unrecorded: 'alert',
   unverified: 'help',
+  retried: 'undo',
   unmarked: 'minus',
 };
 
-function TaskMarks({ row, marks }: { readonly row: Row; readonly marks: Marks }): React.JSX.Element {
+function TaskMarks({ row, marks }: { readonly row: LessonRow; readonly marks: Marks }): React.JSX.Element {
   const { t } = useTranslation('homework');
   return (
     <div className={styles['tasks']}>
@@ -24,14 +31,7 @@ function TaskMarks({ row, marks }: { readonly row: Row; readonly marks: Marks })
         const mark = marks.tasks[index] ?? 'unmarked';
         const label = t(`marks.${mark}`, { task: numberOf(place) });
         return (
-          <button
-            key={index}
-            type="button"
-            data-mark={mark}
-            aria-label={label}
-            title={label}
-            onClick={() => void openRow(row, place.task).catch(reportFailure)}
-          >
+          <button key={index} type="button" data-mark={mark} aria-label={label} title={label} onClick={() => open(row, place.task)}>
             <Icon name={ICONS[mark]} />
           </button>
         );
@@ -40,23 +40,17 @@ function TaskMarks({ row, marks }: { readonly row: Row; readonly marks: Marks })
   );
 }
 
-const MarksRow = memo(function MarksRow({ row }: { readonly row: Row }): React.JSX.Element {
+function Row({ row }: { readonly row: LessonRow }): React.JSX.Element {
   const { t } = useTranslation('homework');
-  const { name, file, lessonId, result } = row;
+  const { name, path, work, result, remark } = row;
   const marks = typeof result === 'object' ? result : undefined;
-  const remark = remarkOf(row);
   return (
     <tr data-testid="mark-row" data-result={typeof result === 'object' ? 'marked' : (result ?? 'waiting')}>
-      <th scope="row" title={file.path}>
-        {lessonId === undefined ? (
+      <th scope="row" title={path}>
+        {work === undefined ? (
           name
         ) : (
-          <button
-            type="button"
-            className={styles['student']}
-            data-testid="mark-open"
-            onClick={() => void openRow(row).catch(reportFailure)}
-          >
+          <button type="button" className={styles['student']} data-testid="mark-open" onClick={() => open(row)}>
             {name}
           </button>
         )}
@@ -83,9 +77,11 @@ const MarksRow = memo(function MarksRow({ row }: { readonly row: Row }): React.J
       )}
     </tr>
   );
-});
+}
 
-export function MarksTable({ rows }: { readonly rows: readonly Row[] }): React.JSX.Element {
+const MarksRow = memo(Row, (before, after) => shallow(before.row, after.row));
+
+export function MarksTable({ rows }: { readonly rows: readonly LessonRow[] }): React.JSX.Element {
   const { t } = useTranslation('homework');
   return (
     <table className={styles['table']} data-testid="marks">
@@ -99,8 +95,8 @@ export function MarksTable({ rows }: { readonly rows: readonly Row[] }): React.J
         </tr>
       </thead>
       <tbody>
-        {rows.map((row, index) => (
-          <MarksRow key={index} row={row} />
+        {rows.map((row) => (
+          <MarksRow key={row.key} row={row} />
         ))}
       </tbody>
     </table>

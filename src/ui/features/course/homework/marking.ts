@@ -1,167 +1,171 @@
-// The teacher's table of grades. It is held only in memory, and never modifies a saved cluster.
-import '../texts.ts';
-import '../../../kit/texts/lessons.ts';
-import i18next from 'i18next';
+// The teacher's tables of marks: one for each assignment, and one for single attempts. Marking never modifies a saved cluster.
 import { create } from 'zustand';
 import { backgroundCluster } from '../../../../lessons/background.ts';
-import { readLesson } from '../../../../lessons/format/parse.ts';
-import { LessonError } from '../../../../lessons/format/problems.ts';
-import { type Attempt, readAttempt } from '../../../../lessons/homework/attempt.ts';
-import { type MarkProblem, Marker, type Marks } from '../../../../lessons/homework/marker.ts';
-import { type Lesson, hasId } from '../../../../lessons/lesson.ts';
-import { latestLessonFor, loadLessonFor } from '../../../../lessons/lookup.ts';
+import { BookStorage } from '../../../../lessons/homework/book-storage.ts';
+import {
+  type BookHead,
+  type MarkBook,
+  commonAssignment,
+  emptyBook,
+  ownLessonOf,
+  withEntries,
+  withLessons,
+  worksOf,
+} from '../../../../lessons/homework/book.ts';
+import { type Refusal, RefusedError } from '../../../../lessons/homework/limits.ts';
+import { BookMarker, isPending, loadLessonsOf } from '../../../../lessons/homework/mark-book.ts';
+import { type Batch, fileOfBlob, readBatch } from '../../../../lessons/homework/read-batch.ts';
+import { readTeacherFile } from '../../../../lessons/homework/teacher-file.ts';
+import type { Lesson } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
-import { importCluster, library, openSavedCluster } from '../../../../state/clusters/open.ts';
-import { useCluster } from '../../../../state/clusters/current.ts';
-import { useWorld, world } from '../../../../state/store.ts';
-import { closeLessonMenu, openLessonMenu } from '../../../actions/course-menu.ts';
-import { MAX_FILES, type PickedFile } from '../../../actions/files/read-files.ts';
-import { notify } from '../../../kit/notices.ts';
-import { anchor, locate } from '../../../../state/clusters/solved-moments.ts';
+import { readStored, requestPersistentStorage, writeStored } from '../../../../state/storage.ts';
+import { openLessonMenu } from '../../../actions/course-menu.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import type { PickedFile } from '../../../actions/files/read-files.ts';
+import { currentWording } from './wording.ts';
 
-export interface Row {
-  /** Attempts are read again when they are needed, so that a large folder does not fill the memory. */
-  readonly file: PickedFile;
-  /** The student's name, or else the file's. */
-  readonly name: string;
-  /** Undefined if the file is not a valid attempt. */
-  readonly lessonId: string | undefined;
-  /** Undefined until the attempt is graded. */
-  readonly result: Marks | MarkProblem | undefined;
-}
+/** The storage key for the id of the open table. */
+const OPEN_BOOK = 'homework.table';
 
 interface MarkingState {
-  readonly lesson: Lesson | undefined;
-  /** Whether the teacher chose the lesson. If so, it also applies to the next folder. */
-  readonly isChosen: boolean;
-  readonly rows: readonly Row[];
+  readonly book: MarkBook;
+  readonly books: readonly BookHead[];
+  /** The lesson whose tasks the teacher chose to see. */
+  readonly lesson?: Lesson;
+  /** Set while files are being read. */
+  readonly reading?: { readonly done: number; readonly total: number };
   readonly isRunning: boolean;
-  readonly problem: 'tooMany' | 'noFiles' | undefined;
+  readonly showsSummary?: boolean;
+  readonly isUnsaved: boolean;
+  readonly problem?: Refusal;
   /** The reason why the teacher's lesson file was rejected. */
   readonly lessonError?: string;
 }
 
-export const useMarking = create<MarkingState>()(() => ({
-  lesson: undefined,
-  isChosen: false,
-  rows: [],
-  isRunning: false,
-  problem: undefined,
-}));
+export const useMarking = create<MarkingState>()(() => ({ book: emptyBook(), books: [], isRunning: false, isUnsaved: false }));
 
-let marker: Marker | undefined;
-/** Incremented whenever grading is stopped, so that results from an earlier run are discarded. */
-let turn = 0;
+export const storage = new BookStorage(() => useMarking.setState({ isUnsaved: true }));
+
+let marker: BookMarker | undefined;
+let changes: Promise<void> = Promise.resolve();
+
+/** Runs the changes to the tables one after another, so that files which are dropped while others are being read are not lost. */
+function enqueue(change: () => Promise<void>): Promise<void> {
+  changes = changes.then(change).catch(reportFailure);
+  return changes;
+}
 
 export function stopMarking(): void {
-  turn++;
-  marker?.close();
+  marker?.stop();
   marker = undefined;
-  useMarking.setState(({ rows, isRunning }) => ({
-    isRunning: false,
-    rows: isRunning ? rows.map((row) => ({ ...row, result: row.result ?? 'stopped' })) : rows,
-  }));
+  useMarking.setState({ isRunning: false });
 }
 
-async function markRows(lesson: Lesson | undefined, given: readonly Row[]): Promise<void> {
+/** Marks the attempts of the open table that have no marks yet. */
+export function continueMarking(): void {
   stopMarking();
-  const rows = given.map((row) => (row.lessonId === undefined ? row : { ...row, result: undefined }));
-  useMarking.setState({ lesson, rows, isRunning: lesson !== undefined });
-  if (!lesson) return;
-  const mine = turn;
-  const own = (marker = new Marker(lesson, backgroundCluster, (revision) => loadLessonFor({ id: lesson.id, revision, task: 0 })));
-  for (const [index, row] of rows.entries()) {
-    if (row.result) continue;
-    const attempt = await readAttempt(row.file.blob);
-    if (mine !== turn) return;
-    const result = typeof attempt === 'string' ? attempt : await own.mark(attempt);
-    if (mine !== turn) return;
-    useMarking.setState((state) => ({ rows: state.rows.with(index, { ...row, result }) }));
-  }
+  const { book } = useMarking.getState();
+  if (!worksOf(book.entries).some((work) => isPending(book, work))) return;
+  const own = new BookMarker(book, storage, backgroundCluster);
+  marker = own;
+  useMarking.setState({ isRunning: true, showsSummary: false });
+  own
+    .run(async (marked, entry) => {
+      await storage.save(marked, [entry]);
+      if (marker === own) useMarking.setState({ book: marked });
+    })
+    .catch(reportFailure)
+    .finally(() => marker === own && stopMarking());
+}
+
+async function show(book: MarkBook): Promise<void> {
+  await loadLessonsOf(book);
+  const books = await storage.list();
+  writeStored(OPEN_BOOK, book.id);
+  useMarking.setState((state) => ({ book, books, lesson: state.book.id === book.id ? state.lesson : undefined }));
+}
+
+/** Merges lessons and files into the stored table with the same id, shows it, and marks the new attempts. */
+async function merge(added: MarkBook): Promise<void> {
   stopMarking();
-}
-
-/** Regrades the table against a lesson. If none is given, infers it from the attempts. */
-export function chooseLesson(lesson: Lesson | undefined): void {
-  const { rows } = useMarking.getState();
-  useMarking.setState({ isChosen: lesson !== undefined, lessonError: undefined });
-  void markRows(lesson ?? likelyLesson(rows), rows);
-}
-
-export async function chooseLessonFile(file: File): Promise<void> {
-  try {
-    const lesson = await readLesson(file);
-    if (lesson) chooseLesson(lesson);
-    else useMarking.setState({ lessonError: i18next.t('open.notText', { ns: 'lessons', name: file.name }) });
-  } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
-    useMarking.setState({ lessonError: i18next.t('lessonInvalid', { ns: 'homework', name: file.name, line: error.problems[0]?.line }) });
-  }
-}
-
-/** Returns the teacher's own copy of the lesson that most attempts name: the open lesson, a built-in one or a drill. */
-function likelyLesson(rows: readonly Row[]): Lesson | undefined {
-  const ids = rows.flatMap(({ lessonId }) => lessonId ?? []);
-  const count = (id: string): number => ids.filter((each) => each === id).length;
-  const [id] = [...new Set(ids)].toSorted((a, b) => count(b) - count(a));
-  const { lesson } = useLesson.getState();
-  return id === undefined ? undefined : lesson && hasId(lesson, id) ? lesson : latestLessonFor({ id, task: 0 });
-}
-
-/** Files that operating systems add to folders. */
-const isClutter = ({ path }: PickedFile): boolean => /(?:^|\/)(?:\.[^/]*|Thumbs\.db|desktop\.ini)$|(?:^|\/)__MACOSX\//i.test(path);
-
-/** Replaces the table with these files, and marks them. */
-export async function markFiles(picked: readonly PickedFile[]): Promise<void> {
-  openLessonMenu('homework');
-  const files = picked.filter((file) => !isClutter(file));
-  const problem = files.length > MAX_FILES ? 'tooMany' : files.length === 0 ? 'noFiles' : undefined;
-  useMarking.setState({ problem });
-  if (problem) return;
-  stopMarking();
-  const mine = turn;
-  const rows: Row[] = [];
-  for (const file of files) {
-    const attempt = await readAttempt(file.blob);
-    const name = file.path.slice(file.path.lastIndexOf('/') + 1);
-    rows.push(
-      typeof attempt === 'string'
-        ? { file, name, lessonId: undefined, result: attempt }
-        : { file, name: attempt.student || name, lessonId: attempt.progress.id, result: undefined },
-    );
-  }
-  if (mine !== turn) return;
-  const { lesson, isChosen } = useMarking.getState();
-  const byName = new Intl.Collator(i18next.language, { numeric: true });
-  await markRows(
-    isChosen ? lesson : likelyLesson(rows),
-    rows.toSorted((a, b) => byName.compare(a.name, b.name)),
+  const stored = (await storage.load(added.id)) ?? emptyBook(added.assignment);
+  const book = withEntries(withLessons(stored, added.lessons), added.entries);
+  const before = new Set(stored.entries);
+  const after = new Set(book.entries);
+  await storage.save(
+    book,
+    book.entries.filter((entry) => !before.has(entry)),
+    stored.entries.filter((entry) => !after.has(entry)),
   );
+  await show(book);
+  continueMarking();
 }
 
-/** Maps each attempt to the id of the cluster that it was last opened in. */
-const copies = new WeakMap<Blob, string>();
+export const addBook = (book: MarkBook): Promise<void> => enqueue(() => merge(book));
 
-/** Opens an attempt as a separate cluster outside the lesson, so that the teacher's progress and files are unaffected. */
-async function openCopy({ file, name }: Row, { session }: Attempt): Promise<boolean> {
-  const earlier = (await library.list()).find(({ id, changeOrder }) => id === copies.get(file.blob) && changeOrder === 0);
-  const outcome = await (earlier ? openSavedCluster(earlier.id) : importCluster(session, { origin: 'file', name }));
-  const id = useCluster.getState().info?.id;
-  if (outcome === 'opened' && id !== undefined) copies.set(file.blob, id);
-  return outcome === 'opened';
+export function openBook(id: string): Promise<void> {
+  return enqueue(async () => {
+    stopMarking();
+    await show((await storage.load(id)) ?? emptyBook());
+  });
 }
 
-/** Opens a student's cluster at the time of submission, or at the time when they finished `task`. */
-export async function openRow(row: Row, task?: number): Promise<void> {
-  const t = i18next.getFixedT(null, 'homework');
-  const attempt = await readAttempt(row.file.blob);
-  closeLessonMenu();
-  if (typeof attempt === 'string') return notify(t('problems.unreadable'), { kind: 'problem' });
-  if (!(await openCopy(row, attempt))) return;
-  const solvedAt = task === undefined ? undefined : attempt.progress.records?.[task]?.solvedAt;
-  const { inputs, position, nowUs } = attempt.session;
-  const moment = locate(anchor(solvedAt ?? { position, atUs: nowUs }, inputs), useWorld.getState().model.inputs);
-  if (moment.position !== useWorld.getState().model.position) await world.seek({ position: moment.position });
-  if (moment.atUs !== useWorld.getState().model.nowUs) await world.seek({ timeUs: moment.atUs });
-  notify(t('opened', { name: row.name }), { action: { label: t('backToMarks'), run: () => openLessonMenu('homework') } });
+export function deleteBook(): Promise<void> {
+  return enqueue(async () => {
+    stopMarking();
+    await storage.remove(useMarking.getState().book.id);
+    useMarking.setState({ lesson: undefined });
+    await show((await storage.load(emptyBook().id)) ?? emptyBook());
+  });
 }
+
+export function chooseLesson(lesson: Lesson | undefined): void {
+  useMarking.setState({ lesson, lessonError: undefined });
+  if (lesson && !lesson.builtIn) void addBook({ ...useMarking.getState().book, entries: [], lessons: [ownLessonOf(lesson)] });
+}
+
+/** Adds the teacher's lesson to the open table, or opens the table of their assignment's file. */
+export function chooseLessonFile(file: File): Promise<void> {
+  return enqueue(async () => {
+    const read = await readTeacherFile(file, file.name, currentWording());
+    useMarking.setState({ lessonError: typeof read === 'string' ? read : undefined });
+    if (typeof read === 'string') return;
+    if ('entries' in read) return merge(read);
+    const { book } = useMarking.getState();
+    const hasOneLesson = !book.assignment && new Set(worksOf(book.entries).map(({ column }) => column)).size <= 1;
+    if (hasOneLesson) useMarking.setState({ lesson: read });
+    await merge({ ...book, entries: [], lessons: [ownLessonOf(read)] });
+  });
+}
+
+/** Hand-ins go to their assignment's table. Other files stay with the open table if it has all their lessons. */
+function bookFor({ entries, assignments }: Batch): MarkBook {
+  const { assignment: open, lessons } = useMarking.getState().book;
+  const fitsOpen = worksOf(entries).every(({ column }) => open?.items.some(({ id }) => id === column));
+  const book = emptyBook(commonAssignment(entries, assignments) ?? (fitsOpen ? open : undefined));
+  const { lesson } = useLesson.getState();
+  const known = lesson && !lesson.builtIn ? [...lessons, ownLessonOf(lesson)] : lessons;
+  const needed = known.filter(({ ids }) => worksOf(entries).some(({ column }) => ids.includes(column)));
+  return { ...withLessons(book, needed), entries };
+}
+
+/** Adds files, folders and archives to a table, and marks them. */
+export function markFiles(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
+  openLessonMenu('homework');
+  return enqueue(async () => {
+    if (picked === 'tooMany') return useMarking.setState({ problem: picked });
+    requestPersistentStorage();
+    useMarking.setState({ problem: undefined, reading: { done: 0, total: picked.length } });
+    try {
+      const files = picked.map(({ path, blob }) => fileOfBlob(path, blob));
+      await merge(bookFor(await readBatch(files, storage, (done, total) => useMarking.setState({ reading: { done, total } }))));
+    } catch (error) {
+      if (!(error instanceof RefusedError)) throw error;
+      useMarking.setState({ problem: error.code });
+    } finally {
+      useMarking.setState({ reading: undefined });
+    }
+  });
+}
+
+void openBook(readStored(OPEN_BOOK) ?? emptyBook().id);

@@ -4,11 +4,13 @@ import { CORE_PATH, LESSON_IDS } from '../../../../lessons/content/course.ts';
 import { seedOf } from '../../../../lessons/drills/seed.ts';
 import type { Lesson } from '../../../../lessons/lesson.ts';
 import { lessonsAfter } from '../../../../lessons/next-lesson.ts';
+import { useLesson } from '../../../../lessons/state.ts';
 import { openLessonMenu } from '../../../actions/course-menu.ts';
 import { leaveLesson, restartLesson, startLesson } from '../../../actions/start-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { lazyComponent } from '../../../kit/lazy.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
+import { BackToAssignment } from '../homework/BackToAssignment.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
@@ -54,6 +56,7 @@ function endingOf({ id }: Lesson): 'coreDone' | 'allDone' | 'over' {
 export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation(['lessons', 'work']);
   const language = usePreferences((state) => state.language);
+  const isAssigned = useLesson(({ assigned }) => assigned !== undefined);
   const seed = seedOf(lesson.id);
   return (
     <>
@@ -68,7 +71,7 @@ export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.El
       )}
       <div className={styles['help']}>
         {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
-        <NextLessons id={lesson.id} />
+        {isAssigned && seed === undefined ? <BackToAssignment /> : <NextLessons id={lesson.id} />}
         <Button look="outlined" data-testid="lesson-again" onClick={() => void restartLesson(builtInLesson(lesson.id) ?? lesson)}>
           {t('work:lesson.restart')}
         </Button>

@@ -7,11 +7,13 @@ import { CourseMap } from '../CourseMap.tsx';
 import { MENU_TABS, type MenuTab, openLessonMenu, useLessonMenu } from '../../../actions/course-menu.ts';
 import { DrillPicker } from '../drills/DrillPicker.tsx';
 import { GlossaryList } from '../GlossaryList.tsx';
-import { Homework } from '../homework/Homework.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 import { Review } from '../Review.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { OwnLessonActions } from './OwnLessonActions.tsx';
 import { startLesson } from '../../../actions/start-lesson.ts';
+
+const Homework = lazyComponent(async () => (await import('../homework/Homework.tsx')).Homework, { preload: false });
 
 /** The Lessons menu: the course map, the review, drills, homework and the glossary. */
 export function LessonList({ onClose }: { readonly onClose: () => void }): React.JSX.Element {

@@ -3,7 +3,7 @@ import '../../../kit/texts/lessons.ts';
 import i18next from 'i18next';
 import { SOURCE_MAX_BYTES, readLesson } from '../../../../lessons/format/parse.ts';
 import { LessonError } from '../../../../lessons/format/problems.ts';
-import { LESSON_FRAGMENT, hasLessonLink, useLessonDialog } from '../../../../lessons/state.ts';
+import { ASSIGNMENT_FRAGMENT, hasLessonLink, useLessonDialog } from '../../../../lessons/state.ts';
 import type { LessonProgress } from '../../../../state/clusters/cluster.ts';
 import type { OpenOutcome } from '../../../../state/clusters/open.ts';
 import { decodeText } from '../../../../state/share.ts';
@@ -31,9 +31,12 @@ export async function openLessonBlob(blob: Blob, name: string): Promise<OpenOutc
   }
 }
 
-/** Opens the lesson in the URL fragment. */
+/** Opens the lesson or the assignment in the URL fragment. */
 export async function openLessonLink(): Promise<OpenOutcome> {
-  const source = decodeText(globalThis.location.hash.slice(1 + LESSON_FRAGMENT.length));
+  const { hash } = globalThis.location;
+  const source = decodeText(hash.slice(hash.indexOf('=') + 1));
+  if (hash.startsWith(`#${ASSIGNMENT_FRAGMENT}`))
+    return (await import('../homework/assignments.ts')).openAssignment(new Blob([source ?? '']));
   return source === undefined ? refuse('brokenLink') : openLessonBlob(new Blob([source]), i18next.t('open.link', { ns: 'lessons' }));
 }
 
