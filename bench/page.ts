@@ -39,6 +39,7 @@ export const benchmarks: readonly Benchmark[] = [
     unit: '×',
     limit: 1,
     better: 'lower',
+    timeoutMs: 1_800_000,
     run: async () => (await import('./checklist.ts')).verdictDelay(),
   },
   { name: 'homework: marking 30 attempts', unit: 's', better: 'lower', run: async () => (await import('./marking.ts')).markingCost() },
