@@ -14,6 +14,7 @@ export default {
   empty: {
     title: 'No volumes yet',
     text: 'A pod keeps data on a disk by using a PersistentVolumeClaim. Start three applications on three kinds of disk, then power off node-1 and see whose data follows.',
+    inLesson: 'Claims and their volumes appear here once you create them.',
     sample: 'Run three-disks.yaml',
   },
   node: {

@@ -10,6 +10,7 @@ export default {
   empty: {
     title: '还没有卷',
     text: 'Pod 通过 PersistentVolumeClaim 把数据存到磁盘上。在三种磁盘上各启动一个应用程序，再关掉 node-1，看看哪些数据能随 Pod 迁移。',
+    inLesson: '创建 PVC 或持久卷之后，它们会显示在这里。',
     sample: '运行 three-disks.yaml',
   },
   node: {

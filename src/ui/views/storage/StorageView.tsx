@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useLesson } from '../../../lessons/state.ts';
 import { STORAGE_SAMPLE } from '../../../catalog/addons/storage.ts';
 import type { StorageAnswer } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -24,6 +25,9 @@ const STACKED_BELOW_PX = 680;
 
 function NoVolumes(): React.JSX.Element {
   const { t } = useTranslation('storage');
+  // In a lesson, the sample would lead away from the task.
+  const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  if (isInLesson) return <EmptyState title={t('empty.title')} text={t('empty.inLesson')} />;
   const action = (
     <Button look="primary" data-testid="storage-sample" onClick={() => runKubectl(['apply', '-f', openManifest(STORAGE_SAMPLE)])}>
       {t('empty.sample')}
