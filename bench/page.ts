@@ -50,4 +50,10 @@ export const benchmarks: readonly Benchmark[] = [
     timeoutMs: 1_800_000,
     run: async () => (await import('./marking.ts')).classCost(),
   },
+  {
+    name: 'saved cluster: reopening 40 commands',
+    unit: 'ms',
+    better: 'lower',
+    run: async () => (await import('./reopening.ts')).reopeningCost(),
+  },
 ];

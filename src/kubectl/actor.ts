@@ -5,8 +5,8 @@ import type { ClientMessage, Identity } from '../sim/client/client.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
-import { ADMINISTRATOR, DEFAULT_CONFIG, strictnessOf } from './default-config.ts';
-import type { KubeConfig, Strictness, User } from './default-config.ts';
+import { ADMINISTRATOR, DEFAULT_CONFIG, serversOf } from './default-config.ts';
+import type { KubeConfig, User } from './default-config.ts';
 import type { Configure, RunCommand, RunOutput, StopCommand, TypeInto } from './messages.ts';
 import type { Dial, DialResult, NetDial, NetDialResponse } from '../sim/wire/network.ts';
 import { LOOPBACK } from '../sim/node/network/reach.ts';
@@ -17,8 +17,6 @@ import type { End, Run } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
 import type { MachineKubectl } from '../sim/wire/setup.ts';
 import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
-import { hasRule } from '../base/compat/rules.ts';
-import { behaviorOf } from '../base/compat/versions.ts';
 
 /** Identifies the run that a response belongs to. */
 interface Tag {
@@ -28,7 +26,10 @@ export interface KubectlState {
   client: ApiClient<Tag>;
   runs: Map<number, Run>;
   config: KubeConfig;
-  strict?: Strictness;
+  /** The addresses of the simulated API servers. */
+  servers: readonly string[];
+  /** Returns the implementation of commands, which is loaded on first use. */
+  readonly runClass: () => typeof Run;
   /** Set by the first docker command. From then on, localhost also reaches the Docker host, as with Docker Desktop. */
   usesDocker?: boolean;
   /** By run: the machine whose kubectl waits for the output. */
@@ -64,13 +65,17 @@ type Message =
   | ClientMessage
   | StartMessage;
 
+const standardRunClass = (): typeof Run => commands.get().Run;
+
 export const kubectlActor: Actor<KubectlState, Message> = {
   kind: 'kubectl',
-  init(_id, args) {
-    const { options = {} } = (args ?? {}) as { readonly options?: Readonly<Record<string, string>> };
-    const strict = hasRule(options, 'kubectlChecks') && { strict: strictnessOf(DEFAULT_CONFIG, behaviorOf(options)) };
-    return { client: new ApiClient<Tag>(IDENTITY), runs: new Map(), config: DEFAULT_CONFIG, ...strict };
-  },
+  init: () => ({
+    client: new ApiClient<Tag>(IDENTITY),
+    runs: new Map(),
+    config: DEFAULT_CONFIG,
+    servers: serversOf(DEFAULT_CONFIG),
+    runClass: standardRunClass,
+  }),
   receive(state, message, ctx) {
     if (ctx.self === TERMINAL) return receiveInTerminal(message, ctx);
     switch (message.type) {
@@ -78,16 +83,16 @@ export const kubectlActor: Actor<KubectlState, Message> = {
         return;
       case 'kubectl-configure':
         state.config = message.config;
-        if (state.strict) state.strict = strictnessOf(message.config, state.strict.behavior);
+        state.servers = serversOf(message.config);
         return;
       case 'kubectl-run': {
-        const run = new (commands.get().Run)(ctx.messageId, message, state.config, ctx.unixUs, state.strict);
+        const run = new (state.runClass())(ctx.messageId, message, state.config, ctx.unixUs, state.servers);
         state.runs.set(run.id, run);
         if (message.program === 'docker') state.usesDocker = true;
         return runUntilBlocked(state, run, run.begin(), ctx);
       }
       case 'machine-kubectl': {
-        const run = commands.get().runOnMachine(ctx.messageId, message.call, ctx.unixUs);
+        const run = state.runClass().onMachine(ctx.messageId, message.call, ctx.unixUs);
         state.runs.set(run.id, run);
         state.callers = { ...state.callers, [run.id]: { machine: ctx.from, requestId: message.requestId } };
         return runUntilBlocked(state, run, run.begin(), ctx);

@@ -3,26 +3,19 @@ import { klogLine } from '../base/klog.ts';
 import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError } from './errors.ts';
 import type { Flags } from './flags.ts';
-import { ADMINISTRATOR } from './default-config.ts';
-import type { Strictness, User, KubeConfig, ClusterEntry, UserEntry, ContextEntry } from './default-config.ts';
+import type { KubeConfig, ClusterEntry, UserEntry, ContextEntry } from './default-config.ts';
 
 /** The kubeconfig path that kubectl reports. */
 export const CONFIG_FILE = '/home/student/.kube/config';
 
 /** The file that `kubectl config` names in its messages. */
-export const configFileName = ({ flags, strict }: { readonly flags: Flags; readonly strict: Strictness | undefined }): string =>
-  (strict && flags.text('kubeconfig').split(':').find(Boolean)) ?? CONFIG_FILE;
+export const configFileName = ({ flags }: { readonly flags: Flags }): string =>
+  flags.text('kubeconfig').split(':').find(Boolean) ?? CONFIG_FILE;
 
 /** Where kubectl connects if the kubeconfig names no server. */
 export const DEFAULT_SERVER = 'http://localhost:8080';
 
-/** The user of a kubeconfig entry in a cluster before version 4. An entry without a token is the administrator. */
-function userOf({ token }: UserEntry): User {
-  return typeof token === 'string' ? { user: '', groups: [], token } : ADMINISTRATOR;
-}
-
 export interface Context {
-  readonly user: User;
   readonly namespace: string;
   readonly server: string;
   /** The kubeconfig's entries that the context selects. */
@@ -32,33 +25,24 @@ export interface Context {
 }
 
 /** Resolves the context, with flag overrides (models clientcmd's overrides). */
-export function contextOf(config: KubeConfig, flags: Flags, isStrict: boolean): Context {
+export function contextOf(config: KubeConfig, flags: Flags): Context {
   const name = flags.text('context') || config.currentContext;
   const context = config.contexts[name];
-  if (!context && (flags.has('context') || (isStrict && name !== '')))
+  if (!context && (flags.has('context') || name !== ''))
     throw new KubectlError(`Error in configuration: context was not found for specified context: ${name}`, { isPlain: true });
   const userName = flags.global('user');
   const entry = config.users[userName || (context?.user ?? '')];
   if (!entry && userName !== '') throw new KubectlError(`auth info ${JSON.stringify(userName)} does not exist`);
   const cluster = config.clusters[flags.text('cluster') || (context?.cluster ?? '')];
   if (!cluster && flags.has('cluster')) throw new KubectlError(`no server found for cluster ${JSON.stringify(flags.text('cluster'))}`);
-  const token = flags.text('token');
-  const user = userOf(token === '' ? (entry ?? {}) : { token });
   const impersonated = flags.text('as');
-  if (impersonated === '' && !(isStrict && entry?.['as']) && ['as-group', 'as-uid', 'as-user-extra'].some((name) => flags.has(name))) {
+  if (impersonated === '' && !entry?.['as'] && ['as-group', 'as-uid', 'as-user-extra'].some((name) => flags.has(name))) {
     throw new KubectlError(
       `Error in configuration: requesting uid, groups or user-extra for ${userName || (context?.user ?? '')} without impersonating a user`,
       { isPlain: true },
     );
   }
   return {
-    user:
-      impersonated === ''
-        ? user
-        : {
-            ...user,
-            impersonate: { user: impersonated, groups: flags.all('as-group'), ...(flags.has('as-uid') && { uid: flags.text('as-uid') }) },
-          },
     namespace: flags.text('namespace') || context?.namespace || 'default',
     server: flags.global('server') || cluster?.server || DEFAULT_SERVER,
     userName: userName || (context?.user ?? ''),
@@ -77,9 +61,6 @@ export function requestTimeoutUs(flags: Flags): number {
     );
   return duration.us === 0 ? Infinity : duration.us;
 }
-
-export const hasServer = ({ clusters }: KubeConfig, server: string): boolean =>
-  Object.values(clusters).some((cluster) => cluster.server === server);
 
 /** Throws the real kubectl's connection error unless the server is reachable. */
 export function checkConnection(isReachable: boolean, { server }: Context, flags: Flags, unixUs: number): void {

@@ -1,4 +1,4 @@
-// How a current cluster treats each kubeconfig field and global flag, and which user a request is sent as.
+// How kubectl treats each kubeconfig field and global flag, and which user a request is sent as.
 import { decodeUtf8 } from '../sim/api/utf8.ts';
 import { ROOT_CA } from '../sim/controllers/rootca.ts';
 import type { Context } from './config.ts';
@@ -70,7 +70,7 @@ function identityOf(settings: Settings, { userName, entry }: Context): User {
 }
 
 /** Returns the user that requests are sent as. `note` prints a line. Throws KubectlError. */
-export function strictUserOf(context: Context, flags: Flags, note: (line: string) => void): User {
+export function userOf(context: Context, flags: Flags, note: (line: string) => void): User {
   const settings = settingsOf(context, flags);
   const namesOf = (treatment: Treatment): readonly string[] => Object.keys(settings).filter((name) => SETTINGS[name] === treatment);
   const [refused] = namesOf('refused');

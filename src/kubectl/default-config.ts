@@ -1,5 +1,4 @@
 // The shape of a kubeconfig, and the one with which kubectl starts.
-import { type BehaviorVersion, CURRENT_BEHAVIOR } from '../base/compat/versions.ts';
 import type { Credentials } from '../sim/wire/api.ts';
 
 /** The default user: a member of system:masters, as kubeadm sets one up. */
@@ -15,17 +14,7 @@ export const DEFAULT_CONFIG: KubeConfig = {
 /** The requesting user. With `token`, the API server determines the identity. */
 export type User = Credentials;
 
-/** Present, where a kubeconfig is checked as the real kubectl checks it. */
-export interface Strictness {
-  /** The addresses of the simulated API servers. */
-  readonly servers: readonly string[];
-  readonly behavior: BehaviorVersion;
-}
-
-export const strictnessOf = ({ clusters }: KubeConfig, behavior = CURRENT_BEHAVIOR): Strictness => ({
-  behavior,
-  servers: Object.values(clusters).map(({ server }) => server),
-});
+export const serversOf = ({ clusters }: KubeConfig): readonly string[] => Object.values(clusters).map(({ server }) => server);
 
 /** Entries are keyed by name, in insertion order. */
 export interface KubeConfig {

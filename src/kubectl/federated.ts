@@ -4,9 +4,8 @@ import type { Actor, Body, Context } from '../sim/kernel/actor.ts';
 import { contextFor, sourceCluster } from '../sim/kernel/cluster-scope.ts';
 import { kubectlActor } from './actor.ts';
 import type { KubectlState } from './actor.ts';
-import { DEFAULT_CONFIG, strictnessOf } from './default-config.ts';
+import { DEFAULT_CONFIG } from './default-config.ts';
 import type { KubeConfig } from './default-config.ts';
-import { kubeconfigOf } from './kubeconfig.ts';
 import type { RunCommand } from './messages.ts';
 
 interface FederatedState extends KubectlState {
@@ -35,9 +34,9 @@ function flagValue({ program, args }: RunCommand, ...names: readonly string[]): 
   return at < 0 ? '' : (words[at + 1] ?? '');
 }
 
-function serverFor(command: RunCommand, own: KubeConfig, isStrict: boolean): string | undefined {
+function serverFor(command: RunCommand, own: KubeConfig, { runClass }: KubectlState): string | undefined {
   try {
-    const config = kubeconfigOf({ own, named: flagValue(command, '--kubeconfig'), files: command.files, isStrict });
+    const config = runClass().readConfig({ own, named: flagValue(command, '--kubeconfig'), files: command.files });
     const context = config.contexts[flagValue(command, '--context') || config.currentContext];
     return flagValue(command, '--server', '-s') || config.clusters[flagValue(command, '--cluster') || (context?.cluster ?? '')]?.server;
   } catch {
@@ -56,7 +55,7 @@ function run(state: FederatedState, command: RunCommand, ctx: Context): void {
   const saved = state.config;
   const entered = sourceCluster(command, ctx);
   const effective = entered === '' ? saved : { ...saved, currentContext: entered };
-  const server = serverFor(command, effective, state.strict !== undefined);
+  const server = serverFor(command, effective, state);
   const cluster = [...state.clients.keys()].find((each) => serverOf(each) === server) ?? HOST_CLUSTER;
   state.targets.set(ctx.messageId, cluster);
   state.config = effective;
@@ -66,13 +65,15 @@ function run(state: FederatedState, command: RunCommand, ctx: Context): void {
     state.config = { ...state.config, currentContext: saved.currentContext };
 }
 
-export function federatedKubectl(clusters: readonly string[]): Actor<FederatedState> {
+/** `actors` are those of a single cluster, whose kubectl supplies the commands. */
+export function federatedKubectl(clusters: readonly string[], actors: readonly Actor[]): Actor<FederatedState> {
+  const own = actors.find(({ kind }) => kind === single.kind) as Actor<KubectlState>;
   return {
     kind: single.kind,
     init: (id, args) => ({
-      ...single.init(id, args),
+      ...own.init(id, args),
       config: federationConfig(clusters),
-      ...(single.init(id, args).strict && { strict: strictnessOf(federationConfig(clusters), single.init(id, args).strict?.behavior) }),
+      servers: clusters.map(serverOf),
       clients: new Map(clusters.map((cluster) => [cluster, single.init(id, args).client])),
       targets: new Map(),
     }),

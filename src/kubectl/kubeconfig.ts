@@ -14,17 +14,14 @@ export interface KubeconfigSource {
   /** The value of --kubeconfig. */
   readonly named: string;
   readonly files: readonly FileText[];
-  readonly isStrict: boolean;
 }
 
 const EMPTY = configOf({});
 const MAPS = ['clusters', 'users', 'contexts'] as const;
 
-/** A cluster before version 4 takes `.kube/config` under any directory for the default file. */
-const isDefaultPath = (path: string, { isStrict }: KubeconfigSource): boolean =>
-  isStrict ? [CONFIG_FILE, '~/.kube/config', '.kube/config'].includes(path) : path.endsWith('.kube/config');
+const isDefaultPath = (path: string): boolean => [CONFIG_FILE, '~/.kube/config', '.kube/config'].includes(path);
 
-const pathsOf = ({ named }: KubeconfigSource): readonly string[] => named.split(':').filter((path) => path !== '');
+export const pathsOf = ({ named }: KubeconfigSource): readonly string[] => named.split(':').filter((path) => path !== '');
 
 /** Says why a file is not a kubeconfig. */
 function problemIn(content: Readonly<Record<string, unknown>>): string | undefined {
@@ -36,13 +33,13 @@ function problemIn(content: Readonly<Record<string, unknown>>): string | undefin
 }
 
 function load(path: string, source: KubeconfigSource): KubeConfig {
-  if (isDefaultPath(path, source)) return source.own;
+  if (isDefaultPath(path)) return source.own;
   const file = fileNamed(source, path);
   if (!file) return source.own.files?.[path] ?? EMPTY;
   const { documents, problems } = parseManifest(file, false);
   const content = documents[0]?.object ?? {};
   const problem = problems[0]?.message.replace(/^error: (?:error parsing [^:]*: )?/, '') ?? problemIn(content);
-  if (problem !== undefined && source.isStrict) throw new KubectlError(`error loading config file ${JSON.stringify(path)}: ${problem}`);
+  if (problem !== undefined) throw new KubectlError(`error loading config file ${JSON.stringify(path)}: ${problem}`);
   return configOf(content);
 }
 
@@ -83,12 +80,12 @@ function distribute(configs: readonly KubeConfig[], read: KubeConfig, written: K
 export function withWritten(source: KubeconfigSource, written: KubeConfig): KubeConfig {
   const paths = pathsOf(source);
   if (paths.length === 0) return written;
-  const configs = source.isStrict && paths.length > 1 ? paths.map((path) => load(path, source)) : [];
+  const configs = paths.length > 1 ? paths.map((path) => load(path, source)) : [];
   const changed = configs.length > 0 ? distribute(configs, kubeconfigOf(source), written) : [written];
   return changed.reduce((own, config, i) => {
     const path = paths[i] ?? '';
     if (config === configs[i]) return own;
-    if (!isDefaultPath(path, source)) return { ...own, files: { ...own.files, [path]: config } };
-    return source.isStrict && own.files ? { ...config, files: own.files } : config;
+    if (!isDefaultPath(path)) return { ...own, files: { ...own.files, [path]: config } };
+    return own.files ? { ...config, files: own.files } : config;
   }, source.own);
 }

@@ -5,12 +5,10 @@ import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, 
 import type { Dial, DialResult } from '../sim/wire/network.ts';
 import { nodeShell } from '../sim/node/lazy-modules.ts';
 import type { DialRecord } from '../sim/node/shell/history.ts';
-import { hasServer } from './config.ts';
 import { KubectlError } from './errors.ts';
 import type { RunCommand } from './messages.ts';
 import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
-import { RULES } from '../base/compat/rules.ts';
 
 const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
@@ -24,8 +22,7 @@ function relativeName(path: string): string {
   return shared === 0 ? `/${path}` : '../'.repeat(Math.max(0, DEPTH - shared)) + parts.slice(shared).join('/');
 }
 
-const isApiServer = ({ config, strict }: Shell, { host, port }: Dial): boolean =>
-  strict?.servers.includes(`https://${host}:${port}`) ?? hasServer(config, `https://${host}:${port}`);
+const isApiServer = ({ servers }: Shell, { host, port }: Dial): boolean => servers.includes(`https://${host}:${port}`);
 
 function* connect(dial: Dial): Task<DialResult | undefined> {
   const answer = yield { type: 'dial', dial };
@@ -55,15 +52,14 @@ function* requestApi({ unixUs }: Shell, { host, asked, secure }: Dial): Task<Dia
 export function* runLocalProgram(program: NonNullable<RunCommand['program']>, args: readonly string[], shell: Shell): Task {
   const startedUnixUs = shell.unixUs;
   const heard = new Map<number, DialRecord>();
-  const { NO_MACHINE, runCommand } = nodeShell.get();
-  const machine = { ...NO_MACHINE, ...(shell.strict && { behavior: RULES.httpOptions }) };
+  const { runCommand } = nodeShell.get();
   for (;;) {
     const run = runCommand([program, ...args], {
       startUs: 0,
       startedUnixUs,
       folder: `/${FOLDER}`,
       heard,
-      machine: () => machine,
+      interpreter: shell.interpreter,
       listening: () => false,
       isWatched: true,
       record: { untilUs: Infinity },

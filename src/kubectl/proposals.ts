@@ -1,5 +1,4 @@
 // A command that changes objects only proposes what to send and what to say. Dry runs, refusals and printing are handled here.
-import { hasRule } from '../base/compat/rules.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { gvrOf } from '../sim/api/kind.ts';
 import { createRequest, getRequest, patchRequest } from '../sim/client/requests.ts';
@@ -79,12 +78,8 @@ export const readOf = ({ kind, namespace, name }: Target, subresource = ''): Req
   subresource,
 });
 
-/** Leaves out the resourceVersion, so that the output of `get -o yaml` can be created again. */
-export function creationOf({ strict }: Shell, { kind, namespace }: Target, object: JsonObject): RequestSpec {
-  const { resourceVersion, ...metadata } = (object['metadata'] ?? {}) as JsonObject;
-  const dropsVersion = resourceVersion && strict && hasRule(strict.behavior, 'recreateSavedObjects');
-  return createRequest(gvrOf(kind), dropsVersion ? { ...object, metadata } : object, namespace);
-}
+export const creationOf = (shell: Shell, { kind, namespace }: Target, object: JsonObject): RequestSpec =>
+  createRequest(gvrOf(kind), shell.bodyToCreate(object), namespace);
 
 export const patchOf = ({ kind, namespace, name }: Target, type: PatchType, patch: unknown, subresource = ''): RequestSpec =>
   patchRequest(gvrOf(kind), namespace, name, type, patch, subresource);

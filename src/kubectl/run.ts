@@ -1,12 +1,12 @@
 import { PatchError } from '../sim/api/patch/error.ts';
 import { runLocalProgram } from './local-programs.ts';
-import { GLOBAL_FLAGS, findCommand, flagsOf } from './command.ts';
+import { GLOBAL_FLAGS, findCommand, flagsOf, type Command } from './command.ts';
 import type { FoundCommand } from './command.ts';
 import { changedFiles } from './commands/config/view.ts';
 import { COMMANDS } from './commands/index.ts';
 import type { KubectlCall } from '../sim/wire/setup.ts';
-import { DEFAULT_CONFIG, strictnessOf } from './default-config.ts';
-import type { KubeConfig, Strictness } from './default-config.ts';
+import { DEFAULT_CONFIG, serversOf } from './default-config.ts';
+import type { KubeConfig } from './default-config.ts';
 import { KubectlError, finalText } from './errors.ts';
 import { parseFlags } from './flags.ts';
 import { helpOf, rootHelp, rootUsage } from './help.ts';
@@ -39,6 +39,11 @@ interface Stream {
  * the generator when it has to continue.
  */
 export class Run {
+  /** The parts of kubectl that a subclass can replace. */
+  static readonly Shell = Shell;
+  static readonly readConfig = kubeconfigOf;
+  static readonly writeConfig = withWritten;
+
   readonly id: number;
   output = EMPTY_OUTPUT;
   /** The kubeconfig that the command wrote. Undefined if the command only read it, to avoid overwriting another command's change. */
@@ -46,7 +51,7 @@ export class Run {
   private readonly command: RunCommand;
   private readonly before: KubeConfig;
   private readonly startUs: number;
-  private readonly strict: Strictness | undefined;
+  private readonly servers: readonly string[];
   /** The --kubeconfig value, and the configuration that was read from it. */
   private kubeconfig = '';
   private read: KubeConfig | undefined;
@@ -57,12 +62,29 @@ export class Run {
   private asked: Effect | undefined;
   private help = rootHelp;
 
-  constructor(id: number, command: RunCommand, config: KubeConfig, startUs: number, strict?: Strictness) {
-    this.strict = strict;
+  constructor(id: number, command: RunCommand, config: KubeConfig, startUs: number, servers = serversOf(config)) {
+    this.servers = servers;
     this.id = id;
     this.command = command;
     this.before = config;
     this.startUs = startUs;
+  }
+
+  /** Returns the run of a command on a bare machine, which has already checked that its kubeconfig is the administrator's. */
+  static onMachine(id: number, { args, files, server, namespace }: KubectlCall, startUs: number): Run {
+    const contexts = Object.fromEntries(
+      Object.entries(DEFAULT_CONFIG.contexts).map(([name, context]) => [name, { ...context, namespace }]),
+    );
+    const config = { ...DEFAULT_CONFIG, clusters: { kubernetes: { server } }, contexts };
+    return new this(id, { type: 'kubectl-run', args, files }, config, startUs);
+  }
+
+  private get ownClass(): typeof Run {
+    return this.constructor as typeof Run;
+  }
+
+  protected start(command: Command, shell: Shell): ReturnType<Command['run']> {
+    return command.run(shell);
   }
 
   /** The number of responses received so far. */
@@ -71,7 +93,7 @@ export class Run {
   }
 
   private get source(): KubeconfigSource {
-    return { own: this.before, named: this.kubeconfig, files: this.command.files, isStrict: this.strict !== undefined };
+    return { own: this.before, named: this.kubeconfig, files: this.command.files };
   }
 
   /** Runs until the first wait; undefined if the command has ended. */
@@ -79,7 +101,7 @@ export class Run {
     try {
       const { program: beside } = this.command;
       if (beside) {
-        this.shell = new Shell(parseFlags([], GLOBAL_FLAGS, ''), this.command, this.before, this.startUs, this.strict);
+        this.shell = new this.ownClass.Shell(parseFlags([], GLOBAL_FLAGS, ''), this.command, this.before, this.startUs, this.servers);
         const { args } = this.command;
         if (beside === 'docker') this.program = docker(args, this.shell);
         else this.program = beside === 'ssh' ? ssh(args, this.shell) : runLocalProgram(beside, args, this.shell);
@@ -92,9 +114,9 @@ export class Run {
       const missing = line.flags.requiredFlagsError();
       if (missing) throw missing;
       this.kubeconfig = line.flags.text('kubeconfig');
-      this.read = kubeconfigOf(this.source);
-      this.shell = new Shell(line, this.command, this.read, this.startUs, this.strict);
-      const program = command.run(this.shell);
+      this.read = this.ownClass.readConfig(this.source);
+      this.shell = new this.ownClass.Shell(line, this.command, this.read, this.startUs, this.servers);
+      const program = this.start(command, this.shell);
       if (!program) return this.end(this.shell.stdout, this.shell.errors, this.shell.config);
       this.program = program;
     } catch (error) {
@@ -118,7 +140,7 @@ export class Run {
 
   clone(): Run {
     if (this.output.exitCode !== undefined) return this;
-    const copy = new Run(this.id, this.command, this.before, this.startUs, this.strict);
+    const copy = new this.ownClass(this.id, this.command, this.before, this.startUs, this.servers);
     copy.output = this.output;
     copy.answers = [...this.answers];
     copy.streams = this.streams;
@@ -241,7 +263,7 @@ export class Run {
     const stdout = printed + (helped === 'stdout' ? this.help() : '');
     const stderr =
       (this.shell?.stderr ?? '') + (helped === 'stderr' ? this.help() : '') + finalText(errors.filter(({ message }) => message !== ''));
-    this.config = config === this.read || config === this.before ? undefined : withWritten(this.source, config);
+    this.config = config === this.read || config === this.before ? undefined : this.ownClass.writeConfig(this.source, config);
     const written = [...(this.shell?.saved ?? []), ...(this.config ? changedFiles(this.before, this.config) : [])];
     this.output = {
       stdout,
@@ -265,13 +287,6 @@ export class Run {
 }
 
 const STREAMS_PER_RUN = 1000;
-
-/** Returns the run of a command on a bare machine, which has already checked that its kubeconfig is the administrator's. */
-export function runOnMachine(id: number, { args, files, server, namespace }: KubectlCall, startUs: number): Run {
-  const contexts = Object.fromEntries(Object.entries(DEFAULT_CONFIG.contexts).map(([name, context]) => [name, { ...context, namespace }]));
-  const config = { ...DEFAULT_CONFIG, clusters: { kubernetes: { server } }, contexts };
-  return new Run(id, { type: 'kubectl-run', args, files }, config, startUs, strictnessOf(config));
-}
 
 /** --warnings-as-errors only affects a command that otherwise succeeded. */
 function warningsAsErrors({ flags, errors, warnings }: Shell): readonly KubectlError[] {

@@ -2,10 +2,10 @@
 import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import { DEFAULT_SERVER, checkConnection, contextOf, hasServer } from './config.ts';
+import { DEFAULT_SERVER, checkConnection, contextOf } from './config.ts';
 import type { Context } from './config.ts';
-import { requireSimulatedServer, strictUserOf } from './credentials.ts';
-import type { KubeConfig, Strictness, User } from './default-config.ts';
+import { requireSimulatedServer, userOf } from './credentials.ts';
+import { type KubeConfig, type User, serversOf } from './default-config.ts';
 import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import type { Status } from './errors.ts';
 import type { Flags, ParsedLine } from './flags.ts';
@@ -14,6 +14,9 @@ import type { FileText, ObjectDiff, Progress, RunCommand, RunOutput } from './me
 import { fileNamed } from './paths.ts';
 import type { Task } from './program.ts';
 import { exchangeLines } from './request-log.ts';
+import type { JsonObject } from '../base/json.ts';
+import type { ShellHost } from '../sim/node/shell/host.ts';
+import { envFilePairs } from './env-file.ts';
 
 const LOOPBACK_URL = /^https?:\/\/(?:127\.0\.0\.1|localhost):/;
 
@@ -30,7 +33,10 @@ export class Shell {
   readonly isNamespaceGiven: boolean;
   /** The kubeconfig to save when the command ends. */
   config: KubeConfig;
-  readonly strict: Strictness | undefined;
+  /** The addresses of the simulated API servers. */
+  readonly servers: readonly string[];
+  /** The shell that runs the programs beside kubectl. */
+  readonly interpreter: ShellHost['interpreter'];
   /** The log level set by -v. */
   readonly verbosity: number;
   /** Microseconds since 1970. */
@@ -59,9 +65,9 @@ export class Shell {
     { files }: Pick<RunCommand, 'files'>,
     config: KubeConfig,
     unixUs: number,
-    strict?: Strictness,
+    servers = serversOf(config),
   ) {
-    this.strict = strict;
+    this.servers = servers;
     this.words = words;
     this.flags = flags;
     this.dash = dash;
@@ -75,16 +81,35 @@ export class Shell {
   }
 
   /** The effective context. Resolved lazily, when the command first needs the API server. */
-  private get context(): Context {
+  protected get context(): Context {
+    return (this.known ??= this.resolveContext());
+  }
+
+  protected resolveContext(): Context {
+    this.requireKubeconfig();
+    return contextOf(this.config, this.flags);
+  }
+
+  protected requireKubeconfig(): void {
     const file = this.flags.text('kubeconfig');
-    if (
-      file !== '' &&
-      !(this.strict ? /:/ : /:|\.kube\/config$/).test(file) &&
-      !fileNamed(this, file) &&
-      Object.keys(this.config.contexts).length === 0
-    )
+    if (file !== '' && !file.includes(':') && !fileNamed(this, file) && Object.keys(this.config.contexts).length === 0)
       throw new KubectlError(`stat ${file}: no such file or directory`);
-    return (this.known ??= contextOf(this.config, this.flags, this.strict !== undefined));
+  }
+
+  /** Leaves out the resourceVersion, so that the output of `get -o yaml` can be created again. */
+  bodyToCreate(object: JsonObject): JsonObject {
+    const { resourceVersion, ...metadata } = (object['metadata'] ?? {}) as JsonObject;
+    return resourceVersion ? { ...object, metadata } : object;
+  }
+
+  /** Returns the pairs in an env file of a kustomization's generator. */
+  generatorPairs(text: string): ReturnType<typeof envFilePairs> {
+    return envFilePairs(text);
+  }
+
+  /** kustomize calls a Secret a configmap here too. */
+  onRepeatedKey(generator: string, key: string): void {
+    throw new KubectlError(`configmap ${generator} illegally repeats the key \`${key}\``);
   }
 
   /** The requesting user. Throws KubectlError if the server cannot be reached. */
@@ -92,13 +117,13 @@ export class Shell {
     return (this.connectedAs ??= this.connect());
   }
 
-  private connect(): User {
-    const { context, flags, strict } = this;
-    const isClosedPort = LOOPBACK_URL.test(flags.global('server')) && !strict?.servers.includes(context.server);
+  protected connect(): User {
+    const { context, flags, servers } = this;
+    const isClosedPort = LOOPBACK_URL.test(flags.global('server')) && !servers.includes(context.server);
     const isRefused = context.server === DEFAULT_SERVER || isClosedPort;
-    if (strict && !isRefused) requireSimulatedServer(context.server, strict.servers);
-    checkConnection(strict ? !isRefused : hasServer(this.config, context.server), context, flags, this.unixUs);
-    return strict ? strictUserOf(context, flags, (line) => this.printStderr(line)) : context.user;
+    if (!isRefused) requireSimulatedServer(context.server, servers);
+    checkConnection(!isRefused, context, flags, this.unixUs);
+    return userOf(context, flags, (line) => this.printStderr(line));
   }
 
   /** The namespace from -n or the context. */

@@ -29,6 +29,7 @@ import { isStream } from '../sim/rest/query-options.ts';
 import type { ClientData } from '../sim/wire/streams.ts';
 import type { GatewayOutput, GatewayRequest, GatewaySent, GatewayState, GatewayStop } from './gateway.ts';
 import { apiServerIn } from '../sim/control-plane.ts';
+import { worldOptionsOf } from '../compat/index.ts';
 
 const TABLE_NODES_MAX = 12;
 
@@ -118,7 +119,13 @@ export class WorldServer {
       apiServerActor(allKinds, { openApi, tokens }) as Actor,
       ...(components.includes('metrics-server') ? [] : [backendActor as Actor]),
     ];
-    this.kernel = createWorld({ seed, extraActors, traceLimit: TRACE_LIMIT, ...(unixUs !== undefined && { epochUs: unixUs - START_US }) });
+    this.kernel = createWorld({
+      seed,
+      ...worldOptionsOf(options),
+      extraActors,
+      traceLimit: TRACE_LIMIT,
+      ...(unixUs !== undefined && { epochUs: unixUs - START_US }),
+    });
     // A served cluster cannot rewind to recompute a scheduling table, so tables are recorded up front for small clusters.
     this.kernel.detail = components.includes('scheduler') && nodes.length <= TABLE_NODES_MAX;
     this.kernel.input(CLUSTER, withSystemPods({ type: 'boot', components, nodes, options }));

@@ -40,7 +40,6 @@ import { MACHINE } from '../base/control-plane.ts';
 import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts';
 import { controlPlaneMachines } from './lazy-modules.ts';
 import type { SchedulerConfigure } from './wire/scheduler.ts';
-import { hasRule } from '../base/compat/rules.ts';
 
 export type Component =
   | 'apiserver'
@@ -365,11 +364,9 @@ function removeMachine(state: ClusterState, node: string, ctx: Context): void {
 }
 
 /** Routes an external connection to the node with that address, or else to the load balancer. */
-function carry({ machines, boot }: ClusterState, message: NetDial, ctx: Context): void {
+function carry({ machines }: ClusterState, message: NetDial, ctx: Context): void {
   const { host } = message.dial;
-  if (hasRule(boot?.options ?? {}, 'localAddresses') && (host === DEFAULT_MACHINE || host === '0.0.0.0'))
-    return carryToDefault(machines, { ...message, isToLocalhost: true }, ctx);
-  if (host === DEFAULT_MACHINE) return carryToDefault(machines, message, ctx);
+  if (host === DEFAULT_MACHINE || host === '0.0.0.0') return carryToDefault(machines, { ...message, isToLocalhost: true }, ctx);
   for (const [name, { index }] of machines) if (internalIpOf(index) === message.dial.host) return send(ctx, cniId(name), message);
   send(ctx, LOAD_BALANCER, message);
 }
@@ -377,7 +374,7 @@ function carry({ machines, boot }: ClusterState, message: NetDial, ctx: Context)
 /** The machine on which the terminal's docker commands run. */
 const defaultMachine = (machines: ClusterState['machines']): Machine | undefined => [...machines.values()].find(({ up }) => up);
 
-function carryToDefault(machines: ClusterState['machines'], message: NetDial, ctx: Context): void {
+export function carryToDefault(machines: ClusterState['machines'], message: NetDial, ctx: Context): void {
   const machine = defaultMachine(machines);
   if (machine) send(ctx, cniId(machine.spec.name), { ...message, dial: { ...message.dial, host: internalIpOf(machine.index) } });
 }
@@ -394,7 +391,7 @@ function carryLogin({ machines }: ClusterState, given: LoginMessage, ctx: Contex
   if (type !== 'login-end') ctx.send(client, errorChunk(requestId, machine ? NO_ROUTE : UNKNOWN_NAME), machine ? ADDRESS_US : 0);
 }
 
-function send(ctx: Context, to: ActorId, body: Message): void {
+export function send(ctx: Context, to: ActorId, body: Message): void {
   if (ctx.exists(to)) ctx.send(to, body);
 }
 

@@ -13,7 +13,6 @@ import type { KernelConfig } from './kernel/kernel.ts';
 import { API_SERVER, CLUSTER, VISITORS } from './wire/actors.ts';
 import { FEDERATION, GLOBAL_VISITORS, KARMADA_CONTROLLER_MANAGER, KARMADA_SCHEDULER } from './wire/federation.ts';
 import { VERSION_OPTIONS, behaviorOf } from '../base/compat/versions.ts';
-import { hasRule } from '../base/compat/rules.ts';
 import { NOTES_OPTIONS, hasNotes } from '../base/simulation-notes.ts';
 
 export interface CutMember {
@@ -49,7 +48,7 @@ export function hostBoot(members: readonly string[], options: Boot['options']): 
       ...VERSION_OPTIONS[behaviorOf(options)],
       ...(hasNotes(options) && NOTES_OPTIONS),
     },
-    addons: [...karmadaDefinitions(hasRule(options, 'karmadaDefaults')), ...namespaces],
+    addons: [...karmadaDefinitions(), ...namespaces],
   };
 }
 

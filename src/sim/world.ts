@@ -77,6 +77,8 @@ export interface WorldOptions {
   readonly stableRandom?: boolean;
   /** See `ApiClient.watchWarm`. */
   readonly warmCaches?: boolean;
+  /** Returns the actor to run in place of each one. */
+  readonly replace?: (actor: Actor) => Actor;
 }
 
 /** Lists the objects of a built-in resource as etcd last stored them, even if it is stopped. */
@@ -88,14 +90,14 @@ function storedObjects(world: Pick<Kernel, 'stateOf'>, resource: string): readon
 
 /** Creates an empty world. Its first input must be a `boot` message to the `cluster` actor. */
 export function createWorld(options: WorldOptions): Kernel {
-  const { seed, epochUs = EPOCH_US, latency, extraActors = [], freeze, traceLimit, stableRandom = false, warmCaches } = options;
+  const { seed, epochUs = EPOCH_US, latency, extraActors = [], freeze, traceLimit, stableRandom = false, warmCaches = true } = options;
   const replaced = new Set(extraActors.map((actor) => actor.kind));
   return new Kernel({
     seed,
     epochUs,
     stableRandom,
     proxies: { [API_SERVER]: API_LOAD_BALANCER },
-    actors: [...ACTORS.filter((actor) => !replaced.has(actor.kind)), ...extraActors],
+    actors: [...ACTORS.filter((actor) => !replaced.has(actor.kind)), ...extraActors].map((actor) => options.replace?.(actor) ?? actor),
     ...(warmCaches && { readStore: storedObjects }),
     ...(latency && { latency }),
     ...(freeze !== undefined && { freeze }),

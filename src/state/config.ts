@@ -6,7 +6,7 @@ import type { PodNetwork } from '../base/pod-network.ts';
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 import { BARE_MACHINES_OPTION, FOLLOWS_APT_OPTION, hasBareMachines } from '../base/bare-machines.ts';
-import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../base/compat/versions.ts';
+import { CURRENT_OPTIONS } from '../base/compat/versions.ts';
 
 const ZONES = ['a', 'b', 'c'];
 const BARE_MACHINES_MAX = 6;
@@ -75,7 +75,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
-    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true', ...VERSION_OPTIONS[CURRENT_BEHAVIOR], ...optionsForSize(count) },
+    options: { ...STAND_IN_OPTIONS, 'metrics-server.removable': 'true', ...CURRENT_OPTIONS, ...optionsForSize(count) },
     addons: ['metrics-server', 'cloud-controller-manager', 'kube-proxy', 'coredns'],
   };
 }

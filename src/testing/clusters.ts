@@ -12,6 +12,7 @@ import { etcdIn } from '../sim/etcd/members.ts';
 import type { Actor } from '../sim/kernel/actor.ts';
 import { Session } from '../sim/session.ts';
 import { createWorld } from '../sim/world.ts';
+import { CURRENT_OPTIONS } from '../base/compat/versions.ts';
 
 const S = 1_000_000;
 
@@ -26,7 +27,7 @@ export class TestCluster {
     const boot: Boot = {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...more],
-      options,
+      options: { ...CURRENT_OPTIONS, ...options },
       nodes: Array.from({ length: nodes }, (_, i) => ({
         name: `node-${i + 1}`,
         cpu: '4',

@@ -1,6 +1,5 @@
 // The page's terminal without a browser: its shell and programs on the worker's host, played at the Story level.
 import i18next from 'i18next';
-import { behaviorOf } from '../base/compat/versions.ts';
 import en from '../i18n/en/terminal.ts';
 import { startTranslations } from '../i18n/index.ts';
 import type { Command, CommandLine, CommandOutput, UserInput, WorldConfig } from '../protocol/index.ts';
@@ -54,7 +53,7 @@ export class PageTerminal {
         files.set(name, text);
         return name;
       },
-      behavior: () => behaviorOf(config.options),
+      clusterOptions: () => config.options,
       clear: () => undefined,
       firstNode: () => config.nodes[0]?.name,
       kubectl: (line) => Promise.resolve(this.run(line)),

@@ -56,8 +56,8 @@ import type {
 import { isPartlySimulated } from './unsimulated.ts';
 import { snapshotLoader } from './real-cluster/lazy-modules.ts';
 import { VERSION_OPTIONS } from '../base/compat/versions.ts';
-import { hasRule } from '../base/compat/rules.ts';
 import { NOTES_OPTIONS } from '../base/simulation-notes.ts';
+import { worldOptionsOf } from '../compat/index.ts';
 
 /** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
@@ -254,8 +254,7 @@ export class WorldHost {
     const { seed, format } = this.config;
     const traceLimit = this.config.nodes.length < LARGE_CLUSTER.nodes ? TRACE_LIMIT : LARGE_CLUSTER.traceLimit;
     const options = { ...this.config.options, ...NOTES_OPTIONS, ...(format !== 2 && VERSION_OPTIONS[1]) };
-    const warmCaches = hasRule(options, 'warmCaches');
-    const kernel = createWorld({ seed, stableRandom: format === 2, warmCaches, extraActors: ACTORS, traceLimit });
+    const kernel = createWorld({ seed, stableRandom: format === 2, ...worldOptionsOf(options), extraActors: ACTORS, traceLimit });
     const members = memberCountOf(this.config.options);
     this.federation = members > 0 ? new (federationModule.get().Federation)(kernel.config, members) : undefined;
     const session = new Session(this.federation?.kernel ?? kernel);

@@ -10,7 +10,7 @@ import { re2 } from '../go/lazy-modules.ts';
 import { applySets } from '../kubectl/commands/apply/lazy-modules.ts';
 import { commands } from '../kubectl/lazy-modules.ts';
 import { parseManifest } from '../kubectl/manifest.ts';
-import type { Command, CommandLine, HttpRequest, Query, UserInput, WorldConfig, SavedSession } from '../protocol/index.ts';
+import type { Command, CommandLine, HttpRequest, Query, UserInput, WorldConfig } from '../protocol/index.ts';
 import { addonDrivers } from '../sim/addons/csi-controller/lazy-modules.ts';
 import { cel, unsimulated } from '../sim/api/lazy-modules.ts';
 import { replica } from '../sim/apiserver/lazy-modules.ts';
@@ -29,8 +29,7 @@ import { loggingQueries } from './queries/logging/lazy-modules.ts';
 import { storageQueries } from './queries/storage/lazy-modules.ts';
 import { kindExport, snapshotLoader, snapshotReader } from './real-cluster/lazy-modules.ts';
 import { machineOutcomes } from './story/lazy-modules.ts';
-import { olderBuildSteps, olderDockerSyntax, olderKubeadm } from '../sim/node/compat/lazy-modules.ts';
-import { hasRule } from '../base/compat/rules.ts';
+import { olderModulesOf } from '../compat/index.ts';
 
 type Needs = readonly LazyModule[];
 type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
@@ -153,15 +152,9 @@ function configNeeds({ options, snapshot }: WorldConfig): Needs {
   return [
     ...(options[CONTROL_PLANES_OPTION] === undefined ? [] : [replica, sim.apiBalancer, sim.controlPlaneMachines]),
     ...(hasBareMachines(options) ? [sim.clusterSetup, setupFacts] : []),
-    ...(hasBareMachines(options) && !hasRule(options, 'kubeadmChecks') ? [olderKubeadm] : []),
     ...(memberCountOf(options) > 0 ? [federationModule, cel, re2] : []),
     ...(snapshot ? [snapshotLoader, ...snapshot.objects.flatMap(objectNeeds)] : []),
   ];
-}
-
-function olderDockerNeeds({ config, inputs }: SavedSession): Needs {
-  const usesDocker = inputs.some(({ input }) => input.type === 'kubectl' && (input.program === 'docker' || input.program === 'ssh'));
-  return usesDocker && !hasRule(config.options, 'dockerCommands') ? [olderDockerSyntax, olderBuildSteps] : [];
 }
 
 export function needsOf(command: Command): Needs {
@@ -169,7 +162,7 @@ export function needsOf(command: Command): Needs {
     case 'open':
       return [
         ...configNeeds(command.config),
-        ...(command.session ? olderDockerNeeds(command.session) : []),
+        ...olderModulesOf(command.config, command.session?.inputs ?? []),
         ...(command.session?.inputs ?? []).flatMap(({ input }) => [imageLayouts, findingsModule, ...inputNeeds(input)]),
       ];
     case 'input':

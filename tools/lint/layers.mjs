@@ -1,7 +1,7 @@
 /**
  * The layers of src/, as data. Imports point left only:
  *
- *     base ← go ← shell ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
+ *     base ← go ← shell ← catalog ← sim ← kubectl ← protocol ← { compat ← worker ← server, view ← state ← lessons ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside view.
  * The server also uses the parts of state and lessons that need no browser, to check lessons.
@@ -20,8 +20,9 @@ const LAYERS = {
   sim: { values: FOUNDATION, types: [] },
   kubectl: { values: [...FOUNDATION, 'sim'], types: [] },
   protocol: { values: FOUNDATION, types: SIMULATOR },
-  worker: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'polyfills'], types: [] },
-  server: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'worker', 'i18n', 'state', 'lessons'], types: [] },
+  compat: { values: [...FOUNDATION, ...SIMULATOR], types: ['protocol'] },
+  worker: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'polyfills'], types: [] },
+  server: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'worker', 'i18n', 'state', 'lessons'], types: [] },
   i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
   view: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
   state: { values: [...FOUNDATION, 'protocol', 'view', 'i18n'], types: SIMULATOR },

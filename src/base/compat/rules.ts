@@ -19,24 +19,18 @@ export const RULES = {
   entrypoints: 3,
   /** Every image has the same programs, and any system path may exist in it. */
   imageContents: 4,
-  /** Only `*` is expanded, mkdir finds that system folders exist, and the file and text tools ignore some flags. */
+  /**
+   * Only `*` is expanded, and mkdir finds that system folders exist. The file and text tools, curl and wget ignore some flags. A node has
+   * the shell of a container. docker has fewer commands and flags, and accepts some invalid values.
+   */
   shellTools: 4,
-  /** A node has the shell of a container and few programs, and its kubelet does not check its configuration. */
-  nodeAdministration: 4,
-  /** curl and wget ignore most options. */
-  httpOptions: 4,
   /** 0.0.0.0 is not a local address. */
   localAddresses: 4,
-  /** docker has fewer commands and flags, and accepts some invalid values. */
-  dockerCommands: 4,
-  /** Docker's containers have one bridge, and may publish a port on any address. */
-  dockerNetworks: 4,
-  /** A replaced image disappears, and `docker rmi` removes one name at a time. */
-  dockerImages: 4,
-  /** An image's own volumes are not created, and mounts are not checked. */
-  dockerVolumes: 4,
-  /** A build runs unused stages, and ignores most flags and some instructions. */
-  dockerBuild: 4,
+  /**
+   * Docker has one bridge, and publishes a port on any address. A replaced image disappears, and an image's own volumes are not created.
+   * A build runs unused stages, and ignores most flags and some instructions.
+   */
+  dockerDaemon: 4,
   /** kubeadm has fewer flags and checks, and the components do not read the files that it writes. */
   kubeadmChecks: 4,
   /** A container may start with a ConfigMap or Secret that is a minute old, and a changed pod keeps its back-offs. */

@@ -20,6 +20,8 @@ export const VERSION_OPTIONS: Readonly<Record<BehaviorVersion, Readonly<Record<s
   5: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '5' },
 };
 
+export const CURRENT_OPTIONS = VERSION_OPTIONS[CURRENT_BEHAVIOR];
+
 export function behaviorOf(options: ClusterOptions): BehaviorVersion {
   if (options['network.legacy-clients'] === 'true') return 1;
   if (options['simulation.strict'] === 'true') return options['simulation.version'] === '5' ? 5 : 4;

@@ -76,14 +76,9 @@ export const cp: Command = {
     raise(OBJECTIONS, { shell, from, to });
     const remote = from.pod === '' ? to : from;
     const pod = yield* resolvePod(shell, [remote.pod], remote.namespace);
-    const { name = '', namespace = '' } = pod.metadata;
     const phase = pod.status?.phase;
     if (phase === 'Succeeded' || phase === 'Failed')
       throw new KubectlError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
-    if (remote === from && !shell.strict)
-      throw new KubectlError(
-        `this kubectl has no directory to write to. To see the file: kubectl exec ${name} -n ${namespace} -- cat ${from.path}`,
-      );
 
     const container = containerOf(shell, pod, shell.flags.text('container'), false).name;
     const exec = (command: readonly string[], stdin: boolean): RequestSpec =>

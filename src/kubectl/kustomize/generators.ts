@@ -2,7 +2,6 @@
 import { encodeBytes } from '../../base/base64.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { envFilePairs } from '../env-file.ts';
 import { KubectlError } from '../errors.ts';
 import { fileNamed } from '../paths.ts';
 import type { Shell } from '../shell.ts';
@@ -27,15 +26,12 @@ function textAt(shell: Shell, directory: string, path: string, sources = 'file s
 function dataOf(shell: Shell, directory: string, { name = '', literals = [], files = [], envs = [], env }: Generator): Data {
   const data: Data = {};
   const add = (key: string, value: string): void => {
-    // kustomize calls a Secret a configmap here too.
-    if (shell.strict && Object.hasOwn(data, key)) throw new KubectlError(`configmap ${name} illegally repeats the key \`${key}\``);
+    if (Object.hasOwn(data, key)) shell.onRepeatedKey(name, key);
     data[key] = value;
   };
   for (const path of [...envs, ...(env === undefined ? [] : [env])]) {
-    const text = shell.strict
-      ? textAt(shell, directory, path, 'env source files')
-      : textAt(shell, directory, path).replaceAll(/^[^=\n]*$/gm, '');
-    for (const [key, value] of envFilePairs(text)) if (key !== '') add(key, value);
+    const text = textAt(shell, directory, path, 'env source files');
+    for (const [key, value] of shell.generatorPairs(text)) if (key !== '') add(key, value);
   }
   for (const source of files) {
     const at = source.indexOf('=');

@@ -2,8 +2,9 @@
 import type { HttpResponse } from '../../sim/rest/present.ts';
 import { exchange } from '../exchange.ts';
 import { WorldServer } from '../world-server.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
-const world = new WorldServer({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
+const world = new WorldServer({ seed: 1, components: ['apiserver'], options: CURRENT_OPTIONS, nodes: [] });
 export const ADMIN = { user: 'admin', groups: ['system:masters'] };
 export const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io';
 export const PATCHES = {

@@ -16,12 +16,13 @@ export interface FilterResult {
   readonly exitCode: number;
   readonly error?: string;
 }
-type Filter = (args: readonly string[], text: string) => FilterResult;
+export type Filter = (args: readonly string[], text: string) => FilterResult;
 
 const ok = (text: string): FilterResult => ({ text, exitCode: 0 });
 const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 const join = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
-const has = (args: readonly string[], letter: string): boolean => args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
+export const has = (args: readonly string[], letter: string): boolean =>
+  args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
 
 /** The value of `-n 5`, `-n5` or, for head and tail, `-5`. */
 function valueOf(args: readonly string[], letter: string): string | undefined {
@@ -50,10 +51,15 @@ function tail(args: readonly string[], text: string): string {
   return text.slice(start + 1);
 }
 
-function grep(words: readonly string[], text: string, readsAllPatterns = true): FilterResult {
-  const args = readArgs(words, 'eABCm', ['regexp', 'after-context', 'before-context', 'context', 'max-count']);
-  const patterns =
-    readsAllPatterns && args.has('e', 'regexp') ? args.all('e', 'regexp') : [args.value('e', 'regexp') ?? args.words[0] ?? ''];
+export const readGrepArgs = (words: readonly string[]): Args =>
+  readArgs(words, 'eABCm', ['regexp', 'after-context', 'before-context', 'context', 'max-count']);
+
+function grep(words: readonly string[], text: string): FilterResult {
+  const args = readGrepArgs(words);
+  return searchLines(args.has('e', 'regexp') ? args.all('e', 'regexp') : [args.words[0] ?? ''], args, text);
+}
+
+export function searchLines(patterns: readonly string[], args: Args, text: string): FilterResult {
   const source = patterns
     .map((pattern) =>
       args.has('F') ? pattern.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`) : expressionSource(pattern, args.has('E')),
@@ -125,7 +131,7 @@ function sizeIn(text: string): number {
   return Number(amount) * 1024 ** ' KMGT'.indexOf(unit.toUpperCase());
 }
 
-function sort(args: readonly string[], text: string, readsSizes = true): FilterResult {
+export function sort(args: readonly string[], text: string): FilterResult {
   const byNumber = (a: string, b: string): number => (Number.parseFloat(a) || 0) - (Number.parseFloat(b) || 0);
   const key = Number.parseInt(valueOf(args, 'k') ?? '', 10);
   const separator = valueOf(args, 't');
@@ -134,7 +140,7 @@ function sort(args: readonly string[], text: string, readsSizes = true): FilterR
       ? line
       : (separator === undefined ? line.trim().split(/\s+/) : line.split(separator)).slice(key - 1).join(separator ?? ' ');
   const bySize = (a: string, b: string): number => sizeIn(a) - sizeIn(b);
-  const order = readsSizes && has(args, 'h') ? bySize : has(args, 'n') ? byNumber : compare<string>;
+  const order = has(args, 'h') ? bySize : has(args, 'n') ? byNumber : compare<string>;
   const sorted = [...linesOf(text)].sort((a, b) => order(keyOf(a), keyOf(b)) || compare(a, b));
   if (has(args, 'r')) sorted.reverse();
   return ok(join(has(args, 'u') ? [...new Set(sorted)] : sorted));
@@ -151,7 +157,7 @@ function uniq(args: readonly string[], text: string): FilterResult {
 }
 
 /** Expands a `tr` character set, including ranges and the common character classes. */
-function setOf(text: string): readonly string[] {
+export function setOf(text: string): readonly string[] {
   const named = text
     .replaceAll('[:upper:]', 'A-Z')
     .replaceAll('[:lower:]', 'a-z')
@@ -187,27 +193,6 @@ function tr(args: readonly string[], text: string): FilterResult {
   const changed = Array.from(text, (character) => (isChosen(character) ? replace(character) : character)).join('');
   const isSqueezed = (character: string): boolean => (to.length > 0 ? to.includes(character) : isChosen(character));
   return ok(options.includes('s') ? changed.replaceAll(/(.)\1+/gs, (run, one: string) => (isSqueezed(one) ? one : run)) : changed);
-}
-
-/** tr in a cluster before version 4. It lacks -c, most classes, and -s together with a translation. */
-function firstTr(args: readonly string[], text: string): FilterResult {
-  const [from = '', to = ''] = args.filter((word) => !/^-[a-z]+$/.test(word));
-  const [old, young] = [setOf(from), setOf(to)];
-  if (has(args, 's') && to === '') return ok(text.replaceAll(/(.)\1+/gs, (run, letter: string) => (old.includes(letter) ? letter : run)));
-  if (has(args, 'd'))
-    return ok(
-      Array.from(text)
-        .filter((character) => !old.includes(character))
-        .join(''),
-    );
-  return ok(
-    Array.from(text)
-      .map((character) => {
-        const at = old.indexOf(character);
-        return at < 0 ? character : (young[Math.min(at, young.length - 1)] ?? character);
-      })
-      .join(''),
-  );
 }
 
 function cut(args: readonly string[], text: string): FilterResult {
@@ -282,15 +267,6 @@ export const filters: Readonly<Record<string, Filter | undefined>> = {
   tac: (_, text) => ok(join(linesOf(text).toReversed())),
   nl: (_, text) => ok(join(linesOf(text).map((line, i) => (line === '' ? '' : `${String(i + 1).padStart(6)}\t${line}`)))),
   rev: (_, text) => ok(join(linesOf(text).map((line) => Array.from(line).reverse().join('')))),
-};
-
-/** The filters of a cluster before version 4, in which grep reads only its last pattern and sort ignores -h. */
-export const firstFilters: typeof filters = {
-  ...filters,
-  grep: (args, text) => grep(args, text, false),
-  egrep: (args, text) => grep(['-E', ...args], text, false),
-  sort: (args, text) => sort(args, text, false),
-  tr: firstTr,
 };
 
 /** Returns a filter's file arguments, skipping options, option values and the pattern. */

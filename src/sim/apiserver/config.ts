@@ -6,7 +6,7 @@ import type { Credentials } from '../wire/api.ts';
 import type { ServiceRange } from '../net/service-range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import { VERSION, customVersion } from '../api/version.ts';
-import { CURRENT_BEHAVIOR, behaviorOf, type BehaviorVersion } from '../../base/compat/versions.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 import { hasNotes } from '../../base/simulation-notes.ts';
 
 /** Builds the OpenAPI document for a path; undefined if there is none. Optional, because the documents are large. */
@@ -33,7 +33,8 @@ export interface ServerConfig {
   readonly seats: number;
   /** The Kubernetes distribution. OpenShift adds a few objects and defaults. */
   readonly distribution: Distribution;
-  readonly behavior: BehaviorVersion;
+  /** The options of the whole cluster. */
+  readonly options: Flags;
   readonly hasNotes: boolean;
   /** Reported by /version. */
   readonly gitVersion: string;
@@ -59,7 +60,7 @@ export const DEFAULT_CONFIG: ServerConfig = {
   tokens: {},
   seats: seatsOf({}),
   distribution: 'kubernetes',
-  behavior: CURRENT_BEHAVIOR,
+  options: CURRENT_OPTIONS,
   hasNotes: false,
   gitVersion: VERSION.gitVersion,
 };
@@ -102,7 +103,7 @@ export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
       distribution: oneOf(DISTRIBUTIONS, distribution, `distribution ${JSON.stringify(distribution)} is not known`),
     }),
     ...(version !== undefined && { gitVersion: customVersion(version) }),
-    behavior: behaviorOf(options),
+    options,
     hasNotes: hasNotes(options),
     ...accessFlags(config, flags),
     seats: seatsOf(flags),

@@ -16,6 +16,7 @@ import { API_SERVER } from '../wire/actors.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../wire/api.ts';
 import type { RequestExplanation } from './explanations.ts';
 import type { Server } from './server.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
 export const ADMIN: Identity = { userAgent: 'test', credentials: { user: 'admin', groups: ['system:masters'] }, qps: 0, burst: 0 };
 
@@ -98,7 +99,7 @@ export class TestWorld {
       actors: [etcdActor as Actor, apiServerActor(kinds, config) as Actor, testClient as Actor, ...more],
     });
     this.kernel.spawn('etcd', etcd, 0);
-    this.kernel.spawn(API_SERVER, undefined, 0);
+    this.kernel.spawn(API_SERVER, { options: CURRENT_OPTIONS }, 0);
     this.kernel.spawn('client', undefined, 0);
     this.kernel.spawn(WATCHER, undefined, 0);
     this.run(1);

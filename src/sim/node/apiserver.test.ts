@@ -6,12 +6,17 @@ import type { ApiRequest, ApiResponse } from '../wire/api.ts';
 import { TestWorld } from '../apiserver/testing.ts';
 import { createRequest, deleteRequest, getRequest, updateRequest } from '../client/requests.ts';
 import { nodeActors, nodeParts } from './index.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
 /** Creates a node with the real API server and etcd. Pods are bound manually. */
 function newWorld(): TestWorld {
   const world = new TestWorld(allKinds, nodeActors);
   for (const id of nodeParts('node-1'))
-    world.kernel.spawn(id, { machine: { name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index: 1, options: {} }, 0);
+    world.kernel.spawn(
+      id,
+      { machine: { name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index: 1, options: CURRENT_OPTIONS },
+      0,
+    );
   world.must(createRequest(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } }, 'default'));
   world.run(3);
   return world;

@@ -3,16 +3,15 @@ import { hasBareMachines } from '../../base/bare-machines.ts';
 import type { Actor, Body, Context } from '../kernel/actor.ts';
 import type { RuntimeState } from './runtime/state.ts';
 import { HOST } from './shell/files.ts';
-import { hasRule } from '../../base/compat/rules.ts';
 
 type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 type Wrapper = (state: RuntimeState, message: Body, ctx: Context, receive: Receive) => void;
 
 /** Whether a user logs in, or the kubelet may start with files that a pod has changed. */
-function isAdministered({ args, volumes }: RuntimeState, message: Body): boolean {
+function isAdministered({ volumes }: RuntimeState, message: Body): boolean {
   const { type } = message;
   const mayStart = type === 'switch-service' || type === 'power-on';
-  return (type === 'login' ? !('docker' in message) : mayStart && volumes.has(HOST)) && hasRule(args.options, 'nodeAdministration');
+  return type === 'login' ? !('docker' in message) : mayStart && volumes.has(HOST);
 }
 
 export function withMachines(runtime: Actor<RuntimeState>, bare: () => Wrapper, administered: () => Wrapper): Actor<RuntimeState> {

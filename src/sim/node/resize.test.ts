@@ -9,10 +9,11 @@ import { nodeActors, nodeParts } from './index.ts';
 import { runtimeId } from '../wire/actors.ts';
 import type { RuntimeState } from './runtime/state.ts';
 import { cpuUsedNs } from './runtime/stats.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
 type Resources = NonNullable<Container['resources']>;
 
-const MACHINE = { machine: { name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index: 1, options: {} };
+const MACHINE = { machine: { name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index: 1, options: CURRENT_OPTIONS };
 
 /** A node with four cores and 8Gi behind the real API server, with helpers for resizing its pods. */
 class ResizeWorld {

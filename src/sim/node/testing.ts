@@ -15,6 +15,7 @@ import { Kernel } from '../kernel/kernel.ts';
 import { nodeActors, nodeParts } from './index.ts';
 import { WHOLE_LOG } from '../wire/streams.ts';
 import type { ContainerExecRequest, ContainerLogsRequest, KubeletStream } from '../wire/streams.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
 interface Watch {
   readonly client: ActorId;
@@ -240,7 +241,7 @@ interface AddNode extends Body {
 
 function nodeArgs(name: string): unknown {
   const index = Number(name.split('-')[1] ?? 1);
-  return { machine: { name, cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index, options: {} };
+  return { machine: { name, cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index, options: CURRENT_OPTIONS };
 }
 
 /** Starts machines and turns them off and on, as the cluster does. */

@@ -1,11 +1,9 @@
 import { WeakCache } from '../../base/weak-cache.ts';
-import { pulledImage } from '../../catalog/images/registry.ts';
 import type { ContainerConfig } from '../wire/cri.ts';
 import { NO_FILES } from '../wire/files.ts';
 import type { FileEvent, Mount } from '../wire/files.ts';
 import { etcFiles } from './etc-files.ts';
 import { filesOfContainer, knownImage } from './images/files.ts';
-import { imageLayouts } from './images/lazy-modules.ts';
 
 /** Every request to a server gets a new layer. */
 const filesByConfig = new WeakCache<ContainerConfig, readonly FileEvent[]>();
@@ -18,20 +16,18 @@ export class WritableLayer implements Mount {
   readonly readOnly: boolean;
   readonly image: Mount['image'];
   readonly #config: ContainerConfig;
+  readonly #layoutOf: (config: ContainerConfig) => Mount['layout'];
 
-  constructor(config: ContainerConfig, containerId: string) {
+  constructor(config: ContainerConfig, containerId: string, layoutOf: (config: ContainerConfig) => Mount['layout']) {
     this.volume = containerId;
     this.readOnly = config.readOnlyRoot;
     this.image = knownImage(config.image)?.image;
     this.#config = config;
+    this.#layoutOf = layoutOf;
   }
 
-  /** An image that only holds a program, such as those of the cluster's own pods, has no layout to load. */
   get layout(): Mount['layout'] {
-    const { hasImageContents, baseImage, image } = this.#config;
-    return hasImageContents && (baseImage !== undefined || !pulledImage(image).entrypoint)
-      ? imageLayouts.get().layoutOf(baseImage ?? image)
-      : undefined;
+    return this.#layoutOf(this.#config);
   }
 
   get files(): readonly FileEvent[] {

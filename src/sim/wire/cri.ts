@@ -116,8 +116,8 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly fileVariables?: readonly FileVariable[];
   /** The files that a built image adds to its base, which `image` then names. Set by the runtime. */
   readonly imageFiles?: readonly FileEvent[];
-  /** The container has only the paths and programs of its real image (the rule `imageContents`). Set by the runtime. */
-  readonly hasImageContents?: boolean;
+  /** The image's own paths and programs are not modelled: on the node itself, and before the rule `imageContents`. */
+  readonly hasGenericImage?: boolean;
   /** In a container of a built image, the public image at its bottom. `image` may name a stand-in instead. */
   readonly baseImage?: string;
   /** Why a built image cannot start, such as a USER that it lacks. */

@@ -33,7 +33,18 @@ const IMAGES = ssh('docker images --format {{.Repository}}');
 const WANTS_RED = `image: busybox, envFrom: [{configMapRef: {name: paint}}], command: [sh, -c, 'test $COLOR = red']`;
 const CLAIM = 'storageClassName: "", accessModes: [ReadWriteOnce]';
 
-export const RULE_SCENARIOS: Readonly<Record<Rule, RuleScenario>> = {
+/** The rules of the scenarios that are not named after theirs. */
+export const SCENARIO_RULES: Readonly<Record<string, Rule>> = {
+  nodeAdministration: 'shellTools',
+  httpOptions: 'shellTools',
+  dockerCommands: 'shellTools',
+  dockerVolumes: 'shellTools',
+  dockerNetworks: 'dockerDaemon',
+  dockerImages: 'dockerDaemon',
+  dockerBuild: 'dockerDaemon',
+};
+
+export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
   linuxModel: { savedBy: FIRST, commands: [WEB, runOnce('wget -S -O /dev/null web 2>&1 | grep HTTP/')] },
   externalNames: {
     savedBy: FIRST,

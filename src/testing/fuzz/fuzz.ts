@@ -19,6 +19,7 @@ import { WorldServer } from '../../server/world-server.ts';
 import { equal } from '../parity/controllers/json.ts';
 import type { Scenario } from '../parity/api/scenario.ts';
 import { RequestSource } from './requests.ts';
+import { CURRENT_OPTIONS } from '../../base/compat/versions.ts';
 
 const WATCHES_MAX = 20;
 /** The number of requests between checks of the whole store. */
@@ -76,7 +77,7 @@ class Run {
   private readonly watches: number[] = [];
 
   constructor(seed: number, scenarios: readonly Scenario[]) {
-    this.world = new WorldServer({ seed, components: ['apiserver'], nodes: [], options: {} });
+    this.world = new WorldServer({ seed, components: ['apiserver'], nodes: [], options: CURRENT_OPTIONS });
     this.source = new RequestSource(Prng.stream(seed, 'fuzz'), scenarios);
     for (const [path, kind, name] of [
       ['/api/v1/namespaces', 'Namespace', 'fuzz'],

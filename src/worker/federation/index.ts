@@ -26,7 +26,7 @@ export class Federation {
   constructor(single: KernelConfig, memberCount: number) {
     this.members = memberNames(memberCount);
     this.clusters = [HOST_CLUSTER, ...this.members];
-    this.kernel = createFederation(single, this.members, [federatedKubectl(this.clusters) as Actor]);
+    this.kernel = createFederation(single, this.members, [federatedKubectl(this.clusters, single.actors) as Actor]);
   }
 
   get facts(): NonNullable<ComponentFacts['federation']> {

@@ -37,8 +37,6 @@ export class ApplySet {
 
   constructor(shell: Shell) {
     const { flags } = shell;
-    // The flag did not exist in older clusters.
-    if (!shell.strict) throw new KubectlError("unknown flag: --applyset\nSee 'kubectl apply --help' for usage.");
     const [name = '', resource = 'secrets'] = flags.text('applyset').split('/').reverse();
     const kind = mappingNamed(resource, []);
     if (!kind) throw new KubectlError('a custom resource as the parent of an ApplySet is not simulated. Use a Secret or a ConfigMap.');

@@ -100,7 +100,7 @@ const view: Command = {
     if (flags.text('merge') === 'false' && !flags.has('kubeconfig'))
       throw new KubectlError('if merge==false a precise file must be specified');
     const shown = flags.on('minify') ? minify(config, flags.text('context')) : config;
-    if (shell.strict && flags.on('flatten')) requireNoFiles(shown);
+    if (flags.on('flatten')) requireNoFiles(shown);
     shell.stdout += printer?.(configFile(shown, flags.on('raw') || flags.on('flatten'))) ?? '';
   },
 };

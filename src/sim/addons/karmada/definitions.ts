@@ -181,14 +181,14 @@ const DEFINITIONS: Readonly<Record<keyof typeof KARMADA_KINDS, Definition>> = {
   },
 };
 
-function definitionOf(kind: keyof typeof KARMADA_KINDS, acceptsDefaults: boolean): ApiObject {
+function definitionOf(kind: keyof typeof KARMADA_KINDS, schemaOf: typeof acceptingDefaults): ApiObject {
   const { group, version, resource: plural } = KARMADA_KINDS[kind];
   const { scope, shortNames, spec, columns } = DEFINITIONS[kind];
   const additionalPrinterColumns = [
     ...Object.entries(columns).map(([name, jsonPath]) => ({ name, jsonPath, type: 'string' })),
     { name: 'Age', jsonPath: '.metadata.creationTimestamp', type: 'date' },
   ];
-  const schema = { openAPIV3Schema: object({ spec: acceptsDefaults ? acceptingDefaults(spec) : spec, status: STATUS }, 'spec') };
+  const schema = { openAPIV3Schema: object({ spec: schemaOf(spec), status: STATUS }, 'spec') };
   const definition = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -203,5 +203,5 @@ function definitionOf(kind: keyof typeof KARMADA_KINDS, acceptsDefaults: boolean
   return definition;
 }
 
-export const karmadaDefinitions = (acceptsDefaults: boolean): readonly ApiObject[] =>
-  (Object.keys(KARMADA_KINDS) as (keyof typeof KARMADA_KINDS)[]).map((kind) => definitionOf(kind, acceptsDefaults));
+export const karmadaDefinitions = (schemaOf = acceptingDefaults): readonly ApiObject[] =>
+  (Object.keys(KARMADA_KINDS) as (keyof typeof KARMADA_KINDS)[]).map((kind) => definitionOf(kind, schemaOf));

@@ -13,7 +13,6 @@ import { cacheOf, explainWaiting, finish, guard } from '../server.ts';
 import type { PodStream, Server } from '../server.ts';
 import { StatusError, badRequest, failure, internalError, notFound, unclassified } from '../../api/status.ts';
 import type { Status } from '../../api/status.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export interface KubeletTimeout {
   readonly type: 'kubelet-timeout';
@@ -28,7 +27,7 @@ const DIAL_TIMEOUT_US = 30_000_000;
 /** GET pods/log; GET or POST pods/exec, pods/attach, pods/portforward. Throws StatusError. */
 export function podStream(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, subresource, options } = call.request;
-  if (options.logError && hasRule(server.config.behavior, 'listAndLogOptions')) throw new StatusError(options.logError);
+  if (options.logError) throw new StatusError(options.logError);
   const resource = resourceOf(call);
   const pod = cacheOf(server, resource).getByKey(keyIn(resource, namespace, name)) as Pod | undefined;
   if (!pod) throw new StatusError(notFound(subjectOf(call), name));

@@ -160,7 +160,7 @@ function hasNextPage({ config }: Server, call: Call, { limit, scope }: ListPlan,
   const last = selected[limit - 1];
   if (!last || selected.length > limit) return last !== undefined;
   const isSingleKey = scope.name !== '' && (scope.namespace !== '' || !resourceOf(call).kind.namespaced);
-  return hasRule(config.behavior, 'listAndLogOptions') && !isSingleKey && keyOf(last) < lastKey();
+  return hasRule(config.options, 'listAndLogOptions') && !isSingleKey && keyOf(last) < lastKey();
 }
 
 function page(server: Server, call: Call, plan: ListPlan, listing: Listing, revision: number, ctx: Context): void {

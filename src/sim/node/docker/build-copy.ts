@@ -43,8 +43,7 @@ const GENERATED =
   /\.(?:[jwe]ar|exe|dll|so|bin|tar|t?gz|zip|whl|lock|sum)$|lock\.(?:json|yaml)$|(?:^|\/)(?:bin|dist|build|out|publish|target)(?:\/|$)|(?:^|\/)[^./]+$/;
 const SOURCE_FOLDER = /(?:^|\/)(?:src|lib|conf|config|html|public|static|templates|scripts|tests?)\/?$/;
 
-const processIn = (image: BuiltImage): HostedProcess =>
-  new HostedProcess(isolatedHost(mergeImage({ ...plainConfig(''), hasImageContents: true }, image)));
+const processIn = (image: BuiltImage): HostedProcess => new HostedProcess(isolatedHost(mergeImage(plainConfig(''), image)));
 const eventOf = ({ path, is, content, access }: Entry): FileEvent => ({ ...fileFromStart(path.slice(1), content), is, access });
 const unknownFolder = (path: string): Entry => ({ path, is: 'folder', content: undefined, access: ROOT_FOLDER });
 
@@ -104,7 +103,7 @@ function placeholderHint(source: string): string {
 /** Finds the files that a source of COPY or of a bind mount names, or throws. */
 export function findSource(instruction: Instruction, source: string, from: Source): Found {
   const all = entriesOf(from);
-  const pattern = pathPattern(source, true);
+  const pattern = pathPattern(source);
   const keepsPath = instruction.flags.has('parents') && instruction.flags.get('parents') !== 'false';
   const entries = all.flatMap((entry) => {
     const [matched] = pattern.exec(entry.path) ?? [];
@@ -160,7 +159,7 @@ function findAll(
 
 /** Applies `--exclude`, `--chmod` and `--chown`. */
 function withFlags(instruction: Instruction, entries: Found['entries'], owner: Pick<Access, 'uid' | 'gid'> | undefined): Found['entries'] {
-  const [mode, excluded] = [instruction.flags.get('chmod'), instruction.excludes.map((each) => pathPattern(each, true))];
+  const [mode, excluded] = [instruction.flags.get('chmod'), instruction.excludes.map(pathPattern)];
   if (mode !== undefined && changedMode(0, mode) === undefined) throw buildError(instruction, `invalid chmod parameter: '${mode}'`);
   return entries
     .filter(({ path }) => !excluded.some((pattern) => pattern.test(path)))

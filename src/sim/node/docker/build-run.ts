@@ -27,7 +27,7 @@ export function runStep(
   unixUs: number,
 ): StepResult & { readonly mounted: readonly FileEvent[] } {
   const argv = argvOf(instruction, image.config.shell);
-  const config = mergeImage({ ...plainConfig(''), hasImageContents: true, command: argv, mounts }, image);
+  const config = mergeImage({ ...plainConfig(''), command: argv, mounts }, image);
   if (config.startProblem !== undefined) throw buildError(instruction, config.startProblem);
   const host = { ...isolatedHost({ ...config, env: mergeVariables(args, config.env) }, unixUs), isBuild: true };
   const fail = (why: string, output = ''): Error =>

@@ -25,15 +25,11 @@ import { checkedTag, findInRegistry } from './images.ts';
 import { DockerError, updateDocker } from './state.ts';
 import type { DockerResult } from './state.ts';
 import type { DockerCall } from './call.ts';
-import { olderBuildSteps } from '../compat/lazy-modules.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const EXPORT_US = 100_000;
 /** The size assumed for a binary or an installed program. */
 const UNKNOWN_FILE_BYTES = 2_000_000;
 const FILE_KEYWORDS = new Set(['FROM', 'RUN', 'COPY', 'ADD', 'WORKDIR']);
-/** In a cluster before version 4, these instructions are recorded in the image's history but have no effect. */
-const IGNORED_KEYWORDS = new Set(['VOLUME', 'HEALTHCHECK', 'STOPSIGNAL', 'SHELL', 'ONBUILD']);
 
 const UDP = /\/udp$/i;
 /** These arguments reach RUN without an ARG instruction, and stay out of the history. */
@@ -49,7 +45,7 @@ function historyLine({ keyword, source }: Instruction, words: readonly string[],
 const bytesOf = (event: FileEvent): number =>
   sizeOf(event) || (event.is === 'file' && event.content === undefined ? UNKNOWN_FILE_BYTES : 0);
 
-interface Stage {
+export interface Stage {
   readonly name: string;
   image: BuiltImage;
   args: readonly Variable[];
@@ -57,7 +53,7 @@ interface Stage {
   hasCmd: boolean;
 }
 
-class Build {
+export class Build {
   readonly lines: string[] = [' => [internal] load build definition from Dockerfile'];
   readonly pulled: RuntimeImage[] = [];
   readonly layers: Map<string, ImageLayer>;
@@ -65,9 +61,8 @@ class Build {
   durationUs = EXPORT_US;
   private readonly stages: Stage[] = [];
   /** The ARGs before the first FROM. */
-  private globalArgs: readonly Variable[];
-  private readonly hasFullBuilder: boolean;
-  private readonly call: DockerCall;
+  protected globalArgs: readonly Variable[] = PLATFORM_ARGS;
+  protected readonly call: DockerCall;
   private readonly spec: BuildSpec;
 
   constructor(call: DockerCall, spec: BuildSpec) {
@@ -75,15 +70,11 @@ class Build {
     this.spec = spec;
     this.layers = new Map(call.state.docker.layers);
     this.caches = new Map(spec.noCache ? [] : call.state.docker.caches);
-    this.hasFullBuilder = hasRule(call.state.args.options, 'dockerBuild');
-    this.globalArgs = this.hasFullBuilder ? PLATFORM_ARGS : [];
   }
 
   run(): BuiltImage {
     const { dockerfile, target } = this.spec;
-    if (this.hasFullBuilder) this.warn(checkDirectives(dockerfile));
-    const all = parseDockerfile(dockerfile, this.hasFullBuilder);
-    const used = this.hasFullBuilder ? usedInstructions(all, target) : all;
+    const { all, used } = this.parse(dockerfile, target);
     // An unused stage keeps its place, because `--from` may name a stage by its number.
     const instructions = all.filter((each) => used.includes(each) || each.keyword === 'FROM');
     const total = used.filter(({ keyword }) => FILE_KEYWORDS.has(keyword)).length;
@@ -103,7 +94,33 @@ class Build {
     if (!last) throw new DockerError('ERROR: failed to build: the Dockerfile has no FROM');
     if (target !== '' && last.name !== target) throw new DockerError(`ERROR: failed to build: target stage "${target}" could not be found`);
     this.warn(commandWarnings(last.image));
-    return { ...last.image, isStandIn: runsAsStandIn(last.image, this.hasFullBuilder) };
+    return { ...last.image, isStandIn: this.isStandIn(last.image) };
+  }
+
+  /** Returns the instructions, and those of them that the target needs. */
+  protected parse(dockerfile: string, target: string): Record<'all' | 'used', readonly Instruction[]> {
+    this.warn(checkDirectives(dockerfile));
+    const all = parseDockerfile(dockerfile);
+    return { all, used: usedInstructions(all, target) };
+  }
+
+  protected isStandIn(image: BuiltImage): boolean {
+    return runsAsStandIn(image);
+  }
+
+  protected lookUp(name: string): ReturnType<typeof findInRegistry> {
+    return findInRegistry(this.call.state, name);
+  }
+
+  protected argOf(name: string, value: string | undefined): readonly Variable[] {
+    return value === undefined ? [] : [{ name, value }];
+  }
+
+  /** Starts a stage with the settings of a public image, and without the ONBUILD instructions that it is about to run. */
+  protected withBaseConfig(image: BuiltImage): BuiltImage {
+    const base = image.layers.length === 0 ? baseImageOf(image.base) : undefined;
+    const own = base && { env: base.env, entrypoint: base.entrypoint, workingDir: base.workingDir ?? '/' };
+    return { ...image, config: { ...image.config, ...own, triggers: [] } };
   }
 
   private warn(warnings: readonly string[] = []): void {
@@ -115,14 +132,12 @@ class Build {
     return new Map(variables.map(({ name, value }) => [name, value]));
   }
 
-  private wordsOf({ text }: Instruction, stage: Stage | undefined): readonly string[] {
+  protected wordsOf({ text }: Instruction, stage: Stage | undefined): readonly string[] {
     return expandWords(text, this.variablesOf(stage));
   }
 
   /** Substitutes the variables in an instruction's flags, and checks it. Returns it with the warnings about what is not simulated. */
-  private checked(given: Instruction, stage: Stage | undefined): readonly [Instruction, readonly string[]] {
-    if (!this.hasFullBuilder)
-      return [given, IGNORED_KEYWORDS.has(given.keyword) ? [`Wheelhouse records ${given.keyword} but does not act on it`] : []];
+  protected checked(given: Instruction, stage: Stage | undefined): readonly [Instruction, readonly string[]] {
     const expanded = (value: string): string => expandWords(value, this.variablesOf(stage)).join(' ');
     const flags = new Map([...given.flags].map(([name, value]) => [name, expanded(value)]));
     const instruction = { ...given, flags, mounts: given.mounts.map(expanded) };
@@ -135,7 +150,7 @@ class Build {
       const [, name = '', fallback] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
       const valueIn = (variables: readonly Variable[]): string | undefined => variables.findLast((each) => each.name === name)?.value;
       const value = valueIn(this.spec.buildArgs) ?? fallback ?? valueIn(this.globalArgs);
-      return value === undefined && this.hasFullBuilder ? [] : [{ name, value: value ?? '' }];
+      return this.argOf(name, value);
     });
     if (stage) stage.args = mergeVariables(stage.args, declared);
     else this.globalArgs = mergeVariables(this.globalArgs, declared);
@@ -151,7 +166,7 @@ class Build {
     this.warn(this.checked(instruction, undefined)[1]);
     if (image.layers.length === 0 && !baseImageOf(image.base))
       this.warn([`Wheelhouse does not know the contents of ${name}, and assumes that it has whichever files and programs you use.`]);
-    const stage = { name: alias.toLowerCase(), image: this.hasFullBuilder ? withBaseConfig(image) : image, args: [], hasCmd: false };
+    const stage = { name: alias.toLowerCase(), image: this.withBaseConfig(image), args: [], hasCmd: false };
     this.stages.push(stage);
     for (const trigger of (image.config.triggers ?? []).map((text) => parseInstruction(text, instruction.line)))
       if (trigger.keyword === 'ARG') this.declareArgs(trigger, stage);
@@ -167,7 +182,7 @@ class Build {
     if (name === SCRATCH) return publicImage(SCRATCH);
     const stored = dockerStore(state).get(fullName(name));
     if (stored && !this.spec.pulls) return contentOf(stored);
-    const found = findInRegistry(state, name);
+    const found = this.lookUp(name);
     if ('message' in found) throw buildError(instruction, found.message);
     // A build does not move a local tag.
     if (!stored) this.pulled.push(found);
@@ -176,52 +191,54 @@ class Build {
   }
 
   /** Runs an instruction that changes files, except RUN, which only runs if its layer is not cached. */
-  private changeFiles(instruction: Instruction, words: readonly string[], stage: Stage, workingDir: string): StepResult | undefined {
-    const { keyword, text, flags } = instruction;
+  protected changeFiles(instruction: Instruction, words: readonly string[], stage: Stage, workingDir: string): StepResult | undefined {
+    const { keyword, flags } = instruction;
     const { image } = stage;
-    if (keyword === 'WORKDIR')
-      return this.hasFullBuilder ? makeFolders(image, workingDir) : olderBuildSteps.get().makeWorkingDir(image, workingDir);
+    if (keyword === 'WORKDIR') return makeFolders(image, workingDir);
     if (keyword !== 'COPY' && keyword !== 'ADD') return undefined;
     const from = this.sourceOf(instruction, flags.get('from'));
-    if (!this.hasFullBuilder) return olderBuildSteps.get().copyFiles(instruction, jsonWords(text) ?? words, image, from);
     return copyIntoImage(instruction, words, image, from, this.variablesOf(stage));
   }
 
-  private sourceOf(instruction: Instruction, name: string | undefined): Source {
+  protected sourceOf(instruction: Instruction, name: string | undefined): Source {
     return name ? this.findImage(instruction, name) : this.spec.context;
+  }
+
+  /** Returns an instruction's words, and the image's settings after it. */
+  protected configure(instruction: Instruction, stage: Stage): { words: readonly string[]; config: ImageConfig } {
+    const { keyword } = instruction;
+    const listed = keyword === 'VOLUME' ? jsonWords(instruction.text) : undefined;
+    const written = listed?.map((word) => expand(word, this.variablesOf(stage))) ?? this.wordsOf(instruction, stage);
+    const words = keyword === 'EXPOSE' ? written.flatMap(portsIn) : written;
+    const config = {
+      ...stage.image.config,
+      ...configChange(instruction, keyword === 'EXPOSE' ? words.filter((word) => !UDP.test(word)) : words, stage),
+      ...metadataChange(instruction, words, stage),
+    };
+    return { words, config };
   }
 
   private execute(given: Instruction, stage: Stage, step: string): void {
     const [instruction, warnings] = this.checked(given, stage);
     const { keyword, source, documents } = instruction;
     const { image, args } = stage;
-    const listed = this.hasFullBuilder && keyword === 'VOLUME' ? jsonWords(instruction.text) : undefined;
-    const written = listed?.map((word) => expand(word, this.variablesOf(stage))) ?? this.wordsOf(instruction, stage);
-    const words = this.hasFullBuilder && keyword === 'EXPOSE' ? written.flatMap(portsIn) : written;
-    const config = {
-      ...image.config,
-      ...configChange(instruction, this.hasFullBuilder && keyword === 'EXPOSE' ? words.filter((word) => !UDP.test(word)) : words, stage),
-      ...(this.hasFullBuilder && metadataChange(instruction, words, stage)),
-    };
+    const { words, config } = this.configure(instruction, stage);
     let result = this.changeFiles(instruction, words, stage, config.workingDir);
-    const mounts = this.hasFullBuilder ? bindMounts(instruction, image, (name) => this.sourceOf(instruction, name)) : [];
+    const mounts = bindMounts(instruction, image, (name) => this.sourceOf(instruction, name));
     const inputs = keyword === 'RUN' ? [...args, ...documents, ...mounts] : (result?.files ?? words);
-    const isLinked = this.hasFullBuilder && /^(?:|true)$/.test(instruction.flags.get('link') ?? 'false');
+    const isLinked = /^(?:|true)$/.test(instruction.flags.get('link') ?? 'false');
     const id = digestOf(`${isLinked ? '' : image.id} ${source} ${fnv1a(JSON.stringify(inputs))}`);
     const cached = this.spec.noCache ? undefined : this.layers.get(id);
     if (FILE_KEYWORDS.has(keyword)) this.lines.push(` => ${cached ? 'CACHED ' : ''}${step} ${source}`);
     this.warn([...warnings, ...(result?.warnings ?? [])]);
-    if (keyword === 'RUN' && !cached)
-      result = this.hasFullBuilder
-        ? this.runCommand(instruction, stage, mounts)
-        : olderBuildSteps.get().runInImage(instruction, image, args, this.call.ctx.unixUs);
+    if (keyword === 'RUN' && !cached) result = this.runCommand(instruction, stage, mounts);
     const layer = cached ?? this.addLayer(id, historyLine(instruction, words, args), result);
     stage.hasCmd ||= keyword === 'CMD';
     const imageId = digestOf(`${isLinked ? image.id : ''}${id} ${layer.createdUnixUs}`);
     stage.image = { ...image, id: imageId, config, layers: [...image.layers, layer] };
   }
 
-  private runCommand(instruction: Instruction, { image, args }: Stage, bound: readonly Mount[]): StepResult {
+  protected runCommand(instruction: Instruction, { image, args }: Stage, bound: readonly Mount[]): StepResult {
     const proxies = this.spec.buildArgs.filter(({ name }) => PROXY_ARG.test(name));
     const secrets = secretsFor(instruction, image, this.spec.secrets ?? []);
     const mounts = [...bound, ...scratchMounts(instruction, image, this.caches), ...secrets.mounts];
@@ -272,7 +289,11 @@ function portOf(instruction: Instruction, word: string): number {
   throw buildError(instruction, `invalid containerPort: ${word}`);
 }
 
-function configChange(instruction: Instruction, words: readonly string[], { image: { config }, hasCmd }: Stage): Partial<ImageConfig> {
+export function configChange(
+  instruction: Instruction,
+  words: readonly string[],
+  { image: { config }, hasCmd }: Stage,
+): Partial<ImageConfig> {
   switch (instruction.keyword) {
     case 'ENV':
       return { env: mergeVariables(config.env, pairsOf(instruction, words)) };
@@ -293,7 +314,6 @@ function configChange(instruction: Instruction, words: readonly string[], { imag
   }
 }
 
-/** The instructions that only a current cluster acts on. */
 function metadataChange(instruction: Instruction, words: readonly string[], { image: { config } }: Stage): Partial<ImageConfig> {
   const { keyword, text, line } = instruction;
   if (keyword === 'VOLUME') return { volumes: [...(config.volumes ?? []), ...words.map((path) => absolute(path, '/'))] };
@@ -309,17 +329,9 @@ function metadataChange(instruction: Instruction, words: readonly string[], { im
   return { shell };
 }
 
-/** Starts a stage with the settings of a public image, and without the ONBUILD instructions that it is about to run. */
-function withBaseConfig(image: BuiltImage): BuiltImage {
-  const base = image.layers.length === 0 ? baseImageOf(image.base) : undefined;
-  const own = base && { env: base.env, entrypoint: base.entrypoint, workingDir: base.workingDir ?? '/' };
-  return { ...image, config: { ...image.config, ...own, triggers: [] } };
-}
-
-export function buildImage(call: DockerCall, spec: BuildSpec): DockerResult {
+export function buildImage(call: DockerCall, spec: BuildSpec, build = new Build(call, spec)): DockerResult {
   const { state } = call;
   const names = spec.tags.map(checkedTag);
-  const build = new Build(call, spec);
   const report = (status: string): string =>
     `[+] Building ${(build.durationUs / 1_000_000).toFixed(1)}s ${status}\n${build.lines.join('\n')}\n`;
   try {

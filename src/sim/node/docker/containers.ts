@@ -76,11 +76,15 @@ function addSandbox({ state, ctx }: DockerCall, { spec: { hostNetwork }, record,
   state.sandboxes.set(sandbox.id, sandbox);
 }
 
+/** The steps that connect a starting container to its networks. */
+const NETWORKING = { checkPortsAreFree, namesOf };
+export type Networking = typeof NETWORKING;
+
 /** Starts the process of a new or stopped container, which keeps its files. The runtime responds to the call. */
-export function launch(call: DockerCall, stopped: FoundContainer, piped?: string): void {
+export function launch(call: DockerCall, stopped: FoundContainer, piped?: string, networking = NETWORKING): void {
   const { state, ctx, requestId } = call;
   const { id, record, spec } = stopped;
-  checkPortsAreFree(state, spec.ports);
+  networking.checkPortsAreFree(state, spec.ports);
   const found = { ...stopped, endpoints: stopped.endpoints.map((endpoint) => withAddress(state, endpoint)) };
   if (linksOf(state, found).length < (spec.links?.length ?? 0))
     throw daemonError('Cannot link to a container that is not running, or that is on another network');
@@ -95,19 +99,24 @@ export function launch(call: DockerCall, stopped: FoundContainer, piped?: string
   addSandbox(call, found);
   const fresh = newContainerRecord(
     { ...record.container, state: 'CONTAINER_CREATED', exitCode: 0, reason: '', message: '' },
-    { ...record.config, names: namesOf(state, found), env: mergeVariables(record.config.env, linkVariables(state, found)) },
+    { ...record.config, names: networking.namesOf(state, found), env: mergeVariables(record.config.env, linkVariables(state, found)) },
   );
   state.containers.set(id, piped === undefined ? fresh : { ...fresh, input: { parts: [{ atUs: 0, text: piped }], endUs: 0 } });
   startContainer(state, { type: 'cri-start-container', requestId: -requestId, containerId: id }, ctx);
 }
 
 /** Returns undefined if the runtime will respond. */
-export function start(call: DockerCall, found: FoundContainer, attach: AttachOptions | undefined): DockerResult | undefined {
+export function start(
+  call: DockerCall,
+  found: FoundContainer,
+  attach: AttachOptions | undefined,
+  networking = NETWORKING,
+): DockerResult | undefined {
   if (isRunning(found)) {
     if (attach) attachToMain(call, found, attach, false);
     return { text: '' };
   }
-  launch(call, found, attach?.piped);
+  launch(call, found, attach?.piped, networking);
   updateContainer(call.state, found.id, { restarts: 0, backoffUs: 0 });
   const started = findContainer(call.state, found.id);
   if (attach && isRunning(started)) attachToMain(call, started, { stdin: attach.stdin && attach.piped === undefined }, true);

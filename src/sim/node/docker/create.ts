@@ -20,7 +20,6 @@ import { exposedPortsOf, volumePathsOf } from './public-images.ts';
 import { updateDocker } from './state.ts';
 import type { DockerResult } from './state.ts';
 import { createVolume, mountsOf, prepareVolumes, withSourceFolders } from './volumes.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const CREATE_US = 40_000;
 /** The port that `-P` publishes for a stand-in that declares none. */
@@ -37,7 +36,6 @@ function randomName({ docker }: RuntimeState, id: string): string {
 
 /** Adds the mounts of `--volumes-from` and the image's own volumes, and creates the volumes that do not exist yet. */
 function volumesOf(call: DockerCall, { volumes, volumesFrom = [] }: ContainerSpec, image: BuiltImage): readonly VolumeBinding[] {
-  if (!hasRule(call.state.args.options, 'dockerVolumes')) return volumes;
   const inherited = volumesFrom.flatMap((text) => {
     const [name = '', mode] = text.split(':');
     const mounts = findContainer(call.state, name).spec.volumes.filter(({ tmpfs }) => !tmpfs);
@@ -53,12 +51,12 @@ function volumesOf(call: DockerCall, { volumes, volumesFrom = [] }: ContainerSpe
     .map((mount) => (mountTypeOf(mount) === 'volume' ? { ...mount, source: createVolume(call, mount.source) } : mount));
 }
 
-function configOf(state: RuntimeState, id: string, spec: ContainerSpec, image: RuntimeImage): ContainerConfig {
+/** Returns the configuration that the flags give, before the image is applied. */
+function flagConfigOf(state: RuntimeState, id: string, spec: ContainerSpec, image: RuntimeImage): ContainerConfig {
   const { name, entrypoint, args, env, stdin, tty, memoryLimitBytes, cpuLimitMilli, capabilities, cpuShares } = spec;
-  const plain: ContainerConfig = {
+  return {
     // If a public image was given by id, use its name, which determines its simulated behaviour.
     ...plainConfig(image.built ? spec.image : (image.names.at(-1) ?? spec.image)),
-    ...(hasRule(state.args.options, 'imageContents') && { hasImageContents: true }),
     name,
     args,
     env,
@@ -75,14 +73,17 @@ function configOf(state: RuntimeState, id: string, spec: ContainerSpec, image: R
     ...(capabilities !== undefined && { capabilities }),
     ...(cpuShares && { cpuRequestMilli: Math.round((cpuShares * 1000) / SHARES_PER_CPU) }),
   };
+}
+
+function configOf(plain: ContainerConfig, spec: ContainerSpec, image: RuntimeImage): ContainerConfig {
+  const { entrypoint, args, stdin, tty } = spec;
   // An unknown image with an open input would run a shell. One that publishes ports is a server.
   const publishes = spec.ports.length > 0 || spec.publishesAll === true;
-  const isServer =
-    plain.hasImageContents && publishes && pulledImage(plain.image).isStandIn && !image.built && entrypoint === '' && args.length === 0;
+  const isServer = publishes && pulledImage(plain.image).isStandIn && !image.built && entrypoint === '' && args.length === 0;
   return {
     ...withUser(image.built ? applyImage(plain, image.built) : plain, spec.user),
     // The image's directory would take the place of `-w /`.
-    ...(plain.hasImageContents && spec.workingDir !== '' && { workingDir: spec.workingDir }),
+    ...(spec.workingDir !== '' && { workingDir: spec.workingDir }),
     // A terminal keeps a shell alive even if nothing can be typed into it.
     stdin: (stdin || tty) && !isServer,
   };
@@ -100,7 +101,16 @@ function portsOf({ ports, publishesAll, exposed = [] }: ContainerSpec, config: C
   return [...ports, ...unbound];
 }
 
-export function createContainer(call: DockerCall, given: ContainerSpec): DockerResult {
+function prepareMounts({ state, ctx }: DockerCall, volumes: readonly VolumeBinding[], config: ContainerConfig): ContainerConfig {
+  prepareVolumes(state, volumes, config, ctx);
+  return withSourceFolders(state, config, ctx);
+}
+
+/** The steps that apply an image to a new container. */
+const IMAGE_STEPS = { volumesOf, configOf, prepareMounts };
+export type ImageSteps = typeof IMAGE_STEPS;
+
+export function createContainer(call: DockerCall, given: ContainerSpec, steps = IMAGE_STEPS): DockerResult {
   const { state, ctx } = call;
   const stored = findImage(state, given.image);
   checkSwap(given);
@@ -110,8 +120,8 @@ export function createContainer(call: DockerCall, given: ContainerSpec): DockerR
   const wanted = given.endpoints ?? [{ network: given.hostNetwork ? 'host' : 'bridge', aliases: [], fixedIp: '' }];
   const endpoints = wanted.map((endpoint) => newEndpoint(state, endpoint));
   const links = given.links?.map((link) => ({ ...link, container: findContainer(state, link.container).id }));
-  const named: ContainerSpec = { ...given, name, volumes: volumesOf(call, given, image), ...(links && { links }) };
-  const config = configOf(state, id, named, stored);
+  const named: ContainerSpec = { ...given, name, volumes: steps.volumesOf(call, given, image), ...(links && { links }) };
+  const config = steps.configOf(flagConfigOf(state, id, named, stored), named, stored);
   const spec = { ...named, ports: assignPorts(state, portsOf(named, config, image)) };
   const container: RuntimeContainer = {
     id,
@@ -130,8 +140,7 @@ export function createContainer(call: DockerCall, given: ContainerSpec): DockerR
     reason: '',
     message: '',
   };
-  prepareVolumes(state, spec.volumes, config, ctx);
-  state.containers.set(id, newContainerRecord(container, config.hasImageContents ? withSourceFolders(state, config, ctx) : config));
+  state.containers.set(id, newContainerRecord(container, steps.prepareMounts(call, spec.volumes, config)));
   const created = { id, spec, image, endpoints, earlierLog: '', restarts: 0, backoffUs: 0, restartUnixUs: 0, isStoppedByUser: false };
   updateDocker(state, { containers: [...state.docker.containers, created] });
   return { text: id, afterUs: CREATE_US };

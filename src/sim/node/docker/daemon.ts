@@ -24,6 +24,7 @@ import { attachToMain, interruptSession, onSessionOutput, openExec, openLog, ope
 import { DockerError, updateDocker } from './state.ts';
 import type { DockerCalled, DockerDone, DockerResult, DockerTimer } from './state.ts';
 import { createEmptyVolume, readFromContainer, removeVolume, writeToContainer } from './volumes.ts';
+import { dockerNeeds, type DockerNeeds } from '../../../shell/programs/docker-line.ts';
 
 export { bridgeNamespace, nodeBridges } from './bridge-namespace.ts';
 export { missingBytes, runtimeImageOf } from './image-cache.ts';
@@ -31,7 +32,6 @@ export { applyImage } from './image-config.ts';
 export { forwardPublishedPort, routeThroughDocker } from './network.ts';
 export { lookUpUserImage, withUserImage } from './registry.ts';
 export { onBoot } from './restarts.ts';
-export { connectOverBridge } from './routing.ts';
 export { endSessionOf, forwardInput } from './sessions.ts';
 export { syncWorkspace } from './workspace.ts';
 
@@ -98,7 +98,7 @@ function clearCache(state: RuntimeState, isAll: boolean, untilUnixUs: number): D
   return json(removed.map(([id]) => id.replace('sha256:', '').slice(0, 25)));
 }
 
-function handle(call: DockerCall, request: DockerRequest): Handled {
+export function handle(call: DockerCall, request: DockerRequest): Handled {
   const { state } = call;
   switch (request.call) {
     case 'list-images':
@@ -145,40 +145,44 @@ function handle(call: DockerCall, request: DockerRequest): Handled {
   }
 }
 
-function resultOf(call: DockerCall, request: DockerRequest): DockerResult | typeof PENDING {
+/** Handles a call, and stores each image that it brings when it has finished. */
+const ENGINE = { handle, storeImage };
+export type Engine = typeof ENGINE;
+
+function resultOf(engine: Engine, call: DockerCall, request: DockerRequest): DockerResult | typeof PENDING {
   if (!call.state.services.containerd.isActive) return { text: DAEMON_DOWN, isError: true };
   try {
-    return handle(call, request) ?? { text: '' };
+    return engine.handle(call, request) ?? { text: '' };
   } catch (error) {
     if (error instanceof DockerError) return { text: error.message, isError: true };
     throw error;
   }
 }
 
-function onDockerCalled(state: RuntimeState, { requestId, request }: DockerCalled, ctx: Context): void {
-  const result = resultOf({ state, requestId, ctx }, request);
+function onDockerCalled(engine: Engine, state: RuntimeState, { requestId, request }: DockerCalled, ctx: Context): void {
+  const result = resultOf(engine, { state, requestId, ctx }, request);
   if (result === PENDING) return;
   const done: DockerDone = { type: 'docker-done', requestId, result };
-  if (result.afterUs === undefined) onDockerDone(state, done, ctx);
+  if (result.afterUs === undefined) onDockerDone(engine, state, done, ctx);
   else ctx.after(result.afterUs, done);
 }
 
-function onDockerDone(state: RuntimeState, { requestId, result }: DockerDone, ctx: Context): void {
+function onDockerDone(engine: Engine, state: RuntimeState, { requestId, result }: DockerDone, ctx: Context): void {
   const { text, isError, stored = [], registered = [] } = result;
   // Skip the result if the node restarted during the call.
   if (!state.dials.has(requestId)) return;
-  for (const image of stored) storeImage(state, image);
+  for (const image of stored) engine.storeImage(state, image);
   if (stored.length > 0) watchDisk(state, ctx);
   for (const image of registered) ctx.send(CLUSTER, { type: 'register-image', image });
   reply(requestId, text, ctx, registered.length > 0 ? REGISTER_US : 0, isError ? 'refused' : 'answered');
 }
 
-export function receive(state: RuntimeState, message: DockerTimer | ContainerEvent | StreamChunk, ctx: Context): void {
+export function receive(state: RuntimeState, message: DockerTimer | ContainerEvent | StreamChunk, ctx: Context, engine = ENGINE): void {
   switch (message.type) {
     case 'docker-called':
-      return onDockerCalled(state, message, ctx);
+      return onDockerCalled(engine, state, message, ctx);
     case 'docker-done':
-      return onDockerDone(state, message, ctx);
+      return onDockerDone(engine, state, message, ctx);
     case 'docker-dial':
       return routeDial(state, message, ctx);
     case 'docker-restart':
@@ -189,3 +193,5 @@ export function receive(state: RuntimeState, message: DockerTimer | ContainerEve
       return onSessionOutput(state, message, ctx);
   }
 }
+
+export const needsOf = (args: readonly string[]): DockerNeeds => dockerNeeds(args);

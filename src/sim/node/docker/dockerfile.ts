@@ -54,8 +54,7 @@ export function buildError({ source, line }: Pick<Instruction, 'source' | 'line'
   );
 }
 
-/** Only a current cluster accepts here-documents. */
-export function parseDockerfile(text: string, acceptsDocuments: boolean): readonly Instruction[] {
+export function parseDockerfile(text: string): readonly Instruction[] {
   const instructions: Instruction[] = [];
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
   let [source, line] = ['', 0];
@@ -67,7 +66,7 @@ export function parseDockerfile(text: string, acceptsDocuments: boolean): readon
     source += part.replace(/\\$/, '');
     if (part.endsWith('\\') || source.trim() === '') continue;
     const instruction = parseInstruction(source.trim(), line);
-    const documents = readDocuments(instruction, lines.slice(index + 1), acceptsDocuments);
+    const documents = readDocuments(instruction, lines.slice(index + 1));
     instructions.push({ ...instruction, documents });
     for (const document of documents) index += document.text.split('\n').length;
     source = '';
@@ -80,11 +79,9 @@ export const parseError = (place: Pick<Instruction, 'source' | 'line'>, message:
   buildError(place, `dockerfile parse error on line ${place.line}: ${message}`);
 
 /** Reads an instruction's here-documents from the lines after it. */
-function readDocuments(instruction: Instruction, lines: readonly string[], acceptsDocuments: boolean): readonly HereDocument[] {
+function readDocuments(instruction: Instruction, lines: readonly string[]): readonly HereDocument[] {
   const { keyword, text } = instruction;
   if (!/^(?:RUN|COPY|ADD)$/.test(keyword) || !/(?:^|\s)<<-?['"]?[A-Za-z]/.test(text)) return [];
-  if (!acceptsDocuments)
-    throw parseError(instruction, 'Wheelhouse does not simulate here-documents in a Dockerfile. Put the text in a file and COPY it');
   let start = 0;
   return [...text.matchAll(/(?<=^|\s)<<(-?)(['"]?)([A-Za-z][\w.-]*)\2/g)].map(([marker, dash, quote, name = '']) => {
     const rest = lines.slice(start).map((each) => (dash ? each.replace(/^\t+/, '') : each));

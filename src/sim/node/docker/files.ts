@@ -40,14 +40,13 @@ export function copyTo(files: Files, destination: string, folder: string, source
   return undefined;
 }
 
-/** Converts a path pattern of COPY or .dockerignore. It also matches everything below the paths that it names. `hasSets` enables `[0-9]`. */
-export function pathPattern(pattern: string, hasSets = false): RegExp {
+/** Converts a path pattern of COPY or .dockerignore. It also matches everything below the paths that it names. */
+export function pathPattern(pattern: string): RegExp {
   const parts: Readonly<Record<string, string>> = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' };
   const source = absolute(pattern, '/')
     .slice(1)
     .replaceAll(/\[\^?(?:\w-\w|\w)+\]|\*\*\/?|[^\w/]/g, (part) => {
-      const isSet =
-        hasSets && part.endsWith(']') && part.length > 1 && [...part.matchAll(/(\w)-(\w)/g)].every(([, from = '', to = '']) => from <= to);
+      const isSet = part.endsWith(']') && part.length > 1 && [...part.matchAll(/(\w)-(\w)/g)].every(([, from = '', to = '']) => from <= to);
       return isSet ? part : (parts[part] ?? part.replaceAll(/\W/g, '\\$&'));
     });
   return new RegExp(source === '' ? '^' : `^${source}(?=/|$)`);

@@ -7,17 +7,16 @@ import { REGISTRY_US, downloadUs, lookUpInRegistry, storeKeyOf, transferUs } fro
 import type { RuntimeState } from '../runtime/state.ts';
 import { dockerContainers, isRunning } from './call.ts';
 import { contentOf, dockerStore, layersOf, missingLayers, runtimeImageOf, totalBytes } from './image-cache.ts';
-import { DockerError, daemonError, isInPod } from './state.ts';
+import { DockerError, daemonError } from './state.ts';
 import type { DockerResult } from './state.ts';
 import { baseImageOf } from '../images/base-images.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const shortId = ({ id }: ImageLayer): string => id.slice('sha256:'.length, 'sha256:'.length + 12);
 
 /** Finds an image by its name, its digest or a prefix of its id. */
 export function findImage(state: RuntimeState, name: string): RuntimeImage {
   const images = dockerStore(state);
-  const prefix = `sha256:${name.replace(hasRule(state.args.options, 'dockerImages') ? /^(?:.*@)?sha256:/ : /^sha256:/, '')}`;
+  const prefix = `sha256:${name.replace(/^(?:.*@)?sha256:/, '')}`;
   const found = images.get(fullName(name)) ?? [...images.values()].find((each) => name !== '' && contentOf(each).id.startsWith(prefix));
   if (!found) throw daemonError(`No such image: ${shortName(fullName(name))}`);
   return found;
@@ -43,7 +42,7 @@ function keepDangling(state: RuntimeState, image: RuntimeImage): void {
 export function storeImage(state: RuntimeState, image: RuntimeImage): void {
   const replaced = dockerStore(state).get(storeKeyOf(image));
   dockerStore(state).set(storeKeyOf(image), image);
-  if (replaced && hasRule(state.args.options, 'dockerImages')) keepDangling(state, replaced);
+  if (replaced) keepDangling(state, replaced);
 }
 
 export function tagImage(state: RuntimeState, source: string, target: string): DockerResult {
@@ -96,17 +95,17 @@ const SAME_IMAGE: ReadonlyMap<string, string> = new Map(
 /** Returns the image that Docker would pull, or why there is none. */
 export function findInRegistry(state: RuntimeState, name: string): RuntimeImage | { readonly message: string } {
   const found = lookUpInRegistry(state, name);
-  if ('code' in found || found.built || !hasRule(state.args.options, 'dockerImages')) return found;
+  if ('code' in found || found.built) return found;
   if (name.startsWith('mcr.microsoft.com/windows')) return { message: 'no matching manifest for linux/amd64 in the manifest list entries' };
   const version = SAME_IMAGE.get(shortName(fullName(name)));
   const same = version === undefined ? found : lookUpInRegistry(state, version);
   return 'code' in same ? found : { ...found, ref: same.ref, names: [same.ref, storeKeyOf(found)] };
 }
 
-export function pullImage(state: RuntimeState, given: string): DockerResult {
+export function pullImage(state: RuntimeState, given: string, lookUp = findInRegistry): DockerResult {
   const reference = parseImage(given);
   if (typeof reference === 'string') throw new DockerError(reference);
-  const found = findInRegistry(state, given);
+  const found = lookUp(state, given);
   if ('message' in found) return { text: daemonError(found.message).message, isError: true, afterUs: REGISTRY_US };
   const { repository, tag, digest, familiar } = reference;
   const image = contentOf(found);
@@ -128,7 +127,6 @@ export function pullImage(state: RuntimeState, given: string): DockerResult {
 
 /** Removes one name of an image, or all of them if `name` is its id. An image stays, without a name, while a container needs it. */
 export function removeImage(state: RuntimeState, name: string, force: boolean): DockerResult {
-  if (!hasRule(state.args.options, 'dockerImages')) return removeImageEntry(state, name, force);
   const image = findImage(state, name);
   const { id } = contentOf(image);
   const [entries, isById] = [entriesOf(state, id), !dockerStore(state).has(fullName(name))];
@@ -150,21 +148,4 @@ export function removeImage(state: RuntimeState, name: string, force: boolean): 
   if (user && !isById) keepDangling(state, image);
   const untagged = keys.filter((key) => key !== id).map((key) => `Untagged: ${shortName(key)}\n`);
   return { text: untagged.join('') + (entriesOf(state, id).length === 0 ? `Deleted: ${id}\n` : '') };
-}
-
-/** Removes an image in a session before version 4. */
-function removeImageEntry(state: RuntimeState, name: string, force: boolean): DockerResult {
-  const image = findImage(state, name);
-  const { id } = contentOf(image);
-  const key = storeKeyOf(image);
-  const hasOtherName = [...dockerStore(state).values()].some((each) => each !== image && contentOf(each).id === id);
-  const isShared = dockerStore(state) === state.images;
-  const users = [...state.containers.values()].filter(
-    ({ container }) => container.imageRef.endsWith(id) && (isShared || !isInPod(container)),
-  );
-  const user = users.find(({ container }) => !force || container.state === 'CONTAINER_RUNNING');
-  if (user && !hasOtherName)
-    throw daemonError(`conflict: unable to delete ${shortName(key)} - container ${user.container.id.slice(0, 12)} is using it`);
-  dockerStore(state).delete(key);
-  return { text: `${key === id ? '' : `Untagged: ${shortName(key)}\n`}${hasOtherName ? '' : `Deleted: ${id}\n`}` };
 }

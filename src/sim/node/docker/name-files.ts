@@ -7,7 +7,6 @@ import { dockerContainers } from './call.ts';
 import type { FoundContainer } from './call.ts';
 import { BRIDGE_GATEWAY, interfacesOf } from './network.ts';
 import { exposedPortsOf } from './public-images.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 /** The address of the daemon's DNS server in a container on a user-defined network. */
 const EMBEDDED_DNS = '127.0.0.11';
@@ -56,7 +55,6 @@ export function namesOf(state: RuntimeState, found: FoundContainer): PodNames {
   const { spec, endpoints, record } = found;
   const addresses = spec.hostNetwork ? [internalIpOf(state.args.index)] : endpoints.map(({ ip }) => ip).filter(Boolean);
   const names = { ...record.config.names, ip: addresses[0] ?? '' };
-  if (!hasRule(state.args.options, 'dockerNetworks')) return names;
   const { hosts = [], dnsServers = [], dnsSearches = [], dnsOptions = [] } = spec;
   const lines = [
     ...hosts.map(({ name, ip }) => `${ip === 'host-gateway' ? BRIDGE_GATEWAY : ip}\t${name}\n`),

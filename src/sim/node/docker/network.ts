@@ -10,7 +10,6 @@ import type { RuntimeState } from '../runtime/state.ts';
 import { dockerContainers, isRunning } from './call.ts';
 import type { FoundContainer } from './call.ts';
 import type { DockerDial, DockerNetwork } from './state.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export const BRIDGE_GATEWAY = '172.17.0.1';
 export const ANY_ADDRESS = '0.0.0.0';
@@ -52,7 +51,7 @@ export function containerAt(state: RuntimeState, address: string): FoundContaine
 
 /** Hands the daemon a connection that starts in one of its containers, or goes from the node to one of its networks. */
 export function routeThroughDocker(state: RuntimeState, sandboxId: string, request: NetDial, ctx: Context): boolean {
-  if (state.docker.containers.length === 0 || !hasRule(state.args.options, 'dockerNetworks')) return false;
+  if (state.docker.containers.length === 0) return false;
   const sandbox = state.sandboxes.get(sandboxId);
   const isForDocker =
     sandbox && !sandbox.hostNetwork
@@ -75,9 +74,7 @@ export function forwardPublishedPort(state: RuntimeState, connection: NetConnect
   const { address, port, client, protocol } = connection;
   if (!LOOPBACK.test(address) && address !== internalIpOf(state.args.index)) return connection;
   const isLocal = LOOPBACK.test(address) || connection.isToLocalhost === true;
-  const proxied = isLocal &&
-    protocol === 'TCP' &&
-    hasRule(state.args.options, 'dockerNetworks') && { client: BRIDGE_GATEWAY, isAccepted: true };
+  const proxied = isLocal && protocol === 'TCP' && { client: BRIDGE_GATEWAY, isAccepted: true };
   for (const container of dockerContainers(state)) {
     const found = container.spec.ports
       .filter(carriesTraffic)

@@ -10,7 +10,6 @@ import { namesOf } from './name-files.ts';
 import { ANY_ADDRESS, containerAt, interfacesOf, networksOf, publishedAddress } from './network.ts';
 import { daemonError, updateDocker } from './state.ts';
 import type { DockerNetwork, DockerResult, Endpoint } from './state.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const FIRST_EPHEMERAL_PORT = 32_768;
 /** Docker's default pools, without 172.18.0.0/16, which the nodes are on. */
@@ -142,11 +141,10 @@ function collide(a: PortBinding, b: PortBinding): boolean {
 
 export function checkPortsAreFree(state: RuntimeState, ports: readonly PortBinding[]): void {
   const fail = (why: string): Error => daemonError(`failed to set up container networking: ${why}`);
-  const isExact = hasRule(state.args.options, 'dockerNetworks');
   const own = [ANY_ADDRESS, internalIpOf(state.args.index), ...networksOf(state).map(({ gateway }) => gateway)];
-  const foreign = isExact && ports.find(({ hostIp }) => !own.includes(hostIp) && !/^(?:127\.|::1?$)/.test(hostIp));
+  const foreign = ports.find(({ hostIp }) => !own.includes(hostIp) && !/^(?:127\.|::1?$)/.test(hostIp));
   if (foreign) throw fail(`failed to bind host port for ${foreign.hostIp}:${foreign.hostPort}: cannot assign requested address`);
   const used = dockerContainers(state).flatMap((found) => (publishedAddress(state, found) ? found.spec.ports : []));
-  const taken = ports.find((port) => used.some((each) => (isExact ? collide(each, port) : each.hostPort === port.hostPort)));
+  const taken = ports.find((port) => used.some((each) => collide(each, port)));
   if (taken) throw fail(`Bind for ${taken.hostIp}:${taken.hostPort} failed: port is already allocated`);
 }

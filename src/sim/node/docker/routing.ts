@@ -15,13 +15,11 @@ import { listenerOf } from '../runtime/serving.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { dockerContainers } from './call.ts';
 import type { FoundContainer } from './call.ts';
-import { BRIDGE_GATEWAY, containerAt, interfacesOf, networksOf } from './network.ts';
+import { containerAt, interfacesOf, networksOf } from './network.ts';
 import type { Interface } from './network.ts';
 import type { DockerDial } from './state.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const BRIDGE_US = 100;
-const ACCEPT_US = 300;
 
 function respond({ requestId, dial }: NetDial, result: Partial<DialResult> & Pick<DialResult, 'outcome'>, ctx: Context): void {
   const defaults = { name: dial.host, addresses: [], missing: '', secure: false, text: '' };
@@ -89,27 +87,4 @@ export function routeDial(state: RuntimeState, { sandboxId, request }: DockerDia
     respond(request, { outcome: 'unresolved', text: server, rcode: 'NXDOMAIN', missing: externalHostHint(name) }, ctx);
   else if (protocol === 'DNS') respond(request, { outcome: 'answered', name, addresses, text: server }, ctx);
   else connect(state, own, request, addresses[addresses.length > 1 ? ctx.random.below(addresses.length) : 0] ?? '', ctx);
-}
-
-/** In a session before version 4, handles a connection to a container from its own node. Returns whether it did. */
-export function connectOverBridge(state: RuntimeState, { requestId, dial, client }: NetDial, ctx: Context): boolean {
-  const { host, port, asked, protocol } = dial;
-  const found = hasRule(state.args.options, 'dockerNetworks') ? undefined : containerAt(state, host);
-  if (!found) return false;
-  const listener = listenerOf(state, found.record.container.sandboxId, port, ctx.unixUs);
-  const server = listener && !isLoopbackOnly(listener.plan, port) ? listener : undefined;
-  const text = (server && asked && serveRequest(state, server, port, asked, client || BRIDGE_GATEWAY, ctx)?.text) ?? '';
-  const outcome = server || protocol !== 'TCP' ? 'answered' : 'refused';
-  const response: NetDialResponse = {
-    type: 'net-dial-response',
-    requestId,
-    outcome,
-    name: host,
-    addresses: [host],
-    missing: '',
-    secure: false,
-    text,
-  };
-  ctx.after(ACCEPT_US, response);
-  return true;
 }

@@ -8,7 +8,7 @@ import type { LogOptions, LoginInput, StreamChunk } from '../../wire/streams.ts'
 import { attach, beginCommand } from '../runtime/commands.ts';
 import { filteredLog, readLog } from '../runtime/logs.ts';
 import { execError } from '../runtime/processes.ts';
-import { reply } from '../runtime/state.ts';
+import { reply, type ContainerRecord } from '../runtime/state.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { scheduleExit, terminateFromInside } from '../runtime/stop.ts';
 import { sendPart } from '../runtime/stream-parts.ts';
@@ -31,7 +31,7 @@ const INTERRUPT = '\u0003';
 /** Control-P, Control-Q. */
 const DETACH_KEYS = '\u0010\u0011';
 
-const clientOf = ({ state, requestId }: DockerCall): number => state.dials.get(requestId)?.id ?? 0;
+export const clientOf = ({ state, requestId }: DockerCall): number => state.dials.get(requestId)?.id ?? 0;
 const sessionOf = ({ docker }: RuntimeState, client: number): DockerSession | undefined =>
   docker.sessions.find((each) => each.client === client);
 
@@ -157,21 +157,22 @@ export function noteExit(state: RuntimeState, containerId: string, exitCode: num
     if ((session.kind === 'main' || session.kind === 'wait') && session.containerId === containerId) store(state, { ...session, exitCode });
 }
 
-/** Ends a login's session after Control-C or a disconnect. Without a terminal, the CLI passes the signal on to the main process. */
-export function endSessionOf(state: RuntimeState, client: number, ctx: Context): void {
+/** Closes a login's session. Without a terminal, the CLI passes the signal on to the main process, whose record is then returned. */
+export function closeSessionOf(state: RuntimeState, client: number, ctx: Context): ContainerRecord | undefined {
   const session = sessionOf(state, client);
-  if (!session) return;
+  if (!session) return undefined;
   close(state, session, ctx);
   if (session.reader !== 0) state.dials.delete(session.reader);
-  if (session.kind !== 'main' || (session.stdin && session.tty)) return;
+  if (session.kind !== 'main' || (session.stdin && session.tty)) return undefined;
   terminateFromInside(state, session.containerId, ctx);
-  const record = state.containers.get(session.containerId);
-  if (
-    record?.config.hasImageContents &&
-    record.stopWaiters.length === 0 &&
-    HANDLES_SIGINT.test([...record.config.command, ...record.config.args].join(' '))
-  )
-    scheduleExit(state, session.containerId, EXIT_CODE_SIGINT, 0, ctx);
+  return state.containers.get(session.containerId);
+}
+
+/** Ends a login's session after Control-C or a disconnect. */
+export function endSessionOf(state: RuntimeState, client: number, ctx: Context): void {
+  const record = closeSessionOf(state, client, ctx);
+  if (record?.stopWaiters.length === 0 && HANDLES_SIGINT.test([...record.config.command, ...record.config.args].join(' ')))
+    scheduleExit(state, record.container.id, EXIT_CODE_SIGINT, 0, ctx);
 }
 
 export const interruptSession = (call: DockerCall): void => endSessionOf(call.state, clientOf(call), call.ctx);

@@ -78,16 +78,16 @@ export function prepareVolumes(state: RuntimeState, volumes: readonly VolumeBind
     for (const volume of volumes.filter(({ tmpfs }) => !tmpfs)) {
       const path = hostPathOf(volume.source);
       const isNamed = mountTypeOf(volume) === 'volume';
-      const isFilled = config.hasImageContents ? files.below(path, 0).length > 0 : files.isFolder(path, 0);
+      const isFilled = files.below(path, 0).length > 0;
       if (isNamed ? isFilled : files.exists(path, 0)) continue;
       files.makeFolder(path, 0);
       const image = new HostedProcess(isolatedHost({ ...config, mounts: [] })).files;
       if (!isNamed || volume.staysEmpty || !image.isFolder(volume.target, 0)) continue;
       unpackFiles(files, path, packFiles(image, volume.target, 0) ?? [], 0);
-      if (config.hasImageContents) files.change(path, image.accessOf(volume.target, 0), 0);
+      files.change(path, image.accessOf(volume.target, 0), 0);
     }
     // A database fills its data directory with files that are not simulated.
-    for (const { source, target, tmpfs } of config.hasImageContents && config.command.length === 0 ? volumes : [])
+    for (const { source, target, tmpfs } of config.command.length === 0 ? volumes : [])
       if (!tmpfs && DATA_FOLDER.test(target) && declaredBy(config.image).volumes.includes(target))
         files.assumeFolder(hostPathOf(source), 0);
   });

@@ -9,7 +9,6 @@ import { ROOT_FILE, ROOT_PROGRAM } from '../shell/access.ts';
 import { Files, HOST, absolute } from '../shell/files.ts';
 import { unpackFiles } from './files.ts';
 import { updateDocker } from './state.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const DAEMON = 'dockerd';
 /** The usual names of text files without an extension. */
@@ -30,8 +29,8 @@ export function withNodeFiles(state: RuntimeState, ctx: Context, act: (files: Fi
 }
 
 /** The editor has no file modes, so scripts and files without an extension count as executable. */
-function modeOf({ args }: RuntimeState, name: string, text: string): number {
-  const isDocument = hasRule(args.options, 'dockerBuild') && DOCUMENT.test(name);
+function modeOf(name: string, text: string): number {
+  const isDocument = DOCUMENT.test(name);
   return text.startsWith('#!') || (/(?:^|\/)[^./]+$|\.sh$/.test(name) && !isDocument) ? ROOT_PROGRAM.mode : ROOT_FILE.mode;
 }
 
@@ -39,7 +38,12 @@ function modeOf({ args }: RuntimeState, name: string, text: string): number {
  * Copies the editor's files to the node, and removes those that the editor no longer has. Files that containers wrote are kept. A name that
  * ends with a slash is a directory.
  */
-export function syncWorkspace(state: RuntimeState, editorFiles: NonNullable<Login['docker']>['files'] | undefined, ctx: Context): void {
+export function syncWorkspace(
+  state: RuntimeState,
+  editorFiles: NonNullable<Login['docker']>['files'] | undefined,
+  ctx: Context,
+  fileMode = modeOf,
+): void {
   withNodeFiles(state, ctx, (files) => {
     files.makeFolder(WORKSPACE, 0);
     if (!editorFiles) return;
@@ -47,7 +51,7 @@ export function syncWorkspace(state: RuntimeState, editorFiles: NonNullable<Logi
     for (const { name } of editorFiles.filter(isFolder)) files.makeFolder(WORKSPACE + absolute(name, '/'), 0);
     const packed = editorFiles
       .filter((file) => !isFolder(file))
-      .map(({ name, text }) => ({ path: absolute(name, '/').slice(1), content: text, mode: modeOf(state, name, text) }));
+      .map(({ name, text }) => ({ path: absolute(name, '/').slice(1), content: text, mode: fileMode(name, text) }));
     const paths = packed.map(({ path }) => path);
     for (const path of state.docker.workspace) if (!paths.includes(path)) files.remove(`${WORKSPACE}/${path}`, 0);
     const changed = packed.filter(({ path, content }) => path !== '' && files.contentOf(`${WORKSPACE}/${path}`, 0) !== content);

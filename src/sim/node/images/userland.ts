@@ -1,4 +1,5 @@
-// The programs in each image, and runc's errors for those that it cannot execute. A current cluster uses base-images.ts instead of these lists.
+// The programs in each image, and runc's errors for those that it cannot execute.
+// These lists serve nodes, images that base-images.ts lacks, and every image before version 4.
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';

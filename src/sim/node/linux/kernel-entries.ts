@@ -26,8 +26,8 @@ const folder = (names: readonly string[]): KernelEntry => ({ is: 'folder', names
 const file = (text: string, isWritable = false): KernelEntry => ({ is: 'file', text: text === '' ? '' : `${text}\n`, isWritable });
 
 /** Returns undefined for a path that the model does not cover. */
-export function kernelEntry(view: KernelView, path: string, hasStatistics = false): KernelEntry | undefined {
-  return path.startsWith(CGROUP_MOUNT) ? cgroupEntry(view, path.slice(CGROUP_MOUNT.length), hasStatistics) : procEntry(view, path);
+export function kernelEntry(view: KernelView, path: string): KernelEntry | undefined {
+  return path.startsWith(CGROUP_MOUNT) ? cgroupEntry(view, path.slice(CGROUP_MOUNT.length)) : procEntry(view, path);
 }
 
 /** Returns the cgroup that a process sees as the root. In a container, this is the container's own cgroup. */
@@ -35,7 +35,7 @@ function cgroupRootOf({ snapshot, self }: KernelView): string {
   return snapshot.cgroups.find(({ kind, ownerId }) => kind === 'container' && ownerId === self.rootId)?.path ?? '/';
 }
 
-function cgroupEntry(view: KernelView, relative: string, hasStatistics: boolean): KernelEntry | undefined {
+function cgroupEntry(view: KernelView, relative: string): KernelEntry | undefined {
   const { snapshot, self } = view;
   const version = snapshot.cgroupVersion;
   const resolved = resolveCgroupPath(version, relative);
@@ -46,7 +46,7 @@ function cgroupEntry(view: KernelView, relative: string, hasStatistics: boolean)
   const cgroups = snapshot.cgroups.filter(({ controllers }) => controllers.includes(controller));
   const find = (wanted: string): LinuxCgroup | undefined => cgroups.find((each) => each.path === wanted);
   const nameOf = (full: string): string => full.slice(full.lastIndexOf('/') + 1);
-  const statistics = hasStatistics && version === 2 ? V2_STATISTICS : [];
+  const statistics = version === 2 ? V2_STATISTICS : [];
   if (find(path)) {
     const children = cgroups.filter((each) => each.path !== '/' && parentCgroup(each.path) === path);
     return folder([...filesOfCgroup(version, { ...resolved, path }).keys(), ...statistics, ...children.map((each) => nameOf(each.path))]);
@@ -54,7 +54,7 @@ function cgroupEntry(view: KernelView, relative: string, hasStatistics: boolean)
   const cgroup = find(parentCgroup(path));
   const found = cgroup && filesOfCgroup(version, { ...resolved, path: cgroup.path }).get(nameOf(path));
   if (cgroup && statistics.includes(nameOf(path))) return { is: 'file', text: undefined, isWritable: false };
-  if (!found) return hasStatistics && cgroup && isUnsimulatedFile(nameOf(path)) ? undefined : MISSING;
+  if (!found) return cgroup && isUnsimulatedFile(nameOf(path)) ? undefined : MISSING;
   const members = snapshot.processes.filter(({ cgroups: own, state }) => own[controller] === cgroup.path && state !== 'Z');
   const pids = members.flatMap((process) => pidIn(self.namespaces.pid, process) ?? []);
   return file(found.read(cgroup, pids), found.parse !== undefined || found.isMembers === true);

@@ -12,7 +12,6 @@ import { IDLE_PLAN } from './state.ts';
 import type { Task } from './state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { SwitchService } from '../../wire/machine.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const SIGNAL_EXIT_CODE = 128;
 /** RestartSec of the kubelet's and containerd's units. */
@@ -107,7 +106,7 @@ export function deliverSignal(
     switchService(state, { verb: 'stop', service: name }, ctx);
     const restart: SwitchService = { type: 'switch-service', verb: 'start', service: name };
     ctx.after(RESTART_US, restart);
-  } else if (role !== 'main' || signal === SIGNALS.STOP || (signal === SIGNALS.HUP && hasRule(state.args.options, 'nodeAdministration')))
+  } else if (role !== 'main' || signal === SIGNALS.STOP || signal === SIGNALS.HUP)
     return 'Wheelhouse does not simulate this signal for this process';
   return undefined;
 }

@@ -4,9 +4,8 @@ import type { RulesListing } from '../../wire/network.ts';
 import { noEffect } from '../admin/hints.ts';
 import type { ProgramProcess } from '../shell/process.ts';
 import { sendServiceRequest } from './services.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
-const ONLY_KUBE_PROXY = 'Wheelhouse lists only the rules of kube-proxy, not those of Docker, the firewall or the network plugin.\n';
+const ONLY_KUBE_PROXY = 'Wheelhouse lists only the rules of kube-proxy, not those of Docker, the firewall or the network plugin.';
 const ALL_CHAINS = ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'];
 /** The chains that each table has even without rules. */
 const BUILT_IN_CHAINS: ReadonlyMap<string, readonly string[]> = new Map([
@@ -28,7 +27,7 @@ function withListing(tool: string, listing: RulesListing, process: ProgramProces
   if (!result) return 0;
   if (result.outcome === 'answered') {
     const code = print(result.text);
-    if (listing === 'iptables' && hasRule(process.machine.behavior, 'nodeAdministration')) process.emit(ONLY_KUBE_PROXY, 'err');
+    if (listing === 'iptables') process.note(ONLY_KUBE_PROXY);
     return code;
   }
   return fail(process, `${tool}: this cluster has no kube-proxy; select a node or a Service on the page to see the rules it would write`);
@@ -52,17 +51,16 @@ export function iptables(given: readonly string[], process: ProgramProcess): num
   const args = readArgs(given, 't', ['table']);
   const isList = args.has('L', 'list');
   if (!isList && !args.has('S', 'list-rules')) return fail(process, 'iptables: Wheelhouse simulates only -L and -S, which list rules');
-  const hasAllOptions = hasRule(process.machine.behavior, 'nodeAdministration');
   const table = args.value('t', 'table') ?? 'filter';
-  const builtIn = hasAllOptions ? BUILT_IN_CHAINS.get(table) : [];
+  const builtIn = BUILT_IN_CHAINS.get(table);
   if (!builtIn) return fail(process, `iptables: table '${table}' does not exist`);
   return withListing('iptables', 'iptables', process, (saved) => {
     const lines = tableOf(saved, table).split('\n');
     const [wanted] = args.words;
     const declared = new Set([...builtIn, ...lines.flatMap((line) => /^:(\S+)/.exec(line)?.[1] ?? [])]);
     const chains = [...declared].filter((chain) => wanted === undefined || chain === wanted);
-    if (hasAllOptions && args.has('v', 'verbose')) process.emit(`${noEffect('iptables -v')}\n`, 'err');
-    const style = { isNumeric: !hasAllOptions || args.has('n', 'numeric'), isNumbered: hasAllOptions && args.has('line-numbers', 'line') };
+    if (args.has('v', 'verbose')) process.note(noEffect('iptables -v'));
+    const style = { isNumeric: args.has('n', 'numeric'), isNumbered: args.has('line-numbers', 'line') };
     if (wanted !== undefined && chains.length === 0) return fail(process, 'iptables: No chain/target/match by that name.');
     const rulesOf = (chain: string): readonly string[] => lines.filter((line) => line.startsWith(`-A ${chain} `));
     if (isList) return emit(process, chains.map((chain) => listChain(chain, rulesOf(chain), lines, style)).join('\n'));

@@ -26,7 +26,7 @@ import type {
   NetDialResponse,
   RulesListing,
 } from '../../wire/network.ts';
-import { isExternalAlias } from '../../net/names.ts';
+import { isExternalAlias, lookUp } from '../../net/names.ts';
 import { withConnection } from './connection-log.ts';
 import type { LoggedConnection } from './connection-log.ts';
 import { KUBE_PROXY_OPTION } from '../../wire/proxy.ts';
@@ -47,7 +47,6 @@ import type { Destination, DnsResult, NetworkSource, NodeProxy, Origin, Route, S
 import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 import { withEndpointCount } from './flows.ts';
-import { behaviorOf } from '../../../base/compat/versions.ts';
 import { hasRule } from '../../../base/compat/rules.ts';
 
 const RESOLVE_US = 300;
@@ -458,13 +457,16 @@ export class NetworkAgent {
   }
 
   private source(ctx: Context): NetworkSource {
-    const { client } = this;
+    const { client, args } = this;
     const all = <T extends ApiObject>(informer: string): readonly T[] => [...client.informer(informer).objects.values()] as T[];
     return {
       node: this.node,
       dns: this.dns,
       podNetwork: podNetworkOf(this.args.options),
-      behavior: behaviorOf(this.args.options),
+      resolve(host, namespace) {
+        const found = lookUp(host, namespace, this);
+        return found && isExternalAlias(found) && !hasRule(args.options, 'externalNames') ? undefined : found;
+      },
       proxy: this.table && this.nodeProxy(this.table, ctx),
       service: (namespace, name) => client.informer('services').get(`${namespace}/${name}`) as Service | undefined,
       slices: slicesFrom(client),

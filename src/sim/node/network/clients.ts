@@ -5,7 +5,7 @@ import type { Args } from '../../../shell/programs/args.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import { absolute } from '../shell/files.ts';
 import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases.ts';
-import { readCurlOptions, readWgetOptions } from './http-options.ts';
+import { readCurlOptions, readWgetOptions, type HttpOptions } from './http-options.ts';
 import { nslookup } from './nslookup.ts';
 import { CONNECTION_RESET } from '../../wire/network.ts';
 import type { DialResult } from '../../wire/network.ts';
@@ -13,7 +13,6 @@ import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 import { listen } from '../process/start-errors.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 type Client = (args: readonly string[], process: ClientProcess) => number | undefined;
 
@@ -105,8 +104,7 @@ function formatWriteOut(format: string, { exitCode, problem, status, bytes, took
 /** Whether the result depends on a certificate of the user's own. The service account's authority does sign the API server's. */
 const isCheckAssumed = (args: Args): boolean => args.all('cacert', 'cert', 'E').some((path) => !path.endsWith('/serviceaccount/ca.crt'));
 
-function curl(words: readonly string[], process: ClientProcess): number | undefined {
-  const { args, headers, body, unreadable } = readCurlOptions(words, process);
+export function curl({ args, headers, body, unreadable }: HttpOptions, process: ClientProcess): number {
   if (process.over) return 0;
   const quiet = args.has('s', 'silent') && !args.has('S', 'show-error');
   const beganUs = process.nowUs;
@@ -134,9 +132,9 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   if (!dialled) return 0;
   const { outcome } = dialled;
   const why = limitationNote(dialled);
-  const isVerbose = args.has('v', 'verbose') && printsHeaders(process);
+  const isVerbose = args.has('v', 'verbose');
   if (isVerbose && outcome !== 'unresolved') process.emit(`*   Trying ${dialled.addresses[0]}:${url.port}...\n`, 'err');
-  if (quiet && why !== '' && hasRule(process.machine.behavior, 'httpOptions')) process.emit(`curl: ${dialled.missing}\n`, 'err');
+  if (quiet && why !== '') process.note(`curl: ${dialled.missing}`);
   if (outcome === 'unresolved') return end(6, `Could not resolve host: ${url.host}${why}`);
   if (outcome === 'timeout' && seconds > 0) return end(28, `Connection timed out after ${tookMs} milliseconds`);
   if (outcome !== 'answered')
@@ -154,7 +152,7 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const answer = parseResponse(dialled.text);
   if (isVerbose) process.emit(formatExchange(url, dialled, asked, answer), 'err');
   const headerPath = args.value('D', 'dump-header');
-  if (headerPath !== undefined && printsHeaders(process)) writeOutput(process, headerPath, answer.head);
+  if (headerPath !== undefined) writeOutput(process, headerPath, answer.head);
   if (args.has('f', 'fail') && answer.status >= 400) return end(22, `The requested URL returned error: ${answer.status}`, answer);
   deliver(args, url, answer, process);
   return end(0, '', answer);
@@ -165,19 +163,16 @@ const remoteName = ({ path }: Url): string => path.split('?')[0]?.split('/').at(
 /** A real client would follow the redirect. */
 function reportRedirect(program: string, { head, status }: HttpResponse, process: ClientProcess): void {
   const [, location] = /^location: *(\S+)/im.exec(head) ?? [];
-  if (hasRule(process.machine.behavior, 'httpOptions') && status >= 300 && status < 400 && location !== undefined)
-    process.emit(`${program}: Wheelhouse does not follow redirects. Request this address yourself: ${location}\n`, 'err');
+  if (status >= 300 && status < 400 && location !== undefined)
+    process.note(`${program}: Wheelhouse does not follow redirects. Request this address yourself: ${location}`);
 }
 
 /** Prints or saves the response that curl has received. */
 function deliver(args: Args, url: Url, answer: HttpResponse, process: ClientProcess): void {
-  const path =
-    args.value('o', 'output') ?? (hasRule(process.machine.behavior, 'httpOptions') && args.has('O', 'remote-name') ? remoteName(url) : '-');
+  const path = args.value('o', 'output') ?? (args.has('O', 'remote-name') ? remoteName(url) : '-');
   writeOutput(process, path, `${args.has('I', 'head') || args.has('i', 'include') ? answer.head : ''}${answer.body}`);
   if (args.has('L', 'location')) reportRedirect('curl', answer, process);
 }
-
-const printsHeaders = ({ machine }: ClientProcess): boolean => hasRule(machine.behavior, 'linuxModel');
 
 const headLines = (head: string): readonly string[] => head.split('\r\n').filter((line) => line !== '');
 
@@ -199,8 +194,7 @@ function writeOutput(process: ClientProcess, path: string, text: string): void {
 }
 
 /** Models busybox wget. */
-function wget(words: readonly string[], process: ClientProcess): number | undefined {
-  const { args, headers, body: sent, unreadable } = readWgetOptions(words, process);
+export function wget({ args, headers, body: sent, unreadable }: HttpOptions, process: ClientProcess): number {
   const url = readUrl(args.words[0] ?? '');
   const say = (text: string): void => {
     if (!args.has('q', 'quiet')) process.emit(`${text}\n`, 'err');
@@ -232,7 +226,7 @@ function wget(words: readonly string[], process: ClientProcess): number | undefi
   if (dialled.text === CONNECTION_RESET || (url.secure && !dialled.secure)) return complain(`error getting response: ${CONNECTION_RESET}`);
   if (url.secure) say('wget: note: TLS certificate validation not implemented');
   const { head, body, status } = parseResponse(dialled.text);
-  if (args.has('S', 'server-response') && printsHeaders(process))
+  if (args.has('S', 'server-response'))
     for (const line of headLines(head).slice(0, status >= 400 ? 1 : undefined)) process.emit(`  ${line}\n`, 'err');
   if (status >= 400) return complain(`server returned error: ${head.split('\r\n')[0] ?? ''}`);
   reportRedirect('wget', { head, body, status }, process);
@@ -268,12 +262,8 @@ function nc(words: readonly string[], process: ClientProcess): number | undefine
   const { outcome, addresses } = dialled;
   const place = `${host} (${addresses[0]}:${port})`;
   if (outcome === 'unresolved') process.emit(`nc: bad address '${host}'${limitationNote(dialled)}\n`, 'err');
-  else if (
-    outcome === 'refused' &&
-    hasRule(process.machine.behavior, 'httpOptions') &&
-    (dialled.missing !== '' || (args.has('v') && process.machine.node))
-  )
-    process.emit(`nc: connect to ${host} port ${port} (tcp) failed: Connection refused${limitationNote(dialled)}\n`, 'err');
+  else if (outcome === 'refused' && (dialled.missing !== '' || (args.has('v') && process.machine.node)))
+    process.note(`nc: connect to ${host} port ${port} (tcp) failed: Connection refused${limitationNote(dialled)}`);
   else if (args.has('v')) process.emit(NC_MESSAGES[outcome](place), 'err');
   return outcome === 'answered' ? 0 : 1;
 }
@@ -302,8 +292,8 @@ function reachabilityClient(port: number, failure: number, say: (ok: boolean, ho
 const isAlive = (ok: boolean): string => (ok ? 'mysqld is alive\n' : '');
 
 const CLIENTS: Readonly<Record<string, Client>> = {
-  curl,
-  wget,
+  curl: (words, process) => curl(readCurlOptions(words, process), process),
+  wget: (words, process) => wget(readWgetOptions(words, process), process),
   nslookup,
   getent,
   nc,

@@ -1,11 +1,10 @@
-// Reads the options of curl and wget that shape a request. A cluster before version 4 ignores most of them.
+// Reads the options of curl and wget that shape a request.
 import { encodeBytes } from '../../../base/base64.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { type Args, readArgs } from '../../../shell/programs/args.ts';
 import { absolute } from '../shell/files.ts';
 import { readAll } from '../shell/text.ts';
 import type { ClientProcess } from './reach.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export interface HttpOptions {
   readonly args: Args;
@@ -18,8 +17,8 @@ export interface HttpOptions {
 
 const listOf = (text: string): readonly string[] => text.split(' ');
 
-const CURL_DATA = listOf('d data data-raw data-binary');
-const CURL_VALUES = listOf(
+export const CURL_DATA = listOf('d data data-raw data-binary');
+export const CURL_VALUES = listOf(
   'output dump-header header request data data-raw data-binary max-time connect-timeout user write-out user-agent retry retry-delay ' +
     'cacert cert key resolve form cookie url',
 );
@@ -30,7 +29,7 @@ const CURL_OBEYED = listOf(
     'w write-out A user-agent cacert E cert key resolve url s silent S show-error I head i include v verbose k insecure f fail ' +
     'L location 4 ipv4 g globoff N no-buffer q compressed noproxy no-progress-meter progress-bar no-keepalive',
 );
-const WGET_VALUES = listOf('timeout tries header post-data user-agent output-document');
+export const WGET_VALUES = listOf('timeout tries header post-data user-agent output-document');
 const WGET_OBEYED = listOf(
   'O output-document T timeout t tries header post-data post-file U user-agent q quiet S server-response spider no-check-certificate ' +
     'c continue Y n v no-verbose',
@@ -58,10 +57,6 @@ function curlBody(args: Args, process: ClientProcess): Pick<HttpOptions, 'body' 
 }
 
 export function readCurlOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  if (!hasRule(process.machine.behavior, 'httpOptions')) {
-    const args = readArgs(words, 'oDHXdmuwAbFE', CURL_VALUES);
-    return { args, headers: args.all('H', 'header'), body: args.value(...CURL_DATA) };
-  }
   const args = readArgs(words, 'oDHXdmuwAbFEexTcr', [...CURL_VALUES, ...MORE_CURL_VALUES]);
   reportIgnored('curl', args, CURL_OBEYED, process);
   if (args.words.length > 1) process.emit('curl: Wheelhouse requests only the first address. Use one command for each.\n', 'err');
@@ -78,10 +73,8 @@ export function readCurlOptions(words: readonly string[], process: ClientProcess
 }
 
 export function readWgetOptions(words: readonly string[], process: ClientProcess): HttpOptions {
-  const obeysOptions = hasRule(process.machine.behavior, 'httpOptions');
-  const args = readArgs(words, 'OTtUPY', obeysOptions ? [...WGET_VALUES, 'post-file', 'method', 'body-data'] : WGET_VALUES);
+  const args = readArgs(words, 'OTtUPY', [...WGET_VALUES, 'post-file', 'method', 'body-data']);
   const headers = args.all('header');
-  if (!obeysOptions) return { args, headers, body: undefined };
   reportIgnored('wget', args, WGET_OBEYED, process);
   const [path, agent] = [args.value('post-file'), args.value('U', 'user-agent')];
   const body = path === undefined ? args.value('post-data') : readFile(path, process);

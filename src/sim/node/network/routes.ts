@@ -5,7 +5,7 @@ import { containsAddress, parseAddress } from '../../net/addresses.ts';
 import { joinHostPort, usableEndpoints } from '../../net/endpoints.ts';
 import type { TrafficOrigin, Target } from '../../net/endpoints.ts';
 import type { Dial } from '../../wire/network.ts';
-import { isExternalAlias, lookUp, serviceOfName } from '../../net/names.ts';
+import { serviceOfName } from '../../net/names.ts';
 import type { ResolvedName, NameSource } from '../../net/names.ts';
 import type { RouteFacts } from './connection-log.ts';
 import { POD_NETWORK_STYLES, podBlockOf } from './pod-networks.ts';
@@ -14,8 +14,6 @@ import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
 import type { BalanceContext, ServiceTable } from './service-table.ts';
 import { LOOPBACK } from './reach.ts';
 import { NO_INTERNET, externalHostHint, siteAt, siteNamed } from '../../net/sites.ts';
-import type { BehaviorVersion } from '../../../base/compat/versions.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 /** A node's kube-proxy, and the rules that it has written. */
 export interface NodeProxy extends Omit<BalanceContext, 'random'> {
@@ -33,7 +31,8 @@ export interface NetworkSource extends NameSource {
   readonly proxy?: NodeProxy | undefined;
   /** Defaults to `bridge`. */
   readonly podNetwork?: PodNetwork;
-  readonly behavior: BehaviorVersion;
+  /** Resolves a name that no DNS server has been asked for. */
+  resolve(host: string, namespace: string): ResolvedName | undefined;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
@@ -129,7 +128,7 @@ class RouteFinder {
   }
 
   find({ host, port, protocol }: Destination): Route {
-    const found = this.known ?? this.lookUp(host) ?? resolveSite(host);
+    const found = this.known ?? this.source.resolve(host, this.origin.namespace) ?? resolveSite(host);
     if (!this.known && found?.name !== host && this.isDenied({ ...this.source.end(this.source.dns), ...DNS_POD }, 53, 'UDP'))
       return this.finishRoute({ to: 'unresolved' }, host, []);
     if (!found) {
@@ -144,11 +143,6 @@ class RouteFinder {
     const address = this.pickOne(addresses);
     if (address === undefined) return this.finishRoute({ to: 'unresolved' }, name, [], externalHostHint(name));
     return this.routeResolved(name, address, { port, protocol });
-  }
-
-  private lookUp(host: string): ResolvedName | undefined {
-    const found = lookUp(host, this.origin.namespace, this.source);
-    return found && !hasRule(this.source.behavior, 'externalNames') && isExternalAlias(found) ? undefined : found;
   }
 
   private routeResolved(name: string, address: string, { port, protocol }: ConnectionTarget): Route {

@@ -7,14 +7,13 @@ import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { nodeShell } from '../lazy-modules.ts';
-import type { TermTrapResult } from '../shell/shell.ts';
 import { mountProblem } from '../images/mount-conflicts.ts';
 import { loopbackOf, portFlag, portsOf } from './server-ports.ts';
 import { SERVER_PROGRAMS } from './server-names.ts';
-import { HostedProcess } from '../shell/host.ts';
+import { HostedProcess, type TermTrapResult } from '../shell/host.ts';
 import type { PrintedPart, ShellHost, ShellRun, Userland } from '../shell/host.ts';
 import { NO_VOLUMES } from '../shell/files.ts';
-import { NO_FILES } from '../../wire/files.ts';
+import { NO_FILES, type Mount } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { EMPTY_HISTORY } from '../shell/history.ts';
 import type { PendingDial, RunningServer } from '../shell/history.ts';
@@ -28,6 +27,7 @@ import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import { SETUP_US, startDefaultServer } from './default-server.ts';
 import { isOfficialNginx } from './server-start.ts';
+import { imageLayouts } from '../images/lazy-modules.ts';
 
 /** Times are relative to the start of the process. Infinity means never. */
 export interface ProcessPlan extends ServerSetup {
@@ -88,7 +88,7 @@ const DEFAULT_STOP = { exitCode: 143, afterUs: 30_000 };
 /** The inputs that a main process has received since it started, and its output before the checkpoint from which it resumes. */
 export interface ReceivedInputs extends Pick<
   ShellHost,
-  'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine' | 'bindError'
+  'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine' | 'bindError' | 'interpreter'
 > {
   /** The configuration that its server has reloaded. */
   readonly reloaded?: ServerSetup | undefined;
@@ -119,7 +119,7 @@ export function inputOf({ stdin }: ContainerConfig): ProcessInput {
 
 /** Returns the shell if it is the image's default command. Language REPLs are not simulated. */
 export function defaultShell(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
-  const program = config.hasImageContents && image.kind === 'shell' ? nodeShell.get().promptProgram(config.image) : undefined;
+  const program = !config.hasGenericImage && image.kind === 'shell' ? nodeShell.get().promptProgram(config.image) : undefined;
   if (program !== undefined) return [program];
   return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
 }
@@ -152,7 +152,7 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   if (first !== undefined) {
     const name = first.slice(first.lastIndexOf('/') + 1);
     const isNamesake =
-      !config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`) && !(config.hasImageContents && name === 'php');
+      !config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`) && (config.hasGenericImage || name !== 'php');
     const isOwn = isServerOf(name, image, config) || isNamesake;
     return image.kind === 'server' && isOwn && !config.args.includes('-s') ? undefined : [...config.command, ...config.args];
   }
@@ -161,7 +161,7 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   if (argument === undefined && config.stdin)
     return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : defaultShell(image, config);
   if (argument === undefined || image.entrypoint) return undefined;
-  if (argument.startsWith('-')) return config.hasImageContents ? commandOfOptions(image, config.args) : undefined;
+  if (argument.startsWith('-')) return config.hasGenericImage ? undefined : commandOfOptions(image, config.args);
   return image.kind === 'server' && isServerOf(argument, image, config) ? undefined : config.args;
 }
 
@@ -244,7 +244,7 @@ function planDefaultServer(image: CatalogueImage, config: ContainerConfig, input
 
 /** A stand-in listens on any port that is asked of it, unless its arguments name one. Several declared ports suggest that there are others. */
 function standInSockets(image: CatalogueImage, config: ContainerConfig, args: readonly string[]): Partial<ProcessPlan> {
-  const port = config.hasImageContents && config.containerPorts.length < 2 ? portFlag(args) : undefined;
+  const port = !config.hasGenericImage && config.containerPorts.length < 2 ? portFlag(args) : undefined;
   if (port === undefined) return { isStandInServer: true };
   return { ports: portsOf(image, { ...config, command: [], args, containerPorts: [] }), bound: [port] };
 }
@@ -269,8 +269,14 @@ function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly s
 /** The TERM variable that is set when a TTY is allocated. */
 const TERMINAL = { name: 'TERM', value: 'xterm' };
 
-export function userlandOf({ image: name, hasImageContents, baseImage }: ContainerConfig): Userland {
-  return { image: pulledImage(name), name, ...(hasImageContents && { hasImageContents, base: baseImage }) };
+export function userlandOf({ image: name, hasGenericImage, baseImage }: ContainerConfig): Userland {
+  return { image: pulledImage(name), name, ...(!hasGenericImage && { hasImageContents: true, base: baseImage }) };
+}
+
+/** An image that only holds a program, such as those of the cluster's own pods, has no layout to load. */
+function layoutOf({ hasGenericImage, baseImage, image }: ContainerConfig): Mount['layout'] {
+  if (hasGenericImage || (baseImage === undefined && pulledImage(image).entrypoint)) return undefined;
+  return imageLayouts.get().layoutOf(baseImage ?? image);
 }
 
 /** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
@@ -283,11 +289,11 @@ export function containerEnvironment(
   return {
     user,
     hostname,
-    mounts: [new WritableLayer(config, id), ...mounts],
+    mounts: [new WritableLayer(config, id, layoutOf), ...mounts],
     env: tty ? [...env, TERMINAL] : env,
     folder: config.workingDir,
     ...(capabilities !== undefined && { capabilities }),
-    ...(config.hasImageContents && { userland: userlandOf(config) }),
+    ...(!config.hasGenericImage && { userland: userlandOf(config) }),
   };
 }
 
@@ -329,7 +335,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
       listensFromUs: run.serving.atUs + (image.kind === 'server' ? image.startMs * 1000 : 0),
       ...socketsOf(run.serving, image, config),
       // A server in the background ends with the script that started it.
-      exit: run.end && (config.hasImageContents || isOfficialNginx(image)) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
+      exit: run.end && (!config.hasGenericImage || isOfficialNginx(image)) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
       root: run.serving.root,
       ...(image.isStandIn &&
         (run.guessedArgs !== undefined || run.serving.ports.length === 0) &&
@@ -343,7 +349,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
 /** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
 function serverPlanOf(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
   const { end, guessedArgs: args } = run;
-  const isCode = config.hasImageContents && run.unsimulated.at(-1)?.kind === 'code';
+  const isCode = !config.hasGenericImage && run.unsimulated.at(-1)?.kind === 'code';
   if (!end || !args || !(image.bringsPrograms || isCode) || config.isTask) return run;
   const serving = { atUs: end.atUs, ports: portsOf(image, { ...config, command: [], args }), setup: { loopback: loopbackOf(args) } };
   return { ...run, end: undefined, serving, ...(image.bringsPrograms && { unsimulated: [{ kind: 'program', name: config.image }] }) };
@@ -431,6 +437,12 @@ export function cpuTimeNs({ cpu }: ProcessPlan, sinceUs: number): number {
     START_CPU_NS +
     cpu.reduce((sum, { fromUs, milli }, i) => sum + Math.max(0, Math.min(sinceUs, cpu[i + 1]?.fromUs ?? NEVER_US) - fromUs) * milli, 0)
   );
+}
+
+/** Whether the catalogue or the command line tells on which ports a container's program listens. */
+export function hasKnownPorts(config: ContainerConfig, plan: ProcessPlan): boolean {
+  const { bringsPrograms, ports } = pulledImage(config.image);
+  return !bringsPrograms || ports.length > 0 || (!config.hasGenericImage && plan.bound !== undefined);
 }
 
 export type PortResponse = { readonly outcome: 'answered'; readonly statusCode: number } | { readonly outcome: 'refused' };

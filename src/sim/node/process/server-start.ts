@@ -41,7 +41,7 @@ function noteUnsimulated(image: CatalogueImage, words: readonly string[], proces
     if (accesses && (isNamed || isConfigurationPath(path))) unsimulated.push({ kind: 'configuration', name: path });
   }
   const isRestricted = user.uid !== 0 || files.isReadOnly('/');
-  if (PLACEHOLDERS.test(program) || (process.hasImageContents && program === 'gb-frontend') || (image.bringsPrograms && !isDemoApp(image)))
+  if (PLACEHOLDERS.test(program) || program === 'gb-frontend' || (image.bringsPrograms && !isDemoApp(image)))
     unsimulated.push({ kind: 'program', name });
   else if (isRestricted && /nginx|echoserver|hpa-example|frontend/.test(program) && !hasKnownFiles(program) && image.ports.length > 0)
     unsimulated.push({ kind: 'restrictions', name });
@@ -52,6 +52,7 @@ export function startServer(image: CatalogueImage, words: readonly string[], pro
   noteUnsimulated(image, words, process);
   const program = image.bringsPrograms && !isDemoApp(image) ? '' : programOf(image);
   const setup = { bound: boundPorts(image, words, process), loopback: loopbackOf(words) };
+  // Before version 4 it starts without its database.
   const unconnected = program === 'mongo-express' && process.hasImageContents ? nodeShell.get().connectToMongo(process) : undefined;
   const failure = unconnected ?? bindPorts(process, program, setup) ?? writeServerFiles(process, program);
   const port = image.bringsPrograms ? undefined : portFlag(words);

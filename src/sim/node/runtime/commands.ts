@@ -26,7 +26,6 @@ import { storeStream, runSinceUs, sendPart, sendOutput } from './stream-parts.ts
 import { commandName, storeFileEvents, storeProcessFileEvents } from './volumes.ts';
 import { capabilitiesOf } from '../capabilities.ts';
 import { HOST } from '../shell/files.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const EXEC_US = 25_000;
 /** How far ahead to simulate when looking for the next output. */
@@ -112,7 +111,8 @@ function runOf(
     input,
     by: commandName(container.id, requestId),
     isWatched: true,
-    ...(hasRule(state.args.options, 'linuxModel') && { session: { pid, kills, environmentOf } }),
+    session: { pid, kills, environmentOf },
+    interpreter: state.interpreter,
     volumes: state.volumes,
     record: { untilUs: nowUs + LOOK_AHEAD_US },
     heard: past.heard,
@@ -121,7 +121,7 @@ function runOf(
     startedUnixUs: container.startedUnixUs,
     ...environmentAt(state, record, tty),
     ...overrides,
-    ...(container.id === HOST && hasRule(state.args.options, 'linuxModel') && { capabilities: capabilitiesOf({ privileged: true }) }),
+    ...(container.id === HOST && { capabilities: capabilitiesOf({ privileged: true }) }),
     machine(atUs) {
       const view = sees.get(atUs) ?? look(atUs);
       if (atUs <= nowUs) sees.set(atUs, view);

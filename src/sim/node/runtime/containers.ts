@@ -15,7 +15,7 @@ import type {
   StartContainerResponse,
 } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { inputOf, NOT_STARTED, planProcess } from '../process/process.ts';
+import { inputOf, NOT_STARTED, planProcess, hasKnownPorts } from '../process/process.ts';
 import { EMPTY_HISTORY } from '../shell/history.ts';
 import { withFileVariables } from './env-files.ts';
 import { onExecDone } from './exec-sync.ts';
@@ -33,14 +33,12 @@ import { cpuUsedNs } from './stats.ts';
 import { endStreamsOf } from './streams.ts';
 import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
 import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
-import { dockerDaemon } from '../docker/lazy-modules.ts';
 import { isInPod } from '../docker/state.ts';
 import { onContainerExit } from '../linux/sessions.ts';
 import { isLoopbackOnly } from '../process/listeners.ts';
 import { replanLaterBinders } from './ports.ts';
 import { localConnection, passToUpstream } from './proxies.ts';
 import { serveRequest } from './requests.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -91,9 +89,8 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     reason: '',
     message: '',
   };
-  const withDevices = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
-  const plain = hasRule(state.args.options, 'imageContents') ? { ...withDevices, hasImageContents: true } : withDevices;
-  state.containers.set(id, newContainerRecord(container, image.built ? dockerDaemon.get().applyImage(plain, image.built) : plain));
+  const plain = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
+  state.containers.set(id, newContainerRecord(container, image.built ? state.dockerd.get().applyImage(plain, image.built) : plain));
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
   sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
 }
@@ -256,10 +253,8 @@ function serverFor(
   const own = state.containers.get(containerId);
   if (!own || connectToPort(own, unixUs, handler, port, path).outcome === 'answered') return own;
   const other = listenerOf(state, own.container.sandboxId, port, unixUs);
-  const image = pulledImage(own.config.image);
   // For an unknown program, assume that it listens on the port that the pod names.
-  const isKnown = !image.bringsPrograms || image.ports.length > 0 || (own.config.hasImageContents === true && own.plan.bound !== undefined);
-  return other ?? (isKnown ? own : { ...own, plan: { ...own.plan, ports: [port] } });
+  return other ?? (hasKnownPorts(own.config, own.plan) ? own : { ...own, plan: { ...own.plan, ports: [port] } });
 }
 
 /** Whether a server certainly does not use TLS: it is not a custom program, and the port does not end in 443. */

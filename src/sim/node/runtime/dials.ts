@@ -76,8 +76,7 @@ export function dialFor(
   const docker = activeDaemon(state);
   if (isInside) connectWithinPod(state, sandboxId, message, ctx);
   else if (isBetweenBareMachines(state, dial) && !isToOwnPort(state, dial)) ctx.after(0, { ...message, type: 'machine-dial' });
-  else if (!docker?.connectOverBridge(state, message, ctx) && !docker?.routeThroughDocker(state, sandboxId, message, ctx))
-    ctx.send(cniId(state.nodeName), message);
+  else if (!docker?.routeThroughDocker(state, sandboxId, message, ctx)) ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
 }
 

@@ -55,6 +55,7 @@ function resumeExec(state: RuntimeState, requestId: number, call: ExecCall, ctx:
     by,
     volumes: state.volumes,
     startedUnixUs,
+    interpreter: state.interpreter,
     machine: machineFrom(state, record, record.container.pid),
     ...containerEnvironment(record.config, containerId),
   });

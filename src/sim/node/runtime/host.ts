@@ -18,6 +18,7 @@ const CONFIG: ContainerConfig = {
   name: '',
   attempt: 0,
   image: 'debian',
+  hasGenericImage: true,
   command: [],
   args: [],
   env: [

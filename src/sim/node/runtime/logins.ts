@@ -9,10 +9,7 @@ import type { RuntimeState } from './state.ts';
 import { endStream, onInput } from './streams.ts';
 import { internalIpOf } from '../args.ts';
 import { WORKSPACE } from '../../wire/docker.ts';
-import { dockerCli } from '../docker/cli/lazy-modules.ts';
-import { dockerDaemon } from '../docker/lazy-modules.ts';
 import { sendPart } from './stream-parts.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Time for key exchange and authentication. */
 const LOGIN_US = 150_000;
@@ -24,8 +21,8 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
   state.logins.set(requestId, client);
   // A leading dash marks a login shell.
   const words = command === undefined ? ['-bash'] : ['bash', '-c', docker ? `cd ${WORKSPACE}; ${command}` : command];
-  const needs = docker && dockerCli.get().needsOf(docker.args, hasRule(state.args.options, 'dockerCommands'));
-  if (needs) dockerDaemon.get().syncWorkspace(state, needs.readsFiles ? docker.files : undefined, ctx);
+  const needs = docker && state.dockerd.get().needsOf(docker.args);
+  if (needs) state.dockerd.get().syncWorkspace(state, needs.readsFiles ? docker.files : undefined, ctx);
   const hasTty = needs ? docker.hasTerminal && needs.input === 'terminal' : tty;
   beginCommand(state, machine, { requestId, command: words, stdin, tty: hasTty }, LOGIN_US, ctx);
   if (docker)
@@ -35,13 +32,13 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
 /** Forwards input to a login session, or resets the connection if the node has rebooted since. */
 export function onLoginInput(state: RuntimeState, message: LoginInput, ctx: Context): void {
   const { requestId, client } = message;
-  if (state.docker.sessions.length > 0 && dockerDaemon.get().forwardInput(state, message, ctx)) return;
+  if (state.docker.sessions.length > 0 && state.dockerd.get().forwardInput(state, message, ctx)) return;
   if (state.logins.has(requestId)) onInput(state, { ...message, type: 'stream-input' }, ctx);
   else ctx.send(client, errorChunk(requestId, RESET));
 }
 
 export function endLogin(state: RuntimeState, { requestId }: LoginEnd, ctx: Context): void {
   state.logins.delete(requestId);
-  if (state.docker.sessions.length > 0) dockerDaemon.get().endSessionOf(state, requestId, ctx);
+  if (state.docker.sessions.length > 0) state.dockerd.get().endSessionOf(state, requestId, ctx);
   endStream(state, requestId, ctx);
 }

@@ -8,8 +8,6 @@ import type { ContainerRecord, RuntimeState } from './state.ts';
 import { buildSnapshot } from '../linux/build-snapshot.ts';
 import type { LinuxSnapshot } from '../linux/model.ts';
 import { visibleProcesses } from '../linux/names.ts';
-import { behaviorOf } from '../../../base/compat/versions.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 interface Viewer {
   readonly record: ContainerRecord;
@@ -20,7 +18,6 @@ interface Viewer {
 
 /** Returns the machine as a process sees it. The snapshot of the kernel is built only if a program reads it. */
 export function machineAt(state: RuntimeState, unixUs: number, { record, pid, commandsOf }: Viewer): MachineView {
-  const behavior = behaviorOf(state.args.options);
   let snapshot: LinuxSnapshot | undefined;
   const linux = (): LinuxSnapshot => (snapshot ??= buildSnapshot(state, unixUs, commandsOf, record));
   return {
@@ -30,12 +27,11 @@ export function machineAt(state: RuntimeState, unixUs: number, { record, pid, co
     diskBytes: DISK_BYTES,
     diskUsedBytes: usedDisk(state, unixUs),
     bootUnixUs: state.bootUnixUs,
-    behavior,
     processes() {
       const { processes } = linux();
       const self = processes.find((process) => process.pid === pid);
       return self ? visibleProcesses(processes, self) : [];
     },
-    ...(hasRule(behavior, 'linuxModel') && { kernel: { pid, snapshot: linux } }),
+    kernel: { pid, snapshot: linux },
   };
 }

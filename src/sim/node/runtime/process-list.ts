@@ -48,7 +48,7 @@ export const staticCommands: CommandsOf = (state, record, image) => {
   const own = nameOf(image);
   if (/nginx/.test(own) && plan.listensFromUs < Infinity && config.command.length === 0) {
     const workers = Array.from({ length: state.cores }, () => 'nginx: worker process');
-    if (config.hasImageContents && words[1] === '-c' && words[0] === '/bin/sh')
+    if (!config.hasGenericImage && words[1] === '-c' && words[0] === '/bin/sh')
       return [words.join(' '), 'nginx: master process nginx', ...workers];
     return [`nginx: master process ${words.length > 0 ? words.join(' ') : 'nginx -g daemon off;'}`, ...workers];
   }

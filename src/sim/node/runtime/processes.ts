@@ -17,14 +17,13 @@ import { runSinceUs } from './stream-parts.ts';
 import { isInPod } from '../docker/state.ts';
 import { activeDaemon } from '../docker/lazy-modules.ts';
 import { ZOMBIE_SUFFIX } from '../linux/names.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 /** `pid` is the calling process's PID on the host. */
 export function machineFrom(state: RuntimeState, record: ContainerRecord, pid: number): (atUs: number) => MachineView {
   return (atUs) => ({
     ...machineAt(state, record.container.startedUnixUs + atUs, { record, pid, commandsOf: runningCommands }),
     ...(record.container.id === HOST && { node: servicesOf(state) }),
-    ...(hasRule(state.args.options, 'linuxModel') && { logs: logsAt(state, record.container.startedUnixUs + atUs) }),
+    logs: logsAt(state, record.container.startedUnixUs + atUs),
   });
 }
 

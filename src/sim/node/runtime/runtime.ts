@@ -60,7 +60,6 @@ import type { SetUserImages } from '../../wire/docker.ts';
 import { accountCpu, needsAccounting } from '../linux/accounting.ts';
 import { bootKernel, runKernel } from '../linux/kernel.ts';
 import { onSystemCall } from '../linux/system-calls.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -127,6 +126,7 @@ function newState(nodeName: string, args: NodeArgs | undefined, proxyPrograms: r
     devices: new LazyMap(),
     services: NEW_SERVICES,
     docker: UNUSED_DOCKER,
+    dockerd: dockerDaemon,
     unheard: [],
     untold: [],
     journal: [],
@@ -143,13 +143,13 @@ type Handlers = {
 };
 
 const toDocker = (state: RuntimeState, message: DockerTimer | ContainerEvent | StreamChunk, ctx: Context): void =>
-  dockerDaemon.get().receive(state, message, ctx);
+  state.dockerd.get().receive(state, message, ctx);
 
 const HANDLERS: Handlers = {
   'cri-status': status,
   'cri-list': list,
   'cri-list-container-stats': (state, message, ctx) => {
-    if (hasRule(state.args.options, 'linuxModel') && needsAccounting(state, ctx.unixUs)) accountCpu(state, ctx.unixUs);
+    if (needsAccounting(state, ctx.unixUs)) accountCpu(state, ctx.unixUs);
     listContainerStats(state, message, ctx);
   },
   'system-call': onSystemCall,
@@ -305,7 +305,7 @@ function powerOn(state: RuntimeState, ctx: Context): void {
   // The CNI configuration is a file, so it survives a reboot.
   if (state.podCidr !== '') updateRuntimeConfig(state, { requestId: 0, podCidr: state.podCidr }, ctx);
   startServices(state, ctx);
-  if (state.docker.containers.length > 0) dockerDaemon.get().onBoot(state, ctx);
+  if (state.docker.containers.length > 0) state.dockerd.get().onBoot(state, ctx);
   if (state.services.kubelet.isActive) ctx.spawn(kubeletId(state.nodeName), state.args);
 }
 

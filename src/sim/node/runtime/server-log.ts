@@ -18,12 +18,12 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
-  if (config.hasImageContents && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
+  if (!config.hasGenericImage && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
     return at(plan.exit?.atUs ?? 0, nodeShell.get().HELLO_WORLD.split('\n'));
   const startup = linesOf(plan.startupOutput ?? []);
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
-  const onlyListens = config.hasImageContents && !image.isStandIn && plan.unsimulated?.some(({ kind }) => kind === 'program');
+  const onlyListens = !config.hasGenericImage && !image.isStandIn && plan.unsimulated?.some(({ kind }) => kind === 'program');
   const note = `Wheelhouse only partly simulates ${config.image}: it listens, but does none of the real program's work and uses no other server.`;
   return [
     ...startup,

@@ -150,6 +150,7 @@ export function receivedInputs(state: RuntimeState, record: ContainerRecord, now
   } = record;
   const { volumes } = state;
   return {
+    interpreter: state.interpreter,
     machine: (atUs) => machineAt(state, startedUnixUs + atUs, { record, pid: record.container.pid, commandsOf: staticCommands }),
     bindError: bindChecker(state, record, true),
     reloaded: record.reloaded,

@@ -32,6 +32,7 @@ import type { ProxyProgram } from '../../net/proxy-program.ts';
 import type { DockerState, DockerTimer } from '../docker/state.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import type { BareMachine } from '../../wire/setup.ts';
+import type { dockerDaemon } from '../docker/lazy-modules.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -178,6 +179,9 @@ export interface RuntimeState {
   readonly images: LazyMap<string, RuntimeImage>;
   /** Docker's images, which the kubelet does not see. Read them with `dockerStore`. */
   readonly dockerImages: LazyMap<string, RuntimeImage>;
+  /** The Docker daemon and the shell that are installed on the machine. */
+  readonly dockerd: typeof dockerDaemon;
+  readonly interpreter?: ShellHost['interpreter'];
   /** Full names of the images that the user has chosen to treat as missing. */
   missingImages: readonly string[];
   readonly sandboxes: LazyMap<string, RuntimeSandbox>;

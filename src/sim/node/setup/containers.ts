@@ -8,7 +8,7 @@ import type { CreateContainerRequest, RunPodSandboxRequest, UpdateRuntimeConfigR
 import type { Mount } from '../../wire/files.ts';
 import type { NetConnect } from '../../wire/network.ts';
 import { KUBELET_PORT } from '../../wire/ports.ts';
-import type { MachineReport, PlaneComponent } from '../../wire/setup.ts';
+import type { PlaneComponent } from '../../wire/setup.ts';
 import { internalIpOf } from '../args.ts';
 import { updateRuntimeConfig } from '../runtime/sandboxes.ts';
 import { filesOf } from '../runtime/serving.ts';
@@ -22,22 +22,6 @@ import { bareOf, blocksPort, recordEvent, updateBare } from './settings.ts';
 export const PLANE_COMPONENTS: readonly PlaneComponent[] = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const VXLAN_PORT = 8472;
 const FLANNEL_EXIT_US = 500_000;
-
-/** Lists the running containers of the control plane's static pods, with their flags. */
-export function runningComponents({ on, containers, sandboxes, nodeName }: RuntimeState): MachineReport['components'] {
-  const running = [...containers.values()].filter(({ container }) => on && container.state === 'CONTAINER_RUNNING');
-  return Object.fromEntries(
-    running.flatMap(({ container, config }) => {
-      const name = PLANE_COMPONENTS.find((each) => each === config.command[0] && config.image.includes(`/${each}:`));
-      if (!name || sandboxes.get(container.sandboxId)?.name !== `${name}-${nodeName}`) return [];
-      const flags = config.command.flatMap((word) => {
-        const [, flag, value] = /^--([\w-]+)=(.*)$/.exec(word) ?? [];
-        return flag === undefined ? [] : [[flag, value ?? ''] as const];
-      });
-      return [[name, Object.fromEntries(flags)] as const];
-    }),
-  );
-}
 
 /** Stores the node's pod CIDR. The network is ready only once a plugin has written its configuration. */
 export function onPodCidr(state: RuntimeState, { requestId, podCidr }: UpdateRuntimeConfigRequest, ctx: Context): void {

@@ -13,23 +13,15 @@ import type { ServiceStates } from '../shell/process.ts';
 import { executeCall, settleWaits } from './calls.ts';
 import type { WaitExpired } from './calls.ts';
 import { componentContainers, failComponentStart, onComponentRejected, onComponentStarted } from './component-containers.ts';
-import {
-  dropsConnection,
-  failSandbox,
-  onContainerExited,
-  onContainerStarted,
-  onPodCidr,
-  rejectStream,
-  runningComponents,
-  withSelinux,
-} from './containers.ts';
+import { dropsConnection, failSandbox, onContainerExited, onContainerStarted, onPodCidr, rejectStream, withSelinux } from './containers.ts';
 import { checkKubeletStart } from './kubelet-service.ts';
-import { BASIC_PROGRAMS, BARE_PROGRAMS } from './programs/index.ts';
+import { BARE_PROGRAMS } from './programs/index.ts';
 import { API_PORT, bareOf, blocksPort, readConfig, recordEvent, updateBare } from './settings.ts';
 import { dialMachine } from './dials.ts';
 import type { NetDial } from '../../wire/network.ts';
 import { HOST } from '../shell/files.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
+import type { StartContainerRequest } from '../../wire/cri.ts';
+import { planKubeletStart } from '../admin/kubelet-start.ts';
 
 type MachineDial = Omit<NetDial, 'type'> & { readonly type: 'machine-dial' };
 type Incoming = Message | MachineDial | SetupCalled | SetupEvent | KubeletRestart | WaitExpired | ProcessExit;
@@ -38,23 +30,49 @@ type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 /** The messages after which the machine's files may have changed. */
 const MAY_CHANGE_FILES = /^(?:stream-due|login|net-dial-response|process-exit|setup-called|cri-status)/;
 
+/** The software on a bare machine, and the checks that it makes when it starts. */
+export interface MachineSoftware {
+  boot(state: RuntimeState, ctx: Context): void;
+  readonly planKubeletStart: typeof planKubeletStart;
+  startContainer(state: RuntimeState, message: StartContainerRequest, ctx: Context, receive: Receive): void;
+  runningComponents(state: RuntimeState): MachineReport['components'];
+}
+
+const SOFTWARE: MachineSoftware = {
+  boot(state, ctx) {
+    if (!state.programs) installFiles(state);
+    loadSettings(state, ctx);
+    state.programs = BARE_PROGRAMS;
+  },
+  planKubeletStart,
+  startContainer(state, message, ctx, receive) {
+    if (failComponentStart(state, message, ctx)) return;
+    receive(state, message, ctx);
+    onComponentStarted(state, message.containerId, ctx);
+    onContainerStarted(state, message.containerId, ctx);
+  },
+  runningComponents: (state) =>
+    Object.fromEntries(componentContainers(state).map(([name, { componentFlags = {} }]) => [name, componentFlags])),
+};
+
 /** Handles a message to the runtime of a bare machine. `receive` is the ordinary handler. */
-export function receiveOnBareMachine(state: RuntimeState, body: Body, ctx: Context, receive: Receive): void {
+export function receiveOnBareMachine(state: RuntimeState, body: Body, ctx: Context, receive: Receive, software = SOFTWARE): void {
   const message = body as Incoming;
   const { services } = state;
   const isBoot = message.type === 'start' || message.type === 'power-on';
   if (message.type === 'machine-directory') updateBare(state, { directory: message });
-  else if (state.on) dispatch(state, message, ctx, receive);
+  else if (state.on) dispatch(state, message, ctx, receive, software);
   else receive(state, message, ctx);
-  if (isBoot) boot(state, ctx);
+  if (isBoot) boot(state, ctx, software);
   else if (state.on) followFirewall(state, services, ctx);
   if (state.on && MAY_CHANGE_FILES.test(message.type)) followFiles(state, ctx);
-  if (state.services.kubelet.isActive && (isBoot || !services.kubelet.isActive)) checkKubeletStart(state, ctx);
+  if (state.services.kubelet.isActive && (isBoot || !services.kubelet.isActive))
+    checkKubeletStart(state, software.planKubeletStart(state, ctx), ctx);
   settleWaits(state, message.type === 'setup-wait-expired' ? message.requestId : 0, ctx);
-  report(state, ctx);
+  report(state, ctx, software);
 }
 
-function dispatch(state: RuntimeState, message: Incoming, ctx: Context, receive: Receive): void {
+function dispatch(state: RuntimeState, message: Incoming, ctx: Context, receive: Receive, software: MachineSoftware): void {
   switch (message.type) {
     case 'setup-event':
     case 'setup-wait-expired':
@@ -85,10 +103,7 @@ function dispatch(state: RuntimeState, message: Incoming, ctx: Context, receive:
     case 'cri-create-container':
       return receive(state, withSelinux(state, message), ctx);
     case 'cri-start-container':
-      if (hasRule(state.args.options, 'kubeadmChecks') && failComponentStart(state, message, ctx)) return;
-      receive(state, message, ctx);
-      if (hasRule(state.args.options, 'kubeadmChecks')) onComponentStarted(state, message.containerId, ctx);
-      return onContainerStarted(state, message.containerId, ctx);
+      return software.startContainer(state, message, ctx, receive);
     case 'process-exit':
       receive(state, message, ctx);
       return onContainerExited(state, message.containerId, message.exitCode, ctx);
@@ -112,14 +127,11 @@ function powerOff(state: RuntimeState, message: Incoming, ctx: Context, receive:
 }
 
 /** Applies the settings that are stored on disk. Changes that were made only in memory are lost. */
-function boot(state: RuntimeState, ctx: Context): void {
+function boot(state: RuntimeState, ctx: Context, software: MachineSoftware): void {
   const config = readConfig(state, ctx);
   const isEnabled = state.bare === undefined || state.services.firewalld.isEnabled;
   const { permanentPorts, kubeletError } = bareOf(state);
-  const hasChecks = hasRule(state.args.options, 'kubeadmChecks');
-  if (hasChecks && !state.programs) installFiles(state);
-  if (hasChecks) loadSettings(state, ctx);
-  state.programs = hasChecks ? BARE_PROGRAMS : BASIC_PROGRAMS;
+  software.boot(state, ctx);
   state.services = {
     ...state.services,
     firewalld: { ...state.services.firewalld, isEnabled, isActive: isEnabled, sinceUnixUs: ctx.unixUs },
@@ -158,7 +170,7 @@ function serveClusterInfo(state: RuntimeState, request: ClusterInfoRequest, ctx:
   ctx.send(ctx.from, { ...request, type: 'cluster-info-response', outcome, caHash });
 }
 
-function report(state: RuntimeState, ctx: Context): void {
+function report(state: RuntimeState, ctx: Context, software: MachineSoftware): void {
   const { caHash, ownsCa, report: sent } = bareOf(state);
   const current: MachineReport = {
     type: 'machine-report',
@@ -169,9 +181,7 @@ function report(state: RuntimeState, ctx: Context): void {
     ownsCa,
     blocksApiPort: blocksPort(state, API_PORT),
     isKubeletActive: state.services.kubelet.isActive,
-    components: hasRule(state.args.options, 'kubeadmChecks')
-      ? Object.fromEntries(componentContainers(state).map(([name, { componentFlags = {} }]) => [name, componentFlags]))
-      : runningComponents(state),
+    components: software.runningComponents(state),
   };
   if (JSON.stringify(current) === JSON.stringify(sent)) return;
   updateBare(state, { report: current });

@@ -1,9 +1,6 @@
 // Path arguments of the simulated tools, and their errors for missing paths.
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
-
-export const hasFullTools = (process: ToolProcess): boolean => process.hasImageContents || hasRule(process.machine.behavior, 'shellTools');
 
 export const pathsOf = (args: readonly string[]): readonly string[] => args.filter((word) => !word.startsWith('-'));
 

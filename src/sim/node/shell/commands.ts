@@ -31,7 +31,6 @@ import { hasProgramInImage, noteMissingServer, runInImage } from '../images/run.
 import { hasImageProgram, isAbsent, isInstalled, isSimulated, lacksProgram } from '../images/userland.ts';
 import { expandBraces, hasBraces } from '../../../shell/braces.ts';
 import { dialectOf, errorInImage, hasGnuTools, promptInImage } from '../images/wording.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export const COMMAND_US = 3_000;
 const NOT_FOUND = 127;
@@ -98,7 +97,15 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   }
 
   get dialect(): Dialect {
-    return this.isNodeBash ? 'bash' : 'container';
+    return this.isOnMachine ? 'bash' : 'container';
+  }
+
+  protected get isNodeBash(): boolean {
+    return this.dialect === 'bash';
+  }
+
+  note(line: string): void {
+    this.emit(`${line}\n`, 'err');
   }
 
   get isBuild(): boolean {
@@ -179,7 +186,7 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     if (/^"\$(?:@|\{@\})"$/.test(word) && (this.hasImageContents || this.isNodeBash)) return this.variables.arguments;
     const expandsBraces = (this.hasImageContents ? dialectOf(this) === 'bash' : this.isNodeBash) && hasBraces(word);
     const words = expandWord(word, this).flatMap((each) => (expandsBraces ? (expandBraces(each, BRACE_WORDS_MAX) ?? each) : each));
-    return isPathPattern(word, this) ? words.flatMap((each) => matchingPaths(each, this)) : words;
+    return isPathPattern(word) ? words.flatMap((each) => matchingPaths(each, this)) : words;
   }
 
   private parseAssignment(word: string): Variable {
@@ -297,14 +304,17 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
       this.simulate(name, args) ??
       (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this) : undefined) ??
       (userland && isAbsent(userland, program) ? notFound(name, this) : undefined) ??
-      runProgram(
+      this.runProgram(
         name,
         args,
-        this,
         isWatched,
         userland !== undefined && (hasImageProgram(userland, name) || (isWatched && this.isAdded(name))),
       )
     );
+  }
+
+  protected runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
+    return runProgram(name, args, this, isWatched, isInstalled);
   }
 
   /** Runs a user-written or volume-mounted file as a shell script, if its content is known. */
@@ -533,10 +543,10 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
   }
 
   /** A user logged in to a node is already root, so this only runs the command, or a new shell if there is none. */
-  private asRoot(args: readonly string[]): number {
+  protected asRoot(args: readonly string[]): number {
     const at = args.findIndex((word) => !word.startsWith('-'));
     if (at < 0) return this.shell([]);
-    const hasVariables = ASSIGNMENT.test(args[at] ?? '') && hasRule(this.machine.behavior, 'nodeAdministration');
+    const hasVariables = ASSIGNMENT.test(args[at] ?? '');
     return hasVariables ? this.withEnvironment(args.slice(at)) : this.command(args.slice(at));
   }
 
@@ -588,14 +598,17 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     return code;
   }
 
-  private time(words: readonly string[]): number {
+  protected time(words: readonly string[]): number {
     const beganUs = this.nowUs;
     const code = this.command(words);
     // The command is waiting for a response, and will be evaluated again.
-    if (this.waiting && hasRule(this.machine.behavior, 'linuxModel')) return code;
+    if (!this.waiting) this.printTimeSince(beganUs);
+    return code;
+  }
+
+  protected printTimeSince(beganUs: number): void {
     const seconds = (this.nowUs - beganUs) / 1_000_000;
     this.emit(`real\t${Math.floor(seconds / 60)}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`, 'err');
-    return code;
   }
 
   /** `env A=1 COMMAND`. With `-i`, the command inherits no other variables. */

@@ -2,5 +2,4 @@
 export { execProblem, promptProgram } from '../images/userland.ts';
 export { HELLO_WORLD } from '../process/hello-world.ts';
 export { connectToMongo } from '../process/mongo-express.ts';
-export { NO_MACHINE } from './host.ts';
 export { runCommand, signalShell } from './shell.ts';

@@ -1,6 +1,6 @@
 // Tools that create, copy, move and remove files, and their error messages.
 import { readArgs } from '../../../shell/programs/args.ts';
-import { hasFullTools, printError, pathsOf } from './arguments.ts';
+import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
 import type { Tool, ToolProcess } from './process.ts';
@@ -18,7 +18,7 @@ const ERROR_TEXTS: Readonly<Record<string, (path: string) => string>> = {
 };
 
 /** Prints the error `what` for a path and returns exit code 1. */
-function printPathError(process: ToolProcess, name: string, path: string, what: string): number {
+export function printPathError(process: ToolProcess, name: string, path: string, what: string): number {
   return printError(process, `${name}: ${ERROR_TEXTS[name]?.(path) ?? path}: ${what}`) ?? 1;
 }
 
@@ -42,10 +42,9 @@ export function changePaths(
   return code;
 }
 
-/** In a current cluster, a path that only may exist does not stand in the way. With `-p` it becomes a directory that may hold anything. */
+/** A path that only may exist does not stand in the way. With `-p` it becomes a directory that may hold anything. */
 function isTaken(process: ToolProcess, path: string): boolean {
   const { files, nowUs } = process;
-  if (!hasFullTools(process)) return files.exists(path, nowUs);
   return files.isKnown(path, nowUs) || files.isFolder(path, nowUs) || files.layout?.kindAt(path.slice(1)) === 'file';
 }
 
@@ -59,8 +58,7 @@ const mkdir: Tool = (args, process, name) => {
     if (options.has('p', 'parents')) {
       const folders = Array.from(path.matchAll(/[^/]+\/*/g), (part) => path.slice(0, part.index + part[0].length));
       const missing = folders.filter((each) => !isTaken(process, absolute(each, folder)));
-      const make = (made: string): void =>
-        hasFullTools(process) && files.exists(made, nowUs) ? files.assumeFolder(made, nowUs) : files.makeFolder(made, nowUs);
+      const make = (made: string): void => (files.exists(made, nowUs) ? files.assumeFolder(made, nowUs) : files.makeFolder(made, nowUs));
       if (missing.some((each) => changePaths(process, name, [each], make) !== 0)) code = 1;
     } else if (isTaken(process, place)) code = printPathError(process, name, path, 'File exists');
     else code ||= changePaths(process, name, [path], (each) => files.makeFolder(each, nowUs));
@@ -113,7 +111,7 @@ const tee: Tool = (args, process, name) => {
   const text = readAll(process);
   if (process.over) return 0;
   process.emit(text);
-  const adds = args.includes('-a') || (args.includes('--append') && hasFullTools(process));
+  const adds = args.includes('-a') || args.includes('--append');
   return changePaths(process, name, pathsOf(args), (path) => {
     if (noteIfIgnored(process, path)) return;
     process.files.write(path, text, process.nowUs, adds);

@@ -16,6 +16,7 @@ import type { LocalCall, MachinePrograms, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
+import { kernelEntry, type KernelEntry } from '../linux/kernel-entries.ts';
 
 /** The container environment in which a command runs. */
 export interface ShellHost {
@@ -64,6 +65,21 @@ export interface ShellHost {
   /** The machine at a moment, counted from the start of the container's process. */
   readonly machine?: (atUs: number) => MachineView;
   readonly session?: Session;
+  /** Starts the machine's own shell in place of the standard one. */
+  readonly interpreter?: ((host: ShellHost) => Interpreter) | undefined;
+}
+
+export interface Interpreter {
+  command(words: readonly string[]): number;
+  result(exitCode: number): ShellRun;
+  runTermTrap(atUs: number): TermTrapResult | undefined;
+}
+
+/** The exit and output of a shell's SIGTERM trap. */
+export interface TermTrapResult {
+  readonly exitCode: number;
+  readonly afterUs: number;
+  readonly parts: readonly PrintedPart[];
 }
 
 /** A login or exec session. Its shell can make system calls. */
@@ -159,6 +175,11 @@ export class HostedProcess {
     return snapshot && self && { snapshot, self };
   }
 
+  kernelEntryAt(path: string): KernelEntry | undefined {
+    const { kernel } = this;
+    return kernel && kernelEntry(kernel, path);
+  }
+
   get hostname(): string {
     return this.host.hostname ?? 'localhost';
   }
@@ -229,8 +250,6 @@ export interface Userland {
 
 /** The default when the host provides no machine view. */
 export const NO_MACHINE: MachineView = {
-  // Programs that run without a machine, as in a build, have never had the rules of version 4.
-  behavior: 3,
   cores: 1,
   memoryBytes: 2 ** 30,
   usedBytes: 2 ** 28,

@@ -4,13 +4,11 @@ import { bytesOfText } from '../../../base/byte-text.ts';
 import type { Access } from '../../wire/files.ts';
 import type { SystemCall } from '../../wire/kernel.ts';
 import { CGROUP_MOUNT, KERNEL_PATH } from '../linux/paths.ts';
-import { kernelEntry } from '../linux/kernel-entries.ts';
 import type { KernelEntry } from '../linux/kernel-entries.ts';
 import { LOG_PATH, LOG_ROOT, logEntry } from '../linux/log-entries.ts';
 import type { KernelView } from '../linux/model.ts';
 import { Files, HOST, absolute } from './files.ts';
 import type { MachineView } from './process.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 export type FileCall = Extract<SystemCall, { readonly path: string }>;
 
@@ -22,7 +20,9 @@ function modeOf(entry: KernelEntry, path: string): number {
 
 export class KernelFiles extends Files {
   /** The process that is using the filesystem. Background jobs share it with their shell. */
-  reader: { readonly kernel: KernelView | undefined; readonly machine: MachineView } | undefined;
+  reader:
+    | { readonly kernel: KernelView | undefined; readonly machine: MachineView; kernelEntryAt(path: string): KernelEntry | undefined }
+    | undefined;
   /** Changes that the shell has not passed to the kernel yet. */
   readonly pendingCalls: FileCall[] = [];
 
@@ -50,8 +50,7 @@ export class KernelFiles extends Files {
     // A container's /proc/1/status is stored as an ordinary file that lists its capabilities, so stored files take precedence.
     if (path.startsWith('/proc/') && super.isKnown(path, atUs)) return undefined;
     if (this.pendingCalls.some((each) => each.call === 'mkdir' && each.path === path)) return { is: 'folder', names: [] };
-    const view = this.reader?.kernel;
-    return view && kernelEntry(view, path, this.reader !== undefined && hasRule(this.reader.machine.behavior, 'shellTools'));
+    return this.reader?.kernelEntryAt(path);
   }
 
   private isCgroupPath(path: string): boolean {

@@ -4,7 +4,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
 import type { Access } from '../../wire/files.ts';
-import { hasFullTools, printError, unreadablePathError, pathsOf } from './arguments.ts';
+import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import { accountName } from './system.ts';
@@ -23,7 +23,9 @@ interface Group {
   readonly names: readonly string[];
 }
 
-export const ls: Tool = (args, process) => {
+export const ls: Tool = (args, process) => listPaths(args, process, namesIn);
+
+export function listPaths(args: readonly string[], process: ToolProcess, entriesOf: typeof namesIn): number {
   const { files, folder, nowUs } = process;
   const given = pathsOf(args);
   const paths = given.filter((path) => printError(process, unreadablePathError(process, 'ls', [path])) === undefined);
@@ -41,7 +43,7 @@ export const ls: Tool = (args, process) => {
     .flatMap((path) => (options.includes('R') ? [path, ...foldersBelow(path, options, process)] : [path]));
   const groups = [
     ...(named.length > 0 ? [{ folder: '', title: '', names: named }] : []),
-    ...folders.map((title): Group => ({ folder: absolute(title, folder), title, names: namesIn(title, options, process) })),
+    ...folders.map((title): Group => ({ folder: absolute(title, folder), title, names: entriesOf(title, options, process) })),
   ];
   const hasTitles = given.length > 1 || options.includes('R');
   process.emit(
@@ -59,12 +61,12 @@ export const ls: Tool = (args, process) => {
   );
   for (const path of options.includes('d') ? [] : asked) noteUnlisted(process, absolute(path, folder), options.includes('R'));
   return paths.length < given.length ? failed : 0;
-};
+}
 
-function namesIn(path: string, options: string, process: ToolProcess): readonly string[] {
+export function namesIn(path: string, options: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;
   const place = absolute(path, folder);
-  const names = files.list(place, nowUs).filter((name) => !name.startsWith('.') || /[aA]/.test(options) || !hasFullTools(process));
+  const names = files.list(place, nowUs).filter((name) => !name.startsWith('.') || /[aA]/.test(options));
   return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.hiddenEntriesIn(place, nowUs), ...names] : names;
 }
 
@@ -163,7 +165,7 @@ function statFilesystem(format: string | undefined, [name = '']: readonly string
 export const stat: Tool = (words, process) => {
   const args = readArgs(words, 'c', []);
   const format = args.value('c');
-  if (args.has('f') && hasFullTools(process)) return statFilesystem(format, args.words, process);
+  if (args.has('f')) return statFilesystem(format, args.words, process);
   const failed = printError(process, unreadablePathError(process, 'stat', args.words));
   for (const name of args.words) {
     const path = absolute(name, process.folder);

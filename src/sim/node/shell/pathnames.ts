@@ -1,21 +1,14 @@
-// Pathname expansion. A cluster before version 4 expands only `*` in a word without quotes, so that its saved sessions replay as before.
+// Pathname expansion.
 import { globOf } from '../../../shell/globs.ts';
-import { LOG_PATH } from '../linux/log-entries.ts';
-import { hasFullTools } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
 const WILDCARD = /[*?]|\[[^/]+\]/;
 const QUOTED = /\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
 
-function hasWildcard(text: string, process: ToolProcess): boolean {
-  return hasFullTools(process) ? WILDCARD.test(text) : text.includes('*');
-}
-
 /** Whether a word, as typed, is a pattern. A wildcard in quotes makes the whole word literal. */
-export function isPathPattern(word: string, process: ToolProcess): boolean {
-  if (!hasWildcard(word, process)) return false;
-  if (!hasFullTools(process)) return !/['"\\]/.test(word);
+export function isPathPattern(word: string): boolean {
+  if (!WILDCARD.test(word)) return false;
   return WILDCARD.test(word.replaceAll(QUOTED, '')) && !word.match(QUOTED)?.some((part) => WILDCARD.test(part));
 }
 
@@ -23,13 +16,12 @@ function matches(pattern: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;
   const start = pattern.slice(0, pattern.lastIndexOf('/') + 1);
   const last = pattern.slice(start.length);
-  const expandsParents = hasWildcard(start, process) && (hasFullTools(process) || LOG_PATH.test(absolute(start, folder)));
-  const parents = expandsParents
+  const parents = WILDCARD.test(start)
     ? matches(start.slice(0, -1), process).flatMap((path) => (files.isFolder(absolute(path, folder), nowUs) ? `${path}/` : []))
     : [start];
   if (last === '') return parents;
   const glob = globOf(last);
-  const showsHidden = last.startsWith('.') && hasFullTools(process);
+  const showsHidden = last.startsWith('.');
   const isMatch = (name: string): boolean => (showsHidden || !name.startsWith('.')) && glob.test(name);
   return parents.flatMap((parent) =>
     files
@@ -41,6 +33,6 @@ function matches(pattern: string, process: ToolProcess): readonly string[] {
 
 /** Expands a pattern such as `/data/*.log`. One without matches is returned unchanged. */
 export function matchingPaths(pattern: string, process: ToolProcess): readonly string[] {
-  const paths = hasWildcard(pattern, process) ? matches(pattern, process) : [];
+  const paths = WILDCARD.test(pattern) ? matches(pattern, process) : [];
   return paths.length === 0 ? [pattern] : paths;
 }

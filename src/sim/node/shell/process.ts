@@ -11,7 +11,7 @@ import type { NetworkNamespace } from '../network/ip.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import type { BareMachine } from '../../wire/setup.ts';
-import type { BehaviorVersion } from '../../../base/compat/versions.ts';
+import type { Dialect } from '../../../shell/dialect.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -33,6 +33,9 @@ export interface ToolProcess {
   /** Whether evaluation has stopped because the process is blocked, interrupted or exiting. */
   readonly over: boolean;
   emit(text: string, to?: 'out' | 'err'): void;
+  /** Prints a line about a limit of the simulation on stderr. */
+  note(line: string): void;
+  readonly dialect: Dialect;
   /** Reads the next chunk of stdin. Returns undefined at EOF or when `over`. */
   chunk(): string | undefined;
   /** Advances time, unless interrupted. */
@@ -79,10 +82,9 @@ export interface MachineView {
   readonly diskBytes: number;
   readonly diskUsedBytes: number;
   readonly bootUnixUs: number;
-  readonly behavior: BehaviorVersion;
   /** The processes that the caller sees, with the PIDs that they have there. */
   processes(): readonly LinuxProcess[];
-  /** The caller's PID on the host, and the kernel's state. Absent in sessions of format 1. */
+  /** The caller's PID on the host, and the kernel's state. Absent outside a machine. */
   readonly kernel?: { readonly pid: number; snapshot(): LinuxSnapshot };
   /** Its services; absent in containers. */
   readonly node?: ServicesView;

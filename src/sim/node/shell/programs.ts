@@ -13,7 +13,6 @@ import { runNginx } from '../process/nginx/command.ts';
 import { isOfficialNginx, startNginx, startServer } from '../process/server-start.ts';
 import { listen } from '../process/start-errors.ts';
 import { SERVER_PROGRAMS } from '../process/server-names.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
 /** Suggested alternatives to programs that are not simulated. */
@@ -49,10 +48,7 @@ export function runProgram(
     case 'nginx':
       return nginx(args, process);
     case 'ip':
-      if (isInstalled && hasRule(process.machine.behavior, 'linuxModel')) return ip(args, process);
-      return isInstalled && args[0]?.startsWith('a') === true
-        ? addresses(process)
-        : runUnknownProgram(name, args, process, isWatched, isInstalled);
+      return isInstalled ? ip(args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
     case 'python':
     case 'python3':
       return python(args, process);
@@ -82,7 +78,7 @@ export function notFound(name: string, process: ProgramProcess): number {
  * In a container's script, an unknown program is assumed to succeed: `git clone URL /app` leaves files in /app. A user who runs it directly
  * is told that it is missing or not simulated.
  */
-function runUnknownProgram(
+export function runUnknownProgram(
   name: string,
   args: readonly string[],
   process: ProgramProcess,
@@ -114,18 +110,6 @@ function nginx(args: readonly string[], process: ProgramProcess): number {
     process.unsimulated.push({ kind: 'configuration', name: '/etc/nginx' });
     process.serve([80]);
   } else if (signal === 'quit' || signal === 'stop') process.stopMain();
-  return 0;
-}
-
-/** `ip addr` in sessions of format 1. */
-function addresses(process: ProgramProcess): number {
-  const lines = process.files.contentOf('/etc/hosts', process.nowUs)?.split('\n') ?? [];
-  const [address = '127.0.0.1'] = lines.find((line) => line.split(/\s+/).includes(process.hostname))?.split(/\s+/) ?? [];
-  const hardware = ['10', '88', ...address.split('.')].map((part) => Number(part).toString(16).padStart(2, '0')).join(':');
-  const forever = '       valid_lft forever preferred_lft forever\n';
-  process.emit(
-    `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n    inet 127.0.0.1/8 scope host lo\n${forever}2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue qlen 1000\n    link/ether ${hardware} brd ff:ff:ff:ff:ff:ff\n    inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global eth0\n${forever}`,
-  );
   return 0;
 }
 

@@ -11,7 +11,6 @@ import { filesFor } from './host.ts';
 import type { FileCall, KernelFiles } from './kernel-files.ts';
 import { ProcessLoad } from './load.ts';
 import { StreamedProcess } from './streams.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 /** Limits how many screens a program draws, because the session is re-evaluated from the start for each one. */
 const SCREENS_MAX = 200;
@@ -36,11 +35,6 @@ export abstract class SessionProcess extends StreamedProcess {
 
   get isOnMachine(): boolean {
     return this.host.userland?.isMachine === true;
-  }
-
-  /** Whether this is the bash of a node. */
-  get isNodeBash(): boolean {
-    return this.isOnMachine && hasRule(this.machine.behavior, 'nodeAdministration');
   }
 
   /** Returns undefined while the call is pending or if it was interrupted. */

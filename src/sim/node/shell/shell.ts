@@ -8,16 +8,17 @@ import { InputReader, NO_INPUT, readerOf } from './input.ts';
 import { ProcessLoad, isEndless } from './load.ts';
 import { parseShell } from '../../../shell/parser.ts';
 import type { NodeOf, Redirects, ShellNode } from '../../../shell/syntax.ts';
-import type { PrintedPart, ShellHost, ShellRun } from './host.ts';
+import type { ShellHost, ShellRun, Interpreter, TermTrapResult } from './host.ts';
 import type { ShellCheckpoint, ShellJob } from './history.ts';
 import { ZOMBIE_SUFFIX, pidIn, programName } from '../linux/names.ts';
 import { closeSink, sinkAt } from './sinks.ts';
 import type { Sink } from './sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
-import { hasFullTools, printError } from './arguments.ts';
+import { printError } from './arguments.ts';
 import { readFileOrStdin } from './text.ts';
 import { noteIfIgnored, noteNetworkSwitch } from './unknown-paths.ts';
+import type { KernelFiles } from './kernel-files.ts';
 
 /** Look-ahead limits in time and loop iterations. A loop that exceeds them is treated as endless. */
 const HORIZON_US = 31 * 86_400_000_000;
@@ -29,22 +30,17 @@ const CHECKPOINT_PARTS = 64;
 const CHECKPOINT_US = 60_000_000;
 const EXIT_CODE_SIGTERM = 143;
 
+const interpreterFor = (host: ShellHost): Interpreter => host.interpreter?.(host) ?? new ShellInterpreter(host);
+
 export function runCommand(argv: readonly string[], host: ShellHost): ShellRun {
-  const machine = new ShellInterpreter(host);
+  const machine = interpreterFor(host);
   const exitCode = machine.command(argv);
   return machine.result(exitCode);
 }
 
-/** The exit and output of a shell's SIGTERM trap. */
-export interface TermTrapResult {
-  readonly exitCode: number;
-  readonly afterUs: number;
-  readonly parts: readonly PrintedPart[];
-}
-
 /** Sends SIGTERM `atUs` after the start to a shell that runs a command. */
 export function signalShell(argv: readonly string[], host: ShellHost, atUs: number): TermTrapResult | undefined {
-  const machine = new ShellInterpreter({ ...host, record: { untilUs: atUs } });
+  const machine = interpreterFor({ ...host, record: { untilUs: atUs } });
   machine.command(argv);
   return machine.runTermTrap(atUs);
 }
@@ -77,7 +73,7 @@ function countUntil(momentsUs: readonly number[], untilUs: number): number {
 /** Beyond this depth, a recursive script is treated as consuming memory without bound. */
 const DEPTH_MAX = 400;
 
-class ShellInterpreter extends CommandRunner implements InterpreterHost {
+export class ShellInterpreter extends CommandRunner implements InterpreterHost {
   private readonly points: ShellCheckpoint[] = [];
   /** Current nesting depth of script nodes. */
   private depth = 0;
@@ -93,6 +89,10 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
 
   private get point(): ShellCheckpoint | undefined {
     return this.points.at(-1) ?? this.host.from;
+  }
+
+  protected fork(host: ShellHost, files: KernelFiles): ShellInterpreter {
+    return new ShellInterpreter(host, files);
   }
 
   result(exitCode: number): ShellRun {
@@ -138,7 +138,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     const beginsUs = waits ? atUs : this.forever || this.waiting ? Infinity : this.nowUs;
     if (!this.trap || beginsUs === Infinity) return undefined;
     const { from: _, ...host } = this.host;
-    const shell = new ShellInterpreter({ ...host, startUs: beginsUs, nowUs: Infinity, record: { untilUs: Infinity } }, this.files);
+    const shell = this.fork({ ...host, startUs: beginsUs, nowUs: Infinity, record: { untilUs: Infinity } }, this.files);
     [shell.variables, shell.functions, shell.folder] = [this.inner ?? this.variables, this.functions, this.folder];
     shell.run(parseShell(this.trap));
     // An interrupted `wait` returns the signal's exit code, and is usually the last command.
@@ -321,7 +321,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
   private inBackground(node: Command, task: ShellJob | undefined, at?: ShellCheckpoint): void {
     const start = at ?? { ...this.checkpointAt(undefined, []), ...(task && { load: new ProcessLoad() }) };
     const { from: _, ...host } = this.host;
-    const job = new ShellInterpreter(at?.way ? { ...host, from: at } : host, this.files);
+    const job = this.fork(at?.way ? { ...host, from: at } : host, this.files);
     job.resumeFrom(start);
     job.plumbing = this.plumbing;
     job.muted = this.muted;
@@ -423,7 +423,11 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     return code;
   }
 
-  private openSink(name: string, adds: boolean): Sink {
+  protected readRedirected(path: string): string {
+    return readFileOrStdin(this, path);
+  }
+
+  protected openSink(name: string, adds: boolean): Sink {
     return sinkAt(noteIfIgnored(this, absolute(name, this.folder)) ? '/dev/null' : name, this.folder, adds, this.isNodeBash);
   }
 
@@ -453,8 +457,7 @@ class ShellInterpreter extends CommandRunner implements InterpreterHost {
     const name = expandText(input, this);
     const path = absolute(name, this.folder);
     const isThere = this.files.exists(path, this.nowUs);
-    if (isThere && this.files.mayRead(path, this.nowUs))
-      return readerOf(hasFullTools(this) ? readFileOrStdin(this, path) : (this.files.contentOf(path, this.nowUs) ?? ''), this.nowUs);
+    if (isThere && this.files.mayRead(path, this.nowUs)) return readerOf(this.readRedirected(path), this.nowUs);
     this.emit(`sh: can't open ${name}: ${isThere ? 'Permission denied' : 'no such file'}\n`, 'err');
     return undefined;
   }

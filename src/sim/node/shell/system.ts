@@ -9,7 +9,7 @@ import type { Tool, ToolProcess } from './process.ts';
 import type { LinuxProcess } from '../linux/model.ts';
 import { ZOMBIE_SUFFIX, visibleProcesses } from '../linux/names.ts';
 import { printError } from './arguments.ts';
-import { isOnFullNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
+import { isOnNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
 
 const KIB = 1024;
 const NOT_FOUND = 127;
@@ -140,7 +140,7 @@ function formatBinarySize(bytes: number): string {
 
 const free: Tool = (args, process) => {
   const { machine } = process;
-  const format = process.hasGnuTools || isOnFullNode(process) ? formatBinarySize : formatSize;
+  const format = process.hasGnuTools || isOnNode(process) ? formatBinarySize : formatSize;
   const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
   const unit = KIB ** 'bkmg'.indexOf(letter);
   const cached = Math.min(machine.usedBytes / 2, machine.memoryBytes - machine.usedBytes);

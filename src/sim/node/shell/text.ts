@@ -1,7 +1,7 @@
 // Text tools that read files or stdin and print all or part of them.
-import { filesOf, filters, firstFilters, isInPlace } from '../../../shell/programs/filters.ts';
+import { filesOf, filters, isInPlace, type Filter } from '../../../shell/programs/filters.ts';
 import type { FilterResult } from '../../../shell/programs/filters.ts';
-import { hasFullTools, printError, unreadablePathError, pathsOf } from './arguments.ts';
+import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { KernelFiles } from './kernel-files.ts';
 import type { ToolProcess } from './process.ts';
@@ -14,14 +14,12 @@ export function readAll(process: ToolProcess): string {
   return text;
 }
 
-const filtersOf = (process: ToolProcess): typeof filters => (hasFullTools(process) ? filters : firstFilters);
-
 /** Reads a file, or stdin for '-'. */
 export function readFileOrStdin(process: ToolProcess, path: string): string {
   if (path === '-') return readAll(process);
   const place = absolute(path, process.folder);
   const text = process.files.contentOf(place, process.nowUs) ?? readProcFile(place, process);
-  if (text === undefined && hasFullTools(process)) noteUnknownContent(process, place);
+  if (text === undefined) noteUnknownContent(process, place);
   return text ?? '';
 }
 
@@ -43,7 +41,7 @@ function readProcFile(path: string, { machine }: ToolProcess): string | undefine
 }
 
 /** Returns the readable paths and prints an error for each of the others. */
-function readable(process: ToolProcess, name: string, paths: readonly string[]): readonly string[] {
+export function readable(process: ToolProcess, name: string, paths: readonly string[]): readonly string[] {
   return paths.filter((path) => {
     const place = absolute(path, process.folder);
     const isFolder = path !== '-' && process.files.isFolder(place, process.nowUs);
@@ -80,18 +78,27 @@ type Change = (path: string, text: string) => number;
 const withPatterns = (args: readonly string[]): readonly string[] =>
   args.flatMap((word) => (/^-[a-df-zA-Z]+e$/.test(word) ? [word.slice(0, -1), '-e'] : word));
 
-/** `sed -i`. In a current cluster, an invalid script leaves the file alone, and `-i.bak` keeps a copy. */
+/** `sed -i`. An invalid script leaves the file alone, and `-i.bak` keeps a copy. */
 function editInPlace(process: ToolProcess, args: readonly string[], path: string, change: Change): number {
   const before = readFileOrStdin(process, path);
   const { text = '', error } = filters['sed']?.(args, before) ?? {};
-  if (!hasFullTools(process)) return change(path, text);
   const suffix = args.map((word) => /^-(?:[nEr]*i|-in-place=)(.+)/.exec(word)?.[1]).find(Boolean);
   return printError(process, error) ?? ((suffix ? change(path + suffix, before) : 0) || change(path, text));
 }
 
+const GREP = /^e?grep$/;
+
 export function filter(process: ToolProcess, name: string, given: readonly string[], change: Change): number {
-  const isGrep = /^e?grep$/.test(name);
-  const args = isGrep && given.includes('-e') && hasFullTools(process) ? withPatterns(given) : given;
+  const args = GREP.test(name) && given.includes('-e') ? withPatterns(given) : given;
+  if (!isInPlace(name, args)) return printFiltered(process, name, args, filters[name]);
+  const paths = filesOf(name, args);
+  const found = readable(process, name, paths);
+  return found.reduce((code, path) => editInPlace(process, args, path, change) || code, found.length < paths.length ? 1 : 0);
+}
+
+/** Applies a filter to the files that its arguments name, or to stdin. */
+export function printFiltered(process: ToolProcess, name: string, args: readonly string[], apply: Filter | undefined): number {
+  const isGrep = GREP.test(name);
   const isDeep = isGrep && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
   const named = filesOf(name, args);
   if (BUFFERING_TOOLS.has(name) && named.some((path) => ENDLESS_FILE.test(path))) {
@@ -105,11 +112,10 @@ export function filter(process: ToolProcess, name: string, given: readonly strin
     if (name === 'tail' && !process.hasGnuTools) printError(process, 'tail: no files');
     return failed;
   }
-  if (isInPlace(name, args)) return found.reduce((code, path) => editInPlace(process, args, path, change) || code, failed);
   const result =
     PER_FILE_TOOLS.test(name) && paths.length > 0
-      ? filterEachFile(process, name, args, found, paths.length > 1 || (isDeep && paths[0] !== named[0]))
-      : filterConcatenated(process, name, args, found);
+      ? filterEachFile(process, name, args, found, paths.length > 1 || (isDeep && paths[0] !== named[0]), apply)
+      : filterConcatenated(process, apply, args, found);
   if (!result) return 0;
   process.emit(result.text);
   printError(process, result.error);
@@ -119,12 +125,12 @@ export function filter(process: ToolProcess, name: string, given: readonly strin
 
 function filterConcatenated(
   process: ToolProcess,
-  name: string,
+  apply: Filter | undefined,
   args: readonly string[],
   paths: readonly string[],
 ): FilterResult | undefined {
   const text = paths.length > 0 ? paths.map((path) => readFileOrStdin(process, path)).join('') : readAll(process);
-  return process.over ? undefined : filtersOf(process)[name]?.(args, text);
+  return process.over ? undefined : apply?.(args, text);
 }
 
 const EMPTY_RESULT: FilterResult = { text: '', exitCode: 0 };
@@ -137,9 +143,10 @@ function filterEachFile(
   args: readonly string[],
   paths: readonly string[],
   hasNames: boolean,
+  apply: Filter | undefined,
 ): FilterResult {
   const texts = paths.map((path) => readFileOrStdin(process, path));
-  const results = texts.map((text) => filtersOf(process)[name]?.(args, text) ?? EMPTY_RESULT);
+  const results = texts.map((text) => apply?.(args, text) ?? EMPTY_RESULT);
   const parts = results.map((result, i) => withFileHeader(name, args, paths[i] ?? '', result, hasNames));
   if (name === 'wc' && paths.length > 1)
     parts.push(withFileHeader(name, args, 'total', filters[name]?.(args, texts.join('')) ?? EMPTY_RESULT, true));

@@ -2,7 +2,7 @@
 import { echoText } from '../../../shell/builtins.ts';
 import { runPrintf } from '../../../shell/programs/printf.ts';
 import { seq, filters } from '../../../shell/programs/filters.ts';
-import { hasFullTools, printError, pathsOf } from './arguments.ts';
+import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { changePaths, FILE_TOOLS } from './file-tools.ts';
 import { date } from './dates.ts';
@@ -15,7 +15,6 @@ import type { Tool, ToolProcess } from './process.ts';
 import { noteUnknownContent, noteUnlisted } from './unknown-paths.ts';
 import { expr, test } from './test-command.ts';
 import { SYSTEM_TOOLS } from './system.ts';
-import { hasRule } from '../../../base/compat/rules.ts';
 
 const NOT_FOUND = 127;
 
@@ -100,7 +99,7 @@ function printVariables(process: ToolProcess, names: readonly string[]): number 
 // ---- archives ----
 
 /** Supports `tar cf - PATH…` and `tar xf - [-C FOLDER]`, which kubectl cp runs, and a file in place of `-`. Nothing is compressed. */
-function tar(args: readonly string[], process: ToolProcess): number {
+export function tar(args: readonly string[], process: ToolProcess): number {
   if (!process.hasTar) {
     process.emit('sh: tar: not found\n', 'err');
     return NOT_FOUND;
@@ -108,7 +107,7 @@ function tar(args: readonly string[], process: ToolProcess): number {
   const option = (args[0] ?? '').replace(/^-/, '');
   const change = args.indexOf('-C');
   const folder = change < 0 ? process.folder : absolute(args[change + 1] ?? '', process.folder);
-  const archive = option.includes('f') && args[1] !== '-' && hasRule(process.machine.behavior, 'shellTools') ? args[1] : undefined;
+  const archive = option.includes('f') && args[1] !== '-' ? args[1] : undefined;
   if (option.includes('x')) return unpack(process, folder, archive);
   const paths = args.slice(archive === undefined ? 1 : 2).filter((word, i, all) => word !== '-' && word !== '-C' && all[i - 1] !== '-C');
   return option.includes('c') ? pack(process, folder, paths, archive) : (printError(process, `tar: unsupported option ${option}`) ?? 1);
@@ -151,7 +150,7 @@ function pack(process: ToolProcess, folder: string, paths: readonly string[], ar
       return printError(process, `tar: ${path}: No such file or directory\ntar: error exit delayed from previous errors`) ?? 1;
     const known = [top, ...files.below(top, nowUs)].filter((each) => files.isKnown(each, nowUs));
     if (known.length === 0) return printError(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`) ?? 1;
-    if (hasFullTools(process)) noteOmissions(process, top);
+    noteOmissions(process, top);
     // Like tar, keep names as given but strip leading slashes.
     for (const each of known)
       entries.push({

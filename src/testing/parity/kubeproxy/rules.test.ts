@@ -7,7 +7,6 @@ import { answerCase } from '../../../sim/node/kube-proxy/cases.ts';
 import type { ProxyAnswer, ProxyCase } from '../../../sim/node/kube-proxy/cases.ts';
 import { routeOf } from '../../../sim/node/network/routes.ts';
 import type { NetworkSource } from '../../../sim/node/network/routes.ts';
-import { CURRENT_BEHAVIOR } from '../../../base/compat/versions.ts';
 
 interface Recorded extends ProxyCase {
   readonly id: string;
@@ -71,7 +70,7 @@ function sourceOf({ nodeName, nodeLabels, services, endpointSlices }: ProxyCase)
   return {
     node: nodeName,
     dns: '10.96.0.10',
-    behavior: CURRENT_BEHAVIOR,
+    resolve: () => undefined,
     nodes: () => [own],
     nodePorts: () => [],
     policies: () => [],

@@ -5,7 +5,7 @@ import type { ProgramOutput } from './output.ts';
 import type { TerminalEnvironment, TextKey } from './process.ts';
 import { verbIndex } from './verbs.ts';
 
-export interface Page extends Pick<TerminalEnvironment, 'kubectl' | 'runReadOnly' | 'files' | 'web' | 'behavior' | 'clear'> {
+export interface Page extends Pick<TerminalEnvironment, 'kubectl' | 'runReadOnly' | 'files' | 'web' | 'clusterOptions' | 'clear'> {
   /** Opens a new tab, and returns the name that it got. */
   addFile(name: string, text: string): string;
   /** The machine that hints about ssh name. */

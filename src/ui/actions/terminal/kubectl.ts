@@ -79,7 +79,7 @@ function homeIndex(args: readonly string[], files: Directory): number {
 
 /** Before version 4, `-f .` stands for all of the editor's manifests, in the order of their tabs. */
 function withAllManifests(args: readonly string[], { around, files }: Process): readonly string[] {
-  const at = around.behavior && !hasRule(around.behavior(), 'kubectlChecks') ? homeIndex(args, files) : -1;
+  const at = around.clusterOptions && !hasRule(around.clusterOptions(), 'kubectlChecks') ? homeIndex(args, files) : -1;
   const manifests = at < 0 ? [] : around.files.all().filter(({ name }) => fileTypeOf(name) === 'manifest');
   return manifests.length === 0 ? args : args.with(at, manifests.map(({ name }) => name).join(','));
 }

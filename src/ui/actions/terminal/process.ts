@@ -7,7 +7,7 @@ import type { Directory } from './directory.ts';
 import type { Files } from './files.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, failed } from './output.ts';
 import type { Web } from './web/requests.ts';
-import type { BehaviorVersion } from '../../../base/compat/versions.ts';
+import type { ClusterOptions } from '../../../base/compat/versions.ts';
 
 type Texts = typeof en;
 export type TextKey = { [K in keyof Texts]: Texts[K] extends string ? K : `${K}.${keyof Texts[K] & string}` }[keyof Texts];
@@ -22,7 +22,7 @@ export interface TerminalEnvironment {
   readonly web?: Web | undefined;
   /** Runs a read-only command on a copy of the cluster, without showing its requests. */
   runReadOnly(line: CommandLine): Promise<ProgramOutput>;
-  behavior?(): BehaviorVersion;
+  clusterOptions?(): ClusterOptions;
   clear(): void;
   /** Returns one of the terminal's texts. `node` in a text is the cluster's first node. */
   say(key: TextKey, values?: Readonly<Record<string, string>>): string;

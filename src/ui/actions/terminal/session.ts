@@ -2,7 +2,6 @@
 import i18next from 'i18next';
 import { create } from 'zustand';
 import { appearanceOf } from '../../../base/look-alikes.ts';
-import { behaviorOf } from '../../../base/compat/versions.ts';
 import { parseLine } from '../../../shell/parser.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import { useWorld, world } from '../../../state/store.ts';
@@ -84,7 +83,7 @@ function environmentFor(entry: number, { isTyped, onlyFiles }: Origin): Terminal
       const { facts, nodes } = useWorld.getState().model;
       return facts.setup?.machines[0]?.name ?? nodes.keys().next().value;
     },
-    behavior: () => behaviorOf(world.config.options),
+    clusterOptions: () => world.config.options,
     kubectl: (line, hear, signal) => kubectl(entry, line, hear, signal),
     async runReadOnly(line) {
       const { output } = await world.query({ ...line, type: 'look' });

@@ -9,7 +9,7 @@ import { isLoopbackOnly } from '../../../sim/node/process/listeners.ts';
 import { listeningPorts, runningContainers } from '../apps-ports.ts';
 import { storedAnswer } from '../stored.ts';
 import { NetworkState, addressOf } from './cluster.ts';
-import { CURRENT_BEHAVIOR } from '../../../base/compat/versions.ts';
+import { lookUp } from '../../../sim/net/names.ts';
 
 /** An address for a client outside the cluster, from a range that is reserved for examples. */
 const OUTSIDE: Origin = { address: '198.51.100.1', pod: '', namespace: '', isOutside: true };
@@ -20,7 +20,9 @@ function sourceOf(state: NetworkState, pods: readonly Pod[], node: string): Netw
     node,
     dns: services.find(({ metadata }) => metadata.name === 'kube-dns')?.spec?.clusterIP ?? '',
     podNetwork: state.podNetwork,
-    behavior: CURRENT_BEHAVIOR,
+    resolve(host, namespace) {
+      return lookUp(host, namespace, this);
+    },
     service: (namespace, name) => services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name),
     slices: (namespace, name) =>
       state

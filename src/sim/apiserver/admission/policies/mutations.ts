@@ -99,7 +99,7 @@ function invoke(
   const activation = cel.get().activationOf(compiled.variables, input);
   const answer = meetsConditions(spec, compiled, activation);
   const { call, server } = subject.attributes;
-  const isScale = call.request.subresource === 'scale' && hasRule(server.config.behavior, 'scaleMutations');
+  const isScale = call.request.subresource === 'scale' && hasRule(server.config.options, 'scaleMutations');
   const schema = schemaOf(isScale ? scaleKind.schema : resource.kind.schema);
   const faults = typeof answer === 'string' ? [answer] : [];
   const first = input.object ?? object;

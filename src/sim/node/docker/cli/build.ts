@@ -7,19 +7,17 @@ import type { ProgramProcess } from '../../shell/process.ts';
 import { readAll } from '../../shell/text.ts';
 import { packFiles, pathPattern } from '../files.ts';
 import { CliError, Suspended, call, checkPlatform, lastValue, splitPair, variablesOf } from './client.ts';
-import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const buildFailure = (why: string): CliError => new CliError(`ERROR: failed to build: ${why}`);
 
 /** Applies .dockerignore, or the Dockerfile's `own` file of that kind. The last matching pattern decides. */
-function withoutIgnored(files: readonly PackedFile[], own: string | undefined, hasFullBuilder = false): readonly PackedFile[] {
+export function withoutIgnored(files: readonly PackedFile[], own: string | undefined, patternOf = pathPattern): readonly PackedFile[] {
   const lines = (own ?? files.find(({ path }) => path === '.dockerignore')?.content)?.split('\n') ?? [];
   const rules = lines
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => ({ keeps: line.startsWith('!'), pattern: pathPattern(line.replace(/^!/, ''), hasFullBuilder) }));
+    .map((line) => ({ keeps: line.startsWith('!'), pattern: patternOf(line.replace(/^!/, '')) }));
   return files.filter(({ path }) => rules.findLast(({ pattern }) => pattern.test(path))?.keeps ?? true);
 }
 
@@ -31,24 +29,32 @@ function dockerfileFromInput(process: ProgramProcess): string {
   return text;
 }
 
-function sourcesOf(line: DockerLine, process: ProgramProcess): Pick<BuildSpec, 'dockerfile' | 'context'> {
-  const { files, folder, nowUs } = process;
-  const hasFullBuilder = hasRule(process.machine.behavior, 'dockerBuild');
-  const [path = '', name] = [line.words[0], lastValue(line, 'file')];
-  const remote = [path, name ?? ''].find((each) => /^(?:\w+:\/\/|git@)/.test(each));
-  if (hasFullBuilder && remote !== undefined) throw new CliError(notSimulated(`"docker build ${remote}"`, ADVICE.context));
-  if (hasFullBuilder && path === '-' && name !== undefined)
-    throw new CliError(notSimulated('"docker build --file FILE -"', ADVICE.context));
-  if (hasFullBuilder && path === '-') return { dockerfile: dockerfileFromInput(process), context: [] };
+export function readContext(path: string, { files, folder, nowUs }: ProgramProcess): readonly PackedFile[] {
   const root = absolute(path, folder);
   if (!files.isFolder(root, nowUs)) throw buildFailure(`unable to prepare context: path "${path}" not found`);
-  const all = packFiles(files, root, nowUs) ?? [];
-  if (hasFullBuilder && name === '-') return { dockerfile: dockerfileFromInput(process), context: withoutIgnored(all, undefined, true) };
+  return packFiles(files, root, nowUs) ?? [];
+}
+
+export function findDockerfile(context: string, name: string | undefined, { files, folder, nowUs }: ProgramProcess): string {
+  const root = absolute(context, folder);
   const candidates = name === undefined ? ['Dockerfile', 'dockerfile'].map((each) => absolute(each, root)) : [absolute(name, folder)];
   const found = candidates.find((each) => files.isKnown(each, nowUs) && !files.isFolder(each, nowUs));
   if (found === undefined) throw buildFailure(`failed to read dockerfile: open ${name ?? 'Dockerfile'}: no such file or directory`);
-  const own = hasFullBuilder ? files.contentOf(`${found}.dockerignore`, nowUs) : undefined;
-  return { dockerfile: files.contentOf(found, nowUs) ?? '', context: withoutIgnored(all, own, hasFullBuilder) };
+  return found;
+}
+
+function sourcesOf(line: DockerLine, process: ProgramProcess): Pick<BuildSpec, 'dockerfile' | 'context'> {
+  const { files, nowUs } = process;
+  const [path = '', name] = [line.words[0], lastValue(line, 'file')];
+  const remote = [path, name ?? ''].find((each) => /^(?:\w+:\/\/|git@)/.test(each));
+  if (remote !== undefined) throw new CliError(notSimulated(`"docker build ${remote}"`, ADVICE.context));
+  if (path === '-' && name !== undefined) throw new CliError(notSimulated('"docker build --file FILE -"', ADVICE.context));
+  if (path === '-') return { dockerfile: dockerfileFromInput(process), context: [] };
+  const all = readContext(path, process);
+  if (name === '-') return { dockerfile: dockerfileFromInput(process), context: withoutIgnored(all, undefined) };
+  const found = findDockerfile(path, name, process);
+  const own = files.contentOf(`${found}.dockerignore`, nowUs);
+  return { dockerfile: files.contentOf(found, nowUs) ?? '', context: withoutIgnored(all, own) };
 }
 
 /** Reads a value of `--secret`. Without a source, the id names a variable if that is set, and otherwise a file. */
@@ -66,9 +72,9 @@ function secretOf(text: string, { environment, files, folder, nowUs }: ProgramPr
   return { name, value };
 }
 
-function progressOf(line: DockerLine, { machine }: ProgramProcess): string {
+function progressOf(line: DockerLine): string {
   if (line.flags.has('quiet')) return 'quiet';
-  const mode = (hasRule(machine.behavior, 'dockerBuild') && lastValue(line, 'progress')) || 'auto';
+  const mode = lastValue(line, 'progress') || 'auto';
   if (mode === 'rawjson') throw new CliError(notSimulated('--progress rawjson'));
   if (!/^(?:auto|tty|plain|quiet|none)$/.test(mode)) throw buildFailure(`invalid progress mode ${mode}`);
   return mode;
@@ -98,15 +104,15 @@ function runBuild(spec: BuildSpec, progress: string, process: ProgramProcess): v
   for (const [note] of report.matchAll(/^.*(?:WARN: |\bassumes\b|stand-in|does not run).*\n/gm)) process.emit(note, 'err');
 }
 
-export const build: CliCommand = (line, process) => {
+export function build(line: DockerLine, process: ProgramProcess, readSources = sourcesOf): number {
   const { flags, words } = line;
   if (words.length > 1) throw new CliError("docker: 'docker build' requires 1 argument: the directory to build in");
-  checkPlatform(line, process);
+  checkPlatform(line);
   if (flags.has('push') && !flags.has('tag')) throw buildFailure('tag is needed when pushing to registry');
-  const progress = progressOf(line, process);
+  const progress = progressOf(line);
   const secrets = flags.get('secret')?.map((text) => secretOf(text, process));
   const spec: BuildSpec = {
-    ...sourcesOf(line, process),
+    ...readSources(line, process),
     tags: flags.get('tag') ?? [],
     buildArgs: variablesOf(line, 'build-arg', process),
     target: lastValue(line, 'target')?.toLowerCase() ?? '',
@@ -117,4 +123,4 @@ export const build: CliCommand = (line, process) => {
   runBuild(spec, progress, process);
   for (const image of flags.has('push') ? spec.tags : []) process.emit(call(process, { call: 'push', image }));
   return 0;
-};
+}

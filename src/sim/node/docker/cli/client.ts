@@ -8,7 +8,6 @@ import { sendServiceRequest } from '../../machine/services.ts';
 import { absolute } from '../../shell/files.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 export type CliCommand = (line: DockerLine, process: ProgramProcess) => number;
 
@@ -67,9 +66,9 @@ export function splitPair(word: string): readonly [key: string, value: string] {
 }
 
 /** Refuses a `--platform` other than that of the nodes. */
-export function checkPlatform(line: DockerLine, { machine }: ProgramProcess): void {
+export function checkPlatform(line: DockerLine): void {
   const platform = lastValue(line, 'platform');
-  if (hasRule(machine.behavior, 'dockerCommands') && platform !== undefined && !/^(?:linux|(?:linux\/)?(?:amd64|x86_64))$/.test(platform))
+  if (platform !== undefined && !/^(?:linux|(?:linux\/)?(?:amd64|x86_64))$/.test(platform))
     throw new CliError(notSimulated(`--platform ${platform}`, ADVICE.platform));
 }
 

@@ -11,7 +11,6 @@ import { CliError, attachOptions, call, forEachWord, lastValue, parseMoment, que
 import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { parseCpus, parseMemory, parseMemorySwap, parseRestart, parseSeconds, warnOfSwap } from './values.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 /** Long enough for a small server to start listening, so that the next command can reach it even if the clock stops in between. */
 const DETACH_US = 400_000;
@@ -61,11 +60,14 @@ export const kill = forEachContainer((container, line, process) => {
   if (!signal) throw new CliError(notSimulated(`--signal ${given}`, ADVICE.signal));
   call(process, { call: 'kill', container, ...(signal !== 'KILL' && { signal }) });
 });
+export const removeContainers = forEachContainer((container, { flags }, process) =>
+  call(process, { call: 'remove', container, force: flags.has('force'), withVolumes: flags.has('volumes') }),
+);
+
 export const rm: CliCommand = (line, process) => {
-  const [force, withVolumes] = [line.flags.has('force'), line.flags.has('volumes')];
-  const exitCode = forEachContainer((container) => call(process, { call: 'remove', container, force, withVolumes }))(line, process);
+  const exitCode = removeContainers(line, process);
   // With --force, a missing container is reported but is no failure.
-  return force && hasRule(process.machine.behavior, 'dockerCommands') ? 0 : exitCode;
+  return line.flags.has('force') ? 0 : exitCode;
 };
 export const update = forEachContainer((container, line, process) => {
   const [memory, cpus, policy] = [lastValue(line, 'memory'), lastValue(line, 'cpus'), lastValue(line, 'restart')];
@@ -162,15 +164,14 @@ export const cp: CliCommand = ({ words, flags }, process) => {
   if (from.container !== '' && to.container !== '') throw new CliError('copying between containers is not supported');
   if (from.container === '' && to.container === '') throw new CliError('must specify at least one container source');
   if (from.container === '') {
-    if (from.path === '-' && hasRule(process.machine.behavior, 'dockerCommands'))
-      throw new CliError(notSimulated('"docker cp -"', ADVICE.archive));
+    if (from.path === '-') throw new CliError(notSimulated('"docker cp -"', ADVICE.archive));
     const packed = packFiles(files, absolute(from.path, folder), process.nowUs);
     if (!packed) throw new CliError(`lstat ${absolute(from.path, folder)}: no such file or directory`);
     call(process, { call: 'write-files', ...to, source: { name: baseName(from.path), files: packed } });
   } else {
     const source = query(process, { call: 'read-files', ...from });
     const unknown = source.files.find(({ content }) => content === undefined);
-    if (unknown) process.emit(`Wheelhouse does not simulate the contents of ${absolute(unknown.path, absolute(from.path, '/'))}.\n`, 'err');
+    if (unknown) process.note(`Wheelhouse does not simulate the contents of ${absolute(unknown.path, absolute(from.path, '/'))}.`);
     if (to.path === '-') {
       process.emit(archiveOf(source, process));
       return 0;

@@ -1,6 +1,6 @@
 // The docker command on a node.
-import { DOCKER_SYNTAX, dockerArguments, dockerNeeds, readDockerLine } from '../../../../shell/programs/docker-line.ts';
-import type { DockerCommand, DockerNeeds, DockerSyntax } from '../../../../shell/programs/docker-line.ts';
+import { DOCKER_SYNTAX, dockerArguments, readDockerLine, type DockerLine } from '../../../../shell/programs/docker-line.ts';
+import type { DockerCommand } from '../../../../shell/programs/docker-line.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
 import { build } from './build.ts';
 import { CliError, Suspended } from './client.ts';
@@ -15,12 +15,10 @@ import { prune } from './prune.ts';
 import { create, run } from './run.ts';
 import { diskUsage, info, shortVersion, stats, top, version } from './system.ts';
 import { createVolume, listVolumes, removeVolumes } from './volumes.ts';
-import { olderDockerSyntax } from '../../compat/lazy-modules.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
-const EXIT_CODE_NOT_FOUND = 127;
+export { dockerNeeds } from '../../../../shell/programs/docker-line.ts';
 
-const COMMANDS: Readonly<Record<DockerCommand, CliCommand>> = {
+export const COMMANDS: Readonly<Record<DockerCommand, CliCommand>> = {
   attach,
   build,
   commit,
@@ -74,34 +72,30 @@ const COMMANDS: Readonly<Record<DockerCommand, CliCommand>> = {
   'system df': diskUsage,
 };
 
-const syntaxOf = (hasAllCommands: boolean): DockerSyntax => (hasAllCommands ? DOCKER_SYNTAX : olderDockerSyntax.get().FIRST_SYNTAX);
-
-export const needsOf = (args: readonly string[], hasAllCommands: boolean): DockerNeeds => dockerNeeds(args, syntaxOf(hasAllCommands));
-
 /** Returns the simulated command that a line runs, if any. */
 export function commandOf(program: string, args: readonly string[]): DockerCommand | undefined {
   const line = readDockerLine(dockerArguments(program, args));
   return 'command' in line ? line.command : undefined;
 }
 
-function print({ text, exitCode }: DockerMessage, process: ProgramProcess): number {
+export function print({ text, exitCode }: DockerMessage, process: ProgramProcess): number {
   process.emit(text, exitCode === 0 ? 'out' : 'err');
   return exitCode;
 }
 
 /** Runs docker, or `program` if that is one of its aliases. */
 export function docker(program: string, given: readonly string[], process: ProgramProcess): number {
-  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
-  if (program !== 'docker' && !hasAllCommands)
-    return print({ text: `${process.missing(program)}\n`, exitCode: EXIT_CODE_NOT_FOUND }, process);
   const args = dockerArguments(program, given);
-  const syntax = syntaxOf(hasAllCommands);
-  const line = readDockerLine(hasAllCommands && args[0] === 'help' ? [...args.slice(1), '--help'] : args, syntax);
-  if ('refusal' in line) return print(explainRefusal(line, syntax), process);
-  const surplus = hasAllCommands ? refuseSurplus(line) : undefined;
-  if (surplus) return print(surplus, process);
+  const line = readDockerLine(args[0] === 'help' ? [...args.slice(1), '--help'] : args);
+  if ('refusal' in line) return print(explainRefusal(line, DOCKER_SYNTAX), process);
+  const surplus = refuseSurplus(line);
+  return surplus ? print(surplus, process) : execute(COMMANDS[line.command], line, process);
+}
+
+/** Runs a command, and prints the error that ends it. */
+export function execute(command: CliCommand, line: DockerLine, process: ProgramProcess): number {
   try {
-    return COMMANDS[line.command](line, process);
+    return command(line, process);
   } catch (error) {
     if (error instanceof Suspended) return 0;
     if (!(error instanceof CliError)) throw error;

@@ -24,7 +24,7 @@ export const push: CliCommand = ({ words: [image = ''], flags }, process) => {
 export const pull: CliCommand = (line, process) => {
   const [image = ''] = line.words;
   const isQuiet = line.flags.has('quiet');
-  checkPlatform(line, process);
+  checkPlatform(line);
   if (!isQuiet) process.emit(defaultTagNote(image));
   const report = call(process, { call: 'pull', image });
   process.emit(`${isQuiet ? '' : report}${fullName(image)}\n`);

@@ -11,7 +11,6 @@ import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { filterBy, formatLabels, hasLabel, idOf, isTrue, matchesName, printRows, render } from './tables.ts';
 import type { Filters, Row } from './tables.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const containersOf = (process: ProgramProcess): readonly ContainerDetails[] => query(process, { call: 'list-containers' });
 const imagesOf = (process: ProgramProcess): readonly ImageDetails[] => query(process, { call: 'list-images' });
@@ -49,24 +48,13 @@ function statusOf({ status, exitCode, changedUnixUs }: ContainerDetails, process
   return status === 'running' ? `Up ${age.replace(/ ago$/, '')}` : `${status === 'exited' ? 'Exited' : 'Restarting'} (${exitCode}) ${age}`;
 }
 
-const FIRST_FILTERS: Filters<ContainerDetails> = {
-  name: ({ name }, value) => name.includes(value),
-  id: ({ inspect: { Id } }, value) => Id.startsWith(value),
-  status: ({ status }, value) => status === value,
-  ancestor: ({ image }, value) => fullName(image) === fullName(value),
-};
-
-function filterContainers(line: DockerLine, all: readonly ContainerDetails[], { machine }: ProgramProcess): readonly ContainerDetails[] {
+function filterContainers(line: DockerLine, all: readonly ContainerDetails[]): readonly ContainerDetails[] {
   const given = line.flags.get('filter') ?? [];
-  if (!hasRule(machine.behavior, 'dockerCommands')) {
-    const unknown = given.find((filter) => !/^(?:name|id|status|ancestor)=/.test(filter));
-    if (unknown !== undefined) throw new CliError(`invalid filter '${unknown}': Wheelhouse simulates name=, id=, status= and ancestor=`);
-    return filterBy(line, all, FIRST_FILTERS);
-  }
   const badStatus = given.find((filter) => /^status=(?!(?:created|restarting|running|removing|paused|exited|dead)$)/.test(filter));
   if (badStatus !== undefined) throw new CliError(`Error response from daemon: invalid filter '${badStatus}'`);
   const tests: Filters<ContainerDetails> = {
-    ...FIRST_FILTERS,
+    id: ({ inspect: { Id } }, value) => Id.startsWith(value),
+    status: ({ status }, value) => status === value,
     name: ({ name }, value) => matchesName(name, value),
     ancestor: ({ image, ancestors = [] }, value) => [image, ...ancestors].some((each) => fullName(each) === fullName(value)),
     label: hasLabel,
@@ -120,13 +108,13 @@ function containerRow(line: DockerLine, process: ProgramProcess, each: Container
   };
 }
 
-export const ps: CliCommand = (line, process) => {
+export function ps(line: DockerLine, process: ProgramProcess, select = filterContainers): number {
   const { flags } = line;
   const last = flags.has('latest') ? '1' : lastValue(line, 'last');
   if (last !== undefined && !/^-?\d+$/.test(last)) throw new CliError(`invalid argument "${last}" for "-n, --last" flag`);
   const count = Number(last) > 0 ? Number(last) : undefined;
   const isAll = flags.has('all') || count !== undefined || (flags.get('filter') ?? []).some((filter) => filter.startsWith('status='));
-  const found = filterContainers(line, containersOf(process), process).filter(({ status }) => isAll || /running|restarting/.test(status));
+  const found = select(line, containersOf(process)).filter(({ status }) => isAll || /running|restarting/.test(status));
   if (flags.has('quiet') && flags.has('format'))
     process.emit('WARNING: Ignoring custom format, because both --format and --quiet are set.\n', 'err');
   const rows = found.slice(0, count).map((each) => containerRow(line, process, each));
@@ -137,7 +125,7 @@ export const ps: CliCommand = (line, process) => {
     `ID Image Command RunningFor Status Ports Names${flags.has('size') ? ' Size' : ''}`,
     rows,
   );
-};
+}
 
 /** One name of an image. */
 interface NamedImage extends ImageDetails {
@@ -145,9 +133,9 @@ interface NamedImage extends ImageDetails {
   readonly tag: string;
 }
 
-/** Matches `REPOSITORY` or `REPOSITORY:TAG`. With `hasWildcards`, `*` stands for any part of a path segment. */
-function matchesReference({ repository, tag }: NamedImage, wanted: string, hasWildcards = true): boolean {
-  const source = shortName(wanted).replaceAll(/\W/g, (character) => (character === '*' && hasWildcards ? '[^/]*' : `\\${character}`));
+/** Matches `REPOSITORY` or `REPOSITORY:TAG`. `*` stands for any part of a path segment. */
+function matchesReference({ repository, tag }: NamedImage, wanted: string): boolean {
+  const source = shortName(wanted).replaceAll(/\W/g, (character) => (character === '*' ? '[^/]*' : `\\${character}`));
   return [repository, `${repository}:${tag}`].some((name) => new RegExp(`^${source}$`).test(name));
 }
 
@@ -188,7 +176,6 @@ function isOnlyBase({ createdUnixUs, isUsed, history: own }: ImageDetails, all: 
 
 export const images: CliCommand = (line, process) => {
   const [wanted] = line.words;
-  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
   const all = imagesOf(process);
   const named = all.flatMap((image) =>
     (image.names.length > 0 ? image.names : ['<none>:<none>']).map((name): NamedImage => {
@@ -197,7 +184,7 @@ export const images: CliCommand = (line, process) => {
     }),
   );
   const rows = filterBy(line, named, imageFilters(line, all), 'until')
-    .filter((image) => wanted === undefined || matchesReference(image, wanted, hasAllCommands))
+    .filter((image) => wanted === undefined || matchesReference(image, wanted))
     .map(({ repository, tag, inspect: { Id }, createdUnixUs, sizeBytes, isInRegistry }) => ({
       Repository: repository,
       Tag: tag,
@@ -209,9 +196,9 @@ export const images: CliCommand = (line, process) => {
     }));
   printRows(line, process, IMAGE_TITLES, `Repository Tag ${line.flags.has('digests') ? 'Digest ' : ''}ID CreatedSince Size`, rows);
   if (rows.length > 0 && !line.flags.has('quiet') && /Size|Created/.test(lastValue(line, 'format') ?? 'Size'))
-    process.emit('Wheelhouse knows no age for public images, and only one rough download size for all of their tags.\n', 'err');
+    process.note('Wheelhouse knows no age for public images, and only one rough download size for all of their tags.');
   if (line.words.length + line.flags.size === 0 && all.some((image) => isOnlyBase(image, all)))
-    process.emit('Wheelhouse also lists the base images that builds have pulled.\n', 'err');
+    process.note('Wheelhouse also lists the base images that builds have pulled.');
   return 0;
 };
 
@@ -230,14 +217,17 @@ export const history: CliCommand = (line, process) => {
   return printRows(line, process, titles, 'ID CreatedSince CreatedBy Size Comment', rows);
 };
 
-export const port: CliCommand = ({ words: [name = '', wanted] }, process) => {
-  const lines = Object.entries(requireContainer(containersOf(process), name).ports)
+export function portLines(name: string, wanted: string | undefined, process: ProgramProcess): readonly string[] {
+  return Object.entries(requireContainer(containersOf(process), name).ports)
     .filter(([inner]) => wanted === undefined || inner === wanted || inner === `${wanted}/tcp`)
     .flatMap(
       ([inner, bound]) => bound?.map(({ HostIp, HostPort }) => `${wanted ? '' : `${inner} -> `}${socketOf(HostIp, HostPort)}\n`) ?? [],
     );
-  if (wanted !== undefined && lines.length === 0 && hasRule(process.machine.behavior, 'dockerCommands'))
-    throw new CliError(`no public port '${wanted}' published for ${name}`);
+}
+
+export const port: CliCommand = ({ words: [name = '', wanted] }, process) => {
+  const lines = portLines(name, wanted, process);
+  if (wanted !== undefined && lines.length === 0) throw new CliError(`no public port '${wanted}' published for ${name}`);
   for (const text of lines) process.emit(text);
   return 0;
 };
@@ -250,23 +240,24 @@ const NOT_FOUND: Readonly<Record<string, (name: string) => string>> = {
 };
 
 function inspectObjects(type: string | undefined, line: DockerLine, process: ProgramProcess): number {
-  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
-  if (hasAllCommands && type !== undefined && !Object.hasOwn(NOT_FOUND, type))
-    throw new CliError(notSimulated(`--type ${type}`, ADVICE.leaveOut));
-  const wants = (kind: string): boolean => type === undefined || type === kind;
-  const containers = (hasAllCommands ? wants('container') : type !== 'image') ? containersOf(process) : [];
-  const stored = (hasAllCommands ? wants('image') : type !== 'container') ? imagesOf(process) : [];
-  const networks = hasAllCommands && wants('network') ? query(process, { call: 'list-networks' }) : [];
-  const volumes = hasAllCommands && wants('volume') ? query(process, { call: 'list-volumes' }) : [];
+  if (type !== undefined && !Object.hasOwn(NOT_FOUND, type)) throw new CliError(notSimulated(`--type ${type}`, ADVICE.leaveOut));
+  return inspectAmong(type === undefined ? Object.keys(NOT_FOUND) : [type], line, process);
+}
+
+export function inspectAmong(types: readonly string[], line: DockerLine, process: ProgramProcess): number {
+  const containers = types.includes('container') ? containersOf(process) : [];
+  const stored = types.includes('image') ? imagesOf(process) : [];
+  const networks = types.includes('network') ? query(process, { call: 'list-networks' }) : [];
+  const volumes = types.includes('volume') ? query(process, { call: 'list-volumes' }) : [];
   const format = lastValue(line, 'format');
   const found: JsonObject[] = [];
   const exitCode = forEachWord(line, process, (word) => {
     const object =
       findNamed(containers, word) ?? findImage(stored, word) ?? findNamed(networks, word) ?? volumes.find(({ name }) => name === word);
-    const problem = type !== undefined ? NOT_FOUND[type]?.(word) : undefined;
+    const problem = types.length === 1 ? NOT_FOUND[types[0] ?? '']?.(word) : undefined;
     if (!object) throw new CliError(problem ? `Error response from daemon: ${problem}` : `Error: No such object: ${word}`);
     if (stored.some((each) => each === object && each.createdUnixUs === 0))
-      process.emit(`Wheelhouse knows only some of the settings of the public image ${word}.\n`, 'err');
+      process.note(`Wheelhouse knows only some of the settings of the public image ${word}.`);
     if (format === undefined) found.push(object.inspect);
     else process.emit(`${render(format, object.inspect)}\n`);
   });

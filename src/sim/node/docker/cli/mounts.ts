@@ -6,7 +6,6 @@ import type { ProgramProcess } from '../../shell/process.ts';
 import { CliError, splitPair } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 import { parseSize } from './values.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const VOLUME_NAME = /^\w[\w.-]*$/;
 /** SELinux labels and Docker Desktop's cache modes change nothing on a simulated node. */
@@ -15,11 +14,9 @@ const MOUNT_KEYS = /^(?:type|source|target|readonly|volume-nocopy|tmpfs-size|tmp
 const KEY_ALIASES: Readonly<Record<string, string>> = { src: 'source', dst: 'target', destination: 'target', ro: 'readonly' };
 
 /** Parses a `-v` value. A container path without a source creates an anonymous volume. */
-function parseVolume(text: string, { folder, nowUs, machine }: ProgramProcess): VolumeBinding {
-  const checksMounts = hasRule(machine.behavior, 'dockerVolumes');
+export function parseVolume(text: string, { folder }: ProgramProcess): VolumeBinding {
   const parts = text.split(':');
-  const anonymous = checksMounts ? '' : `${nowUs}${text.replaceAll(/\W/g, '-')}`;
-  const [source = '', target = '', options = ''] = parts.length === 1 ? [anonymous, text] : parts;
+  const [source = '', target = '', options = ''] = parts.length === 1 ? ['', text] : parts;
   const isPath = /^[./]/.test(source);
   if (
     !target.startsWith('/') ||
@@ -29,7 +26,7 @@ function parseVolume(text: string, { folder, nowUs, machine }: ProgramProcess): 
   )
     throw new CliError(`invalid volume specification "${text}": use /PATH, ./PATH or a volume name, then :/PATH_IN_CONTAINER`);
   const modes = options.split(',');
-  const other = checksMounts ? modes.find((mode) => !VOLUME_MODES.test(mode)) : undefined;
+  const other = modes.find((mode) => !VOLUME_MODES.test(mode));
   if (other !== undefined)
     throw new CliError(
       /^r?(?:shared|slave)$/.test(other) ? notSimulated(`:${other}`) : `Error response from daemon: invalid mode: ${other}`,
@@ -38,8 +35,8 @@ function parseVolume(text: string, { folder, nowUs, machine }: ProgramProcess): 
     source: isPath ? absolute(source, folder) : source,
     target: absolute(target, '/'),
     readOnly: modes.includes('ro'),
-    ...(checksMounts && { options: options || (isPath || parts.length === 1 ? '' : 'z') }),
-    ...(checksMounts && modes.includes('nocopy') && { staysEmpty: true }),
+    options: options || (isPath || parts.length === 1 ? '' : 'z'),
+    ...(modes.includes('nocopy') && { staysEmpty: true }),
   };
 }
 
@@ -121,7 +118,6 @@ export function mountsOf({ flags }: DockerLine, process: ProgramProcess): readon
     ...(flags.get('tmpfs') ?? []).map(parseTmpfs),
   ];
   const twice = mounts.find(({ target }, i) => mounts.findIndex((each) => each.target === target) < i);
-  if (twice && hasRule(process.machine.behavior, 'dockerVolumes'))
-    throw new CliError(`Error response from daemon: Duplicate mount point: ${twice.target}`);
+  if (twice) throw new CliError(`Error response from daemon: Duplicate mount point: ${twice.target}`);
   return mounts;
 }

@@ -26,7 +26,6 @@ import { startContainer } from './containers.ts';
 import { mountsOf } from './mounts.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { parseAddressFlag, parseCpus, parseMemory, parseMemorySwap, parsePorts, parseRestart, parseSeconds, warnOfSwap } from './values.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const valuesOf = ({ flags }: DockerLine, ...names: readonly string[]): readonly string[] => names.flatMap((name) => flags.get(name) ?? []);
 
@@ -55,7 +54,7 @@ function parseDnsServer(text: string): string {
   throw new CliError(`invalid argument "${text}" for "--dns" flag: IP address is not correctly formatted: ${text}`);
 }
 
-function runOptionsOf(line: DockerLine, process: ProgramProcess): RunOptions {
+function runOptionsOf(line: DockerLine): RunOptions {
   const { flags } = line;
   const [pid, timeout, shares = '0'] = [lastValue(line, 'pid'), lastValue(line, 'stop-timeout'), lastValue(line, 'cpu-shares')];
   const restart = parseRestart(lastValue(line, 'restart'));
@@ -79,7 +78,7 @@ function runOptionsOf(line: DockerLine, process: ProgramProcess): RunOptions {
     endpoints: endpointsOf(line),
     restart,
     publishesAll: flags.has('publish-all'),
-    exposed: valuesOf(line, 'expose').flatMap((text) => parsePorts(text, process).map(({ containerPort }) => containerPort)),
+    exposed: valuesOf(line, 'expose').flatMap((text) => parsePorts(text).map(({ containerPort }) => containerPort)),
     labels: labelsOf(line),
     hosts: valuesOf(line, 'add-host').map(parseHost),
     links: valuesOf(line, 'link').map((text) => ({ container: text.replace(/:.*/, ''), alias: text.replace(/.*:/, '') })),
@@ -97,32 +96,32 @@ function runOptionsOf(line: DockerLine, process: ProgramProcess): RunOptions {
 }
 
 function specOf(line: DockerLine, process: ProgramProcess): ContainerSpec {
+  const workingDir = lastValue(line, 'workdir') ?? '';
+  if (/^[^/]/.test(workingDir))
+    throw new CliError(`Error response from daemon: the working directory '${workingDir}' is invalid, it needs to be an absolute path`);
+  checkPlatform(line);
+  const spec = { ...basicSpecOf(line, process), volumes: mountsOf(line, process), ...runOptionsOf(line) };
+  if (lastValue(line, 'entrypoint') !== '') return spec;
+  // An empty --entrypoint removes the image's, so that the first argument is the program.
+  const [entrypoint = '', ...args] = spec.args;
+  if (entrypoint === '') throw new CliError('Error response from daemon: no command specified');
+  return { ...spec, entrypoint, args };
+}
+
+export function basicSpecOf(line: DockerLine, process: ProgramProcess): Omit<ContainerSpec, 'volumes'> {
   const { flags, words } = line;
-  const hasAllCommands = hasRule(process.machine.behavior, 'dockerCommands');
-  const [image = '', ...command] = words;
+  const [image = '', ...args] = words;
   const text = (name: string): string => lastValue(line, name) ?? '';
-  const network = text('network') || text('net') || 'bridge';
-  if (!hasAllCommands && network !== 'bridge' && network !== 'host')
-    throw new CliError(`Wheelhouse simulates the networks bridge and host, not ${network}`);
+  const network = text('network') || text('net');
   const reference = parseImage(image);
   if (typeof reference === 'string') throw new CliError(reference);
-  if (hasAllCommands && /^[^/]/.test(text('workdir')))
-    throw new CliError(
-      `Error response from daemon: the working directory '${text('workdir')}' is invalid, it needs to be an absolute path`,
-    );
-  checkPlatform(line, process);
-  // An empty --entrypoint removes the image's, so that the first argument is the program.
-  const [entrypoint = '', ...args] = hasAllCommands && lastValue(line, 'entrypoint') === '' ? command : [text('entrypoint'), ...command];
-  if (hasAllCommands && line.flags.has('entrypoint') && entrypoint === '')
-    throw new CliError('Error response from daemon: no command specified');
   return {
     image,
     args,
     name: text('name'),
-    entrypoint,
+    entrypoint: text('entrypoint'),
     env: variablesOf(line, 'env', process),
-    ports: valuesOf(line, 'publish').flatMap((port) => parsePorts(port, process)),
-    volumes: mountsOf(line, process),
+    ports: valuesOf(line, 'publish').flatMap(parsePorts),
     workingDir: text('workdir') && absolute(text('workdir'), '/'),
     user: text('user'),
     hostname: text('hostname'),
@@ -132,7 +131,6 @@ function specOf(line: DockerLine, process: ProgramProcess): ContainerSpec {
     tty: flags.has('tty'),
     memoryLimitBytes: parseMemory(lastValue(line, 'memory')),
     cpuLimitMilli: parseCpus(lastValue(line, 'cpus'), process),
-    ...(hasAllCommands && runOptionsOf(line, process)),
   };
 }
 
@@ -179,11 +177,16 @@ function warningsOf(spec: ContainerSpec, process: ProgramProcess): readonly stri
 }
 
 /** Creates a container and passes its id to `then`. Errors get docker's prefix and exit code. */
-function withNewContainer(line: DockerLine, process: ProgramProcess, then: (id: string, spec: ContainerSpec) => void): void {
+function withNewContainer(
+  line: DockerLine,
+  process: ProgramProcess,
+  readSpec: typeof specOf,
+  then: (id: string, spec: ContainerSpec) => void,
+): void {
   try {
-    const spec = specOf(line, process);
+    const spec = readSpec(line, process);
     const id = pullAndCreate(line, spec, process);
-    for (const warning of warningsOf(spec, process)) process.emit(`${warning}\n`, 'err');
+    for (const warning of warningsOf(spec, process)) process.note(warning);
     warnOfSwap(line, process);
     then(id, spec);
   } catch (error) {
@@ -193,15 +196,15 @@ function withNewContainer(line: DockerLine, process: ProgramProcess, then: (id: 
 }
 
 export const create: CliCommand = (line, process) => {
-  withNewContainer(line, process, (id) => process.emit(`${id}\n`));
+  withNewContainer(line, process, specOf, (id) => process.emit(`${id}\n`));
   return 0;
 };
 
-export const run: CliCommand = (line, process) => {
+export function run(line: DockerLine, process: ProgramProcess, readSpec = specOf): number {
   const isDetached = line.flags.has('detach');
-  withNewContainer(line, process, (id, { stdin }) => {
+  withNewContainer(line, process, readSpec, (id, { stdin }) => {
     if (isDetached) process.emit(`${id}\n`);
     startContainer(process, id, isDetached ? undefined : attachOptions(process, stdin));
   });
   return isDetached ? 0 : relay(process);
-};
+}

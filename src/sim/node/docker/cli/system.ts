@@ -11,7 +11,6 @@ import type { CliCommand } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 import { idOf, printRows, render } from './tables.ts';
 import type { Row } from './tables.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const VERSION = '28.5.1';
 const API_VERSION = '1.51';
@@ -30,7 +29,6 @@ export const shortVersion: CliCommand = (_, process) => {
 };
 
 export const version: CliCommand = (line, process) => {
-  if (!hasRule(process.machine.behavior, 'dockerCommands')) return shortVersion(line, process);
   // The server's half needs a running daemon.
   query(process, { call: 'disk-usage' });
   const side = { Version: VERSION, ApiVersion: API_VERSION, APIVersion: API_VERSION, Os: 'linux', Arch: 'amd64' };

@@ -5,7 +5,6 @@ import type { PortBinding, RestartPolicy } from '../../../wire/docker.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
 import { CliError, lastValue } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
 
 const PORT_MAX = 65_535;
 const RANGE_MAX = 200;
@@ -18,12 +17,11 @@ function portRange(text: string): readonly number[] {
   return last <= PORT_MAX ? Array.from({ length: last - first + 1 }, (_, i) => first + i) : [];
 }
 
-export function parsePorts(given: string, { machine }: ProgramProcess): readonly PortBinding[] {
-  const hasAllCommands = hasRule(machine.behavior, 'dockerCommands');
-  if (hasAllCommands && given.endsWith('/sctp')) throw new CliError(notSimulated(given, 'Publish TCP or UDP ports.'));
-  const [, ipv6, text = given, udp] = (hasAllCommands ? /^(?:\[([\da-f:]+)\]:)?(.*?)(\/udp)?$/is.exec(given) : undefined) ?? [];
+export function parsePorts(given: string): readonly PortBinding[] {
+  if (given.endsWith('/sctp')) throw new CliError(notSimulated(given, 'Publish TCP or UDP ports.'));
+  const [, ipv6, text = given, udp] = /^(?:\[([\da-f:]+)\]:)?(.*?)(\/udp)?$/is.exec(given) ?? [];
   const pattern = /^(?:(\d+(?:\.\d+){3}):)?(?:(\d+(?:-\d+)?)?:)?(\d+(?:-\d+)?)(?:\/tcp)?$/;
-  const [, hostIp = ipv6 ?? '0.0.0.0', host, container] = (hasAllCommands || !text.includes('-') ? pattern.exec(text) : undefined) ?? [];
+  const [, hostIp = ipv6 ?? '0.0.0.0', host, container] = pattern.exec(text) ?? [];
   const inner = container === undefined ? [] : portRange(container);
   const outer = host === undefined ? inner.map(() => 0) : portRange(host);
   if (inner.length === 1 && outer.length > 1) throw new CliError(notSimulated(given, 'Give one port of the host, or leave it out.'));

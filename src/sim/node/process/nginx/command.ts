@@ -54,7 +54,7 @@ const NO_FILE = 'BIO_new_file() failed (SSL: error:80000002:system library::No s
 const NO_CERTIFICATE = 'PEM_read_bio_X509_AUX() failed (SSL: error:0480006C:PEM routines::no start line:Expecting: TRUSTED CERTIFICATE)';
 const NO_KEY = 'PEM_read_bio_PrivateKey() failed (SSL: error:1E08010C:DECODER routines::unsupported)';
 
-/** Checks that the files exist and have a PEM block of the right type. What the block encodes is not read. */
+/** Checks that the files exist and have a PEM block of the right type. What the block encodes is not read, nor is the block before version 4. */
 function checkCertificates(process: ServerProcess, http: readonly NginxDirective[]): void {
   const { files, nowUs, hasImageContents } = process;
   for (const { name, args } of allDirectives(http)) {

@@ -4,12 +4,12 @@ import { containsAddress, rangeOf } from '../../../net/addresses.ts';
 import { CLUSTER_DOMAIN, isAddress } from '../../../net/names.ts';
 import { serviceRange } from '../../../net/service-range.ts';
 import { PKI } from '../../admin/certificates.ts';
-import { processDisk, resolveHost } from '../../admin/disk.ts';
+import { resolveHost } from '../../admin/disk.ts';
 import { leaveOut, alternativeHint } from '../../admin/hints.ts';
 import { API_PORT } from '../settings.ts';
 import { DEFAULT_REPOSITORY, repositoryOf } from './images.ts';
 import type { PlaneSettings } from './manifests.ts';
-import { KubeadmError, VERSION } from './run.ts';
+import { KubeadmError } from './run.ts';
 import type { Run } from './run.ts';
 
 const NODE_MASK = 24;
@@ -23,7 +23,7 @@ export interface InitSettings extends PlaneSettings {
 }
 
 /** Refuses any other value of these flags. The first value of each is the default. */
-function requireValues({ args }: Run, allowedByFlag: Readonly<Record<string, readonly string[]>>): void {
+export function requireValues({ args }: Run, allowedByFlag: Readonly<Record<string, readonly string[]>>): void {
   for (const [flag, allowed] of Object.entries(allowedByFlag))
     if (!allowed.includes(args.value(flag) ?? allowed[0] ?? ''))
       throw new KubeadmError(`Wheelhouse simulates only --${flag}=${allowed[0]} on this machine. Use that value, or leave the flag out.`);
@@ -60,7 +60,7 @@ function checkedSettings(run: Run, standard: InitSettings): InitSettings {
   if (!isAddress(advertised))
     throw new KubeadmError(`couldn't use "${advertised}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`);
   const [host = ''] = (args.value('control-plane-endpoint') ?? address).split(':');
-  const ownHosts = [address, name, ...(resolveHost(processDisk(run.process), host) === address ? [host] : [])];
+  const ownHosts = [address, name, ...(resolveHost(run.disk, host) === address ? [host] : [])];
   requireValues(run, {
     'apiserver-advertise-address': [address, '0.0.0.0', ''],
     'apiserver-bind-port': [String(API_PORT)],
@@ -75,22 +75,22 @@ function checkedSettings(run: Run, standard: InitSettings): InitSettings {
   return { ...standard, serviceCidr, repository: repositoryOf(run), endpoint: `${host}:${API_PORT}`, skippedPhases };
 }
 
-export function settingsOf(run: Run): InitSettings {
-  const { args, address, name, hasChecks } = run;
+export function defaultSettings(run: Run): InitSettings {
+  const { args, address } = run;
   const [podCidr, serviceCidr] = [args.value('pod-network-cidr') ?? '', run.machine.directory?.serviceCidr ?? ''];
   const endpoint = `${address}:${API_PORT}`;
-  const standard = { hasChecks, address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, endpoint, skippedPhases: [] };
-  if (!hasChecks)
-    requireValues(run, {
-      'apiserver-advertise-address': [address],
-      'control-plane-endpoint': [address, endpoint, name, `${name}:${API_PORT}`],
-      'service-cidr': [serviceCidr],
-      'kubernetes-version': [VERSION, VERSION.slice(1), 'stable', 'stable-1'],
-    });
-  const settings = hasChecks ? checkedSettings(run, standard) : standard;
+  return { address, podCidr, serviceCidr, repository: DEFAULT_REPOSITORY, endpoint, skippedPhases: [] };
+}
+
+export function settingsOf(run: Run): InitSettings {
+  return checkPodCidr(checkedSettings(run, defaultSettings(run)));
+}
+
+export function checkPodCidr(settings: InitSettings): InitSettings {
+  const { podCidr, address } = settings;
   const problem = podCidr === '' ? undefined : podCidrProblem(podCidr, [address, settings.serviceCidr]);
   // The real kubeadm accepts an overlap, and traffic then goes astray.
-  if (hasChecks && problem?.startsWith(OVERLAPS))
+  if (problem?.startsWith(OVERLAPS))
     throw new KubeadmError(alternativeHint(`--pod-network-cidr=${podCidr} (${problem})`, '--pod-network-cidr=10.244.0.0/16'));
   if (problem) throw new KubeadmError(`networking.podSubnet: Invalid value: "${podCidr}": ${problem}`);
   return settings;

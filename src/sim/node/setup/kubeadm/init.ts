@@ -5,11 +5,8 @@ import { gvrOf } from '../../../api/kind.ts';
 import { byKind } from '../../../api/kinds/index.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { NODES } from '../../../api/resources.ts';
-import { certificateOf } from '../../admin/certificates.ts';
-import { kubeletKubeconfig } from '../../machine/files.ts';
 import { STATIC_PODS } from '../../machine/paths.ts';
 import { PLANE_COMPONENTS } from '../containers.ts';
-import { CA_CERT, CA_KEY } from '../settings.ts';
 import { ADMIN_KUBECONFIG, writeCredentials } from './credentials.ts';
 import { mirrored } from './images.ts';
 import { settingsOf } from './init-settings.ts';
@@ -31,8 +28,10 @@ Alternatively, if you are the root user, `;
 export const KUBECONFIGS = ['admin', 'controller-manager', 'scheduler'].map((name) => `/etc/kubernetes/${name}.conf`);
 const manifestPath = (component: string): string => `/${STATIC_PODS}/${component}.yaml`;
 
-export function init(run: Run): void {
-  const settings = settingsOf(run);
+/** The steps that make the control plane's files. */
+const FILE_STEPS = { writeCredentials, staticPodManifest };
+
+export function init(run: Run, settings = settingsOf(run), steps = FILE_STEPS): void {
   const [token, ttlUs] = [chooseToken(run, run.args.value('token')), ttlOf(run, 'token-ttl')];
   const other = run.machine.directory?.controlPlane ?? '';
   if (other !== '' && other !== run.name)
@@ -42,7 +41,7 @@ export function init(run: Run): void {
   run.print(`[init] Using Kubernetes version: ${VERSION}`);
   const runs = (phase: string): boolean => !settings.skippedPhases.some((each) => `${phase}/`.startsWith(`${each}/`));
   if (runs('preflight')) preflight(run, 'init', PLANE_COMPONENTS.map(manifestPath));
-  writeFiles(run, settings);
+  writeFiles(run, settings, steps);
   startKubelet(run, settings.endpoint, settings.serviceCidr, 'wait-control-plane');
   waitForControlPlane(run);
   if (runs('mark-control-plane')) markControlPlane(run);
@@ -60,23 +59,16 @@ export function init(run: Run): void {
   );
 }
 
-/** Writes the files of a cluster before version 4, in which nothing reads them. */
-function writePlaceholders(run: Run, endpoint: string, caHash: string): void {
-  if (!run.machine.ownsCa) run.write(CA_CERT, certificateOf(caHash));
-  for (const path of [CA_KEY, '/etc/kubernetes/pki/apiserver.crt', '/etc/kubernetes/pki/apiserver.key']) run.write(path);
-  for (const path of KUBECONFIGS) run.write(path, kubeletKubeconfig(endpoint).replace(/ {2}user:\n[^]*/, '  user: {}\n'));
-}
-
-function writeFiles(run: Run, settings: InitSettings): void {
+function writeFiles(run: Run, settings: InitSettings, steps: typeof FILE_STEPS): void {
   const hasCa = run.machine.ownsCa;
-  (run.hasChecks ? writeCredentials : writePlaceholders)(run, settings.endpoint, hasCa ? run.machine.caHash : uniqueHex(run, 'ca'));
+  steps.writeCredentials(run, settings.endpoint, hasCa ? run.machine.caHash : uniqueHex(run, 'ca'));
   run.print(
     hasCa ? '[certs] Using existing ca certificate authority' : '[certs] Generating "ca" certificate and key',
     '[certs] Generating "apiserver" certificate and key',
     '[kubeconfig] Writing "admin.conf" kubeconfig file',
   );
   for (const component of PLANE_COMPONENTS) {
-    run.write(manifestPath(component), staticPodManifest(component, settings));
+    run.write(manifestPath(component), steps.staticPodManifest(component, settings));
     run.print(
       component === 'etcd'
         ? `[etcd] Creating static Pod manifest for local etcd in "/${STATIC_PODS}"`

@@ -5,7 +5,7 @@ import type { Node } from '../../../api/generated/types.ts';
 import { NODES } from '../../../api/resources.ts';
 import type { ClusterInfoResponse } from '../../../wire/setup.ts';
 import { certificateOf } from '../../admin/certificates.ts';
-import { processDisk, resolveHost } from '../../admin/disk.ts';
+import { resolveHost } from '../../admin/disk.ts';
 import { API_PORT, CA_CERT, KUBELET_KUBECONFIG } from '../settings.ts';
 import { preflight, startKubelet, waitForNode } from './phases.ts';
 import { KubeadmError } from './run.ts';
@@ -85,7 +85,7 @@ export function join(run: Run): void {
       `discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. ${HINT}`,
     );
   preflight(run, 'join', [KUBELET_KUBECONFIG, CA_CERT]);
-  const caHash = discover(run, { host: run.hasChecks ? resolveHost(processDisk(run.process), host) : host, port: Number(port) });
+  const caHash = discover(run, { host: resolveHost(run.disk, host), port: Number(port) });
   verify(run, token, pins, caHash);
   run.write(CA_CERT, certificateOf(caHash));
   startKubelet(run, `${host}:${port}`, run.machine.directory?.serviceCidr ?? '', 'kubelet-wait-bootstrap');

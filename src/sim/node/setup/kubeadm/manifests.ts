@@ -14,7 +14,6 @@ interface Networks {
 }
 
 export interface PlaneSettings extends Networks {
-  readonly hasChecks: boolean;
   readonly repository: string;
 }
 
@@ -25,7 +24,7 @@ const CPU_REQUESTS: Readonly<Record<PlaneComponent, string>> = {
   'kube-scheduler': '100m',
 };
 
-function flagsOf(component: PlaneComponent, { address, podCidr, serviceCidr }: Networks): readonly string[] {
+export function flagsOf(component: PlaneComponent, { address, podCidr, serviceCidr }: Networks): readonly string[] {
   const client = (name: string): readonly string[] => [
     'bind-address=127.0.0.1',
     `kubeconfig=/etc/kubernetes/${name}.conf`,
@@ -51,7 +50,7 @@ function flagsOf(component: PlaneComponent, { address, podCidr, serviceCidr }: N
   }
 }
 
-/** Adds the flags that name certificates, which the components of a current cluster check. */
+/** Adds the flags that name certificates, which the components check. */
 export function allFlagsOf(component: PlaneComponent, networks: Networks): readonly string[] {
   const added = {
     etcd: [
@@ -98,7 +97,16 @@ function volumesOf(component: PlaneComponent): string {
   return `  volumes:\n${volumes.join('')}`;
 }
 
-export const staticPodManifest = (component: PlaneComponent, settings: PlaneSettings): string => `apiVersion: v1
+export function staticPodManifest(component: PlaneComponent, settings: PlaneSettings): string {
+  return podManifest(component, settings.repository, allFlagsOf(component, settings), mountsOf(component)) + volumesOf(component);
+}
+
+export const podManifest = (
+  component: PlaneComponent,
+  repository: string,
+  flags: readonly string[],
+  mounts: string,
+): string => `apiVersion: v1
 kind: Pod
 metadata:
   labels:
@@ -110,14 +118,12 @@ spec:
   containers:
   - command:
     - ${component}
-${(settings.hasChecks ? allFlagsOf : flagsOf)(component, settings)
-  .map((flag) => `    - --${flag}\n`)
-  .join('')}    image: ${imageOf(component, settings.repository)}
+${flags.map((flag) => `    - --${flag}\n`).join('')}    image: ${imageOf(component, repository)}
     name: ${component}
     resources:
       requests:
         cpu: ${CPU_REQUESTS[component]}
-${settings.hasChecks ? mountsOf(component) : ''}  hostNetwork: true
+${mounts}  hostNetwork: true
   priority: 2000001000
   priorityClassName: system-node-critical
-${settings.hasChecks ? volumesOf(component) : ''}`;
+`;

@@ -4,7 +4,6 @@ import { formatDuration } from '../../../../go/duration.ts';
 import type { Node } from '../../../api/generated/types.ts';
 import { NODES } from '../../../api/resources.ts';
 import { KUBELET_PORT } from '../../../wire/ports.ts';
-import { processDisk } from '../../admin/disk.ts';
 import { parameterPath } from '../../admin/kernel-settings.ts';
 import { clusterDnsOf } from '../../args.ts';
 import { kubeletConfig, kubeletKubeconfig } from '../../machine/files.ts';
@@ -18,9 +17,10 @@ const REGISTER_ATTEMPTS = 60;
 const HEALTHZ = 'http://127.0.0.1:10248/healthz';
 const SWAP_WARNING =
   'swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node';
+export const KUBELET_CERTIFICATE = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const MIN_CPUS = 2;
 
-const IP_FORWARD = parameterPath('net.ipv4.ip_forward');
+export const IP_FORWARD = parameterPath('net.ipv4.ip_forward');
 
 export const dnsAddressIn = (serviceCidr: string): string => clusterDnsOf({ 'apiserver.service-cluster-ip-range': serviceCidr });
 
@@ -52,7 +52,7 @@ function preflightChecks(run: Run, isInit: boolean, files: readonly string[]): {
       ),
       ...files.flatMap((path) => failedIf(run.exists(path), `FileAvailable-${path.replaceAll('/', '-')}`, `${path} already exists`)),
       ...failedIf(
-        run.hasChecks && processDisk(run.process).read(IP_FORWARD)?.trim() !== '1',
+        run.disk.read(IP_FORWARD)?.trim() !== '1',
         `FileContent-${IP_FORWARD.replaceAll('/', '-')}`,
         `${IP_FORWARD} contents are not set to 1`,
       ),
@@ -83,7 +83,7 @@ export function preflight(run: Run, command: 'init' | 'join', files: readonly st
 export function startKubelet(run: Run, server: string, serviceCidr: string, phase: string): void {
   run.systemctl('stop', 'kubelet');
   run.write(KUBELET_KUBECONFIG, kubeletKubeconfig(server));
-  if (run.hasChecks) run.write('/var/lib/kubelet/pki/kubelet-client-current.pem');
+  run.write(KUBELET_CERTIFICATE);
   run.write('/var/lib/kubelet/kubeadm-flags.env', 'KUBELET_KUBEADM_ARGS=""\n');
   run.write(KUBELET_CONFIG, kubeletConfig(dnsAddressIn(serviceCidr), false));
   run.print(`[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG}"`, '[kubelet-start] Starting the kubelet');

@@ -7,7 +7,8 @@ import { exitWith } from '../../admin/output.ts';
 import { sendServiceRequest } from '../../machine/services.ts';
 import type { ProgramProcess } from '../../shell/process.ts';
 import { callMachine, machineOf } from '../programs/call.ts';
-import { hasRule } from '../../../../base/compat/rules.ts';
+import { parseGoDuration } from '../../../../go/duration.ts';
+import { processDisk, type Disk } from '../../admin/disk.ts';
 
 export const VERSION = 'v1.36.2';
 
@@ -49,8 +50,8 @@ export class Run {
     return machineOf(this.process);
   }
 
-  get hasChecks(): boolean {
-    return hasRule(this.process.machine.behavior, 'kubeadmChecks');
+  get disk(): Disk {
+    return processDisk(this.process);
   }
 
   get name(): string {
@@ -63,6 +64,11 @@ export class Run {
 
   get unixUs(): number {
     return this.process.startedUnixUs + this.process.nowUs;
+  }
+
+  parseDurationUs(text: string): number | undefined {
+    const duration = parseGoDuration(text);
+    return duration.ok ? duration.us : undefined;
   }
 
   print(...lines: readonly string[]): void {

@@ -2,11 +2,8 @@
 import { latin1Text } from '../../../../base/base64.ts';
 import { SECOND_US, formatTime, parseTime } from '../../../../base/time.ts';
 import { digestOf } from '../../../../catalog/images/reference.ts';
-import { parseGoDuration } from '../../../../go/duration.ts';
 import type { Secret } from '../../../api/generated/types.ts';
 import { SECRETS } from '../../../api/resources.ts';
-import { processDisk } from '../../admin/disk.ts';
-import { parseDurationUs } from '../../process/behavior.ts';
 import { API_PORT } from '../settings.ts';
 import { ADMIN_KUBECONFIG } from './credentials.ts';
 import { KubeadmError } from './run.ts';
@@ -39,8 +36,7 @@ export function chooseToken(run: Run, given: string | undefined): string {
 export function ttlOf(run: Run, flag: string): number {
   const text = run.args.value(flag);
   if (text === undefined) return DEFAULT_TTL_US;
-  const duration = parseGoDuration(text);
-  const ttlUs = run.hasChecks || text === '0' ? (duration.ok ? duration.us : undefined) : parseDurationUs(text);
+  const ttlUs = run.parseDurationUs(text);
   if (ttlUs === undefined) throw new KubeadmError(`invalid argument "${text}" for "--${flag}" flag: expected a duration such as 2h`);
   return ttlUs;
 }
@@ -71,7 +67,7 @@ export function isValidToken(run: Run, token: string): boolean {
 }
 
 export function joinCommand(run: Run, token: string): string {
-  const configured = run.hasChecks ? /server: https:\/\/(\S+)/.exec(processDisk(run.process).read(ADMIN_KUBECONFIG) ?? '')?.[1] : undefined;
+  const configured = /server: https:\/\/(\S+)/.exec(run.disk.read(ADMIN_KUBECONFIG) ?? '')?.[1];
   const endpoint = configured ?? `${run.address}:${API_PORT}`;
   return `kubeadm join ${endpoint} --token ${token} --discovery-token-ca-cert-hash sha256:${run.machine.caHash}`;
 }

@@ -11,7 +11,6 @@ import { fetchFile } from './downloads.ts';
 import { firewallCmd } from './firewall-cmd.ts';
 import { kubectl } from './kubectl.ts';
 import { UBUNTU_PROGRAMS } from './ubuntu.ts';
-import { olderKubeadm } from '../../compat/lazy-modules.ts';
 
 const SWAP_FILE = '/swapfile';
 
@@ -66,18 +65,9 @@ function hostname([option = '']: readonly string[], process: ProgramProcess): nu
   return /^(?:-f|--fqdn)$/.test(option) ? exitWith(process, name) : undefined;
 }
 
-const noKubectl = (_args: readonly string[], process: ProgramProcess): number =>
-  exitWith(
-    process,
-    'kubectl: Wheelhouse runs it in your own terminal, which is already configured for this cluster. Leave ssh with exit.',
-    1,
-  );
-
 export const BASIC_PROGRAMS: MachinePrograms = new Map([
   ['firewall-cmd', firewallCmd],
   ['getenforce', getenforce],
-  ['kubeadm', (args, process) => olderKubeadm.get().kubeadm(args, process)],
-  ['kubectl', noKubectl],
   ['reboot', reboot],
   ['sestatus', sestatus],
   ['setenforce', setenforce],

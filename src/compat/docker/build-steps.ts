@@ -1,26 +1,25 @@
-// COPY, ADD, RUN and WORKDIR in a cluster before version 4. build-copy.ts and build-run.ts have those of a current one.
-import type { Variable } from '../../wire/cri.ts';
-import type { PackedFile } from '../../wire/docker.ts';
-import type { BuiltImage } from '../../wire/built-image.ts';
-import type { FileEvent } from '../../wire/files.ts';
-import { execProblem } from '../images/userland.ts';
-import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../shell/access.ts';
-import { absolute, fileFromStart } from '../shell/files.ts';
-import type { Files } from '../shell/files.ts';
-import { HostedProcess } from '../shell/host.ts';
-import { runCommand } from '../shell/shell.ts';
-import { buildError, commandOf } from '../docker/dockerfile.ts';
-import type { Instruction } from '../docker/dockerfile.ts';
-import { baseName, packFiles, pathPattern } from '../docker/files.ts';
-import { hasUnknownFiles, isolatedHost, mergeImage, mergeVariables, parseUser, plainConfig } from '../docker/image-config.ts';
-import { COPY_US, RUN_US, type StepResult } from '../docker/build-steps.ts';
+// COPY, ADD, RUN and WORKDIR in a cluster before version 4.
+import { COPY_US, RUN_US, type StepResult } from '../../sim/node/docker/build-steps.ts';
+import { buildError, commandOf, type Instruction } from '../../sim/node/docker/dockerfile.ts';
+import { baseName, packFiles } from '../../sim/node/docker/files.ts';
+import { isolatedHost, mergeVariables, plainConfig } from '../../sim/node/docker/image-config.ts';
+import { execProblem } from '../../sim/node/images/userland.ts';
+import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../../sim/node/shell/access.ts';
+import { absolute, fileFromStart, type Files } from '../../sim/node/shell/files.ts';
+import { HostedProcess } from '../../sim/node/shell/host.ts';
+import type { BuiltImage } from '../../sim/wire/built-image.ts';
+import type { Variable } from '../../sim/wire/cri.ts';
+import type { PackedFile } from '../../sim/wire/docker.ts';
+import type { FileEvent } from '../../sim/wire/files.ts';
+import { hasUnknownFiles, mergeGenericImage, parseUser, runInOlderShell } from './image-config.ts';
+import { patternWithoutSets } from './path-pattern.ts';
 
 /** Compilers, package managers and download tools. The simulator cannot know which files they create. */
 const BUILD_TOOLS =
   /\b(?:go|gcc|g\+\+|make|cargo|mvnw?|gradlew?|javac|dotnet|npm|npx|yarn|pnpm|pip3?|gem|bundle|git|curl|wget|tar|unzip)\b/;
 const COMPILER_OUTPUT = /\b(?:go build|gcc|g\+\+|cc|rustc)\s(?:[^;&|]*\s)?-o[\s=]+([\w./-]+)/g;
 
-const filesOfImage = (image: BuiltImage): Files => new HostedProcess(isolatedHost(mergeImage(plainConfig(''), image))).files;
+const filesOfImage = (image: BuiltImage): Files => new HostedProcess(isolatedHost(mergeGenericImage(plainConfig(''), image))).files;
 const fileAt = (path: string, content: string | undefined): FileEvent => fileFromStart(path.slice(1), content);
 const folderAt = (path: string, content: '' | undefined): FileEvent => ({ ...fileAt(path, content), is: 'folder' });
 
@@ -31,7 +30,7 @@ export function makeWorkingDir(image: BuiltImage, path: string): StepResult {
 /** Returns the files that a COPY source matches, with paths relative to the destination. `isFile` is set if the source is a single file. */
 function matchSource(source: string, from: readonly PackedFile[] | BuiltImage): readonly (PackedFile & { readonly isFile: boolean })[] {
   const all = 'layers' in from ? (packFiles(filesOfImage(from), '/', 0) ?? []) : from;
-  const pattern = pathPattern(source);
+  const pattern = patternWithoutSets(source);
   const found = all.flatMap((file) => {
     const [matched] = pattern.exec(file.path) ?? [];
     if (matched === undefined) return [];
@@ -76,7 +75,7 @@ export function copyFiles(
 /** Runs a command in a temporary container. A program that is not simulated is assumed to succeed. */
 export function runInImage(instruction: Instruction, image: BuiltImage, buildArgs: readonly Variable[], unixUs: number): StepResult {
   const argv = commandOf(instruction.text);
-  const config = mergeImage({ ...plainConfig(''), command: argv }, image);
+  const config = mergeGenericImage({ ...plainConfig(''), command: argv }, image);
   const host = isolatedHost({ ...config, env: mergeVariables(buildArgs, config.env) }, unixUs);
   const fail = (why: string, output = ''): Error =>
     buildError(
@@ -85,7 +84,7 @@ export function runInImage(instruction: Instruction, image: BuiltImage, buildArg
     );
   const problem = hasUnknownFiles(image) ? undefined : execProblem(host.userland, argv[0] ?? '', new HostedProcess(host));
   if (problem !== undefined) throw fail(problem);
-  const { end, serving, guessedArgs, files, output } = runCommand(argv, host);
+  const { end, serving, guessedArgs, files, output } = runInOlderShell(argv, host);
   if (!end && !serving) throw fail('it never ends. Start long-running programs with CMD or ENTRYPOINT');
   if (end && end.exitCode !== 0) throw fail(`exit code: ${end.exitCode}`, output);
   const isOpaque = !end || guessedArgs !== undefined || BUILD_TOOLS.test(instruction.text);

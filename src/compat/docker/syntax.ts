@@ -1,5 +1,5 @@
 // The commands and flags of docker in sessions before version 4. They refuse everything else, as they did when they were saved.
-import type { DockerSyntax } from '../../../shell/programs/docker-line.ts';
+import type { DockerSyntax } from '../../shell/programs/docker-line.ts';
 
 export const FIRST_SYNTAX: DockerSyntax = {
   commands: {

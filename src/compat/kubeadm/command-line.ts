@@ -1,13 +1,13 @@
-// kubeadm's command line in a cluster before version 4. See command-line.ts for the others.
-import { readArgs } from '../../../shell/programs/args.ts';
-import type { ProgramProcess } from '../shell/process.ts';
-import { exitWith } from '../admin/output.ts';
-import { init } from '../setup/kubeadm/init.ts';
-import { join } from '../setup/kubeadm/join.ts';
-import { reset } from '../setup/kubeadm/reset.ts';
-import { Run, exitCodeOf } from '../setup/kubeadm/run.ts';
-import { token } from '../setup/kubeadm/tokens.ts';
-import { version } from '../setup/kubeadm/version.ts';
+// kubeadm's command line in a cluster before version 4.
+import { readArgs } from '../../shell/programs/args.ts';
+import { exitWith } from '../../sim/node/admin/output.ts';
+import { join } from '../../sim/node/setup/kubeadm/join.ts';
+import { reset } from '../../sim/node/setup/kubeadm/reset.ts';
+import { exitCodeOf, type Run } from '../../sim/node/setup/kubeadm/run.ts';
+import { token } from '../../sim/node/setup/kubeadm/tokens.ts';
+import { version } from '../../sim/node/setup/kubeadm/version.ts';
+import type { ProgramProcess } from '../../sim/node/shell/process.ts';
+import { OlderRun, olderInit } from './run.ts';
 
 interface Command {
   readonly usage: string;
@@ -25,7 +25,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map([
     'init',
     {
       usage: 'init',
-      run: init,
+      run: olderInit,
       words: 0,
       values: [
         'pod-network-cidr',
@@ -74,5 +74,5 @@ export function kubeadm(given: readonly string[], process: ProgramProcess): numb
   const unknown =
     given.find((word) => word.startsWith('-') && !known.includes(word.replace(/^--?|=.*/g, ''))) ?? args.words[command.words + 1];
   if (unknown !== undefined) return exitWith(process, `error: "${unknown}" is unknown, or Wheelhouse does not simulate it.\n${usage}`, 1);
-  return exitCodeOf(process, () => command.run(new Run(process, args)));
+  return exitCodeOf(process, () => command.run(new OlderRun(process, args)));
 }

@@ -1,0 +1,62 @@
+// Wraps the actors of a cluster of an older behaviour version.
+import { hasRule } from '../base/compat/rules.ts';
+import { behaviorOf } from '../base/compat/versions.ts';
+import type { KubectlState } from '../kubectl/actor.ts';
+import { karmadaDefinitions } from '../sim/addons/karmada/definitions.ts';
+import { carryToDefault, send, type Boot, type ClusterState } from '../sim/cluster.ts';
+import type { Actor, Body } from '../sim/kernel/actor.ts';
+import { API_SERVER, CLUSTER, LOAD_BALANCER } from '../sim/wire/actors.ts';
+import type { ApiRequest } from '../sim/wire/api.ts';
+import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
+import type { Message } from '../sim/wire/message.ts';
+import type { NetDial } from '../sim/wire/network.ts';
+import { olderKubectl } from './lazy-modules.ts';
+import { olderRuntime } from './runtime.ts';
+
+function olderCluster(actor: Actor<ClusterState>, options: Boot['options']): Actor<ClusterState> {
+  return {
+    ...actor,
+    receive(state, body, ctx) {
+      const message = body as Boot | NetDial;
+      if (message.type === 'boot' && !hasRule(options, 'karmadaDefaults')) return actor.receive(state, withOlderKarmada(message), ctx);
+      if (message.type === 'net-dial' && !hasRule(options, 'localAddresses')) {
+        if (message.dial.host === DEFAULT_MACHINE) return carryToDefault(state.machines, message, ctx);
+        if (message.dial.host === '0.0.0.0') return send(ctx, LOAD_BALANCER, message);
+      }
+      return actor.receive(state, message, ctx);
+    },
+  };
+}
+
+function withOlderKarmada(boot: Boot): Boot {
+  const definitions = new Map(karmadaDefinitions((schema) => schema).map((each) => [each.metadata.name, each]));
+  return boot.addons ? { ...boot, addons: boot.addons.map((each) => definitions.get(each.metadata.name) ?? each) } : boot;
+}
+
+function withoutLogCheck(body: Body): Body | ApiRequest {
+  const message = body as Message;
+  if (message.type !== 'api-request' || !message.options.logError) return body;
+  const { logError: _, ...options } = message.options;
+  return { ...message, options };
+}
+
+function olderKubectlActor(actor: Actor<KubectlState>, options: Boot['options']): Actor<KubectlState> {
+  const runClass: KubectlState['runClass'] = () => olderKubectl.get().runClassOf(options);
+  return { ...actor, init: (id, args) => ({ ...actor.init(id, args), runClass }) };
+}
+
+export function olderActor(actor: Actor, options: Boot['options']): Actor {
+  switch (actor.kind) {
+    case CLUSTER:
+      return olderCluster(actor as Actor<ClusterState>, options);
+    case API_SERVER:
+      if (hasRule(options, 'listAndLogOptions')) return actor;
+      return { ...actor, receive: (state, message, ctx) => actor.receive(state, withoutLogCheck(message), ctx) };
+    case 'container-runtime':
+      return behaviorOf(options) < 4 ? olderRuntime(options) : actor;
+    case 'kubectl':
+      return olderKubectlActor(actor as Actor<KubectlState>, options);
+    default:
+      return actor;
+  }
+}

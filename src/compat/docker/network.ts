@@ -1,0 +1,53 @@
+// Docker's network before version 4: one bridge, no name files and no docker-proxy.
+import { forwardPublishedPort as forwardThroughProxy, containerAt, BRIDGE_GATEWAY, ANY_ADDRESS } from '../../sim/node/docker/network.ts';
+import type { Context } from '../../sim/kernel/actor.ts';
+import type { Networking } from '../../sim/node/docker/containers.ts';
+import { namesOf } from '../../sim/node/docker/name-files.ts';
+import { checkPortsAreFree } from '../../sim/node/docker/networks.ts';
+import { isLoopbackOnly } from '../../sim/node/process/listeners.ts';
+import { serveRequest } from '../../sim/node/runtime/requests.ts';
+import { listenerOf } from '../../sim/node/runtime/serving.ts';
+import type { RuntimeState } from '../../sim/node/runtime/state.ts';
+import type { NetConnect, NetDial, NetDialResponse } from '../../sim/wire/network.ts';
+
+const ACCEPT_US = 300;
+
+/** Handles a connection to a container from its own node. Returns whether it did. */
+export function routeThroughDocker(state: RuntimeState, _sandboxId: string, { requestId, dial, client }: NetDial, ctx: Context): boolean {
+  const { host, port, asked, protocol } = dial;
+  const found = containerAt(state, host);
+  if (!found) return false;
+  const listener = listenerOf(state, found.record.container.sandboxId, port, ctx.unixUs);
+  const server = listener && !isLoopbackOnly(listener.plan, port) ? listener : undefined;
+  const text = (server && asked && serveRequest(state, server, port, asked, client || BRIDGE_GATEWAY, ctx)?.text) ?? '';
+  const outcome = server || protocol !== 'TCP' ? 'answered' : 'refused';
+  const response: NetDialResponse = {
+    type: 'net-dial-response',
+    requestId,
+    outcome,
+    name: host,
+    addresses: [host],
+    missing: '',
+    secure: false,
+    text,
+  };
+  ctx.after(ACCEPT_US, response);
+  return true;
+}
+
+export function forwardPublishedPort(state: RuntimeState, connection: NetConnect): NetConnect {
+  const forwarded = forwardThroughProxy(state, connection);
+  if (forwarded === connection) return connection;
+  const { address, port } = forwarded;
+  return { ...connection, address, port, client: connection.client || BRIDGE_GATEWAY, isServicePort: true };
+}
+
+export const OLDER_NETWORKING: Networking = {
+  // The address of a binding is ignored.
+  checkPortsAreFree: (state, ports) =>
+    checkPortsAreFree(
+      state,
+      ports.map((port) => ({ ...port, hostIp: ANY_ADDRESS })),
+    ),
+  namesOf: (state, found) => ({ ...found.record.config.names, ip: namesOf(state, found).ip }),
+};

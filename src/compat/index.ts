@@ -1,0 +1,29 @@
+// Sets up a world for its behaviour version. The simulator imports nothing from this folder.
+import type { SavedSession, WorldConfig } from '../protocol/index.ts';
+import { hasBareMachines } from '../base/bare-machines.ts';
+import { hasRule } from '../base/compat/rules.ts';
+import { CURRENT_BEHAVIOR, behaviorOf } from '../base/compat/versions.ts';
+import type { LazyModule } from '../base/lazy-module.ts';
+import type { WorldOptions } from '../sim/world.ts';
+import { olderActors, olderBareMachine, olderDockerCli, olderDockerDaemon, olderKubectl, olderShells } from './lazy-modules.ts';
+import type { Boot } from '../sim/cluster.ts';
+
+export function worldOptionsOf(options: Boot['options']): Pick<WorldOptions, 'warmCaches' | 'replace'> {
+  const warmCaches = hasRule(options, 'warmCaches');
+  if (behaviorOf(options) === CURRENT_BEHAVIOR) return { warmCaches };
+  return { warmCaches, replace: (actor) => olderActors.get().olderActor(actor, options) };
+}
+
+/** Returns the modules to load before a cluster is opened. */
+export function olderModulesOf({ format, options }: WorldConfig, inputs: SavedSession['inputs']): readonly LazyModule[] {
+  const version = format === 2 ? behaviorOf(options) : 1;
+  if (version === CURRENT_BEHAVIOR) return [];
+  const usesDocker = inputs.some(({ input }) => input.type === 'kubectl' && (input.program === 'docker' || input.program === 'ssh'));
+  return [
+    olderActors,
+    olderKubectl,
+    ...(hasRule(version, 'shellTools') ? [] : [olderShells]),
+    ...(usesDocker && !hasRule(version, 'dockerDaemon') ? [olderDockerCli, olderDockerDaemon] : []),
+    ...(hasBareMachines(options) && !hasRule(version, 'kubeadmChecks') ? [olderBareMachine] : []),
+  ];
+}

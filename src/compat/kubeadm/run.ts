@@ -1,0 +1,46 @@
+// kubeadm before version 4. It reads none of the machine's settings, and nothing reads the credentials that it writes.
+import { certificateOf } from '../../sim/node/admin/certificates.ts';
+import type { Disk } from '../../sim/node/admin/disk.ts';
+import { kubeletKubeconfig } from '../../sim/node/machine/files.ts';
+import { parseDurationUs } from '../../sim/node/process/behavior.ts';
+import { checkPodCidr, defaultSettings, requireValues } from '../../sim/node/setup/kubeadm/init-settings.ts';
+import { KUBECONFIGS, init } from '../../sim/node/setup/kubeadm/init.ts';
+import { flagsOf, podManifest } from '../../sim/node/setup/kubeadm/manifests.ts';
+import { IP_FORWARD, KUBELET_CERTIFICATE } from '../../sim/node/setup/kubeadm/phases.ts';
+import { Run, VERSION } from '../../sim/node/setup/kubeadm/run.ts';
+import { API_PORT, CA_CERT, CA_KEY } from '../../sim/node/setup/settings.ts';
+
+export class OlderRun extends Run {
+  override get disk(): Disk {
+    return { ...super.disk, read: (path) => (path === IP_FORWARD ? '1' : undefined) };
+  }
+
+  override parseDurationUs(text: string): number | undefined {
+    return text === '0' ? 0 : parseDurationUs(text);
+  }
+
+  override write(path: string, text?: string): void {
+    if (path !== KUBELET_CERTIFICATE) super.write(path, text);
+  }
+}
+
+function writePlaceholders(run: Run, endpoint: string, caHash: string): void {
+  if (!run.machine.ownsCa) run.write(CA_CERT, certificateOf(caHash));
+  for (const path of [CA_KEY, '/etc/kubernetes/pki/apiserver.crt', '/etc/kubernetes/pki/apiserver.key']) run.write(path);
+  for (const path of KUBECONFIGS) run.write(path, kubeletKubeconfig(endpoint).replace(/ {2}user:\n[^]*/, '  user: {}\n'));
+}
+
+export function olderInit(run: Run): void {
+  const { address, name } = run;
+  const settings = defaultSettings(run);
+  requireValues(run, {
+    'apiserver-advertise-address': [address],
+    'control-plane-endpoint': [address, settings.endpoint, name, `${name}:${API_PORT}`],
+    'service-cidr': [settings.serviceCidr],
+    'kubernetes-version': [VERSION, VERSION.slice(1), 'stable', 'stable-1'],
+  });
+  init(run, checkPodCidr(settings), {
+    writeCredentials: writePlaceholders,
+    staticPodManifest: (component) => podManifest(component, settings.repository, flagsOf(component, settings), ''),
+  });
+}

@@ -1,0 +1,24 @@
+// Kubeconfig files before version 4. They are not checked, and `.kube/config` under any directory is the default file.
+import { CONFIG_FILE, configOf } from '../../kubectl/config.ts';
+import type { KubeConfig } from '../../kubectl/default-config.ts';
+import { kubeconfigOf, pathsOf, type KubeconfigSource } from '../../kubectl/kubeconfig.ts';
+import { parseManifest } from '../../kubectl/manifest.ts';
+import { fileNamed } from '../../kubectl/paths.ts';
+
+export const isDefaultFile = (path: string): boolean => path.endsWith('.kube/config');
+
+export function readUnchecked(source: KubeconfigSource): KubeConfig {
+  const paths = pathsOf(source).map((path) => (isDefaultFile(path) ? CONFIG_FILE : path));
+  const parsed = paths.flatMap((path) => {
+    const file = path === CONFIG_FILE ? undefined : fileNamed(source, path);
+    return file ? [[path, configOf(parseManifest(file, false).documents[0]?.object)] as const] : [];
+  });
+  const own = parsed.length === 0 ? source.own : { ...source.own, files: { ...source.own.files, ...Object.fromEntries(parsed) } };
+  return kubeconfigOf({ own, named: paths.join(':'), files: [] });
+}
+
+/** Writes the whole merged configuration to the first file. */
+export function writeToFirstFile(source: KubeconfigSource, written: KubeConfig): KubeConfig {
+  const [path = CONFIG_FILE] = pathsOf(source);
+  return isDefaultFile(path) ? written : { ...source.own, files: { ...source.own.files, [path]: written } };
+}

@@ -1,0 +1,82 @@
+// kubectl before version 5.
+import { hasRule } from '../../base/compat/rules.ts';
+import type { ClusterOptions } from '../../base/compat/versions.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { Command } from '../../kubectl/command.ts';
+import { checkConnection, contextOf, type Context } from '../../kubectl/config.ts';
+import { ADMINISTRATOR, serversOf, type User } from '../../kubectl/default-config.ts';
+import { KubectlError } from '../../kubectl/errors.ts';
+import type { Task } from '../../kubectl/program.ts';
+import { Run } from '../../kubectl/run.ts';
+import { Shell } from '../../kubectl/shell.ts';
+import type { ShellHost } from '../../sim/node/shell/host.ts';
+import { olderShells } from '../lazy-modules.ts';
+import { isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
+
+class Version4Shell extends Shell {
+  override bodyToCreate(object: JsonObject): JsonObject {
+    return object;
+  }
+}
+
+class Version4Run extends Run {
+  static override readonly Shell = Version4Shell;
+}
+
+/** Every server of the kubeconfig leads to the cluster, and a user without a token is the administrator. */
+class UncheckedShell extends Version4Shell {
+  override readonly servers = serversOf(this.config);
+  override readonly interpreter: ShellHost['interpreter'] = (host) => new (olderShells.get().OlderShell)(host);
+
+  /** Lines without a value are skipped. */
+  override generatorPairs(text: string): ReturnType<Shell['generatorPairs']> {
+    return super.generatorPairs(text.replaceAll(/^[^=\n]*$/gm, ''));
+  }
+
+  /** The last value wins. */
+  override onRepeatedKey(): void {}
+
+  /** The current context need not exist, and only a user's token is read. */
+  protected override resolveContext(): Context {
+    const { config, flags } = this;
+    if (!isDefaultFile(flags.text('kubeconfig'))) this.requireKubeconfig();
+    const currentContext = config.contexts[config.currentContext] ? config.currentContext : '';
+    const users = Object.entries(config.users).map(([name, { token }]) => [name, typeof token === 'string' ? { token } : {}] as const);
+    return contextOf({ ...config, currentContext, users: Object.fromEntries(users) }, flags);
+  }
+
+  protected override connect(): User {
+    const { context, flags } = this;
+    checkConnection(this.servers.includes(context.server), context, flags, this.unixUs);
+    const token = flags.text('token') || context.entry?.token;
+    const user = token === undefined ? ADMINISTRATOR : { user: '', groups: [], token };
+    if (flags.text('as') === '') return user;
+    const uid = flags.has('as-uid') && { uid: flags.text('as-uid') };
+    return { ...user, impersonate: { user: flags.text('as'), groups: flags.all('as-group'), ...uid } };
+  }
+}
+
+/** Ends `kubectl cp POD:PATH FILE` when it has found the pod and is about to open a stream. */
+function* refuseDownload(copy: Task): Task {
+  let step = copy.next();
+  while (!step.done && step.value.type !== 'open') step = copy.next(yield step.value);
+  throw new KubectlError('this kubectl has no directory to write to. To see the file: kubectl exec POD -- cat PATH');
+}
+
+class UncheckedRun extends Run {
+  static override readonly Shell = UncheckedShell;
+  static override readonly readConfig = readUnchecked;
+  static override readonly writeConfig = writeToFirstFile;
+
+  protected override start(command: Command, shell: Shell): ReturnType<Command['run']> {
+    if (command.name === 'apply' && shell.flags.text('applyset') !== '')
+      throw new KubectlError("unknown flag: --applyset\nSee 'kubectl apply --help' for usage.");
+    const task = command.run(shell);
+    return task && command.name === 'cp' && shell.words[0]?.includes(':') ? refuseDownload(task) : task;
+  }
+}
+
+export function runClassOf(options: ClusterOptions): typeof Run {
+  if (!hasRule(options, 'kubectlChecks')) return UncheckedRun;
+  return hasRule(options, 'recreateSavedObjects') ? Run : Version4Run;
+}
