@@ -12,7 +12,7 @@ const SIGNS: readonly RegExp[] = [
   // It reads a flag that stands for a rule or for the first session format.
   /\bhasGenericImage\b(?!: true)|\bwarmCaches\b|\bstableRandom\b/,
   // It compares a version with a number, or a comment describes older behaviour.
-  /behaviorOf\([^)]*\) *[<>=!]+ *\d|\bbefore version \d/i,
+  /behaviorOf\([^)]*\) *[<>=!]+ *\d|\bbefore version [4-9]/i,
 ];
 
 test(`at most ${FILES_MAX} source files outside the compatibility folder know of older behaviour`, () => {

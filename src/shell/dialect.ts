@@ -1,5 +1,5 @@
 /**
- * The page's terminal and the nodes of a current cluster use the `bash` dialect, because learners paste commands from tutorials. Other shells
+ * The page's terminal and the nodes use the `bash` dialect, because learners paste commands from tutorials. Other shells
  * use `container`, which is more lenient and has no `&>`. Saved sessions replay their scripts, so the `container` dialect must not change.
  */
 export type Dialect = 'bash' | 'container';

@@ -23,7 +23,7 @@ export interface ImageConfig {
   readonly user: string;
   readonly ports: readonly number[];
   readonly labels: Readonly<Record<string, string>>;
-  /** Only builds in a current cluster set these: MAINTAINER, SHELL, the VOLUME paths, the UDP ports, and the instructions of ONBUILD. */
+  /**  MAINTAINER, SHELL, the VOLUME paths, the UDP ports, and the instructions of ONBUILD. */
   readonly author?: string;
   readonly shell?: readonly string[];
   readonly volumes?: readonly string[];

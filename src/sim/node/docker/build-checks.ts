@@ -1,4 +1,4 @@
-// The parts of a Dockerfile that a current cluster accepts. Each is simulated, harmless here, or reported as not simulated.
+// The parts of a Dockerfile that the builder accepts. Each is simulated, harmless here, or reported as not simulated.
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { Variable } from '../../wire/cri.ts';
 import { absolute } from '../shell/files.ts';

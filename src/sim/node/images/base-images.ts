@@ -1,4 +1,4 @@
-// The contents of well-known base images. In a current cluster, builds and containers see exactly these programs and paths.
+// The contents of well-known base images. Builds and containers see exactly these programs and paths.
 import { memoize } from '../../../base/memoize.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';

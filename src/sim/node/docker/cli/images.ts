@@ -35,7 +35,7 @@ export const rmi: CliCommand = (line, process) =>
   forEachWord(line, process, (image) => process.emit(call(process, { call: 'remove-image', image, force: line.flags.has('force') })));
 
 export const login: CliCommand = (_, process) => {
-  process.emit('Wheelhouse checks no password: its registry accepts everyone.\n', 'err');
+  process.note('Wheelhouse checks no password: its registry accepts everyone.');
   process.emit('Login Succeeded\n');
   return 0;
 };
