@@ -109,7 +109,7 @@ export default defineConfig({
           groups: [
             { name: 'simulator', test: (id) => id.endsWith('src/worker/simulator.ts'), priority: 1 },
             // So is kubectl: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
-            { name: 'kubectl', test: (id) => id.endsWith('src/kubectl/run.ts') },
+            { name: 'kubectl', test: (id) => id.endsWith('src/workstation/run.ts') },
           ],
         },
       },

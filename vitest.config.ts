@@ -27,7 +27,7 @@ const SHARED_FILES = TEST_FILES.filter((path) => !ISOLATED_FILES.includes(path))
  * `wheelhouse mark` is left to Vite, which bundles the built-in lessons.
  */
 const NATIVE_MODULES =
-  /^(?!.*\/node_modules\/|.*\/mark-cli\.ts$).*\/src\/(base|go|shell|catalog|sim|kubectl|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
+  /^(?!.*\/node_modules\/|.*\/mark-cli\.ts$).*\/src\/(base|go|shell|catalog|sim|kubectl|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. */
 const LONG_FILES = ['lessons.extended.test.ts', 'server/kubectl.extended.test.ts', 'chaos.extended.test.ts', 'scenarios.test.ts'];

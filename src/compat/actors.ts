@@ -1,7 +1,7 @@
 // Wraps the actors of a cluster of an older behaviour version.
 import { hasRule } from '../base/compat/rules.ts';
 import { behaviorOf } from '../base/compat/versions.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { karmadaDefinitions } from '../sim/addons/karmada/definitions.ts';
 import { carryToDefault, send, type Boot, type ClusterState } from '../sim/cluster.ts';
 import type { Actor, Body } from '../sim/kernel/actor.ts';

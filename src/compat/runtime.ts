@@ -4,14 +4,14 @@ import { hasRule } from '../base/compat/rules.ts';
 import { PROXY_PROGRAMS } from '../sim/addons/proxy-programs.ts';
 import type { Actor, Body, Context } from '../sim/kernel/actor.ts';
 import { clusterSetup } from '../sim/lazy-modules.ts';
-import { dockerDaemon } from '../sim/node/docker/lazy-modules.ts';
 import { containerRuntime } from '../sim/node/runtime/runtime.ts';
 import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { listContainerStats } from '../sim/node/runtime/stats.ts';
-import type { ShellHost } from '../sim/node/shell/host.ts';
+import type { ShellHost } from '../sim/linux/host.ts';
 import type { Message } from '../sim/wire/message.ts';
 import { olderBareMachine, olderDockerDaemon, olderShells } from './lazy-modules.ts';
 import type { Boot } from '../sim/cluster.ts';
+import { dockerDaemon } from '../sim/software/lazy-modules.ts';
 
 function interpreterOf(options: Boot['options']): ShellHost['interpreter'] {
   if (hasRule(options, 'shellTools')) return undefined;

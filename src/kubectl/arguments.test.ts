@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { TestCluster } from '../testing/clusters.ts';
 import { goalOf, isMet } from './commands/wait-goals.ts';
 import type { RunOutput } from './messages.ts';
-import { runToEnd } from './run-to-completion.ts';
+import { runToEnd } from '../workstation/run-to-completion.ts';
 
 const { kernel } = new TestCluster(1, 1).session;
 const run = (line: string, text = ''): RunOutput => runToEnd(kernel, line.split(' '), [{ name: 'file', text }]);

@@ -15,7 +15,7 @@ import { fileNamed } from './paths.ts';
 import type { Task } from './program.ts';
 import { exchangeLines } from './request-log.ts';
 import type { JsonObject } from '../base/json.ts';
-import type { ShellHost } from '../sim/node/shell/host.ts';
+import type { ShellHost } from '../sim/linux/host.ts';
 import { envFilePairs } from './env-file.ts';
 
 const LOOPBACK_URL = /^https?:\/\/(?:127\.0\.0\.1|localhost):/;

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { TestCluster } from '../testing/clusters.ts';
-import { outputOf } from './actor.ts';
-import type { KubectlState } from './actor.ts';
+import { outputOf } from '../workstation/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { KUBECTL } from './messages.ts';
 import type { RunCommand, RunOutput, StopCommand, TypeInto } from './messages.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../kubectl/run-to-completion.ts';
+import { runToEnd } from '../workstation/run-to-completion.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import type { Credentials } from '../sim/wire/api.ts';
 import type { Server } from '../sim/apiserver/server.ts';

@@ -3,7 +3,7 @@ import { parseTime } from '../base/time.ts';
 import type { KubeConfig } from '../kubectl/default-config.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { Configure, FileText, RunOutput } from '../kubectl/messages.ts';
-import { runToEnd } from '../kubectl/run-to-completion.ts';
+import { runToEnd } from '../workstation/run-to-completion.ts';
 import type { State } from './state-file.ts';
 import { WorldServer } from './world-server.ts';
 import type { WorldServerOptions } from './world-server.ts';

@@ -20,7 +20,7 @@ import type { Actor, Body } from '../sim/kernel/actor.ts';
 import { hashWorld } from '../sim/kernel/hash.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { createWorld } from '../sim/world.ts';
-import { kubectlActor } from '../kubectl/actor.ts';
+import { kubectlActor } from '../workstation/actor.ts';
 import { backendActor } from './backend-actor.ts';
 import type { BackendState } from './backend-actor.ts';
 import { gatewayActor } from './gateway.ts';

@@ -30,7 +30,6 @@ import { internalIpOf } from './node/args.ts';
 import type { NetDial } from './wire/network.ts';
 import { NO_ROUTE, UNKNOWN_NAME, errorChunk } from './wire/streams.ts';
 import type { LoginMessage } from './wire/streams.ts';
-import { dockerDaemon } from './node/docker/lazy-modules.ts';
 import { DEFAULT_MACHINE } from './wire/docker.ts';
 import type { RegisterImage, UserImage } from './wire/docker.ts';
 import { hasBareMachines } from '../base/bare-machines.ts';
@@ -40,6 +39,7 @@ import { MACHINE } from '../base/control-plane.ts';
 import type { ControlPlaneHost, JoinMachines } from './control-plane-machines.ts';
 import { controlPlaneMachines } from './lazy-modules.ts';
 import type { SchedulerConfigure } from './wire/scheduler.ts';
+import { dockerDaemon } from './software/lazy-modules.ts';
 
 export type Component =
   | 'apiserver'

@@ -7,7 +7,7 @@ export const deviceDriver = lazyModule(() => import('./addons/dra-example-driver
 export const operator = lazyModule(() => import('./addons/website-operator/index.ts'));
 export const dashboard = lazyModule(() => import('./addons/dashboard/index.ts'));
 export const logging = lazyModule(() => import('./addons/logging/index.ts'));
-export const clusterSetup = lazyModule(() => import('./node/setup/index.ts'));
-export const nodeAdmin = lazyModule(() => import('./node/admin/index.ts'));
+export const clusterSetup = lazyModule(() => import('./software/bare-machine/index.ts'));
+export const nodeAdmin = lazyModule(() => import('./software/system/index.ts'));
 export const apiBalancer = lazyModule(() => import('./addons/api-load-balancer.ts'));
 export const controlPlaneMachines = lazyModule(() => import('./control-plane-machines.ts'));

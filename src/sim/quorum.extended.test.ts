@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../base/prng.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
-import { outputOf } from '../kubectl/actor.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import { outputOf } from '../workstation/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { TestCluster, deployment } from '../testing/clusters.ts';
 import { findCondition } from './api/conditions.ts';
 import type { Lease, Node, Pod } from './api/generated/types.ts';

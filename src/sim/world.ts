@@ -23,7 +23,7 @@ import { Kernel } from './kernel/kernel.ts';
 import type { LatencyTable } from './kernel/latency.ts';
 import { lazyActor } from './kernel/lazy-actor.ts';
 import { apiBalancer, clusterSetup, dashboard, deviceDriver, gateway, ingress, logging, nodeAdmin, operator } from './lazy-modules.ts';
-import { withMachines } from './node/bare-runtime.ts';
+import { withMachines } from './software/machines.ts';
 import { SETUP } from './wire/setup.ts';
 import { API_LOAD_BALANCER } from '../base/control-plane.ts';
 import { API_SERVER, INGRESS_NGINX, NGINX_GATEWAY } from './wire/actors.ts';

@@ -1,7 +1,7 @@
 // A full cluster for tests: a session with machines and kubectl, and helpers for user actions.
 import '../worker/all-modules.ts';
-import { kubectlActor, outputOf } from '../kubectl/actor.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import { kubectlActor, outputOf } from '../workstation/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { RunCommand, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';

@@ -5,11 +5,11 @@ import { startTranslations } from '../i18n/index.ts';
 import type { Command, CommandLine, CommandOutput, UserInput, WorldConfig } from '../protocol/index.ts';
 import { parseLine } from '../shell/parser.ts';
 import { DEFAULT_CONFIG } from '../state/config.ts';
-import { environmentOf } from '../ui/actions/terminal/environment.ts';
-import { ShellState, runScript } from '../ui/actions/terminal/host.ts';
-import { type ProgramOutput, inPrintedOrder } from '../ui/actions/terminal/output.ts';
-import type { TerminalEnvironment } from '../ui/actions/terminal/process.ts';
-import { rawUrlOf } from '../ui/actions/terminal/web/addresses.ts';
+import { environmentOf } from '../terminal/environment.ts';
+import { ShellState, runScript } from '../terminal/host.ts';
+import { type ProgramOutput, inPrintedOrder } from '../terminal/output.ts';
+import type { TerminalEnvironment } from '../terminal/process.ts';
+import { rawUrlOf } from '../terminal/web/addresses.ts';
 import { PageCluster } from './page-cluster.ts';
 
 /** A command that has not ended after this many story steps is left running. */

@@ -1,6 +1,6 @@
 // The list of components from which the page builds its scene.
 import { instanceOf, kindOf } from '../base/actor-id.ts';
-import { TERMINAL } from '../kubectl/terminal.ts';
+import { TERMINAL } from '../workstation/bridge.ts';
 import type { ComponentFacts, ComponentRole } from '../protocol/index.ts';
 
 /** The role of each kind of actor that is drawn outside the nodes. Every instance of a listed kind is drawn. */

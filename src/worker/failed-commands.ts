@@ -1,6 +1,6 @@
 // Tracks which of a session's commands have failed, so that a replay can tell a new failure from one that the user also saw.
-import { outputOf } from '../kubectl/actor.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import { outputOf } from '../workstation/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { MessageId } from '../sim/kernel/actor.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';

@@ -11,8 +11,8 @@ import type { Actor, ActorId, Body } from '../sim/kernel/actor.ts';
 import { FEDERATION } from '../sim/wire/federation.ts';
 import { Session } from '../sim/session.ts';
 import { createWorld } from '../sim/world.ts';
-import { kubectlActor, outputOf } from '../kubectl/actor.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import { kubectlActor, outputOf } from '../workstation/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { openApiDocuments, queries } from './lazy-modules.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
@@ -34,7 +34,7 @@ import { advance, describePlayhead, lastShown, stepBack, stepForward } from './s
 import type { Moved } from './stepper.ts';
 import { withSystemPods } from './system-pods.ts';
 import { LiveStory } from './story/live-story.ts';
-import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './terminal.ts';
+import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './bridge.ts';
 import { PROTOCOL_VERSION, isQuiet } from '../protocol/index.ts';
 import type {
   Command,

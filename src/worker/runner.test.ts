@@ -3,7 +3,7 @@ import './all-modules.ts';
 import { LazyModule } from '../base/lazy-module.ts';
 import { WEBSITE_OPERATOR } from '../catalog/addons/website-operator.ts';
 import { ADMINISTRATOR } from '../kubectl/default-config.ts';
-import { commands as kubectlCommands } from '../kubectl/lazy-modules.ts';
+import { commands as kubectlCommands } from '../workstation/lazy-modules.ts';
 import type { Command, CommandLine, ObserveQuery, Reply, Update, WorldConfig } from '../protocol/index.ts';
 import { deviceDriver } from '../sim/lazy-modules.ts';
 import { DEFAULT_CONFIG, bareConfigOf, configOf, withControlPlanes, withMemberClusters } from '../state/config.ts';

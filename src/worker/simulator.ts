@@ -1,7 +1,7 @@
 // The worker's side of the protocol. The simulation runs only here.
-import { commands } from '../kubectl/lazy-modules.ts';
+import { commands } from '../workstation/lazy-modules.ts';
 import { holdWhileAlive } from '../protocol/liveness.ts';
-import { imageLayouts } from '../sim/node/images/lazy-modules.ts';
+import { imageLayouts } from '../sim/software/lazy-modules.ts';
 import { buffersOf } from './marks.ts';
 import { CommandRunner } from './runner.ts';
 import type { CommandEnvelope, DownloadReport, LivenessMessage, ReplayProgressReport, ReplyEnvelope } from '../protocol/index.ts';

@@ -6,9 +6,9 @@ import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../catalog/images/registry.ts';
-import { dockerDaemon } from '../sim/node/docker/lazy-modules.ts';
-import type { UserImageLookup } from '../sim/node/docker/registry.ts';
+import type { UserImageLookup } from '../sim/software/docker/registry.ts';
 import { hasBareMachines } from '../base/bare-machines.ts';
+import { dockerDaemon } from '../sim/software/lazy-modules.ts';
 
 /** Lists the images of a pod's containers as its spec names them. */
 export function imagesOf({ spec }: Pod): readonly string[] {

@@ -1,5 +1,5 @@
 import { kindOf } from '../base/actor-id.ts';
-import type { KubectlState } from '../kubectl/actor.ts';
+import type { KubectlState } from '../workstation/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { MessageId } from '../sim/kernel/actor.ts';
 import type { RuntimeState } from '../sim/node/runtime/state.ts';

@@ -1,14 +1,15 @@
 /**
  * The layers of src/, as data. Imports point left only:
  *
- *     base ← go ← shell ← catalog ← sim ← kubectl ← protocol ← { compat ← worker ← server, view ← state ← lessons ← ui ← main.tsx }
+ *     base ← go ← shell ← catalog ← sim ← kubectl ← workstation ← protocol
+ *     protocol ← { compat ← worker ← server, view ← state ← { terminal, lessons } ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside view.
  * The server also uses the parts of state and lessons that need no browser, to check lessons.
  * Tests and test support may import everything, and nothing else may import them.
  */
 const FOUNDATION = ['base', 'go', 'shell', 'catalog'];
-const SIMULATOR = ['sim', 'kubectl'];
+const SIMULATOR = ['sim', 'kubectl', 'workstation'];
 
 /** @type {Record<string, {values: string[], types: string[]}>} */
 const LAYERS = {
@@ -19,6 +20,7 @@ const LAYERS = {
   catalog: { values: ['base', 'go'], types: [] },
   sim: { values: FOUNDATION, types: [] },
   kubectl: { values: [...FOUNDATION, 'sim'], types: [] },
+  workstation: { values: [...FOUNDATION, 'sim', 'kubectl'], types: [] },
   protocol: { values: FOUNDATION, types: SIMULATOR },
   compat: { values: [...FOUNDATION, ...SIMULATOR], types: ['protocol'] },
   worker: { values: [...FOUNDATION, ...SIMULATOR, 'compat', 'protocol', 'polyfills'], types: [] },
@@ -26,15 +28,16 @@ const LAYERS = {
   i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
   view: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
   state: { values: [...FOUNDATION, 'protocol', 'view', 'i18n'], types: SIMULATOR },
+  terminal: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'i18n'], types: SIMULATOR },
   lessons: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'i18n'], types: SIMULATOR },
-  ui: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'i18n', 'polyfills'], types: SIMULATOR },
+  ui: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'terminal', 'lessons', 'i18n', 'polyfills'], types: SIMULATOR },
   main: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n', 'polyfills'], types: SIMULATOR },
 };
 
 /** The shared folders of src/sim. Each may import those before it. */
-const SIM_SHARED = ['kernel', 'api', 'wire', 'net', 'rest', 'client'];
-/** Components may import the shared folders, but not each other. The files directly in src/sim assemble them. */
-const SIM_COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'node', 'addons'];
+const SIM_SHARED = ['kernel', 'api', 'wire', 'net', 'rest', 'client', 'linux'];
+/** Components may import the shared folders, but not each other, except that software runs on the node. */
+const SIM_COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'node', 'addons', 'software'];
 
 /** The shared folders of src/ui. Each may import those before it. */
 const UI_SHARED = ['kit', 'actions', 'diagram'];
@@ -57,7 +60,7 @@ function simViolation(from, to) {
   const isComponent = SIM_COMPONENTS.includes(source);
   if (!isComponent && !SIM_SHARED.includes(source)) return `src/sim/${source} is not a known layer: name it in tools/lint/layers.mjs.`;
   const allowed = isComponent ? SIM_SHARED : SIM_SHARED.slice(0, SIM_SHARED.indexOf(source));
-  if (allowed.includes(target)) return undefined;
+  if (allowed.includes(target) || (source === 'software' && target === 'node')) return undefined;
   const hint = allowed.length > 0 ? `Within sim it may import only ${allowed.join(', ')}.` : 'It may import nothing else in sim.';
   return `sim/${source} must not import from ${target ? `sim/${target}` : to}, not even types. ${hint}`;
 }

@@ -1,12 +1,12 @@
 // COPY, ADD, RUN and WORKDIR in a cluster before version 4.
-import { COPY_US, RUN_US, type StepResult } from '../../sim/node/docker/build-steps.ts';
-import { buildError, commandOf, type Instruction } from '../../sim/node/docker/dockerfile.ts';
-import { baseName, packFiles } from '../../sim/node/docker/files.ts';
-import { isolatedHost, mergeVariables, plainConfig } from '../../sim/node/docker/image-config.ts';
-import { execProblem } from '../../sim/node/images/userland.ts';
-import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../../sim/node/shell/access.ts';
-import { absolute, fileFromStart, type Files } from '../../sim/node/shell/files.ts';
-import { HostedProcess } from '../../sim/node/shell/host.ts';
+import { COPY_US, RUN_US, type StepResult } from '../../sim/software/docker/build-steps.ts';
+import { buildError, commandOf, type Instruction } from '../../sim/software/docker/dockerfile.ts';
+import { baseName, packFiles } from '../../sim/software/docker/files.ts';
+import { isolatedHost, mergeVariables, plainConfig } from '../../sim/software/docker/image-config.ts';
+import { execProblem } from '../../sim/software/images/userland.ts';
+import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../../sim/linux/access.ts';
+import { absolute, fileFromStart, type Files } from '../../sim/linux/files.ts';
+import { HostedProcess } from '../../sim/linux/host.ts';
 import type { BuiltImage } from '../../sim/wire/built-image.ts';
 import type { Variable } from '../../sim/wire/cri.ts';
 import type { PackedFile } from '../../sim/wire/docker.ts';

@@ -1,17 +1,17 @@
 // The docker command before version 4.
 import { fullName } from '../../catalog/images/reference.ts';
 import { dockerArguments, readDockerLine, type DockerLine } from '../../shell/programs/docker-line.ts';
-import { build, findDockerfile, readContext, withoutIgnored } from '../../sim/node/docker/cli/build.ts';
-import { CliError, lastValue } from '../../sim/node/docker/cli/client.ts';
-import { removeContainers } from '../../sim/node/docker/cli/containers.ts';
-import { COMMANDS, execute, print } from '../../sim/node/docker/cli/docker.ts';
-import { explainRefusal } from '../../sim/node/docker/cli/help.ts';
-import { inspectAmong, portLines, ps } from '../../sim/node/docker/cli/listings.ts';
-import { parseVolume } from '../../sim/node/docker/cli/mounts.ts';
-import { basicSpecOf, run } from '../../sim/node/docker/cli/run.ts';
-import { shortVersion } from '../../sim/node/docker/cli/system.ts';
-import { filterBy, type Filters } from '../../sim/node/docker/cli/tables.ts';
-import type { ProgramProcess } from '../../sim/node/shell/process.ts';
+import { build, findDockerfile, readContext, withoutIgnored } from '../../sim/software/docker/cli/build.ts';
+import { CliError, lastValue } from '../../sim/software/docker/cli/client.ts';
+import { removeContainers } from '../../sim/software/docker/cli/containers.ts';
+import { COMMANDS, execute, print } from '../../sim/software/docker/cli/docker.ts';
+import { explainRefusal } from '../../sim/software/docker/cli/help.ts';
+import { inspectAmong, portLines, ps } from '../../sim/software/docker/cli/listings.ts';
+import { parseVolume } from '../../sim/software/docker/cli/mounts.ts';
+import { basicSpecOf, run } from '../../sim/software/docker/cli/run.ts';
+import { shortVersion } from '../../sim/software/docker/cli/system.ts';
+import { filterBy, type Filters } from '../../sim/software/docker/cli/tables.ts';
+import type { ProgramProcess } from '../../sim/linux/process.ts';
 import type { BuildSpec, ContainerDetails, ContainerSpec, VolumeBinding } from '../../sim/wire/docker.ts';
 import { patternWithoutSets } from './path-pattern.ts';
 import { FIRST_SYNTAX } from './syntax.ts';

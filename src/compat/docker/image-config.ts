@@ -1,12 +1,12 @@
 // Containers of built images before version 4, which know neither the accounts nor the programs of their base image.
 import { pulledImage } from '../../catalog/images/registry.ts';
-import { ANONYMOUS_IMAGE, EMPTY_IMAGE, isolatedHost, mergeImage, plainConfig } from '../../sim/node/docker/image-config.ts';
-import { DEFAULT_PATH } from '../../sim/node/images/base-images.ts';
-import { execProblem } from '../../sim/node/images/userland.ts';
-import { ROOT_PROGRAM } from '../../sim/node/shell/access.ts';
-import { absolute } from '../../sim/node/shell/files.ts';
-import { HostedProcess, type ShellHost, type ShellRun } from '../../sim/node/shell/host.ts';
-import { runCommand } from '../../sim/node/shell/shell.ts';
+import { ANONYMOUS_IMAGE, EMPTY_IMAGE, isolatedHost, mergeImage, plainConfig } from '../../sim/software/docker/image-config.ts';
+import { DEFAULT_PATH } from '../../sim/software/images/base-images.ts';
+import { execProblem } from '../../sim/software/images/userland.ts';
+import { ROOT_PROGRAM } from '../../sim/linux/access.ts';
+import { absolute } from '../../sim/linux/files.ts';
+import { HostedProcess, type ShellHost, type ShellRun } from '../../sim/linux/host.ts';
+import { runCommand } from '../../sim/software/shell/shell.ts';
 import type { BuiltImage } from '../../sim/wire/built-image.ts';
 import type { ContainerConfig } from '../../sim/wire/cri.ts';
 import type { FileEvent, ProcessUser } from '../../sim/wire/files.ts';

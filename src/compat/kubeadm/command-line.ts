@@ -1,12 +1,12 @@
 // kubeadm's command line in a cluster before version 4.
 import { readArgs } from '../../shell/programs/args.ts';
-import { exitWith } from '../../sim/node/admin/output.ts';
-import { join } from '../../sim/node/setup/kubeadm/join.ts';
-import { reset } from '../../sim/node/setup/kubeadm/reset.ts';
-import { exitCodeOf, type Run } from '../../sim/node/setup/kubeadm/run.ts';
-import { token } from '../../sim/node/setup/kubeadm/tokens.ts';
-import { version } from '../../sim/node/setup/kubeadm/version.ts';
-import type { ProgramProcess } from '../../sim/node/shell/process.ts';
+import { exitWith } from '../../sim/software/system/output.ts';
+import { join } from '../../sim/software/kubeadm/join.ts';
+import { reset } from '../../sim/software/kubeadm/reset.ts';
+import { exitCodeOf, type Run } from '../../sim/software/kubeadm/run.ts';
+import { token } from '../../sim/software/kubeadm/tokens.ts';
+import { version } from '../../sim/software/kubeadm/version.ts';
+import type { ProgramProcess } from '../../sim/linux/process.ts';
 import { OlderRun, olderInit } from './run.ts';
 
 interface Command {

@@ -7,9 +7,9 @@ import { checkConnection, contextOf, type Context } from '../../kubectl/config.t
 import { ADMINISTRATOR, serversOf, type User } from '../../kubectl/default-config.ts';
 import { KubectlError } from '../../kubectl/errors.ts';
 import type { Task } from '../../kubectl/program.ts';
-import { Run } from '../../kubectl/run.ts';
+import { Run } from '../../workstation/run.ts';
 import { Shell } from '../../kubectl/shell.ts';
-import type { ShellHost } from '../../sim/node/shell/host.ts';
+import type { ShellHost } from '../../sim/linux/host.ts';
 import { olderShells } from '../lazy-modules.ts';
 import { isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
 

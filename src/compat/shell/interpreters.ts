@@ -1,16 +1,16 @@
 // The shells of nodes and containers before version 4.
 import type { Dialect } from '../../shell/dialect.ts';
 import { expandWord } from '../../shell/words.ts';
-import { V2_STATISTICS } from '../../sim/node/linux/cgroup-files.ts';
-import type { KernelEntry } from '../../sim/node/linux/kernel-entries.ts';
-import { SIGNALS } from '../../sim/node/linux/names.ts';
-import { CGROUP_MOUNT } from '../../sim/node/linux/paths.ts';
-import type { SystemCallResult } from '../../sim/node/linux/tools/shell.ts';
-import { NO_MACHINE, type ShellHost } from '../../sim/node/shell/host.ts';
-import type { KernelFiles } from '../../sim/node/shell/kernel-files.ts';
-import { notFound, runUnknownProgram } from '../../sim/node/shell/programs.ts';
-import { ShellInterpreter } from '../../sim/node/shell/shell.ts';
-import { sinkAt, type Sink } from '../../sim/node/shell/sinks.ts';
+import { V2_STATISTICS } from '../../sim/linux/cgroup-files.ts';
+import type { KernelEntry } from '../../sim/linux/kernel-entries.ts';
+import { SIGNALS } from '../../sim/linux/names.ts';
+import { CGROUP_MOUNT } from '../../sim/linux/paths.ts';
+import type { SystemCallResult } from '../../sim/software/process-tools/shell.ts';
+import { NO_MACHINE, type ShellHost } from '../../sim/linux/host.ts';
+import type { KernelFiles } from '../../sim/linux/kernel-files.ts';
+import { notFound, runUnknownProgram } from '../../sim/software/shell/programs.ts';
+import { ShellInterpreter } from '../../sim/software/shell/shell.ts';
+import { sinkAt, type Sink } from '../../sim/linux/sinks.ts';
 import type { SystemCall } from '../../sim/wire/kernel.ts';
 import { olderDockerCli } from '../lazy-modules.ts';
 import { olderCurl, olderWget, printAddresses } from './network.ts';

@@ -1,9 +1,9 @@
 // curl and wget before version 4, which ignore most options, and `ip addr` in version 1.
 import { readArgs, type Args } from '../../shell/programs/args.ts';
-import { curl, wget } from '../../sim/node/network/clients.ts';
-import { CURL_DATA, CURL_VALUES, WGET_VALUES } from '../../sim/node/network/http-options.ts';
-import type { ClientProcess } from '../../sim/node/network/reach.ts';
-import type { ProgramProcess } from '../../sim/node/shell/process.ts';
+import { curl, wget } from '../../sim/software/clients/clients.ts';
+import { CURL_DATA, CURL_VALUES, WGET_VALUES } from '../../sim/software/clients/http-options.ts';
+import type { ClientProcess } from '../../sim/linux/reach.ts';
+import type { ProgramProcess } from '../../sim/linux/process.ts';
 
 function ignoring(args: Args, ignored: readonly string[]): Args {
   return {

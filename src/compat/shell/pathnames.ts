@@ -1,8 +1,8 @@
 // Pathname expansion before version 4. `*` is the only wildcard, and matches directories only among the container logs.
 import { globOf } from '../../shell/globs.ts';
-import { LOG_PATH } from '../../sim/node/linux/log-entries.ts';
-import { absolute } from '../../sim/node/shell/files.ts';
-import type { ToolProcess } from '../../sim/node/shell/process.ts';
+import { LOG_PATH } from '../../sim/linux/log-entries.ts';
+import { absolute } from '../../sim/linux/files.ts';
+import type { ToolProcess } from '../../sim/linux/process.ts';
 
 function matches(pattern: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;

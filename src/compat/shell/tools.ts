@@ -1,13 +1,13 @@
 // The file and text tools that differ before version 4.
 import { readArgs } from '../../shell/programs/args.ts';
 import { filesOf, filters, isInPlace } from '../../shell/programs/filters.ts';
-import { pathsOf } from '../../sim/node/shell/arguments.ts';
-import { changePaths, printPathError } from '../../sim/node/shell/file-tools.ts';
-import { absolute } from '../../sim/node/shell/files.ts';
-import { listPaths, namesIn, stat } from '../../sim/node/shell/listing.ts';
-import type { Tool, ToolProcess } from '../../sim/node/shell/process.ts';
-import { printFiltered, readAll, readFileOrStdin, readable } from '../../sim/node/shell/text.ts';
-import { tar } from '../../sim/node/shell/tools.ts';
+import { pathsOf } from '../../sim/software/shell/arguments.ts';
+import { changePaths, printPathError } from '../../sim/software/shell/file-tools.ts';
+import { absolute } from '../../sim/linux/files.ts';
+import { listPaths, namesIn, stat } from '../../sim/software/shell/listing.ts';
+import type { Tool, ToolProcess } from '../../sim/linux/process.ts';
+import { printFiltered, readAll, readFileOrStdin, readable } from '../../sim/software/shell/text.ts';
+import { tar } from '../../sim/software/shell/tools.ts';
 import { OLDER_FILTERS, withoutOption } from './filters.ts';
 
 /** A path that only may exist counts as existing. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { TestCluster } from '../../testing/clusters.ts';
 import type { FileText, RunOutput } from '../messages.ts';
-import { runToEnd } from '../run-to-completion.ts';
+import { runToEnd } from '../../workstation/run-to-completion.ts';
 
 const BASE: readonly FileText[] = [
   { name: 'base/kustomization.yaml', text: 'resources: [web.yaml]\nconfigMapGenerator: [{name: conf, literals: [COLOR=blue, SIZE=1]}]\n' },

@@ -13,7 +13,7 @@ import { runtimeId } from '../wire/actors.ts';
 import type { CniAddRequest, CniAddResponse, CniDelRequest, CniRequest, CniResponse, CniResult } from '../wire/cni.ts';
 import { NetworkAgent } from './network/agent.ts';
 import type { NetworkMessage } from './network/agent.ts';
-import type { NetworkNamespace } from './network/ip.ts';
+import type { NetworkNamespace } from '../linux/ip.ts';
 import { attachPod, nodeNamespace, podBlockOf, podNamespace } from './network/pod-networks.ts';
 import type { NetworkPeer } from './network/pod-networks.ts';
 import { hasBareMachines } from '../../base/bare-machines.ts';

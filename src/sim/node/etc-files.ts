@@ -1,9 +1,9 @@
 // /etc/hosts, /etc/hostname and /etc/resolv.conf, which the kubelet and the runtime write for each pod.
 import type { HostAlias, PodDNSConfig, PodSpec } from '../api/generated/types.ts';
-import { DEFAULT_CAPABILITIES } from './capabilities.ts';
-import { cgroupLimits } from './linux.ts';
+import { DEFAULT_CAPABILITIES } from '../linux/capabilities.ts';
+import { cgroupLimits } from '../linux/namespaces.ts';
 import type { ContainerConfig, PodNames } from '../wire/cri.ts';
-import { fileFromStart } from './shell/files.ts';
+import { fileFromStart } from '../linux/files.ts';
 import type { FileEvent } from '../wire/files.ts';
 import { CLUSTER_DOMAIN } from '../net/names.ts';
 /** The DNS server of the machines' network. */

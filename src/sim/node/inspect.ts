@@ -6,12 +6,12 @@ import { collapseEvents } from '../wire/files.ts';
 import { qosClassOf } from '../api/qos.ts';
 import type { QosClass } from '../api/qos.ts';
 import type { KubeletState, PodWorker, VolumePhase, WorkerPhase } from './kubelet/state.ts';
-import { cgroupLimits, podCgroup } from './linux.ts';
-import type { CgroupLimits } from './linux.ts';
+import { cgroupLimits, podCgroup } from '../linux/namespaces.ts';
+import type { CgroupLimits } from '../linux/namespaces.ts';
 import { cniId, csiNodeId, kubeletId, runtimeId } from '../wire/actors.ts';
 import type { ContainerState, SandboxNamespaces } from '../wire/cri.ts';
 import type { CniResult } from '../wire/cni.ts';
-import { memoryAt } from './process/memory.ts';
+import { memoryAt } from '../linux/memory.ts';
 import type { RuntimeState } from './runtime/state.ts';
 
 export interface ContainerInspection {

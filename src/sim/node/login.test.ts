@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
-import { outputOf } from '../../kubectl/actor.ts';
-import type { KubectlState } from '../../kubectl/actor.ts';
+import { outputOf } from '../../workstation/actor.ts';
+import type { KubectlState } from '../../workstation/actor.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { RunCommand, RunOutput, TypeInto } from '../../kubectl/messages.ts';
 import { TestCluster } from '../../testing/clusters.ts';

@@ -3,7 +3,7 @@ import type { ContainerConfig } from '../wire/cri.ts';
 import { NO_FILES } from '../wire/files.ts';
 import type { FileEvent, Mount } from '../wire/files.ts';
 import { etcFiles } from './etc-files.ts';
-import { filesOfContainer, knownImage } from './images/files.ts';
+import { filesOfContainer, knownImage } from './process/image-files.ts';
 
 /** Every request to a server gets a new layer. */
 const filesByConfig = new WeakCache<ContainerConfig, readonly FileEvent[]>();

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InternalError, UserInput } from '../../protocol/index.ts';
 import { useWorld } from '../../state/store.ts';
-import { formatCommand } from '../actions/terminal/format-command.ts';
+import { formatCommand } from '../../terminal/format-command.ts';
 import { IconButton } from '../kit/Button.tsx';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { Icon } from '../kit/Icon.tsx';

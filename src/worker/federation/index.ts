@@ -1,6 +1,6 @@
 // The worker's side of a federation. A single cluster never loads it.
 import { HOST_CLUSTER, memberNames } from '../../base/federation.ts';
-import { federatedKubectl } from '../../kubectl/federated.ts';
+import { federatedKubectl } from '../../workstation/federated.ts';
 import type { ComponentFacts } from '../../protocol/index.ts';
 import { createFederation } from '../../sim/federation.ts';
 import type { Actor } from '../../sim/kernel/actor.ts';

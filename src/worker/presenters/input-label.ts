@@ -1,5 +1,5 @@
 import type { RunCommand } from '../../kubectl/messages.ts';
-import type { TerminalRequest } from '../../kubectl/terminal.ts';
+import type { TerminalRequest } from '../../workstation/bridge.ts';
 import type { DashboardAction } from '../../sim/addons/dashboard/index.ts';
 import type { Body } from '../../sim/kernel/actor.ts';
 import { requestLabel } from './api.ts';

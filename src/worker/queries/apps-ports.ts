@@ -3,7 +3,7 @@ import type { Phrase } from '../../protocol/index.ts';
 import type { Pod, ServicePort } from '../../sim/api/generated/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import { runtimeId } from '../../sim/wire/actors.ts';
-import { isLoopbackOnly } from '../../sim/node/process/listeners.ts';
+import { isLoopbackOnly } from '../../sim/linux/listeners.ts';
 import type { ContainerRecord, RuntimeState } from '../../sim/node/runtime/state.ts';
 import { phrase } from './apps-cluster.ts';
 

@@ -1,5 +1,5 @@
 // Follows the trace from the inputs that planted a drill's fault to its symptoms.
-import { type KubectlState, outputOf } from '../../kubectl/actor.ts';
+import { type KubectlState, outputOf } from '../../workstation/actor.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { CauseLink, DrillCausesAnswer, DrillCausesQuery, Reason } from '../../protocol/drills.ts';
 import type { Deployment, Event } from '../../sim/api/generated/types.ts';

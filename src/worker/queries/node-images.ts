@@ -2,7 +2,7 @@
 import { shortName } from '../../catalog/images/reference.ts';
 import type { FollowedImage, ImagesAnswer, ImagesQuery } from '../../protocol/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { contentOf, historyOf } from '../../sim/node/docker/image-cache.ts';
+import { contentOf, historyOf } from '../../sim/software/docker/image-cache.ts';
 import type { KubeletState } from '../../sim/node/kubelet/state.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { kubeletId, runtimeId } from '../../sim/wire/actors.ts';

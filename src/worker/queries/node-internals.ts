@@ -1,12 +1,12 @@
 // Answers the Node view's query from the state of a node's kubelet and runtime.
 import type { NodeInternalsAnswer, NodeVolume, NodeWorkload } from '../../protocol/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { dockerContainers } from '../../sim/node/docker/call.ts';
-import type { FoundContainer } from '../../sim/node/docker/call.ts';
-import { imageCacheOf } from '../../sim/node/docker/image-cache.ts';
-import { bridgeOf, interfacesOf } from '../../sim/node/docker/network.ts';
+import { dockerContainers } from '../../sim/software/docker/call.ts';
+import type { FoundContainer } from '../../sim/software/docker/call.ts';
+import { imageCacheOf } from '../../sim/software/docker/image-cache.ts';
+import { bridgeOf, interfacesOf } from '../../sim/software/docker/network.ts';
 import type { KubeletState, PodWorker, VolumeView } from '../../sim/node/kubelet/state.ts';
-import { snapshotOf } from '../../sim/node/linux/snapshot.ts';
+import { snapshotOf } from '../../sim/node/os/snapshot.ts';
 import type { ContainerRecord, RuntimeState } from '../../sim/node/runtime/state.ts';
 import { kubeletId, runtimeId } from '../../sim/wire/actors.ts';
 import type { RuntimeSandbox } from '../../sim/wire/cri.ts';

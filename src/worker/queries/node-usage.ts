@@ -1,6 +1,6 @@
 import type { NodeUsageAnswer } from '../../protocol/dashboard.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { snapshotOf } from '../../sim/node/linux/snapshot.ts';
+import { snapshotOf } from '../../sim/node/os/snapshot.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { runtimeId } from '../../sim/wire/actors.ts';
 

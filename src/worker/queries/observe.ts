@@ -1,6 +1,6 @@
 // Collects the data on which lessons judge their goals.
 import { SECOND_US } from '../../base/time.ts';
-import { runToEnd } from '../../kubectl/run-to-completion.ts';
+import { runToEnd } from '../../workstation/run-to-completion.ts';
 import type {
   Answer,
   ForecastAnswer,

@@ -1,5 +1,5 @@
 import { SECOND_US } from '../../base/time.ts';
-import { runToEnd } from '../../kubectl/run-to-completion.ts';
+import { runToEnd } from '../../workstation/run-to-completion.ts';
 import type { PodCommandAnswer, PodCommandQuery } from '../../protocol/index.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';

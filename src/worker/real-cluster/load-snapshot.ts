@@ -9,8 +9,8 @@ import type { ClusterInput } from '../../sim/cluster.ts';
 import type { Session } from '../../sim/session.ts';
 import { CLUSTER, ETCD } from '../../sim/wire/actors.ts';
 import type { EtcdTxn, Operation } from '../../sim/wire/etcd.ts';
-import { TERMINAL } from '../../kubectl/terminal.ts';
-import { terminalRequest } from '../terminal.ts';
+import { TERMINAL } from '../../workstation/bridge.ts';
+import { terminalRequest } from '../bridge.ts';
 
 const CONTROLLERS = 'kube-controller-manager';
 const ADMIN = { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };

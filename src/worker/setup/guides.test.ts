@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { FOLLOWS_APT_OPTION } from '../../base/bare-machines.ts';
-import { COMMANDS } from '../../sim/node/setup/kubeadm/command-line.ts';
+import { COMMANDS } from '../../sim/software/kubeadm/command-line.ts';
 import { bareConfigOf } from '../../state/config.ts';
 import { INIT, Lab, PREPARE } from '../../testing/lab.ts';
 import { command } from '../../testing/story.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { KUBELET_DEFAULTS } from '../../sim/node/kubelet/configz.ts';
-import { FIELDS_BY_FLAG, decodeKubeletConfig } from '../../sim/node/admin/kubelet-config.ts';
-import { MISSING_PROGRAMS } from '../../sim/node/admin/missing-programs.ts';
-import { fieldsOf } from '../../sim/node/admin/yaml-fields.ts';
+import { FIELDS_BY_FLAG, decodeKubeletConfig } from '../../sim/software/system/kubelet-config.ts';
+import { MISSING_PROGRAMS } from '../../sim/software/system/missing-programs.ts';
+import { fieldsOf } from '../../sim/software/system/yaml-fields.ts';
 import { DEFAULT_CONFIG } from '../../state/config.ts';
 import { Lab } from '../../testing/lab.ts';
 import { PageTerminal } from '../../testing/page-terminal.ts';

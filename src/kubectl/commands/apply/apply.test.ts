@@ -3,7 +3,7 @@ import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
 import { PageTerminal } from '../../../testing/page-terminal.ts';
 import { DEFAULT_CONFIG } from '../../default-config.ts';
-import { Run } from '../../run.ts';
+import { Run } from '../../../workstation/run.ts';
 
 const LIVE = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'default' }, data: { x: '1' } };
 const FILES = [{ name: 'a.json', text: JSON.stringify({ ...LIVE, data: { x: '2' } }) }];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { TestCluster } from '../../../testing/clusters.ts';
-import { runToEnd } from '../../run-to-completion.ts';
+import { runToEnd } from '../../../workstation/run-to-completion.ts';
 
 const WEB = `apiVersion: v1
 kind: Pod

@@ -11,7 +11,7 @@ import type { ReadonlyWorker } from './containers.ts';
 import { removedStatus } from './restart-all.ts';
 import { actualResources } from './resources.ts';
 import type { ContainerView } from './state.ts';
-import { ROOT_USER } from '../shell/access.ts';
+import { ROOT_USER } from '../../linux/access.ts';
 import type { ProcessUser } from '../../wire/files.ts';
 
 const ROOT = { linux: ROOT_USER };

@@ -1,6 +1,6 @@
 // Translates a container's security context into privileges for the runtime.
 import type { Container, Pod } from '../../api/generated/types.ts';
-import { capabilitiesOf } from '../capabilities.ts';
+import { capabilitiesOf } from '../../linux/capabilities.ts';
 import type { Privileges } from '../../wire/cri.ts';
 
 const EMPTY_CONTEXT: Omit<Privileges, 'user'> = {};

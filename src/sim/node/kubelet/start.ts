@@ -21,8 +21,8 @@ import type {
   TerminationMessage,
   Variable,
 } from '../../wire/cri.ts';
-import { HOST } from '../shell/files.ts';
-import { TERMINATION_LOG } from '../shell/sinks.ts';
+import { HOST } from '../../linux/files.ts';
+import { TERMINATION_LOG } from '../../linux/sinks.ts';
 import { backoffLeftUs, nextBackoff } from './backoff.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { newCall, subjectOf, toRuntime } from './calls.ts';

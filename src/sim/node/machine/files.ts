@@ -4,7 +4,7 @@ import { clusterDnsOf, internalIpOf, podCidrOf, isLabMachine } from '../args.ts'
 import type { NodeArgs } from '../args.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
-import { fileFromStart } from '../shell/files.ts';
+import { fileFromStart } from '../../linux/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { hasBareMachines } from '../../../base/bare-machines.ts';
 import { STATIC_PODS, CRI_SOCKET } from './paths.ts';

@@ -2,7 +2,7 @@
 import { KUBELET_PID } from '../kubelet/log.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { DialResult, NodeCommand } from '../../wire/network.ts';
-import type { ProgramProcess } from '../shell/process.ts';
+import type { ProgramProcess } from '../../linux/process.ts';
 
 /** A service's systemd unit data. */
 export interface Service {

@@ -39,7 +39,7 @@ import { joinHostPort, readyNodes } from '../../net/endpoints.ts';
 import { healthText } from './health.ts';
 import { ATTEMPT_US, afterAnswer, afterTimeout, externalDnsAnswer, beginLookup, unresolvedRoute } from './lookups.ts';
 import type { Lookup } from './lookups.ts';
-import { LOOPBACK } from './reach.ts';
+import { LOOPBACK } from '../../linux/reach.ts';
 import { DNS_PORT } from '../../net/resolver.ts';
 import { connectionEndOf } from './policies.ts';
 import { loopbackRoute, routeOf } from './routes.ts';

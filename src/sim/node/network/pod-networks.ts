@@ -5,7 +5,7 @@ import { formatAddress, parseAddress, rangeOf } from '../../net/addresses.ts';
 import type { Range } from '../../net/addresses.ts';
 import type { CniResult } from '../../wire/cni.ts';
 import { WEAVE_RANGE, podCidrOf } from '../args.ts';
-import type { NetworkDevice, NetworkNamespace, NetworkRoute } from './ip.ts';
+import type { NetworkDevice, NetworkNamespace, NetworkRoute } from '../../linux/ip.ts';
 
 /** A node as the pod network knows it. */
 export interface NetworkPeer {

@@ -12,7 +12,7 @@ import { POD_NETWORK_STYLES, podBlockOf } from './pod-networks.ts';
 import { denies, evaluatePolicies } from './policies.ts';
 import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
 import type { BalanceContext, ServiceTable } from './service-table.ts';
-import { LOOPBACK } from './reach.ts';
+import { LOOPBACK } from '../../linux/reach.ts';
 import { NO_INTERNET, externalHostHint, siteAt, siteNamed } from '../../net/sites.ts';
 
 /** A node's kube-proxy, and the rules that it has written. */

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { BEHAVIOR_KEYWORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
 import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
-import { memoryAt } from './memory.ts';
+import { memoryAt } from '../../linux/memory.ts';
 import { portResponse, cpuTimeNs, execIn, planProcess } from './process.ts';
 import type { ProcessPlan } from './process.ts';
-import { fileFromStart } from '../shell/files.ts';
+import { fileFromStart } from '../../linux/files.ts';
 import type { FileEvent, Mount } from '../../wire/files.ts';
-import { runCommand } from '../shell/shell.ts';
+import { runCommand } from '../../software/shell/shell.ts';
 import { CONFIG } from './testing.ts';
 
 const mount = (containerPath: string, ...files: readonly FileEvent[]): Mount => ({

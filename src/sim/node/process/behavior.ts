@@ -2,6 +2,7 @@
 // containers, and `wheelhouse.dev/behavior.NAME` to the named container. Words are separated by commas, semicolons, spaces or `|`. Unknown
 // words are ignored, like unknown annotations.
 import { milliValue, value } from '../../api/quantity.ts';
+import { parseDurationUs } from '../../linux/durations.ts';
 
 export const BEHAVIOR_ANNOTATION = 'wheelhouse.dev/behavior';
 
@@ -60,13 +61,6 @@ export const DEFAULT_BEHAVIOR: Behavior = {
 /** The exit code for SIGSEGV. */
 const CRASH_EXIT_CODE = 139;
 const SOON_US = 100_000;
-const UNITS: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000, d: 86_400_000_000 };
-
-/** Parses `1.5s`, `200ms`, `2m` or `10` (seconds) to microseconds. Returns undefined for an invalid duration. */
-export function parseDurationUs(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)?$/.exec(text);
-  return match ? Math.round(Number(match[1]) * (UNITS[match[2] ?? 's'] as number)) : undefined;
-}
 
 function quantityBytes(text: string): number | undefined {
   return /^\d+(?:\.\d+)?(?:[kKMGT]i?)?$/.test(text) ? value(text) : undefined;

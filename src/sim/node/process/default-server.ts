@@ -1,9 +1,9 @@
 // Runs the start-up of an image's default server, which needs no shell.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
-import { hasStockNginxSetup } from '../images/files.ts';
-import type { ShellHost, ShellRun } from '../shell/host.ts';
-import { StreamedProcess } from '../shell/streams.ts';
+import { hasStockNginxSetup } from './image-files.ts';
+import type { ShellHost, ShellRun } from '../../linux/host.ts';
+import { StreamedProcess } from '../../linux/streams.ts';
 import { isOfficialNginx, startNginx, startServer } from './server-start.ts';
 import { bindPorts } from './start-errors.ts';
 

@@ -6,28 +6,27 @@ import type { Behavior } from './behavior.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
-import { nodeShell } from '../lazy-modules.ts';
-import { mountProblem } from '../images/mount-conflicts.ts';
+import { mountProblem } from './mount-conflicts.ts';
 import { loopbackOf, portFlag, portsOf } from './server-ports.ts';
 import { SERVER_PROGRAMS } from './server-names.ts';
-import { HostedProcess, type TermTrapResult } from '../shell/host.ts';
-import type { PrintedPart, ShellHost, ShellRun, Userland } from '../shell/host.ts';
-import { NO_VOLUMES } from '../shell/files.ts';
+import { HostedProcess, type TermTrapResult } from '../../linux/host.ts';
+import type { PrintedPart, ShellHost, ShellRun, Userland } from '../../linux/host.ts';
+import { NO_VOLUMES } from '../../linux/files.ts';
 import { NO_FILES, type Mount } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { EMPTY_HISTORY } from '../shell/history.ts';
-import type { PendingDial, RunningServer } from '../shell/history.ts';
-import type { BusySpan } from '../shell/load.ts';
-import { outOfMemoryUs } from './memory.ts';
-import type { MemoryStep } from './memory.ts';
+import { EMPTY_HISTORY } from '../../linux/history.ts';
+import type { PendingDial, RunningServer } from '../../linux/history.ts';
+import type { BusySpan } from '../../linux/load.ts';
+import { outOfMemoryUs } from '../../linux/memory.ts';
+import type { MemoryStep } from '../../linux/memory.ts';
 import { requestScript } from './request-scripts.ts';
-import { NO_INPUT, OPEN_INPUT } from '../shell/input.ts';
-import type { ProcessInput } from '../shell/input.ts';
+import { NO_INPUT, OPEN_INPUT } from '../../linux/input.ts';
+import type { ProcessInput } from '../../linux/input.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import { SETUP_US, startDefaultServer } from './default-server.ts';
 import { isOfficialNginx } from './server-start.ts';
-import { imageLayouts } from '../images/lazy-modules.ts';
+import { installedLayouts, installedShell } from '../software.ts';
 
 /** Times are relative to the start of the process. Infinity means never. */
 export interface ProcessPlan extends ServerSetup {
@@ -119,7 +118,7 @@ export function inputOf({ stdin }: ContainerConfig): ProcessInput {
 
 /** Returns the shell if it is the image's default command. Language REPLs are not simulated. */
 export function defaultShell(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
-  const program = !config.hasGenericImage && image.kind === 'shell' ? nodeShell.get().promptProgram(config.image) : undefined;
+  const program = !config.hasGenericImage && image.kind === 'shell' ? installedShell.get().promptProgram(config.image) : undefined;
   if (program !== undefined) return [program];
   return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
 }
@@ -276,7 +275,7 @@ export function userlandOf({ image: name, hasGenericImage, baseImage }: Containe
 /** An image that only holds a program, such as those of the cluster's own pods, has no layout to load. */
 function layoutOf({ hasGenericImage, baseImage, image }: ContainerConfig): Mount['layout'] {
   if (hasGenericImage || (baseImage === undefined && pulledImage(image).entrypoint)) return undefined;
-  return imageLayouts.get().layoutOf(baseImage ?? image);
+  return installedLayouts.get().layoutOf(baseImage ?? image);
 }
 
 /** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
@@ -314,9 +313,9 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
   const host = hostOf(image, config, inputs);
   const problem = inputs.from
     ? undefined
-    : nodeShell.get().execProblem({ ...userlandOf(config), image }, argv[0] ?? '', new HostedProcess(host));
+    : installedShell.get().execProblem({ ...userlandOf(config), image }, argv[0] ?? '', new HostedProcess(host));
   if (problem !== undefined) return { ...NOT_STARTED, startError: problem };
-  const run = serverPlanOf(nodeShell.get().runCommand(argv, host), image, config);
+  const run = serverPlanOf(installedShell.get().runCommand(argv, host), image, config);
   const shared = {
     files: run.files,
     reads: run.reads,
@@ -382,7 +381,7 @@ export function runTermTrap(
   inputs: ReceivedInputs,
 ): TermTrapResult | undefined {
   const argv = argvOf(image, config);
-  return argv && nodeShell.get().signalShell(argv, { ...hostOf(image, config, inputs), startedUnixUs }, atUs);
+  return argv && installedShell.get().signalShell(argv, { ...hostOf(image, config, inputs), startedUnixUs }, atUs);
 }
 
 function withBehavior(plan: ProcessPlan, behavior: Behavior, program: string): ProcessPlan {
@@ -481,7 +480,7 @@ export function printedParts(
 ): Pick<ShellRun, 'parts' | 'point'> {
   const argv = argvOf(image, config);
   if (argv === undefined) return { parts: [], point: undefined };
-  const { parts, point } = nodeShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs } });
+  const { parts, point } = installedShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs } });
   return { parts: [...inputs.printed, ...parts.filter(({ atUs }) => atUs <= untilUs)], point };
 }
 
@@ -496,7 +495,7 @@ export function runningCommandsAt(
   const argv = argvOf(image, config);
   return argv === undefined
     ? []
-    : nodeShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs: atUs } }).doing;
+    : installedShell.get().runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs: atUs } }).doing;
 }
 
 /** Splits output parts into log lines. */
@@ -530,7 +529,7 @@ export function execIn(
     listening: (atUs) => atUs >= plan.listensFromUs && atUs < plan.unhealthyFromUs && !plan.neverReady,
     ...more,
   };
-  const run = nodeShell.get().runCommand(command, host);
+  const run = installedShell.get().runCommand(command, host);
   const failing = isProbe && (plan.neverReady || sinceUs >= plan.unhealthyFromUs);
   if (!failing || run.end === undefined || run.end.exitCode !== 0) return run;
   return { ...run, end: { atUs: run.end.atUs, exitCode: 1 } };

@@ -2,8 +2,8 @@
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
-import type { ServerProcess } from '../shell/process.ts';
-import { isLoopbackAddress } from './listeners.ts';
+import type { ServerProcess } from '../../linux/process.ts';
+import { isLoopbackAddress } from '../../linux/listeners.ts';
 
 const PORT_FLAG = /^--?(?:web\.)?(?:http-)?(?:port|listen)(?:-address)?$/;
 /** Controllers listen on several ports, each with its own flag. */

@@ -4,12 +4,12 @@ import { dateParts, headerOf, nginxPage } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { HTTPD_INDEX, NGINX_INDEX } from '../images/files.ts';
+import { HTTPD_INDEX, NGINX_INDEX } from './image-files.ts';
 import { digestOf, versionOf } from '../../../catalog/images/reference.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { flagValue } from './server-ports.ts';
-import { absolute } from '../shell/files.ts';
-import type { Files } from '../shell/files.ts';
+import { absolute } from '../../linux/files.ts';
+import type { Files } from '../../linux/files.ts';
 import { demoBody, isDemoApp } from './demo-apps.ts';
 
 /** A server's environment and content. */

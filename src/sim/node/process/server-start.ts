@@ -1,12 +1,12 @@
 // Starts the server of a catalogue image: it writes its files and binds its ports, or fails as the real program does.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { nodeShell } from '../lazy-modules.ts';
-import type { ServerProcess } from '../shell/process.ts';
+import type { ServerProcess } from '../../linux/process.ts';
 import { isDemoApp } from './demo-apps.ts';
 import { renderTemplates, runNginx } from './nginx/command.ts';
 import { boundPorts, isConfigurationPath, loopbackOf, portFlag } from './server-ports.ts';
 import { programOf } from './server-programs.ts';
 import { bindPorts, hasKnownFiles, writeServerFiles } from './start-errors.ts';
+import { installedShell } from '../software.ts';
 
 /** Catalogue servers that only listen. */
 const PLACEHOLDERS =
@@ -53,7 +53,7 @@ export function startServer(image: CatalogueImage, words: readonly string[], pro
   const program = image.bringsPrograms && !isDemoApp(image) ? '' : programOf(image);
   const setup = { bound: boundPorts(image, words, process), loopback: loopbackOf(words) };
   // Before version 4 it starts without its database.
-  const unconnected = program === 'mongo-express' && process.hasImageContents ? nodeShell.get().connectToMongo(process) : undefined;
+  const unconnected = program === 'mongo-express' && process.hasImageContents ? installedShell.get().connectToMongo(process) : undefined;
   const failure = unconnected ?? bindPorts(process, program, setup) ?? writeServerFiles(process, program);
   const port = image.bringsPrograms ? undefined : portFlag(words);
   if (failure === undefined) process.serve(port === undefined ? [] : [port], undefined, false, setup);

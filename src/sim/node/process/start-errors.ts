@@ -1,8 +1,8 @@
 // How servers fail when they cannot bind a port or write one of their files.
 import type { ServerSetup } from '../../wire/servers.ts';
-import type { Files } from '../shell/files.ts';
-import type { ServerProcess } from '../shell/process.ts';
-import { isLoopbackAddress, isLoopbackOnly } from './listeners.ts';
+import type { Files } from '../../linux/files.ts';
+import type { ServerProcess } from '../../linux/process.ts';
+import { isLoopbackAddress, isLoopbackOnly } from '../../linux/listeners.ts';
 
 const ERRNO: Readonly<Record<string, number>> = {
   'No such file or directory': 2,

@@ -1,5 +1,5 @@
 import type { ContainerConfig } from '../../wire/cri.ts';
-import { ROOT_USER } from '../shell/access.ts';
+import { ROOT_USER } from '../../linux/access.ts';
 
 /** A minimal container configuration for tests to extend. */
 export const CONFIG: ContainerConfig = {

@@ -2,7 +2,7 @@
 // its util/env). Here the runtime does, because it holds the files.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerConfig, Variable } from '../../wire/cri.ts';
-import { Files } from '../shell/files.ts';
+import { Files } from '../../linux/files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { RuntimeState } from './state.ts';
 

@@ -5,11 +5,11 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
 import { NOT_STARTED, promptOf, containerEnvironment, userlandOf } from '../process/process.ts';
-import { HOST } from '../shell/files.ts';
-import type { ShellHost } from '../shell/host.ts';
-import { NO_INPUT } from '../shell/input.ts';
-import { EMPTY_HISTORY } from '../shell/history.ts';
-import { ROOT_USER } from '../shell/access.ts';
+import { HOST } from '../../linux/files.ts';
+import type { ShellHost } from '../../linux/host.ts';
+import { NO_INPUT } from '../../linux/input.ts';
+import { EMPTY_HISTORY } from '../../linux/history.ts';
+import { ROOT_USER } from '../../linux/access.ts';
 import { NO_REQUEST_LOAD } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 

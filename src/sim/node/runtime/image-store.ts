@@ -5,9 +5,8 @@ import { imageRefOf, notFound, resolveImage, unknownRepository } from '../../../
 import type { MissingImage } from '../../../catalog/images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
-import { sendToKubelet } from './state.ts';
+import { sendToKubelet, installedDocker } from './state.ts';
 import type { PullDone, RuntimeState } from './state.ts';
-import { dockerDaemon } from '../docker/lazy-modules.ts';
 
 export type ImageStore = RuntimeState['images'];
 
@@ -32,9 +31,9 @@ export function storedImage(state: RuntimeState, name: string): RuntimeImage | u
 export function lookUpInRegistry(state: RuntimeState, name: string): RuntimeImage | MissingImage {
   const reference = parseImage(name);
   const { userImages } = state.docker;
-  const own = userImages.length > 0 ? dockerDaemon.get().lookUpUserImage(userImages, name) : undefined;
+  const own = userImages.length > 0 ? installedDocker.get().lookUpUserImage(userImages, name) : undefined;
   if (own && typeof reference !== 'string') {
-    if (own.pushed && !isTreatedAsMissing(state, name)) return dockerDaemon.get().runtimeImageOf(own.pushed, reference.familiar);
+    if (own.pushed && !isTreatedAsMissing(state, name)) return installedDocker.get().runtimeImageOf(own.pushed, reference.familiar);
     return own.hasRepository || !reference.repository.startsWith('docker.io/') ? notFound(reference) : unknownRepository(reference);
   }
   const found = resolveImage(name, state.args.options);
@@ -54,7 +53,7 @@ const isStored = (store: ImageStore, image: RuntimeImage): boolean => store.get(
 /** Returns an image's download time. For a user-pushed image, only the layers that the store lacks are downloaded. */
 export function downloadUs(store: ImageStore, image: RuntimeImage): number {
   if (isStored(store, image)) return 0;
-  return transferUs(image.built ? dockerDaemon.get().missingBytes(store, image.built) : image.sizeBytes);
+  return transferUs(image.built ? installedDocker.get().missingBytes(store, image.built) : image.sizeBytes);
 }
 
 export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ctx: Context): void {

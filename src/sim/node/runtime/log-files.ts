@@ -1,8 +1,8 @@
 // The log files in /var/log/pods. They are derived from the containers' output when something reads them, and are never stored.
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { LogFile, LogLine } from '../../wire/logs.ts';
-import { isInPod } from '../docker/state.ts';
-import type { PrintedPart } from '../shell/host.ts';
+import { isInPod } from './docker-state.ts';
+import type { PrintedPart } from '../../linux/host.ts';
 import { outputOfProcess } from './process-output.ts';
 import { serverLogLines } from './server-log.ts';
 import { cloneRuntime } from './state.ts';

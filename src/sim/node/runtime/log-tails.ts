@@ -1,7 +1,7 @@
 // Programs that follow the node's log files. The runtime keeps their read positions, as a kernel does for open files.
 import type { Context } from '../../kernel/actor.ts';
 import type { LogFile, TailLogs } from '../../wire/logs.ts';
-import { HOST } from '../shell/files.ts';
+import { HOST } from '../../linux/files.ts';
 import { logFilesOf, readLogFile } from './log-files.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 

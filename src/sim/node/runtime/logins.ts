@@ -1,6 +1,6 @@
 // SSH logins to the node (models sshd): an interactive shell or a single command, independent of the kubelet.
 import type { Context } from '../../kernel/actor.ts';
-import { HOST } from '../shell/files.ts';
+import { HOST } from '../../linux/files.ts';
 import { DENIED, RESET, errorChunk } from '../../wire/streams.ts';
 import type { Login, LoginEnd, LoginInput } from '../../wire/streams.ts';
 import { beginCommand } from './commands.ts';

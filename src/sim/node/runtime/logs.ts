@@ -7,7 +7,7 @@ import { linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
 import type { LogEntry } from '../process/server-logs.ts';
 import type { Access } from '../../net/access-log.ts';
-import type { PrintedPart } from '../shell/host.ts';
+import type { PrintedPart } from '../../linux/host.ts';
 import { outputOfProcess } from './process-output.ts';
 import { drainLogFile } from './log-tails.ts';
 import { serverLogLines } from './server-log.ts';

@@ -1,13 +1,13 @@
 // The machine as programs on it see it.
-import type { MachineView } from '../shell/process.ts';
+import type { MachineView } from '../../linux/process.ts';
 import { DISK_BYTES } from '../args.ts';
 import { usedDisk } from './disk.ts';
 import { usedMemory } from './memory.ts';
 import type { CommandsOf } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
-import { buildSnapshot } from '../linux/build-snapshot.ts';
-import type { LinuxSnapshot } from '../linux/model.ts';
-import { visibleProcesses } from '../linux/names.ts';
+import { buildSnapshot } from '../os/build-snapshot.ts';
+import type { LinuxSnapshot } from '../../linux/model.ts';
+import { visibleProcesses } from '../../linux/names.ts';
 
 interface Viewer {
   readonly record: ContainerRecord;

@@ -2,7 +2,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/paths.ts';
-import { HOST } from '../shell/files.ts';
+import { HOST } from '../../linux/files.ts';
 import { NO_FILES, collapseEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { sendToKubelet } from './state.ts';

@@ -3,7 +3,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
 import type { MemoryLow } from '../../wire/machine.ts';
-import { growthAt, memoryAt, nextStepUs } from '../process/memory.ts';
+import { growthAt, memoryAt, nextStepUs } from '../../linux/memory.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';
 

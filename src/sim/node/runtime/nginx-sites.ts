@@ -4,7 +4,7 @@ import type { ServerSetup } from '../../wire/servers.ts';
 import { CONTAINER_LOG } from '../process/nginx/own-files.ts';
 import type { LogLine } from '../process/nginx/responses.ts';
 import { containerEnvironment } from '../process/process.ts';
-import { Files } from '../shell/files.ts';
+import { Files } from '../../linux/files.ts';
 import { appendAccessLog } from './logs.ts';
 import { reply } from './state.ts';
 import type { ContainerRecord, ProcessDue, RuntimeState } from './state.ts';

@@ -2,7 +2,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import { isKeepAlive, readHttp } from '../../net/http-text.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
-import { netnsPath } from '../linux.ts';
+import { netnsPath } from '../../linux/namespaces.ts';
 import type { PortForwardRequest, StreamInput } from '../../wire/streams.ts';
 import { speaksHttp } from '../process/server-programs.ts';
 import { serveRequest } from './requests.ts';

@@ -1,7 +1,7 @@
 // Detects port conflicts. A port can be bound only once per network namespace.
 import type { Context } from '../../kernel/actor.ts';
-import { DEFAULT_CAPABILITIES, hasCapability } from '../capabilities.ts';
-import type { ShellHost } from '../shell/host.ts';
+import { DEFAULT_CAPABILITIES, hasCapability } from '../../linux/capabilities.ts';
+import type { ShellHost } from '../../linux/host.ts';
 import type { ContainerRecord, ProcessDue, RuntimeState } from './state.ts';
 
 /** The kernel's default for net.ipv4.ip_unprivileged_port_start. containerd sets it to 0 in a pod's own namespace. */

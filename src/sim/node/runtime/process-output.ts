@@ -1,8 +1,8 @@
 // The output of a container's main process, computed on demand from the latest checkpoint.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { printedParts } from '../process/process.ts';
-import type { PrintedPart } from '../shell/host.ts';
-import { withCheckpoint } from '../shell/history.ts';
+import type { PrintedPart } from '../../linux/host.ts';
+import { withCheckpoint } from '../../linux/history.ts';
 import { receivedInputs } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 

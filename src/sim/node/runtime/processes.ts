@@ -1,22 +1,21 @@
 // The view that programs in a container have of the node and of other processes.
 import { randomId } from '../../../base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { HOST } from '../shell/files.ts';
+import { HOST } from '../../linux/files.ts';
 import { runningCommandsAt, containerEnvironment, userlandOf } from '../process/process.ts';
-import { HostedProcess } from '../shell/host.ts';
-import type { MachineView, NodeLogs, ServicesView } from '../shell/process.ts';
-import { nodeShell } from '../lazy-modules.ts';
+import { HostedProcess } from '../../linux/host.ts';
+import type { MachineView, NodeLogs, ServicesView } from '../../linux/process.ts';
 import type { LogFile, LogLine } from '../../wire/logs.ts';
 import { logFilesOf, peekLogFile } from './log-files.ts';
 import { machineAt } from './machine.ts';
 import { commandLineOf, staticCommands } from './process-list.ts';
 import type { CommandsOf } from './process-list.ts';
 import { receivedInputs } from './serving.ts';
-import type { ContainerRecord, RuntimeState } from './state.ts';
+import { type ContainerRecord, type RuntimeState, activeDaemon } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
-import { isInPod } from '../docker/state.ts';
-import { activeDaemon } from '../docker/lazy-modules.ts';
-import { ZOMBIE_SUFFIX } from '../linux/names.ts';
+import { isInPod } from './docker-state.ts';
+import { ZOMBIE_SUFFIX } from '../../linux/names.ts';
+import { installedShell } from '../software.ts';
 
 /** `pid` is the calling process's PID on the host. */
 export function machineFrom(state: RuntimeState, record: ContainerRecord, pid: number): (atUs: number) => MachineView {
@@ -85,7 +84,7 @@ export function execError(
   const startUs = runSinceUs(record, ctx);
   const { startedUnixUs } = container;
   const host = { startUs, startedUnixUs, volumes: state.volumes, listening: () => false, ...containerEnvironment(config, container.id) };
-  const problem = nodeShell.get().execProblem(userlandOf(config), program, new HostedProcess(host));
+  const problem = installedShell.get().execProblem(userlandOf(config), program, new HostedProcess(host));
   return (
     problem &&
     `failed to exec in container: failed to start exec "${randomId(ctx.random)}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}`

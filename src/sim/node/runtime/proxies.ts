@@ -15,16 +15,15 @@ import type { LocalResponse, UpstreamResult, ProxyExplanation, ProxyProgram } fr
 import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
 import { withFlowSharedBy } from '../../net/flow.ts';
-import { sendToKubelet } from './state.ts';
+import { sendToKubelet, activeDaemon } from './state.ts';
 import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
-import { isLoopbackAddress } from '../process/listeners.ts';
+import { isLoopbackAddress } from '../../linux/listeners.ts';
 import { addedHeaders, logLines } from '../process/nginx/responses.ts';
 import { writeLogLines } from './nginx-sites.ts';
 import { serveRequest } from './requests.ts';
 import { LOCALHOST, decideByConfiguration, hasRequestEffects, httpProgramOf, listenerOf, respondToRequest } from './serving.ts';
 import { sendPart } from './stream-parts.ts';
-import { activeDaemon } from '../docker/lazy-modules.ts';
 
 const HTTP = 80;
 const HTTPS = 443;

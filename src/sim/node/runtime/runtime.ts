@@ -8,7 +8,7 @@ import { NO_MACHINE } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DraRequest } from '../../wire/dra.ts';
 import { CRI_DOWN } from '../machine/paths.ts';
-import { bootedLinux } from '../linux/state.ts';
+import { bootedLinux } from '../../linux/state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { MachineMessage } from '../../wire/machine.ts';
 import type {
@@ -29,7 +29,7 @@ import type { ProxyProgram } from '../../net/proxy-program.ts';
 import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, setMissingImages, startContainer } from './containers.ts';
 import { imageStatus, onPullDone, pullImage } from './image-store.ts';
 import { discardContainer, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';
-import { sendToKubelet, cloneRuntime } from './state.ts';
+import { sendToKubelet, cloneRuntime, installedDocker } from './state.ts';
 import type { ContainerRecord, RuntimeState, RuntimeTimer } from './state.ts';
 import { attach, dialAsProcess, exec, onDialled, onProcessDue } from './commands.ts';
 import { onProgramExit, onProgramOutput, onProgramListening, onProgramWrites, readDirectory, readFile, stopProgram } from './programs.ts';
@@ -53,13 +53,12 @@ import { onStorageDue } from './storage.ts';
 import { sendPart } from './stream-parts.ts';
 import { endStream, onInput, onStreamDue } from './streams.ts';
 import { findPath, onPowerLoss, mountVolume, unmountVolume, writeBack, writeFiles } from './volumes.ts';
-import { dockerDaemon } from '../docker/lazy-modules.ts';
-import { UNUSED_DOCKER, isInPod, updateDocker } from '../docker/state.ts';
-import type { DockerTimer } from '../docker/state.ts';
+import { UNUSED_DOCKER, isInPod, updateDocker } from './docker-state.ts';
+import type { DockerTimer } from './docker-state.ts';
 import type { SetUserImages } from '../../wire/docker.ts';
-import { accountCpu, needsAccounting } from '../linux/accounting.ts';
-import { bootKernel, runKernel } from '../linux/kernel.ts';
-import { onSystemCall } from '../linux/system-calls.ts';
+import { accountCpu, needsAccounting } from '../os/accounting.ts';
+import { bootKernel, runKernel } from '../os/kernel.ts';
+import { onSystemCall } from '../os/system-calls.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -126,7 +125,7 @@ function newState(nodeName: string, args: NodeArgs | undefined, proxyPrograms: r
     devices: new LazyMap(),
     services: NEW_SERVICES,
     docker: UNUSED_DOCKER,
-    dockerd: dockerDaemon,
+    dockerd: installedDocker,
     unheard: [],
     untold: [],
     journal: [],

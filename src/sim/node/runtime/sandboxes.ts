@@ -1,7 +1,7 @@
 // Pod sandboxes: namespaces held open by a pause container, connected to the network by the CNI plugin.
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { HOST_NETWORK_NAMESPACE, netnsPath, newNamespaces } from '../linux.ts';
+import { HOST_NETWORK_NAMESPACE, netnsPath, newNamespaces } from '../../linux/namespaces.ts';
 import { cniId } from '../../wire/actors.ts';
 import type {
   PodSandboxConfig,

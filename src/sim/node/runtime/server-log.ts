@@ -2,7 +2,6 @@
 import { bytesOfText } from '../../../base/byte-text.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { accessLine } from '../../net/access-log.ts';
-import { nodeShell } from '../lazy-modules.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
 import { missingPasswordLines, readyLines, shutdownLines, standInLines } from '../process/server-logs.ts';
@@ -11,6 +10,7 @@ import { buildHttpResponse } from '../process/server-programs.ts';
 import { serverContext } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { isOfficialNginx } from '../process/server-start.ts';
+import { installedShell } from '../software.ts';
 
 /** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
 export function serverLogLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
@@ -19,7 +19,7 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
   if (!config.hasGenericImage && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
-    return at(plan.exit?.atUs ?? 0, nodeShell.get().HELLO_WORLD.split('\n'));
+    return at(plan.exit?.atUs ?? 0, installedShell.get().HELLO_WORLD.split('\n'));
   const startup = linesOf(plan.startupOutput ?? []);
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;

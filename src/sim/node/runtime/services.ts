@@ -3,18 +3,17 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import { SERVICES } from '../machine/services.ts';
-import type { ServiceState, ServiceStates } from '../shell/process.ts';
+import type { ServiceState, ServiceStates } from '../../linux/process.ts';
 import type { NodeCommand } from '../../wire/network.ts';
 import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine.ts';
 import { cniId, kubeletId } from '../../wire/actors.ts';
 import type { CriRequest } from '../../wire/cri.ts';
 import { writeJournal } from './journal.ts';
 import { filteredLog } from './logs.ts';
-import { sendToKubelet, reply } from './state.ts';
+import { sendToKubelet, reply, activeDaemon } from './state.ts';
 import type { RuntimeState } from './state.ts';
-import type { DockerCalled } from '../docker/state.ts';
-import type { SystemCallRequest } from '../linux/state.ts';
-import { activeDaemon } from '../docker/lazy-modules.ts';
+import type { DockerCalled } from './docker-state.ts';
+import type { SystemCallRequest } from '../../linux/state.ts';
 import type { SetupCalled } from '../../wire/setup.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */

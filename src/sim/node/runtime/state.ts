@@ -19,20 +19,21 @@ import type {
 import type { CniResult } from '../../wire/cni.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
-import type { KernelDue, LinuxState, SystemCallRequest } from '../linux/state.ts';
+import type { KernelDue, LinuxState, SystemCallRequest } from '../../linux/state.ts';
 import type { ProcessPlan } from '../process/process.ts';
 import type { Answers, LocalClient } from '../../wire/programs.ts';
 import type { LogEntry } from '../process/server-logs.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import type { PrintedPart, Session, ShellHost } from '../shell/host.ts';
-import type { ProcessInput } from '../shell/input.ts';
-import type { ProcessHistory } from '../shell/history.ts';
-import type { MachinePrograms, JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
+import type { PrintedPart, Session, ShellHost } from '../../linux/host.ts';
+import type { ProcessInput } from '../../linux/input.ts';
+import type { ProcessHistory } from '../../linux/history.ts';
+import type { MachinePrograms, JournalLine, MachineView, ServiceStates } from '../../linux/process.ts';
 import type { ProxyProgram } from '../../net/proxy-program.ts';
-import type { DockerState, DockerTimer } from '../docker/state.ts';
+import type { DockerState, DockerTimer } from './docker-state.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import type { BareMachine } from '../../wire/setup.ts';
-import type { dockerDaemon } from '../docker/lazy-modules.ts';
+import { Slot } from '../software.ts';
+import type { Dockerd } from './dockerd.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -180,7 +181,7 @@ export interface RuntimeState {
   /** Docker's images, which the kubelet does not see. Read them with `dockerStore`. */
   readonly dockerImages: LazyMap<string, RuntimeImage>;
   /** The Docker daemon and the shell that are installed on the machine. */
-  readonly dockerd: typeof dockerDaemon;
+  readonly dockerd: Pick<Slot<Dockerd<RuntimeState>>, 'get'>;
   readonly interpreter?: ShellHost['interpreter'];
   /** Full names of the images that the user has chosen to treat as missing. */
   missingImages: readonly string[];
@@ -416,4 +417,11 @@ export function reply(requestId: number, text: string, ctx: Context, afterUs = 0
     text,
   };
   ctx.after(SOCKET_US + afterUs, response);
+}
+
+export const installedDocker = new Slot<Dockerd<RuntimeState>>();
+
+/** Returns the daemon if its node has a container or a network of Docker. Other nodes need no download. */
+export function activeDaemon({ docker, dockerd }: RuntimeState): Dockerd<RuntimeState> | undefined {
+  return docker.containers.length + docker.networks.length > 0 ? dockerd.get() : undefined;
 }

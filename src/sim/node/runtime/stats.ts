@@ -1,15 +1,15 @@
 // Container resource usage, as cgroups account for it.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
-import { memoryAt } from '../process/memory.ts';
+import { memoryAt } from '../../linux/memory.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { SYSTEM_MEMORY_BYTES } from './memory.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
-import { isInPod } from '../docker/state.ts';
+import { isInPod } from './docker-state.ts';
 import { flowCpuNs } from './flows.ts';
-import { containerCgroup } from '../linux/placement.ts';
-import { taskCpuNs, taskMemory } from '../linux/state.ts';
+import { containerCgroup } from '../os/placement.ts';
+import { taskCpuNs, taskMemory } from '../../linux/state.ts';
 
 /** CPU used by the kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;

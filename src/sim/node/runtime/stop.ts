@@ -3,7 +3,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { StopContainerRequest } from '../../wire/cri.ts';
 import { runTermTrap } from '../process/process.ts';
-import type { TermTrapResult } from '../shell/host.ts';
+import type { TermTrapResult } from '../../linux/host.ts';
 import { receivedInputs } from './serving.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, ProcessExit, RuntimeState } from './state.ts';

@@ -1,8 +1,8 @@
 // Helpers shared by all stream types.
 import type { Context } from '../../kernel/actor.ts';
 import type { ResponsePart, StreamChunk, StreamPart } from '../../wire/streams.ts';
-import type { PrintedPart } from '../shell/host.ts';
-import { toCrlf } from '../shell/terminal-line.ts';
+import type { PrintedPart } from '../../linux/host.ts';
+import { toCrlf } from '../../linux/terminal-line.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState, RuntimeStream, StreamDue } from './state.ts';
 

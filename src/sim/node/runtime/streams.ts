@@ -7,7 +7,7 @@ import { onForwarded } from './port-forward.ts';
 import { followLog } from './logs.ts';
 import type { RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
-import { endSession } from '../linux/sessions.ts';
+import { endSession } from '../os/sessions.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 

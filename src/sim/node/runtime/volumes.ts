@@ -2,13 +2,13 @@
 // When those change, every process that read them is re-evaluated. CSI volumes are mounted with their storage's contents, and writes are
 // flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
-import { divergenceTime } from '../file-history.ts';
+import { divergenceTime } from '../../linux/file-history.ts';
 import { machineFiles } from '../machine/files.ts';
 import { KERNEL_COMMAND_LINE } from '../machine/paths.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
 import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';
-import { Files, HOST, absolute } from '../shell/files.ts';
+import { Files, HOST, absolute } from '../../linux/files.ts';
 import { NO_FILES, collapseEvents, compareFileEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { watchManifests } from './manifests.ts';

@@ -1,7 +1,7 @@
 // The cluster for one scenario: the control plane with the recorded flags, the fake kubelet and the recorder.
 import '../../../worker/all-modules.ts';
 import type { ApiResponse } from '../../../sim/wire/api.ts';
-import { kubectlActor } from '../../../kubectl/actor.ts';
+import { kubectlActor } from '../../../workstation/actor.ts';
 import type { Boot } from '../../../sim/cluster.ts';
 import type { Actor } from '../../../sim/kernel/actor.ts';
 import { EventBudgetError } from '../../../sim/kernel/kernel.ts';

@@ -1,8 +1,8 @@
 // Drives the simulated cluster for a scenario, on virtual time.
 import '../../../worker/all-modules.ts';
 import type { Event } from '../../../sim/api/generated/types.ts';
-import { kubectlActor, outputOf } from '../../../kubectl/actor.ts';
-import type { KubectlState } from '../../../kubectl/actor.ts';
+import { kubectlActor, outputOf } from '../../../workstation/actor.ts';
+import type { KubectlState } from '../../../workstation/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
 import type { RunCommand, TypeInto } from '../../../kubectl/messages.ts';
 import { CLUSTER } from '../../../sim/wire/actors.ts';

@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { nearest } from '../../../base/spelling.ts';
 import type { CommandAdvice } from '../terminal/log.ts';
-import type { TerminalEnvironment } from '../terminal/process.ts';
+import type { TerminalEnvironment } from '../../../terminal/process.ts';
 
 export type NameSource = Pick<TerminalEnvironment, 'runReadOnly' | 'files'>;
 

@@ -9,7 +9,7 @@ import { useWorld } from '../../../state/store.ts';
 import { type Chapter, type ChapterTitle, chaptersOf, textIn } from '../../../view/story/chapters.ts';
 import { type Cursor, type Playhead, cursorAt } from '../../../view/story/stops.ts';
 import { usePreferences } from '../../kit/preferences.ts';
-import { formatCommand } from '../terminal/format-command.ts';
+import { formatCommand } from '../../../terminal/format-command.ts';
 
 function withoutSetUp(inputs: readonly SessionInput[], marks: readonly ChapterMark[], setUpInputs: number): readonly Chapter[] {
   return chaptersOf(inputs, marks).filter(({ inputIndex }) => setUpInputs === 0 || inputIndex >= setUpInputs);

@@ -7,7 +7,7 @@ import type { Progress } from '../../../protocol/index.ts';
 import type { ApplyAnswer, DiffAnswer, FieldProblem } from '../session/editor-port.ts';
 import { activeFile, type EditorFile, flushEdits, setText, useFiles } from './files.ts';
 import type { TextRange } from '../../../base/text-range.ts';
-import { fileTypeOf } from './file-type.ts';
+import { fileTypeOf } from '../../../base/file-type.ts';
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;

@@ -1,7 +1,7 @@
 // The editor's action for a Dockerfile.
 import { quote } from '../../../shell/tokens.ts';
 import { showTerminal } from '../layout.ts';
-import { HOME } from '../terminal/directory.ts';
+import { HOME } from '../../../terminal/directory.ts';
 import { start, useDirectory } from '../terminal/session.ts';
 
 /** Builds in the Dockerfile's folder. The command runs in the terminal, where it can be recalled with another tag. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { tabLabelOf } from './file-type.ts';
+import { tabLabelOf } from '../../../base/file-type.ts';
 import { type FilesState, freeName, withFile, withName, withoutFile, withText } from './files.ts';
 
 const file = (id: string): { id: string; name: string; text: string } => ({ id, name: `${id}.yaml`, text: id });

@@ -7,10 +7,10 @@ import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../
 import { reportFailure } from '../files/actions.ts';
 import { takeFailure } from '../session/failures.ts';
 import { waitForExit } from '../session/outputs.ts';
-import { formatCommand } from './format-command.ts';
+import { formatCommand } from '../../../terminal/format-command.ts';
 import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';
-import type { ProgramOutput } from './output.ts';
-import { ownWords, verbIndex } from './verbs.ts';
+import type { ProgramOutput } from '../../../terminal/output.ts';
+import { ownWords, verbIndex } from '../../../terminal/verbs.ts';
 import { dockerNeeds } from '../../../shell/programs/docker-line.ts';
 
 type Kubectl = Extract<UserInput, { readonly type: 'kubectl' }>;
@@ -57,7 +57,7 @@ function showReopened(inputs: readonly SessionInput[], outputs: readonly Command
   }
 }
 
-/** The output of `vi` on a node (src/sim/node/admin/system-tools.ts). */
+/** The output of `vi` on a node (src/sim/software/system/system-tools.ts). */
 const OPENED_FILE = /Wheelhouse opens (\S+:\/.*) in the editor of the page/g;
 
 /** Returns a listener that opens each file which an ssh command's output names beyond `printed`. */

@@ -1,6 +1,6 @@
 // The terminal's log: one entry for each typed line, and for each command submitted from elsewhere.
 import { create } from 'zustand';
-import type { ProgramOutput } from './output.ts';
+import type { ProgramOutput } from '../../../terminal/output.ts';
 
 /** An explanation of a mistake in a command line, in the user's language. */
 export interface CommandAdvice {

@@ -8,7 +8,7 @@ import { useWorld, world } from '../../../state/store.ts';
 import { WorldHost } from '../../../worker/host.ts';
 import type { CommandEnvelope, Reply } from '../../../protocol/index.ts';
 import { useFiles } from '../files/files.ts';
-import { complete } from '../../panels/terminal/complete.ts';
+import { complete } from '../../../terminal/complete.ts';
 import { completionSources } from '../../panels/terminal/completion-sources.ts';
 import { type Entry, clearLog, isFullScreen, useLog } from './log.ts';
 import { interrupt, pressKey, start, submit } from './session.ts';

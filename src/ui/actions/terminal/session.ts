@@ -11,15 +11,15 @@ import { failureText } from '../session/failures.ts';
 import { lazyModule } from '../../kit/lazy.tsx';
 import { reasonOf } from '../../kit/notices.ts';
 import { kubectl, entryInputMode, stopCommand, typeInto } from './commands.ts';
-import { Directory, HOME } from './directory.ts';
-import { environmentOf, terminalText as t } from './environment.ts';
-import { addToHistory } from './history.ts';
-import { ShellState, runScript } from './host.ts';
+import { Directory, HOME } from '../../../terminal/directory.ts';
+import { environmentOf, terminalText as t } from '../../../terminal/environment.ts';
+import { addToHistory } from '../../../terminal/history.ts';
+import { ShellState, runScript } from '../../../terminal/host.ts';
 import { type Entry, addEntry, changeEntry, clearLog, isFullScreen, isInputCaptured, isReading, useLog, removeEntry } from './log.ts';
-import { LimitError } from './limits.ts';
-import type { TerminalEnvironment } from './process.ts';
-import type { ProgramOutput } from './output.ts';
-import type { Web } from './web/requests.ts';
+import { LimitError } from '../../../terminal/limits.ts';
+import type { TerminalEnvironment } from '../../../terminal/process.ts';
+import type { ProgramOutput } from '../../../terminal/output.ts';
+import type { Web } from '../../../terminal/web/requests.ts';
 import { currentCluster, isReplaying, whenOpened } from '../../../state/clusters/open.ts';
 import type { Cluster } from '../../../state/clusters/library.ts';
 
@@ -65,7 +65,7 @@ interface Origin {
 function lazyWeb(isTyped: boolean): Web {
   let web: Promise<Web> | undefined;
   return async (address, tab, signal) => {
-    web ??= import('./web/page-web.ts').then(({ webOfLine }) => webOfLine(isTyped));
+    web ??= import('./page-web.ts').then(({ webOfLine }) => webOfLine(isTyped));
     return (await web)(address, tab, signal);
   };
 }

@@ -7,7 +7,7 @@ import { Menu, MenuItem } from '../../kit/Menu.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import styles from './ActionBar.module.css';
-import { fileTypeOf } from '../../actions/files/file-type.ts';
+import { fileTypeOf } from '../../../base/file-type.ts';
 import { activeFile, useFiles } from '../../actions/files/files.ts';
 
 const ACTIONS = { manifest: 'apply', text: 'apply', dockerfile: 'build', machine: 'saveOnMachine' } as const;

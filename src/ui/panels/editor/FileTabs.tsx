@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useIsHidden } from '../../../lessons/state.ts';
 import { isEmbedded } from '../../../state/embed.ts';
 import { download, pickFiles } from '../../actions/files/actions.ts';
-import { tabLabelOf } from '../../actions/files/file-type.ts';
+import { tabLabelOf } from '../../../base/file-type.ts';
 import { focusTerminal, foldEditor, type TerminalPlace, toggleTool } from '../../actions/layout.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';

@@ -1,6 +1,6 @@
 import { Suspense, lazy } from 'react';
 import { useTranslation } from 'react-i18next';
-import { rememberConsent, useConsent } from '../../actions/terminal/web/consent.ts';
+import { rememberConsent, useConsent } from '../../actions/terminal/consent.ts';
 import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
 import styles from './Terminal.module.css';

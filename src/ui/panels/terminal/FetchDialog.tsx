@@ -1,8 +1,8 @@
-import '../../actions/terminal/web/texts.ts';
+import '../../actions/terminal/web-texts.ts';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Consent, type Question, rememberConsent } from '../../actions/terminal/web/consent.ts';
-import { SIZE_MAX_MB, TIME_MAX_SECONDS } from '../../actions/terminal/web/get.ts';
+import { type Consent, type Question, rememberConsent } from '../../actions/terminal/consent.ts';
+import { SIZE_MAX_MB, TIME_MAX_SECONDS } from '../../../terminal/web/get.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import styles from './FetchDialog.module.css';

@@ -6,9 +6,9 @@ import { useWorld, world } from '../../../state/store.ts';
 import { Button } from '../../kit/Button.tsx';
 import { cx } from '../../kit/classNames.ts';
 import { type CommandAdvice, type Entry, isFullScreen, isReading, useOfferedLine } from '../../actions/terminal/log.ts';
-import { namesIn } from '../../actions/terminal/names.ts';
+import { namesIn } from '../../../terminal/names.ts';
 import { stop } from '../../actions/terminal/session.ts';
-import { type ProgramOutput, inPrintedOrder } from '../../actions/terminal/output.ts';
+import { type ProgramOutput, inPrintedOrder } from '../../../terminal/output.ts';
 import styles from './Terminal.module.css';
 
 /** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { commonPrefix, complete } from './complete.ts';
+import { commonPrefix, complete } from '../../../terminal/complete.ts';
 import { isImeKey } from '../../kit/ime.ts';
 import { useTouch } from '../../kit/screen.ts';
 import { TerminalKeys } from './TerminalKeys.tsx';
-import { HOME, baseName } from '../../actions/terminal/directory.ts';
-import { draft, saveDraft, addToHistory, historyEntry } from '../../actions/terminal/history.ts';
+import { HOME, baseName } from '../../../terminal/directory.ts';
+import { draft, saveDraft, addToHistory, historyEntry } from '../../../terminal/history.ts';
 import { completionSources } from './completion-sources.ts';
 import { isInputCaptured, useLog, useOfferedLine } from '../../actions/terminal/log.ts';
 import { endInput, interrupt, pressKey, submit, useDirectory } from '../../actions/terminal/session.ts';

@@ -2,7 +2,7 @@
 import { kubectlOutput, servedResources } from '../../../state/resources.ts';
 import { type WorldState, useWorld } from '../../../state/store.ts';
 import { currentDirectory } from '../../actions/terminal/session.ts';
-import type { Help, CompletionSources } from './complete.ts';
+import type { Help, CompletionSources } from '../../../terminal/complete.ts';
 
 const helpCache = new Map<string, Help>();
 

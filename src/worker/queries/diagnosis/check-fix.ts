@@ -1,6 +1,6 @@
 // Tries an edited file in a copy of the cluster.
 import { SECOND_US } from '../../../base/time.ts';
-import { runToEnd } from '../../../kubectl/run-to-completion.ts';
+import { runToEnd } from '../../../workstation/run-to-completion.ts';
 import type { CheckFixAnswer, DiagnosisQuery, ObjectName } from '../../../protocol/diagnosis.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';

@@ -1,5 +1,5 @@
 // Reads an HTTP request's stages and response from the trace, for the API explorer.
-import { TERMINAL } from '../../../kubectl/terminal.ts';
+import { TERMINAL } from '../../../workstation/bridge.ts';
 import type { ApiExchangeAnswer, ApiExchangeQuery } from '../../../protocol/explorers.ts';
 import type { Body } from '../../../sim/kernel/actor.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
@@ -11,7 +11,7 @@ import type { Session } from '../../../sim/session.ts';
 import type { ApiResponse, WatchEvent } from '../../../sim/wire/api.ts';
 import type { StreamChunk } from '../../../sim/wire/streams.ts';
 import { goYaml } from '../../../go/yaml.ts';
-import { kindOf, terminalRequest, translateHttp } from '../../terminal.ts';
+import { kindOf, terminalRequest, translateHttp } from '../../bridge.ts';
 import { isServed } from '../dry-run.ts';
 import { stagesOf } from '../request-path.ts';
 

@@ -4,7 +4,7 @@ import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { RequestSender, RequestTarget } from '../../../protocol/index.ts';
 import type { Ingress, Pod, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { isInstalled } from '../../../sim/node/images/userland.ts';
+import { isInstalled } from '../../../sim/software/images/userland.ts';
 import { userlandOf } from '../../../sim/node/process/process.ts';
 import { runningContainers } from '../apps-ports.ts';
 import { addressOf } from './cluster.ts';

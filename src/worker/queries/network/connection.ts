@@ -5,7 +5,7 @@ import type { EndpointSlice, Namespace, NetworkPolicy, Pod, Service } from '../.
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { connectionEndOf } from '../../../sim/node/network/policies.ts';
 import { type NetworkSource, type Origin, type Route, routeOf } from '../../../sim/node/network/routes.ts';
-import { isLoopbackOnly } from '../../../sim/node/process/listeners.ts';
+import { isLoopbackOnly } from '../../../sim/linux/listeners.ts';
 import { listeningPorts, runningContainers } from '../apps-ports.ts';
 import { storedAnswer } from '../stored.ts';
 import { NetworkState, addressOf } from './cluster.ts';

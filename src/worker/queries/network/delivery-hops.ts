@@ -3,7 +3,7 @@ import type { PacketHop, PathPod, Station } from '../../../protocol/index.ts';
 import { FATE_LOST } from '../../../sim/kernel/trace.ts';
 import { namespaceOfNode } from '../../../sim/node/cni.ts';
 import type { RouteFacts } from '../../../sim/node/network/connection-log.ts';
-import { findRoute, formatRoute } from '../../../sim/node/network/ip.ts';
+import { findRoute, formatRoute } from '../../../sim/linux/ip.ts';
 import { POD_NETWORK_STYLES } from '../../../sim/node/network/pod-networks.ts';
 import { denies } from '../../../sim/node/network/policies.ts';
 import type { Connection, NetworkState } from './cluster.ts';

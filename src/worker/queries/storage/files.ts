@@ -3,7 +3,7 @@ import type { StorageFile } from '../../../protocol/storage.ts';
 import type { BackendState } from '../../../sim/addons/csi-controller/storage-backend.ts';
 import type { PersistentVolume } from '../../../sim/api/generated/types.ts';
 import type { RuntimeState } from '../../../sim/node/runtime/state.ts';
-import { HOST, absolute } from '../../../sim/node/shell/files.ts';
+import { HOST, absolute } from '../../../sim/linux/files.ts';
 import { STORAGE_BACKEND, runtimeId } from '../../../sim/wire/actors.ts';
 import { NO_FILES, collapseEvents, sizeOf } from '../../../sim/wire/files.ts';
 import type { FileEvent } from '../../../sim/wire/files.ts';

@@ -1,6 +1,6 @@
 // Plays several futures from the playhead, each in its own copy of the cluster, and records them for the page.
 import { SECOND_US } from '../../../base/time.ts';
-import { type KubectlState, outputOf } from '../../../kubectl/actor.ts';
+import { type KubectlState, outputOf } from '../../../workstation/actor.ts';
 import { KUBECTL, type RunCommand } from '../../../kubectl/messages.ts';
 import type { CommandLine, Future, FutureFrame, FuturesAnswer, TrafficQuery } from '../../../protocol/index.ts';
 import { NO_HISTORY, secondsOf } from '../../../sim/addons/visitors/history.ts';

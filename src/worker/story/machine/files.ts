@@ -1,6 +1,6 @@
 // Compares the files that a command wrote with what they held before it.
 import { environmentAt, recordAt } from '../../../sim/node/runtime/host.ts';
-import { Files, HOST, absolute } from '../../../sim/node/shell/files.ts';
+import { Files, HOST, absolute } from '../../../sim/linux/files.ts';
 import type { FileEvent } from '../../../sim/wire/files.ts';
 import type { Outcome } from '../outcome.ts';
 import { done } from './command.ts';

@@ -4,7 +4,7 @@ import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import type { RunCommand, RunOutput } from '../../../kubectl/messages.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../../sim/kernel/trace.ts';
-import { snapshotOf } from '../../../sim/node/linux/snapshot.ts';
+import { snapshotOf } from '../../../sim/node/os/snapshot.ts';
 import { commandsIn, done, machineCommandOf, problem, runtimeOf } from './command.ts';
 import type { MachineCommand } from './command.ts';
 import { containerChange, dockerOutcome } from './docker.ts';

@@ -1,7 +1,7 @@
 // Describes a command on a node that changed no file and nothing in the kernel.
 import type { MachineCaptionCode } from '../../../protocol/machine-captions.ts';
-import type { LinuxToolName } from '../../../sim/node/linux/tools/index.ts';
-import type { MachineProgramName } from '../../../sim/node/machine/programs.ts';
+import type { LinuxToolName } from '../../../sim/software/process-tools/index.ts';
+import type { MachineProgramName } from '../../../sim/software/system/basic-programs.ts';
 import type { ServiceName } from '../../../sim/wire/machine.ts';
 import type { Outcome } from '../outcome.ts';
 import { commandsIn, done, problem } from './command.ts';

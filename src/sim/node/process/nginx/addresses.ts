@@ -2,7 +2,7 @@
 import type { RE2JS } from 're2js';
 import { re2 } from '../../../../go/lazy-modules.ts';
 import type { NginxDirective } from '../../../wire/servers.ts';
-import { isLoopbackAddress } from '../listeners.ts';
+import { isLoopbackAddress } from '../../../linux/listeners.ts';
 import { NginxError, directivesNamed } from './syntax.ts';
 
 export interface NginxListener {

@@ -1,8 +1,8 @@
 // Loads an nginx configuration from a container's files and checks it.
 import type { NginxDirective } from '../../../wire/servers.ts';
-import { isStockNginxFile } from '../../images/files.ts';
-import { absolute } from '../../shell/files.ts';
-import type { ServerProcess } from '../../shell/process.ts';
+import { isStockNginxFile } from '../image-files.ts';
+import { absolute } from '../../../linux/files.ts';
+import type { ServerProcess } from '../../../linux/process.ts';
 import { checkDirectives } from './directives.ts';
 import { NginxError, allDirectives, directivesNamed, parseConfiguration } from './syntax.ts';
 

@@ -1,9 +1,9 @@
 // The files that nginx creates when it starts: temporary directories, logs and its PID file.
 import { dateParts } from '../../../net/http-text.ts';
 import type { NginxDirective } from '../../../wire/servers.ts';
-import { absolute } from '../../shell/files.ts';
-import type { Files } from '../../shell/files.ts';
-import type { ServerProcess } from '../../shell/process.ts';
+import { absolute } from '../../../linux/files.ts';
+import type { Files } from '../../../linux/files.ts';
+import type { ServerProcess } from '../../../linux/process.ts';
 import { errnoOf, resolveRunDirectory } from '../start-errors.ts';
 import { NGINX_PREFIX } from './load.ts';
 import { NginxError, allDirectives, directivesNamed } from './syntax.ts';

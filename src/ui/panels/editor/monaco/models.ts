@@ -2,7 +2,7 @@
 import { type EditorFile, onFlush, setText, useFiles } from '../../../actions/files/files.ts';
 import { replaceText } from './replaceText.ts';
 import { monaco } from './setup.ts';
-import { fileTypeOf } from '../../../actions/files/file-type.ts';
+import { fileTypeOf } from '../../../../base/file-type.ts';
 
 /** Above this size, language services are disabled and updates to the store are delayed. */
 export const LARGE_BYTES = 1_000_000;

@@ -1,0 +1,10 @@
+// The entry point through which views and the kernel read the Linux model.
+import { runningCommands } from '../runtime/processes.ts';
+import type { RuntimeState } from '../runtime/state.ts';
+import { buildSnapshot } from './build-snapshot.ts';
+import type { LinuxSnapshot } from '../../linux/model.ts';
+
+/** Returns a node's processes, namespaces, cgroups and sockets. It changes nothing. */
+export function snapshotOf(state: RuntimeState, unixUs: number): LinuxSnapshot {
+  return buildSnapshot(state, unixUs, runningCommands);
+}

@@ -1,0 +1,14 @@
+// Helpers for the programs of a bare machine.
+import type { DialResult } from '../../../wire/network.ts';
+import type { BareMachine, SetupCall } from '../../../wire/setup.ts';
+import { sendServiceRequest } from '../../../node/machine/services.ts';
+import type { ProgramProcess } from '../../../linux/process.ts';
+import { bareOf } from '../settings.ts';
+
+/** Sends a request to the machine. Returns undefined while it is pending or if it was interrupted. */
+export const callMachine = (process: ProgramProcess, call: SetupCall): DialResult | undefined =>
+  sendServiceRequest(process, { to: 'setup', call });
+
+export const machineOf = (process: ProgramProcess): BareMachine => bareOf(process.machine.node);
+
+export const readText = (process: ProgramProcess, path: string): string | undefined => process.files.contentOf(path, process.nowUs);

@@ -1,0 +1,62 @@
+// curl and wget for the addresses that set-up guides download from. The machines have no internet, so a few files have stand-ins.
+import { FLANNEL } from '../../../../catalog/addons/flannel.ts';
+import { readArgs } from '../../../../shell/programs/args.ts';
+import { isAddress } from '../../../net/names.ts';
+import { NO_INTERNET, externalHostHint, siteNamed } from '../../../net/sites.ts';
+import { processDisk, resolveHost } from '../../system/disk.ts';
+import { exitWith, warn } from '../../system/output.ts';
+import { clientOf } from '../../clients/clients.ts';
+import { absolute } from '../../../linux/files.ts';
+import type { ProgramProcess } from '../../../linux/process.ts';
+import { machineOf } from './call.ts';
+
+/** The exit codes for a name that does not resolve. */
+const NO_HOST = { curl: 6, wget: 4 };
+/** The API server listens on every address of its machine. */
+const LOCAL_API = /^https:\/\/(?:localhost|127\.0\.0\.1)(?=:6443\b)/;
+const STAND_INS: readonly (readonly [path: RegExp, text: string])[] = [
+  [/flannel[^/]*\.ya?ml$/, FLANNEL.manifest.text],
+  [/(?:[./]gpg|\.key|\.asc)$/, '-----BEGIN PGP PUBLIC KEY BLOCK-----\nplaceholder\n-----END PGP PUBLIC KEY BLOCK-----\n'],
+  [/\.repo$/, '# placeholder\n'],
+];
+
+export const isUrl = (word: string): boolean => /^https?:\/\//.test(word);
+
+/** Returns the stand-in for a file on the internet, and says so. Prints an error and returns undefined if there is none. */
+export function download(url: string, process: ProgramProcess): string | undefined {
+  const text = STAND_INS.find(([path]) => path.test(url))?.[1];
+  if (text !== undefined) warn(process, `Wheelhouse does not download ${url}, and uses a stand-in of its own.`);
+  else {
+    warn(process, `${url}: ${NO_INTERNET}`);
+    warn(
+      process,
+      'The machine already has what a cluster needs. Use Flannel as the network plugin, and apply other manifests outside ssh.',
+    );
+  }
+  return text;
+}
+
+/** Returns undefined for an address inside the simulation, which the ordinary client handles. */
+export function fetchFile(name: 'curl' | 'wget', given: readonly string[], process: ProgramProcess): number | undefined {
+  const url = given.find(isUrl) ?? '';
+  if (LOCAL_API.test(url)) {
+    const address = machineOf(process).report?.address ?? '';
+    return clientOf(name)?.(
+      given.map((word) => word.replace(LOCAL_API, `https://${address}`)),
+      process,
+    );
+  }
+  const host = resolveHost(processDisk(process), url.split(/[/:]/)[3] ?? '');
+  if (isAddress(host) || siteNamed(host) || externalHostHint(host) === '' || given.includes('--resolve')) return undefined;
+  const text = download(url, process);
+  if (text === undefined) return exitWith(process, `${name}: Could not resolve host: ${host}`, NO_HOST[name]);
+  const args = readArgs(given, name === 'curl' ? 'o' : 'OP', ['output', 'output-document']);
+  const file = url.slice(url.lastIndexOf('/') + 1);
+  const path =
+    name === 'curl'
+      ? (args.value('o', 'output') ?? (args.has('O', 'remote-name') ? file : '-'))
+      : (args.value('O', 'output-document') ?? `${args.value('P') ?? '.'}/${file}`);
+  if (path === '-') process.emit(text);
+  else process.files.write(absolute(path, process.folder), text, process.nowUs);
+  return 0;
+}

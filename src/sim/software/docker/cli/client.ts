@@ -1,0 +1,131 @@
+// The docker CLI's connection to the daemon.
+import { SECOND_US, parseTime } from '../../../../base/time.ts';
+import { parseGoDuration } from '../../../../go/duration.ts';
+import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
+import type { Variable } from '../../../wire/cri.ts';
+import type { AttachOptions, DockerAnswers, DockerRequest, Labels, SessionOutput } from '../../../wire/docker.ts';
+import { sendServiceRequest } from '../../../node/machine/services.ts';
+import { absolute } from '../../../linux/files.ts';
+import type { ProgramProcess } from '../../../linux/process.ts';
+import { ADVICE, notSimulated } from './not-simulated.ts';
+
+export type CliCommand = (line: DockerLine, process: ProgramProcess) => number;
+
+const EXIT_CODE_SIGINT = 130;
+export const EXIT_CODE_DOCKER_ERROR = 125;
+
+/** Ends the command with a message. */
+export class CliError extends Error {
+  readonly exitCode: number;
+
+  constructor(message: string, exitCode = 1) {
+    super(message);
+    this.exitCode = exitCode;
+  }
+}
+
+/** Unwinds a command that is waiting or was interrupted. The shell re-evaluates the command when a response or input arrives. */
+export class Suspended extends Error {}
+
+/** Calls the daemon and returns its response. Throws CliError if the call fails. */
+export function call(process: ProgramProcess, request: DockerRequest): string {
+  const response = sendServiceRequest(process, { to: 'dockerd', request });
+  if (!response) throw new Suspended();
+  if (response.outcome === 'refused') throw new CliError(response.text);
+  return response.text;
+}
+
+/** Calls the daemon and parses its response. */
+export const query = <Call extends keyof DockerAnswers>(
+  process: ProgramProcess,
+  request: DockerRequest & { readonly call: Call },
+): DockerAnswers[Call] => JSON.parse(call(process, request)) as DockerAnswers[Call];
+
+export const lastValue = ({ flags }: DockerLine, name: string): string | undefined => flags.get(name)?.at(-1);
+
+/** Returns the lines of the files that `--env-file` names. Quotes in them are part of the values. */
+function envFileLines({ flags }: DockerLine, { files, folder, nowUs }: ProgramProcess): readonly string[] {
+  return (flags.get('env-file') ?? []).flatMap((name) => {
+    const text = files.contentOf(absolute(name, folder), nowUs);
+    if (text === undefined) throw new CliError(`open ${name}: no such file or directory`);
+    const lines = text.split(/\r?\n/).map((each) => each.trimStart());
+    const bad = lines.map((each) => /^([^#=][^=]*\s[^=]*)=/.exec(each)?.[1]).find(Boolean);
+    if (bad !== undefined) throw new CliError(`invalid env file (${name}): variable '${bad}' contains whitespaces`);
+    return lines.filter((each) => each !== '' && !each.startsWith('#'));
+  });
+}
+
+export function labelsOf({ flags }: DockerLine): Labels {
+  return Object.fromEntries((flags.get('label') ?? []).map((word) => splitPair(word)));
+}
+
+/** Splits `KEY=VALUE` at the first `=`. */
+export function splitPair(word: string): readonly [key: string, value: string] {
+  const [, key = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(word) ?? [];
+  return [key, value];
+}
+
+/** Refuses a `--platform` other than that of the nodes. */
+export function checkPlatform(line: DockerLine): void {
+  const platform = lastValue(line, 'platform');
+  if (platform !== undefined && !/^(?:linux|(?:linux\/)?(?:amd64|x86_64))$/.test(platform))
+    throw new CliError(notSimulated(`--platform ${platform}`, ADVICE.platform));
+}
+
+/** Reads a time given as a duration before now, a date, or seconds since 1970. Returns Unix microseconds. */
+export function parseMoment(text: string, { startedUnixUs, nowUs }: ProgramProcess): number {
+  const ago = parseGoDuration(text);
+  if (ago.ok) return startedUnixUs + nowUs - ago.us;
+  if (/^\d+(?:\.\d+)?$/.test(text)) return Math.round(Number(text) * SECOND_US);
+  const unixUs = [text, `${text}Z`, `${text}:00Z`, `${text}T00:00:00Z`].map(parseTime).find((each) => each !== undefined);
+  if (unixUs === undefined) throw new CliError(`failed to parse value as time or duration: "${text}"`);
+  return unixUs;
+}
+
+/** Reads the values of a flag such as `-e`. A name without a value takes it from the CLI's own environment. */
+export function variablesOf(line: DockerLine, flag: string, process: ProgramProcess): readonly Variable[] {
+  return [...(flag === 'env' ? envFileLines(line, process) : []), ...(line.flags.get(flag) ?? [])].flatMap((word) => {
+    const [, name = '', value = process.environment.get(name)] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    if (name === '') throw new CliError(`invalid argument "${word}" for "--${flag}" flag: the variable has no name`);
+    return value === undefined ? [] : [{ name, value }];
+  });
+}
+
+/** Runs an action for each argument, and goes on after an error. */
+export function forEachWord({ words }: DockerLine, process: ProgramProcess, act: (word: string) => void): number {
+  let exitCode = 0;
+  for (const word of words) {
+    try {
+      act(word);
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+      process.emit(`${error.message}\n`, 'err');
+      exitCode = error.exitCode;
+    }
+  }
+  return exitCode;
+}
+
+/** Builds the attach options. Piped or redirected input is sent at once, while the daemon reads terminal input directly. */
+export function attachOptions(process: ProgramProcess, stdin: boolean): AttachOptions {
+  if (!stdin || !process.isInputComplete) return { stdin };
+  let piped = '';
+  for (let text = process.chunk(); text !== undefined; text = process.chunk()) piped += text;
+  return { stdin, piped };
+}
+
+/** Prints the output of the session that the last call opened, and returns its exit code. */
+export function relay(process: ProgramProcess): number {
+  for (;;) {
+    const response = sendServiceRequest(process, { to: 'dockerd', request: { call: 'read' } });
+    if (process.waiting) throw new Suspended();
+    if (!response) {
+      call(process, { call: 'interrupt' });
+      return EXIT_CODE_SIGINT;
+    }
+    if (response.outcome === 'refused') throw new CliError(response.text);
+    const { parts, exitCode } = JSON.parse(response.text) as SessionOutput;
+    for (const { text, to } of parts) process.emit(text, to);
+    if (exitCode !== undefined) return exitCode;
+  }
+}

@@ -1,0 +1,132 @@
+// Applies a built image to a container's configuration: its files, environment, user and command.
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import type { ContainerConfig, Variable } from '../../wire/cri.ts';
+import type { BuiltImage } from '../../wire/built-image.ts';
+import type { FileEvent } from '../../wire/files.ts';
+import { MACHINE_DNS } from '../../node/etc-files.ts';
+import { resolveUser } from '../images/accounts.ts';
+import { baseImageOf } from '../images/base-images.ts';
+import { containerEnvironment, userlandOf } from '../../node/process/process.ts';
+import { ROOT_USER } from '../../linux/access.ts';
+import { fileFromStart } from '../../linux/files.ts';
+import { HostedProcess } from '../../linux/host.ts';
+import type { ShellHost, Userland } from '../../linux/host.ts';
+import { SCRATCH } from './image-cache.ts';
+import { installedShell } from '../../node/software.ts';
+
+/** Like `scratch`, this image has no shell and no other programs. */
+export const EMPTY_IMAGE = 'registry.k8s.io/pause';
+/** A stand-in needs a name that no public image has. */
+export const ANONYMOUS_IMAGE = 'local/app';
+
+/** The configuration of a container that is started without any flags. */
+export const plainConfig = (image: string): ContainerConfig => ({
+  name: '',
+  attempt: 0,
+  image,
+  command: [],
+  args: [],
+  env: [],
+  containerPorts: [],
+  mounts: [],
+  readOnlyRoot: false,
+  stdin: false,
+  stdinOnce: false,
+  tty: false,
+  hostname: 'buildkitsandbox',
+  workingDir: '/',
+  names: { ip: '127.0.0.1', domain: '', aliases: [], resolvConf: `nameserver ${MACHINE_DNS}\n` },
+  user: ROOT_USER,
+  terminationMessage: { path: '', orLog: false },
+  seesProcessesOf: '',
+  behavior: '',
+  memoryLimitBytes: 0,
+  cpuLimitMilli: 0,
+});
+
+export const mergeVariables = (first: readonly Variable[], overrides: readonly Variable[]): readonly Variable[] => [
+  ...first.filter(({ name }) => !overrides.some((each) => each.name === name)),
+  ...overrides,
+];
+
+/**
+ * The container's own settings win. A command replaces both ENTRYPOINT and CMD, and arguments replace CMD. The result names the base image,
+ * because that decides which programs the container has.
+ */
+export function mergeImage(config: ContainerConfig, { base, layers, config: image }: BuiltImage): ContainerConfig {
+  const hasCommand = config.command.length > 0;
+  const command = hasCommand ? config.command : image.entrypoint;
+  const args = hasCommand || config.args.length > 0 ? config.args : image.cmd;
+  const folders = (image.volumes ?? []).map((path): FileEvent => ({ ...fileFromStart(path.slice(1), ''), is: 'folder' }));
+  const merged: ContainerConfig = {
+    ...config,
+    image: base === SCRATCH ? EMPTY_IMAGE : base,
+    baseImage: base,
+    imageFiles: [...folders, ...layers.flatMap(({ files = [] }) => files)],
+    ...(base === SCRATCH ? { command: [...command, ...args], args: [] } : { command, args }),
+    env: mergeVariables(image.env, config.env),
+    containerPorts: [...new Set([...image.ports, ...config.containerPorts])],
+    workingDir: config.workingDir === '/' ? image.workingDir : config.workingDir,
+  };
+  return withUser(merged, config.user.uid === 0 ? image.user : '');
+}
+
+/** Applies `USER[:GROUP]`, unless it is ''. */
+export function withUser(config: ContainerConfig, name: string): ContainerConfig {
+  if (name === '') return config;
+  const user = resolveUser(name, new HostedProcess(isolatedHost(config)));
+  return typeof user === 'string' ? { ...config, startProblem: user } : { ...config, user };
+}
+
+/** Builds the shell environment for running a command in a new, isolated container. */
+export function isolatedHost(config: ContainerConfig, startedUnixUs = 0): ShellHost & { readonly userland: Userland } {
+  const userland = userlandOf(config);
+  return { startUs: 0, startedUnixUs, by: 'build', listening: () => false, ...containerEnvironment(config, ''), userland };
+}
+
+/** Runs the command to check whether it reaches a program that is not simulated. */
+function needsStandIn(config: ContainerConfig): boolean {
+  const host = isolatedHost(config);
+  const { image } = host.userland;
+  const argv = [...config.command, ...config.args];
+  const [program] = argv;
+  if (image.isStandIn && !baseImageOf(config.baseImage ?? '')) return true;
+  if (program === undefined || (config.command.length === 0 && (image.entrypoint || program.startsWith('-')))) return false;
+  if (installedShell.get().execProblem(host.userland, program, new HostedProcess(host)) !== undefined) return false;
+  const { guessedArgs, serving, end } = installedShell.get().runCommand(argv, host);
+  if (serving && end) return false;
+  if (serving) return serving.root === undefined && (image.kind !== 'server' || image.isStandIn === true);
+  return guessedArgs !== undefined;
+}
+
+/** Applies what the base image does with a command: Node.js runs one that is not a program, and an empty image has none of its own. */
+function withEntrypoint(config: ContainerConfig): ContainerConfig {
+  const base = baseImageOf(config.baseImage ?? '');
+  const [program] = [...config.command, ...config.args];
+  if (program === undefined) return base?.family === 'empty' ? { ...config, startProblem: 'no command specified' } : config;
+  const isForNode = base?.name === 'node' && config.command.length === 0 && startError(config) !== undefined;
+  return isForNode ? { ...config, command: ['node'] } : config;
+}
+
+/** Returns runc's error if it cannot start a container's command. */
+function startError(config: ContainerConfig): string | undefined {
+  const [program] = [...config.command, ...config.args];
+  const host = isolatedHost(config);
+  return (
+    config.startProblem ??
+    (program === undefined ? undefined : installedShell.get().execProblem(host.userland, program, new HostedProcess(host)))
+  );
+}
+
+const prepare = (config: ContainerConfig, built: BuiltImage): ContainerConfig => withEntrypoint(mergeImage(config, built));
+
+/** Whether a container that runs the image's own command is a stand-in. */
+export function runsAsStandIn(built: BuiltImage): boolean {
+  return needsStandIn(prepare(plainConfig(''), built));
+}
+
+export function applyImage(config: ContainerConfig, built: BuiltImage): ContainerConfig {
+  const merged = prepare(config, built);
+  if (!needsStandIn(merged)) return merged;
+  return { ...merged, image: pulledImage(config.image).isStandIn ? config.image : ANONYMOUS_IMAGE };
+}

@@ -1,0 +1,258 @@
+// Compilers, build tools and runtimes in a container. They check for the files that they need, and leave files of unknown content.
+import { readArgs } from '../../../shell/programs/args.ts';
+import { absolute } from '../../linux/files.ts';
+import { parseAddress, runAppServer, serveAt } from './app-servers.ts';
+import {
+  addPackagePrograms,
+  addProgram,
+  assumeCode,
+  assumeProgram,
+  assumeSuccess,
+  isVersionQuery,
+  markArguments,
+  markProgramsUnknown,
+  markUnknown,
+} from './assumptions.ts';
+import { failWith } from './image-shell.ts';
+import type { ImageProgram, ImageShell } from './image-shell.ts';
+import { baseOf, hasUnknownEntries } from './locate.ts';
+
+/** A tool that works on the project in the working directory. */
+interface ProjectTool {
+  /** Matches the arguments, joined by spaces, that need the project file. */
+  readonly verbs: RegExp;
+  readonly file: RegExp;
+  readonly error: (folder: string) => string;
+  /** Matches the arguments with which it runs the project's program. */
+  readonly runs?: RegExp;
+  /** The directory that it fills, or `programs` if it installs programs. */
+  readonly makes: string;
+}
+
+const MAVEN: ProjectTool = {
+  verbs: /\b(?:clean|compile|test|package|verify|install|dependency:|spring-boot:)/,
+  file: /^pom\.xml$/,
+  error: (folder) => `[ERROR] The goal you specified requires a project to execute but there is no POM in this directory (${folder}).`,
+  runs: /spring-boot:run/,
+  makes: 'target',
+};
+const GRADLE: ProjectTool = {
+  verbs: /\b(?:build|assemble|test|jar|boot|shadowJar|installDist|dependencies|run)/,
+  file: /^(?:build|settings)\.gradle/,
+  error: (folder) => `Directory '${folder}' does not contain a Gradle build.`,
+  runs: /\b(?:bootRun|run)\b/,
+  makes: '.',
+};
+const PYPROJECT = { file: /^pyproject\.toml$/, makes: 'programs' };
+
+const PROJECT_TOOLS: Readonly<Record<string, ProjectTool>> = {
+  mvn: MAVEN,
+  mvnw: MAVEN,
+  gradle: GRADLE,
+  gradlew: GRADLE,
+  make: {
+    verbs: /^/,
+    file: /^(?:GNUm|m|M)akefile$/,
+    error: () => 'make: *** No targets specified and no makefile found.  Stop.',
+    makes: 'programs',
+  },
+  cargo: {
+    verbs: /^(?:build|run|test|fetch|install --path)/,
+    file: /^Cargo\.toml$/,
+    error: (folder) => `error: could not find \`Cargo.toml\` in \`${folder}\` or any parent directory`,
+    runs: /^run/,
+    makes: 'programs',
+  },
+  dotnet: {
+    verbs: /^(?:restore|build|publish|run|test)\b/,
+    file: /\.(?:\w\wproj|slnx?)$/,
+    error: () => 'MSBUILD : error MSB1003: Specify a project or solution file.',
+    runs: /^run/,
+    makes: '.',
+  },
+  bundle: { verbs: /^(?:install|$)/, file: /^Gemfile$/, error: () => 'Could not locate Gemfile', makes: 'programs' },
+  composer: {
+    verbs: /^(?:install|update)/,
+    file: /^composer\.json$/,
+    error: (folder) => `Composer could not find a composer.json file in ${folder}`,
+    makes: 'vendor',
+  },
+  poetry: {
+    ...PYPROJECT,
+    verbs: /^(?:install|export)/,
+    error: (folder) => `Poetry could not find a pyproject.toml file in ${folder} or its parents`,
+  },
+  uv: { ...PYPROJECT, verbs: /^sync/, error: () => 'error: No `pyproject.toml` found in current directory or any parent directory' },
+};
+
+/** Whether a directory certainly has no entry that matches. */
+function lacks(folder: string, names: RegExp, shell: ImageShell): boolean {
+  const { files, nowUs } = shell;
+  return !!files.layout && !hasUnknownEntries(shell, folder) && !files.list(folder, nowUs).some((name) => names.test(name));
+}
+
+/** Returns the first of the matching arguments that names a missing file. */
+function missingFile(args: readonly string[], pattern: RegExp, { files, folder, nowUs }: ImageShell): string | undefined {
+  const isMissing = (path: string): boolean => !files.exists(path, nowUs) && (!!files.layout || files.isMounted(path));
+  return args.find((word) => !word.startsWith('-') && pattern.test(word) && isMissing(absolute(word, folder)));
+}
+
+function runProjectTool(tool: ProjectTool, name: string, args: readonly string[], shell: ImageShell): number | undefined {
+  const { folder } = shell;
+  const line = args.join(' ');
+  if (isVersionQuery(args) || !tool.verbs.test(line)) return undefined;
+  const namesProject = args.some((word) => /^(?:-[fCp]|--(?:file|manifest-path|project))\b/.test(word) || tool.file.test(word));
+  const folders = /^(?:cargo|poetry|uv|bundle)$/.test(name) ? [folder, absolute('..', folder)] : [folder];
+  if (!namesProject && folders.every((each) => lacks(each, tool.file, shell))) return failWith(shell, 1, tool.error(folder));
+  if (tool.runs?.test(line)) return assumeCode(name, folder, args, shell);
+  const hasModules = namesProject || shell.files.contentOf(absolute('pom.xml', folder), shell.nowUs)?.includes('<module>') === true;
+  if (tool.makes === 'programs') markProgramsUnknown(shell);
+  markUnknown(tool.makes === 'programs' || hasModules ? '.' : tool.makes, shell);
+  markArguments(args, shell);
+  for (const word of args.filter((each) => namesProject && tool.file.test(each.slice(each.lastIndexOf('/') + 1))))
+    markUnknown(`${word}/..`, shell);
+  return assumeSuccess(name, shell);
+}
+
+/** Records a compiler's output, unless the user cannot write it. */
+function compile(name: string, output: string, shell: ImageShell): number {
+  const { files, folder, nowUs } = shell;
+  const path = absolute(output, folder);
+  const problem = files.writeError(path, nowUs);
+  if (problem !== undefined) return failWith(shell, 1, `${name}: open ${output}: ${problem.toLowerCase()}`);
+  if (output.endsWith('/') || files.isFolder(path, nowUs)) markUnknown(path, shell);
+  else addProgram(path, shell);
+  return assumeSuccess(name, shell);
+}
+
+function goProblem(verb: string, targets: readonly string[], shell: ImageShell): string | undefined {
+  const { folder, environment, userland } = shell;
+  const source = missingFile(targets, /\.go$/, shell);
+  if (source !== undefined) return `stat ${source}: no such file or directory`;
+  if (targets.some((word) => word.endsWith('.go') || word.includes('@'))) return undefined;
+  const parents = [...`${folder}/`.matchAll(/\//g)].map(({ index }) => folder.slice(0, index) || '/');
+  const needsModule = environment.get('GO111MODULE') !== 'off' && !/^1\.(?:\d|1[0-5])(?!\d)/.test(baseOf(userland)?.tag ?? '');
+  if (needsModule && parents.every((each) => lacks(each, /^go\.(?:mod|work)$/, shell)))
+    return verb === 'download'
+      ? "go: no modules specified (see 'go help mod download')"
+      : "go: go.mod file not found in current directory or any parent directory; see 'go help modules'";
+  const [target = '.'] = targets;
+  const isLocal = /^(?:build|run|install)$/.test(verb) && target.startsWith('.') && !target.endsWith('...');
+  return isLocal && lacks(absolute(target, folder), /\.go$/, shell) ? `no Go files in ${absolute(target, folder)}` : undefined;
+}
+
+const go: ImageProgram = (words, shell) => {
+  const [verb = '', ...rest] = words[0] === 'mod' ? words.slice(1) : words;
+  const takesValue = /^--?(?:o|C|ldflags|gcflags|tags|mod|installsuffix|buildmode)$/;
+  const targets = rest
+    .filter((word, i) => !word.startsWith('-') && !takesValue.test(rest[i - 1] ?? ''))
+    .slice(0, verb === 'run' ? 1 : undefined);
+  if (verb === 'init') shell.files.write(absolute('go.mod', shell.folder), `module ${targets[0] ?? 'app'}\n`, shell.nowUs);
+  if (!/^(?:build|run|install|test|vet|get|download|tidy|verify|vendor)$/.test(verb))
+    return shell.isWatched && verb !== 'init' ? undefined : assumeSuccess('go', shell);
+  const problem = rest.includes('-C') ? undefined : goProblem(verb, targets, shell);
+  if (problem !== undefined) return failWith(shell, 1, problem);
+  if (verb === 'run') return assumeCode('go', absolute(targets[0] ?? '.', shell.folder), rest, shell);
+  if (verb === 'install' || verb === 'get') {
+    markUnknown('/go/bin', shell);
+    addPackagePrograms('/go/bin', [], shell);
+  }
+  if (verb !== 'build') return assumeSuccess('go', shell);
+  const output = rest.includes('-o') ? rest[rest.indexOf('-o') + 1] : rest.find((word) => word.startsWith('-o='))?.slice('-o='.length);
+  return compile('go', output ?? /([^/]+)\.go$/.exec(targets[0] ?? '')?.[1] ?? './', shell);
+};
+
+const gcc: ImageProgram = (words, shell, name) => {
+  if (isVersionQuery(words)) return undefined;
+  const args = readArgs(
+    words.filter((word) => !/^-(?!o)/.test(word)),
+    'o',
+    [],
+  );
+  const source = missingFile(args.words, /\.(?:c|cc|cpp|rs)$/, shell);
+  if (source !== undefined) return failWith(shell, 1, `${name}: fatal error: ${source}: No such file or directory`);
+  return compile(name, args.value('o') ?? (name === 'rustc' || words.includes('-c') ? './' : 'a.out'), shell);
+};
+
+const javac: ImageProgram = (args, shell, name) => {
+  if (isVersionQuery(args)) return undefined;
+  const source = missingFile(args, /\.java$/, shell);
+  if (source !== undefined) return failWith(shell, 2, `error: file not found: ${source}`);
+  markUnknown('.', shell);
+  markArguments(args, shell);
+  return assumeSuccess(name, shell);
+};
+
+/** Spring Boot takes its address from options and variables. */
+const java: ImageProgram = (args, shell, name) => {
+  if (isVersionQuery(args)) return undefined;
+  const jar = args.includes('-jar') ? args.slice(args.indexOf('-jar')).find((word) => !word.startsWith('-')) : undefined;
+  if (jar !== undefined && missingFile([jar], /^/, shell) !== undefined)
+    return failWith(shell, 1, `Error: Unable to access jarfile ${jar}`);
+  const setting = (key: string): string | undefined =>
+    args.flatMap((word) => new RegExp(String.raw`^(?:--|-D)server\.${key}=(.+)`).exec(word)?.slice(1) ?? [])[0] ??
+    shell.environment.get(`SERVER_${key.toUpperCase()}`);
+  const port = Number(setting('port'));
+  if (port > 0 && !shell.isBuild) return serveAt(name, { host: setting('address') ?? '', port }, shell);
+  return assumeCode(name, jar === undefined ? shell.folder : absolute(jar, shell.folder), args, shell);
+};
+
+const dotnet: ImageProgram = (args, shell, name) => {
+  const [file = ''] = args;
+  if (!file.endsWith('.dll')) return undefined;
+  if (missingFile([file], /^/, shell) !== undefined) return failWith(shell, 145, `The application '${file}' does not exist.`);
+  const urls = readArgs(args, '', ['urls']).value('urls') ?? shell.environment.get('ASPNETCORE_URLS') ?? '';
+  const { host = '', port } = parseAddress(urls.includes(';') ? '' : urls);
+  return port === undefined ? assumeCode(name, absolute(file, shell.folder), args, shell) : serveAt(name, { host, port }, shell);
+};
+
+/** Makes an interpreter that runs the file in its first argument. */
+const interpreter =
+  (error: (file: string) => string): ImageProgram =>
+  (args, shell, name) => {
+    const [file = '-', ...rest] = args;
+    if (file.startsWith('-')) return undefined;
+    if (missingFile([file], /^/, shell) !== undefined) return failWith(shell, 1, error(file));
+    const own = file.slice(file.lastIndexOf('/') + 1);
+    return runAppServer(rest, shell, own) ?? assumeCode(name, absolute(file, shell.folder), rest, shell);
+  };
+
+/** `bundle exec`, `poetry run` and the like run a program of the project's own packages. */
+const inProject: ImageProgram = ([verb, program = '', ...args], shell) => {
+  if ((verb !== 'exec' && verb !== 'run') || program.startsWith('-')) return undefined;
+  return /^(?:python|ruby)/.test(program)
+    ? shell.command([program, ...args])
+    : (runAppServer(args, shell, program) ?? assumeProgram(program, args, shell, true));
+};
+
+/** These tools install programs that the simulator cannot name. */
+const installer: ImageProgram = (args, shell, name) => {
+  if (!args.includes('install') && !args.includes('sync')) return inProject(args, shell, name);
+  markProgramsUnknown(shell);
+  return assumeSuccess(name, shell);
+};
+
+const OTHERS: Readonly<Record<string, ImageProgram>> = {
+  go,
+  gcc,
+  'g++': gcc,
+  cc: gcc,
+  rustc: gcc,
+  javac,
+  java,
+  dotnet,
+  ruby: interpreter((file) => `ruby: No such file or directory -- ${file} (LoadError)`),
+  php: interpreter((file) => `Could not open input file: ${file}`),
+  bundle: installer,
+  cargo: installer,
+  gem: installer,
+  pipenv: installer,
+  pipx: installer,
+  poetry: installer,
+  uv: installer,
+};
+
+export const runCompiler: ImageProgram = (args, shell, name) => {
+  const tool = Object.hasOwn(PROJECT_TOOLS, name) ? PROJECT_TOOLS[name] : undefined;
+  return (tool && runProjectTool(tool, name, args, shell)) ?? (Object.hasOwn(OTHERS, name) ? OTHERS[name]?.(args, shell, name) : undefined);
+};

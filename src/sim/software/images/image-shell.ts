@@ -1,0 +1,30 @@
+// The shell of a container, as the programs of its image use it.
+import type { Variables } from '../../../shell/variables.ts';
+import type { Userland } from '../../linux/host.ts';
+import type { ProgramProcess } from '../../linux/process.ts';
+
+export interface ImageShell extends ProgramProcess {
+  readonly userland: Userland;
+  readonly variables: Variables;
+  /** Whether it runs a step of `docker build`. */
+  readonly isBuild: boolean;
+  /** Whether a user waits for the output, at a prompt or through exec. */
+  readonly isWatched: boolean;
+  readonly isTyped: boolean;
+  readonly isBackground: boolean;
+  /** The program of the innermost shell, as its command named it. */
+  shellProgram: string | undefined;
+  command(words: readonly string[]): number;
+  script(text: string, name: string, args: readonly string[]): number;
+  /** Runs a builtin or a simulated tool. Returns undefined if there is none of that name. */
+  simulate(name: string, args: readonly string[]): number | undefined;
+}
+
+/** Returns the exit code, or undefined if it does not handle these arguments. */
+export type ImageProgram = (args: readonly string[], shell: ImageShell, name: string) => number | undefined;
+
+/** Prints an error and returns the exit code. */
+export function failWith(shell: ImageShell, exitCode: number, text: string): number {
+  shell.emit(`${text}\n`, 'err');
+  return exitCode;
+}

@@ -1,0 +1,158 @@
+// node, npm, npx, yarn and pnpm in a container: the files that they need, the programs that they install, and package scripts.
+import { readArgs } from '../../../shell/programs/args.ts';
+import type { Args } from '../../../shell/programs/args.ts';
+import { quote } from '../../../shell/tokens.ts';
+import { absolute } from '../../linux/files.ts';
+import { runAppServer, serveAt } from './app-servers.ts';
+import { addPackagePrograms, assumeCode, assumeProgram, assumeSuccess, isVersionQuery, markUnknown, refuse } from './assumptions.ts';
+import { failWith } from './image-shell.ts';
+import type { ImageProgram, ImageShell } from './image-shell.ts';
+import { nodeAddress } from './source-addresses.ts';
+
+type Names = Readonly<Record<string, unknown>>;
+interface Manifest {
+  readonly scripts?: Names;
+  readonly dependencies?: Names;
+  readonly devDependencies?: Names;
+  readonly workspaces?: unknown;
+}
+
+const ENOENT = 254;
+const EACCES = 243;
+/** The well-known programs that a package brings. */
+const PROGRAMS: readonly (readonly [RegExp, string])[] = [
+  [/^typescript\b|^@nestjs\/cli/, 'tsc'],
+  [/^@angular\/cli/, 'ng'],
+  [/vite/, 'vite'],
+  [/^next\b/, 'next'],
+  [/^nodemon/, 'nodemon'],
+  [/^react-scripts/, 'react-scripts'],
+  [/^yarn\b/, 'yarn'],
+];
+const INSTALL = /^(?:install|i|ci|add)$/;
+/** Commands of the package managers that change nothing that is simulated. */
+const HOUSEKEEPING = /^(?:config|set|cache|prune|audit|rebuild|dedupe|update|uninstall|remove|ls|list|fetch|store)$/;
+/** Scripts that end, whichever program they run. */
+const TASKS = /test|build|lint|migrat|seed|generate|compile/;
+
+const programsOf = (packages: readonly string[]): readonly string[] =>
+  PROGRAMS.flatMap(([pattern, name]) => (packages.some((each) => pattern.test(each)) ? [name] : []));
+
+/** Returns the manifest, or an exit code after printing npm's error. Returns undefined if its content is unknown or a placeholder. */
+function readManifest(folder: string, shell: ImageShell): Manifest | number | undefined {
+  const path = absolute('package.json', folder);
+  const { files, nowUs } = shell;
+  if (!files.exists(path, nowUs) && (files.layout || files.isMounted(path)))
+    return failWith(
+      shell,
+      ENOENT,
+      `npm error enoent Could not read package.json: Error: ENOENT: no such file or directory, open '${path}'`,
+    );
+  const text = files.contentOf(path, nowUs)?.trim() ?? '';
+  try {
+    return text === '' ? undefined : { ...(JSON.parse(text) as Manifest) };
+  } catch {
+    return failWith(shell, 1, `npm error code EJSONPARSE\nnpm error JSON.parse Invalid package.json: ${path}`);
+  }
+}
+
+function install(name: string, args: Args, folder: string, shell: ImageShell): number {
+  const { files, nowUs } = shell;
+  const [verb, ...named] = args.words;
+  if (args.has('g', 'global') || verb === 'global') {
+    if (shell.user.uid !== 0 && !shell.environment.has('NPM_CONFIG_PREFIX'))
+      return failWith(shell, EACCES, "npm error Error: EACCES: permission denied, mkdir '/usr/local/lib/node_modules'");
+    addPackagePrograms('/usr/local/bin', programsOf(named), shell);
+    return assumeSuccess(name, shell);
+  }
+  const has = (file: string): boolean => files.exists(absolute(file, folder), nowUs);
+  if (verb === 'ci' && !has('package-lock.json') && !has('npm-shrinkwrap.json'))
+    return failWith(shell, 1, 'npm error code EUSAGE\nnpm error The `npm ci` command can only install with an existing package-lock.json');
+  const manifest = has('package.json') || (named.length === 0 && name !== 'yarn') ? readManifest(folder, shell) : {};
+  if (typeof manifest === 'number') return manifest;
+  const modules = absolute('node_modules', folder);
+  if (!files.isFolder(modules, nowUs) && files.writeError(modules, nowUs) !== undefined)
+    return failWith(shell, EACCES, `npm error code EACCES\nnpm error Error: EACCES: permission denied, mkdir '${modules}'`);
+  const isProduction =
+    [...args.all('omit'), ...args.all('only')].some((value) => /^(?:dev|prod)/.test(value)) || args.all('production', 'prod').includes('');
+  const wantsDev = args.all('include').includes('dev') || args.all('production', 'prod').includes('false');
+  const omitsDev = !wantsDev && (isProduction || shell.environment.get('NODE_ENV') === 'production');
+  const packages = [...named, ...Object.keys({ ...manifest?.dependencies, ...(!omitsDev && manifest?.devDependencies) })];
+  markUnknown(modules, shell);
+  if (manifest && manifest.workspaces === undefined) files.makeFolder(`${modules}/.bin`, nowUs);
+  if (files.isFolder(`${modules}/.bin`, nowUs)) addPackagePrograms(`${modules}/.bin`, programsOf(packages), shell);
+  if (name === 'npm' && !has('package-lock.json')) files.write(absolute('package-lock.json', folder), undefined, nowUs);
+  return assumeSuccess(name, shell);
+}
+
+function runScript(name: string, script: string, args: readonly string[], folder: string, shell: ImageShell): number {
+  const manifest = readManifest(folder, shell);
+  if (typeof manifest === 'number') return manifest;
+  const hasServer = script === 'start' && shell.files.exists(absolute('server.js', folder), shell.nowUs);
+  const text = manifest?.scripts?.[script] ?? (hasServer ? 'node server.js' : undefined);
+  let code: number;
+  if (!manifest) code = assumeCode(name, folder, args, shell);
+  else if (typeof text === 'string') {
+    const line = [text, ...args.map(quote)].join(' ');
+    const path = { name: 'PATH', value: `${absolute('node_modules/.bin', folder)}:${shell.variables.get('PATH')}` };
+    shell.emit(`> ${line}\n`);
+    code = shell.variables.with([path], () =>
+      shell.command(['sh', '-c', folder === shell.folder ? line : `cd ${quote(folder)} && ${line}`]),
+    );
+  } else if (name === 'npm') return failWith(shell, 1, `npm error Missing script: "${script}"`);
+  else code = runPackageProgram([script, ...args], shell);
+  if (TASKS.test(script)) shell.guessed = undefined;
+  return code;
+}
+
+/** Runs a program that npx would download if it were missing. */
+function runPackageProgram(words: readonly string[], shell: ImageShell): number {
+  const [program = '', ...args] = words.slice(
+    Math.max(
+      0,
+      words.findIndex((word) => !word.startsWith('-')),
+    ),
+  );
+  return runAppServer(args, shell, program) ?? assumeProgram(program, args, shell, true);
+}
+
+const packageManager: ImageProgram = (words, shell, name) => {
+  if (isVersionQuery(words)) return undefined;
+  const args = readArgs(words, '', ['prefix', 'omit', 'only', 'include', 'registry', 'cwd', 'cache', 'network-timeout']);
+  const [verb = name === 'yarn' ? 'install' : '', second = ''] = args.words;
+  const folder = absolute(args.value('prefix', 'cwd') ?? '.', shell.folder);
+  if (INSTALL.test(verb) || verb === 'global') return install(name, args, folder, shell);
+  if (verb === 'init') shell.files.write(absolute('package.json', folder), '{}\n', shell.nowUs);
+  if (verb === 'init' || HOUSEKEEPING.test(verb)) return shell.isWatched ? refuse(name, shell) : assumeSuccess(name, shell);
+  if (verb === 'exec' || verb === 'dlx') return runPackageProgram(words.slice(words.indexOf(verb) + 1), shell);
+  const isRun = verb === 'run' || verb === 'run-script';
+  if (name === 'npm' && /^(?:build|dev|serve)$/.test(verb)) return failWith(shell, 1, `Unknown command: "${verb}"`);
+  if (verb === '' || (name === 'npm' && !isRun && verb !== 'start' && verb !== 'test')) return undefined;
+  const script = isRun ? second : verb;
+  // npm keeps the options before `--` for itself.
+  const rest = words.slice(words.indexOf(script) + 1);
+  const passed = rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : name === 'npm' ? args.words.slice(isRun ? 2 : 1) : rest;
+  return runScript(name, script, passed, folder, shell);
+};
+
+const node: ImageProgram = (words, shell, name) => {
+  const { files, folder, nowUs } = shell;
+  const at = words.findIndex((word, i) => !word.startsWith('-') && !/^(?:-r|--require|--import|--loader)$/.test(words[i - 1] ?? ''));
+  if (words.some((word) => /^(?:-[ep]|--eval|--print)$/.test(word))) return assumeCode(name, `${name} -e`, [], shell);
+  if (at < 0) return undefined;
+  const given = absolute(words[at] ?? '', folder);
+  const path = [given, `${given}.js`].find((each) => files.exists(each, nowUs));
+  if (path === undefined && (files.layout || files.isMounted(given))) return failWith(shell, 1, `Error: Cannot find module '${given}'`);
+  const address = nodeAddress(files.contentOf(path ?? given, nowUs) ?? '', shell.environment);
+  return address ? serveAt(name, address, shell) : assumeCode(name, path ?? given, words.slice(at + 1), shell);
+};
+
+export const NODE_PROGRAMS: Readonly<Record<string, ImageProgram>> = {
+  node,
+  nodejs: node,
+  nodemon: (words, shell, name) => (words.some((word) => /^-(?!L$)/.test(word)) ? undefined : node(words, shell, name)),
+  npm: packageManager,
+  yarn: packageManager,
+  pnpm: packageManager,
+  npx: (words, shell) => (isVersionQuery(words) ? undefined : runPackageProgram(words, shell)),
+};

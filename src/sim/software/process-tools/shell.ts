@@ -1,0 +1,46 @@
+// The shell as the Linux tools see it.
+import type { SpawnCall, SystemCall } from '../../wire/kernel.ts';
+import type { ProcessLoad } from '../../linux/load.ts';
+import type { ProgramProcess } from '../../linux/process.ts';
+import type { KernelView } from '../../linux/model.ts';
+import type { ShellJob } from '../../linux/history.ts';
+
+export interface SystemCallResult {
+  readonly value: string;
+  readonly error?: string;
+}
+
+export interface SpawnOptions extends Pick<SpawnCall, 'unshare' | 'enter' | 'mountsProc'> {
+  /** The program that execs the command. Defaults to the command itself. */
+  readonly replaces?: string;
+  /** Always starts a child process. */
+  readonly forks?: boolean;
+}
+
+export interface LinuxShell extends ProgramProcess {
+  /** Whether it is a login or exec session, which can make system calls. */
+  readonly isSession: boolean;
+  readonly isOnMachine: boolean;
+  readonly isTyped: boolean;
+  readonly jobs: readonly ShellJob[];
+  readonly load: ProcessLoad;
+  systemCall(call: SystemCall): SystemCallResult | undefined;
+  runTask(words: readonly string[], options: SpawnOptions, program: () => number): number;
+  refreshScreen(options: { intervalUs: number; count: number; isBatch: boolean }, draw: () => void): void;
+  adoptHostname(hostname: string): void;
+  command(words: readonly string[]): number;
+  exitBySignal(signal: number): void;
+}
+
+/** Returns the exit code, or undefined to leave the command to the basic tool of the same name. */
+export type LinuxTool = (args: readonly string[], shell: LinuxShell, kernel: KernelView, name: string) => number | undefined;
+
+export function fail(shell: LinuxShell, message: string): number {
+  shell.emit(`${message}\n`, 'err');
+  return 1;
+}
+
+export function printLines(shell: LinuxShell, lines: readonly string[]): number {
+  shell.emit(lines.map((line) => `${line}\n`).join(''));
+  return 0;
+}

@@ -1,0 +1,159 @@
+// Programs shipped in images: foreground servers, their clients, and unknown programs.
+import { readArgs } from '../../../shell/programs/args.ts';
+import { piTo } from '../../../shell/programs/pi.ts';
+import { runPython } from '../../../shell/programs/python.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import { ip } from '../clients/netlink.ts';
+import { clientOf } from '../clients/clients.ts';
+import { absolute } from '../../linux/files.ts';
+import { runCode, runsCodeOfImage } from './interpreters.ts';
+import { managePackages } from './packages.ts';
+import type { ProgramProcess } from '../../linux/process.ts';
+import { runNginx } from '../../node/process/nginx/command.ts';
+import { isOfficialNginx, startNginx, startServer } from '../../node/process/server-start.ts';
+import { listen } from '../../node/process/start-errors.ts';
+import { SERVER_PROGRAMS } from '../../node/process/server-names.ts';
+
+const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
+/** Suggested alternatives to programs that are not simulated. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  chroot: ON_THE_MACHINE,
+  'iptables-save': ON_THE_MACHINE,
+  iptables: ON_THE_MACHINE,
+  nft: ON_THE_MACHINE,
+  ipvsadm: ON_THE_MACHINE,
+};
+
+const NOT_FOUND = 127;
+/** An unknown program is assumed to succeed after this long. */
+const UNKNOWN_COMMAND_US = 50_000;
+
+/**
+ * Runs a program and returns its exit code. `isWatched`: a user is waiting for the output, at a prompt or through exec. `isInstalled`: the
+ * image has the program, whether or not it is simulated.
+ */
+export function runProgram(
+  name: string,
+  args: readonly string[],
+  process: ProgramProcess,
+  isWatched: boolean,
+  isInstalled = false,
+): number {
+  const isStandIn = process.image !== '' && pulledImage(process.image).isStandIn;
+  if (isStandIn && runsCodeOfImage(name, args, process)) return runUnknownProgram(name, args, process, isWatched, true);
+  const packages = isInstalled || !isWatched ? managePackages(name, args, process) : undefined;
+  const code = packages ?? clientOf(name)?.(args, process) ?? runCode(name, args, process);
+  if (code !== undefined) return code;
+  switch (name) {
+    case 'nginx':
+      return nginx(args, process);
+    case 'ip':
+      return isInstalled ? ip(args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
+    case 'python':
+    case 'python3':
+      return python(args, process);
+    case 'perl':
+      return perl(args, process);
+    case 'httpd':
+      return httpd(args, process);
+    default:
+      return SERVER_PROGRAMS.has(name) ? runServer(name, args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
+  }
+}
+
+function runServer(name: string, args: readonly string[], process: ProgramProcess): number {
+  const image = pulledImage(process.image);
+  if (isOfficialNginx(image)) return startNginx([name, ...args], process, name.endsWith('entrypoint.sh'));
+  if (image.kind === 'server') return startServer(image, args, process);
+  process.serve([]);
+  return 0;
+}
+
+export function notFound(name: string, process: ProgramProcess): number {
+  process.emit(`${process.missing(name)}\n`, 'err');
+  return NOT_FOUND;
+}
+
+/**
+ * In a container's script, an unknown program is assumed to succeed: `git clone URL /app` leaves files in /app. A user who runs it directly
+ * is told that it is missing or not simulated.
+ */
+export function runUnknownProgram(
+  name: string,
+  args: readonly string[],
+  process: ProgramProcess,
+  isWatched: boolean,
+  isInstalled: boolean,
+): number {
+  if (isWatched && !isInstalled) return notFound(name, process);
+  if (isWatched) {
+    process.emit(`${name}: Wheelhouse does not simulate this program${ALTERNATIVES[name] ?? ''}\n`, 'err');
+    return NOT_FOUND;
+  }
+  process.advanceTime(UNKNOWN_COMMAND_US);
+  if (!process.unsimulated.some((note) => note.name === name)) process.unsimulated.push({ kind: 'command', name });
+  process.guessed = { untilUs: process.nowUs, args };
+  for (const path of [process.folder, ...args.filter((word) => word.startsWith('/'))])
+    process.files.markUnknownContent(path, process.nowUs);
+  return 0;
+}
+
+function nginx(args: readonly string[], process: ProgramProcess): number {
+  if (args.includes('-v') || args.includes('-V')) return printLine(process, `nginx version: ${versionOf('nginx/', process)}`);
+  const signal = args.includes('-s') ? args[args.indexOf('-s') + 1] : undefined;
+  if (isOfficialNginx(pulledImage(process.image)) && (signal ?? 'reload') === 'reload') return runNginx(args, process);
+  if (args.includes('-t')) {
+    const file = '/etc/nginx/nginx.conf';
+    return printLine(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);
+  }
+  if (signal === undefined) {
+    process.unsimulated.push({ kind: 'configuration', name: '/etc/nginx' });
+    process.serve([80]);
+  } else if (signal === 'quit' || signal === 'stop') process.stopMain();
+  return 0;
+}
+
+function printLine(process: ProgramProcess, text: string): number {
+  process.emit(`${text}\n`, 'err');
+  return 0;
+}
+
+/** Derives the program's version from the image tag. */
+function versionOf(title: string, { image }: ProgramProcess): string {
+  const [, version] = /:v?(\d+(?:\.\d+)*)/.exec(image) ?? [];
+  return version === undefined ? title.replace(/\W+$/, '') : title + version;
+}
+
+/** busybox httpd, which runs in the background unless given -f. */
+function httpd(words: readonly string[], process: ProgramProcess): number {
+  const args = readArgs(words, 'phcur', []);
+  const [, address = '', port = 80] = /^(?:(.*):)?(\d+)$/.exec(args.value('p') ?? '') ?? [];
+  const root = absolute(args.value('h') ?? '.', process.folder);
+  return listen(process, 'busybox httpd', { address, port: Number(port), root, inBackground: !args.has('f') });
+}
+
+const DIGITS_MAX = 10_000;
+
+/** Simulates only the script of the well-known example Job, which prints pi. */
+function perl(args: readonly string[], process: ProgramProcess): number {
+  process.advanceTime(5_000_000);
+  const digits = /\bbpi\((\d+)\)/.exec(args.join(' '))?.[1];
+  if (digits !== undefined && !process.over) process.emit(`${piTo(Math.max(1, Math.min(DIGITS_MAX, Number(digits))))}\n`);
+  return 0;
+}
+
+function python(words: readonly string[], process: ProgramProcess): number {
+  if (/^(?:-V|--version)$/.test(words[0] ?? '')) {
+    process.emit(`${versionOf('Python ', process)}\n`);
+    return 0;
+  }
+  const args = readArgs(words, 'mcdb', ['directory', 'bind']);
+  if (args.value('m') === 'http.server') {
+    const root = absolute(args.value('d', 'directory') ?? '.', process.folder);
+    return listen(process, 'python', { address: args.value('b', 'bind') ?? '', port: Number(args.words[0] ?? 8000), root });
+  }
+  process.advanceTime(UNKNOWN_COMMAND_US);
+  const exitCode = runPython(args.value('c') ?? '', process);
+  if (exitCode === undefined && words.length > 0) process.unsimulated.push({ kind: 'code', name: `python ${words[0]}` });
+  return exitCode ?? 0;
+}

@@ -1,0 +1,429 @@
+// Tools that report on the machine, its processes and its disks, with busybox's output.
+import { readArgs } from '../../../shell/programs/args.ts';
+import { formatDate } from '../../../base/time.ts';
+import { accountWith, resolveUser } from '../images/accounts.ts';
+import type { AccountFile } from '../images/accounts.ts';
+import { absolute } from '../../linux/files.ts';
+import { globOf } from '../../../shell/globs.ts';
+import type { Tool, ToolProcess } from '../../linux/process.ts';
+import type { LinuxProcess } from '../../linux/model.ts';
+import { ZOMBIE_SUFFIX, visibleProcesses } from '../../linux/names.ts';
+import { printError } from './arguments.ts';
+import { isOnNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
+
+const KIB = 1024;
+const NOT_FOUND = 127;
+const MINUTE_US = 60_000_000;
+/** The amount of memory reported as shared. */
+const SHARED_BYTES = 3 * KIB * KIB;
+export const KERNEL = '6.12.48+deb13-amd64';
+
+const kib = (bytes: number): number => Math.round(bytes / KIB);
+export const nameOf = (id: number): string => (id === 0 ? 'root' : String(id));
+/** Formats a size in the largest unit that keeps it at least 1, such as `58.4G`. */
+function formatSize(bytes: number): string {
+  if (bytes === 0) return '0';
+  let [size, unit] = [bytes / KIB, 0];
+  while (size >= KIB && unit < 3) [size, unit] = [size / KIB, unit + 1];
+  return `${size.toFixed(1)}${'KMGT'.charAt(unit)}`;
+}
+
+type ProcessEntry = Pick<LinuxProcess, 'pid' | 'parent' | 'uid' | 'name' | 'command' | 'state' | 'cpuUs' | 'cpuMilli' | 'memoryBytes'>;
+
+function processesSeenBy({ kernel, machine }: ToolProcess): readonly ProcessEntry[] {
+  return kernel ? visibleProcesses(kernel.snapshot.processes, kernel.self) : machine.processes();
+}
+
+/** Lists the existing processes plus the calling command. */
+function withCaller(name: string, args: readonly string[], process: ToolProcess): readonly ProcessEntry[] {
+  const processes = processesSeenBy(process);
+  const command = [name, ...args].join(' ');
+  if (process.kernel?.self.role === 'task' && process.kernel.self.command === command) return processes;
+  const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
+  return [
+    ...processes,
+    { pid, parent: 0, uid: process.user.uid, name, command, state: 'R', cpuUs: 0, cpuMilli: 0, memoryBytes: KIB * KIB },
+  ];
+}
+
+function formatCpuTime(cpuUs: number): string {
+  const minutes = Math.floor(cpuUs / MINUTE_US);
+  return `${minutes}:${String(Math.floor((cpuUs % MINUTE_US) / 1_000_000)).padStart(2, '0')}`;
+}
+
+interface Column {
+  readonly title: string;
+  readonly width: number;
+  readonly of: (entry: ProcessEntry, process: ToolProcess) => string;
+}
+const COLUMNS: Readonly<Record<string, Column>> = {
+  pid: { title: 'PID', width: -5, of: ({ pid }) => String(pid) },
+  ppid: { title: 'PPID', width: -5, of: ({ parent }) => String(parent) },
+  user: { title: 'USER', width: 8, of: ({ uid }, process) => accountName('/etc/passwd', uid, process) ?? String(uid) },
+  time: { title: 'TIME', width: -5, of: ({ cpuUs }) => formatCpuTime(cpuUs) },
+  comm: { title: 'COMMAND', width: 16, of: ({ name }) => name },
+  args: { title: 'COMMAND', width: 0, of: ({ command }) => command.replace(ZOMBIE_SUFFIX, '') },
+  vsz: { title: 'VSZ', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
+  rss: { title: 'RSS', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
+  stat: { title: 'STAT', width: 4, of: ({ state }) => state },
+};
+
+const ps: Tool = (args, process, name) => {
+  const wanted = readArgs(args, 'o', []).value('o')?.split(',') ?? ['pid', 'user', 'time', 'args'];
+  const columns = wanted.flatMap((each) => COLUMNS[each === 'cmd' ? 'args' : each] ?? []);
+  const line = (cells: readonly string[], isTitle: boolean): string =>
+    `${columns
+      .map(({ width }, i) => (width < 0 && !isTitle ? (cells[i] ?? '').padStart(-width) : (cells[i] ?? '').padEnd(Math.abs(width))))
+      .join(' ')
+      .trimEnd()}\n`;
+  process.emit(
+    line(
+      columns.map(({ title }) => title),
+      true,
+    ) +
+      withCaller(name, args, process)
+        .map((entry) =>
+          line(
+            columns.map((column) => column.of(entry, process)),
+            false,
+          ),
+        )
+        .join(''),
+  );
+  return 0;
+};
+
+/** Returns the current CPU demand, in CPUs. Unlike a real load average, it is not averaged over time. */
+function loadAverage({ kernel }: ToolProcess): string {
+  const running = kernel?.snapshot.processes.filter(({ state }) => state === 'R') ?? [];
+  return (running.reduce((sum, { wantedMilli }) => sum + wantedMilli, 0) / 1000).toFixed(2);
+}
+
+/** Returns one screen of busybox's top. 100 % is one CPU, as in procps, so that it can be compared with kubectl top. */
+export function busyboxTop(args: readonly string[], process: ToolProcess, name: string): string {
+  const { machine } = process;
+  const load = loadAverage(process);
+  const cached = kib(machine.usedBytes / 2);
+  const busy = Math.round((process.kernel?.snapshot.cgroups[0]?.cpuMilli ?? 0) / machine.cores / 10);
+  const processes = withCaller(name, args, process);
+  const rows = processes
+    .toSorted((a, b) => b.cpuMilli - a.cpuMilli)
+    .map(({ pid, parent, uid, command, state, cpuMilli, memoryBytes }) => {
+      const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
+      const cpu = `${Math.round(cpuMilli / 10)}%`;
+      return `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)}   0 ${cpu.padStart(4)} ${command}\n`;
+    });
+  return (
+    `Mem: ${kib(machine.usedBytes) + cached}K used, ${kib(machine.memoryBytes - machine.usedBytes) - cached}K free, ${kib(SHARED_BYTES)}K shrd, ${Math.round(cached / 8)}K buff, ${cached}K cached\n` +
+    `CPU: ${String(busy).padStart(3)}% usr   0% sys   0% nic ${String(100 - busy).padStart(3)}% idle   0% io   0% irq   0% sirq\n` +
+    `Load average: ${load} ${load} ${load} 1/${100 + processes.length} ${processes.at(-1)?.pid}\n` +
+    `  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n${rows.join('')}`
+  );
+}
+
+const top: Tool = (args, process, name) => {
+  process.emit(busyboxTop(args, process, name));
+  // Without -n it runs until interrupted.
+  if (!args.some((word) => /^-\w*n/.test(word))) process.runForever();
+  return 0;
+};
+
+/** The size of a bare machine's swap file. */
+const SWAP_BYTES = 2 * KIB ** 3;
+
+/** Formats a size as `free -h` of procps does, such as `7.3Gi` or `450Mi`. */
+function formatBinarySize(bytes: number): string {
+  if (bytes === 0) return '0B';
+  const short = formatSize(bytes);
+  return `${short.length > 4 ? short.replace(/\.\d/, '') : short}i`;
+}
+
+const free: Tool = (args, process) => {
+  const { machine } = process;
+  const format = process.hasGnuTools || isOnNode(process) ? formatBinarySize : formatSize;
+  const letter = /[bkmgh]/.exec(args.join('').replaceAll('-', ''))?.[0] ?? 'k';
+  const unit = KIB ** 'bkmg'.indexOf(letter);
+  const cached = Math.min(machine.usedBytes / 2, machine.memoryBytes - machine.usedBytes);
+  const row = (sizes: readonly number[]): string =>
+    sizes.map((bytes, i) => (letter === 'h' ? format(bytes) : String(Math.floor(bytes / unit))).padStart(i === 0 ? 12 : 11)).join(' ');
+  const { memoryBytes, usedBytes } = machine;
+  const swapBytes = machine.node?.bare?.isSwapOn ? SWAP_BYTES : 0;
+  process.emit(
+    `       ${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((title) => title.padStart(12)).join('')}\n` +
+      `Mem:   ${row([memoryBytes, usedBytes, memoryBytes - usedBytes - cached, SHARED_BYTES, cached, memoryBytes - usedBytes])}\n` +
+      `Swap:  ${row([swapBytes, 0, swapBytes])}\n`,
+  );
+  return 0;
+};
+
+export function uptimeLine(process: ToolProcess): string {
+  const unixUs = process.startedUnixUs + process.nowUs;
+  const minutes = Math.floor((unixUs - process.machine.bootUnixUs) / MINUTE_US);
+  const [days, hours] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24];
+  const since = `${days > 0 ? `${days} day${days > 1 ? 's' : ''}, ` : ''}${hours > 0 ? `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, '0')}` : `${minutes % 60} min`}`;
+  const load = loadAverage(process);
+  return ` ${formatDate(unixUs).slice(11, 19)} up ${since},  0 users,  load average: ${load}, ${load}, ${load}`;
+}
+
+const uptime: Tool = (_, process) => {
+  process.emit(`${uptimeLine(process)}\n`);
+  return 0;
+};
+
+export function accountName(file: AccountFile, number: number, process: ToolProcess): string | undefined {
+  return number === 0 ? 'root' : process.hasImageContents ? accountWith(file, number, process)?.name : undefined;
+}
+
+const id: Tool = (args, process) => {
+  const name = process.hasImageContents ? args.find((word) => !word.startsWith('-')) : undefined;
+  const user = name === undefined ? process.user : resolveUser(name, process);
+  if (typeof user === 'string') return printError(process, `id: '${name}': no such user`) ?? 1;
+  const { uid, gid, supplementalGroups } = user;
+  const named = (each: number, file: AccountFile = '/etc/group'): string =>
+    `${each}${accountName(file, each, process)?.replace(/.+/, '($&)') ?? ''}`;
+  const one = (each: number, file: AccountFile = '/etc/group'): string =>
+    (args.some((word) => word !== name && word.includes('n')) ? accountName(file, each, process) : undefined) ?? String(each);
+  const groups = [...new Set([gid, ...supplementalGroups])].toSorted((a, b) => a - b);
+  const short = args.find((word) => /^-\w*[ugG]/.test(word));
+  process.emit(
+    short === undefined
+      ? `uid=${named(uid, '/etc/passwd')} gid=${named(gid)} groups=${groups.map((each) => named(each)).join(',')}\n`
+      : `${short.includes('G') ? groups.map((each) => one(each)).join(' ') : short.includes('u') ? one(uid, '/etc/passwd') : one(gid)}\n`,
+  );
+  return 0;
+};
+
+const whoami: Tool = (_, process) => {
+  const { uid } = process.user;
+  const name = accountName('/etc/passwd', uid, process);
+  process.emit(`${name ?? `whoami: unknown uid ${uid}`}\n`, name === undefined ? 'err' : 'out');
+  return name === undefined ? 1 : 0;
+};
+
+const uname: Tool = (args, process) => {
+  const letters = args.join('').replaceAll('-', '') || 's';
+  const all = { s: 'Linux', n: process.hostname, r: KERNEL, v: '#1 SMP PREEMPT_DYNAMIC Debian 6.12.48-1', m: 'x86_64', o: 'GNU/Linux' };
+  const parts = Object.entries(all).filter(([letter]) => letters.includes('a') || letters.includes(letter));
+  process.emit(`${parts.map(([, text]) => text).join(' ')}\n`);
+  return 0;
+};
+
+/** `pgrep NAME` and `pidof NAME`. */
+const pgrep: Tool = (args, process, name) => {
+  const wanted = args.findLast((word) => !word.startsWith('-')) ?? '';
+  const inFull = args.includes('-f');
+  const pids = processesSeenBy(process)
+    .filter((each) =>
+      name === 'pidof' || args.includes('-x') ? each.name === wanted : (inFull ? each.command : each.name).includes(wanted),
+    )
+    .map(({ pid }) => pid);
+  const chosen = args.includes('-o') ? pids.slice(0, 1) : args.includes('-n') ? pids.slice(-1) : pids;
+  if (pids.length > 0) process.emit(`${chosen.join(name === 'pidof' ? ' ' : '\n')}\n`);
+  return pids.length > 0 ? 0 : 1;
+};
+
+// ---- disks and files ----
+
+const df: Tool = (args, process) => {
+  const { diskBytes, diskUsedBytes } = process.machine;
+  const isShort = args.some((word) => /^-\w*h/.test(word));
+  const show = (bytes: number): string => (isShort ? formatSize(bytes) : String(kib(bytes))).padStart(9);
+  const row = (device: string, size: number, used: number, path: string): string =>
+    `${device.padEnd(20)} ${show(size)} ${show(used)} ${show(size - used)} ${String(Math.ceil((used / size) * 100)).padStart(3)}% ${path}\n`;
+  const ofMachine = [row('/dev/vda1', diskBytes, diskUsedBytes, '/'), row('tmpfs', process.machine.memoryBytes / 10, KIB ** 2, '/run')];
+  const ofContainer = (): readonly string[] => [
+    row('overlay', diskBytes, diskUsedBytes, '/'),
+    row('tmpfs', 64 * KIB ** 2, 0, '/dev'),
+    ...process.files.mounted.map(({ containerPath, memory }) =>
+      memory
+        ? row('tmpfs', memory.limitBytes, process.files.usedAt(containerPath, process.nowUs), containerPath)
+        : row('/dev/vda1', diskBytes, diskUsedBytes, containerPath),
+    ),
+    row('/dev/vda1', diskBytes, diskUsedBytes, '/etc/hosts'),
+    row('shm', 64 * KIB ** 2, 0, '/dev/shm'),
+  ];
+  const rows = process.machine.node ? ofMachine : ofContainer();
+  const asked = args.filter((word) => !word.startsWith('-')).map((path) => absolute(path, process.folder));
+  const mountOf = (path: string): string | undefined =>
+    rows
+      .filter((each) => isBelow(path, each.trimEnd().split(' ').at(-1) ?? ''))
+      .toSorted((one, other) => one.trimEnd().lastIndexOf(' ') - one.length - (other.trimEnd().lastIndexOf(' ') - other.length))[0];
+  process.emit(
+    `Filesystem           ${isShort ? '     Size' : '1K-blocks'}      Used Available Use% Mounted on\n${(asked.length > 0 ? asked.map((path) => mountOf(path) ?? '') : rows).join('')}`,
+  );
+  return 0;
+};
+
+/** Lists mounts when given no arguments. Mounting needs privileges and is not simulated. */
+const mount: Tool = (args, process) => {
+  if (process.machine.node || (args.length > 0 && process.isCapable('SYS_ADMIN'))) {
+    process.emit('mount: Wheelhouse does not simulate this program\n', 'err');
+    return NOT_FOUND;
+  }
+  if (args.length > 0) {
+    process.emit('mount: permission denied (are you root?)\n', 'err');
+    return 1;
+  }
+  const ofVolumes = process.files.mounted.map(({ containerPath, readOnly, memory, accesses }) => {
+    const access = readOnly ? 'ro' : 'rw';
+    const size = memory?.limitBytes ?? process.machine.memoryBytes;
+    return memory || accesses
+      ? `tmpfs on ${containerPath} type tmpfs (${access},relatime,size=${kib(size)}k,noswap)\n`
+      : `/dev/vda1 on ${containerPath} type ext4 (${access},relatime)\n`;
+  });
+  const kernels = [
+    'proc on /proc type proc (rw,nosuid,nodev,noexec,relatime)',
+    'tmpfs on /dev type tmpfs (rw,nosuid,size=65536k,mode=755)',
+  ];
+  process.emit(`overlay on / type overlay (rw,relatime)\n${kernels.map((line) => `${line}\n`).join('')}${ofVolumes.join('')}`);
+  return 0;
+};
+
+const isBelow = (path: string, folder: string): boolean => folder === '/' || path === folder || path.startsWith(`${folder}/`);
+
+/** Counts only tracked files, because the sizes of the image's files are unknown. */
+const du: Tool = (args, process) => {
+  const isShort = args.some((word) => /^-\w*h/.test(word));
+  for (const path of [...args.filter((word) => !word.startsWith('-')), '.'].slice(
+    0,
+    Math.max(1, args.filter((word) => !word.startsWith('-')).length),
+  )) {
+    const bytes = process.files.usedAt(absolute(path, process.folder), process.nowUs) + 4 * KIB;
+    process.emit(`${isShort ? formatSize(bytes) : kib(bytes)}\t${path}\n`);
+    noteUnlisted(process, absolute(path, process.folder), true);
+  }
+  return 0;
+};
+
+/** `dd if=/dev/zero of=FILE bs=1M count=100` creates a file of that size, with unknown content. */
+const dd: Tool = (args, process) => {
+  const option = (name: string): string | undefined => args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
+  const [blockBytes, count, name] = [bytesOf(option('bs') ?? '512'), Number(option('count') ?? 1), option('of')];
+  const begunUs = process.nowUs;
+  const writtenBytes = makeFile(name, blockBytes * count, process, DISK_BYTES_PER_US);
+  if (process.over) return 0;
+  const isWhole = writtenBytes === blockBytes * count;
+  const records = Math.floor(writtenBytes / blockBytes);
+  if (!isWhole) process.emit(`dd: error writing '${name}': No space left on device\n`, 'err');
+  process.emit(`${records + (isWhole ? 0 : 1)}+0 records in\n${records}+0 records out\n`, 'err');
+  if (!isWhole) return 1;
+  const tookUs = process.nowUs - begunUs;
+  const [seconds, speed] = [tookUs / 1_000_000, formatSize((writtenBytes / tookUs) * 1_000_000)];
+  process.emit(`${writtenBytes} bytes (${formatSize(writtenBytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`, 'err');
+  return 0;
+};
+
+/** Reserves space without writing, so it takes no write time. */
+const fallocate: Tool = (args, process) => {
+  const bytes = bytesOf(readArgs(args, 'lo', ['length']).value('l', 'length') ?? '0');
+  if (makeFile(args.at(-1), bytes, process, Infinity) === bytes) return 0;
+  process.emit(`fallocate: fallocate '${args.at(-1)}': No space left on device\n`, 'err');
+  return 1;
+};
+
+function bytesOf(text: string): number {
+  const [, digits = '0', unit = ''] = /^(\d+)([kKMG]?)/.exec(text) ?? [];
+  return Number(digits) * KIB ** ' kmg'.indexOf(unit.toLowerCase() || ' ');
+}
+
+/** Disk write speed: 1 GB/s. */
+const DISK_BYTES_PER_US = 1_000;
+const OPEN_US = 100;
+
+/** Creates a file and returns the number of bytes that fit. */
+function makeFile(name: string | undefined, bytes: number, process: ToolProcess, bytesPerUs: number): number {
+  if (name === undefined) return bytes;
+  const path = absolute(name, process.folder);
+  const { diskBytes, diskUsedBytes } = process.machine;
+  const fits = Math.min(bytes, process.files.freeBytesAt(path, process.nowUs), Math.max(0, diskBytes - diskUsedBytes));
+  process.advanceTime(Math.ceil(fits / bytesPerUs) + OPEN_US);
+  if (!process.over && !path.startsWith('/dev/')) process.files.write(path, undefined, process.nowUs, false, fits);
+  return fits;
+}
+
+/** Removes children before their directory. */
+function removeAll(paths: readonly string[], process: ToolProcess): number {
+  const { files, nowUs } = process;
+  let code = 0;
+  for (const path of paths.toReversed()) {
+    const refusal = files.writeError(path, nowUs, true);
+    if (refusal === undefined) files.remove(path, nowUs);
+    else {
+      process.emit(`find: cannot delete '${path}': ${refusal}\n`, 'err');
+      code = 1;
+    }
+  }
+  return code;
+}
+
+/** `find FOLDER -mindepth 1 -name PATTERN -type f -delete`, over tracked files only. */
+const find: Tool = (args, process) => {
+  const { files, folder, nowUs } = process;
+  const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
+  const start = args[0]?.startsWith('-') === false ? args[0] : '.';
+  const top = absolute(start, folder);
+  const pattern = option('-name');
+  const glob = pattern === undefined ? undefined : globOf(pattern);
+  if (!files.exists(top, nowUs)) {
+    process.emit(`find: ${start}: No such file or directory\n`, 'err');
+    return 1;
+  }
+  if (noteIfAssumed(process, top)) return 0;
+  const depthOf = (path: string): number => (path === top ? 0 : path.slice(top === '/' ? 0 : top.length).split('/').length - 1);
+  const depths = { least: Number(option('-mindepth') ?? 0), most: Number(option('-maxdepth') ?? Infinity) };
+  const found = [top, ...files.below(top, nowUs)].filter(
+    (path) =>
+      depthOf(path) >= depths.least &&
+      depthOf(path) <= depths.most &&
+      (glob === undefined || glob.test(path.slice(path.lastIndexOf('/') + 1))) &&
+      (option('-type') === undefined || files.isFolder(path, nowUs) === (option('-type') === 'd')),
+  );
+  noteUnlisted(process, top, true);
+  if (args.includes('-delete')) return removeAll(found, process);
+  process.emit(found.map((path) => `${start === '/' ? '' : start}${path.slice(top === '/' ? 0 : top.length)}\n`).join(''));
+  return 0;
+};
+
+const noOp: Tool = () => 0;
+const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
+
+export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
+  ps,
+  top,
+  free,
+  uptime,
+  id,
+  whoami,
+  uname,
+  pgrep,
+  pidof: pgrep,
+  df,
+  mount,
+  du,
+  dd,
+  fallocate,
+  find,
+  nproc: (_, process) => {
+    process.emit(`${process.machine.cores}\n`);
+    return 0;
+  },
+  which: (names, process) => {
+    const found = names.filter((name) => process.hasProgram(name));
+    process.emit(found.map((name) => `/bin/${name}\n`).join(''));
+    return found.length === names.length ? 0 : 1;
+  },
+  basename: ([path = '', suffix = ''], process) => {
+    const name = baseName(path);
+    process.emit(`${suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
+    return 0;
+  },
+  dirname: ([path = ''], process) => {
+    process.emit(`${path.includes('/') ? path.replace(/\/[^/]*\/*$/, '') || '/' : '.'}\n`);
+    return 0;
+  },
+  realpath: (args, process) => {
+    process.emit(`${process.files.realPath(absolute(args.at(-1) ?? '', process.folder), process.nowUs)}\n`);
+    return 0;
+  },
+  sync: noOp,
+};

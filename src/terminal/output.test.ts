@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { Shell } from '../kubectl/shell.ts';
+import { GLOBAL_FLAGS } from '../kubectl/command.ts';
+import { DEFAULT_CONFIG } from '../kubectl/default-config.ts';
+import { parseFlags } from '../kubectl/flags.ts';
+import { type ProgramOutput, inPrintedOrder } from './output.ts';
+
+const shown = (output: ProgramOutput) => inPrintedOrder(output).map(({ text }) => text.trim());
+
+test('the two streams are shown in the order in which they were printed', () => {
+  const shell = new Shell(parseFlags([], GLOBAL_FLAGS, ''), { files: [] }, DEFAULT_CONFIG, 0);
+  shell.print('cordoned');
+  shell.printStderr('refused');
+  shell.print('evicting');
+  const output = shell.partialOutput();
+  expect(shown(output)).toEqual(['cordoned', 'refused', 'evicting']);
+  expect(shown({ ...output, stderr: `${output.stderr}gave up\n`, exitCode: 1 })).toEqual(['cordoned', 'refused', 'evicting', 'gave up']);
+});
+
+test('without a recorded order, notes come first and an error last', () => {
+  expect(shown({ stdout: 'out\n', stderr: 'note\n', exitCode: 0 })).toEqual(['note', 'out']);
+  expect(shown({ stdout: 'out\n', stderr: 'error\n', exitCode: 1 })).toEqual(['out', 'error']);
+});

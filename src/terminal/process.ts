@@ -1,0 +1,88 @@
+// The context in which a program of the page's terminal runs.
+import type en from '../i18n/en/terminal.ts';
+import type { CommandLine } from '../protocol/index.ts';
+import type { ShellNode } from '../shell/syntax.ts';
+import type { Variables } from '../shell/variables.ts';
+import type { Directory } from './directory.ts';
+import type { Files } from './files.ts';
+import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, failed } from './output.ts';
+import type { Web } from './web/requests.ts';
+import type { ClusterOptions } from '../base/compat/versions.ts';
+
+type Texts = typeof en;
+export type TextKey = { [K in keyof Texts]: Texts[K] extends string ? K : `${K}.${keyof Texts[K] & string}` }[keyof Texts];
+
+/** The page, as the terminal's programs see it. */
+export interface TerminalEnvironment {
+  /** `hear` gets the output as it grows. Rejects with a message for the user. */
+  kubectl(line: CommandLine, hear: (programOutput: ProgramOutput) => void, signal: AbortSignal): Promise<ProgramOutput>;
+  /** The editor's tabs. Programs use `Process.files`, which follows the current directory. */
+  readonly files: Files;
+  /** Without it, a URL refers to the file of the same name. */
+  readonly web?: Web | undefined;
+  /** Runs a read-only command on a copy of the cluster, without showing its requests. */
+  runReadOnly(line: CommandLine): Promise<ProgramOutput>;
+  clusterOptions?(): ClusterOptions;
+  clear(): void;
+  /** Returns one of the terminal's texts. `node` in a text is the cluster's first node. */
+  say(key: TextKey, values?: Readonly<Record<string, string>>): string;
+}
+
+export interface Stdin {
+  /** The part that has not been read. */
+  text: string;
+  /** False if the input belongs to an enclosing loop or function. */
+  isOwn: boolean;
+}
+
+export interface Process {
+  readonly around: TerminalEnvironment;
+  readonly files: Directory;
+  readonly signal: AbortSignal;
+  readonly stdin: Stdin | undefined;
+  readonly variables: Variables;
+  readonly aliases: Map<string, string>;
+  readonly hear: (programOutput: ProgramOutput) => void;
+  /** Sets the shell's directory to an absolute path. */
+  changeDirectory(path: string): void;
+  run(words: readonly string[], stdin: Stdin | undefined, hear: (programOutput: ProgramOutput) => void): Promise<ProgramResult>;
+  runScript(script: ShellNode, around: TerminalEnvironment): Promise<ProgramResult>;
+  /** Runs a script in this shell. `words` are its name and arguments. */
+  source(script: ShellNode, words: readonly string[]): Promise<ProgramResult>;
+  /** Runs a script in a new shell, which has only the exported variables. `prepare` sets its options. */
+  runShell(script: ShellNode, words: readonly string[], prepare: (variables: Variables) => void): Promise<ProgramResult>;
+}
+
+export type Program = (args: readonly string[], process: Process) => ProgramResult | Promise<ProgramResult>;
+
+export const asResult = (programOutput: ProgramOutput): ProgramResult => ({
+  ...programOutput,
+  exitCode: programOutput.exitCode ?? EXIT_CODE_INTERRUPTED,
+});
+
+export function readAll({ stdin }: Process): string {
+  const text = stdin?.text ?? '';
+  if (stdin) stdin.text = '';
+  return text;
+}
+
+/** A command inside `… | while read` must not use up the loop's input, unless it asks for `-`. */
+export function stdinFile(args: readonly string[], process: Process): CommandLine['files'] {
+  const { stdin } = process;
+  return stdin && (stdin.isOwn || args.includes('-')) ? [{ name: '-', text: readAll(process) }] : [];
+}
+
+/** Fails with one of the terminal's texts. */
+export const refuse = (text: string, exitCode = 1): ProgramResult => ({ ...failed(text, exitCode), isProse: true });
+
+/** The options among the arguments, each by itself: `-rf` gives `-r` and `-f`. */
+export const optionsIn = (args: readonly string[]): readonly string[] =>
+  args.flatMap((arg) =>
+    /^--./.test(arg) ? arg.split('=', 1) : /^-[^-]/.test(arg) ? Array.from(arg.slice(1), (letter) => `-${letter}`) : [],
+  );
+
+/** Refuses the first option that is not among `known`, which are written as `-r --recursive`. */
+export function refuseOptions(name: string, args: readonly string[], known: string, { around }: Process): ProgramResult | undefined {
+  const option = optionsIn(args).find((each) => !known.split(' ').includes(each));
+  return option === undefined ? undefined : refuse(around.say(known === '' ? 'noOptions' : 'option', { name, option, known }), 2);
+}

@@ -1,0 +1,123 @@
+// The programs that run scripts or other commands, and the options of the shell.
+import { parseShell } from '../shell/parser.ts';
+import { ASSIGNMENT, type Variables } from '../shell/variables.ts';
+import { baseName } from './directory.ts';
+import { noSuchFile, notSimulated } from './missing-programs.ts';
+import { type ProgramResult, failed, out } from './output.ts';
+import { type Process, type Program, readAll, refuse, refuseOptions } from './process.ts';
+
+const SHELLS = ['sh', 'bash', 'zsh'];
+const EXIT_CODE_CANNOT_EXECUTE = 126;
+const EXIT_CODE_NOT_FOUND = 127;
+
+/** The shell keeps an option as a variable with this name. */
+export const PIPEFAIL = '-pipefail';
+const OPTIONS: Readonly<Record<string, string>> = { errexit: '-e', nounset: '-u', xtrace: '-x', pipefail: PIPEFAIL };
+
+interface ShellOptions {
+  /** Whether each option is switched on, by the name of its variable. */
+  readonly changes: ReadonlyMap<string, boolean>;
+  readonly operands: readonly string[];
+}
+
+/** Reads the leading options, such as `-euo pipefail` or `+x`. */
+function readOptions(args: readonly string[]): ShellOptions {
+  const changes = new Map<string, boolean>();
+  const rest = [...args];
+  while (/^[-+]./.test(rest[0] ?? '')) {
+    const word = rest.shift() ?? '';
+    if (word === '--') break;
+    for (const letter of word.startsWith('--') ? [word.slice(1)] : word.slice(1)) {
+      const long = letter === 'o' ? (rest.shift() ?? '') : undefined;
+      changes.set(long === undefined ? `-${letter}` : (OPTIONS[long] ?? `-o ${long}`), word.startsWith('-'));
+    }
+  }
+  return { changes, operands: rest };
+}
+
+function refuseUnknown(name: string, { changes }: ShellOptions, { around }: Process, more: readonly string[]): ProgramResult | undefined {
+  const option = [...changes.keys()].find((each) => ![...Object.values(OPTIONS), ...more].includes(each));
+  const known = [...more, '-a -e -u -x -o pipefail'].join(' ');
+  return option === undefined || option === '-a' ? undefined : refuse(around.say('option', { name, option, known }), 2);
+}
+
+function applyOptions({ changes }: ShellOptions, variables: Variables): void {
+  for (const [name, isOn] of changes)
+    if (isOn) variables.set(name, '');
+    else variables.delete(name);
+}
+
+const set: Program = (args, process) => {
+  const { variables } = process;
+  const options = readOptions(args);
+  const refusal = refuseUnknown('set', options, process, []);
+  if (refusal) return refusal;
+  applyOptions(options, variables);
+  if (options.operands.length > 0 || args.includes('--')) variables.arguments = options.operands;
+  const { environment, own } = variables.point;
+  const shown = args.length > 0 ? [] : [...environment, ...own].filter(({ name }) => /^[A-Za-z_]\w*$/.test(name));
+  return out(shown.map(({ name, value }) => `${name}=${value}\n`).join(''));
+};
+
+function shell(name: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
+  const options = readOptions(args);
+  const { changes, operands } = options;
+  const [first = '-', ...rest] = operands;
+  const run = (text: string, words: readonly string[]): Promise<ProgramResult> =>
+    process.runShell(parseShell(text, 'bash'), words, (variables) => applyOptions(options, variables));
+  const refusal = refuseUnknown(name, options, process, ['-c', '-s']);
+  if (refusal) return refusal;
+  if (changes.has('-c')) return run(first, rest.length > 0 ? rest : [name]);
+  if (first === '-' || changes.has('-s'))
+    return process.stdin ? run(readAll(process), [name, ...operands]) : refuse(process.around.say('inShell', { name }));
+  const text = process.files.read(first);
+  return text === undefined ? { ...noSuchFile(`${name}: ${first}`, first, process), exitCode: EXIT_CODE_NOT_FOUND } : run(text, operands);
+}
+
+const source: Program = ([path, ...args], process) => {
+  if (path === undefined) return failed('source: filename argument required', 2);
+  const text = process.files.read(path);
+  return text === undefined ? noSuchFile(`source: ${path}`, path, process) : process.source(parseShell(text, 'bash'), [path, ...args]);
+};
+
+/** Runs a command whose name has a slash: a script, or a program by its usual path. */
+export function runPath(path: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
+  const { files } = process;
+  const text = files.read(path);
+  if (files.isFolder(path)) return failed(`sh: ${path}: Is a directory`, EXIT_CODE_CANNOT_EXECUTE);
+  if (text === undefined)
+    return /^(?:\/usr(?:\/local)?)?\/s?bin\/[^/]+$/.test(path)
+      ? process.run([baseName(path), ...args], process.stdin, process.hear)
+      : failed(`sh: ${path}: No such file or directory`, EXIT_CODE_NOT_FOUND);
+  if (!files.attributes.executables.has(files.absolute(path))) return failed(`sh: ${path}: Permission denied`, EXIT_CODE_CANNOT_EXECUTE);
+  const [, interpreter = 'sh', option] = /^#![ \t]*(?:\S*\/env[ \t]+)?(\S+)(?:[ \t]+(-\S+))?/.exec(text) ?? [];
+  const name = baseName(interpreter);
+  return SHELLS.includes(name) ? shell(name, [...(option ? [option] : []), path, ...args], process) : notSimulated(name, process);
+}
+
+/** Every file and program here belongs to the user, so sudo only runs its command. */
+const sudo: Program = (args, process) => {
+  const start = args.findIndex((word) => !word.startsWith('-'));
+  const [options, words] = start < 0 ? [args, []] : [args.slice(0, start), args.slice(start)];
+  if (words.length === 0) return refuse(process.around.say('inShell', { name: 'sudo' }));
+  const assignments = words.slice(
+    0,
+    words.findIndex((word) => !ASSIGNMENT.test(word)),
+  );
+  return (
+    refuseOptions('sudo', options, '-E -H -n', process) ??
+    (assignments.length === 0
+      ? process.run(words, process.stdin, process.hear)
+      : process.runShell(parseShell('"$@"', 'bash'), ['sudo', ...words.slice(assignments.length)], (variables) => {
+          for (const [, name = '', value] of assignments.map((word) => ASSIGNMENT.exec(word) ?? [])) variables.export(name, value);
+        }))
+  );
+};
+
+export const SCRIPT_PROGRAMS: Readonly<Record<string, Program>> = {
+  ...Object.fromEntries(SHELLS.map((name): [string, Program] => [name, (args, process) => shell(name, args, process)])),
+  '.': source,
+  set,
+  source,
+  sudo,
+};

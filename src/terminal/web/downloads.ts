@@ -1,0 +1,129 @@
+// Runs `kubectl -f URL`, `curl URL` and `wget URL`. The file goes into a tab, and kubectl is given that tab, so the session holds the text.
+import i18next from 'i18next';
+import { type Args, readArgs } from '../../shell/programs/args.ts';
+import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, NO_OUTPUT, failed, out } from '../output.ts';
+import type { Process } from '../process.ts';
+import { merged } from '../transcript.ts';
+import { tabNameOf } from './addresses.ts';
+import { type WebAnswer, fileUrls, isWebAddress, mapFileUrls } from './requests.ts';
+import '../../ui/actions/terminal/web-texts.ts';
+
+/** The downloads of one command, and what it has printed about them. */
+class Downloads {
+  private said: ProgramOutput = NO_OUTPUT;
+  private readonly process: Process;
+
+  constructor(process: Process) {
+    this.process = process;
+  }
+
+  /** Returns the file's text, or the result of the failed command. `path` is the file that may stand in for it. */
+  async read(address: string, path = tabNameOf(address)): Promise<string | ProgramResult> {
+    const { around, files, signal, hear } = this.process;
+    hear({ ...this.said, exitCode: undefined });
+    const answer = around.web ? await around.web(address, files.tabName(path), signal) : fromTab(this.process, address, path);
+    if (signal.aborted) return this.end(out('', EXIT_CODE_INTERRUPTED));
+    if ('problem' in answer) return this.end(failed(answer.problem));
+    if (answer.note !== undefined) this.print(failed(answer.note, 0));
+    return answer.text;
+  }
+
+  /** Puts the text into a tab and returns its path. A tab that has other text is left alone. */
+  save(wanted: string, text: string): string {
+    const { files } = this.process;
+    let name = wanted;
+    for (let n = 2; (files.read(name) ?? text) !== text; n++) name = wanted.replace(/(?<=[^/])\.[^./]*$|$/, `-${n}$&`);
+    if (files.read(name) === undefined) files.write(name, text);
+    if (name !== wanted) this.print(failed(i18next.t('renamed', { ns: 'web', wanted, name }), 0));
+    return name;
+  }
+
+  print(output: ProgramOutput): void {
+    this.said = merged([this.said, output]);
+  }
+
+  end(result: ProgramResult): ProgramResult {
+    return this.said.stdout + this.said.stderr === '' ? result : { ...merged([this.said, result]), exitCode: result.exitCode };
+  }
+}
+
+/** A command that may not use the web, such as one from a third-party lesson, reads the file of the same name. */
+function fromTab({ files, around }: Process, address: string, path: string): WebAnswer {
+  const text = files.read(path) ?? files.read(tabNameOf(address)) ?? '';
+  return text === '' ? { problem: around.say('noDownload', { address }) } : { text };
+}
+
+/** Calls `kubectl` with each URL replaced by the name of a tab that holds the file. */
+export async function withDownloads(
+  words: readonly string[],
+  process: Process,
+  kubectl: (words: readonly string[], process: Process) => Promise<ProgramResult>,
+): Promise<ProgramResult> {
+  const downloads = new Downloads(process);
+  const tabs = new Map<string, string>();
+  for (const address of fileUrls(words)) {
+    const text = await downloads.read(address);
+    if (typeof text !== 'string') return text;
+    tabs.set(address, downloads.save(tabNameOf(address), text));
+  }
+  return downloads.end(
+    await kubectl(
+      mapFileUrls(words, (address) => tabs.get(address) ?? ''),
+      process,
+    ),
+  );
+}
+
+/** The options that choose the file, or that change nothing about a plain GET. Those with `=` take a value. Any other is refused. */
+const OPTIONS = {
+  curl: 'o= output= O remote-name s silent S show-error f fail L location k insecure progress-bar no-progress-meter compressed create-dirs retry= m= max-time= connect-timeout=',
+  wget: 'O= output-document= P= directory-prefix= q quiet c continue n v no-verbose show-progress https-only no-check-certificate T= timeout= t= tries=',
+};
+
+function readOptions(program: keyof typeof OPTIONS, words: readonly string[]): Args | { readonly unknown: string } {
+  const options = OPTIONS[program].split(' ');
+  const withValue = options.filter((option) => option.endsWith('=')).map((option) => option.slice(0, -1));
+  const letters = withValue.filter((name) => name.length === 1).join('');
+  const isKnown = (name: string): boolean => options.includes(name) || withValue.includes(name);
+  const namesIn = (word: string): readonly string[] =>
+    /^--([\w.-]+)/.exec(word)?.slice(1) ?? new RegExp(`^-([^${letters}#]*)`).exec(word)?.[1]?.split('') ?? [];
+  const unknown = words.flatMap(namesIn).find((name) => !isKnown(name));
+  if (unknown !== undefined) return { unknown: (unknown.length === 1 ? '-' : '--') + unknown };
+  return readArgs(
+    words.filter((word) => word !== '-#'),
+    letters,
+    withValue,
+  );
+}
+
+/** Where an address's text goes: to a file that the user named, to a file named after the address, or to standard output. */
+function targetOf(program: keyof typeof OPTIONS, args: Args, index: number): { readonly path: string } | { readonly folder: string } {
+  if (program === 'wget') {
+    const path = args.value('O', 'output-document');
+    return path === undefined ? { folder: args.value('P', 'directory-prefix')?.replace(/\/*$/, '/') ?? '' } : { path };
+  }
+  const paths = args.all('o', 'output');
+  const isSaved = index >= paths.length && index < paths.length + args.all('O', 'remote-name').length;
+  return isSaved ? { folder: '' } : { path: paths[index] ?? '-' };
+}
+
+export async function download(program: keyof typeof OPTIONS, words: readonly string[], process: Process): Promise<ProgramResult> {
+  const args = readOptions(program, words);
+  if ('unknown' in args) return failed(i18next.t('option', { ns: 'web', program, option: args.unknown }), 2);
+  const stray = args.words.find((word) => !isWebAddress(word));
+  if (stray !== undefined) return failed(i18next.t('mixed', { ns: 'web', program, word: stray }), 2);
+  const downloads = new Downloads(process);
+  let document = '';
+  for (const [index, address] of args.words.entries()) {
+    const target = targetOf(program, args, index);
+    const isNamed = 'path' in target && args.words.length === 1 && !/^(?:-$|\/dev\/)/.test(target.path);
+    const text = await downloads.read(address, isNamed ? target.path : undefined);
+    if (typeof text !== 'string') return text;
+    // wget joins all its files in the one that -O names.
+    document = program === 'wget' ? document + text : text;
+    if ('folder' in target) downloads.save(target.folder + tabNameOf(address), text);
+    else if (target.path === '-' || target.path === '/dev/stdout') downloads.print(out(text));
+    else if (target.path !== '/dev/null' && process.files.read(target.path) !== document) process.files.write(target.path, document);
+  }
+  return downloads.end(NO_OUTPUT);
+}
