@@ -10,8 +10,8 @@ import type { ApiRequest } from '../sim/wire/api.ts';
 import { DEFAULT_MACHINE } from '../sim/wire/docker.ts';
 import type { Message } from '../sim/wire/message.ts';
 import type { NetDial } from '../sim/wire/network.ts';
-import { olderKubectl } from './lazy-modules.ts';
 import { olderRuntime } from './runtime.ts';
+import { olderKubectl } from './lazy-modules.ts';
 
 function olderCluster(actor: Actor<ClusterState>, options: Boot['options']): Actor<ClusterState> {
   return {

@@ -3,10 +3,14 @@ import type { SavedSession, WorldConfig } from '../protocol/index.ts';
 import { hasBareMachines } from '../base/bare-machines.ts';
 import { hasRule } from '../base/compat/rules.ts';
 import { CURRENT_BEHAVIOR, behaviorOf } from '../base/compat/versions.ts';
-import type { LazyModule } from '../base/lazy-module.ts';
+import { type LazyModule, lazyModule } from '../base/lazy-module.ts';
 import type { WorldOptions } from '../sim/world.ts';
-import { olderActors, olderBareMachine, olderDockerCli, olderDockerDaemon, olderKubectl, olderShells } from './lazy-modules.ts';
 import type { Boot } from '../sim/cluster.ts';
+import { olderDockerCli } from './docker/lazy-modules.ts';
+import { olderBareMachine, olderDockerDaemon, olderKubectl } from './lazy-modules.ts';
+import { olderShells } from './shell/lazy-modules.ts';
+
+const olderActors = lazyModule(() => import('./actors.ts'));
 
 export function worldOptionsOf(options: Boot['options']): Pick<WorldOptions, 'warmCaches' | 'replace'> {
   const warmCaches = hasRule(options, 'warmCaches');

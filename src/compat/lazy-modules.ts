@@ -1,9 +1,6 @@
 // The code of older behaviour versions. Only a cluster of such a version downloads it.
 import { lazyModule } from '../base/lazy-module.ts';
 
-export const olderActors = lazyModule(() => import('./actors.ts'));
 export const olderKubectl = lazyModule(() => import('./kubectl/run.ts'));
-export const olderShells = lazyModule(() => import('./shell/interpreters.ts'));
-export const olderDockerCli = lazyModule(() => import('./docker/cli.ts'));
 export const olderDockerDaemon = lazyModule(() => import('./docker/daemon.ts'));
 export const olderBareMachine = lazyModule(() => import('./kubeadm/machine.ts'));

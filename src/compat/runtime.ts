@@ -9,9 +9,10 @@ import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { listContainerStats } from '../sim/node/runtime/stats.ts';
 import type { ShellHost } from '../sim/linux/host.ts';
 import type { Message } from '../sim/wire/message.ts';
-import { olderBareMachine, olderDockerDaemon, olderShells } from './lazy-modules.ts';
 import type { Boot } from '../sim/cluster.ts';
 import { dockerDaemon } from '../sim/software/lazy-modules.ts';
+import { olderBareMachine, olderDockerDaemon } from './lazy-modules.ts';
+import { olderShells } from './shell/lazy-modules.ts';
 
 function interpreterOf(options: Boot['options']): ShellHost['interpreter'] {
   if (hasRule(options, 'shellTools')) return undefined;

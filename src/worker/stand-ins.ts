@@ -6,7 +6,7 @@ import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../catalog/images/registry.ts';
-import type { UserImageLookup } from '../sim/software/docker/registry.ts';
+import type { UserImageLookup } from '../sim/node/runtime/docker-state.ts';
 import { hasBareMachines } from '../base/bare-machines.ts';
 import { dockerDaemon } from '../sim/software/lazy-modules.ts';
 

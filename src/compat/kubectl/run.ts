@@ -10,8 +10,8 @@ import type { Task } from '../../kubectl/program.ts';
 import { Run } from '../../workstation/run.ts';
 import { Shell } from '../../kubectl/shell.ts';
 import type { ShellHost } from '../../sim/linux/host.ts';
-import { olderShells } from '../lazy-modules.ts';
 import { isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
+import { olderShells } from '../shell/lazy-modules.ts';
 
 class Version4Shell extends Shell {
   override bodyToCreate(object: JsonObject): JsonObject {

@@ -12,10 +12,10 @@ import { notFound, runUnknownProgram } from '../../sim/software/shell/programs.t
 import { ShellInterpreter } from '../../sim/software/shell/shell.ts';
 import { sinkAt, type Sink } from '../../sim/linux/sinks.ts';
 import type { SystemCall } from '../../sim/wire/kernel.ts';
-import { olderDockerCli } from '../lazy-modules.ts';
 import { olderCurl, olderWget, printAddresses } from './network.ts';
 import { expandStars } from './pathnames.ts';
 import { OLDER_TOOLS } from './tools.ts';
+import { olderDockerCli } from '../docker/lazy-modules.ts';
 
 /** Versions 2 and 3. */
 export class OlderShell extends ShellInterpreter {

@@ -1,0 +1,39 @@
+// oxlint's rule against import circles ignores dynamic imports. This test counts them.
+import { readFileSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+
+type Imports = ReadonlyMap<string, readonly string[]>;
+
+const FOLDERS = ['shell', 'sim', 'kubectl', 'workstation', 'compat', 'terminal'].map((name) => join('src', name));
+const RELATIVE_IMPORT = /\b(?:from |import[ (])'(\.[^']*)'/g;
+
+const importsIn = (path: string, source: string): readonly string[] =>
+  Array.from(source.matchAll(RELATIVE_IMPORT), ([, target = '']) => join(dirname(path), target));
+
+function circlesIn(imports: Imports): readonly string[] {
+  const circles: string[] = [];
+  const visited = new Set<string>();
+  function visit(path: string, importers: readonly string[]): void {
+    if (importers.includes(path)) circles.push([...importers.slice(importers.indexOf(path)), path].join(' → '));
+    if (visited.has(path)) return;
+    visited.add(path);
+    for (const target of imports.get(path) ?? []) visit(target, [...importers, path]);
+  }
+  for (const path of imports.keys()) visit(path, []);
+  return circles;
+}
+
+test('finds a circle through a dynamic import', () => {
+  const imports = new Map([
+    ['a', importsIn('a', "lazyModule(() => import('./b'))")],
+    ['b', importsIn('b', "import type { A } from './a';")],
+  ]);
+  expect(circlesIn(imports)).toEqual(['a → b → a']);
+});
+
+test('the simulator and the terminal have no import circle', () => {
+  const paths = FOLDERS.flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)));
+  const sources = paths.filter((path) => path.endsWith('.ts'));
+  expect(circlesIn(new Map(sources.map((path) => [path, importsIn(path, readFileSync(path, 'utf8'))])))).toEqual([]);
+});
