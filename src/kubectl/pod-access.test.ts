@@ -6,7 +6,7 @@ const API = 'https://kubernetes.default.svc';
 
 it("a pod calls the API server with its service account's permissions", () => {
   const cluster = new TestCluster(1, 1);
-  cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', '1000']);
+  cluster.kubectl(['run', 'box', '--image=curlimages/curl', '--', 'sleep', '1000']);
   cluster.run(10);
   const said = (script: string): string => {
     const { stdout, stderr } = cluster.kubectl(['exec', 'box', '--', 'sh', '-c', script]);

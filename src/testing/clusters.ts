@@ -12,7 +12,8 @@ import { etcdIn } from '../sim/etcd/members.ts';
 import type { Actor } from '../sim/kernel/actor.ts';
 import { Session } from '../sim/session.ts';
 import { createWorld } from '../sim/world.ts';
-import { CURRENT_OPTIONS } from '../base/compat/versions.ts';
+import { CURRENT_BEHAVIOR, VERSION_OPTIONS } from '../base/compat/versions.ts';
+import { worldOptionsOf } from '../compat/index.ts';
 
 const S = 1_000_000;
 
@@ -20,14 +21,28 @@ export class TestCluster {
   readonly session: Session;
 
   /** Boots `nodes` machines and runs for 20 virtual seconds. Messages are frozen to catch mutations of shared data. */
-  constructor(seed: number, nodes = 3, traceLimit?: number, more: readonly Component[] = [], options: Boot['options'] = {}) {
+  constructor(
+    seed: number,
+    nodes = 3,
+    traceLimit?: number,
+    more: readonly Component[] = [],
+    options: Boot['options'] = {},
+    version = CURRENT_BEHAVIOR,
+  ) {
+    const allOptions = { ...VERSION_OPTIONS[version], ...options };
     this.session = new Session(
-      createWorld({ seed, extraActors: [kubectlActor as Actor], freeze: true, ...(traceLimit !== undefined && { traceLimit }) }),
+      createWorld({
+        seed,
+        ...worldOptionsOf(allOptions),
+        extraActors: [kubectlActor as Actor],
+        freeze: true,
+        ...(traceLimit !== undefined && { traceLimit }),
+      }),
     );
     const boot: Boot = {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...more],
-      options: { ...CURRENT_OPTIONS, ...options },
+      options: allOptions,
       nodes: Array.from({ length: nodes }, (_, i) => ({
         name: `node-${i + 1}`,
         cpu: '4',

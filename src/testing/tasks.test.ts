@@ -79,11 +79,11 @@ it("keeps a volume's data across a container restart", async () => {
     'kubectl exec -it redis -- /bin/bash',
     'cd /data/redis/ && echo Hello > test-file',
     'ps aux',
-    'apt-get update && apt-get install procps',
+    'apt-get update && apt-get install -y procps',
     'ps aux',
     'kill 1',
   );
-  expect(shown).toMatch(/ps: not found[^]*Setting up procps[^]* 1 root +0:00 redis-server/);
+  expect(shown).toMatch(/ps: command not found[^]*Setting up procps[^]*root +1 .*redis-server/);
   learner.cluster.run(5);
   expect(await learner.typeLine('kubectl get pod redis')).toMatch(/redis +1\/1 +Running +1 /);
   expect(await learner.typeLine('kubectl exec redis -- cat /data/redis/test-file')).toBe('Hello\n');

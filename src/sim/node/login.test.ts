@@ -139,8 +139,8 @@ test('a disabled service does not start at boot', () => {
   expect(ssh('node-2', 'systemctl enable --now kubelet').exitCode).toBe(0);
   cluster.run(10);
   expect(statusOf('node-2')).toBe('Ready');
-  expect(ssh('node-2', 'systemctl restart ntp')).toMatchObject({
-    stderr: 'Failed to restart ntp.service: Unit ntp.service not found.\n',
+  expect(ssh('node-2', 'systemctl restart nosuch')).toMatchObject({
+    stderr: 'Failed to restart nosuch.service: Unit nosuch.service not found.\n',
     exitCode: 5,
   });
 });

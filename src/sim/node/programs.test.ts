@@ -59,7 +59,7 @@ describe('system information commands', () => {
       'total 2048\n-rw-r--r--    1 root     root       2097152 Jan  1 00:00 x\n',
     ],
     ['mkdir -p /srv/a; chown -R 1000:2000 /srv; chmod g+w,o-rx /srv/a; stat -c "%A %u %g" /srv/a', 'drwxrwx--- 1000 2000\n'],
-    ['echo x > /run/x; chmod 4711 /run/x; stat -c "%a %A %F" /run/x', '4711 -rws--x--x regular file\n'],
+    ['echo x > /root/x; chmod 4711 /root/x; stat -c "%a %A %F" /root/x', '4711 -rws--x--x regular file\n'],
   ])('%s', (script, printed) => {
     expect(world.exec('box', 'main', script)).toBe(printed);
   });

@@ -81,12 +81,11 @@ describe('CoreDNS', () => {
     const cluster = clusterWithCoreDns();
     cluster.kubectl(['scale', 'deployment', 'coredns', '-n', 'kube-system', '--replicas=0']);
     cluster.run(20);
-    const script =
-      'date +%s; nslookup web.default.svc.cluster.local; date +%s; wget -qO- web; curl web; wget -qO- 10.96.0.20 | grep -c Welcome';
+    const script = 'date +%s; nslookup web.default.svc.cluster.local; date +%s; wget -qO- web; wget -qO- 10.96.0.20 | grep -c Welcome';
     const [, began, answer, ended, rest] = /^(\d+)\n(.*\n\n)(\d+)\n(.*)$/s.exec(scriptOutput(cluster, script, { seconds: 60 })) ?? [];
     expect(answer).toBe(SILENT);
     expect(Number(ended) - Number(began)).toBe(10);
-    expect(rest).toBe("wget: bad address 'web'\ncurl: (6) Could not resolve host: web\n2\n");
+    expect(rest).toBe("wget: bad address 'web'\n2\n");
   });
 
   it('is retried when one of its pods does not respond', () => {

@@ -71,9 +71,10 @@ class Cluster {
 
   /** Runs the script for `seconds` and returns its output. */
   printed(script: string, seconds = 30, spec: Partial<PodSpec> = {}): string {
+    const image = script.includes('curl') ? 'radial/busyboxplus:curl' : 'busybox:1.36';
     this.world.addPod(
       'box',
-      { ...spec, restartPolicy: 'Never', containers: [{ name: 'box', image: 'busybox:1.36', command: ['sh', '-c', script] }] },
+      { ...spec, restartPolicy: 'Never', containers: [{ name: 'box', image, command: ['sh', '-c', script] }] },
       {},
       'node-2',
     );
@@ -84,7 +85,7 @@ class Cluster {
   log(): string {
     const runtime = this.world.kernel.stateOf(runtimeId('node-2')) as RuntimeState;
     const record = [...runtime.containers.values()][0];
-    const found = resolveImage('busybox:1.36');
+    const found = resolveImage(record?.config.image ?? '');
     if (!record || 'code' in found) throw new Error('the pod does not run');
     const sinceUs = this.world.kernel.config.epochUs + this.world.kernel.nowUs - record.container.startedUnixUs;
     return printedParts(found.image, record.config, record.container.startedUnixUs, sinceUs, receivedInputs(runtime, record, sinceUs))

@@ -153,13 +153,13 @@ describe('container behaviour', () => {
     ['sleep 3; x=a; while true; do x=$x$x; done; sleep 100', 3],
     ['sleep 4; stress --vm 2 --vm-bytes 10M', 4],
   ])('%j exceeds its limit after %d s and is OOM-killed', (script, seconds) => {
-    const { exit } = plan('busybox', { command: ['sh', '-c', script], memoryLimitBytes: 20 * 1024 * 1024 });
+    const { exit } = plan('stress', { command: ['sh', '-c', script], memoryLimitBytes: 20 * 1024 * 1024 });
     expect(exit).toMatchObject({ exitCode: 137, reason: 'OOMKilled' });
     expect(Math.floor((exit?.atUs ?? 0) / 1_000_000)).toBe(seconds);
   });
 
   it('the memory of an exited command is freed', () => {
-    const run = plan('busybox', { command: ['sh', '-c', 'sleep 2; timeout 5 stress --vm 1 --vm-bytes 10M; sleep 100'] });
+    const run = plan('stress', { command: ['sh', '-c', 'sleep 2; timeout 5 stress --vm 1 --vm-bytes 10M; sleep 100'] });
     const heldMi = [1, 3, 8].map((seconds) => memoryAt(run, seconds * 1_000_000) / 1024 / 1024);
     expect(heldMi).toEqual([heldMi[0], (heldMi[0] ?? 0) + 10, heldMi[0]]);
   });

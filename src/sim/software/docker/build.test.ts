@@ -7,7 +7,6 @@ import type { KubectlState } from '../../../workstation/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
 import type { RunCommand } from '../../../kubectl/messages.ts';
 import { INSTRUCTIONS } from './build-checks.ts';
-import { withBehavior } from '../../../base/compat/versions.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -304,8 +303,7 @@ test.each<[string, string, Files, number, string]>([
 });
 
 test('a cluster that is not strict builds as it did', () => {
-  const { options } = withBehavior(DEFAULT_CONFIG, 3);
-  const old = new TestCluster(1, 1, undefined, [], options);
+  const old = new TestCluster(1, 1, undefined, [], {}, 3);
   const buildOld = (Dockerfile: string): ReturnType<typeof docker> => docker(['build', '.'], { Dockerfile }, old);
   expect(buildOld('FROM alpine\nRUN apt-get update && npm ci\nVOLUME /a')).toMatchObject({
     exitCode: 0,

@@ -113,7 +113,7 @@ describe('a course transcript', () => {
     expect(node.type('echo "ip $(docker inspect -f "{{.NetworkSettings.IPAddress}}" web)"')).toBe('ip 172.17.0.2\n');
     expect(node.type('echo in > file1; docker cp file1 web:/file-to-path 2>/dev/null; docker exec web cat /file-to-path')).toBe('in\n');
     node.type('docker exec -it web bash');
-    expect(node.type('echo $A > /tmp/out; cat /tmp/out')).toBe('1\n# ');
+    expect(node.type('echo $A > /tmp/out; cat /tmp/out')).toMatch(/^1\nroot@\w+:\/# $/);
     node.type('exit 3');
     expect(node.type('echo $?; docker cp web:/tmp/out . 2>/dev/null; cat out')).toBe('3\n1\n');
     expect(node.type('crictl ps -q; crictl pods -q')).toBe('');
@@ -141,7 +141,7 @@ describe('a course transcript', () => {
 
   test('the terminal attaches to a container too', () => {
     const shell = new Terminal(cluster, { program: 'docker', args: ['run', '-it', '--rm', 'ubuntu', 'bash'], files: [] });
-    expect(shell.type('echo $((6 * 7))')).toBe('42\n# ');
+    expect(shell.type('echo $((6 * 7))')).toMatch(/^42\nroot@\w+:\/# $/);
     shell.type('exit');
     expect(shell.output.exitCode).toBe(0);
   });
@@ -171,7 +171,7 @@ describe('a course transcript', () => {
     ['push ubuntu', 1, 'docker tag ubuntu student/ubuntu:latest'],
     ['inspect -f {{.Nope}} server', 1, 'map has no entry for key "Nope"'],
     ['build .', 1, 'open Dockerfile: no such file or directory'],
-    ['compose up', 1, 'unknown command: docker compose'],
+    ['compose up', 1, 'Start each service with docker run'],
   ])('docker %s fails with a reason', (line, exitCode, message) => {
     expect(docker(line)).toMatchObject({ exitCode, stderr: expect.stringContaining(message) as string });
   });
@@ -213,10 +213,13 @@ describe('docker build', () => {
   test.each<[string, Files]>([
     [
       'FROM golang:1.24 AS build\nWORKDIR /src\nCOPY . .\nRUN go build -o /out/app .\nFROM scratch\nCOPY --from=build /out/app /app\nCMD ["/app"]',
-      {},
+      { 'go.mod': 'module app\n', 'main.go': 'package main\n' },
     ],
     ['FROM python:3.12-slim\nWORKDIR /app\nCOPY app.py .\nCMD ["python", "app.py"]', { 'app.py': 'import flask\n' }],
-    ['FROM python:3.12-slim\nRUN pip install flask\nCMD ["flask", "run"]', {}],
+    [
+      'FROM python:3.12-slim\nRUN pip install flask\nCOPY app.py .\nCMD ["flask", "run", "--host=0.0.0.0", "--port=8080"]',
+      { 'app.py': 'import flask\n' },
+    ],
     ['FROM alpine\nCOPY server /usr/local/bin/\nENTRYPOINT ["server"]', { server: '' }],
   ])('a program that cannot run becomes a stand-in server: %j', (Dockerfile, files) => {
     expect(docker('build -t me/app:v1 .', { ...files, Dockerfile }).stdout).toContain('stand-in');

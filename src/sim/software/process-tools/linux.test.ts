@@ -174,7 +174,7 @@ describe.each([
     expect(login.type('grep nr_throttled cpu.stat')).toMatch(/^nr_throttled [56]\d\n$/);
     expect(login.type('cd ..; rmdir cpudemo')).toContain('Device or resource busy');
     first.press('\x03');
-    expect(login.type('rmdir cpudemo; pgrep busyloop; ls | grep demo')).toBe('');
+    expect(login.type('rmdir cpudemo; pgrep busyloop; ls 2>/dev/null | grep demo')).toBe('');
   });
 
   it('kills malloc at its memory limit', () => {
@@ -184,7 +184,7 @@ describe.each([
     expect(login.type('malloc; echo $?', 15)).not.toContain('Killed');
     expect(login.press('', 10)).toMatch(/^Killed\n137\n/);
     expect(login.type('dmesg | tail -1')).toMatch(/Memory cgroup out of memory: Killed process \d+ \(malloc\) .*anon-rss:10[12]\d{3}kB/);
-    expect(login.type('grep -h "oom_kill " memory.*')).toBe('oom_kill 1\n');
+    expect(login.type('grep -h "oom_kill " memory.* 2>/dev/null')).toBe('oom_kill 1\n');
   });
 });
 
@@ -203,7 +203,9 @@ describe('cgroups', () => {
     cluster.do({ type: 'node-stop', node: 'node-1' });
     cluster.do({ type: 'node-start', node: 'node-1' });
     cluster.run(5);
-    expect(new Login(cluster).type('ls /sys/fs/cgroup; cat /sys/fs/cgroup/cpu/cpu.cfs_quota_us')).toBe('cpu\nmemory\npids\n-1\n');
+    expect(new Login(cluster).type('ls /sys/fs/cgroup 2>/dev/null; cat /sys/fs/cgroup/cpu/cpu.cfs_quota_us')).toBe(
+      'cpu\nmemory\npids\n-1\n',
+    );
   });
 
   it('share a quota by weight', () => {
@@ -216,7 +218,9 @@ describe('cgroups', () => {
   });
 
   it('divide a full node by CPU requests, in top as in kubectl top', () => {
-    const stress = (cpu: string): object => busybox('stress --cpu 4', { requests: { cpu } });
+    const stress = (cpu: string): object => ({
+      containers: [{ name: 'main', image: 'polinux/stress', command: ['sh', '-c', 'stress --cpu 4'], resources: { requests: { cpu } } }],
+    });
     const cluster = boot({ big: stress('1500m'), small: stress('500m') });
     cluster.run(60);
     const reported = [...cluster.kubectl(['top', 'pod']).stdout.matchAll(/ (\d+)m /g)].map(([, milli]) => Math.round(Number(milli) / 10));
