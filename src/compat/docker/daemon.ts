@@ -70,7 +70,7 @@ const OLDER_ENGINE: current.Engine = {
         return current.handle(call, request);
     }
   },
-  storeImage: (state, image) => void dockerStore(state).set(storeKeyOf(image), image),
+  storeImage: (state, image) => dockerStore(state).set(storeKeyOf(image), image),
 };
 
 export const receive: typeof current.receive = (state, message, ctx) => current.receive(state, message, ctx, OLDER_ENGINE);

@@ -6,7 +6,7 @@ import type { Process } from '../process.ts';
 import { merged } from '../transcript.ts';
 import { tabNameOf } from './addresses.ts';
 import { type WebAnswer, fileUrls, isWebAddress, mapFileUrls } from './requests.ts';
-import '../../ui/actions/terminal/web-texts.ts';
+import './texts.ts';
 
 /** The downloads of one command, and what it has printed about them. */
 class Downloads {

@@ -1,7 +1,7 @@
 // The kubelet's start on a bare machine.
 import type { Context } from '../../kernel/actor.ts';
 import { applyKubeletStart } from '../system/kubelet-service.ts';
-import { planKubeletStart } from '../system/kubelet-start.ts';
+import type { planKubeletStart } from '../system/kubelet-start.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { bareOf, recordEvent, updateBare } from './settings.ts';
 

@@ -11,7 +11,7 @@ import { type Consent, type Question, rememberedConsent, useConsent } from './co
 import { type GetFailure, SIZE_MAX_MB, TIME_MAX_SECONDS, getText } from '../../../terminal/web/get.ts';
 import type { Web, WebAnswer } from '../../../terminal/web/requests.ts';
 import { downloadSource } from './download-source.ts';
-import './web-texts.ts';
+import '../../../terminal/web/texts.ts';
 
 interface Failure {
   readonly reason: GetFailure['reason'] | 'otherHost' | 'switchedOff' | 'denied' | 'alwaysDenied';

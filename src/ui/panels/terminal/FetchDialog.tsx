@@ -1,4 +1,4 @@
-import '../../actions/terminal/web-texts.ts';
+import '../../../terminal/web/texts.ts';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Consent, type Question, rememberConsent } from '../../actions/terminal/consent.ts';
