@@ -54,6 +54,7 @@ export default {
     pairs: 'Each item in {{found}} needs a name and a value.',
     fields: '{{found}} is not a list: write its fields without dashes.',
     version: '{{found}} needs the line apiVersion: {{meant}}',
+    podTemplate: 'A Pod has no template, selector or replicas. For those, write kind: Deployment and apiVersion: apps/v1.',
     dotted: '{{found}} is a path, as documentation writes it. In YAML, each part goes on a line of its own, indented under the one before.',
   },
   finding: {

@@ -53,6 +53,7 @@ export default {
     pairs: '{{found}} 的每一项都有 name 和 value。',
     fields: '{{found}} 不是列表，请去掉各字段前的短横线。',
     version: '{{found}} 还需要这一行：apiVersion: {{meant}}',
+    podTemplate: 'Pod 没有 spec.template、spec.selector 和 spec.replicas。要用这些字段，请写 kind: Deployment 和 apiVersion: apps/v1。',
     dotted: '{{found}} 是文档里的路径写法。在 YAML 里，每一段要单独占一行，并逐层缩进。',
   },
   finding: {

@@ -33,7 +33,6 @@ export interface Finding {
     | 'objects'
     | 'field'
     | 'unset'
-    | 'podState'
     | 'podNotReady'
     | 'prints'
     | 'silent'
@@ -51,6 +50,8 @@ export interface Finding {
     | PlacementFlaw['code']
     | 'visitors';
   readonly params?: Readonly<Record<string, string | number>>;
+  /** The object that does not work. The page adds the cause from the diagnosis. */
+  readonly objectKey?: string;
 }
 
 const EXCERPT_MAX = 120;

@@ -104,10 +104,7 @@ function fieldFinding(item: unknown, path: string): Finding {
   const [kind, name, value] = [textAt(item, 'kind'), textAt(item, 'metadata.name'), excerpt(textAt(item, path))];
   if (kind !== 'Pod' || !path.includes('type=Ready'))
     return { code: value === '' ? 'unset' : 'field', params: { kind, name, path, value } };
-  const [state] = ['status.initContainerStatuses[*].state.waiting.reason', 'status.containerStatuses[*].state.*.reason', 'status.phase']
-    .flatMap((each) => valuesAt(item, each))
-    .map(textOf);
-  return state === 'Running' ? { code: 'podNotReady', params: { name } } : { code: 'podState', params: { name, state: state ?? '' } };
+  return { code: 'podNotReady', params: { name }, objectKey: `pods/${textAt(item, 'metadata.namespace')}/${name}` };
 }
 
 function findingOf(spec: ObjectsGoal, evidence: Evidence): Finding {

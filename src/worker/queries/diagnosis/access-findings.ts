@@ -54,6 +54,18 @@ function subjectNotes(cluster: ClusterReader, binding: RoleBinding): readonly Fi
   });
 }
 
+function scopeNotes(binding: RoleBinding, role: Role): readonly Finding[] {
+  if (binding.kind !== 'RoleBinding' || isPreinstalled(role)) return [];
+  // A RoleBinding can grant access to its own Namespace object, and the use of a ClusterRole.
+  const clusterScoped = allKinds.filter(({ namespaced, kind }) => !namespaced && kind !== 'Namespace' && kind !== 'ClusterRole');
+  return (role.rules ?? []).flatMap(({ apiGroups, resources = [] }, index) => {
+    const resource = clusterScoped.find(({ group, plural }) => apiGroups?.includes(group) && resources.includes(plural))?.plural;
+    if (!resource) return [];
+    const fields = [fieldOf(binding, 'kind'), fieldOf(role, `rules[${index}].resources[${resources.indexOf(resource)}]`)];
+    return findingOf(binding, { isNote: true, cause: { code: 'ruleScope', params: { resource } }, fields });
+  });
+}
+
 /** Also takes a ClusterRoleBinding. */
 export function bindingFindings(cluster: ClusterReader, binding: RoleBinding): readonly Finding[] {
   const { kind, name } = binding.roleRef;
@@ -65,5 +77,5 @@ export function bindingFindings(cluster: ClusterReader, binding: RoleBinding): r
     return [findingOf(binding, { cause: { code: 'noRole', params: { role: `${kind} ${name}` } }, commands, ...target })];
   }
   const ofRules = isPreinstalled(role) ? [] : (role.rules ?? []).flatMap((rule, index) => ruleFindings(role, rule, `rules[${index}]`));
-  return [...ofRules.map((finding) => affecting(finding, binding)), ...subjectNotes(cluster, binding)];
+  return [...ofRules.map((finding) => affecting(finding, binding)), ...subjectNotes(cluster, binding), ...scopeNotes(binding, role)];
 }

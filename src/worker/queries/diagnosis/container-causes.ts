@@ -1,4 +1,4 @@
-// Follows the failure of a container to its probe, its memory limit or its command.
+// Follows the failure of a container to its probe, its memory limit or its process.
 import type { FieldName, Problem } from '../../../protocol/diagnosis.ts';
 import type { Container, Pod } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
@@ -6,6 +6,7 @@ import { listeningPorts, runningContainers } from '../apps-ports.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { fieldOf, templateOf } from './finding.ts';
 import type { Details } from './finding.ts';
+import { processCause, securityField } from './process-causes.ts';
 
 type Locate = (path: string) => FieldName;
 type ProbeName = 'livenessProbe' | 'readinessProbe' | 'startupProbe';
@@ -40,15 +41,6 @@ function memoryCause(limit: string, at: Locate): Details {
   return { cause: { code: unit ? 'memoryMilli' : 'memoryBytes', params: { limit, meant: fix } }, fields, fix };
 }
 
-function commandCause({ command, args }: Container, { code, message = '' }: Problem, at: Locate): Details {
-  const fields = [at(command ? 'command' : args ? 'args' : 'image')];
-  const [program = ''] = command ?? args ?? [];
-  if (code !== 'startError') return { fields };
-  if (!message.includes('exec:')) return { fields: [at('volumeMounts')] };
-  if (/^[“”‘’]/.test(program)) return { cause: { code: 'commandQuotes', params: {} }, fields };
-  return program.includes(' ') ? { cause: { code: 'commandString', params: {} }, fields } : { fields };
-}
-
 /** Undefined if the symptom names no container. */
 export function containerCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Problem): Details | undefined {
   const { code, params, message = '' } = symptom;
@@ -60,6 +52,7 @@ export function containerCause(cluster: ClusterReader, workload: ApiObject, pod:
   if (code === 'livenessProbe' || code === 'readinessProbe' || code === 'startupProbe')
     return probeCause(container, code, message, listeningPorts(runningContainers(cluster.kernel, pod)) ?? [], at);
   if (code === 'outOfMemory') return memoryCause(String(params['limit']), at);
-  if (code === 'containerConfig') return { fields: [at(message.includes('runAs') ? 'securityContext' : 'name')] };
-  return code === 'killed' ? {} : commandCause(container, symptom, at);
+  const failed = { cluster, workload, pod, container, at };
+  if (code === 'containerConfig') return { fields: [message.includes('runAs') ? securityField(failed, 'runAsNonRoot') : at('name')] };
+  return code === 'killed' ? {} : processCause(failed, symptom);
 }

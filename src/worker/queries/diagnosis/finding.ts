@@ -93,3 +93,6 @@ export function missingTarget(from: ApiObject, target: string, all: readonly Api
   const meant = neighbours.find(({ metadata }) => metadata.name === fix);
   return meant && fields.length > 0 ? { fix, fields: [...fields, fieldOf(meant, 'metadata.name')] } : { fields };
 }
+
+/** Names a field of a workload's pod spec. */
+export const specField = (workload: ApiObject, path: string): FieldName => fieldOf(workload, `${templateOf(workload).prefix}spec.${path}`);

@@ -1,6 +1,6 @@
 // Lists the faults of a cluster. A fault is listed once, at its root, however many objects it affects.
 import type { Finding } from '../../../protocol/diagnosis.ts';
-import type { Ingress, PersistentVolumeClaim, Pod, RoleBinding, Secret, Service } from '../../../sim/api/generated/types.ts';
+import type { HorizontalPodAutoscaler, Ingress, PersistentVolumeClaim, Pod, RoleBinding, Secret, Service } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { bindingFindings } from './access-findings.ts';
@@ -14,7 +14,10 @@ import { secretFindings } from './secret-findings.ts';
 import { ingressFindings, serviceFindings } from './service-findings.ts';
 import { claimFindings } from './storage-findings.ts';
 import { workloadFindings } from './workload-findings.ts';
+import { autoscalerFindings } from './autoscaler-findings.ts';
 
+export { autoscalerFindings, bindingFindings };
+export { classFindings } from './service-findings.ts';
 export { hasController } from './ingress-controllers.ts';
 
 /** Examining a Service or a workload may read every pod of its namespace, so only this many of each are examined. */
@@ -44,6 +47,9 @@ function merged(findings: readonly Finding[]): readonly Finding[] {
   return [...byId.values()];
 }
 
+/** Problems come first, and notes about the simulation last. */
+const rankOf = ({ isNote, cause }: Finding): number => (cause?.code === 'unsimulated' ? 2 : isNote ? 1 : 0);
+
 export function findingsIn(cluster: ClusterReader): readonly Finding[] {
   const groups = podsByWorkload(cluster);
   const workloads = [...groups.keys()];
@@ -58,8 +64,9 @@ export function findingsIn(cluster: ClusterReader): readonly Finding[] {
     ...userObjects<Ingress>(cluster, 'ingress').flatMap((ingress) => ingressFindings(cluster, ingress, ofServices)),
     ...userObjects<PersistentVolumeClaim>(cluster, 'persistentvolumeclaims').flatMap((claim) => claimFindings(cluster, claim)),
     ...userObjects<RoleBinding>(cluster, 'rolebindings', 'clusterrolebindings').flatMap((binding) => bindingFindings(cluster, binding)),
+    ...userObjects<HorizontalPodAutoscaler>(cluster, 'horizontalpodautoscalers').flatMap((each) => autoscalerFindings(cluster, each)),
     ...userObjects<Secret>(cluster, 'secrets').flatMap(secretFindings),
     ...cluster.listAll('minions').flatMap((node) => objectProblems(cluster, node).map((symptom) => findingOf(node, { symptom }))),
   ]);
-  return [...all.filter(({ isNote }) => !isNote), ...all.filter(({ isNote }) => isNote)];
+  return all.toSorted((a, b) => rankOf(a) - rankOf(b));
 }

@@ -13,7 +13,7 @@ import { lastSeenUs } from './cluster-reader.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { containerStatuses, readLog } from './logs.ts';
 
-const LOG_LINES = 5;
+const LOG_LINES = 6;
 const EXIT_CODE_SIGKILL = 137;
 /** A container that restarts repeatedly counts as crashing until it has run for this long. */
 const STABLE_US = 30_000_000;

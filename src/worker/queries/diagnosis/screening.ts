@@ -14,6 +14,7 @@ const RESOURCES = [
   'ingress',
   'persistentvolumeclaims',
   'secrets',
+  'horizontalpodautoscalers',
   'rolebindings',
   'clusterrolebindings',
   'statefulsets',

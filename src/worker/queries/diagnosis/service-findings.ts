@@ -1,7 +1,7 @@
 // Follows an Ingress to its Services, and a Service to the listeners of its pods.
 import type { Finding, Problem } from '../../../protocol/diagnosis.ts';
 import { isPodReady } from '../../../sim/api/conditions.ts';
-import type { Ingress, IngressServiceBackend, Pod, Service } from '../../../sim/api/generated/types.ts';
+import type { EndpointSlice, Ingress, IngressServiceBackend, Pod, Service } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { hasLabels } from '../../../sim/api/selectors.ts';
 import { listeningPorts, portProblem, runningContainers } from '../apps-ports.ts';
@@ -54,6 +54,24 @@ function portCause(cluster: ClusterReader, service: Service, workload: ApiObject
   return { fields, fix, commands, ...(code === 'wrongPort' && { cause: { code: 'targetPort', params } }) };
 }
 
+/** Examines a Service whose endpoints have to be written by hand. */
+function manualEndpointFindings(cluster: ClusterReader, service: Service): readonly Finding[] {
+  const { type, selector = {}, ports = [] } = service.spec ?? {};
+  if (type === 'ExternalName' || Object.keys(selector).length > 0) return [];
+  const { namespace, name } = service.metadata;
+  const slices = (cluster.list('endpointslices', namespace) as readonly EndpointSlice[]).filter(
+    ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
+  );
+  if (!slices[0]) return [findingOf(service, { isNote: true, cause: { code: 'noSelector', params: {} }, fields: [fieldOf(service, 'spec')] })];
+  const offered = slices.flatMap((slice) => slice.ports ?? []).map((port) => port.name ?? '');
+  const index = ports.findIndex((port) => !offered.includes(port.name ?? ''));
+  if (index < 0 || offered.length === 0) return [];
+  const endpoints = cluster.get(`/registry/services/endpoints/${namespace}/${name}`);
+  const params = { port: `"${ports[index]?.name ?? ''}"`, ports: offered.map((each) => `"${each}"`).join(', ') };
+  const otherEnd = endpoints ? fieldOf(endpoints, 'subsets[0].ports') : fieldOf(slices[0], 'ports');
+  return [findingOf(service, { cause: { code: 'endpointPort', params }, fields: [fieldOf(service, `spec.ports[${index}].name`), otherEnd] })];
+}
+
 /** `known` has the findings of the workloads. */
 export function serviceFindings(
   cluster: ClusterReader,
@@ -62,7 +80,7 @@ export function serviceFindings(
   known: readonly Finding[],
 ): readonly Finding[] {
   const [symptom] = objectProblems(cluster, service);
-  if (!symptom) return [];
+  if (!symptom) return manualEndpointFindings(cluster, service);
   if (symptom.code === 'finalizers') return [findingOf(service, { symptom })];
   const selected = workloads.filter(
     (each) => each.metadata.namespace === service.metadata.namespace && hasLabels(labelsOf(each), service.spec?.selector ?? {}),
@@ -75,7 +93,15 @@ export function serviceFindings(
   return [findingOf(service, { symptom, commands, ...selectorCause(service, symptom, workloads) })];
 }
 
-function classFindings(cluster: ClusterReader, ingress: Ingress): readonly Finding[] {
+function certificateNotes(cluster: ClusterReader, ingress: Ingress): readonly Finding[] {
+  return (ingress.spec?.tls ?? []).flatMap(({ secretName: secret }, index) => {
+    if (!secret || cluster.get(`/registry/secrets/${ingress.metadata.namespace}/${secret}`)) return [];
+    const target = missingTarget(ingress, secret, cluster.listAll('secrets'), [fieldOf(ingress, `spec.tls[${index}].secretName`)]);
+    return findingOf(ingress, { isNote: true, cause: { code: 'ingressSecret', params: { secret } }, ...target });
+  });
+}
+
+export function classFindings(cluster: ClusterReader, ingress: Ingress): readonly Finding[] {
   const classes = namesOf(cluster.listAll('ingressclasses'));
   const wanted = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
   if (classes.includes(wanted) || hasController(cluster, ingress)) return [];
@@ -125,5 +151,5 @@ export function ingressFindings(cluster: ClusterReader, ingress: Ingress, known:
   const ofRules = (ingress.spec?.rules ?? []).flatMap(({ http }, rule) =>
     (http?.paths ?? []).flatMap(({ backend }, index) => ofBackend(backend.service, `spec.rules[${rule}].http.paths[${index}].backend`)),
   );
-  return [...classFindings(cluster, ingress), ...ofRules, ...ofBackend(ingress.spec?.defaultBackend?.service, 'spec.defaultBackend')];
+  return [...classFindings(cluster, ingress), ...ofRules, ...ofBackend(ingress.spec?.defaultBackend?.service, 'spec.defaultBackend'), ...certificateNotes(cluster, ingress)];
 }

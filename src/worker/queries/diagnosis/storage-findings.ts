@@ -37,33 +37,48 @@ function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Det
   return { cause: { code: 'volumeTaken', params: { volume: name, holder: claimRef?.name ?? '' } }, fields: [fieldOf(claim, 'spec')] };
 }
 
+const defaultClassName = (cluster: ClusterReader): string | undefined =>
+  cluster.listAll('storageclasses').find(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true')?.metadata.name;
+
+function provisionerCause(cluster: ClusterReader, claim: PersistentVolumeClaim, storageClass: StorageClass): Details {
+  const events = cluster.events(claim);
+  if (events.some(({ reason, message = '' }) => reason === 'ProvisioningFailed' && /access ?mode|capabilit/i.test(message))) {
+    const params = { modes: String(claim.spec?.accessModes), class: storageClassOf(claim) };
+    return { cause: { code: 'volumeAccess', params }, fields: [fieldOf(claim, 'spec.accessModes[0]')], fix: 'ReadWriteOnce' };
+  }
+  const fields = [fieldOf(claim, CLASS), fieldOf(storageClass, 'provisioner')];
+  const isUnanswered = events[0]?.reason === 'ExternalProvisioning' && !events.some(({ reason }) => reason?.startsWith('Provisioning'));
+  return isUnanswered ? { cause: { code: 'volumeProvisioner', params: { provisioner: storageClass.provisioner } }, fields } : { fields };
+}
+
 function pendingCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Details {
   const wanted = storageClassOf(claim);
   const classes = cluster.listAll('storageclasses') as readonly StorageClass[];
   const storageClass = classes.find(({ metadata }) => metadata.name === wanted);
   const volumeName = claim.spec?.volumeName;
   if (storageClass && storageClass.provisioner !== 'kubernetes.io/no-provisioner' && !volumeName)
-    return { fields: [fieldOf(claim, CLASS), fieldOf(storageClass, 'provisioner')] };
+    return provisionerCause(cluster, claim, storageClass);
   const [nearest] = ownVolumes(cluster)
     .filter(({ metadata }) => !volumeName || metadata.name === volumeName)
     .toSorted((a, b) => differences(a, claim).length - differences(b, claim).length);
   const mismatch = nearest && mismatchOf(nearest, claim);
   if (mismatch) return mismatch;
   if (storageClass || wanted === '') return { fields: [fieldOf(claim, volumeName ? 'spec.volumeName' : CLASS)] };
-  const standard = classes.find(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true');
-  const fix = similarName(wanted, namesOf(classes)) ?? standard?.metadata.name;
+  const fix = similarName(wanted, namesOf(classes)) ?? defaultClassName(cluster);
   return { cause: { code: 'noClass', params: { class: wanted } }, fields: [fieldOf(claim, CLASS)], fix };
 }
 
-/** Notes a claim that got a new volume, although one without a class was waiting for it. */
+/** Notes a claim that gets a new volume from the default class, while one that the user wrote stays available. */
 function unusedVolume(cluster: ClusterReader, claim: PersistentVolumeClaim): Details | undefined {
   const volumes = ownVolumes(cluster);
-  if (claim.status?.phase !== 'Bound' || namesOf(volumes).includes(claim.spec?.volumeName ?? '')) return undefined;
-  const unused = volumes.find((volume) => storageClassOf(volume) === '' && differences(volume, claim).join() === 'class');
+  if (storageClassOf(claim) !== defaultClassName(cluster) || namesOf(volumes).includes(claim.spec?.volumeName ?? '')) return undefined;
+  const claims = cluster.listAll('persistentvolumeclaims') as readonly PersistentVolumeClaim[];
+  const unused = volumes.find((volume) => suits(volume, claim, 'phase') && claims.every((each) => differences(volume, each).length > 0));
   if (!unused) return undefined;
+  const offer = { offered: storageClassOf(unused), modes: String(unused.spec?.accessModes), size: unused.spec?.capacity?.['storage'] ?? '' };
   return {
     isNote: true,
-    cause: { code: 'volumeUnused', params: { volume: unused.metadata.name ?? '', class: storageClassOf(claim) } },
+    cause: { code: 'volumeUnused', params: { volume: unused.metadata.name ?? '', class: storageClassOf(claim), ...offer } },
     fields: [fieldOf(claim, CLASS), fieldOf(unused, 'metadata.name')],
   };
 }
@@ -72,7 +87,8 @@ function unusedVolume(cluster: ClusterReader, claim: PersistentVolumeClaim): Det
 export function claimFindings(cluster: ClusterReader, claim: PersistentVolumeClaim, isNeeded = false): readonly Finding[] {
   const [symptom] = objectProblems(cluster, claim);
   const commands = [describeCommand(claim), 'kubectl get storageclasses,persistentvolumes'];
-  const details = claim.status?.phase === 'Pending' ? pendingCause(cluster, claim) : unusedVolume(cluster, claim);
+  const details = claim.status?.phase === 'Pending' ? pendingCause(cluster, claim) : undefined;
   if (symptom && symptom.code !== 'claimWaitsForPod') return [findingOf(claim, { symptom, commands, ...details })];
-  return details?.cause && (isNeeded || details.isNote) ? [findingOf(claim, { commands, ...details })] : [];
+  const shown = isNeeded && details?.cause ? details : unusedVolume(cluster, claim);
+  return shown ? [findingOf(claim, { commands, ...shown })] : [];
 }

@@ -1,10 +1,8 @@
 // Follows the problems of a workload's pods to the fields of its template, or to the node or claim that they wait for.
 import type { Finding, Problem } from '../../../protocol/diagnosis.ts';
 import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
-import type { ConfigMap, Job, Node, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
+import type { ConfigMap, Job, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { hasLabels } from '../../../sim/api/selectors.ts';
-import { tolerationOf } from '../../../sim/api/taints.ts';
 import { claimsOfPod } from '../../../sim/api/volumes.ts';
 import { unsimulatedIn } from '../../unsimulated.ts';
 import type { ClusterReader } from './cluster-reader.ts';
@@ -14,6 +12,8 @@ import type { Details } from './finding.ts';
 import { creationProblem, objectProblems } from './object-problems.ts';
 import { isOver, podProblems } from './pod-problems.ts';
 import { claimFindings } from './storage-findings.ts';
+import { failedMountCause } from './mount-causes.ts';
+import { schedulingCause } from './scheduling-causes.ts';
 
 /** Replicas fail alike, so only this many of a workload's pods are examined. */
 const SAMPLED_PODS = 5;
@@ -34,45 +34,14 @@ function settingCause(cluster: ClusterReader, workload: ApiObject, pod: Pod, { c
   };
 }
 
-function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): Details {
-  const { prefix } = templateOf(workload);
-  const commands = [describeCommand(pod), 'kubectl get nodes --show-labels'];
-  for (const [key, value] of Object.entries(pod.spec?.nodeSelector ?? {})) {
-    const values = cluster.listAll('minions').flatMap(({ metadata }) => metadata.labels?.[key] ?? []);
-    if (values.includes(value)) continue;
-    const fields = [fieldOf(workload, `${prefix}spec.nodeSelector["${key}"]`)];
-    return { cause: { code: 'nodeLabel', params: { label: `${key}=${value}` } }, fields, fix: similarName(value, values), commands };
-  }
-  const { nodeSelector, affinity, tolerations = [] } = pod.spec ?? {};
-  const fields = [fieldOf(workload, `${prefix}spec.${affinity ? 'affinity' : 'nodeSelector'}`)];
-  const nodes = cluster.listAll('minions') as readonly Node[];
-  const node = nodeSelector && !affinity ? nodes.find(({ metadata }) => hasLabels(metadata.labels ?? {}, nodeSelector)) : undefined;
-  const taint = node?.spec?.taints?.find((each) => each.effect !== 'PreferNoSchedule' && !tolerationOf(tolerations, each));
-  if (!node || !taint) return { fields, commands };
-  return {
-    cause: { code: 'nodeTaint', params: { node: node.metadata.name ?? '', taint: taint.key } },
-    fields: [...fields, fieldOf(node, 'spec.taints')],
-    commands: [pod, node].map(describeCommand),
-  };
-}
-
-function requestFields(workload: ApiObject, resource: string): Finding['fields'] {
-  const { spec, prefix } = templateOf(workload);
-  return (spec?.containers ?? []).flatMap(({ name, resources }) => {
-    const list = (['requests', 'limits'] as const).find((each) => resources?.[each]?.[resource] !== undefined);
-    return list ? fieldOf(workload, `${prefix}spec.containers[name="${name}"].resources.${list}["${resource}"]`) : [];
-  });
-}
-
 function causeOf(cluster: ClusterReader, workload: ApiObject, pod: Pod, symptom: Problem): Details | undefined {
   const { code, params, suggestion } = symptom;
   if (code === 'imageNeverPull') return { fields: fieldsWith(workload, /imagePullPolicy$/, 'Never'), fix: 'IfNotPresent' };
   if (code.startsWith('image')) return { fields: fieldsWith(workload, /\.image$/, params['image']), fix: suggestion };
   if (code === 'missingObject' || code === 'missingKey') return settingCause(cluster, workload, pod, symptom);
-  if (code === 'noMatchingNode') return nodeLabelCause(cluster, workload, pod);
-  if (code === 'noRoom')
-    return { fields: requestFields(workload, String(params['resource'])), commands: [describeCommand(pod), 'kubectl describe nodes'] };
-  if (code === 'mount') return { fields: [fieldOf(workload, `${templateOf(workload).prefix}spec.volumes`)] };
+  if (!pod.spec?.nodeName) return schedulingCause(cluster, workload, pod, symptom);
+  if (code === 'mount') return failedMountCause(cluster, workload, pod, symptom.message ?? '');
+  if (code === 'nodeGone') return { fields: fieldsWith(workload, /\.nodeName$/, params['node']) };
   return containerCause(cluster, workload, pod, symptom);
 }
 

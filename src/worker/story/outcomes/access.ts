@@ -4,6 +4,7 @@ import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding, ServiceAccount
 import type { ClusterReader } from '../../queries/diagnosis/cluster-reader.ts';
 import { done, listOf, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
+import { findingsModule } from '../../queries/diagnosis/lazy-modules.ts';
 import { nameOf, named, namespaceOf } from './ending.ts';
 import type { Meaning } from './ending.ts';
 
@@ -39,12 +40,8 @@ function grantOf(cluster: ClusterReader, binding: Binding): Outcome {
   const params = { ...named(binding), who: subjectsOf(binding), role: `${binding.roleRef.kind} ${binding.roleRef.name}` };
   if (!role) return stuck('access_noRole', params);
   if (params.who === '') return done('access_noSubjects', params);
-  const absent = binding.subjects?.find(
-    ({ kind, name, namespace = namespaceOf(binding) }) =>
-      kind === 'ServiceAccount' && !cluster.get(`/registry/serviceaccounts/${namespace}/${name}`),
-  );
-  if (absent && binding.subjects?.length === 1)
-    return done('access_noAccount', { ...params, account: `${absent.namespace ?? namespaceOf(binding)}/${absent.name}` });
+  const absent = findingsModule.get().bindingFindings(cluster, binding as RoleBinding).find(({ cause }) => cause?.code === 'noAccount');
+  if (absent && binding.subjects?.length === 1) return done('access_noAccount', { ...params, ...absent.cause?.params });
   return done(binding.kind === 'RoleBinding' ? 'access_granted' : 'access_grantedEverywhere', { ...params, ...rightsOf(role) });
 }
 

@@ -15,7 +15,9 @@ import { statesOf } from './workload-state.ts';
 /** These outcomes say only that nothing happened. */
 const UNEVENTFUL: ReadonlySet<CaptionCode> = new Set(['settled', 'unchanged']);
 /** These outcomes claim that the objects of the action work. */
-const SUCCESS = /^(?:done(?:Running|Updated|Service|Claim)$|ingress_routes|access_granted|command_alreadySo|pod_restarted)/;
+const SUCCESS = /^(?:done(?:Running|Updated|Service|Claim)$|service_manual|ingress_routes|access_granted|command_alreadySo|pod_restarted)/;
+
+const PROCESS_FAILURE = /^(?:call|command|memory|mount|process)/;
 
 /** The causes that can explain each symptom. */
 const EXPLAINED_BY: Partial<Readonly<Record<CaptionCode, RegExp>>> = {
@@ -23,12 +25,14 @@ const EXPLAINED_BY: Partial<Readonly<Record<CaptionCode, RegExp>>> = {
   pod_liveness: /^probe/,
   pod_startup: /^probe/,
   stuckMemory: /^memory/,
-  stuckStart: /^command|otherNamespace/,
+  stuckStart: /^command|^mount|^process|otherNamespace/,
   stuckBlocked: /otherNamespace/,
   stuckInit: /^call/,
-  stuckCrash: /^call/,
-  stuckFailed: /^call/,
-  job_failed: /^command|^memory/,
+  stuckExit: /^command/,
+  stuckCrash: PROCESS_FAILURE,
+  stuckFailed: PROCESS_FAILURE,
+  job_failed: PROCESS_FAILURE,
+  job_retrying: PROCESS_FAILURE,
   stuckUnschedulable: /^volume|noClaim|noClass|^node|otherNamespace/,
   storage_noVolume: /^volume/,
   storage_noClass: /^volume/,
@@ -50,6 +54,8 @@ function isAbout({ workloads, params }: Caption, { subject, affected }: Finding)
 }
 
 function withCause(outcome: Outcome, problems: readonly Finding[]): Outcome {
+  // The log of the last run describes the old configuration.
+  if (outcome.caption.params['variant'] === 'reconfigured') return outcome;
   const pattern = EXPLAINED_BY[outcome.caption.code];
   const cause = problems.find((each) => each.cause && pattern?.test(each.cause.code) && isAbout(outcome.caption, each))?.cause;
   return cause ? extended(outcome, { cause }) : outcome;
@@ -85,10 +91,10 @@ export function withFindings(outcome: Outcome, ending: Ending): Outcome {
   const touched = new Set(
     [...changesOf(ending), ...lookedUp(ending)].map(({ object }) => `${object.kind} ${namespaceOf(object)}/${nameOf(object)}`),
   );
-  const own = findings.find(({ subject, affected }) =>
-    [subject, ...affected].some(({ kind, namespace, name }) => touched.has(`${kind} ${namespace}/${name}`)),
+  const own = findings.find(({ subject, affected, isNote, fields }) =>
+    [subject, ...affected, ...(isNote ? fields : [])].some(({ kind, namespace, name }) => touched.has(`${kind} ${namespace}/${name}`)),
   );
   if (own && !own.isNote && SUCCESS.test(caption.code)) return outcomeOfFinding(ending, own);
-  const note = own?.isNote && (SUCCESS.test(caption.code) || /^config_|^doneCompleted/.test(caption.code)) ? own.cause : undefined;
+  const note = own?.isNote && (SUCCESS.test(caption.code) || /^config_|^claimPending|^doneCompleted/.test(caption.code)) ? own.cause : undefined;
   return extended(outcome, { ...(note && { note }), ...(problems.length > 0 && { openProblems: problems.length }) });
 }

@@ -54,14 +54,13 @@ export const endpointsMeaning: Meaning = ({ object }, ending) => {
 };
 
 export const ingressMeaning: Meaning<Ingress> = ({ object }, ending) => {
-  const { spec, status, metadata } = object;
+  const { spec, status } = object;
   const address = status?.loadBalancer?.ingress?.[0]?.ip;
-  const classes = ending.cluster.listAll('ingressclasses').map(nameOf);
-  const wanted = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
-  const params = { name: nameOf(object), classes: listOf(classes) };
-  if (classes.length === 0) return stuck('ingress_noController', params);
-  if (!address && !findingsModule.get().hasController(ending.cluster, object))
-    return stuck(wanted && classes.includes(wanted) ? 'ingress_noAddress' : 'ingress_noClass', params);
+  const { classFindings, hasController } = findingsModule.get();
+  const params = { name: nameOf(object) };
+  const cause = classFindings(ending.cluster, object)[0]?.cause;
+  if (cause) return stuck(cause.code === 'ingressNoController' ? 'ingress_noController' : 'ingress_noClass', cause.params);
+  if (!address && !hasController(ending.cluster, object)) return stuck('ingress_noAddress', params);
   const backends = [...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? []), spec?.defaultBackend];
   const services = listOf(backends.flatMap((backend) => backend?.service?.name ?? []));
   return (

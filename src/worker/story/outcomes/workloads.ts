@@ -13,6 +13,7 @@ import { KUBE_PROXY } from '../../../sim/wire/actors.ts';
 import { about, done, listOf, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import { topOwnerOf } from '../../queries/diagnosis/owners.ts';
+import { findingsModule } from '../../queries/diagnosis/lazy-modules.ts';
 import { workloadsNamed } from './census.ts';
 import type { Replicated } from './census.ts';
 import { missingControllers } from './control-plane.ts';
@@ -101,13 +102,14 @@ export const autoscalerMeaning: Meaning<HorizontalPodAutoscaler> = ({ object }, 
   const params = { name: nameOf(object), min: minReplicas, max: maxReplicas, target: `${scaleTargetRef.kind} ${scaleTargetRef.name}` };
   const absent = missingControllers(ending.facts);
   if (absent) return absent;
-  if (findCondition(object.status?.conditions, 'AbleToScale')?.reason === 'FailedGetScale') return stuck('autoscaler_noTarget', params);
+  const cause = findingsModule.get().autoscalerFindings(ending.cluster, object)[0]?.cause?.code;
+  if (cause === 'scaleTarget') return stuck('autoscaler_noTarget', params);
   const state = target && stateOf(ending, target);
   if (state?.isProblem) return state;
   const active = findCondition(object.status?.conditions, 'ScalingActive');
   if (active?.status !== 'False' || active.reason === 'ScalingDisabled')
     return done('autoscaler_active', { ...params, count: object.status?.currentReplicas ?? 0 }, [name]);
-  return about(stuck(/missing request/.test(active.message ?? '') ? 'autoscaler_noRequests' : 'autoscaler_noMetrics', params), [name]);
+  return about(stuck(cause === 'scaleRequests' ? 'autoscaler_noRequests' : 'autoscaler_noMetrics', params), [name]);
 };
 
 export const budgetMeaning: Meaning<PodDisruptionBudget> = ({ object }, ending) => {

@@ -4,14 +4,22 @@ import type { Finding } from '../../../../lessons/goals/finding.ts';
 import type { Item } from '../../../../lessons/lesson.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { Icon } from '../../../kit/Icon.tsx';
+import { useShownFindings } from '../../../actions/findings.ts';
+import { CauseOf } from '../../../diagram/findings/CauseOf.tsx';
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
-export function Found({ finding: { code, params } }: { readonly finding: Finding }): React.JSX.Element {
+/** These states would give away the fault in an exercise. */
+const CAUSES: ReadonlySet<Finding['code']> = new Set(['closed', 'nameDenied', 'routeDenied', 'servicePortUnknown', 'endpointMissing', 'unschedulable']);
+
+export function Found({ finding: { code, params, objectKey } }: { readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const isHidden = useLesson((state) => state.hidesCauses) && CAUSES.has(code);
+  const hasFindings = useShownFindings().length > 0;
   return (
     <span className={styles['aside']} title={params?.['command']?.toString()}>
-      {String(t(`finding.${code}`, { replace: { ...params } }))}
+      {String(t(`finding.${isHidden ? 'notYet' : code}`, { replace: { ...params } }))}
+{hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
     </span>
   );
 }

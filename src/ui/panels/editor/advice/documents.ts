@@ -90,6 +90,12 @@ function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaE
   return { at: spanOf(kind), within, sentence: translate('version', String(kind), only), mend };
 }
 
+/** Reports a Pod that has the spec of a workload. None of its fields is misspelt, so the kind is at fault. */
+function templateInPod(map: YAMLMap): SchemaError | undefined {
+  if (map.get('kind') !== 'Pod' || !map.hasIn(['spec', 'template', 'spec'])) return undefined;
+  return { at: spanOf(map.get('kind', true)), within: spanOf(map), sentence: i18next.t('misfit.podTemplate', { ns: 'advice' }) };
+}
+
 function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError[] {
   const { contents, errors }: Document = parseDocument(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' });
   if (!isMap(contents) || errors.length > 0) return [];
@@ -98,6 +104,8 @@ function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError
   const identities = (isSeq(items) ? items.items : [contents]).filter(isMap).flatMap((map) => {
     const content = schema.contentOf({ apiVersion: String(map.get('apiVersion')), kind: String(map.get('kind')) });
     if (content === undefined) return identityOf(text, map, schema) ?? [];
+    const wrongKind = templateInPod(map);
+    if (wrongKind) return wrongKind;
     reading.value(map, content, { name: '', from: spanOf(map)[0], inList: false });
     return [];
   });
