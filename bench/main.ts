@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { benchmarks as dashboard } from './dashboard.ts';
+import { benchmarks as diagnosis } from './diagnosis.ts';
 import { checkLimit, formatMarkdown, formatTable, measureInProcess, measureInChild } from './lib.ts';
 import type { Benchmark, Threshold } from './lib.ts';
 import { benchmarks as page } from './page.ts';
@@ -15,7 +16,7 @@ import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as traffic } from './traffic.ts';
 
 /** All benchmark modules. Add new ones here. */
-const BENCHMARKS: readonly Benchmark[] = [...scale, ...page, ...traffic, ...dashboard, ...realCluster, ...scheduler];
+const BENCHMARKS: readonly Benchmark[] = [...scale, ...page, ...traffic, ...dashboard, ...diagnosis, ...realCluster, ...scheduler];
 
 const OUT_DIR = '.cache/bench/code';
 

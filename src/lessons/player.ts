@@ -190,11 +190,16 @@ export function next(): void {
   goToTask(lesson, at + 1);
 }
 
-const seenHints = new Set<Hint | 'causes'>();
+const seenHints = new Set<Hint | string>();
 
-function countHint(hint: Hint | 'causes'): void {
+function countHint(hint: Hint | string): void {
   seenHints.add(hint);
   record({ hints: Math.max(currentRecord().hints ?? 0, seenHints.size) });
+}
+
+/** Counts the fix for a finding as a hint, once in each task. */
+export function countFix(findingId: string): void {
+  countHint(`fix ${findingId}`);
 }
 
 /** Shows the causes of the cluster's problems until the task ends. */

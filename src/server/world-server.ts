@@ -116,7 +116,7 @@ export class WorldServer {
     const extraActors = [
       kubectlActor as Actor,
       gatewayActor as Actor,
-      apiServerActor(allKinds, { openApi, tokens }) as Actor,
+      apiServerActor(allKinds, { openApi, tokens, recoversFromPanics: true }) as Actor,
       ...(components.includes('metrics-server') ? [] : [backendActor as Actor]),
     ];
     this.kernel = createWorld({

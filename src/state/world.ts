@@ -1,6 +1,5 @@
 // The page's copy of the cluster at the playhead, and the connection to the worker that updates it.
 import { create } from 'zustand';
-import { SERVER_PANIC } from '../base/server-panic.ts';
 import type {
   Divergence,
   Granularity,
@@ -156,19 +155,6 @@ function reportInternalError(error: InternalError, update: Update | undefined): 
   hooks.onRecovered();
 }
 
-/** The API server survives its own exceptions, so they show only in a command's output. */
-function reportServerPanic({ outputs }: Update): void {
-  const { inputs } = useWorld.getState().model;
-  const detail = outputs.find(({ inputIndex }) => inputIndex === inputs.length - 1)?.stderr;
-  const input = inputs.at(-1)?.input;
-  if (!input || !detail?.includes(SERVER_PANIC) || detail === lastReported) return;
-  worker()
-    .save()
-    .then((session) => reportInternalError({ detail, command: { type: 'input', input }, session, removed: [] }, undefined))
-    // A worker that has died is reported elsewhere.
-    .catch(() => undefined);
-}
-
 export function worker(): WorldClient {
   client ??= new WorldClient({
     create: createWorker,
@@ -228,7 +214,6 @@ export function commitUpdate(update: Update, showMs: number, passes = false, sho
     status: 'ready',
     skippedUs: update.full ? 0 : update.nowUs - model.nowUs,
   });
-  reportServerPanic(update);
   hooks.onMoved();
   if (update.full && !('story' in update)) hooks.onJumped();
   else if ((update.inputs?.length ?? 0) > model.inputs.length) hooks.onInput();

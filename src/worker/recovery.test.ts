@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import './all-modules.ts';
 import { apply } from '../kubectl/commands/apply/apply.ts';
@@ -5,6 +6,7 @@ import { ADMINISTRATOR } from '../kubectl/default-config.ts';
 import type { Command, Failure, Reply, SavedAnswer, SavedSession } from '../protocol/index.ts';
 import { jobController } from '../sim/controllers/job/index.ts';
 import { configOf } from '../state/config.ts';
+import { defaultTolerationSeconds } from '../sim/apiserver/admission/default-toleration-seconds.ts';
 import { WorldHost } from './host.ts';
 import { CommandRunner } from './runner.ts';
 import { LiveStory } from './story/live-story.ts';
@@ -59,6 +61,7 @@ async function pageWithSecret(): Promise<Page> {
 it.each([
   ['a command', 'apply -f none.yaml', () => vi.spyOn(apply, 'run').mockImplementation(bug)],
   ['a component', 'create job once --image=busybox', () => vi.spyOn(jobController, 'reconcile').mockImplementation(bug)],
+  ['the API server', 'run web --image=nginx', () => vi.spyOn(defaultTolerationSeconds, 'admit').mockImplementation(bug)],
   ['the story', 'create secret generic told', () => vi.spyOn(LiveStory.prototype, 'move').mockImplementation(bug)],
 ])('returns to the moment before an action if %s throws', async (_, line, inject) => {
   const page = await pageWithSecret();
@@ -92,6 +95,15 @@ it('opens a saved session without the actions that throw, and keeps their text',
   expect(repaired.inputs.map(({ input }) => input)).toEqual(saved.inputs.map(({ input }) => input));
   expect(await page.run(open(repaired))).toBeUndefined();
   expect(await page.objects()).toBe('secret/before secret/second secret/third');
+});
+
+it('never runs an input that was saved as disabled, although it no longer throws', async () => {
+  const text = readFileSync(new URL('../testing/saved-work/disabled-input.session.json', import.meta.url), 'utf8');
+  const session = JSON.parse(text) as SavedSession;
+  const page = new Page();
+  expect(await page.run({ type: 'open', config: session.config, session })).toBeUndefined();
+  expect(await page.objects()).toBe('secret/before secret/second');
+  expect((await page.save()).inputs[1]).toMatchObject({ disabled: true, input: { args: ['create', 'job', 'a', '--image=busybox'] } });
 });
 
 it('loses nothing to a query, to a command that is not yet recorded, or to a story that has ended', async () => {

@@ -11,7 +11,7 @@ export default {
   inspect: 'Inspect {{kind}} {{name}}',
   kubectl: 'Find it with kubectl',
   change: 'Change to {{value}}',
-  showFix: 'Show a fix (counts as a hint)',
+  asHint: '{{action}} (counts as a hint)',
   changed: 'The file is changed. Apply it to update the cluster.',
   deleteFirst: 'This field cannot be updated. Run this command, then apply the file:',
   hidden: 'Something is wrong. Finding the cause is part of this exercise.',

@@ -124,6 +124,7 @@ export default {
     weave: 'Weave: one flat subnet over VXLAN',
   },
   verdict: { answered: 'Answered by {{pod}}', done: 'Answered', pending: 'On its way…', failed: 'Stopped at hop {{number}}. {{reason}}' },
+  hiddenHop: { title: 'The request ends here', text: 'The request gets no further. Finding the cause is part of this exercise.' },
   hop: {
     dns: {
       title: 'DNS: {{host}} is {{addresses}}',

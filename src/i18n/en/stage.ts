@@ -177,6 +177,7 @@ export default {
     moreNodes: '{{nodes}} more',
   },
   verdict: {
+    hidden: 'Ruled out',
     open: 'Open this decision in Scheduling',
     score: 'Score',
     request: 'Asks {{amount}}',

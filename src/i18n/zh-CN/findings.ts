@@ -9,7 +9,7 @@ export default {
   inspect: '查看 {{kind}} {{name}}',
   kubectl: '用 kubectl 查找',
   change: '改为 {{value}}',
-  showFix: '显示修改方法（计为一次提示）',
+  asHint: '{{action}}（计为一次提示）',
   changed: '文件已修改，应用后集群才会更新。',
   deleteFirst: '这个字段不能更新。请先运行下面的命令，再应用文件：',
   hidden: '有地方出了问题。找出原因正是这道练习的内容。',

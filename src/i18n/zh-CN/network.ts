@@ -119,6 +119,7 @@ export default {
     weave: 'Weave：基于 VXLAN 的扁平子网',
   },
   verdict: { answered: '{{pod}} 已应答', done: '已应答', pending: '传输中…', failed: '停在第 {{number}} 跳。{{reason}}' },
+  hiddenHop: { title: '请求到此为止', text: '请求没能继续。找出原因正是这道练习的内容。' },
   hop: {
     dns: { title: 'DNS：{{host}} 是 {{addresses}}', text: 'Pod 依次尝试各个搜索域，直到解析成功，得到 {{name}} 的地址。' },
     dnsHeadless: { title: 'DNS 直接返回 Pod 的地址', text: '无头 Service 没有集群 IP。DNS 回答 {{addresses}}，由客户端自己选一个。' },

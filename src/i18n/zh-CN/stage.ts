@@ -167,6 +167,7 @@ export default {
     moreNodes: '另有 {{nodes}} 个',
   },
   verdict: {
+    hidden: '已排除',
     open: '在调度视图中打开这次决策',
     score: '得分',
     request: '请求 {{amount}}',

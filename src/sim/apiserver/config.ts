@@ -36,6 +36,8 @@ export interface ServerConfig {
   /** The options of the whole cluster. */
   readonly options: Flags;
   readonly hasNotes: boolean;
+  /** Answers an unexpected exception with status 500, for a host that cannot undo the action that caused it. */
+  readonly recoversFromPanics?: boolean;
   /** Reported by /version. */
   readonly gitVersion: string;
 }

@@ -1,5 +1,4 @@
 // The API server's state and shared helpers: sending requests to etcd, responding to clients and notifying watchers.
-import { SERVER_PANIC } from '../../base/server-panic.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -192,8 +191,8 @@ const REJECTION_US = 300;
 const NOT_FOUND_TEXT: JsonObject = { plainText: '404 page not found\n' };
 
 /**
- * Runs a step of a call. A StatusError becomes the response, and RetryLater schedules a retry. An unexpected exception fails only this request
- * (models the WithPanicRecovery filter) and is recorded in the trace.
+ * Runs a step of a call. A StatusError becomes the response, and RetryLater schedules a retry.
+ * With `recoversFromPanics`, an unexpected exception fails only this request (models the WithPanicRecovery filter).
  */
 export function guard(server: Server, call: Call, ctx: Context, work: () => void): void {
   try {
@@ -202,7 +201,8 @@ export function guard(server: Server, call: Call, ctx: Context, work: () => void
     if (error instanceof RetryLater && call.tries + 1 < error.attempts) retryLater(server, call, error.delayUs, ctx);
     else if (error instanceof StatusError || error instanceof RetryLater) rejectCall(server, call, error.status, REJECTION_US, ctx);
     else if (error instanceof NoSuchPath) finish(server, call, 404, NOT_FOUND_TEXT, REJECTION_US, ctx);
-    else rejectCall(server, call, internalError(`${SERVER_PANIC}: ${String(error)}`), REJECTION_US, ctx);
+    else if (!server.config.recoversFromPanics) throw error;
+    else rejectCall(server, call, internalError(`This request caused apiserver to panic: ${String(error)}`), REJECTION_US, ctx);
   }
 }
 

@@ -43,6 +43,7 @@ const CASES: readonly { says: string; text: string; lines: string[]; fix?: strin
   { says: 'does not tolerate', text: SAMPLES.find(({ id }) => id === 'taints')!.manifest, lines: ['nodeSelector', 'taints'] },
   { says: 'thousandths of a byte', text: read('memory-milli'), lines: ['400m'], fix: '400Mi' },
   { says: 'shelf is unused', text: OWN_VOLUME, lines: ['spec:', 'name: shelf'], isNote: true },
+  { says: 'kubectl, which is not fully simulated', text: read('kubectl-in-pod'), lines: [], isNote: true },
   { says: 'newline at the end of word', text: read('secret-newline-mysql'), lines: ['word:'], fix: btoa('example'), isNote: true },
 ];
 
@@ -65,6 +66,18 @@ test.each(CASES)('the outcome says "$says", and one finding marks the lines', ({
   for (const command of finding.commands.filter((each) => !each.includes('|')))
     expect(cluster.outcomeOf(command.replace('kubectl ', '')).caption.code).not.toBe('failed');
   expect(cluster.outcomeOf(run('sleep', '100')).result).toBe(outcome.result);
+});
+
+test.each([
+  ['claim-unknown-class', /quick|StorageClass/],
+  ['probe-wrong-path', /probe fails|fails its|404/],
+  ['memory-milli', /memory/],
+])('in an exercise, no step of %s gives its cause', (name, cause) => {
+  const frames = new DiagnosedCluster().playToOutcome(apply(read(name)));
+  expect(frames.slice(0, -1).map((frame) => captionText(frame)).join()).toMatch(cause);
+  const shown = frames.map((frame) => ({ ...frame, caption: symptomOf(frame) }));
+  expect(shown.map((frame) => captionText(frame)).join()).not.toMatch(cause);
+  expect(captionFaults(shown)).toEqual([]);
 });
 
 test('a fix is refused if the fault remains, and asks to delete an object that cannot be updated', () => {

@@ -21,6 +21,7 @@ interface EdgeLook {
   readonly testId?: string | undefined;
 }
 
+const CROSS_RADIUS = 8;
 const DEFAULT_ENDS: Readonly<Record<string, EdgeLook['end']>> = { now: 'arrow', refused: 'cross' };
 
 /** An SVG that covers its positioned parent and holds edges. */
@@ -58,8 +59,9 @@ export function Edge(props: EdgeProps): React.JSX.Element {
       <path d={path} className={styles['shaft']} pathLength={isDrawing ? 1 : undefined} />
       {end === 'arrow' && !isDrawing && <path d="M1 0-9 5V-5Z" transform={`${atEnd} rotate(${endAngle(curve)})`} />}
       {end === 'cross' && !isDrawing && (
-        <g transform={atEnd}>
-          <circle r={8} />
+        // The cross stands before the card that the edge ends at, which may be drawn over it.
+<g transform={`${atEnd} rotate(${endAngle(curve)}) translate(${-CROSS_RADIUS}) rotate(${-endAngle(curve)})`}>
+          <circle r={CROSS_RADIUS} />
           <path d="m-3-3 6 6m0-6-6 6" className={styles['cross']} />
         </g>
       )}

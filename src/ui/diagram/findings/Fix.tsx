@@ -6,6 +6,8 @@ import { withFieldValue } from '../../../view/findings/fields.ts';
 import { activateFile, fileNamed, flushEdits, setText } from '../../actions/files/files.ts';
 import { showEditor } from '../../actions/layout.ts';
 import { Button } from '../../kit/Button.tsx';
+import { useLesson } from '../../../lessons/state.ts';
+import { reportFailure } from '../../actions/files/actions.ts';
 import styles from './Findings.module.css';
 import type { LocatedFinding, Place } from './useLocated.ts';
 
@@ -38,6 +40,7 @@ export function Fix({ finding, place: { file, field }, value }: FixProps): React
   const { t } = useTranslation('findings');
   const fixed = withFieldValue(file.text, field, value);
   const check = useCheck(finding.id, fixed);
+  const isHint = useLesson(({ lesson, at, solved }) => lesson?.tasks[at] !== undefined && !solved);
   if (!check?.works) return null;
   if (fixed === file.text)
     return (
@@ -53,10 +56,12 @@ export function Fix({ finding, place: { file, field }, value }: FixProps): React
     if (text !== undefined) setText(file.id, text);
     activateFile(file.id);
     showEditor();
+    if (isHint) import('../../../lessons/player.ts').then(({ countFix }) => countFix(finding.id)).catch(reportFailure);
   };
+  const action = t('change', { value: String(finding.cause?.params['meant'] ?? value) || '""' });
   return (
     <Button small look="primary" data-testid="finding-fix" onClick={edit}>
-      <span className={styles['value']}>{t('change', { value: String(finding.cause?.params['meant'] ?? value) || '""' })}</span>
+      <span className={styles['value']}>{isHint ? t('asHint', { action }) : action}</span>
     </Button>
   );
 }

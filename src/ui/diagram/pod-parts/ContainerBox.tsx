@@ -7,6 +7,7 @@ import { Note } from '../Card.tsx';
 import { Countdown, CountdownRing } from '../Countdown.tsx';
 import { KindIcon } from '../icons.tsx';
 import type { Tone } from '../subject.ts';
+import { useLesson } from '../../../lessons/state.ts';
 import styles from './PodParts.module.css';
 
 interface ContainerProps {
@@ -18,10 +19,11 @@ interface ContainerProps {
 /** Kubernetes' reason for a part's failure, and its cause in the reader's language. */
 export function Problem({ problem: { reason, message, cause } }: { readonly problem: PartProblem }): React.JSX.Element {
   const { t } = useTranslation('story');
+  const hidesCauses = useLesson((state) => state.hidesCauses);
   return (
-    <Note tone="bad" className={styles['problem']} title={message} data-testid="part-problem">
+    <Note tone="bad" className={styles['problem']} title={hidesCauses ? undefined : message} data-testid="part-problem">
       ✕ {reason}
-      {cause && ` · ${t(`why.${cause['why']}`, { replace: cause, defaultValue: message })}`}
+      {cause && !hidesCauses && ` · ${t(`why.${cause['why']}`, { replace: cause, defaultValue: message })}`}
     </Note>
   );
 }

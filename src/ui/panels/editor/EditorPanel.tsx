@@ -28,6 +28,7 @@ import { StoredFields } from './story/StoredFields.tsx';
 const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
 const FileFindings = lazyComponent(async () => (await import('./findings/FileFindings.tsx')).FileFindings);
 const EditorKeys = lazyComponent(async () => (await import('./EditorKeys.tsx')).EditorKeys);
+const PlainUnderlines = lazyComponent(async () => (await import('./findings/PlainUnderlines.tsx')).PlainUnderlines);
 const PlainFieldMarks = lazyComponent(async () => (await import('./story/PlainFieldMarks.tsx')).PlainFieldMarks);
 const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
@@ -105,10 +106,12 @@ function useEditorKeys(onDiff: () => void): void {
 /** Monaco does not support on-screen keyboards, so a touch screen gets the browser's own text field. */
 function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const hasStory = useWorld((state) => state.model.inputs.length > 0);
+  const hasFindings = useShownFindings().length > 0;
   return (
     <>
       <div key={file.id} className={styles['text']}>
         <PlainText file={file} />
+        {hasFindings && <PlainUnderlines file={file} />}
         {hasStory && <PlainFieldMarks text={file.text} />}
       </div>
       <EditorKeys file={file} />

@@ -11,6 +11,7 @@ import { CHOICE_FROM } from '../../../view/flow/density.ts';
 import type { Density, PodGrid } from '../../../view/flow/density.ts';
 import { shortPodName, visiblePods } from '../../../view/diagram/pods.ts';
 import { PodCard } from '../../diagram/PodCard.tsx';
+import { useLesson } from '../../../lessons/state.ts';
 import { useFocus } from './focus.ts';
 import styles from './PodList.module.css';
 
@@ -103,7 +104,7 @@ const Pod = memo(function Pod({ pod, density, width, height, isDown, isFollowed 
   const choice = decision?.node ? `→ ${decision.node}` : decision || isStuck ? pod.status : undefined;
   const [reason, setReason] = useState('');
   const askReason = (): void => {
-    if (pod.node !== '') return;
+    if (pod.node !== '' || useLesson.getState().hidesCauses) return;
     world.query({ type: 'attempts', pod: pod.key, limit: 1 }).then(
       ({ attempts }) => setReason(attempts[0]?.message ?? ''),
       () => undefined,

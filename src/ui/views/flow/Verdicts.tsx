@@ -12,6 +12,7 @@ import { amountText, capacityText } from '../../../view/scheduling/requests.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { rejectionText } from '../../diagram/rejection-text.ts';
 import { cx } from '../../kit/classNames.ts';
+import { useLesson } from '../../../lessons/state.ts';
 import { openDecision } from './decision.ts';
 import { usePodsOn } from './PodList.tsx';
 import styles from './Verdicts.module.css';
@@ -42,6 +43,8 @@ interface RequestProps {
 function useVerdictText({ result, rejection, measure }: NodeVerdict, winner: string): string {
   const { t } = useTranslation('stage');
   const { t: scheduling } = useTranslation('scheduling');
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  if (rejection && hidesCauses) return t('verdict.hidden');
   if (rejection?.collision?.code === 'untoleratedTaint') {
     const { key, value } = rejection.collision.params;
     return t('verdict.taint', { taint: [String(key).replace(/^.*\//, ''), value].filter(Boolean).join('=') });

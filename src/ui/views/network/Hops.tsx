@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PacketHeader, PacketHop } from '../../../protocol/index.ts';
 import { useToldSequence } from '../../../state/sequence.ts';
+import { useLesson } from '../../../lessons/state.ts';
 import styles from './Network.module.css';
 import { useHopText } from './texts.ts';
 import type { HopCursor } from './useHops.ts';
@@ -91,7 +92,9 @@ export function HopDetail({ hop }: { readonly hop: PacketHop }): React.JSX.Eleme
   const { t } = useTranslation('network');
   const text = useHopText();
   const isTold = useToldSequence() !== undefined;
-  const { command = '', lines = [] } = hop.evidence ?? {};
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  const evidence = hop.failed && hidesCauses ? undefined : hop.evidence;
+  const { command = '', lines = [] } = evidence ?? {};
   return (
     // The keyboard must be able to scroll a long listing.
     <div

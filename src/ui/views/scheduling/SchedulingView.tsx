@@ -28,6 +28,8 @@ import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
 import { NodeSteps, StepsTab } from './StepsTab.tsx';
 import { TargetBoard } from './TargetBoard.tsx';
 import { isTold, takeUp, useWalk } from '../../../state/decision-details.ts';
+import { useLesson } from '../../../lessons/state.ts';
+import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import { WhatIfTab } from './WhatIfTab.tsx';
 import styles from './Scheduling.module.css';
 
@@ -105,6 +107,8 @@ interface AttemptsProps {
 function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: string }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const found = useAttempt(messageId);
+  // An exercise that opens in this view is about reading the decision.
+  const hidesReasons = useLesson(({ hidesCauses, lesson }) => hidesCauses && lesson?.view.name !== 'scheduling');
   // Asked here, so that the queue is known when the next pod's picture opens.
   const queue = useQueue(pod);
   const picture = useScheduling((state) => state.place.tab === 'picture');
@@ -133,6 +137,7 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
         {t('loading')}
       </p>
     );
+  if (hidesReasons && found.attempt.outcome !== 'scheduled') return <div className={styles['scroll']}><HiddenCause /></div>;
   if (picture) return <Picture key={messageId} messageId={messageId} found={found} attempts={attempts} queue={queue} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }

@@ -13,6 +13,7 @@ import type { FoundAttempt, WhatIfEdits } from '../../../protocol/index.ts';
 import type { MachineSpec } from '../../../sim/wire/machine.ts';
 import { activeFile, flushEdits, showFile, useFiles } from '../../actions/files/files.ts';
 import { showTerminalBeside } from '../../actions/layout.ts';
+import { useLesson } from '../../../lessons/state.ts';
 
 export interface EditState {
   readonly messageId: number;
@@ -99,7 +100,8 @@ export function useRemedies(found: FoundAttempt, messageId: number): Offers | un
       () => undefined,
     );
   }, [found, messageId]);
-  return offers?.messageId === messageId ? offers : undefined;
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  return offers?.messageId === messageId && !hidesCauses ? offers : undefined;
 }
 
 export const planFileOf = ({ pod }: FoundAttempt): string => `${pod.metadata.name}-what-if.yaml`;

@@ -8,6 +8,8 @@ import { installAddon, useAddonState } from '../../actions/addons.ts';
 import { takeFailure } from '../../actions/session/failures.ts';
 import { Button } from '../../kit/Button.tsx';
 import { notify } from '../../kit/notices.ts';
+import { useLesson } from '../../../lessons/state.ts';
+import { HiddenCause } from '../../diagram/findings/HiddenCause.tsx';
 import styles from './Storage.module.css';
 
 function AddNodeInZone({ zone }: { readonly zone: string }): React.JSX.Element {
@@ -36,6 +38,8 @@ function InstallClass({ addon }: { readonly addon: Addon }): React.JSX.Element {
 /** Says why a pod or a claim is waiting for storage, and how to go on. */
 export function ProblemNote({ problem: { code, params, message, pod } }: { readonly problem: StorageProblem }): React.JSX.Element {
   const { t } = useTranslation('inspector');
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  if (hidesCauses) return <HiddenCause />;
   const addon = STORAGE_ADDONS.find(({ id }) => id === params['addon']);
   return (
     <div className={styles['problem']} data-testid="storage-problem" data-code={code}>

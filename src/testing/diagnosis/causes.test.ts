@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import type { CauseCode } from '../../protocol/diagnosis.ts';
+import { locateFieldName } from '../../view/findings/fields.ts';
+import { apply, captionFaults } from '../story.ts';
+import { DiagnosedCluster } from './cluster.ts';
+
+const object = (apiVersion: string, kind: string, rest: object, name = 'menu'): object => ({ apiVersion, kind, metadata: { name, labels: { app: name } }, ...rest });
+const NGINX = { name: 'main', image: 'nginx:1.27' };
+const pod = (container: object, spec?: object, name?: string): object => object('v1', 'Pod', { spec: { containers: [{ ...NGINX, ...container }], ...spec } }, name);
+const mounting = (mount: object, volume: object, container?: object): object =>
+  pod({ ...container, volumeMounts: [{ name: 'files', ...mount }] }, { volumes: [{ name: 'files', ...volume }] });
+const configured = (content: string, mount: object, container?: object): readonly object[] => [
+  object('v1', 'ConfigMap', { data: { 'site.conf': content } }),
+  mounting(mount, { configMap: { name: 'menu' } }, container),
+];
+const claiming = (spec: object): readonly object[] => [
+  object('v1', 'PersistentVolumeClaim', { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec } }),
+  mounting({ mountPath: '/data' }, { persistentVolumeClaim: { claimName: 'menu' } }),
+];
+const affinity = (type: string, rule: object): object => ({ affinity: { [type]: { requiredDuringSchedulingIgnoredDuringExecution: rule } } });
+const autoscaled = (name: string): readonly object[] => [
+  object('apps/v1', 'Deployment', { spec: { selector: SELECTOR, template: { metadata: { labels: SELECTOR.matchLabels }, spec: { containers: [NGINX] } } } }),
+  object('autoscaling/v2', 'HorizontalPodAutoscaler', { spec: { maxReplicas: 3, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name } } }),
+];
+
+const SELECTOR = { matchLabels: { app: 'menu' } };
+const SITES = { mountPath: '/etc/nginx/conf.d' };
+const SERVICE = object('v1', 'Service', { spec: { ports: [{ name: 'web', port: 80 }] } });
+const RBAC = 'rbac.authorization.k8s.io/v1';
+
+const CASES: readonly (readonly [cause: CauseCode, line: string, objects: readonly object[]])[] = [
+  ['processVariable', 'image:', [pod({ image: 'mariadb' })]],
+  ['processPort', 'image:', [pod({}, { containers: [NGINX, { ...NGINX, name: 'second' }] })]],
+  ['processUser', 'runAsUser', [pod({}, { securityContext: { runAsUser: 1000 } })]],
+  ['processCapability', 'drop', [pod({ command: ['chown', '5', '/tmp'], securityContext: { capabilities: { drop: ['ALL'] } } })]],
+  ['processReadOnly', 'readOnlyRoot', [pod({ securityContext: { readOnlyRootFilesystem: true } })]],
+  ['processUpstream', 'site.conf', configured('server { location / { proxy_pass http://kitchen; } }', SITES)],
+  ['processConfig', 'site.conf', configured('events {}', SITES)],
+  ['commandUnknown', 'command', [pod({ image: 'alpine', command: ['/bin/bash'] })]],
+  ['commandSplit', 'command', [pod({ command: ['sh', '-c', 'sleep', '900'] })]],
+  ['mountOnFile', 'mountPath', configured('', { mountPath: '/etc/nginx/nginx.conf' })],
+  ['mountHides', 'mountPath', configured('', { mountPath: '/etc/nginx' })],
+  ['mountKey', 'subPath', configured('', { mountPath: '/etc/nginx/nginx.conf', subPath: 'nginx.conf' })],
+  ['mountReadOnly', 'mountPath', configured('', { mountPath: '/data' }, { command: ['touch', '/data/new'] })],
+  ['mountMode', 'name: files', configured('sleep 900', { mountPath: '/data' }, { command: ['/data/site.conf'] })],
+  ['mountHostPath', '/home/me', [mounting(SITES, { hostPath: { path: '/home/me', type: 'Directory' } })]],
+  ['nodeLabel', 'ssd', [pod({}, affinity('nodeAffinity', { nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'] }] }] }))]],
+  ['nodeTopology', 'rack', [pod({}, affinity('podAffinity', [{ labelSelector: SELECTOR, topologyKey: 'rack' }]))]],
+  ['nodeRepels', 'labels', [pod({}, affinity('podAntiAffinity', [{ labelSelector: SELECTOR, topologyKey: 'kubernetes.io/os' }]), 'loner'), pod({})]],
+  ['volumeAccess', 'ReadWriteMany', claiming({ accessModes: ['ReadWriteMany'] })],
+  ['volumeProvisioner', 'storageClassName', [object('storage.k8s.io/v1', 'StorageClass', { provisioner: 'example.com/disk' }), ...claiming({ storageClassName: 'menu' })]],
+  ['noSelector', 'spec', [pod({}), SERVICE]],
+  ['endpointPort', 'name: web', [SERVICE, object('v1', 'Endpoints', { subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }] })]],
+  ['ingressSecret', 'secretName', [object('networking.k8s.io/v1', 'Ingress', { spec: { tls: [{ secretName: 'key' }], rules: [{ host: 'a.test' }] } })]],
+  ['ruleScope', 'RoleBinding', [object(RBAC, 'Role', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }] }), object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] })]],
+  ['scaleTarget', 'meun', autoscaled('meun')],
+  ['scaleRequests', 'name: main', autoscaled('menu')],
+];
+
+test.each(CASES)('%s is found, and marks the line with "%s"', (code, line, objects) => {
+  const text = objects.map((each) => stringify(each, { aliasDuplicateObjects: false })).join('---\n');
+  const cluster = new DiagnosedCluster();
+  const outcome = cluster.outcomeOf(apply(text));
+  const { findings } = cluster;
+  expect(findings.map(({ cause, symptom }) => cause?.code ?? JSON.stringify(symptom)).join()).toContain(code);
+  const { cause, fields, isNote } = findings.find((finding) => finding.cause?.code === code)!;
+  expect(text.split('\n')[locateFieldName(text, fields[0]!)!.startLine - 1]).toContain(line);
+  expect(isNote || outcome.result === 'problem').toBe(true);
+  expect(captionFaults([{ ...outcome, caption: { ...outcome.caption, cause: cause! } }])).toEqual([]);
+});
