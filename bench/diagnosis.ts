@@ -32,7 +32,10 @@ function checkRatio(broken: string, fixed: string): number {
   apply(host, broken);
   const { findings } = host.handle({ type: 'query', query: { type: 'findings' } }) as FindingsAnswer;
   const checkUs = cpuUs(() => {
-    const { works } = host.handle({ type: 'query', query: { type: 'checkFix', finding: findings[0]?.id ?? '', text: fixed } }) as CheckFixAnswer;
+    const { works } = host.handle({
+      type: 'query',
+      query: { type: 'checkFix', finding: findings[0]?.id ?? '', text: fixed },
+    }) as CheckFixAnswer;
     if (!works) throw new Error('the fix was not confirmed');
   });
   return checkUs / cpuUs(() => apply(host, fixed));
@@ -41,7 +44,9 @@ function checkRatio(broken: string, fixed: string): number {
 async function worstRatio(): Promise<number> {
   await loadAllModules();
   const fixed = readFileSync(SAMPLE, 'utf8');
-  const ratios = MISTAKES.map(([right, wrong]) => median(Array.from({ length: ROUNDS }, () => checkRatio(fixed.replace(right, wrong), fixed))));
+  const ratios = MISTAKES.map(([right, wrong]) =>
+    median(Array.from({ length: ROUNDS }, () => checkRatio(fixed.replace(right, wrong), fixed))),
+  );
   return Math.max(...ratios);
 }
 

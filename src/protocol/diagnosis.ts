@@ -165,13 +165,21 @@ export type CauseCode =
   | 'nodeTopology'
   | 'nodeRepels'
   | 'volumeProvisioner'
-  | 'volumeAccess'
   | 'noSelector'
   | 'endpointPort'
   | 'ingressSecret'
   | 'ruleScope'
   | 'scaleTarget'
   | 'scaleRequests'
+  | 'scaleVersion'
+  | 'probeMissing'
+  | 'probePortName'
+  | 'policyPods'
+  | 'policyNamespace'
+  | 'policyPort'
+  | 'noHeadless'
+  | 'variableSyntax'
+  | 'variableOrder'
   | 'unsimulated';
 
 /** A root cause that no component reports. Its sentence is in `i18n/en/story-causes.ts`. */

@@ -58,10 +58,17 @@ async function pageWithSecret(): Promise<Page> {
   return page;
 }
 
+/** Spares the cluster's own pods, which a replay creates again. */
+function breakAdmission(): void {
+  const plugin = defaultTolerationSeconds as Required<typeof defaultTolerationSeconds>;
+  const admit = plugin.admit.bind(plugin);
+  vi.spyOn(plugin, 'admit').mockImplementation((...args) => (args[0].metadata.namespace === 'default' ? bug() : admit(...args)));
+}
+
 it.each([
   ['a command', 'apply -f none.yaml', () => vi.spyOn(apply, 'run').mockImplementation(bug)],
   ['a component', 'create job once --image=busybox', () => vi.spyOn(jobController, 'reconcile').mockImplementation(bug)],
-  ['the API server', 'run web --image=nginx', () => vi.spyOn(defaultTolerationSeconds, 'admit').mockImplementation(bug)],
+  ['the API server', 'run web --image=nginx', breakAdmission],
   ['the story', 'create secret generic told', () => vi.spyOn(LiveStory.prototype, 'move').mockImplementation(bug)],
 ])('returns to the moment before an action if %s throws', async (_, line, inject) => {
   const page = await pageWithSecret();

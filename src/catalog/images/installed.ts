@@ -100,7 +100,9 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
   },
   'registry.k8s.io/': {
     goproxy: [8, 60, 5, 8080],
-    ...withSameSpec('update-demo nginx test-webserver guestbook example-dns-frontend', 30, 120, 8, 80),
+    // The real image listens on 3000. Saved clusters may reach it on 80.
+    guestbook: [30, 120, 8, 80, 3000],
+    ...withSameSpec('update-demo nginx test-webserver example-dns-frontend', 30, 120, 8, 80),
     ...withSameSpec('redis redis-slave', 40, 150, 8, 6379),
     serve_hostname: [4, 20, 4, 9376],
     'example-dns-backend': [260, 200, 10, 8000],

@@ -27,6 +27,13 @@ export default {
     stopped: 'The API server is stopped. Start it under Faults, then apply again.',
     immutable: 'This field is immutable once the object is created. Delete the object and apply it again, or use a different name.',
     namespace: 'Create the namespace first: kubectl create namespace {{what}}',
+    oldIngress:
+      'This is the form of an older Ingress API. Now a backend has service.name and service.port.number, and spec.backend is spec.defaultBackend.',
+    statefulField: 'Only a StatefulSet has {{what}}. Change the kind, or remove the field.',
+    notManifest:
+      'This is not a Kubernetes object, which needs apiVersion and kind. A kustomization, Helm values or a Compose file cannot be applied with -f.',
+    base64: 'Values under data must be encoded in base64. To write plain text in a Secret, use stringData.',
+    templateLabels: 'Every label in spec.selector.matchLabels must also be in spec.template.metadata.labels.',
     unknownField: 'There is no field {{what}}. In the editor, Ctrl+Space lists the fields allowed at the cursor.',
     asText: 'YAML reads this value as a number or a boolean. Put it in quotes to make it a string.',
     asNumber: 'A whole number is expected here. Write it in digits, without quotes.',

@@ -24,11 +24,13 @@ export const connects = defineGoal({
     { type: 'connection', from, namespace, host: to, port, reaches, wanted: wantedEnds(blocked) },
   ],
   holds: ({ blocked }, evidence) => wantedEnds(blocked).includes(endIn(evidence)?.code ?? ''),
-  finding({ port, reaches }, evidence) {
+  finding({ namespace, to, port, reaches }, evidence) {
     const end = endIn(evidence);
+    const service = end?.params['service'];
     return {
       code: CONNECTION_FINDINGS.find((code) => code === end?.code) ?? 'routeUnknown',
       params: { port, ...(reaches && { reaches }), ...end?.params },
+      ...(end?.code === 'endpointMissing' && { objectKey: `services/${to?.split('.')[1] ?? namespace}/${service}` }),
     };
   },
 });

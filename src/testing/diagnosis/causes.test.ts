@@ -5,9 +5,15 @@ import { locateFieldName } from '../../view/findings/fields.ts';
 import { apply, captionFaults } from '../story.ts';
 import { DiagnosedCluster } from './cluster.ts';
 
-const object = (apiVersion: string, kind: string, rest: object, name = 'menu'): object => ({ apiVersion, kind, metadata: { name, labels: { app: name } }, ...rest });
+const object = (apiVersion: string, kind: string, rest: object, name = 'menu'): object => ({
+  apiVersion,
+  kind,
+  metadata: { name, labels: { app: name } },
+  ...rest,
+});
 const NGINX = { name: 'main', image: 'nginx:1.27' };
-const pod = (container: object, spec?: object, name?: string): object => object('v1', 'Pod', { spec: { containers: [{ ...NGINX, ...container }], ...spec } }, name);
+const pod = (container: object, spec?: object, name?: string): object =>
+  object('v1', 'Pod', { spec: { containers: [{ ...NGINX, ...container }], ...spec } }, name);
 const mounting = (mount: object, volume: object, container?: object): object =>
   pod({ ...container, volumeMounts: [{ name: 'files', ...mount }] }, { volumes: [{ name: 'files', ...volume }] });
 const configured = (content: string, mount: object, container?: object): readonly object[] => [
@@ -18,13 +24,19 @@ const claiming = (spec: object): readonly object[] => [
   object('v1', 'PersistentVolumeClaim', { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec } }),
   mounting({ mountPath: '/data' }, { persistentVolumeClaim: { claimName: 'menu' } }),
 ];
-const affinity = (type: string, rule: object): object => ({ affinity: { [type]: { requiredDuringSchedulingIgnoredDuringExecution: rule } } });
-const autoscaled = (name: string): readonly object[] => [
-  object('apps/v1', 'Deployment', { spec: { selector: SELECTOR, template: { metadata: { labels: SELECTOR.matchLabels }, spec: { containers: [NGINX] } } } }),
-  object('autoscaling/v2', 'HorizontalPodAutoscaler', { spec: { maxReplicas: 3, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name } } }),
+const affinity = (type: string, rule: object): object => ({
+  affinity: { [type]: { requiredDuringSchedulingIgnoredDuringExecution: rule } },
+});
+const policy = (spec: object): object => object('networking.k8s.io/v1', 'NetworkPolicy', { spec: { podSelector: SELECTOR, ...spec } });
+const autoscaled = (name: string, apiVersion = 'apps/v1'): readonly object[] => [
+  object('apps/v1', 'Deployment', { spec: REPLICATED }),
+  object('autoscaling/v2', 'HorizontalPodAutoscaler', {
+    spec: { maxReplicas: 3, scaleTargetRef: { apiVersion, kind: 'Deployment', name } },
+  }),
 ];
 
 const SELECTOR = { matchLabels: { app: 'menu' } };
+const REPLICATED = { selector: SELECTOR, template: { metadata: { labels: SELECTOR.matchLabels }, spec: { containers: [NGINX] } } };
 const SITES = { mountPath: '/etc/nginx/conf.d' };
 const SERVICE = object('v1', 'Service', { spec: { ports: [{ name: 'web', port: 80 }] } });
 const RBAC = 'rbac.authorization.k8s.io/v1';
@@ -45,15 +57,58 @@ const CASES: readonly (readonly [cause: CauseCode, line: string, objects: readon
   ['mountReadOnly', 'mountPath', configured('', { mountPath: '/data' }, { command: ['touch', '/data/new'] })],
   ['mountMode', 'name: files', configured('sleep 900', { mountPath: '/data' }, { command: ['/data/site.conf'] })],
   ['mountHostPath', '/home/me', [mounting(SITES, { hostPath: { path: '/home/me', type: 'Directory' } })]],
-  ['nodeLabel', 'ssd', [pod({}, affinity('nodeAffinity', { nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'] }] }] }))]],
+  [
+    'nodeLabel',
+    'ssd',
+    [pod({}, affinity('nodeAffinity', { nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'] }] }] }))],
+  ],
   ['nodeTopology', 'rack', [pod({}, affinity('podAffinity', [{ labelSelector: SELECTOR, topologyKey: 'rack' }]))]],
-  ['nodeRepels', 'labels', [pod({}, affinity('podAntiAffinity', [{ labelSelector: SELECTOR, topologyKey: 'kubernetes.io/os' }]), 'loner'), pod({})]],
-  ['volumeAccess', 'ReadWriteMany', claiming({ accessModes: ['ReadWriteMany'] })],
-  ['volumeProvisioner', 'storageClassName', [object('storage.k8s.io/v1', 'StorageClass', { provisioner: 'example.com/disk' }), ...claiming({ storageClassName: 'menu' })]],
+  [
+    'nodeRepels',
+    'labels',
+    [pod({}, affinity('podAntiAffinity', [{ labelSelector: SELECTOR, topologyKey: 'kubernetes.io/os' }]), 'loner'), pod({})],
+  ],
+  [
+    'volumeProvisioner',
+    'storageClassName',
+    [object('storage.k8s.io/v1', 'StorageClass', { provisioner: 'example.com/disk' }), ...claiming({ storageClassName: 'menu' })],
+  ],
   ['noSelector', 'spec', [pod({}), SERVICE]],
-  ['endpointPort', 'name: web', [SERVICE, object('v1', 'Endpoints', { subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }] })]],
-  ['ingressSecret', 'secretName', [object('networking.k8s.io/v1', 'Ingress', { spec: { tls: [{ secretName: 'key' }], rules: [{ host: 'a.test' }] } })]],
-  ['ruleScope', 'RoleBinding', [object(RBAC, 'Role', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }] }), object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] })]],
+  [
+    'endpointPort',
+    'name: web',
+    [SERVICE, object('v1', 'Endpoints', { subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }] })],
+  ],
+  [
+    'ingressSecret',
+    'secretName',
+    [object('networking.k8s.io/v1', 'Ingress', { spec: { tls: [{ secretName: 'key' }], rules: [{ host: 'a.test' }] } })],
+  ],
+  [
+    'ruleScope',
+    'RoleBinding',
+    [
+      object(RBAC, 'Role', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }] }),
+      object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] }),
+    ],
+  ],
+  ['probeMissing', 'command', [pod({ readinessProbe: { exec: { command: ['cat', '/ready'] } } })]],
+  ['probePortName', 'port: web', [pod({ readinessProbe: { httpGet: { port: 'web' } } })]],
+  ['policyPods', 'podSelector', [pod({}, {}, 'other'), policy({})]],
+  ['policyNamespace', 'namespaceSelector', [pod({}), policy({ ingress: [{ from: [{ namespaceSelector: SELECTOR }] }] })]],
+  [
+    'policyPort',
+    '9000',
+    [
+      pod({}),
+      policy({ ingress: [{ ports: [{ port: 9000 }] }] }),
+      object('v1', 'Service', { spec: { selector: SELECTOR.matchLabels, ports: [{ port: 9000, targetPort: 80 }] } }),
+    ],
+  ],
+  ['noHeadless', 'serviceName', [object('apps/v1', 'StatefulSet', { spec: { ...REPLICATED, serviceName: 'menu' } })]],
+  ['variableSyntax', '$A', [pod({ env: [{ name: 'A' }, { name: 'B', value: '$A' }] })]],
+  ['variableOrder', '$(A)', [pod({ env: [{ name: 'B', value: '$(A)' }, { name: 'A' }] })]],
+  ['scaleVersion', 'extensions', autoscaled('menu', 'extensions/v1beta1')],
   ['scaleTarget', 'meun', autoscaled('meun')],
   ['scaleRequests', 'name: main', autoscaled('menu')],
 ];

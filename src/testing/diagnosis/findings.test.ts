@@ -74,7 +74,12 @@ test.each([
   ['memory-milli', /memory/],
 ])('in an exercise, no step of %s gives its cause', (name, cause) => {
   const frames = new DiagnosedCluster().playToOutcome(apply(read(name)));
-  expect(frames.slice(0, -1).map((frame) => captionText(frame)).join()).toMatch(cause);
+  expect(
+    frames
+      .slice(0, -1)
+      .map((frame) => captionText(frame))
+      .join(),
+  ).toMatch(cause);
   const shown = frames.map((frame) => ({ ...frame, caption: symptomOf(frame) }));
   expect(shown.map((frame) => captionText(frame)).join()).not.toMatch(cause);
   expect(captionFaults(shown)).toEqual([]);

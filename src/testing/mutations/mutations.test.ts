@@ -175,3 +175,15 @@ test('no broken reference throws, and nine in ten failures mark the changed line
   await annotate(report);
   expect(missed.length / count, `${report}`).toBeLessThanOrEqual(0.1);
 });
+
+test.each([
+  ['spec:\n  containers: [{name: a, image: nginx}]\n  priorityClassName: high', 7, 'no PriorityClass'],
+  ['spec:\n  template: {spec: {}}', 2, 'write kind: Deployment'],
+  ['  labels:\n  job-name: a', 6, 'belongs under metadata.labels'],
+])('a pod that is refused for %j marks line %i', async (rest, line, says) => {
+  const text = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n${rest}\n`;
+  const [located] = await locateProblems(text, problemsOf(new StoryPlayer(), text));
+  const { problem, range } = located!;
+  const shown = adviceAt(text, range!, problem.message, problem.field) ?? { range, sentence: problem.message };
+  expect(shown).toMatchObject({ range: { startLine: line }, sentence: expect.stringContaining(says) });
+});

@@ -60,7 +60,7 @@ export function Edge(props: EdgeProps): React.JSX.Element {
       {end === 'arrow' && !isDrawing && <path d="M1 0-9 5V-5Z" transform={`${atEnd} rotate(${endAngle(curve)})`} />}
       {end === 'cross' && !isDrawing && (
         // The cross stands before the card that the edge ends at, which may be drawn over it.
-<g transform={`${atEnd} rotate(${endAngle(curve)}) translate(${-CROSS_RADIUS}) rotate(${-endAngle(curve)})`}>
+        <g transform={`${atEnd} rotate(${endAngle(curve)}) translate(${-CROSS_RADIUS}) rotate(${-endAngle(curve)})`}>
           <circle r={CROSS_RADIUS} />
           <path d="m-3-3 6 6m0-6-6 6" className={styles['cross']} />
         </g>

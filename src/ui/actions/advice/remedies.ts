@@ -8,6 +8,11 @@ const REMEDIES: Remedies = [
   [/connection to the server \S+ was refused|(?:from server for|error when \w+).*: unexpected EOF$/, 'stopped'],
   [/field is immutable/, 'immutable'],
   [/namespaces "(.+?)" not found/, 'namespace'],
+  [/unknown field "\S*[bB]ackend(?:\.service(?:Name|Port))?"/, 'oldIngress'],
+  [/unknown field "spec\.(volumeClaimTemplates|serviceName|podManagementPolicy)"/, 'statefulField'],
+  [/apiVersion not set, kind not set/, 'notManifest'],
+  [/illegal base64 data/, 'base64'],
+  [/`selector` does not match template `labels`/, 'templateLabels'],
   [/unknown field "(.+?)"/, 'unknownField'],
   [/resource name may not be empty/, 'name'],
 ];

@@ -53,12 +53,21 @@ const reason = (error: unknown): string => i18next.t('problem.failed', { ns: 'ed
 
 const UNKNOWN = /unknown field "(.+?)"/;
 
+/** Admission refuses a pod for these missing objects without naming the field that refers to them. */
+const REFERENCES: readonly (readonly [message: RegExp, field: string])[] = [
+  [/no PriorityClass with name/, 'spec.priorityClassName'],
+  [/serviceaccount "[^"]+" not found/, 'spec.serviceAccountName'],
+  [/RuntimeClass "[^"]+" not found/, 'spec.runtimeClassName'],
+];
+
+const referringField = (message: string): string => REFERENCES.find(([pattern]) => pattern.test(message))?.[1] ?? '';
+
 /**
  * Returns a problem's field path in the file. Adds the item of a List, replaces `patch` with the unknown field that the message names, and
  * accounts for CRD fields that were top-level in v1beta1 but are per version in v1.
  */
 function pathOf({ item, field, message }: FieldProblem): string {
-  const meant = field === 'patch' ? (UNKNOWN.exec(message)?.[1] ?? field) : field;
+  const meant = field === 'patch' ? (UNKNOWN.exec(message)?.[1] ?? field) : field || referringField(message);
   return `${item === undefined ? '' : `items[${item}].`}${meant.replace(/^spec\.validation\./, 'spec.versions[0].schema.')}`;
 }
 

@@ -137,7 +137,12 @@ function Decision({ pod, messageId, attempts }: AttemptsProps & { readonly pod: 
         {t('loading')}
       </p>
     );
-  if (hidesReasons && found.attempt.outcome !== 'scheduled') return <div className={styles['scroll']}><HiddenCause /></div>;
+  if (hidesReasons && found.attempt.outcome !== 'scheduled')
+    return (
+      <div className={styles['scroll']}>
+        <HiddenCause />
+      </div>
+    );
   if (picture) return <Picture key={messageId} messageId={messageId} found={found} attempts={attempts} queue={queue} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }

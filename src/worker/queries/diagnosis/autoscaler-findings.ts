@@ -10,16 +10,23 @@ export function autoscalerFindings(cluster: ClusterReader, autoscaler: Horizonta
   const { apiVersion, kind, name } = autoscaler.spec.scaleTargetRef;
   const conditions = autoscaler.status?.conditions;
   const target = `${kind} ${name}`;
-  const plural = WORKLOAD_RESOURCES[`${apiVersion} ${kind}`];
+  const [type = '', plural] = Object.entries(WORKLOAD_RESOURCES).find(([each]) => each.endsWith(` ${kind}`)) ?? [];
+  const [meant = ''] = type.split(' ');
   const workload = cluster.get(`/registry/${plural}/${autoscaler.metadata.namespace}/${name}`);
   if (findCondition(conditions, 'AbleToScale')?.reason === 'FailedGetScale') {
+    if (workload && apiVersion !== meant) {
+      const fields = [fieldOf(autoscaler, 'spec.scaleTargetRef.apiVersion'), fieldOf(workload, 'apiVersion')];
+      return [findingOf(autoscaler, { cause: { code: 'scaleVersion', params: { target, meant } }, fields, fix: meant })];
+    }
     const field = fieldOf(autoscaler, plural && !workload ? 'spec.scaleTargetRef.name' : 'spec.scaleTargetRef');
     const { fields, fix } = missingTarget(autoscaler, name, plural && !workload ? cluster.listAll(plural) : [], [field]);
     return [findingOf(autoscaler, { cause: { code: 'scaleTarget', params: { target } }, fields, fix })];
   }
   const resource = /missing request for (\w+)/.exec(findCondition(conditions, 'ScalingActive')?.message ?? '')?.[1];
   if (!resource || !workload) return [];
-  const lacking = templateOf(workload).spec?.containers.find(({ resources }) => !resources?.requests?.[resource] && !resources?.limits?.[resource]);
+  const lacking = templateOf(workload).spec?.containers.find(
+    ({ resources }) => !resources?.requests?.[resource] && !resources?.limits?.[resource],
+  );
   // The condition stays until the controller's next round.
   if (!lacking) return [];
   const fields = [specField(workload, `containers[name="${lacking.name}"].resources`), fieldOf(autoscaler, 'spec.metrics')];

@@ -12,7 +12,14 @@ type Locate = (path: string) => FieldName;
 type ProbeName = 'livenessProbe' | 'readinessProbe' | 'startupProbe';
 
 function probeCause(container: Container, probe: ProbeName, message: string, listening: readonly number[], at: Locate): Details {
-  const { httpGet, tcpSocket } = container[probe] ?? {};
+  const { httpGet, tcpSocket, exec } = container[probe] ?? {};
+  if (exec) {
+    const path = (
+      /exec: "(.+?)": (?:executable|stat)/.exec(message) ?? /([^\s':]+)'?: (?:No such file|(?:command )?not found)/.exec(message)
+    )?.[1];
+    return { ...(path && { cause: { code: 'probeMissing', params: { probe, path } } }), fields: [at(`${probe}.exec.command`)] };
+  }
+  const portField = at(`${probe}.${httpGet ? 'httpGet' : 'tcpSocket'}.port`);
   const port = (httpGet ?? tcpSocket)?.port;
   const status = /statuscode: (\d+)/.exec(message)?.[1];
   if (httpGet && status) {
@@ -24,10 +31,12 @@ function probeCause(container: Container, probe: ProbeName, message: string, lis
     };
   }
   const number = container.ports?.find(({ name }) => name === port)?.containerPort ?? Number(port);
+  if (port !== undefined && Number.isNaN(number))
+    return { cause: { code: 'probePortName', params: { probe, port } }, fields: [portField], fix: listening[0] };
   if (port === undefined || listening.includes(number) || !message.includes('refused')) return { fields: [at(probe)] };
   return {
     cause: { code: 'probePort', params: { probe, port } },
-    fields: [at(`${probe}.${httpGet ? 'httpGet' : 'tcpSocket'}.port`)],
+    fields: [portField],
     // A container that waits for its restart has no listeners.
     fix: listening[0] ?? container.ports?.find(({ containerPort }) => containerPort !== number)?.containerPort,
   };

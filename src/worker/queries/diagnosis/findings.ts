@@ -1,6 +1,15 @@
 // Lists the faults of a cluster. A fault is listed once, at its root, however many objects it affects.
 import type { Finding } from '../../../protocol/diagnosis.ts';
-import type { HorizontalPodAutoscaler, Ingress, PersistentVolumeClaim, Pod, RoleBinding, Secret, Service } from '../../../sim/api/generated/types.ts';
+import type {
+  HorizontalPodAutoscaler,
+  Ingress,
+  NetworkPolicy,
+  PersistentVolumeClaim,
+  Pod,
+  RoleBinding,
+  Secret,
+  Service,
+} from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { bindingFindings } from './access-findings.ts';
@@ -15,6 +24,7 @@ import { ingressFindings, serviceFindings } from './service-findings.ts';
 import { claimFindings } from './storage-findings.ts';
 import { workloadFindings } from './workload-findings.ts';
 import { autoscalerFindings } from './autoscaler-findings.ts';
+import { policyNotes } from './policy-notes.ts';
 
 export { autoscalerFindings, bindingFindings };
 export { classFindings } from './service-findings.ts';
@@ -65,6 +75,9 @@ export function findingsIn(cluster: ClusterReader): readonly Finding[] {
     ...userObjects<PersistentVolumeClaim>(cluster, 'persistentvolumeclaims').flatMap((claim) => claimFindings(cluster, claim)),
     ...userObjects<RoleBinding>(cluster, 'rolebindings', 'clusterrolebindings').flatMap((binding) => bindingFindings(cluster, binding)),
     ...userObjects<HorizontalPodAutoscaler>(cluster, 'horizontalpodautoscalers').flatMap((each) => autoscalerFindings(cluster, each)),
+    ...userObjects<NetworkPolicy>(cluster, 'networkpolicies')
+      .slice(0, MAX_EXAMINED)
+      .flatMap((policy) => policyNotes(cluster, policy)),
     ...userObjects<Secret>(cluster, 'secrets').flatMap(secretFindings),
     ...cluster.listAll('minions').flatMap((node) => objectProblems(cluster, node).map((symptom) => findingOf(node, { symptom }))),
   ]);

@@ -6,7 +6,7 @@ import type { ClusterReader } from './cluster-reader.ts';
 import { fieldOf, fieldsWith, similarName, specField } from './finding.ts';
 import type { Details } from './finding.ts';
 
-export interface FailedContainer {
+export interface ExaminedContainer {
   readonly cluster: ClusterReader;
   readonly workload: ApiObject;
   readonly pod: Pod;
@@ -57,7 +57,7 @@ function mountOf({ volumeMounts = [] }: Container, path: string): VolumeMount | 
 }
 
 /** Names the key that a file in a container comes from, and then its mount. */
-export function originOfFile({ cluster, pod, container, at }: FailedContainer, path: string): readonly FieldName[] {
+export function originOfFile({ cluster, pod, container, at }: ExaminedContainer, path: string): readonly FieldName[] {
   const mount = mountOf(container, path);
   const source = sourceOf(cluster, pod, volumeNamed(pod, mount?.name));
   if (!mount || !source) return [];
@@ -66,7 +66,11 @@ export function originOfFile({ cluster, pod, container, at }: FailedContainer, p
 }
 
 /** Explains an error about a path. Undefined unless a volume is mounted there. */
-export function mountedFileCause({ cluster, workload, pod, container, at }: FailedContainer, path: string, error: string): Details | undefined {
+export function mountedFileCause(
+  { cluster, workload, pod, container, at }: ExaminedContainer,
+  path: string,
+  error: string,
+): Details | undefined {
   const mount = mountOf(container, path);
   if (!mount) return undefined;
   const { name, mountPath, subPath } = mount;
@@ -80,7 +84,7 @@ export function mountedFileCause({ cluster, workload, pod, container, at }: Fail
   const fields = [field('mountPath')];
   if (/error mounting.*not a directory/.test(error)) return { cause: { code: 'mountOnFile', params }, fields };
   if (/read-only file system/i.test(error)) return { cause: { code: 'mountReadOnly', params }, fields };
-  if (/no such file|not found/i.test(error)) return { cause: { code: 'mountHides', params }, fields };
+  if (/no such file|: not found$/i.test(error)) return { cause: { code: 'mountHides', params }, fields };
   if (!source || !/permission denied/i.test(error)) return undefined;
   return { cause: { code: 'mountMode', params }, fields: [specField(workload, `volumes[name="${name}"]`)] };
 }

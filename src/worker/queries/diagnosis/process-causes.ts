@@ -3,15 +3,15 @@ import type { FieldName, Problem } from '../../../protocol/diagnosis.ts';
 import { specField } from './finding.ts';
 import type { Details } from './finding.ts';
 import { mountedFileCause, originOfFile } from './mount-causes.ts';
-import type { FailedContainer } from './mount-causes.ts';
+import type { ExaminedContainer } from './mount-causes.ts';
 
 /** A container's security context overrides that of its pod. */
-export function securityField({ workload, container, at }: FailedContainer, name: 'runAsUser' | 'runAsNonRoot'): FieldName {
+export function securityField({ workload, container, at }: ExaminedContainer, name: 'runAsUser' | 'runAsNonRoot'): FieldName {
   const path = `securityContext.${name}`;
   return container.securityContext?.[name] === undefined ? specField(workload, path) : at(path);
 }
 
-function fileCause(failed: FailedContainer, error: string): Details | undefined {
+function fileCause(failed: ExaminedContainer, error: string): Details | undefined {
   const path = (/to rootfs at "([^"]+)"/.exec(error) ?? /[\s"'](\/[^\s"':]+)/.exec(error))?.[1];
   if (!path) return undefined;
   const ofMount = mountedFileCause(failed, path, error);
@@ -20,14 +20,16 @@ function fileCause(failed: FailedContainer, error: string): Details | undefined 
   return { cause: { code: 'processReadOnly', params: { path } }, fields: [failed.at('securityContext.readOnlyRootFilesystem')] };
 }
 
-function permissionCause(failed: FailedContainer, error: string): Details | undefined {
+function permissionCause(failed: ExaminedContainer, error: string): Details | undefined {
   if (!/permission denied|operation not permitted/i.test(error)) return undefined;
   const { runAsUser: user = failed.pod.spec?.securityContext?.runAsUser, capabilities } = failed.container.securityContext ?? {};
   if (user) return { cause: { code: 'processUser', params: { user } }, fields: [securityField(failed, 'runAsUser')] };
-  return capabilities?.drop && { cause: { code: 'processCapability', params: {} }, fields: [failed.at('securityContext.capabilities.drop')] };
+  return (
+    capabilities?.drop && { cause: { code: 'processCapability', params: {} }, fields: [failed.at('securityContext.capabilities.drop')] }
+  );
 }
 
-function configurationCause(failed: FailedContainer, error: string): Details | undefined {
+function configurationCause(failed: ExaminedContainer, error: string): Details | undefined {
   const [, path = '', line = ''] = /(\/[^\s:"]+):(\d+)(?:$| )/.exec(error) ?? [];
   const fields = originOfFile(failed, path);
   if (fields.length === 0) return undefined;
@@ -35,11 +37,13 @@ function configurationCause(failed: FailedContainer, error: string): Details | u
   return { cause: host ? { code: 'processUpstream', params: { host } } : { code: 'processConfig', params: { path, line } }, fields };
 }
 
-function commandCause({ container: { command, args }, at }: FailedContainer, error: string): Details {
+function commandCause({ container: { command, args }, at }: ExaminedContainer, error: string): Details {
   const fields = [at(command ? 'command' : args ? 'args' : 'image')];
   const [first = '', option, script = '', ...ignored] = [...(command ?? []), ...(args ?? [])];
   if (/^[“”‘’]/.test(first)) return { cause: { code: 'commandQuotes', params: {} }, fields };
-  const program = (/exec: "(.+?)": (?:executable file not found|stat )/.exec(error) ?? /: ([^:]+): (?:command )?not found$/.exec(error))?.[1];
+  const program = (
+    /exec: "(.+?)": (?:executable file not found|stat )/.exec(error) ?? /: ([^:]+): (?:command )?not found$/.exec(error)
+  )?.[1];
   if (error.includes('exec:') && first.includes(' ')) return { cause: { code: 'commandString', params: {} }, fields };
   const scriptFields = args ? [at('args')] : fields;
   if (program) return { cause: { code: 'commandUnknown', params: { program } }, fields: program === first ? fields : scriptFields };
@@ -47,7 +51,7 @@ function commandCause({ container: { command, args }, at }: FailedContainer, err
   return isSplit ? { cause: { code: 'commandSplit', params: {} }, fields: scriptFields } : { fields };
 }
 
-export function processCause(failed: FailedContainer, { code, message = '', logLines = [] }: Problem): Details {
+export function processCause(failed: ExaminedContainer, { code, message = '', logLines = [] }: Problem): Details {
   const { container, at } = failed;
   if (code === 'exitsAtOnce') return commandCause(failed, '');
   const log = logLines.join('\n');

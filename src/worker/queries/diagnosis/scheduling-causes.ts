@@ -29,7 +29,9 @@ function requiredLabels({ spec }: Pod): readonly { readonly key: string; readonl
   const list = `affinity.nodeAffinity.${REQUIRED}.nodeSelectorTerms[0].matchExpressions`;
   return [
     ...Object.entries(spec?.nodeSelector ?? {}).map(([key, value]) => ({ key, values: [value], path: `nodeSelector["${key}"]` })),
-    ...expressions.flatMap(({ key, operator, values = [] }, index) => (operator === 'In' ? { key, values, path: `${list}[${index}].values[0]` } : [])),
+    ...expressions.flatMap(({ key, operator, values = [] }, index) =>
+      operator === 'In' ? { key, values, path: `${list}[${index}].values[0]` } : [],
+    ),
   ];
 }
 
@@ -39,7 +41,12 @@ function nodeLabelCause(cluster: ClusterReader, workload: ApiObject, pod: Pod): 
     const offered = nodeValues(cluster, key);
     if (values.some((value) => offered.includes(value))) continue;
     const params = { label: `${key}=${values.join('|')}` };
-    return { cause: { code: 'nodeLabel', params }, fields: [specField(workload, path)], fix: similarName(values[0] ?? '', offered), commands };
+    return {
+      cause: { code: 'nodeLabel', params },
+      fields: [specField(workload, path)],
+      fix: similarName(values[0] ?? '', offered),
+      commands,
+    };
   }
   const { affinity, tolerations = [] } = pod.spec ?? {};
   const fields = [specField(workload, affinity?.nodeAffinity ? 'affinity' : 'nodeSelector')];
@@ -63,7 +70,9 @@ function requestFields(workload: ApiObject, resource: string): readonly FieldNam
 
 function repellingCause(cluster: ClusterReader, workload: ApiObject, { metadata }: Pod): Details {
   const repelling = (cluster.list('pods', metadata.namespace) as readonly Pod[]).find(
-    ({ spec }) => spec?.nodeName && spec.affinity?.podAntiAffinity?.[REQUIRED]?.some(({ labelSelector }) => matchesLabelSelector(labelSelector, metadata.labels)),
+    ({ spec }) =>
+      spec?.nodeName &&
+      spec.affinity?.podAntiAffinity?.[REQUIRED]?.some(({ labelSelector }) => matchesLabelSelector(labelSelector, metadata.labels)),
   );
   if (!repelling) return {};
   const other = topOwnerOf(cluster, repelling);

@@ -14,6 +14,7 @@ const RESOURCES = [
   'ingress',
   'persistentvolumeclaims',
   'secrets',
+  'networkpolicies',
   'horizontalpodautoscalers',
   'rolebindings',
   'clusterrolebindings',
@@ -37,7 +38,10 @@ export function userObjects<T extends ApiObject>(cluster: ClusterReader, ...reso
 function isSuspect(cluster: ClusterReader, pod: Pod): boolean {
   const { containers = [], initContainers = [] } = pod.spec ?? {};
   const mayCallOthers = [...containers, ...initContainers].some(({ command, args, env, envFrom }) => command ?? args ?? env ?? envFrom);
-  return mayCallOthers || !isPodReady(pod) || isPartlySimulated(cluster.kernel, pod) || podProblems(cluster, pod, false).length > 0;
+  const hasSubPath = containers.some(({ volumeMounts }) => volumeMounts?.some(({ subPath }) => subPath));
+  return (
+    mayCallOthers || hasSubPath || !isPodReady(pod) || isPartlySimulated(cluster.kernel, pod) || podProblems(cluster, pod, false).length > 0
+  );
 }
 
 export function mayHaveFindings(cluster: ClusterReader): boolean {

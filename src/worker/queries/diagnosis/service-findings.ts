@@ -62,14 +62,17 @@ function manualEndpointFindings(cluster: ClusterReader, service: Service): reado
   const slices = (cluster.list('endpointslices', namespace) as readonly EndpointSlice[]).filter(
     ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
   );
-  if (!slices[0]) return [findingOf(service, { isNote: true, cause: { code: 'noSelector', params: {} }, fields: [fieldOf(service, 'spec')] })];
+  if (!slices[0])
+    return [findingOf(service, { isNote: true, cause: { code: 'noSelector', params: {} }, fields: [fieldOf(service, 'spec')] })];
   const offered = slices.flatMap((slice) => slice.ports ?? []).map((port) => port.name ?? '');
   const index = ports.findIndex((port) => !offered.includes(port.name ?? ''));
   if (index < 0 || offered.length === 0) return [];
   const endpoints = cluster.get(`/registry/services/endpoints/${namespace}/${name}`);
   const params = { port: `"${ports[index]?.name ?? ''}"`, ports: offered.map((each) => `"${each}"`).join(', ') };
   const otherEnd = endpoints ? fieldOf(endpoints, 'subsets[0].ports') : fieldOf(slices[0], 'ports');
-  return [findingOf(service, { cause: { code: 'endpointPort', params }, fields: [fieldOf(service, `spec.ports[${index}].name`), otherEnd] })];
+  return [
+    findingOf(service, { cause: { code: 'endpointPort', params }, fields: [fieldOf(service, `spec.ports[${index}].name`), otherEnd] }),
+  ];
 }
 
 /** `known` has the findings of the workloads. */
@@ -105,11 +108,13 @@ export function classFindings(cluster: ClusterReader, ingress: Ingress): readonl
   const classes = namesOf(cluster.listAll('ingressclasses'));
   const wanted = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
   if (classes.includes(wanted) || hasController(cluster, ingress)) return [];
+  const isAnnotated = wanted !== '' && ingress.spec?.ingressClassName === undefined;
+  const path = isAnnotated ? 'metadata.annotations["kubernetes.io/ingress.class"]' : 'spec.ingressClassName';
   const code = classes.length === 0 ? 'ingressNoController' : wanted ? 'ingressClass' : 'ingressNoClass';
   return [
     findingOf(ingress, {
       cause: { code, params: { class: wanted, classes: classes.join(', ') } },
-      fields: classes.length === 0 ? [] : [fieldOf(ingress, 'spec.ingressClassName')],
+      fields: classes.length === 0 ? [] : [fieldOf(ingress, path)],
       fix: classes[0],
       commands: [describeCommand(ingress), 'kubectl get ingressclasses'],
     }),
@@ -151,5 +156,10 @@ export function ingressFindings(cluster: ClusterReader, ingress: Ingress, known:
   const ofRules = (ingress.spec?.rules ?? []).flatMap(({ http }, rule) =>
     (http?.paths ?? []).flatMap(({ backend }, index) => ofBackend(backend.service, `spec.rules[${rule}].http.paths[${index}].backend`)),
   );
-  return [...classFindings(cluster, ingress), ...ofRules, ...ofBackend(ingress.spec?.defaultBackend?.service, 'spec.defaultBackend'), ...certificateNotes(cluster, ingress)];
+  return [
+    ...classFindings(cluster, ingress),
+    ...ofRules,
+    ...ofBackend(ingress.spec?.defaultBackend?.service, 'spec.defaultBackend'),
+    ...certificateNotes(cluster, ingress),
+  ];
 }

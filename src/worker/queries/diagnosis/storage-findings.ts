@@ -38,14 +38,11 @@ function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Det
 }
 
 const defaultClassName = (cluster: ClusterReader): string | undefined =>
-  cluster.listAll('storageclasses').find(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true')?.metadata.name;
+  cluster.listAll('storageclasses').find(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true')
+    ?.metadata.name;
 
 function provisionerCause(cluster: ClusterReader, claim: PersistentVolumeClaim, storageClass: StorageClass): Details {
   const events = cluster.events(claim);
-  if (events.some(({ reason, message = '' }) => reason === 'ProvisioningFailed' && /access ?mode|capabilit/i.test(message))) {
-    const params = { modes: String(claim.spec?.accessModes), class: storageClassOf(claim) };
-    return { cause: { code: 'volumeAccess', params }, fields: [fieldOf(claim, 'spec.accessModes[0]')], fix: 'ReadWriteOnce' };
-  }
   const fields = [fieldOf(claim, CLASS), fieldOf(storageClass, 'provisioner')];
   const isUnanswered = events[0]?.reason === 'ExternalProvisioning' && !events.some(({ reason }) => reason?.startsWith('Provisioning'));
   return isUnanswered ? { cause: { code: 'volumeProvisioner', params: { provisioner: storageClass.provisioner } }, fields } : { fields };
@@ -75,7 +72,11 @@ function unusedVolume(cluster: ClusterReader, claim: PersistentVolumeClaim): Det
   const claims = cluster.listAll('persistentvolumeclaims') as readonly PersistentVolumeClaim[];
   const unused = volumes.find((volume) => suits(volume, claim, 'phase') && claims.every((each) => differences(volume, each).length > 0));
   if (!unused) return undefined;
-  const offer = { offered: storageClassOf(unused), modes: String(unused.spec?.accessModes), size: unused.spec?.capacity?.['storage'] ?? '' };
+  const offer = {
+    offered: storageClassOf(unused),
+    modes: String(unused.spec?.accessModes),
+    size: unused.spec?.capacity?.['storage'] ?? '',
+  };
   return {
     isNote: true,
     cause: { code: 'volumeUnused', params: { volume: unused.metadata.name ?? '', class: storageClassOf(claim), ...offer } },

@@ -4,7 +4,6 @@ import { isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
 import type { ConfigMap, Job, PersistentVolumeClaim, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { claimsOfPod } from '../../../sim/api/volumes.ts';
-import { unsimulatedIn } from '../../unsimulated.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { containerCause } from './container-causes.ts';
 import { affecting, describeCommand, fieldOf, fieldsWith, findingOf, kubectl, missingTarget, similarName, templateOf } from './finding.ts';
@@ -14,6 +13,7 @@ import { isOver, podProblems } from './pod-problems.ts';
 import { claimFindings } from './storage-findings.ts';
 import { failedMountCause } from './mount-causes.ts';
 import { schedulingCause } from './scheduling-causes.ts';
+import { workloadNotes } from './workload-notes.ts';
 
 /** Replicas fail alike, so only this many of a workload's pods are examined. */
 const SAMPLED_PODS = 5;
@@ -106,7 +106,8 @@ function jobFindings(cluster: ClusterReader, job: ApiObject, pods: readonly Pod[
 
 /** `workload` is a top-level workload or a bare pod. */
 export function workloadFindings(cluster: ClusterReader, workload: ApiObject, pods: readonly Pod[]): readonly Finding[] {
-  if (workload.kind === 'Job' || workload.kind === 'CronJob') return jobFindings(cluster, workload, pods);
+  if (workload.kind === 'Job' || workload.kind === 'CronJob')
+    return [...jobFindings(cluster, workload, pods), ...workloadNotes(cluster, workload, pods.slice(0, SAMPLED_PODS))];
   // A controller has replaced its failed pods.
   const current = pods.filter((pod) => pod === workload || pod.status?.phase !== 'Failed');
   const sample = [...current.filter((pod) => !isPodReady(pod)), ...current.filter(isPodReady)].slice(0, SAMPLED_PODS);
@@ -116,12 +117,5 @@ export function workloadFindings(cluster: ClusterReader, workload: ApiObject, po
   const { spec, status } = workload as StatefulSet;
   const isComplete = workload.kind === 'Pod' || (spec?.replicas !== undefined && status?.updatedReplicas === spec.replicas);
   const refusal = isComplete ? undefined : creationProblem(cluster, workload);
-  const [ignored] = unsimulatedIn(cluster.kernel, sample);
-  return [
-    ...(refusal ? [refusalFinding(cluster, workload, refusal)] : []),
-    ...ofPods,
-    ...(ignored
-      ? [findingOf(workload, { isNote: true, cause: { code: 'unsimulated', params: { item: ignored.name } }, commands: [] })]
-      : []),
-  ];
+  return [...(refusal ? [refusalFinding(cluster, workload, refusal)] : []), ...ofPods, ...workloadNotes(cluster, workload, sample)];
 }

@@ -40,7 +40,10 @@ function grantOf(cluster: ClusterReader, binding: Binding): Outcome {
   const params = { ...named(binding), who: subjectsOf(binding), role: `${binding.roleRef.kind} ${binding.roleRef.name}` };
   if (!role) return stuck('access_noRole', params);
   if (params.who === '') return done('access_noSubjects', params);
-  const absent = findingsModule.get().bindingFindings(cluster, binding as RoleBinding).find(({ cause }) => cause?.code === 'noAccount');
+  const absent = findingsModule
+    .get()
+    .bindingFindings(cluster, binding as RoleBinding)
+    .find(({ cause }) => cause?.code === 'noAccount');
   if (absent && binding.subjects?.length === 1) return done('access_noAccount', { ...params, ...absent.cause?.params });
   return done(binding.kind === 'RoleBinding' ? 'access_granted' : 'access_grantedEverywhere', { ...params, ...rightsOf(role) });
 }

@@ -36,6 +36,7 @@ const EXPLAINED_BY: Partial<Readonly<Record<CaptionCode, RegExp>>> = {
   stuckUnschedulable: /^volume|noClaim|noClass|^node|otherNamespace/,
   storage_noVolume: /^volume/,
   storage_noClass: /^volume/,
+  autoscaler_noTarget: /scaleVersion/,
   stuckService: /./,
   service_closedPort: /targetPort|loopback/,
   service_selectsNothing: /otherNamespace/,
@@ -95,6 +96,9 @@ export function withFindings(outcome: Outcome, ending: Ending): Outcome {
     [subject, ...affected, ...(isNote ? fields : [])].some(({ kind, namespace, name }) => touched.has(`${kind} ${namespace}/${name}`)),
   );
   if (own && !own.isNote && SUCCESS.test(caption.code)) return outcomeOfFinding(ending, own);
-  const note = own?.isNote && (SUCCESS.test(caption.code) || /^config_|^claimPending|^doneCompleted/.test(caption.code)) ? own.cause : undefined;
+  const note =
+    own?.isNote && (SUCCESS.test(caption.code) || /^config_|^claimPending|^job_complete|^doneCompleted/.test(caption.code))
+      ? own.cause
+      : undefined;
   return extended(outcome, { ...(note && { note }), ...(problems.length > 0 && { openProblems: problems.length }) });
 }

@@ -103,7 +103,7 @@ export const autoscalerMeaning: Meaning<HorizontalPodAutoscaler> = ({ object }, 
   const absent = missingControllers(ending.facts);
   if (absent) return absent;
   const cause = findingsModule.get().autoscalerFindings(ending.cluster, object)[0]?.cause?.code;
-  if (cause === 'scaleTarget') return stuck('autoscaler_noTarget', params);
+  if (cause === 'scaleTarget' || cause === 'scaleVersion') return stuck('autoscaler_noTarget', params);
   const state = target && stateOf(ending, target);
   if (state?.isProblem) return state;
   const active = findCondition(object.status?.conditions, 'ScalingActive');

@@ -10,7 +10,14 @@ import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 
 /** These states would give away the fault in an exercise. */
-const CAUSES: ReadonlySet<Finding['code']> = new Set(['closed', 'nameDenied', 'routeDenied', 'servicePortUnknown', 'endpointMissing', 'unschedulable']);
+const CAUSES: ReadonlySet<Finding['code']> = new Set([
+  'closed',
+  'nameDenied',
+  'routeDenied',
+  'servicePortUnknown',
+  'endpointMissing',
+  'unschedulable',
+]);
 
 export function Found({ finding: { code, params, objectKey } }: { readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -19,7 +26,7 @@ export function Found({ finding: { code, params, objectKey } }: { readonly findi
   return (
     <span className={styles['aside']} title={params?.['command']?.toString()}>
       {String(t(`finding.${isHidden ? 'notYet' : code}`, { replace: { ...params } }))}
-{hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
+      {hasFindings && objectKey && <CauseOf objectKey={objectKey} />}
     </span>
   );
 }

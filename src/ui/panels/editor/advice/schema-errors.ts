@@ -98,10 +98,20 @@ export class DocumentChecker {
     const near = nearest(found, free);
     const home = near === undefined ? findFieldParent(this.text, pair, found, spot, this.resolve) : undefined;
     if (home) return this.add('belongs', spans, { found, meant: home.path }, home.mend, `${home.path}.${found}`);
+    const labels = this.labelsAbove(pair, spot);
+    if (labels && near === undefined) return this.add('belongs', spans, { found, meant: pathIn(spot, labels) });
     const wanted = free.filter((name) => spot.schema.required?.includes(name));
     const meant = near ?? findByWordParts(found, wanted) ?? findByWordParts(found, free);
     if (meant === undefined) return;
     this.add('meant', spans, { found, meant }, [{ start: at[0], end: at[1], text: meant }], pathIn(spot, meant));
+  }
+
+  /** Names the field above a pair if it takes any key, as `labels` and `data` do. */
+  private labelsAbove(pair: Pair, { map, schema }: ObjectLocation): string | undefined {
+    const names = map?.items.slice(0, map.items.indexOf(pair)).map(({ key }) => String(key));
+    const name = names?.findLast((each) => schema.properties?.[each]);
+    if (name === undefined || !isScalar(pair.value)) return undefined;
+    return typeof this.resolve(schema.properties?.[name]).additionalProperties === 'object' ? name : undefined;
   }
 
   private dotted([at, within]: readonly [Span, Span], found: string, spot: ObjectLocation): void {

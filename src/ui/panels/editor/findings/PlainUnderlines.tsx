@@ -8,7 +8,9 @@ import styles from './PlainUnderlines.module.css';
 /** Underlines the fields at fault for the text area beside this component. A text area has no styled ranges, so a copy lies over it. */
 export function PlainUnderlines({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const copy = useRef<HTMLDivElement>(null);
-  const marks = useLocated().flatMap(({ places, isNote }) => places.filter((place) => place.file.id === file.id).map(({ range }) => ({ ...range, isNote })));
+  const marks = useLocated().flatMap(({ places, isNote }) =>
+    places.filter((place) => place.file.id === file.id).map(({ range }) => ({ ...range, isNote })),
+  );
   useLayoutEffect(() => {
     const area = copy.current?.parentElement?.querySelector('textarea');
     const follow = (): void => copy.current?.scrollTo(0, area?.scrollTop ?? 0);
@@ -26,7 +28,9 @@ export function PlainUnderlines({ file }: { readonly file: EditorFile }): React.
         return (
           <div key={index}>
             {line.slice(0, mark.startColumn - 1)}
-            <u data-note={mark.isNote || undefined} data-testid="field-underline">{line.slice(mark.startColumn - 1, end)}</u>
+            <u data-note={mark.isNote || undefined} data-testid="field-underline">
+              {line.slice(mark.startColumn - 1, end)}
+            </u>
             {line.slice(end)}
           </div>
         );

@@ -1,0 +1,66 @@
+// Notes the settings of a workload that let its pods run, but probably not as intended.
+import type { Finding } from '../../../protocol/diagnosis.ts';
+import type { Container, Pod, Service, StatefulSet } from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { hasLabels } from '../../../sim/api/selectors.ts';
+import { unsimulatedIn } from '../../unsimulated.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { fieldOf, findingOf, kubectl, specField, stringsIn } from './finding.ts';
+import type { Details } from './finding.ts';
+import { mountedFileCause } from './mount-causes.ts';
+import type { ExaminedContainer } from './mount-causes.ts';
+
+function headlessNotes(cluster: ClusterReader, set: StatefulSet, { metadata }: Pod): readonly Details[] {
+  const service = set.spec?.serviceName;
+  const headless = (cluster.list('services/specs', metadata.namespace) as readonly Service[]).filter(
+    ({ spec }) => spec?.clusterIP === 'None',
+  );
+  if (!service || headless.some((each) => each.metadata.name === service)) return [];
+  const meant = headless.find(({ spec }) => spec?.selector && hasLabels(metadata.labels, spec.selector));
+  const fields = [fieldOf(set, 'spec.serviceName'), ...(meant ? [fieldOf(meant, 'metadata.name')] : [])];
+  return [
+    { cause: { code: 'noHeadless', params: { service } }, fields, fix: meant?.metadata.name, commands: [kubectl('get services', set)] },
+  ];
+}
+
+function variableNotes({ env = [], command = [], args = [] }: Container, at: ExaminedContainer['at']): readonly Details[] {
+  const names = env.map(({ name }) => name);
+  const hasShell = [...command, ...args].some((word) => /(?:^|\/)(?:ba|a|da)?sh$|^-\w*c$/.test(word));
+  const words = hasShell ? [] : [...stringsIn(command, 'command'), ...stringsIn(args, 'args')];
+  const texts = [...env.map(({ value = '' }, index) => ({ path: `env[${index}].value`, text: value })), ...words];
+  return texts.flatMap(({ path, text }, index): readonly Details[] => {
+    const fields = [at(path)];
+    const later = names.slice(index + 1).find((name) => text.includes(`$(${name})`));
+    if (later) return [{ cause: { code: 'variableOrder', params: { found: `$(${later})` } }, fields }];
+    const [found = '', name = ''] = /\$\{?(\w+)\}?/.exec(text) ?? [];
+    if (!names.slice(0, index).includes(name)) return [];
+    return [{ cause: { code: 'variableSyntax', params: { found, meant: `$(${name})` } }, fields, fix: text.replace(found, `$(${name})`) }];
+  });
+}
+
+function containerNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod, container: Container): readonly Details[] {
+  const at: ExaminedContainer['at'] = (path) => specField(workload, `containers[name="${container.name}"].${path}`);
+  // A subPath that its volume lacks becomes an empty directory, without any error.
+  const ofMounts = (container.volumeMounts ?? []).flatMap(
+    ({ mountPath }) => mountedFileCause({ cluster, workload, pod, container, at }, mountPath, '') ?? [],
+  );
+  return [...ofMounts, ...variableNotes(container, at)];
+}
+
+function simulationNotes({ kernel }: ClusterReader, pods: readonly Pod[]): readonly Details[] {
+  const [ignored] = unsimulatedIn(kernel, pods);
+  if (!ignored) return [];
+  // An image's registry, path and digest would not fit in a caption.
+  const item = ignored.kind === 'program' ? ignored.name.replace(/^.*\//, '').replace(/@.*/, '') : ignored.name;
+  return [{ cause: { code: 'unsimulated', params: { item } }, commands: [] }];
+}
+
+export function workloadNotes(cluster: ClusterReader, workload: ApiObject, pods: readonly Pod[]): readonly Finding[] {
+  const [pod] = pods;
+  if (!pod) return [];
+  return [
+    ...(workload.kind === 'StatefulSet' ? headlessNotes(cluster, workload as StatefulSet, pod) : []),
+    ...(pod.spec?.containers ?? []).flatMap((container) => containerNotes(cluster, workload, pod, container)),
+    ...simulationNotes(cluster, pods),
+  ].map((details) => findingOf(workload, { isNote: true, ...details }));
+}
