@@ -180,6 +180,8 @@ export type CauseCode =
   | 'noHeadless'
   | 'variableSyntax'
   | 'variableOrder'
+  | 'accountUnused'
+  | 'accountRefused'
   | 'unsimulated';
 
 /** A root cause that no component reports. Its sentence is in `i18n/en/story-causes.ts`. */

@@ -39,6 +39,7 @@ const SELECTOR = { matchLabels: { app: 'menu' } };
 const REPLICATED = { selector: SELECTOR, template: { metadata: { labels: SELECTOR.matchLabels }, spec: { containers: [NGINX] } } };
 const SITES = { mountPath: '/etc/nginx/conf.d' };
 const SERVICE = object('v1', 'Service', { spec: { ports: [{ name: 'web', port: 80 }] } });
+const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 const RBAC = 'rbac.authorization.k8s.io/v1';
 
 const CASES: readonly (readonly [cause: CauseCode, line: string, objects: readonly object[]])[] = [
@@ -109,6 +110,27 @@ const CASES: readonly (readonly [cause: CauseCode, line: string, objects: readon
   ['variableSyntax', '$A', [pod({ env: [{ name: 'A' }, { name: 'B', value: '$A' }] })]],
   ['variableOrder', '$(A)', [pod({ env: [{ name: 'B', value: '$(A)' }, { name: 'A' }] })]],
   ['scaleVersion', 'extensions', autoscaled('menu', 'extensions/v1beta1')],
+  [
+    'accountUnused',
+    'default',
+    [
+      object('v1', 'ServiceAccount', {}),
+      pod({}, { serviceAccountName: 'menu' }),
+      object(RBAC, 'RoleBinding', {
+        roleRef: { kind: 'ClusterRole', name: 'view' },
+        subjects: [{ kind: 'ServiceAccount', name: 'default' }],
+      }),
+    ],
+  ],
+  [
+    'accountRefused',
+    'spec',
+    [
+      pod({
+        command: ['sh', '-c', `curl -sk -H "Authorization: Bearer $(cat ${TOKEN})" https://kubernetes.default/api/v1/pods; sleep 900`],
+      }),
+    ],
+  ],
   ['scaleTarget', 'meun', autoscaled('meun')],
   ['scaleRequests', 'name: main', autoscaled('menu')],
 ];

@@ -68,7 +68,7 @@ const referringField = (message: string): string => REFERENCES.find(([pattern]) 
  */
 function pathOf({ item, field, message }: FieldProblem): string {
   const meant = field === 'patch' ? (UNKNOWN.exec(message)?.[1] ?? field) : field || referringField(message);
-  return `${item === undefined ? '' : `items[${item}].`}${meant.replace(/^spec\.validation\./, 'spec.versions[0].schema.')}`;
+  return `${item === undefined ? '' : `items[${item}].`}${meant.replace(/^spec\.validation\./, 'spec.versions[0].schema.').replace('clusterIPs[0]', 'clusterIP')}`;
 }
 
 /** Further problems are only counted: a longer list is unreadable, and each one costs a search of the text. */

@@ -1,11 +1,12 @@
 // Follows a binding to its subjects, its role, and the API groups of that role's rules.
 import type { Finding } from '../../../protocol/diagnosis.ts';
-import type { PolicyRule, Role, RoleBinding } from '../../../sim/api/generated/types.ts';
+import type { Pod, PolicyRule, Role, RoleBinding } from '../../../sim/api/generated/types.ts';
 import { allKinds } from '../../../sim/api/kinds/index.ts';
 import { ruleAllows } from '../../../sim/apiserver/stages/authorization/rules.ts';
 import type { ClusterReader } from './cluster-reader.ts';
-import { affecting, describeCommand, fieldOf, findingOf, missingTarget } from './finding.ts';
+import { affecting, describeCommand, fieldOf, findingOf, missingTarget, specField } from './finding.ts';
 import { isPreinstalled } from './screening.ts';
+import { topOwnerOf } from './owners.ts';
 
 /** Older manifests name `extensions`, which no longer has any resources. */
 const BUILT_IN_GROUPS: ReadonlySet<string> = new Set([...allKinds.map(({ group }) => group), 'extensions']);
@@ -54,6 +55,25 @@ function subjectNotes(cluster: ClusterReader, binding: RoleBinding): readonly Fi
   });
 }
 
+/** Notes a binding to an account that no pod uses, while all pods of that namespace run as one account without any binding. */
+function unusedAccountNotes(cluster: ClusterReader, binding: RoleBinding): readonly Finding[] {
+  const [subject, ...others] = binding.subjects ?? [];
+  if (subject?.kind !== 'ServiceAccount' || others.length > 0) return [];
+  const pods = cluster.list('pods', subject.namespace ?? binding.metadata.namespace) as readonly Pod[];
+  const [pod] = pods;
+  const other = pod?.spec?.serviceAccountName;
+  if (!pod || !other || pods.some(({ spec }) => spec?.serviceAccountName !== other)) return [];
+  const bindings = ['rolebindings', 'clusterrolebindings'].flatMap((resource) => cluster.listAll(resource) as readonly RoleBinding[]);
+  if (bindings.some(({ subjects }) => subjects?.some(({ name }) => name === other))) return [];
+  // Most pods that run as the default account never call the API server.
+  if (other === 'default' && !/kubectl|kubernetes\.default/.test(JSON.stringify(pod.spec?.containers))) return [];
+  const params = { account: subject.name, other, pod: pod.metadata.name ?? '' };
+  const fields = [fieldOf(binding, 'subjects[0].name'), specField(topOwnerOf(cluster, pod), 'serviceAccountName')];
+  return [
+    findingOf(binding, { isNote: true, cause: { code: 'accountUnused', params }, fields, commands: [binding, pod].map(describeCommand) }),
+  ];
+}
+
 function scopeNotes(binding: RoleBinding, role: Role): readonly Finding[] {
   if (binding.kind !== 'RoleBinding' || isPreinstalled(role)) return [];
   // A RoleBinding can grant access to its own Namespace object, and the use of a ClusterRole.
@@ -77,5 +97,10 @@ export function bindingFindings(cluster: ClusterReader, binding: RoleBinding): r
     return [findingOf(binding, { cause: { code: 'noRole', params: { role: `${kind} ${name}` } }, commands, ...target })];
   }
   const ofRules = isPreinstalled(role) ? [] : (role.rules ?? []).flatMap((rule, index) => ruleFindings(role, rule, `rules[${index}]`));
-  return [...ofRules.map((finding) => affecting(finding, binding)), ...subjectNotes(cluster, binding), ...scopeNotes(binding, role)];
+  return [
+    ...ofRules.map((finding) => affecting(finding, binding)),
+    ...subjectNotes(cluster, binding),
+    ...unusedAccountNotes(cluster, binding),
+    ...scopeNotes(binding, role),
+  ];
 }

@@ -45,7 +45,10 @@ function provisionerCause(cluster: ClusterReader, claim: PersistentVolumeClaim, 
   const events = cluster.events(claim);
   const fields = [fieldOf(claim, CLASS), fieldOf(storageClass, 'provisioner')];
   const isUnanswered = events[0]?.reason === 'ExternalProvisioning' && !events.some(({ reason }) => reason?.startsWith('Provisioning'));
-  return isUnanswered ? { cause: { code: 'volumeProvisioner', params: { provisioner: storageClass.provisioner } }, fields } : { fields };
+  const isUnknown = events[0]?.message?.includes('no volume plugin matched');
+  return isUnanswered || isUnknown
+    ? { cause: { code: 'volumeProvisioner', params: { provisioner: storageClass.provisioner } }, fields }
+    : { fields };
 }
 
 function pendingCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Details {

@@ -4,11 +4,13 @@ import type { Container, Pod, Service, StatefulSet } from '../../../sim/api/gene
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { hasLabels } from '../../../sim/api/selectors.ts';
 import { unsimulatedIn } from '../../unsimulated.ts';
+import { imageUse } from '../../stand-ins.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { fieldOf, findingOf, kubectl, specField, stringsIn } from './finding.ts';
 import type { Details } from './finding.ts';
 import { mountedFileCause } from './mount-causes.ts';
 import type { ExaminedContainer } from './mount-causes.ts';
+import { containerStatuses, readLog } from './logs.ts';
 
 function headlessNotes(cluster: ClusterReader, set: StatefulSet, { metadata }: Pod): readonly Details[] {
   const service = set.spec?.serviceName;
@@ -47,8 +49,26 @@ function containerNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod, c
   return [...ofMounts, ...variableNotes(container, at)];
 }
 
+/** The length of a Status in a log. */
+const STATUS_LINES = 14;
+
+/** Notes a container whose log ends in the authoriser's refusal of its own request. */
+function refusalNotes(cluster: ClusterReader, workload: ApiObject, pod: Pod): readonly Details[] {
+  return (pod.spec?.containers ?? []).flatMap(({ name, command = [], args = [] }): readonly Details[] => {
+    if (![...command, ...args].some((word) => word.includes('/serviceaccount'))) return [];
+    const log = readLog(cluster, pod, containerStatuses(pod).find((each) => each.name === name)?.containerID);
+    const end = typeof log === 'string' ? '' : log.slice(-STATUS_LINES).join().replaceAll('\\', '');
+    const params = /system:serviceaccount:[^:]+:(?<account>[^"]+)" cannot (?<verb>\w+) resource "(?<resource>[^"]+)"/.exec(end)?.groups;
+    if (!params) return [];
+    const commands = [kubectl(`logs ${pod.metadata.name} -c ${name}`, pod), 'kubectl get rolebindings -A -o wide'];
+    return [{ cause: { code: 'accountRefused', params }, fields: [specField(workload, 'serviceAccountName')], commands }];
+  });
+}
+
 function simulationNotes({ kernel }: ClusterReader, pods: readonly Pod[]): readonly Details[] {
-  const [ignored] = unsimulatedIn(kernel, pods);
+  // A stand-in accepts any command, which the real image may not.
+  const standIn = pods[0]?.spec?.containers.find(({ image = '', command, args }) => (command ?? args) && imageUse(kernel, image).standIn);
+  const ignored = unsimulatedIn(kernel, pods)[0] ?? (standIn && { kind: 'program', name: standIn.image ?? '' });
   if (!ignored) return [];
   // An image's registry, path and digest would not fit in a caption.
   const item = ignored.kind === 'program' ? ignored.name.replace(/^.*\//, '').replace(/@.*/, '') : ignored.name;
@@ -61,6 +81,7 @@ export function workloadNotes(cluster: ClusterReader, workload: ApiObject, pods:
   return [
     ...(workload.kind === 'StatefulSet' ? headlessNotes(cluster, workload as StatefulSet, pod) : []),
     ...(pod.spec?.containers ?? []).flatMap((container) => containerNotes(cluster, workload, pod, container)),
+    ...refusalNotes(cluster, workload, pod),
     ...simulationNotes(cluster, pods),
   ].map((details) => findingOf(workload, { isNote: true, ...details }));
 }
