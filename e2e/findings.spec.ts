@@ -36,3 +36,17 @@ test('a troubleshooting lesson shows the cause only on request', async ({ page }
   await expect(page.getByTestId('findings').getByTestId('finding').first()).toBeVisible();
   await expectAccessible(page, '[data-testid="findings"]');
 });
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('the text field underlines the field at fault', async ({ page }) => {
+    await openWorld(page);
+    await page.getByTestId('panel-tab-editor').tap();
+    await page.getByTestId('plain-editor').fill(WRONG_PORT);
+    await page.getByTestId('apply').tap();
+    await page.getByTestId('skip-to-result').tap();
+    await page.getByTestId('panel-tab-editor').tap();
+    await expect(page.getByTestId('field-underline')).toHaveText('8080');
+  });
+});

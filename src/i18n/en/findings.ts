@@ -80,7 +80,7 @@ export default {
     noHeadless: 'serviceName has to name a Service with clusterIP: None that selects these pods.',
     variableSyntax: 'Kubernetes itself expands only the form {{meant}}.',
     variableOrder: 'Move that variable higher up in env.',
-    accountUnused: 'If the role is for that pod, make the subject and the pod’s serviceAccountName agree.',
+    accountUnused: 'If the role is for its pods, make the subject and the pod’s serviceAccountName agree.',
     accountRefused: 'Bind a role that allows it. A RoleBinding counts only in its own namespace.',
     unsimulated: 'The result on a real cluster may differ.',
   },

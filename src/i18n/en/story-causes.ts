@@ -62,7 +62,7 @@ export default {
   noHeadless: 'The pods of {{name}} get no DNS names, because there is no headless Service {{service}}.',
   variableSyntax: '{{kind}} {{name}} passes {{found}} as plain text, because no shell expands it.',
   variableOrder: '{{kind}} {{name}} uses {{found}} before defining it, so it stays plain text.',
-  accountUnused: '{{kind}} {{name}} grants its role to ServiceAccount {{account}}, but pod {{pod}} runs as {{other}}.',
+  accountUnused: '{{kind}} {{name}} grants its role to ServiceAccount {{account}}, but {{workload}} runs as {{other}}.',
   accountRefused: 'The API server refused to let ServiceAccount {{account}} {{verb}} {{resource}} for {{name}}.',
   unsimulated: '{{kind}} {{name}} uses {{item}}, which is not fully simulated.',
 };

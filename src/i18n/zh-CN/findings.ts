@@ -78,7 +78,7 @@ export default {
     noHeadless: 'serviceName 要指向一个选中这些 Pod、且 clusterIP 为 None 的 Service。',
     variableSyntax: 'Kubernetes 自己只展开 {{meant}} 这种写法。',
     variableOrder: '把这个变量移到 env 里更靠前的位置。',
-    accountUnused: '如果角色是给这个 Pod 的，请让 subjects 与 Pod 的 serviceAccountName 一致。',
+    accountUnused: '如果角色是给它的 Pod 用的，请让 subjects 与 Pod 的 serviceAccountName 一致。',
     accountRefused: '请绑定允许该操作的角色。RoleBinding 只在它所在的命名空间里有效。',
     unsimulated: '在真实集群上，结果可能不同。',
   },

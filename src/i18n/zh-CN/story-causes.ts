@@ -62,7 +62,7 @@ export default {
   noHeadless: '没有无头 Service {{service}}，所以 {{name}} 的 Pod 没有 DNS 名字。',
   variableSyntax: '没有 shell 来展开 {{found}}，所以 {{kind}} {{name}} 把它当作普通文字传递。',
   variableOrder: '{{kind}} {{name}} 在定义之前就用了 {{found}}，所以它不会被展开。',
-  accountUnused: '{{kind}} {{name}} 把角色授予了 ServiceAccount {{account}}，但 Pod {{pod}} 用的是 {{other}}。',
+  accountUnused: '{{kind}} {{name}} 把角色授予了 ServiceAccount {{account}}，但 {{workload}} 用的是 {{other}}。',
   accountRefused: 'API 服务器拒绝了 {{name}} 以 ServiceAccount {{account}} 对 {{resource}} 执行 {{verb}}。',
   unsimulated: '{{kind}} {{name}} 用到的 {{item}} 没有被完整模拟。',
 };

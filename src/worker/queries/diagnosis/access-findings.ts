@@ -67,8 +67,9 @@ function unusedAccountNotes(cluster: ClusterReader, binding: RoleBinding): reado
   if (bindings.some(({ subjects }) => subjects?.some(({ name }) => name === other))) return [];
   // Most pods that run as the default account never call the API server.
   if (other === 'default' && !/kubectl|kubernetes\.default/.test(JSON.stringify(pod.spec?.containers))) return [];
-  const params = { account: subject.name, other, pod: pod.metadata.name ?? '' };
-  const fields = [fieldOf(binding, 'subjects[0].name'), specField(topOwnerOf(cluster, pod), 'serviceAccountName')];
+  const workload = topOwnerOf(cluster, pod);
+  const params = { account: subject.name, other, workload: workload.metadata.name ?? '' };
+  const fields = [fieldOf(binding, 'subjects[0].name'), specField(workload, 'serviceAccountName')];
   return [
     findingOf(binding, { isNote: true, cause: { code: 'accountUnused', params }, fields, commands: [binding, pod].map(describeCommand) }),
   ];

@@ -14,11 +14,9 @@ import { containerStatuses, readLog } from './logs.ts';
 
 function headlessNotes(cluster: ClusterReader, set: StatefulSet, { metadata }: Pod): readonly Details[] {
   const service = set.spec?.serviceName;
-  const headless = (cluster.list('services/specs', metadata.namespace) as readonly Service[]).filter(
-    ({ spec }) => spec?.clusterIP === 'None',
-  );
-  if (!service || headless.some((each) => each.metadata.name === service)) return [];
-  const meant = headless.find(({ spec }) => spec?.selector && hasLabels(metadata.labels, spec.selector));
+  const services = cluster.list('services/specs', metadata.namespace) as readonly Service[];
+  if (!service || services.some((each) => each.metadata.name === service)) return [];
+  const meant = services.find(({ spec }) => spec?.clusterIP === 'None' && spec.selector && hasLabels(metadata.labels, spec.selector));
   const fields = [fieldOf(set, 'spec.serviceName'), ...(meant ? [fieldOf(meant, 'metadata.name')] : [])];
   return [
     { cause: { code: 'noHeadless', params: { service } }, fields, fix: meant?.metadata.name, commands: [kubectl('get services', set)] },

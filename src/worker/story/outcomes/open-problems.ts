@@ -36,7 +36,6 @@ const EXPLAINED_BY: Partial<Readonly<Record<CaptionCode, RegExp>>> = {
   stuckUnschedulable: /^volume|noClaim|noClass|^node|otherNamespace/,
   storage_noVolume: /^volume/,
   storage_noClass: /^volume/,
-  autoscaler_noTarget: /scaleVersion/,
   stuckService: /./,
   service_closedPort: /targetPort|loopback/,
   service_selectsNothing: /otherNamespace/,
