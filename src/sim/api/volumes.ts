@@ -1,4 +1,4 @@
-// How pods, claims, volumes and nodes fit together.
+// Matches volumes to claims and to nodes, and finds the claims that a pod uses.
 import type {
   Node,
   PersistentVolume,
@@ -28,14 +28,15 @@ export function storageOf(amounts: Readonly<Record<string, QuantityText>> | unde
 
 // ---- volumes and claims ----
 
-type Test = (volume: PersistentVolume, claim: PersistentVolumeClaim) => boolean;
+type VolumeTest = (volume: PersistentVolume, claim: PersistentVolumeClaim) => boolean;
 
-const agreeIn =
-  (member: 'volumeMode' | 'volumeAttributesClassName', ifAbsent: string): Test =>
+const sameSpecField =
+  (member: 'volumeMode' | 'volumeAttributesClassName', ifAbsent: string): VolumeTest =>
   (volume, claim) =>
     (volume.spec?.[member] ?? ifAbsent) === (claim.spec?.[member] ?? ifAbsent);
 
-const isReserved: Test = ({ spec }, { metadata: { name, namespace, uid } }) => {
+/** Whether the volume's `claimRef` names this claim. */
+const isReserved: VolumeTest = ({ spec }, { metadata: { name, namespace, uid } }) => {
   const claimRef = spec?.claimRef;
   return claimRef ? claimRef.name === name && claimRef.namespace === namespace && (!claimRef.uid || claimRef.uid === uid) : false;
 };
@@ -43,25 +44,29 @@ const isReserved: Test = ({ spec }, { metadata: { name, namespace, uid } }) => {
 /** The criteria by which a volume can match a claim. */
 const CRITERIA = {
   access: (volume, claim) => claim.spec?.accessModes?.every((mode) => volume.spec?.accessModes?.includes(mode)) ?? true,
-  attributes: agreeIn('volumeAttributesClassName', ''),
+  attributes: sameSpecField('volumeAttributesClassName', ''),
   class: (volume, claim) => storageClassOf(volume) === storageClassOf(claim),
-  life: ({ metadata }) => metadata.deletionTimestamp === undefined,
-  mode: agreeIn('volumeMode', 'Filesystem'),
+  notDeleted: ({ metadata }) => metadata.deletionTimestamp === undefined,
+  mode: sameSpecField('volumeMode', 'Filesystem'),
   phase: ({ status }) => status?.phase === 'Available',
   reserved: isReserved,
   selector: ({ metadata }, { spec }) => !spec?.selector || matchesLabelSelector(spec.selector, metadata.labels),
   size: (volume, claim) => compareQuantities(storageOf(volume.spec?.capacity), storageOf(claim.spec?.resources?.requests)) >= 0,
-  untaken: (volume, claim) => !volume.spec?.claimRef || isReserved(volume, claim),
-} satisfies Readonly<Record<string, Test>>;
+  noOtherClaim: (volume, claim) => !volume.spec?.claimRef || isReserved(volume, claim),
+} satisfies Readonly<Record<string, VolumeTest>>;
 
-export type Respect = keyof typeof CRITERIA;
+export type VolumeCriterion = keyof typeof CRITERIA;
 
-/** The criteria for every volume that a claim could get. */
-export const USABLE: readonly Respect[] = ['untaken', 'life', 'mode', 'attributes', 'size'];
+/** The criteria that every volume must meet, even one that is reserved for the claim. */
+export const BASIC_CRITERIA: readonly VolumeCriterion[] = ['noOtherClaim', 'notDeleted', 'mode', 'attributes', 'size'];
 /** The further criteria for a volume that is not reserved for the claim. */
-export const ON_OFFER: readonly Respect[] = ['phase', 'class', 'selector', 'access'];
+export const UNRESERVED_CRITERIA: readonly VolumeCriterion[] = ['phase', 'class', 'selector', 'access'];
 
-export function suits(volume: PersistentVolume, claim: PersistentVolumeClaim, criteria: Respect | readonly Respect[]): boolean {
+export function meetsCriteria(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  criteria: VolumeCriterion | readonly VolumeCriterion[],
+): boolean {
   if (typeof criteria === 'string') return CRITERIA[criteria](volume, claim);
   for (const criterion of criteria) if (!CRITERIA[criterion](volume, claim)) return false;
   return true;

@@ -2,7 +2,15 @@
 import type { CSIStorageCapacity, Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../api/generated/types.ts';
 import { compareQuantities, value } from '../api/quantity.ts';
 import { matchesLabelSelector } from '../api/selectors.ts';
-import { ON_OFFER, SELECTED_NODE, USABLE, storageOf, suits, topologyAllowed, volumeFitsNode } from '../api/volumes.ts';
+import {
+  UNRESERVED_CRITERIA,
+  SELECTED_NODE,
+  BASIC_CRITERIA,
+  storageOf,
+  meetsCriteria,
+  topologyAllowed,
+  volumeFitsNode,
+} from '../api/volumes.ts';
 import type { Listers } from './listers.ts';
 
 export const NO_VOLUME = "node(s) didn't find available persistent volumes to bind";
@@ -28,10 +36,12 @@ export function unboundClaimOf(claim: PersistentVolumeClaim, storageClass: Stora
   const isOfClass = (name: string | undefined): boolean => name === storageClass.metadata.name;
   const volumes =
     selectedNode === undefined
-      ? listers.list('persistentvolumes').filter((volume) => isOfClass(volume.spec?.storageClassName) && suits(volume, claim, USABLE))
+      ? listers
+          .list('persistentvolumes')
+          .filter((volume) => isOfClass(volume.spec?.storageClassName) && meetsCriteria(volume, claim, BASIC_CRITERIA))
       : [];
   const available = volumes
-    .filter((volume) => suits(volume, claim, ON_OFFER))
+    .filter((volume) => meetsCriteria(volume, claim, UNRESERVED_CRITERIA))
     .sort((a, b) => compareQuantities(storageOf(a.spec?.capacity), storageOf(b.spec?.capacity)));
   const request = claim.spec?.resources?.requests?.['storage'];
   const sufficientCapacities =
@@ -44,7 +54,7 @@ export function unboundClaimOf(claim: PersistentVolumeClaim, storageClass: Stora
     claim,
     storageClass,
     selectedNode,
-    matchingVolumes: [...volumes.filter((volume) => suits(volume, claim, 'reserved')), ...available],
+    matchingVolumes: [...volumes.filter((volume) => meetsCriteria(volume, claim, 'reserved')), ...available],
     sufficientCapacities,
   };
 }
@@ -80,7 +90,7 @@ export function planVolumesOn(node: Node, claims: readonly UnboundClaim[]): Volu
     const { claim, matchingVolumes } = unbound;
     // A claim with a reserved volume takes no other, even if the node cannot access the reserved one.
     const choice = matchingVolumes.find(
-      (volume) => !bindings.has(volume) && (suits(volume, claim, 'reserved') || volumeFitsNode(volume, node)),
+      (volume) => !bindings.has(volume) && (meetsCriteria(volume, claim, 'reserved') || volumeFitsNode(volume, node)),
     );
     if (choice && volumeFitsNode(choice, node)) bindings.set(choice, claim);
     else {

@@ -2,8 +2,8 @@
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { compareQuantities } from '../../api/quantity.ts';
-import { ON_OFFER, SELECTED_NODE, USABLE, storageClassOf, storageOf, suits } from '../../api/volumes.ts';
-import type { Respect } from '../../api/volumes.ts';
+import { UNRESERVED_CRITERIA, SELECTED_NODE, BASIC_CRITERIA, storageClassOf, storageOf, meetsCriteria } from '../../api/volumes.ts';
+import type { VolumeCriterion } from '../../api/volumes.ts';
 import type { Informer } from '../../client/informer.ts';
 
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
@@ -50,7 +50,7 @@ export function defaultClass(classes: Informer): StorageClass | undefined {
   return newest;
 }
 
-const MISMATCHES: readonly (readonly [Respect, string])[] = [
+const MISMATCHES: readonly (readonly [VolumeCriterion, string])[] = [
   ['size', 'requested PV is too small'],
   ['class', 'storageClassName does not match'],
   ['mode', 'incompatible volumeMode'],
@@ -59,7 +59,7 @@ const MISMATCHES: readonly (readonly [Respect, string])[] = [
 
 /** Returns the reason that the volume named by a claim cannot satisfy it, or undefined if it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
-  return MISMATCHES.find(([criterion]) => !suits(volume, claim, criterion))?.[1];
+  return MISMATCHES.find(([criterion]) => !meetsCriteria(volume, claim, criterion))?.[1];
 }
 
 /**
@@ -73,9 +73,9 @@ export function findVolume(
 ): PersistentVolume | undefined {
   let best: PersistentVolume | undefined;
   for (const volume of volumes) {
-    if (!suits(volume, claim, 'access') || !suits(volume, claim, USABLE)) continue;
-    if (suits(volume, claim, 'reserved')) return volume;
-    if (!delayed && suits(volume, claim, ON_OFFER) && (!best || isBetter(volume, best))) best = volume;
+    if (!meetsCriteria(volume, claim, 'access') || !meetsCriteria(volume, claim, BASIC_CRITERIA)) continue;
+    if (meetsCriteria(volume, claim, 'reserved')) return volume;
+    if (!delayed && meetsCriteria(volume, claim, UNRESERVED_CRITERIA) && (!best || isBetter(volume, best))) best = volume;
   }
   return best;
 }

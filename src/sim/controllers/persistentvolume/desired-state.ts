@@ -5,7 +5,7 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { compareQuantities } from '../../api/quantity.ts';
-import { BIND_COMPLETED, storageOf, suits } from '../../api/volumes.ts';
+import { BIND_COMPLETED, storageOf, meetsCriteria } from '../../api/volumes.ts';
 import { BOUND_BY_CONTROLLER, hasAnnotation } from './claims.ts';
 
 export interface DesiredState {
@@ -79,7 +79,7 @@ const VOLUME_FIELDS: readonly Field[] = [
     path: ['spec', 'claimRef'],
     bound({ volume, claim }) {
       const { namespace, name, uid, resourceVersion } = claim.metadata;
-      const isComplete = suits(volume, claim, 'reserved') && volume.spec?.claimRef?.uid === uid;
+      const isComplete = meetsCriteria(volume, claim, 'reserved') && volume.spec?.claimRef?.uid === uid;
       return isComplete ? KEEP : { kind: 'PersistentVolumeClaim', namespace, name, uid, apiVersion: 'v1', resourceVersion };
     },
     // A reservation that a user made stays, for the next claim of that name.
@@ -88,7 +88,7 @@ const VOLUME_FIELDS: readonly Field[] = [
   },
   {
     path: ['metadata', 'annotations', BOUND_BY_CONTROLLER],
-    bound: ({ volume, claim }) => (hasAnnotation(volume, BOUND_BY_CONTROLLER) || suits(volume, claim, 'reserved') ? KEEP : 'yes'),
+    bound: ({ volume, claim }) => (hasAnnotation(volume, BOUND_BY_CONTROLLER) || meetsCriteria(volume, claim, 'reserved') ? KEEP : 'yes'),
     unbound: removeField,
   },
   PHASE,

@@ -1,7 +1,7 @@
 // Syncs one claim: decides what to do from the caches, then performs the writes.
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
-import { BIND_COMPLETED, storageClassOf, suits } from '../../api/volumes.ts';
+import { BIND_COMPLETED, storageClassOf, meetsCriteria } from '../../api/volumes.ts';
 import { SyncError } from '../steps.ts';
 import { updateTo, save } from './edits.ts';
 import type { BinderContext } from './edits.ts';
@@ -77,7 +77,7 @@ function checkVolume({ state }: BinderContext, claim: PersistentVolumeClaim): De
     if (problem === undefined) return { step: 'bind', volume };
     return { step: 'pending', notice: warning('VolumeMismatch', `Cannot bind to requested volume "${name}": ${problem}`) };
   }
-  if (wasBound ? claimRef.uid === claim.metadata.uid : suits(volume, claim, 'reserved')) return { step: 'bind', volume };
+  if (wasBound ? claimRef.uid === claim.metadata.uid : meetsCriteria(volume, claim, 'reserved')) return { step: 'bind', volume };
   if (wasBound)
     return { step: 'lose', reason: 'ClaimMisbound', message: 'Two claims are bound to the same volume, this one is bound incorrectly' };
   const notice = warning('FailedBinding', `volume "${name}" already bound to a different claim.`);

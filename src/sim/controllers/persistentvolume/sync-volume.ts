@@ -2,7 +2,7 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
 import { PERSISTENT_VOLUMES, PERSISTENT_VOLUME_CLAIMS } from '../../api/resources.ts';
-import { suits } from '../../api/volumes.ts';
+import { meetsCriteria } from '../../api/volumes.ts';
 import { deleteRequest, getRequest } from '../../client/requests.ts';
 import { isNotFound, isSuccess } from '../api-errors.ts';
 import { toSyncError } from '../steps.ts';
@@ -42,7 +42,7 @@ function situationOf(volume: PersistentVolume, claim: Claim | undefined): Situat
     case volume.metadata.name:
       return 'bound';
     case '':
-      return suits(volume, claim, 'mode') ? 'reserved' : 'wrongVolumeMode';
+      return meetsCriteria(volume, claim, 'mode') ? 'reserved' : 'wrongVolumeMode';
     default:
       // The claim is bound to another volume. If this one was provisioned for it with the Delete policy, it is released and so deleted.
       return provisionerOf(volume) !== undefined && policyOf(volume) === 'Delete' ? 'released' : 'claimBoundElsewhere';

@@ -1,8 +1,8 @@
 // Follows a claim to its class or its volume.
 import type { Finding } from '../../../protocol/diagnosis.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../sim/api/generated/types.ts';
-import { ON_OFFER, USABLE, storageClassOf, suits } from '../../../sim/api/volumes.ts';
-import type { Respect } from '../../../sim/api/volumes.ts';
+import { UNRESERVED_CRITERIA, BASIC_CRITERIA, storageClassOf, meetsCriteria } from '../../../sim/api/volumes.ts';
+import type { VolumeCriterion } from '../../../sim/api/volumes.ts';
 import type { ClusterReader } from './cluster-reader.ts';
 import { describeCommand, fieldOf, findingOf, namesOf, similarName } from './finding.ts';
 import type { Details } from './finding.ts';
@@ -12,8 +12,8 @@ const CLASS = 'spec.storageClassName';
 const isProvisioned = ({ metadata }: PersistentVolume): boolean => metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
 const ownVolumes = (cluster: ClusterReader): readonly PersistentVolume[] =>
   (cluster.listAll('persistentvolumes') as readonly PersistentVolume[]).filter((volume) => !isProvisioned(volume));
-const differences = (volume: PersistentVolume, claim: PersistentVolumeClaim): readonly Respect[] =>
-  [...USABLE, ...ON_OFFER].filter((respect) => !suits(volume, claim, respect));
+const differences = (volume: PersistentVolume, claim: PersistentVolumeClaim): readonly VolumeCriterion[] =>
+  [...BASIC_CRITERIA, ...UNRESERVED_CRITERIA].filter((criterion) => !meetsCriteria(volume, claim, criterion));
 
 function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Details | undefined {
   const name = volume.metadata.name ?? '';
@@ -23,17 +23,17 @@ function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): Det
     fix: typeof offered === 'string' ? offered : undefined,
   });
   const { accessModes = [], capacity, volumeMode, claimRef } = volume.spec ?? {};
-  const [respect] = differences(volume, claim);
-  if (respect === 'class') return differ('storageClassName', storageClassOf(claim), storageClassOf(volume));
-  if (respect === 'mode') return differ('volumeMode', claim.spec?.volumeMode, volumeMode);
-  if (respect === 'access')
+  const [criterion] = differences(volume, claim);
+  if (criterion === 'class') return differ('storageClassName', storageClassOf(claim), storageClassOf(volume));
+  if (criterion === 'mode') return differ('volumeMode', claim.spec?.volumeMode, volumeMode);
+  if (criterion === 'access')
     return { ...differ('accessModes', claim.spec?.accessModes, accessModes, 'spec.accessModes[0]'), fix: accessModes[0] };
-  if (respect === 'size') {
+  if (criterion === 'size') {
     const wanted = claim.spec?.resources?.requests?.['storage'];
     return differ('storage', wanted, capacity?.['storage'], 'spec.resources.requests.storage', 'spec.capacity.storage');
   }
-  if (respect === 'selector') return { fields: [fieldOf(claim, 'spec.selector'), fieldOf(volume, 'metadata.labels')] };
-  if (respect !== 'untaken' || !suits(volume, claim, 'class')) return undefined;
+  if (criterion === 'selector') return { fields: [fieldOf(claim, 'spec.selector'), fieldOf(volume, 'metadata.labels')] };
+  if (criterion !== 'noOtherClaim' || !meetsCriteria(volume, claim, 'class')) return undefined;
   return { cause: { code: 'volumeTaken', params: { volume: name, holder: claimRef?.name ?? '' } }, fields: [fieldOf(claim, 'spec')] };
 }
 
@@ -73,7 +73,9 @@ function unusedVolume(cluster: ClusterReader, claim: PersistentVolumeClaim): Det
   const volumes = ownVolumes(cluster);
   if (storageClassOf(claim) !== defaultClassName(cluster) || namesOf(volumes).includes(claim.spec?.volumeName ?? '')) return undefined;
   const claims = cluster.listAll('persistentvolumeclaims') as readonly PersistentVolumeClaim[];
-  const unused = volumes.find((volume) => suits(volume, claim, 'phase') && claims.every((each) => differences(volume, each).length > 0));
+  const unused = volumes.find(
+    (volume) => meetsCriteria(volume, claim, 'phase') && claims.every((each) => differences(volume, each).length > 0),
+  );
   if (!unused) return undefined;
   const offer = {
     offered: storageClassOf(unused),
