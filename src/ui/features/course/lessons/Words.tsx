@@ -23,11 +23,24 @@ interface Parent {
   readonly children?: ReactNode;
 }
 
+/** Keeps a line from ending within a flag, where a student would type a space. */
+function withWholeFlags(command: string): ReactNode {
+  return command.split(/((?<= )--?[\w-]{1,24})/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <span key={index} className={styles['flag']}>
+        {part}
+      </span>
+    ),
+  );
+}
+
 function Code({ children }: Parent): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const hasTerminal = !useIsHidden('terminal');
   const text = typeof children === 'string' ? children.trimEnd() : '';
-  if (!hasTerminal || !RUNNABLE.test(text)) return <code>{text.replace(PROMPT, '')}</code>;
+  if (!hasTerminal || !RUNNABLE.test(text)) return <code>{withWholeFlags(text.replace(PROMPT, ''))}</code>;
   return (
     <button type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(text)}>
       <Icon name="play" />
