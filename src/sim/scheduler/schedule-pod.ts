@@ -1,5 +1,5 @@
 // Runs one scheduling attempt: PreFilter, Filter, PostFilter, PreScore, Score and node selection.
-// Pure: the caller assumes, nominates and evicts pods.
+// Changes nothing in the cluster: the caller assumes, nominates and evicts pods.
 import type { Prng } from '../../base/prng.ts';
 import { fitErrorMessage } from './fit-error.ts';
 import type { Attempt, AttemptDetail, BindWrite, ScoreColumnHead, ScoreRow, ScoreTerm } from './framework/attempt.ts';

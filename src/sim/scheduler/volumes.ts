@@ -19,7 +19,7 @@ export interface ClaimUse {
   /** '' if the claim names no class. */
   readonly className: string;
   readonly storageClass: StorageClass | undefined;
-  /** Set if the claim of an ephemeral volume belongs to another pod. */
+  /** Set if the claim of an ephemeral volume exists, but this pod is not its controller. */
   readonly ownerError: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-// A DaemonSet's status counts nodes, each represented by its oldest bound pod.
+// A DaemonSet's status counts nodes, each represented by its oldest pod, preferring bound ones.
 import { SECOND_US } from '../../../base/time.ts';
 import { isPodReady } from '../../api/conditions.ts';
 import type { DaemonSet, Pod } from '../../api/generated/types.ts';

@@ -45,15 +45,15 @@ export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): O
   if (selectsAll || set.metadata.deletionTimestamp !== undefined) return {};
 
   const { hash, history } = recordTemplate(context);
-  const isCacheCurrent = (): boolean => steps.remember(() => host.satisfied());
-  const mayAct = isCacheCurrent();
+  const areExpectationsSatisfied = (): boolean => steps.remember(() => host.satisfied());
+  const mayAct = areExpectationsSatisfied();
   let waitsUs: readonly number[] = [];
   const podFailure = catchSyncError(() => {
     if (!mayAct) return steps.action('waitForCache', {});
     const plan = planPlacement(context, hash, readPodsByNode(context));
     ({ waitsUs } = plan);
     carryOut(context, hash, plan, 'excess');
-    if (set.spec?.updateStrategy?.type === 'RollingUpdate' && isCacheCurrent())
+    if (set.spec?.updateStrategy?.type === 'RollingUpdate' && areExpectationsSatisfied())
       carryOut(context, hash, planRollingUpdate({ ...input, hash, byNode: readPodsByNode(context) }), 'update');
     return trimHistory(context, history);
   });

@@ -14,7 +14,7 @@ export interface PodSummary {
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   readonly terminating: readonly Pod[];
-  /** The pods that still have the tracking finalizer, and so are not in `status.succeeded` or `status.failed` yet. */
+  /** The pods that still have the tracking finalizer. The status does not count them yet, except the successes of an Indexed Job. */
   readonly withFinalizer: readonly Pod[];
   /** This and `failures` include the pods that the status does not count yet. */
   readonly successes: number;

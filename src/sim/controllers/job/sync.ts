@@ -29,20 +29,20 @@ export function explainJob({ key, job: { spec, status } }: SyncInput, actions: r
 }
 
 export function syncJob(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
-  const { job, unixUs, satisfied: isCacheCurrent } = input;
+  const { job, unixUs, satisfied: areExpectationsSatisfied } = input;
   const draft = draftOf(job);
   const context: JobContext = { job, draft, steps, host, unixUs };
   const summary = summarizePods(input, claimPods(context, input.pods));
   const { result, untilDeadlineUs } = checkTermination(job, summary, unixUs - (parseTime(draft.startTime ?? '') ?? unixUs));
   if (!job.spec?.suspend) draft.startTime ??= formatTime(unixUs);
 
-  const mayScalePods = !result && isCacheCurrent && job.metadata.deletionTimestamp === undefined;
+  const mayScalePods = !result && areExpectationsSatisfied && job.metadata.deletionTimestamp === undefined;
   let plan: PodPlan = { type: 'keep' };
   if (result) plan = { type: 'deleteCounted', pods: summary.active };
   else if (mayScalePods) plan = planPods(job, summary, unixUs);
   const requestError = carryOut(context, summary, plan);
   // A result is recorded only once every active pod is being deleted: the cache misses none, and no deletion failed.
-  const areAllStopping = isCacheCurrent && !requestError;
+  const areAllStopping = areExpectationsSatisfied && !requestError;
   let resultToRecord = areAllStopping ? result : undefined;
   if (!result && draft.active === 0) resultToRecord = resultFromCompletions(job, summary);
   if (mayScalePods && !resultToRecord) syncSuspendedCondition(context);

@@ -42,7 +42,7 @@ type Entry = 'success' | 'failure' | 'index' | 'none';
 
 /**
  * Writes the status, removes the finalizers of finished pods, and writes the status again with those pods counted. If there is a result and
- * no pod is left to count, the second write marks the Job Complete or Failed.
+ * no pod is uncounted or terminating, the second write marks the Job Complete or Failed.
  */
 export function writeStatusAndReleasePods(context: JobContext, summary: PodSummary, result: JobResult | undefined): void {
   const { job, draft, steps, host, unixUs } = context;

@@ -65,7 +65,7 @@ function resourcesBesidePods(scope: Scope): readonly GroupVersionResource[] {
     .map(({ gvr }) => gvr);
 }
 
-/** Deletes the pods first, and other resources only once no pod is left, because pods may depend on them, as on a NetworkPolicy. */
+/** Deletes the pods first. Other resources wait while pods are seen to remain, because pods may depend on them, as on a NetworkPolicy. */
 export function deleteContent(namespace: Namespace, steps: Steps, scope: Scope): readonly DeletionResult[] {
   const { name = '' } = namespace.metadata;
   const others = steps.remember(() => resourcesBesidePods(scope));
