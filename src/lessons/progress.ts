@@ -1,4 +1,5 @@
 // Records the student's progress in each task. It is saved with the lesson's cluster.
+import { isQuiet } from '../protocol/index.ts';
 import type { TaskRecord } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { saveLessonProgress } from '../state/clusters/open.ts';
@@ -14,6 +15,16 @@ export const currentRecord = (): TaskRecord => records()[useLesson.getState().at
 
 export const currentContext = (lesson: Lesson): TaskContext =>
   contextOf(lesson, locateRecords(records(), useWorld.getState().model.inputs), useLesson.getState().at);
+
+/** Whether the student has made more changes in the current task than its solution does. */
+export function hasDoneMore(): boolean {
+  const { lesson, at } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  if (!lesson || task?.kind !== 'deed') return false;
+  const { setupInputs, fromPosition } = currentContext(lesson);
+  const own = useWorld.getState().model.inputs.slice(setupInputs);
+  return own.filter(({ input, position }) => position >= fromPosition && !isQuiet(input)).length > task.solution.length;
+}
 
 /** Changes the record of the current task. */
 export function record(change: TaskRecord): void {

@@ -17,6 +17,8 @@ export default {
   },
   missed: {
     now: 'Not yet. ',
+    fields: 'In {{objects}}, {{fields}} is now: {{text}}',
+    noFields: 'Nothing in {{objects}} has a {{fields}} now.',
     prints: 'Now, “{{command}}” gives: {{text}}',
     silent: 'Now, “{{command}}” gives nothing.',
     wanted: 'Still wanted: ',
@@ -30,6 +32,7 @@ export default {
   wrongAnswer: '“{{answer}}” does not solve the task.',
   predict: 'Predict: ',
   point: ' Click it.',
+  predictedForTask: 'You took further steps, so your cluster may differ. With only the task’s steps:',
   predictedRight: 'Right. ',
   predictedWrong: 'Not quite. ',
   watch: 'See what happens',

@@ -17,6 +17,8 @@ export default {
   },
   missed: {
     now: '还没完成。',
+    fields: '{{objects}} 现在的 {{fields}} 是：{{text}}',
+    noFields: '现在在 {{objects}} 里找不到 {{fields}}。',
     prints: '现在“{{command}}”的结果是：{{text}}',
     silent: '现在“{{command}}”没有任何结果。',
     wanted: '还需要：',
@@ -30,6 +32,7 @@ export default {
   wrongAnswer: '“{{answer}}”还不能完成这个任务。',
   predict: '猜一猜：',
   point: '请在图中点击。',
+  predictedForTask: '你还做了别的操作，所以你的集群可能不一样。如果只做任务里的步骤：',
   predictedRight: '猜对了。',
   predictedWrong: '不太对。',
   watch: '看看结果',

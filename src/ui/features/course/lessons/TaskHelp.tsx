@@ -15,15 +15,19 @@ import { Words } from './Words.tsx';
 /** These findings point at the fault, which would spoil an exercise in finding it. */
 const CAUSES: ReadonlySet<Finding['code']> = new Set(['field', 'unset', 'closed', 'nameDenied', 'routeDenied', 'servicePortUnknown']);
 
-/** A longer command of a goal is written for the machine, usually with JSONPath. */
-const READABLE_COMMAND_MAX = 60;
+/** Matches `kubectl get OBJECTS -o jsonpath=…`, which a beginner cannot read. */
+const GETS_FIELDS = / get (.+?) -o '?jsonpath=/;
 
 function CurrentState({ finding }: { readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
-  const { command = '', text = '' } = finding.params ?? {};
-  const isGoalCommand = ['prints', 'silent', 'fails'].includes(finding.code);
-  if (!isGoalCommand || String(command).length > READABLE_COMMAND_MAX) return <Found finding={finding} />;
-  return <span className={styles['aside']}>{t(text === '' ? 'missed.silent' : 'missed.prints', { command, text })}</span>;
+  if (!['prints', 'silent', 'fails'].includes(finding.code)) return <Found finding={finding} />;
+  const command = String(finding.params?.['command']);
+  const text = finding.params?.['text'] ?? '';
+  const objects = GETS_FIELDS.exec(command)?.[1];
+  if (objects === undefined) return <>{t(text === '' ? 'missed.silent' : 'missed.prints', { command, text })}</>;
+  if (finding.code === 'fails') return <>{text}</>;
+  const fields = command.match(/\w+(?=\})/g)?.join('/');
+  return <>{t(text === '' ? 'missed.noFields' : 'missed.fields', { objects, fields, text })}</>;
 }
 
 function Missed({ task, finding }: { readonly task: Deed; readonly finding: Finding }): React.JSX.Element {

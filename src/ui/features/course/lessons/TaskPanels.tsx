@@ -5,6 +5,7 @@ import { hasCondition } from '../../../../lessons/goals/goal.ts';
 import type { Choice, Option, Prediction, Task } from '../../../../lessons/lesson.ts';
 import { choose, giveAnswer, watchOutcome } from '../../../../lessons/player.ts';
 import { predict } from '../../../../lessons/predictions.ts';
+import { hasDoneMore } from '../../../../lessons/progress.ts';
 import { shownOrder } from '../../../../lessons/shuffle.ts';
 import { useLesson } from '../../../../lessons/state.ts';
 import { useCluster } from '../../../../state/clusters/current.ts';
@@ -115,6 +116,7 @@ export function Verdict({ option, isQuoted = false }: { readonly option: Option;
           <Words text={option.text} label />
         </span>
       )}
+      {hasDoneMore() && <span className={styles['aside']}>{t('predictedForTask')}</span>}
       <strong>{t(option.right ? 'predictedRight' : 'predictedWrong')}</strong>
       {option.because && <Words text={option.because} />}
     </p>
