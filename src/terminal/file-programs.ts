@@ -4,7 +4,7 @@ import { type Args, readArgs } from '../shell/programs/args.ts';
 import { type Directory, HOME, baseName, pathBelow } from './directory.ts';
 import { noSuchFile } from './missing-programs.ts';
 import { NO_OUTPUT, type ProgramResult, failed, out } from './output.ts';
-import { type Process, type Program, optionsIn, readAll, refuseOptions } from './process.ts';
+import { type Process, type TerminalProgram, optionsIn, readAll, refuseOptions } from './process.ts';
 import { merged } from './transcript.ts';
 
 /** Options that change only what a program prints. They are accepted with a remark. */
@@ -13,7 +13,7 @@ const VERBOSE = /^-(?:v|-verbose)$/;
 
 /** Makes a program that has the given options and requires at least `required` operands. */
 const program =
-  (name: string, options: string, required: number, run: (args: Args, process: Process) => ReturnType<Program>): Program =>
+  (name: string, options: string, required: number, run: (args: Args, process: Process) => ReturnType<TerminalProgram>): TerminalProgram =>
   async (words, process) => {
     const args = readArgs(
       words.filter((word) => word !== '--'),
@@ -156,7 +156,7 @@ function ownerPermissions(mode: string, before: string): string {
 }
 
 /** A mode such as `-x` looks like an option, so chmod reads its arguments itself. */
-const chmod: Program = (args, process) => {
+const chmod: TerminalProgram = (args, process) => {
   const { files, around } = process;
   const [mode = '', ...paths] = args.filter((arg) => arg !== '-R');
   if (paths.length === 0) return failed('chmod: missing operand');
@@ -181,7 +181,7 @@ function tee(args: Args, process: Process): ProgramResult {
   return out(input);
 }
 
-export const FILE_PROGRAMS: Readonly<Record<string, Program>> = {
+export const FILE_PROGRAMS: Readonly<Record<string, TerminalProgram>> = {
   cd: program('cd', '', 0, cd),
   chmod,
   cp: program('cp', '-r -R --recursive -a -f -i -n -p', 2, (args, process) => copyOrMove('cp', args, process)),

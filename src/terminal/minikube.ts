@@ -4,7 +4,7 @@ import { readArgs } from '../shell/programs/args.ts';
 import { kubectl } from './kubectl.ts';
 import { notSimulated } from './missing-programs.ts';
 import { type ProgramResult, out } from './output.ts';
-import { type Process, type Program, type TextKey, asResult, refuse } from './process.ts';
+import { type Process, type TerminalProgram, type TextKey, asResult, refuse } from './process.ts';
 
 const ADDRESS = '{.items[0].status.addresses[?(@.type=="InternalIP")].address}';
 const NODE_PORTS = '{range .spec.ports[*]}{.nodePort}{"\\n"}{end}';
@@ -38,7 +38,7 @@ async function addKindContext(args: readonly string[], process: Process): Promis
   return { ...said, stdout: `${said.stdout}${process.around.say('minikube.context', { context })}\n` };
 }
 
-export const kind: Program = ([verb = '', ...args], process) => {
+export const kind: TerminalProgram = ([verb = '', ...args], process) => {
   if (verb === 'create') return addKindContext(args, process);
   return verb === 'delete' || verb === 'load' ? explain('kind', verb, process) : notSimulated('kind', process);
 };
@@ -49,7 +49,7 @@ async function status(process: Process): Promise<ProgramResult> {
   return out(`minikube\ntype: Control Plane\n${lines}\n\n`, isUp ? 0 : EXIT_CODE_STOPPED);
 }
 
-export const minikube: Program = async ([verb = '', ...args], process) => {
+export const minikube: TerminalProgram = async ([verb = '', ...args], process) => {
   const { around, hear, signal } = process;
   const command = (words: readonly string[]): readonly string[] => (words[0] === '--' ? words.slice(1) : words);
   const address = async (): Promise<string> => (await kubectl(['get', 'nodes', '-o', `jsonpath=${ADDRESS}`], process)).stdout.trim();

@@ -8,6 +8,7 @@ import type { Files } from './files.ts';
 import { EXIT_CODE_INTERRUPTED, type ProgramOutput, type ProgramResult, failed } from './output.ts';
 import type { Web } from './web/requests.ts';
 import type { ClusterOptions } from '../base/compat/versions.ts';
+import type { Program } from '../shell/program.ts';
 
 type Texts = typeof en;
 export type TextKey = { [K in keyof Texts]: Texts[K] extends string ? K : `${K}.${keyof Texts[K] & string}` }[keyof Texts];
@@ -53,7 +54,7 @@ export interface Process {
   runShell(script: ShellNode, words: readonly string[], prepare: (variables: Variables) => void): Promise<ProgramResult>;
 }
 
-export type Program = (args: readonly string[], process: Process) => ProgramResult | Promise<ProgramResult>;
+export type TerminalProgram = Program<Process, ProgramResult | Promise<ProgramResult>>;
 
 export const asResult = (programOutput: ProgramOutput): ProgramResult => ({
   ...programOutput,

@@ -43,7 +43,7 @@ export async function runProgram(words: readonly string[], given: Process): Prom
   if (isKubectlLine(words)) return kubectl(words, given);
   const process = await withKubeconfigFile(args, given);
   return (
-    PROGRAMS.get(name)?.(args, process) ??
+    PROGRAMS.get(name)?.(args, process, name) ??
     external(name, args, process) ??
     builtin(name, args, process) ??
     filter(name, args, process) ??

@@ -4,7 +4,7 @@ import { ASSIGNMENT, type Variables } from '../shell/variables.ts';
 import { baseName } from './directory.ts';
 import { noSuchFile, notSimulated } from './missing-programs.ts';
 import { type ProgramResult, failed, out } from './output.ts';
-import { type Process, type Program, readAll, refuse, refuseOptions } from './process.ts';
+import { type Process, type TerminalProgram, readAll, refuse, refuseOptions } from './process.ts';
 
 const SHELLS = ['sh', 'bash', 'zsh'];
 const EXIT_CODE_CANNOT_EXECUTE = 126;
@@ -47,7 +47,7 @@ function applyOptions({ changes }: ShellOptions, variables: Variables): void {
     else variables.delete(name);
 }
 
-const set: Program = (args, process) => {
+const set: TerminalProgram = (args, process) => {
   const { variables } = process;
   const options = readOptions(args);
   const refusal = refuseUnknown('set', options, process, []);
@@ -74,7 +74,7 @@ function shell(name: string, args: readonly string[], process: Process): Program
   return text === undefined ? { ...noSuchFile(`${name}: ${first}`, first, process), exitCode: EXIT_CODE_NOT_FOUND } : run(text, operands);
 }
 
-const source: Program = ([path, ...args], process) => {
+const source: TerminalProgram = ([path, ...args], process) => {
   if (path === undefined) return failed('source: filename argument required', 2);
   const text = process.files.read(path);
   return text === undefined ? noSuchFile(`source: ${path}`, path, process) : process.source(parseShell(text, 'bash'), [path, ...args]);
@@ -96,7 +96,7 @@ export function runPath(path: string, args: readonly string[], process: Process)
 }
 
 /** Every file and program here belongs to the user, so sudo only runs its command. */
-const sudo: Program = (args, process) => {
+const sudo: TerminalProgram = (args, process) => {
   const start = args.findIndex((word) => !word.startsWith('-'));
   const [options, words] = start < 0 ? [args, []] : [args.slice(0, start), args.slice(start)];
   if (words.length === 0) return refuse(process.around.say('inShell', { name: 'sudo' }));
@@ -114,8 +114,8 @@ const sudo: Program = (args, process) => {
   );
 };
 
-export const SCRIPT_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...Object.fromEntries(SHELLS.map((name): [string, Program] => [name, (args, process) => shell(name, args, process)])),
+export const SCRIPT_PROGRAMS: Readonly<Record<string, TerminalProgram>> = {
+  ...Object.fromEntries(SHELLS.map((name): [string, TerminalProgram] => [name, (args, process) => shell(name, args, process)])),
   '.': source,
   set,
   source,

@@ -54,8 +54,19 @@ export interface CatalogueImage {
   };
   /** The program exits with 1 unless one of these variables is set. */
   readonly requiresEnv?: readonly string[];
+  /** The command, volumes and labels in the image's configuration, as Docker shows them. */
+  readonly command?: readonly string[];
+  readonly volumes?: readonly string[];
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Its server listens, but does none of the real program's work. */
+  readonly isPlaceholder?: boolean;
+  /** Its configuration files are simulated. Those of other images that are based on nginx are unknown. */
+  readonly isOfficialNginx?: boolean;
+  /** Its default command is another program than a shell, although its kind is `shell`. */
+  readonly opensNoShell?: boolean;
 }
 
+const ENTRYPOINT = 'docker-entrypoint.sh';
 const MB = 1_000_000;
 const VERSION = String.raw`v?\d+(?:\.\d+){0,3}`;
 const tags = (variants: string): RegExp => new RegExp(`^(?:latest|(?:${VERSION})(?:-(?:${variants})[\\w.]*)*|(?:${variants})[\\w.-]*)$`);
@@ -91,7 +102,7 @@ function nodeServer(...args: Parameters<typeof server>): CatalogueImage {
   return image;
 }
 
-function shell(repository: string, tagPattern: RegExp, sizeMB: number): CatalogueImage {
+function shell(repository: string, tagPattern: RegExp, sizeMB: number, more: Partial<CatalogueImage> = {}): CatalogueImage {
   return {
     repository,
     tags: tagPattern,
@@ -101,6 +112,7 @@ function shell(repository: string, tagPattern: RegExp, sizeMB: number): Catalogu
     ports: [],
     startMs: 5,
     memoryMi: 1,
+    ...more,
   };
 }
 
@@ -160,37 +172,62 @@ export const CATALOGUE: readonly CatalogueImage[] = [
     httpPaths: INDEX,
     accessLog: 'nginx',
     stop: { exitCode: 0, afterMs: 120 },
+    command: [`/${ENTRYPOINT}`, 'nginx', '-g', 'daemon off;'],
+    labels: { maintainer: 'NGINX Docker Maintainers <docker-maint@nginx.com>' },
+    isOfficialNginx: true,
   }),
-  server('docker.io/nginxinc/nginx-unprivileged', NGINX_TAGS, 72, [8080], 120, 6, { httpPaths: INDEX, accessLog: 'nginx' }),
+  server('docker.io/nginxinc/nginx-unprivileged', NGINX_TAGS, 72, [8080], 120, 6, {
+    httpPaths: INDEX,
+    accessLog: 'nginx',
+    isOfficialNginx: true,
+  }),
   server('registry.k8s.io/nginx-slim', tags('alpine'), 86, [80], 120, 5, { httpPaths: INDEX, accessLog: 'nginx' }),
   server('docker.io/bprashanth/nginxhttps', anyTag, 55, [80, 443], 150, 6, { httpPaths: INDEX, accessLog: 'nginx' }),
-  server('docker.io/library/httpd', tags(DEBIAN), 58, [80], 150, 9, { httpPaths: INDEX, accessLog: 'apache' }),
-  server('docker.io/library/caddy', tags('alpine|builder'), 20, [80, 443], 120, 12),
-  server('docker.io/library/traefik', tags('alpine'), 52, [80], 300, 30, { entrypoint: true }),
-  server('docker.io/library/redis', tags(DEBIAN), 52, [6379], 80, 8),
+  server('docker.io/library/httpd', tags(DEBIAN), 58, [80], 150, 9, {
+    httpPaths: INDEX,
+    accessLog: 'apache',
+    command: ['httpd-foreground'],
+  }),
+  server('docker.io/library/caddy', tags('alpine|builder'), 20, [80, 443], 120, 12, { isPlaceholder: true }),
+  server('docker.io/library/traefik', tags('alpine'), 52, [80], 300, 30, { entrypoint: true, isPlaceholder: true }),
+  server('docker.io/library/redis', tags(DEBIAN), 52, [6379], 80, 8, { command: [ENTRYPOINT, 'redis-server'], volumes: ['/data'] }),
   server('docker.io/library/memcached', tags(DEBIAN), 33, [11211], 40, 5),
   server('docker.io/library/postgres', tags(DEBIAN), 158, [5432], 1800, 40, {
     stop: { exitCode: 0, afterMs: 400 },
     requiresEnv: POSTGRES_PASSWORD,
+    command: [ENTRYPOINT, 'postgres'],
+    volumes: ['/var/lib/postgresql/data'],
   }),
   server('docker.io/library/mysql', tags('oracle|debian|lts|innovation'), 240, [3306], 7000, 350, {
     stop: { exitCode: 0, afterMs: 1500 },
     requiresEnv: ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD_FILE'],
+    command: [ENTRYPOINT, 'mysqld'],
+    volumes: ['/var/lib/mysql'],
   }),
   server('docker.io/library/mariadb', tags('noble|jammy|lts|ubi'), 118, [3306], 3000, 90, {
     stop: { exitCode: 0, afterMs: 800 },
     requiresEnv: ['MARIADB_ROOT_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD'],
+    command: [ENTRYPOINT, 'mariadbd'],
+    volumes: ['/var/lib/mysql'],
   }),
   server('docker.io/library/mongo', tags('noble|jammy|focal|bionic|xenial'), 270, [27017], 1500, 160, {
     stop: { exitCode: 0, afterMs: 500 },
+    command: [ENTRYPOINT, 'mongod'],
+    volumes: ['/data/configdb', '/data/db'],
   }),
-  server('docker.io/library/rabbitmq', tags('management|alpine'), 105, [5672, 15672], 5000, 130, { stop: { exitCode: 0, afterMs: 1500 } }),
-  server('docker.io/library/wordpress', tags('php|apache|fpm'), 220, [80], 900, 60),
-  server('docker.io/library/mongo-express', tags(DEBIAN), 60, [8081], 1200, 60),
-  server('docker.io/library/tomcat', tags('jdk|jre|alpine'), 180, [8080], 1500, 110),
-  server('docker.io/library/adminer', tags('standalone|fastcgi'), 40, [8080], 150, 12),
-  server('docker.io/library/phpmyadmin', tags('apache|fpm'), 200, [80], 500, 30),
-  server('docker.io/library/registry', tags('alpine'), 10, [5000], 100, 12),
+  server('docker.io/library/rabbitmq', tags('management|alpine'), 105, [5672, 15672], 5000, 130, {
+    stop: { exitCode: 0, afterMs: 1500 },
+    isPlaceholder: true,
+  }),
+  server('docker.io/library/wordpress', tags('php|apache|fpm'), 220, [80], 900, 60, { isPlaceholder: true }),
+  server('docker.io/library/mongo-express', tags(DEBIAN), 60, [8081], 1200, 60, { isPlaceholder: true }),
+  server('docker.io/library/tomcat', tags('jdk|jre|alpine'), 180, [8080], 1500, 110, {
+    command: ['catalina.sh', 'run'],
+    isPlaceholder: true,
+  }),
+  server('docker.io/library/adminer', tags('standalone|fastcgi'), 40, [8080], 150, 12, { isPlaceholder: true }),
+  server('docker.io/library/phpmyadmin', tags('apache|fpm'), 200, [80], 500, 30, { isPlaceholder: true }),
+  server('docker.io/library/registry', tags('alpine'), 10, [5000], 100, 12, { isPlaceholder: true }),
   server('registry.k8s.io/ingress-nginx/controller', anyTag, 105, [80, 443, 8443, 10254], 1200, 90, {
     entrypoint: true,
     actor: { kind: 'ingress-nginx' },
@@ -201,13 +238,13 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   }),
   server('ghcr.io/nginx/nginx-gateway-fabric/nginx', anyTag, 60, [], 300, 12, { entrypoint: true }),
   server('ghcr.io/stefanprodan/podinfo', anyTag, 24, [9898, 9797, 9999], 100, 14),
-  server('gcr.io/kuar-demo/kuard-amd64', anyTag, 8, [8080], 60, 8, { entrypoint: true }),
+  server('gcr.io/kuar-demo/kuard-amd64', anyTag, 8, [8080], 60, 8, { entrypoint: true, isPlaceholder: true }),
   server('docker.io/nginxdemos/hello', tags('plain-text'), 20, [80], 120, 6),
   server('docker.io/nginxdemos/nginx-hello', tags('plain-text'), 20, [8080], 120, 6),
-  server('docker.io/prom/node-exporter', tags('distroless'), 13, [9100], 100, 12, { entrypoint: true }),
-  server('quay.io/fluentd_elasticsearch/fluentd', anyTag, 60, [24224, 24231], 1500, 60, { entrypoint: true }),
-  server('docker.io/fluent/fluentd', anyTag, 88, [24224], 1500, 60, { entrypoint: true }),
-  server('docker.io/fluent/fluent-bit', tags('debug'), 38, [2020], 300, 15, { entrypoint: true }),
+  server('docker.io/prom/node-exporter', tags('distroless'), 13, [9100], 100, 12, { entrypoint: true, isPlaceholder: true }),
+  server('quay.io/fluentd_elasticsearch/fluentd', anyTag, 60, [24224, 24231], 1500, 60, { entrypoint: true, isPlaceholder: true }),
+  server('docker.io/fluent/fluentd', anyTag, 88, [24224], 1500, 60, { entrypoint: true, isPlaceholder: true }),
+  server('docker.io/fluent/fluent-bit', tags('debug'), 38, [2020], 300, 15, { entrypoint: true, isPlaceholder: true }),
   server('docker.io/traefik/whoami', tags('alpine'), 3, [80], 20, 4, {
     entrypoint: true,
     bare: true,
@@ -217,8 +254,8 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   server('docker.io/crccheck/hello-world', anyTag, 1.5, [8000], 20, 2, { entrypoint: true }),
   server('docker.io/hashicorp/http-echo', tags('alpine'), 4, [5678], 20, 4, { entrypoint: true, bare: true }),
   server('docker.io/kicbase/echo-server', tags('alpine'), 2, [8080], 20, 4, { entrypoint: true, portVariable: 'PORT' }),
-  server('docker.io/prom/prometheus', tags('distroless'), 120, [9090], 900, 60, { entrypoint: true }),
-  server('docker.io/grafana/grafana', tags('ubuntu'), 150, [3000], 2500, 80, { entrypoint: true }),
+  server('docker.io/prom/prometheus', tags('distroless'), 120, [9090], 900, 60, { entrypoint: true, isPlaceholder: true }),
+  server('docker.io/grafana/grafana', tags('ubuntu'), 150, [3000], 2500, 80, { entrypoint: true, isPlaceholder: true }),
   server('docker.io/stefanprodan/podinfo', tags('alpine'), 24, [9898, 9999], 100, 14),
   server('registry.k8s.io/echoserver', tags('arm'), 43, [8080], 150, 6),
   server('registry.k8s.io/kubernetes-zookeeper', anyTag, 180, [2181, 2888, 3888], 2500, 120),
@@ -252,6 +289,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   nodeServer('gcr.io/google-samples/kubernetes-bootcamp', /^(?:latest|v[12])$/, 84, [8080], 300, 30, { hasOnlyListedTags: true }),
   {
     repository: 'docker.io/polinux/stress',
+    opensNoShell: true,
     tags: tags('arm'),
     sizeBytes: 4_000_000,
     kind: 'shell',
@@ -260,20 +298,20 @@ export const CATALOGUE: readonly CatalogueImage[] = [
     startMs: 5,
     memoryMi: 2,
   },
-  { ...shell('docker.io/vish/stress', tags('arm'), 1.5), entrypoint: true, program: 'stress' },
-  shell('docker.io/library/centos', tags('centos'), 76),
+  { ...shell('docker.io/vish/stress', tags('arm'), 1.5, { opensNoShell: true }), entrypoint: true, program: 'stress' },
+  shell('docker.io/library/centos', tags('centos'), 76, { command: ['/bin/bash'] }),
   shell('docker.io/library/busybox', tags('glibc|musl|uclibc|stable|unstable'), 2.2),
-  shell('docker.io/library/alpine', tags('edge'), 3.8),
-  shell('docker.io/library/debian', tags(`${DEBIAN}|stable|testing|unstable|sid`), 49),
+  shell('docker.io/library/alpine', tags('edge'), 3.8, { command: ['/bin/sh'] }),
+  shell('docker.io/library/debian', tags(`${DEBIAN}|stable|testing|unstable|sid`), 49, { command: ['bash'] }),
   shell('registry.k8s.io/build-image/debian-base', tags('bookworm'), 31),
-  shell('docker.io/library/ubuntu', tags('noble|jammy|focal|bionic|xenial|trusty|rolling|devel'), 30),
-  shell('docker.io/library/fedora', tags('rawhide'), 62),
+  shell('docker.io/library/ubuntu', tags('noble|jammy|focal|bionic|xenial|trusty|rolling|devel'), 30, { command: ['/bin/bash'] }),
+  shell('docker.io/library/fedora', tags('rawhide'), 62, { command: ['/bin/bash'] }),
   shell('docker.io/library/bash', tags('alpine|devel'), 6),
-  shell('docker.io/library/python', tags(DEBIAN), 360),
-  shell('docker.io/library/node', tags(`${DEBIAN}|lts|current`), 390),
+  shell('docker.io/library/python', tags(DEBIAN), 360, { command: ['python3'], opensNoShell: true }),
+  shell('docker.io/library/node', tags(`${DEBIAN}|lts|current`), 390, { command: [ENTRYPOINT, 'node'], opensNoShell: true }),
   shell('docker.io/library/golang', tags(DEBIAN), 300),
-  shell('docker.io/library/perl', tags(`${DEBIAN}|threaded|stable`), 340),
-  shell('docker.io/library/ruby', tags(DEBIAN), 360),
+  shell('docker.io/library/perl', tags(`${DEBIAN}|threaded|stable`), 340, { opensNoShell: true }),
+  shell('docker.io/library/ruby', tags(DEBIAN), 360, { opensNoShell: true }),
   shell('docker.io/library/openjdk', tags(`${DEBIAN}|jdk|jre|oracle|oraclelinux`), 240),
   shell('docker.io/library/eclipse-temurin', tags(`${DEBIAN}|jdk|jre|ubi|noble|jammy`), 230),
   ...['maven', 'gradle', 'amazoncorretto'].map((name) => shell(`docker.io/library/${name}`, anyTag, 250)),
@@ -287,6 +325,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   shell('docker.io/nicolaka/netshoot', tags('arm'), 200),
   {
     repository: 'docker.io/library/hello-world',
+    command: ['/hello'],
     tags: tags('linux|nanoserver'),
     sizeBytes: 3_100,
     kind: 'once',

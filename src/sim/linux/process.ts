@@ -12,6 +12,7 @@ import type { Unsimulated } from '../../base/unsimulated.ts';
 import type { ServerSetup } from '../wire/servers.ts';
 import type { BareMachine } from '../wire/setup.ts';
 import type { Dialect } from '../../shell/dialect.ts';
+import type { Program } from '../../shell/program.ts';
 
 /** A program's environment: its files, streams and host. */
 export interface ToolProcess {
@@ -54,7 +55,7 @@ export interface ToolProcess {
   readonly kernel: KernelView | undefined;
 }
 
-export type Tool = (args: readonly string[], process: ToolProcess, name: string) => number;
+export type Tool = Program<ToolProcess, number>;
 
 /** The extended environment of larger programs, such as servers and network clients. */
 export interface ProgramProcess extends ToolProcess, Connections {
@@ -70,8 +71,7 @@ export interface ProgramProcess extends ToolProcess, Connections {
   guessed: AssumedProgram | undefined;
 }
 
-/** Returns its exit code, or undefined to leave the command to the ordinary program of that name. */
-export type MachineProgram = (args: readonly string[], process: ProgramProcess) => number | undefined;
+export type MachineProgram = Program<ProgramProcess>;
 export type MachinePrograms = ReadonlyMap<string, MachineProgram>;
 
 /** Machine details that programs can read. */

@@ -120,7 +120,7 @@ export function inputOf({ stdin }: ContainerConfig): ProcessInput {
 export function defaultShell(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
   const program = !config.hasGenericImage && image.kind === 'shell' ? installedShell.get().promptProgram(config.image) : undefined;
   if (program !== undefined) return [program];
-  return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
+  return image.kind === 'shell' && !image.opensNoShell ? ['sh'] : undefined;
 }
 
 /** Returns the image's shell prompt. */

@@ -8,21 +8,14 @@ import { programOf } from './server-programs.ts';
 import { bindPorts, hasKnownFiles, writeServerFiles } from './start-errors.ts';
 import { installedShell } from '../software.ts';
 
-/** Catalogue servers that only listen. */
-const PLACEHOLDERS =
-  /^(?:caddy|traefik|rabbitmq|wordpress|mongo-express|tomcat|adminer|phpmyadmin|registry|kuard-amd64|node-exporter|fluentd|fluent-bit|prometheus|grafana)$/;
-
 /** Whether the catalogue knows the image, but its server only listens. */
 export function onlyListens(image: CatalogueImage): boolean {
   if (image.actor || image.isStandIn) return false;
   const program = programOf(image);
-  return PLACEHOLDERS.test(program) || program === 'kubernetes-zookeeper' || (image.bringsPrograms === true && !isDemoApp(image));
+  return image.isPlaceholder || program === 'kubernetes-zookeeper' || (image.bringsPrograms === true && !isDemoApp(image));
 }
 
-/** Whether this is an official nginx image, whose configuration is simulated. Other nginx-based images have unknown configurations. */
-export function isOfficialNginx({ repository }: CatalogueImage): boolean {
-  return repository === 'docker.io/library/nginx' || repository === 'docker.io/nginxinc/nginx-unprivileged';
-}
+export const isOfficialNginx = (image: CatalogueImage): boolean => image.isOfficialNginx === true;
 
 /** Runs the nginx image's entrypoint, or the command that replaces it. */
 export function startNginx(words: readonly string[], process: ServerProcess, usesEntrypoint: boolean): number {
@@ -41,7 +34,7 @@ function noteUnsimulated(image: CatalogueImage, words: readonly string[], proces
     if (accesses && (isNamed || isConfigurationPath(path))) unsimulated.push({ kind: 'configuration', name: path });
   }
   const isRestricted = user.uid !== 0 || files.isReadOnly('/');
-  if (PLACEHOLDERS.test(program) || program === 'gb-frontend' || (image.bringsPrograms && !isDemoApp(image)))
+  if (image.isPlaceholder || program === 'gb-frontend' || (image.bringsPrograms && !isDemoApp(image)))
     unsimulated.push({ kind: 'program', name });
   else if (isRestricted && /nginx|echoserver|hpa-example|frontend/.test(program) && !hasKnownFiles(program) && image.ports.length > 0)
     unsimulated.push({ kind: 'restrictions', name });

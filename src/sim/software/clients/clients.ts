@@ -13,8 +13,9 @@ import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from '../../linux/reach.ts';
 import type { ClientProcess } from '../../linux/reach.ts';
 import { listen } from '../../node/process/start-errors.ts';
+import type { Program } from '../../../shell/program.ts';
 
-type Client = (args: readonly string[], process: ClientProcess) => number | undefined;
+type Client = Program<ClientProcess>;
 
 const UNTRUSTED =
   'SSL certificate problem: unable to get local issuer certificate\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the webpage mentioned above.';

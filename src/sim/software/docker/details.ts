@@ -14,7 +14,7 @@ import { DEFAULT_PATH } from '../images/base-images.ts';
 import { mergeVariables } from './image-config.ts';
 import { interfacesOf, macOf } from './network.ts';
 import type { Interface } from './network.ts';
-import { argvOf, declaredBy, exposedPortsOf, imageLabelsOf, volumePathsOf } from './public-images.ts';
+import { argvOf, exposedPortsOf, imageLabelsOf, volumePathsOf } from './public-images.ts';
 import { dnsNamesOf } from './routing.ts';
 
 const timeOf = (unixUs: number): string => (unixUs === 0 ? '0001-01-01T00:00:00Z' : formatMicroTime(unixUs));
@@ -44,7 +44,7 @@ function withDeclared(
   entrypoint: readonly string[],
   cmd: readonly string[],
 ): Pick<ImageConfig, 'entrypoint' | 'cmd'> {
-  const declared = entrypoint.length === 0 && base !== SCRATCH ? (declaredBy(base).command ?? []) : [];
+  const declared = entrypoint.length === 0 && base !== SCRATCH ? (pulledImage(base).command ?? []) : [];
   const script = declared.filter((word) => word.endsWith('entrypoint.sh'));
   return { entrypoint: [...entrypoint, ...script], cmd: cmd.length > 0 ? cmd : declared.slice(script.length) };
 }

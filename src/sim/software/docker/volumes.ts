@@ -17,7 +17,7 @@ import { daemonError, updateDocker } from '../../node/runtime/docker-state.ts';
 import type { DockerContainer } from '../../node/runtime/docker-state.ts';
 import { withFiles, withNodeFiles } from './workspace.ts';
 import { mayBeFile } from '../../node/process/mount-conflicts.ts';
-import { declaredBy } from './public-images.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 
 const DATA_FOLDER = /^\/(?:var\/lib\/|data\/db)/;
 
@@ -88,7 +88,7 @@ export function prepareVolumes(state: RuntimeState, volumes: readonly VolumeBind
     }
     // A database fills its data directory with files that are not simulated.
     for (const { source, target, tmpfs } of config.command.length === 0 ? volumes : [])
-      if (!tmpfs && DATA_FOLDER.test(target) && declaredBy(config.image).volumes.includes(target))
+      if (!tmpfs && DATA_FOLDER.test(target) && pulledImage(config.image).volumes?.includes(target))
         files.assumeFolder(hostPathOf(source), 0);
   });
 }

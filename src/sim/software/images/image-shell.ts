@@ -2,6 +2,7 @@
 import type { Variables } from '../../../shell/variables.ts';
 import type { Userland } from '../../linux/host.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
+import type { Program } from '../../../shell/program.ts';
 
 export interface ImageShell extends ProgramProcess {
   readonly userland: Userland;
@@ -20,8 +21,7 @@ export interface ImageShell extends ProgramProcess {
   simulate(name: string, args: readonly string[]): number | undefined;
 }
 
-/** Returns the exit code, or undefined if it does not handle these arguments. */
-export type ImageProgram = (args: readonly string[], shell: ImageShell, name: string) => number | undefined;
+export type ImageProgram = Program<ImageShell>;
 
 /** Prints an error and returns the exit code. */
 export function failWith(shell: ImageShell, exitCode: number, text: string): number {

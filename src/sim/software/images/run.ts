@@ -150,7 +150,7 @@ export function runInImage(program: string, args: readonly string[], shell: Imag
   if ((program === 'source' || program === '[[') && isInDash()) return shellError(program, shell);
   if (program === 'echo' && isInDash()) return dashEcho(args, shell);
   if (BUILTINS.has(program)) return shell.simulate(program, args) ?? assumeProgram(program, [], shell, true);
-  const exitCode = shell.userland.programs?.get(plainName(program))?.(args, shell);
+  const exitCode = shell.userland.programs?.get(plainName(program))?.(args, shell, plainName(program));
   if (exitCode !== undefined) return exitCode;
   const found = locateIn(shell, program);
   switch (found.is) {

@@ -16,7 +16,10 @@ function oomReport({ pid, name, uid, memoryBytes, cgroup, limitedCgroup }: OomKi
   ];
 }
 
-export const dmesg: LinuxTool = (args, shell, { snapshot: { bootUnixUs, cgroupVersion, oomKills } }) => {
+export const dmesg: LinuxTool = (args, shell) => {
+  const {
+    snapshot: { bootUnixUs, cgroupVersion, oomKills },
+  } = shell.kernel;
   if (!shell.isCapable('SYSLOG')) return fail(shell, 'dmesg: klogctl: Operation not permitted');
   const hasDates = args.includes('-T') || args.includes('--ctime');
   const stamp = (unixUs: number): string =>

@@ -1,8 +1,8 @@
 // The programs that read or change the Linux model in a login or exec session.
 import { dmesg } from './dmesg.ts';
 import { hostname, ip, lsns, nsenter, unshare } from './namespaces.ts';
-import { ps, top, viewOfLonePs, watch } from './procps.ts';
-import type { LinuxShell, LinuxTool } from './shell.ts';
+import { ps, top, watch } from './procps.ts';
+import { type LinuxShell, type LinuxTool, hasKernel } from './shell.ts';
 import { jobs, kill, killByName } from './signals.ts';
 
 const MIB = 2 ** 20;
@@ -11,7 +11,7 @@ const MALLOC_MIB_PER_SECOND = 5;
 const MALLOC_SECONDS = 200;
 
 /** Two threads that loop for ever. */
-const busyloop: LinuxTool = (args, shell, _kernel, name) =>
+const busyloop: LinuxTool = (args, shell, name) =>
   shell.runTask([name, ...args], {}, () => {
     shell.load.add(shell.nowUs, Infinity, BUSYLOOP_MILLI);
     shell.runForever();
@@ -19,7 +19,7 @@ const busyloop: LinuxTool = (args, shell, _kernel, name) =>
   });
 
 /** Allocates memory steadily, then holds it. */
-const malloc: LinuxTool = (args, shell, _kernel, name) =>
+const malloc: LinuxTool = (args, shell, name) =>
   shell.runTask([name, ...args], {}, () => {
     const [fromUs, perSecond] = [shell.nowUs, MALLOC_MIB_PER_SECOND * MIB];
     shell.emit(`Allocating ${MALLOC_MIB_PER_SECOND} MiB a second, up to ${MALLOC_MIB_PER_SECOND * MALLOC_SECONDS} MiB\n`);
@@ -59,6 +59,6 @@ export const isLinuxTool = (name: string): boolean => TOOLS.has(name);
 export function runLinuxTool(name: string, args: readonly string[], shell: LinuxShell): number | undefined {
   const tool = shell.isSession || (name === 'ps' && shell.hasGnuTools) ? TOOLS.get(name) : undefined;
   if (!tool || (LAB_PROGRAMS.includes(name) ? !shell.isOnMachine : name !== 'jobs' && !shell.hasProgram(name))) return undefined;
-  const kernel = shell.kernel ?? (name === 'ps' && shell.hasGnuTools ? viewOfLonePs([name, ...args], shell) : undefined);
-  return kernel && tool(args, shell, kernel, name);
+  if (hasKernel(shell)) return tool(args, shell, name);
+  return name === 'ps' && shell.hasGnuTools ? ps(args, shell, name) : undefined;
 }

@@ -59,7 +59,8 @@ function lsnsRows({ snapshot, self }: KernelView, types: readonly string[], task
     });
 }
 
-export const lsns: LinuxTool = (words, shell, kernel) => {
+export const lsns: LinuxTool = (words, shell) => {
+  const { kernel } = shell;
   const unknown = unknownOption('lsns', words, 'tpolnu', ['type', 'task', 'output', 'list', 'noheadings', 'notruncate'], 'tpo');
   if (unknown) return fail(shell, unknown);
   const args = readArgs(words, 'tpo', ['type', 'task', 'output']);
@@ -116,7 +117,7 @@ function execute(shell: LinuxShell, name: string, program: readonly string[]): n
   return NOT_FOUND;
 }
 
-export const unshare: LinuxTool = (words, shell, _kernel, name) => {
+export const unshare: LinuxTool = (words, shell, name) => {
   const { options, program } = splitCommand(words, shell);
   const unknown = unknownOption(name, options, 'imnpuf', [...LONG_FLAGS, 'fork', 'mount-proc']);
   if (unknown) return fail(shell, unknown);
@@ -130,7 +131,8 @@ export const unshare: LinuxTool = (words, shell, _kernel, name) => {
   return shell.runTask([name, ...words], changes, () => shell.runTask(program, { forks: true }, run));
 };
 
-export const nsenter: LinuxTool = (words, shell, { snapshot, self }, name) => {
+export const nsenter: LinuxTool = (words, shell, name) => {
+  const { snapshot, self } = shell.kernel;
   const { options, program } = splitCommand(words, shell);
   const unknown = unknownOption(name, options, 'imnputa', [...LONG_FLAGS, 'target', 'all'], 't');
   if (unknown) return fail(shell, unknown);
@@ -151,7 +153,8 @@ export const nsenter: LinuxTool = (words, shell, { snapshot, self }, name) => {
   return shell.runTask([name, ...words], changes, () => shell.runTask(program, { forks: true }, run));
 };
 
-export const hostname: LinuxTool = (args, shell, { snapshot, self }) => {
+export const hostname: LinuxTool = (args, shell) => {
+  const { snapshot, self } = shell.kernel;
   const [name] = args;
   if (name === undefined)
     return printLines(shell, [snapshot.namespaces.find(({ inode }) => inode === self.namespaces.uts)?.hostname ?? '']);
@@ -166,7 +169,8 @@ export const hostname: LinuxTool = (args, shell, { snapshot, self }) => {
  * Handles `ip` in a network namespace that no plugin has set up, which has only a loopback device that is down. The network plugin handles
  * all other namespaces.
  */
-export const ip: LinuxTool = (args, shell, { self }) => {
+export const ip: LinuxTool = (args, shell) => {
+  const { self } = shell.kernel;
   const [object = '', verb = 'show'] = args.filter((word) => !word.startsWith('-'));
   if (self.namespaces.net < FIRST_PROCESS_NAMESPACE || !/^(?:sh|l)/.test(verb)) return undefined;
   if (object.startsWith('r')) return 0;

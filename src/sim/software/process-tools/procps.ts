@@ -6,6 +6,7 @@ import type { KernelView, LinuxProcess, LinuxSnapshot } from '../../linux/model.
 import { isInteractiveShell, visibleProcesses } from '../../linux/names.ts';
 import { fail, printLines } from './shell.ts';
 import type { LinuxShell, LinuxTool } from './shell.ts';
+import type { Program } from '../../../shell/program.ts';
 
 const KIB = 1024;
 const MIB = KIB * KIB;
@@ -103,7 +104,7 @@ function withCaller({ snapshot, self }: KernelView, words: readonly string[]): r
 }
 
 /** A container whose command is ps has no process in the model before it starts or after it ends. This view has only ps, as PID 1. */
-export function viewOfLonePs(words: readonly string[], { machine, user }: LinuxShell): KernelView | undefined {
+function viewOfLonePs(words: readonly string[], { machine, user }: LinuxShell): KernelView | undefined {
   const snapshot = machine.kernel?.snapshot();
   const [init] = snapshot?.processes ?? [];
   if (!snapshot || !init) return undefined;
@@ -114,7 +115,9 @@ export function viewOfLonePs(words: readonly string[], { machine, user }: LinuxS
 
 const hasProcps = (shell: LinuxShell): boolean => shell.isOnMachine || shell.hasGnuTools === true;
 
-export const ps: LinuxTool = (words, shell, kernel, name) => {
+export const ps: Program<LinuxShell> = (words, shell, name) => {
+  const kernel = shell.kernel ?? viewOfLonePs([name, ...words], shell);
+  if (!kernel) return undefined;
   if (!hasProcps(shell)) return undefined;
   const bsd = /^-?[auxwf]*[ux][auxwf]*o?$/.exec(words[0] ?? '')?.[0];
   const args = readArgs(bsd === undefined ? words : [...(bsd.endsWith('o') ? ['-o'] : []), ...words.slice(1)], 'opC', [
@@ -187,7 +190,7 @@ function secondsUs(text: string | undefined, usual: number): number | undefined 
   return seconds >= 0 ? Math.round(Math.max(0.1, seconds) * SECOND_US) : undefined;
 }
 
-export const top: LinuxTool = (words, shell, _kernel, name) => {
+export const top: LinuxTool = (words, shell, name) => {
   const args = readArgs(words, 'ndpo', []);
   const [intervalUs, count] = [secondsUs(args.value('d'), 3), Number(args.value('n') ?? Infinity)];
   if (intervalUs === undefined) return fail(shell, `top: bad delay interval '${args.value('d')}'`);

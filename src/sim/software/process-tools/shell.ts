@@ -4,6 +4,7 @@ import type { ProcessLoad } from '../../linux/load.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import type { KernelView } from '../../linux/model.ts';
 import type { ShellJob } from '../../linux/history.ts';
+import type { Program } from '../../../shell/program.ts';
 
 export interface SystemCallResult {
   readonly value: string;
@@ -32,8 +33,10 @@ export interface LinuxShell extends ProgramProcess {
   exitBySignal(signal: number): void;
 }
 
-/** Returns the exit code, or undefined to leave the command to the basic tool of the same name. */
-export type LinuxTool = (args: readonly string[], shell: LinuxShell, kernel: KernelView, name: string) => number | undefined;
+type ShellWithKernel = LinuxShell & { readonly kernel: KernelView };
+export type LinuxTool = Program<ShellWithKernel>;
+
+export const hasKernel = (shell: LinuxShell): shell is ShellWithKernel => shell.kernel !== undefined;
 
 export function fail(shell: LinuxShell, message: string): number {
   shell.emit(`${message}\n`, 'err');

@@ -31,7 +31,8 @@ function findTarget(word: string, { jobs }: LinuxShell, { snapshot, self }: Kern
   return snapshot.processes.find(({ pid }) => pid === job?.pid);
 }
 
-export const kill: LinuxTool = (args, shell, kernel) => {
+export const kill: LinuxTool = (args, shell) => {
+  const { kernel } = shell;
   if (args[0] === '-l')
     return printLines(
       shell,
@@ -63,7 +64,8 @@ export const kill: LinuxTool = (args, shell, kernel) => {
 };
 
 /** pkill matches part of the name, or of the command line with -f. killall needs the whole name. */
-export const killByName: LinuxTool = (args, shell, kernel, name) => {
+export const killByName: LinuxTool = (args, shell, name) => {
+  const { kernel } = shell;
   const { signal: text, rest } = splitSignal(args);
   const signal = signalNumber(text);
   const wanted = rest.filter((word) => !word.startsWith('-'));
@@ -83,8 +85,9 @@ export const killByName: LinuxTool = (args, shell, kernel, name) => {
   return error === undefined ? 0 : fail(shell, `${name}: ${wanted.join(' ')}: ${error}`);
 };
 
-export const jobs: LinuxTool = (args, shell, { snapshot, self }) =>
-  printLines(
+export const jobs: LinuxTool = (args, shell) => {
+  const { snapshot, self } = shell.kernel;
+  return printLines(
     shell,
     shell.jobs.flatMap(({ number, pid, command }, i) => {
       const process = snapshot.processes.find((each) => each.pid === pid);
@@ -95,3 +98,4 @@ export const jobs: LinuxTool = (args, shell, { snapshot, self }) =>
       return `[${number}]${mark} ${args.includes('-l') ? ownPid : ''} ${(process.state === 'T' ? 'Stopped' : 'Running').padEnd(24)}${command} &`;
     }),
   );
+};

@@ -300,9 +300,9 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
     const { userland } = this.host;
     if (userland && lacksProgram(userland, name) && !this.isAdded(name)) return notFound(name, this);
     return (
-      userland?.programs?.get(name)?.(args, this) ??
+      userland?.programs?.get(name)?.(args, this, name) ??
       this.simulate(name, args) ??
-      (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this) : undefined) ??
+      (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this, name) : undefined) ??
       (userland && isAbsent(userland, program) ? notFound(name, this) : undefined) ??
       this.runProgram(
         name,

@@ -42,7 +42,7 @@ export function runProgram(
   const isStandIn = process.image !== '' && pulledImage(process.image).isStandIn;
   if (isStandIn && runsCodeOfImage(name, args, process)) return runUnknownProgram(name, args, process, isWatched, true);
   const packages = isInstalled || !isWatched ? managePackages(name, args, process) : undefined;
-  const code = packages ?? clientOf(name)?.(args, process) ?? runCode(name, args, process);
+  const code = packages ?? clientOf(name)?.(args, process, name) ?? runCode(name, args, process);
   if (code !== undefined) return code;
   switch (name) {
     case 'nginx':

@@ -44,6 +44,7 @@ export function fetchFile(name: 'curl' | 'wget', given: readonly string[], proce
     return clientOf(name)?.(
       given.map((word) => word.replace(LOCAL_API, `https://${address}`)),
       process,
+      name,
     );
   }
   const host = resolveHost(processDisk(process), url.split(/[/:]/)[3] ?? '');

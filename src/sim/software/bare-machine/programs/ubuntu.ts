@@ -23,11 +23,11 @@ const ufw: MachineProgram = (args, process) => {
 };
 
 function onUbuntu(program: MachineProgram | undefined): MachineProgram {
-  return (args, process) => {
+  return (args, process, name) => {
     const result = callMachine(process, { op: 'use-apt' });
     if (!result) return 0;
     if (result.outcome === 'answered') warn(process, SWITCHED_OFF);
-    return program?.(args, process);
+    return program?.(args, process, name);
   };
 }
 
