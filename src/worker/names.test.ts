@@ -22,7 +22,7 @@ function captionsFor(cluster: TestCluster, ...command: readonly string[]): reado
 it('captions each DNS query, and a lookup that gets no response', () => {
   const cluster = new TestCluster(1, 2);
   cluster.apply(COREDNS_MANIFEST.text);
-  cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', 'infinity']);
+  cluster.kubectl(['run', 'box', '--image=alpine', '--', 'sleep', 'infinity']);
   cluster.run(30);
   expect(captionsFor(cluster, 'getent', 'hosts', 'kubernetes.default')).toEqual([
     'A process in pod box looks up kubernetes.default: the network plugin on node-1 carries the query to the DNS server.',

@@ -31,7 +31,7 @@ export interface NetworkSource extends NameSource {
   readonly proxy?: NodeProxy | undefined;
   /** Defaults to `bridge`. */
   readonly podNetwork?: PodNetwork;
-  /** Resolves a name that no DNS server has been asked for. */
+  /** Resolves an address, or a name that no DNS server has been asked for. */
   resolve(host: string, namespace: string): ResolvedName | undefined;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];

@@ -7,6 +7,7 @@ import { answerCase } from '../../../sim/node/kube-proxy/cases.ts';
 import type { ProxyAnswer, ProxyCase } from '../../../sim/node/kube-proxy/cases.ts';
 import { routeOf } from '../../../sim/node/network/routes.ts';
 import type { NetworkSource } from '../../../sim/node/network/routes.ts';
+import { lookUp } from '../../../sim/net/names.ts';
 
 interface Recorded extends ProxyCase {
   readonly id: string;
@@ -70,7 +71,9 @@ function sourceOf({ nodeName, nodeLabels, services, endpointSlices }: ProxyCase)
   return {
     node: nodeName,
     dns: '10.96.0.10',
-    resolve: () => undefined,
+    resolve(host, namespace) {
+      return lookUp(host, namespace, this);
+    },
     nodes: () => [own],
     nodePorts: () => [],
     policies: () => [],
