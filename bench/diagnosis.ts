@@ -6,7 +6,7 @@ import { configOf } from '../src/state/config.ts';
 import { WorldHost } from '../src/worker/host.ts';
 import { type Benchmark, median } from './lib.ts';
 
-const ROUNDS = 7;
+const ROUNDS = 3;
 const SAMPLE = 'src/testing/diagnosis/fixtures/web-with-probe.yaml';
 /** The first fix changes only a Service, and the others roll out new pods. */
 const MISTAKES = [

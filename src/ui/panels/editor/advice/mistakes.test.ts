@@ -103,6 +103,12 @@ test.each([
   expect(mistakes[0]?.mended?.()).toContain(fixed);
 });
 
+test('a misspelt image is named without its registry, which the fix keeps', () => {
+  const [mistake] = findMistakes(SHOP.replace('nginx:1.27', 'gcr.io/google-samples/helo-app:1.0'), false);
+  expect(mistake?.sentence).toBe('The image helo-app:1.0 on line 22 looks misspelt. Did you mean hello-app:1.0?');
+  expect(mistake?.mended?.()).toContain('gcr.io/google-samples/hello-app:1.0');
+});
+
 test('one fix nests all dotted keys', () => {
   const text = SHOP.replace('metadata:\n  name', 'metadata.name')
     .replace('  labels:\n    app', 'metadata.labels.app')

@@ -74,10 +74,17 @@ function findInDocument(text: string, start: number, end: number, isRefused: boo
     : findValueMistakes(source, document).map((finding) => ({ ...place(finding), value: finding.found }));
 }
 
+/** Leaves out the registry and path that two image names share, so that long names fit and their difference stands out. */
+function withoutSharedPath(found: string, meant = ''): Pick<Finding, 'found' | 'meant'> {
+  const path = found.slice(0, found.lastIndexOf('/') + 1);
+  return meant.startsWith(path) ? { found: found.slice(path.length), meant: meant.slice(path.length) } : { found, meant };
+}
+
 function toMistake(text: string, { code, at, found, meant, value }: PlacedFinding, all: readonly PlacedFinding[]): Mistake {
   const range = rangeOf(text, at);
   const edits = all.flatMap((finding) => finding.edits);
-  const sentence = i18next.t(`finding.${code}`, { ns: 'advice', line: range.startLine, found, meant });
+  const words = code === 'image' ? withoutSharedPath(found, meant) : { found, meant };
+  const sentence = i18next.t(`finding.${code}`, { ns: 'advice', line: range.startLine, ...words });
   const offsets = all.flatMap((finding) => (finding.edits.length > 1 ? finding.edits.map(({ start }) => start) : finding.at[0]));
   return {
     sentence: withOtherLines(sentence, text, range.startLine, code === 'flat' ? [] : offsets),
