@@ -37,10 +37,16 @@ async function prepare(page: Page): Promise<string> {
   for (const [index, option] of OPTIONS.entries()) await page.getByTestId(`chapter-option-${index}`).fill(option);
   await page.getByTestId('chapter-right').selectOption('B');
   await page.getByTestId('chapter-answer').fill('Two');
+  await page.getByTestId('chapter-closing').fill('Now there are five.');
+  await page.getByTestId('chapter-check').fill('five pods');
+  await expect(page.getByTestId('chapters-dialog')).toContainText('This is not a lesson goal');
+  await page.getByTestId('chapter-check').fill('objects: {kind: pods, count: 5}');
   await expectAccessible(page, '[data-testid=chapters-dialog]');
   await page.getByTestId('chapter-item').first().click();
   await page.getByTestId('chapter-name').fill('Deploy');
   await page.getByTestId('chapter-note').fill(MARKUP);
+  await page.getByTestId('chapter-closing').fill('Nine pods are running.');
+  await page.getByTestId('chapter-check').fill('objects: {kind: pods, count: 9}');
   await page.getByTestId('chapter-view').selectOption('flow');
   await page.getByTestId('chapters-done').click();
   await page.getByTestId('view-tab-apps').click();
@@ -66,6 +72,8 @@ async function drive(page: Page): Promise<void> {
   await expectStop(page, 1);
   await expectOutcome(page, 3);
   await expect(page.getByTestId('demo-note')).toHaveText(MARKUP);
+  await expect(page.getByTestId('demo-closing-problem')).toContainText('this is not true here');
+  await expect(page.getByTestId('narrator')).not.toContainText('Nine');
   await page.keyboard.press('PageDown');
   await expectStop(page, 2, 'question');
   await expect(page.getByTestId('demo-question')).toHaveText('How many pods are created?');
@@ -79,6 +87,7 @@ async function drive(page: Page): Promise<void> {
   await expectStop(page, 2);
   await expectOutcome(page, 5);
   await expect(page.getByTestId('demo-answer')).toHaveText('Two');
+  await expect(page.getByTestId('narrator')).toHaveText('Now there are five.');
   await expect(page.getByTestId('demo-hands')).toHaveText(['12', '7', '3']);
   await expect(rightOption(page)).toContainText('Only the missing two');
   await expectAccessible(page, '[data-testid=demo-strip]');
@@ -94,7 +103,7 @@ async function useNotesWindow(page: Page): Promise<void> {
   await expect(notes.getByRole('heading', { level: 1 })).toContainText('Summary');
   for (let presses = 0; presses < 3; presses++) await notes.keyboard.press('PageUp');
   await expectStop(page, 1);
-  await expect(notes.getByTestId('notes-text')).toHaveText(MARKUP);
+  await expect(notes.getByTestId('notes-text')).toContainText(MARKUP);
   await expect(notes.getByTestId('notes-next')).toContainText('How many pods are created?');
   await notes.keyboard.press('PageDown');
   await expectStop(page, 2, 'question');

@@ -20,6 +20,8 @@ const ACTION_TIMEOUT_MS = 120_000;
 
 async function capture(page: Page, testId?: string): Promise<Buffer> {
   await page.mouse.move(0, 0);
+  // A presented demo shows its controls for a moment after the pointer has moved.
+  await page.locator(':root:not([data-controls])').waitFor();
   await settled(page);
   const box = testId === undefined ? null : await page.getByTestId(testId).boundingBox();
   // Playwright writes only PNG and JPEG, which are several times as large.

@@ -25,7 +25,9 @@ export async function walkDemo(page: Page, demo: DemoScript, language: Language,
     recorder.current.text = [name, question, ...options, note].flatMap((text) => text?.[language] ?? []).join('\n');
     if (question) await goToStop(page, index + 1, 'question');
     await countHands(page, options.length);
-    await goToStop(page, index + 1, 'done');
+    if (question) await recorder.lookAtPrediction();
+    do await goToStop(page, index + 1, 'done');
+    while (await page.locator('[data-testid=demo-strip][data-steps-left]').isVisible());
     await recorder.finishTask();
   }
 }

@@ -22,7 +22,7 @@ interface Run {
   readonly lines: readonly Box[];
 }
 
-const WORDS = '[data-testid=lesson], [data-testid=narrator], [data-testid=demo-strip]';
+const WORDS = '[data-testid=lesson], [data-testid=narrator], [data-testid=demo-strip], [data-testid=demo-footer]';
 const SELECTORS = { scope: `${WORDS}, #view-panel`, subject: `${WORDS}, [data-subject]` };
 
 // The functions from here to `inspectPage` run in the page, so they use nothing else from this file.

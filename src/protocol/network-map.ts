@@ -123,6 +123,8 @@ export interface PortRules {
         readonly verdict: 'drop' | 'reject';
         /** In the order of the rules. `pod` is `namespace/name`, or the address of an endpoint that is no pod. */
         readonly targets: readonly { readonly address: string; readonly pod: string }[];
+        /** The Service's ready endpoints for which this node has no rule. */
+        readonly missing: readonly { readonly address: string; readonly pod: string }[];
       }
     | undefined;
 }

@@ -89,6 +89,12 @@ export interface ChapterMark extends ChapterScene {
   /** The index of the option that comes true. */
   readonly right?: number | undefined;
   readonly answer?: DemoText | undefined;
+  /** The caption at the chapter's end. */
+  readonly closing?: DemoText | undefined;
+  /** The object keys and actor ids that are highlighted at the chapter's end. */
+  readonly subject?: readonly string[] | undefined;
+  /** A lesson goal, as YAML. The closing sentence and the subject are shown only if it holds. */
+  readonly check?: string | undefined;
 }
 
 export interface SavedDemo {

@@ -1,16 +1,31 @@
 // The demo of the open cluster. It is saved with the session, but never sent to the worker.
 import { create } from 'zustand';
 import { isQuiet } from '../protocol/index.ts';
-import type { SavedDemo, SavedSession } from '../protocol/index.ts';
+import type { ChapterMark, SavedDemo, SavedSession } from '../protocol/index.ts';
 import type { Hands } from '../view/story/hands.ts';
 import type { Cursor } from '../view/story/stops.ts';
 import { useCluster } from './clusters/current.ts';
 import { useWorld, worker } from './world.ts';
 
+/** The reason why a chapter's closing sentence is not shown. */
+export interface ClosingProblem {
+  readonly code: 'invalid' | 'unmet' | 'noSubject';
+  readonly detail: string;
+}
+
+/** The facts that are established when a chapter's end is reached. */
+export interface ChapterEnd {
+  /** Set if its closing sentence and subject are true of the cluster. */
+  readonly verified?: ChapterMark | undefined;
+  readonly problem?: ClosingProblem | undefined;
+  /** The scheduling decision or packet's path that the clicker steps through. */
+  readonly steps?: { readonly of: 'decision' | 'path'; readonly id: number; readonly pod?: string; readonly count: number } | undefined;
+}
+
 export interface DemoState {
   readonly demo: SavedDemo;
   /** The last stop that was shown, and the playhead's position there. */
-  readonly stop: (Cursor & { readonly position: number }) | undefined;
+  readonly stop: (Cursor & ChapterEnd & { readonly position: number }) | undefined;
   /** Whether the playhead is moving to or through the chapter in `stop`. */
   readonly isDriving: boolean;
   /** The show of hands for each chapter, by its index. It belongs to one class, so it is not saved. */

@@ -2,7 +2,17 @@
 import { isObject } from '../base/is-object.ts';
 import type { ChapterMark, ChapterScene, DemoText, SavedDemo, SavedSession } from '../protocol/index.ts';
 
-export const DEMO_LIMITS = { marks: 500, name: 200, question: 500, options: 4, option: 80, note: 5_000 } as const;
+export const DEMO_LIMITS = {
+  marks: 500,
+  name: 200,
+  question: 500,
+  options: 4,
+  option: 80,
+  note: 5_000,
+  closing: 160,
+  subject: 20,
+  check: 2_000,
+} as const;
 
 const isCount = (value: unknown): value is number => typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 const identifierOf = (value: unknown): string | undefined =>
@@ -35,6 +45,14 @@ function optionsOf({ options, right }: Readonly<Record<string, unknown>>): Pick<
   return { options: texts, right: isCount(right) && texts[right] ? right : undefined };
 }
 
+function closingOf({ closing, subject, check }: Readonly<Record<string, unknown>>): Pick<ChapterMark, 'closing' | 'subject' | 'check'> {
+  return {
+    closing: textOf(closing, DEMO_LIMITS.closing),
+    subject: Array.isArray(subject) ? subject.slice(0, DEMO_LIMITS.subject).flatMap((id) => identifierOf(id) ?? []) : undefined,
+    check: typeof check === 'string' ? check.slice(0, DEMO_LIMITS.check) : undefined,
+  };
+}
+
 function markOf(value: unknown): readonly ChapterMark[] {
   if (!isObject(value)) return [];
   const { action, actionKey, emphasis } = value;
@@ -50,6 +68,7 @@ function markOf(value: unknown): readonly ChapterMark[] {
       question: textOf(value['question'], DEMO_LIMITS.question),
       ...optionsOf(value),
       answer: textOf(value['answer'], DEMO_LIMITS.question),
+      ...closingOf(value),
       view: identifierOf(value['view']),
       section: identifierOf(value['section']),
       pod: identifierOf(value['pod']),

@@ -20,6 +20,8 @@ export type NetworkPicture = (typeof NETWORK_PICTURES)[number];
 
 interface ViewState {
   readonly networkPicture: NetworkPicture;
+  /** The hop chosen in the path of request `id`. It applies while the number of inputs up to the playhead stays the same. */
+  readonly hop: { readonly id: number; readonly index: number; readonly inputs: number } | undefined;
   readonly appPicture: AppPicture;
   readonly section: SectionId;
   /** The view that is shown while the Scheduling view is closed. */
@@ -33,6 +35,7 @@ interface ViewState {
 
 export const useViews = create<ViewState>(() => ({
   appPicture: 'objects',
+  hop: undefined,
   main: 'flow',
   networkPicture: 'overview',
   section: 'resources',

@@ -85,6 +85,7 @@ export default {
     none: '没有任何节点带有 kube-proxy 的规则。没有 kube-proxy 时，由网络插件转发 Service 的流量。',
     send: '发送访客流量',
     kernel: '内核',
+    missing: '{{node}} 上没有规则',
     writes: '写入规则',
     connection: '连接',
     redirect: '重定向到 :{{port}}',

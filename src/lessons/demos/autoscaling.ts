@@ -1,4 +1,4 @@
-import { type DemoScript, SERVICE, apply, deployment, text, visitors } from './script.ts';
+import { type DemoScript, SERVICE, apply, deployment, object, pods, readyPods, text, visitors } from './script.ts';
 
 const AUTOSCALER = `apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -20,6 +20,9 @@ spec:
           averageUtilization: 50
 `;
 
+const AUTOSCALER_KEY = 'horizontalpodautoscalers.autoscaling/default/web';
+const UTILIZATION = 'status.currentMetrics[0].resource.current.averageUtilization';
+
 const SERVER = `${deployment(1, 'registry.k8s.io/hpa-example', '500m')}            limits:
               cpu: 700m
           readinessProbe:
@@ -36,14 +39,22 @@ export const autoscaling: DemoScript = {
       input: apply('busy-server.yaml', SERVER, SERVICE),
       view: 'apps',
       name: text('One server', '一个服务器'),
+      closing: text('One pod stands behind the Service, and has nothing to do yet.', 'Service 后面只有一个 Pod，它暂时无事可做。'),
+      check: [readyPods(1), object('service', 'web')],
       note: text(
-        'This server does some computing for every request. We run one replica behind a Service. Point out its CPU request of 500 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.',
-        '这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。注意它的 CPU 请求是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。',
+        'This server does some computing for every request. We run one replica behind a Service. Its CPU request is 500 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.',
+        '这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。它的 CPU 请求是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。',
       ),
     },
     {
       input: apply('autoscaler.yaml', AUTOSCALER),
       name: text('Set a target', '设定目标'),
+      closing: text(
+        'The autoscaler aims for 50% CPU. The pod is idle, so one is enough.',
+        '自动扩缩器的目标是 50% 的 CPU 利用率。Pod 很空闲，一个就够了。',
+      ),
+      check: object('hpa', 'web', { 'status.desiredReplicas': 1 }),
+      subject: [AUTOSCALER_KEY],
       note: text(
         'The HorizontalPodAutoscaler aims for an average of 50% of the request, with between one and eight replicas. metrics-server collects usage from the kubelets, and the autoscaler checks it every 15 seconds. The server is idle, so we stay at the minimum of one.',
         'HorizontalPodAutoscaler 的目标是平均利用率为请求值的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以保持最少的一个副本。',
@@ -52,13 +63,18 @@ export const autoscaling: DemoScript = {
     {
       input: visitors(10),
       name: text('The load arrives', '负载到来'),
-      question: text('Visitors start sending requests. What happens in the first seconds?', '访客开始持续发送请求。最初几秒会发生什么？'),
+      question: text('If many visitors arrive, what happens in the first seconds?', '如果突然来了很多访客，最初几秒会发生什么？'),
       options: [
         text('One pod takes all the load', '一个 Pod 承担全部负载'),
         text('More pods start at once', '立刻启动更多 Pod'),
         text('Its CPU limit is raised', 'CPU 限制被调高'),
       ],
       right: 0,
+      closing: text(
+        'One pod takes every request. The autoscaler has not measured the load yet.',
+        '所有请求都落在一个 Pod 上，自动扩缩器还没有测到这些负载。',
+      ),
+      check: [pods(1), object('hpa', 'web', { [UTILIZATION]: { max: 10 } })],
       note: text(
         'Visitors send ten requests a second to the Service. Our single server takes all of them, so its CPU use and the latency are high, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.',
         '访客每秒向 Service 发送十个请求，全部落在唯一的服务器上，CPU 用量和延迟都很高。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。',
@@ -70,10 +86,16 @@ export const autoscaling: DemoScript = {
       question: text('The pod is overloaded. How far does the autoscaler scale up?', '这个 Pod 已经过载。自动扩缩器会扩容到什么程度？'),
       options: [
         text('To two pods', '扩到两个 Pod'),
-        text('Until CPU is under target', '直到 CPU 利用率低于目标'),
-        text('To the maximum of eight pods', '一直扩到上限，也就是八个 Pod'),
+        text('To three pods', '扩到三个 Pod'),
+        text('To the maximum, eight', '一直扩到上限的八个 Pod'),
       ],
       right: 1,
+      closing: text(
+        'Three pods now share the load, and their CPU use is under the target.',
+        '三个 Pod 分担了负载，CPU 利用率降到了目标以下。',
+      ),
+      check: [readyPods(3), object('hpa', 'web', { [UTILIZATION]: { max: 49 } })],
+      subject: [AUTOSCALER_KEY],
       note: text(
         'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.',
         '规则就写在扩缩器的卡片上：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均利用率降到目标值附近或以下，图表中的延迟也随之下降。',
@@ -82,6 +104,11 @@ export const autoscaling: DemoScript = {
     {
       input: visitors(0),
       name: text('The load stops', '负载消失'),
+      closing: text(
+        'The requests have just stopped. The three pods still show their last measurement.',
+        '请求刚刚停止，三个 Pod 上显示的还是上一次的测量值。',
+      ),
+      check: readyPods(3),
       note: text(
         'The requests have stopped. The cards show the last measurement, which will soon fall to zero.',
         '请求已经停止。卡片上还是上一次的测量值，很快就会降到零。',
@@ -94,9 +121,12 @@ export const autoscaling: DemoScript = {
       options: [
         text('In about five minutes', '大约五分钟后'),
         text('As soon as CPU use falls', 'CPU 用量一降下来就删除'),
-        text('Only when we scale down', '要等我们手动缩容'),
+        text('Only by hand', '要等我们手动缩容'),
       ],
       right: 0,
+      closing: text('After five quiet minutes, the autoscaler went back to one pod.', '空闲五分钟后，自动扩缩器把副本数降回了一个。'),
+      check: pods(1),
+      subject: [AUTOSCALER_KEY],
       note: text(
         'The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.',
         '自动扩缩器采用最近五分钟内最高的建议值，以免短暂的低谷删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。',

@@ -5,6 +5,8 @@ import { StoryPlayer, captionFaults, scheduledMs } from '../../testing/story.ts'
 import { chaptersOf, textIn } from '../../view/story/chapters.ts';
 import { isAtEnd } from '../../view/story/stops.ts';
 import type { WorldHost } from '../../worker/host.ts';
+import type { WorldClient } from '../../state/worker-client.ts';
+import { findClosingProblem } from './closing.ts';
 import { READY_DEMOS } from './index.ts';
 import { recordDemo } from './record.ts';
 import { type DemoScript, apply, deployment } from './script.ts';
@@ -83,10 +85,12 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect([now.pods.length, field(now, 'nodes', 'metadata.name').length]).toEqual([0, 3]),
     (now) => expect([now.pods, field(now, 'deployments', 'metadata.name')]).toEqual([[], ['web']]),
     (now) => expect(now.pods.map(({ status }) => status)).toEqual(['Pending', 'Pending', 'Pending']),
+    (now) => expect([codes(now), [...nodes(now)]]).toEqual([['notice', 'schedule'], ['']]),
     (now) => expect([field(now, 'pods', 'spec.nodeName'), running(now.pods)]).toEqual([['node-1', 'node-2', 'node-3'], []]),
+    (now) => expect(codes(now)).toEqual(['sandbox', 'network']),
+    (now) => expect(codes(now)).toEqual(['pull', 'start']),
     (now) => {
       threeSpread(now);
-      expect(codes(now)).toEqual(expect.arrayContaining(['sandbox', 'network', 'start']));
       expect(new Set(field(now, 'pods', 'status.podIP')).size).toBe(3);
     },
     (now, earlier) => {
@@ -96,10 +100,9 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect(field(now, 'replicasets', 'status.readyReplicas')).toEqual(['5']),
   ],
   scheduling: [
+    (now) => expect(decision(now, 'big')?.feasibleNodes).toBe(3),
     (now) => expect([names(running(now.pods)), field(now, 'nodes', 'status.capacity.cpu')]).toEqual([['big'], ['4', '4', '4']]),
-    (now) => expect([running(now.pods).length, nodes(now).size]).toEqual([2, 2]),
     (now) => expect(nodeOf(now, 'medium')).not.toBe(nodeOf(now, 'big')),
-    threeSpread,
     threeSpread,
     (now) => expect(now.get('pod huge -o jsonpath={.status.phase}')).toBe('Pending'),
     (now) => expect(now.get('events')).toMatch(/FailedScheduling.*0\/3 nodes are available: 3 Insufficient cpu/),
@@ -181,6 +184,8 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect(ask(now, { type: 'network' }).requests[0]?.result).toBe('answered'),
     (now, earlier) => {
       expect(ruleTargets(now, 'node-1')).toEqual(addresses(earlier.slice(-1).flatMap(servers)));
+      const { missing = [] } = ask(now, { type: 'network', rules: { node: 'node-1', port: '' } }).rules?.port ?? {};
+      expect(missing.map(({ pod }) => pod)).toEqual(added(now, earlier.at(-1)?.pods ?? []).map(({ key }) => key));
       expect([running(servers(now)).length, ruleTargets(now, 'node-2').length, ruleTargets(now, 'node-3').length]).toEqual([4, 4, 4]);
     },
     (now) => expect(ruleTargets(now, 'node-1')).toEqual(addresses(servers(now))),
@@ -199,12 +204,14 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     },
     (now) => expect(processes(now, 'web').map(({ name }) => name)).toEqual(['pause', 'sleep', 'hello-app']),
     (now) => expect(names(running(now.pods))).toEqual(['web']),
+    (now) => expect(cgroupOf(now, 'busy')?.cpuLimitMilli).toBe(500),
     (now) =>
       expect([nodeOf(now, 'busy'), cgroupOf(now, 'busy')]).toMatchObject([
         'node-2',
         { quotaUs: 50_000, periodUs: 100_000, cpuLimitMilli: 500 },
       ]),
-    (now) => expect(ask(now, { type: 'nodeInternals', node: 'node-3' }).linux?.oomKills).toMatchObject([{ name: 'stress' }]),
+    (now) => expect(cgroupOf(now, 'greedy')?.memoryLimitBytes).toBe(100 * 2 ** 20),
+    (now) => expect(ask(now, { type: 'nodeInternals', node: 'node-3' }).linux?.oomKills).toHaveLength(1),
   ],
 };
 
@@ -212,6 +219,11 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
 const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
   flow: [
     ({ pods }) => [running(pods).length > 0, pods.some(({ status }) => status === 'Pending'), pods.length === 0],
+    (now) => {
+      const attempts = now.pods.map(({ name }) => decision(now, name));
+      const areScored = attempts.every((attempt) => attempt?.detail?.best.includes(attempt.node ?? ''));
+      return [attempts.every((attempt) => attempt?.feasibleNodes === 1), areScored, !areScored];
+    },
     (now) => {
       const targets = now.steps.flatMap(({ frame }) => frame.step.waves.flat()).filter(({ from }) => from.startsWith('kube-scheduler'));
       return [running(now.pods).length > 0, now.pods.every(({ node }) => node), targets.some(({ to }) => to !== 'kube-apiserver')];
@@ -234,7 +246,7 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
     },
     (now, before) => {
       const [huge] = added(now, before);
-      return [huge?.phase === 'Running', huge?.status === 'Pending', !huge];
+      return [huge?.phase === 'Running', huge?.status === 'Pending', huge?.cpuMilli !== 5000];
     },
     ({ pods }) => {
       const there = names(pods.filter(({ node }) => node === 'node-4'));
@@ -257,7 +269,7 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
   ],
   autoscaling: [
     (now) => [now.pods.length === 1, now.pods.length > 1, field(now, 'pods', 'spec.containers[0].resources.limits.cpu').join() !== '700m'],
-    (now) => [now.pods.length === 2, utilization(now) < 50, now.pods.length === 8],
+    (now) => [now.pods.length === 2, now.pods.length === 3, now.pods.length === 8],
     ({ pods, steps }, before) => {
       const waited = steps.find(({ frame }) => frame.caption.code === 'wait_stabilization');
       const { fromUs = 0, untilUs = 0 } = waited?.frame.step.wait ?? {};
@@ -300,8 +312,8 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
       const usedMilli = cgroupOf(now, 'busy')?.cpuMilli ?? 0;
       return [!names(running(now.pods)).includes('busy'), usedMilli === 500, usedMilli > 500];
     },
-    (now, before) => {
-      const [greedy] = added(now, before);
+    (now) => {
+      const greedy = now.pods.find(({ name }) => name === 'greedy');
       const usedBytes = cgroupOf(now, 'greedy')?.memoryBytes ?? 0;
       return [greedy?.status === 'OOMKilled', greedy?.phase === 'Running', usedBytes > 100 * 2 ** 20];
     },
@@ -319,6 +331,20 @@ function record(script: DemoScript, player: StoryPlayer): Promise<SavedSession> 
   });
 }
 
+const clusterOf = ({ host }: StoryPlayer): Pick<WorldClient, 'query'> => ({
+  query: (query) => Promise.resolve(host.handle({ type: 'query', query }) as never),
+});
+
+test('a closing sentence is refused if its check fails or is no goal, or its subject is missing', async () => {
+  const player = new StoryPlayer();
+  const codeOf = async (mark: Parameters<typeof findClosingProblem>[0]): Promise<string | undefined> =>
+    (await findClosingProblem(mark, clusterOf(player), player.model, 0))?.code;
+  expect(await codeOf({ check: 'objects: {kind: nodes, count: 3}', subject: ['etcd', 'nodes//node-1'] })).toBeUndefined();
+  expect(await codeOf({ check: 'objects: {kind: pods, count: 3}' })).toBe('unmet');
+  expect(await codeOf({ subject: ['pods/default/web'] })).toBe('noSubject');
+  for (const check of ['three pods', '{', '&loop [*loop]']) expect(await codeOf({ check })).toBe('invalid');
+});
+
 describe.each(READY_DEMOS)('the ready demo $id', (script) => {
   test('plays to its end in about five minutes, and its notes and right options are true', { timeout: 120_000 }, async () => {
     const player = new StoryPlayer();
@@ -335,7 +361,7 @@ describe.each(READY_DEMOS)('the ready demo $id', (script) => {
     const played: Played[] = [];
     const verdicts = [...(VERDICTS[script.id] ?? [])];
     let frame = player.move('snap', false);
-    for (const [index, { mark }] of chapters.entries()) {
+    for (const [index, { mark, inputIndex }] of chapters.entries()) {
       const steps: Played['steps'][number][] = [];
       const fromUs = player.model.nowUs;
       while (!isAtEnd(chapters, index, { model: player.model, frame }) && steps.length < 40) {
@@ -345,6 +371,8 @@ describe.each(READY_DEMOS)('the ready demo $id', (script) => {
       expect(isAtEnd(chapters, index, { model: player.model, frame }), `chapter ${index + 1} ends`).toBe(true);
       const now = { pods: pods(), steps, get, host: player.host, seconds: (player.model.nowUs - fromUs) / 1e6 };
       CLAIMS[script.id]?.[index]?.(now, played);
+      const problem = await findClosingProblem(mark, clusterOf(player), player.model, session.inputs[inputIndex]?.position ?? 0);
+      expect.soft(problem, `the closing sentence of chapter ${index + 1}`).toBeUndefined();
       const cameTrue = mark.question && verdicts.shift()?.(now, played.at(-1)?.pods ?? []);
       expect(cameTrue, `the options of chapter ${index + 1}`).toEqual(
         mark.question && (mark.options ?? []).map((_, option) => option === mark.right),

@@ -24,11 +24,14 @@ export async function recordDemo(script: DemoScript, cluster: Pick<WorldClient, 
   };
   take(await cluster.open(DEFAULT_CONFIG, undefined));
   const marks: ChapterMark[] = [];
-  for (const { input, after, ...content } of script.chapters) {
-    await playTo(after);
+  for (const [index, { input, after: _after, check, subject, ...content }] of script.chapters.entries()) {
+    const oldPods = new Set(model.pods.keys());
     if (input) take(await cluster.update({ type: 'input', input: typeof input === 'function' ? input(model) : input }));
     const anchor = input ? chaptersOf(model.inputs).at(-1)?.mark : markAt(model.inputs, model);
-    if (anchor) marks.push({ ...anchor, ...content });
+    const next = script.chapters[index + 1];
+    if (next || subject === 'newPods') await playTo(next?.after);
+    const newPods = [...model.pods.keys()].filter((key) => !oldPods.has(key)).map((key) => `pods/${key}`);
+    if (anchor) marks.push({ ...anchor, ...content, check: JSON.stringify(check), subject: subject === 'newPods' ? newPods : subject });
   }
   // Save the demo at its start, so that its ending is not visible while it opens.
   await cluster.update({ type: 'seek', to: { position: model.inputs[0]?.position ?? 0 } });

@@ -1,4 +1,5 @@
-import { type DemoScript, SERVICE, apply, deployment, kubectl, text, visitors } from './script.ts';
+import type { Goal } from '../goals/goal.ts';
+import { type DemoScript, SERVICE, apply, deployment, kubectl, pods, readyPods, text, visitors } from './script.ts';
 
 /** The probe keeps requests from a new pod until it listens, and the pause lets kube-proxy drop an old pod before it stops. */
 const SERVER = `${deployment(3)}          readinessProbe:
@@ -10,6 +11,8 @@ const SERVER = `${deployment(3)}          readinessProbe:
                 seconds: 2
 `;
 
+const NO_FAILURES: Goal = { traffic: { service: 'web', namespace: 'default', rate: { min: 10 }, failed: { max: 0 }, seconds: 900 } };
+
 export const rollingUpdate: DemoScript = {
   id: 'rolling-update',
   title: text('A rolling update', '滚动更新'),
@@ -19,6 +22,8 @@ export const rollingUpdate: DemoScript = {
       input: apply('web-service.yaml', SERVER, SERVICE),
       view: 'apps',
       name: text('Version one', '第一个版本'),
+      closing: text('Three pods run nginx 1.27 behind one Service.', '三个 nginx 1.27 的 Pod 运行在同一个 Service 后面。'),
+      check: [readyPods(3), pods(3, { 'spec.containers[0].image': 'nginx:1.27' })],
       note: text(
         'We start three pods of nginx 1.27 behind a Service. The Deployment owns a ReplicaSet, and the ReplicaSet owns the pods. The Service sends traffic to every ready pod with the label app: web, whatever its version. Our goal is to replace all three pods without ever having fewer than three ready.',
         '先在 Service 后面启动三个 nginx 1.27 的 Pod。Deployment 拥有 ReplicaSet，ReplicaSet 拥有 Pod。Service 把流量发给所有带 app: web 标签的就绪 Pod，不区分版本。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。',
@@ -27,6 +32,11 @@ export const rollingUpdate: DemoScript = {
     {
       input: visitors(10),
       name: text('Visitors arrive', '访客到来'),
+      closing: text(
+        'The Service spreads ten requests a second over the pods, and none fails.',
+        'Service 把每秒十个请求分给各个 Pod，没有一个失败。',
+      ),
+      check: NO_FAILURES,
       note: text(
         'Each dot is a request. Keep an eye on the count of failed requests in the chart.',
         '每个圆点是一个请求。请留意图表中失败请求的数量。',
@@ -42,6 +52,12 @@ export const rollingUpdate: DemoScript = {
         text('Changes the image in the old pods', '直接换掉旧 Pod 里的镜像'),
       ],
       right: 1,
+      closing: text(
+        'A new ReplicaSet adds one 1.28 pod, while all three old pods keep serving.',
+        '新的 ReplicaSet 先加一个 1.28 的 Pod，三个旧 Pod 照常服务。',
+      ),
+      check: [readyPods(3), pods(1, { 'spec.containers[0].image': 'nginx:1.28' })],
+      subject: 'newPods',
       note: text(
         'A new pod template gets a new ReplicaSet. By default a rollout may have 25% more pods, rounded up, and 25% fewer available, rounded down. With three replicas, that means one extra pod and none missing. So there are four pods now: three old and one new.',
         '新的 Pod 模板对应一个新的 ReplicaSet。默认情况下，更新期间最多可以多出 25% 的 Pod（向上取整），最多 25% 不可用（向下取整）。三个副本就意味着可以多一个，但一个也不能少。所以现在有四个 Pod：三旧一新。',
@@ -50,6 +66,8 @@ export const rollingUpdate: DemoScript = {
     {
       after: 'createReplicaSet',
       name: text('Replace them one by one', '逐个替换'),
+      closing: text('All three pods now run 1.28, and no request has failed.', '三个 Pod 都换成了 1.28，没有任何请求失败。'),
+      check: [pods(3, { 'spec.containers[0].image': 'nginx:1.28' }), NO_FAILURES],
       note: text(
         'An old pod may go only when a new one is ready. Watch one ReplicaSet grow while the other shrinks. For a moment both versions serve traffic, so they must be compatible. At the end all three pods run 1.28, and the old ReplicaSet stays, scaled to zero, as history.',
         '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 扩大，另一个缩小。有一段时间两个版本同时接收流量，所以它们必须兼容。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
@@ -58,13 +76,16 @@ export const rollingUpdate: DemoScript = {
     {
       input: kubectl('set image deployment/web web=ngnix:1.28'),
       name: text('A release with a typo', '一次拼错镜像名的发布'),
-      question: text('This image name is misspelt. What happens?', '这次镜像名拼错了，结果会怎样？'),
+      question: text('What happens if we misspell the image as ngnix?', '如果把镜像名错拼成 ngnix，会怎样？'),
       options: [
         text('The update stalls; old pods serve', '更新卡住，旧 Pod 照常服务'),
         text('It rolls back by itself', '自动回滚'),
         text('Requests start to fail', '请求开始失败'),
       ],
       right: 0,
+      closing: text('The new pod cannot pull its image, so no old pod is stopped.', '新 Pod 拉不到镜像，所以旧 Pod 一个也没有被停掉。'),
+      check: [readyPods(3), pods(1, { 'spec.containers[0].image': 'ngnix:1.28' }), NO_FAILURES],
+      subject: 'newPods',
       note: text(
         'The API server cannot know that the image does not exist, so the rollout begins. The new pod fails to pull it and never becomes ready. The same rule now protects us: no old pod is stopped. The rollout is stuck, and Kubernetes does not roll it back by itself.',
         'API 服务器无从知道镜像不存在，所以更新照常开始。新 Pod 拉不到镜像，始终无法就绪。同一条规则此时保护了我们：没有任何旧 Pod 被停掉。更新卡住了，而 Kubernetes 不会自动回滚。',
@@ -76,6 +97,11 @@ export const rollingUpdate: DemoScript = {
       question: text('How many pods must be started to roll back?', '回滚需要启动几个 Pod？'),
       options: [text('All three', '三个都要'), text('Just one', '只要一个'), text('None', '不需要')],
       right: 2,
+      closing: text(
+        'Only the broken pod was removed. The three good pods never stopped.',
+        '回滚只删掉了出错的 Pod，三个正常的 Pod 从未停止。',
+      ),
+      check: [pods(3), pods(3, { 'spec.containers[0].image': 'nginx:1.28' }), NO_FAILURES],
       note: text(
         'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.',
         '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针不让访客访问还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。',

@@ -1,6 +1,8 @@
 // The format of a built-in demo. A script refers to inputs and story steps instead of positions, and is recorded each time it is opened.
 import type { CaptionCode, ChapterScene, DemoText, UserInput } from '../../protocol/index.ts';
 import type { Model } from '../../view/model.ts';
+import type { Goal } from '../goals/goal.ts';
+import type { ObjectsGoal } from '../goals/objects.ts';
 
 type Text = Exclude<DemoText, string>;
 
@@ -13,6 +15,11 @@ export interface ScriptChapter extends ChapterScene {
   readonly question?: Text;
   readonly options?: readonly Text[];
   readonly right?: number;
+  readonly closing: Text;
+  /** The state of the cluster that makes the closing sentence true. */
+  readonly check: Goal;
+  /** `newPods` stands for the pods that the chapter has created. */
+  readonly subject?: readonly string[] | 'newPods';
 }
 
 export interface DemoScript {
@@ -30,6 +37,16 @@ export const apply = (name: string, ...documents: readonly string[]): UserInput 
   args: ['apply', '-f', name],
   files: [{ name, text: documents.join('---\n') }],
 });
+
+type Where = ObjectsGoal['where'];
+
+export const pods = (count: number, where?: Where): Goal => ({ objects: { kind: 'pods', count, where } });
+export const readyPods = (count: number): Goal => pods(count, { 'status.conditions[type=Ready].status': 'True' });
+export const object = (kind: string, name: string, where?: Where): Goal => ({ objects: { kind, name, where } });
+
+export const ONE_ON_EACH_NODE: Goal = ['node-1', 'node-2', 'node-3'].map((node) =>
+  pods(1, { 'spec.nodeName': node, 'status.phase': 'Running' }),
+);
 
 export const deployment = (replicas: number, image = 'nginx:1.27', cpu = '100m'): string => `apiVersion: apps/v1
 kind: Deployment

@@ -27,7 +27,7 @@ const failure = (code: LessonProblem['code'], line = 1, params: LessonProblem['p
 const tooLarge = (): LessonError => failure('tooLarge', 1, { max: SOURCE_MAX / 1024 });
 
 /** Whether a value is within the limits once its aliases are expanded. Circular values are not. */
-function isWithinLimits(root: unknown): boolean {
+export function isWithinLimits(root: unknown): boolean {
   let [values, characters] = [0, 0];
   const fits = (value: unknown, depth: number): boolean => {
     if (typeof value === 'string') characters += value.length;

@@ -16,6 +16,7 @@ import { arrangePanels, focusStage, PANEL_IDS, showHelp, showSearch, useActivity
 import { InspectorRegion, LessonRegion } from './Regions.tsx';
 import { SessionBanner } from './SessionBanner.tsx';
 import { DemoLayer } from '../features/demos/DemoLayer.tsx';
+import { useIsAsking, useIsSlide } from '../actions/demos/slide.ts';
 import { TopBar } from './TopBar.tsx';
 import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
@@ -23,6 +24,7 @@ import { useViewAddress } from './useViewAddress.ts';
 
 const LessonScene = lazyComponent(async () => (await import('../features/course/lessons/LessonPanel.tsx')).LessonScene);
 const LessonDialogs = lazyComponent(async () => (await import('../features/course/lessons/LessonDialogs.tsx')).LessonDialogs);
+const SlideFooter = lazyComponent(async () => (await import('../features/demos/SlideFooter.tsx')).SlideFooter);
 const PanelTabs = lazyComponent(async () => (await import('./PanelTabs.tsx')).PanelTabs);
 const EmbedBar = lazyComponent(async () => (await import('./EmbedBar.tsx')).EmbedBar);
 const SearchDialog = lazyComponent(async () => (await import('../features/search/SearchDialog.tsx')).SearchDialog);
@@ -53,8 +55,15 @@ export function AppLayout(): React.JSX.Element {
   const hasColumns = !isTabbed && !isEmbedded;
   const isCrowded = useMediaQuery(presenter ? CROWDED.presenter : CROWDED.usual);
   const isDocked = hasColumns && activity === 'lesson' && isCrowded;
+  const isSlide = useIsSlide();
+  const slideKind = useIsAsking() ? 'question' : 'picture';
   return (
-    <div className={styles['page']} data-tabbed={isTabbed || undefined} data-embedded={isEmbedded || undefined}>
+    <div
+      className={styles['page']}
+      data-slide={isSlide ? slideKind : undefined}
+      data-tabbed={isTabbed || undefined}
+      data-embedded={isEmbedded || undefined}
+    >
       <a
         className={styles['skip']}
         href={`#${PANEL_IDS.stage}`}
@@ -65,7 +74,7 @@ export function AppLayout(): React.JSX.Element {
       >
         {t('panels.skipToStage')}
       </a>
-      <div className={styles['head']} data-one-row={(hasColumns && activity === 'presenting') || undefined}>
+      <div className={styles['head']} data-one-row={(hasColumns && activity === 'presenting' && !isSlide) || undefined}>
         {isEmbedded ? <EmbedBar /> : <TopBar />}
         <DemoLayer />
       </div>
@@ -76,6 +85,7 @@ export function AppLayout(): React.JSX.Element {
         {!isDocked && <InspectorRegion />}
         <div id={OVERLAYS_ID} />
       </main>
+      {isSlide && <SlideFooter />}
       {memoryPause && <MemoryDialog pause={memoryPause} />}
       {activity === 'lesson' && <LessonScene />}
       {hasLessonDialog && <LessonDialogs />}

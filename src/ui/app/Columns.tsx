@@ -23,6 +23,8 @@ import {
 } from '../actions/layout.ts';
 import { EditorPanel } from '../panels/editor/EditorPanel.tsx';
 import { InspectorRegion, LessonRegion, NarratorRegion, Region, StageRegion, Terminal, Timeline } from './Regions.tsx';
+import { useIsSlide } from '../actions/demos/slide.ts';
+import { cx } from '../kit/classNames.ts';
 
 /** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
@@ -76,9 +78,11 @@ function Right(): React.JSX.Element {
   const layout = useDefaultLayout({ id: 'rows', storage: layoutStorage });
   usePresenterSize(fold.ref);
   // Keep in sync with --transport-height.
-  const transportSize = usePreferences((state) => state.presenter) ? '2rem' : '3rem';
+  const transportHeight = usePreferences((state) => state.presenter) ? '2rem' : '3rem';
+  // In a presented demo the transport lies over the picture.
+  const transportSize = useIsSlide() ? '0rem' : transportHeight;
   return (
-    <Group orientation="vertical" id="rows" className={styles['fill']} {...layout}>
+    <Group orientation="vertical" id="rows" className={cx(styles['fill'], styles['rows'])} {...layout}>
       <Panel id="upper" minSize="12rem" className={styles['upper']}>
         <StageRegion />
         <NarratorRegion />
@@ -95,7 +99,7 @@ function Right(): React.JSX.Element {
         collapsedSize={transportSize}
         groupResizeBehavior="preserve-pixel-size"
       >
-        <Region panel="timeline" className={styles['timeline']}>
+        <Region panel="timeline" className={styles['timeline']} autoHides={folded || isStory}>
           <Timeline />
         </Region>
       </Panel>

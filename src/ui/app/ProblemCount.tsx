@@ -42,6 +42,7 @@ export function ProblemCount({ isShort }: { readonly isShort: boolean }): React.
         aria-label={label}
         data-note={problems === 0 || undefined}
         data-testid="problem-count"
+        data-auto-hide
         onClick={() => setOpen(true)}
       >
         {isShort ? count : label}

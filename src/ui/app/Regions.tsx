@@ -32,11 +32,13 @@ interface RegionProps {
   readonly panel: keyof typeof PANEL_IDS;
   readonly className?: string;
   readonly inert?: boolean;
+  /** Hides the region while a demo is presented and the pointer rests. */
+  readonly autoHides?: boolean;
   readonly children: ReactNode;
 }
 
 /** A named page region that F6 can focus, with its own error boundary. */
-export function Region({ panel, className, inert, children }: RegionProps): React.JSX.Element {
+export function Region({ panel, className, inert, autoHides, children }: RegionProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
   return (
@@ -46,6 +48,7 @@ export function Region({ panel, className, inert, children }: RegionProps): Reac
       aria-label={name}
       tabIndex={-1}
       inert={inert}
+      data-auto-hide={autoHides || undefined}
       data-testid={PANEL_IDS[panel]}
     >
       <PanelBoundary name={name}>{children}</PanelBoundary>

@@ -212,7 +212,7 @@ export function TopBar(): React.JSX.Element {
         )}
         <OpenProblems isShort={isCompact} />
         <Notices />
-        <fieldset className={styles['actions']} aria-label={t('topBar')}>
+        <fieldset className={styles['actions']} aria-label={t('topBar')} data-auto-hide>
           {hasFaults && <FaultsMenu port={port} />}
           <UndoButton port={port} iconOnly={isCompact} />
           {!isCompact && (

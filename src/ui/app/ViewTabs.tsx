@@ -28,7 +28,7 @@ export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): 
     document.getElementById(`view-tab-${next}`)?.focus();
   };
   return (
-    <div className={styles['bar']}>
+    <div className={styles['bar']} data-auto-hide>
       <div role="tablist" aria-label={t('label')} className={styles['tabs']}>
         {ids.map((id) => (
           <button
@@ -73,7 +73,7 @@ export function ViewTabs({ ids = VIEW_NAMES, hasSystemSwitch }: ViewTabsProps): 
 /** The row of a view that has no tabs. It takes room only if the view has buttons. */
 export function ViewButtons(): React.JSX.Element {
   return (
-    <div className={styles['bar']} data-no-tabs>
+    <div className={styles['bar']} data-no-tabs data-auto-hide>
       <ViewHeaderSlot />
     </div>
   );

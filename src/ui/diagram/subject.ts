@@ -2,6 +2,7 @@
 import { useSelection } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
 import { useLayout } from '../actions/layout.ts';
+import { useIsDemoSubject } from '../../state/demo-stop.ts';
 
 export type Highlight = 'now' | 'selected' | 'refused' | 'faint';
 
@@ -21,7 +22,8 @@ export function useIsInspected(id: string | undefined): boolean {
 export function useObjectHighlight(key: string | undefined): 'now' | 'selected' | undefined {
   const isNow = useWorld(({ story }) => key !== undefined && (story?.step.focus.includes(key) ?? false));
   const isSelected = useIsInspected(key);
-  if (isNow) return 'now';
+  const isDemoSubject = useIsDemoSubject(key);
+  if (isNow || isDemoSubject) return 'now';
   return isSelected ? 'selected' : undefined;
 }
 

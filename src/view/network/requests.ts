@@ -1,10 +1,16 @@
 // Relates a request to what the user has done since.
 import { isQuiet } from '../../protocol/index.ts';
 import type { RequestPath, RequestSummary, SessionInput } from '../../protocol/index.ts';
+import type { Model } from '../model.ts';
 
 /** Commands that run a program somewhere. What they change shows as a write to the cluster's objects. */
 function isProgram({ input }: SessionInput): boolean {
   return input.type === 'kubectl' && (input.program !== undefined || input.args.includes('exec') || input.args.includes('debug'));
+}
+
+/** Counts the inputs up to the playhead. In a replay, one at the playhead has not happened yet: a demo stops there before its next chapter. */
+export function countGivenInputs({ inputs, position, endPosition }: Model): number {
+  return inputs.findLastIndex((given) => given.position < position || position >= endPosition) + 1;
 }
 
 /** Whether the cluster has changed since a request. `inputs` are those up to the playhead. */

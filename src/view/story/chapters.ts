@@ -64,6 +64,11 @@ export function chaptersOf(inputs: readonly SessionInput[], marks: readonly Chap
   });
 }
 
+/** Returns the mark that names a chapter's view: its own, or that of an earlier chapter. */
+export function viewMarkOf(chapters: readonly Chapter[], index: number): ChapterMark | undefined {
+  return chapters.slice(0, Math.max(0, index) + 1).findLast(({ mark }) => mark.view)?.mark;
+}
+
 /** Returns the mark of a new chapter that starts at the playhead. */
 export function markAt(inputs: readonly SessionInput[], playhead: { readonly position: number; readonly nowUs: number }): ChapterMark {
   const actions = actionsOf(inputs);

@@ -10,6 +10,7 @@ import { type Chapter, type ChapterTitle, chaptersOf, textIn } from '../../../vi
 import { type Cursor, type Playhead, cursorAt } from '../../../view/story/stops.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { formatCommand } from '../../../terminal/format-command.ts';
+import { useShownStop } from '../../../state/demo-stop.ts';
 
 function withoutSetUp(inputs: readonly SessionInput[], marks: readonly ChapterMark[], setUpInputs: number): readonly Chapter[] {
   return chaptersOf(inputs, marks).filter(({ inputIndex }) => setUpInputs === 0 || inputIndex >= setUpInputs);
@@ -37,6 +38,13 @@ export const currentCursor = (): Cursor => cursorOf(currentChapters(), useDemo.g
 export function useCursor(chapters: readonly Chapter[]): Cursor {
   const demo = useDemo();
   return useWorld(useShallow((state) => cursorOf(chapters, demo, state)));
+}
+
+/** Whether the picture has reached the end of the chapter, so that its answer may be shown. */
+export function useIsAnswered({ phase }: Cursor): boolean {
+  const hasStepsLeft = useShownStop((state) => state.hasStepsLeft);
+  const isDriving = useDemo((state) => state.isDriving);
+  return phase === 'done' && !hasStepsLeft && !isDriving;
 }
 
 /** Returns a demo's text in the page's language. */

@@ -1,12 +1,13 @@
 // Moves through a demo from stop to stop.
 import { useCluster } from '../../../state/clusters/current.ts';
 import { saveCluster } from '../../../state/clusters/open.ts';
-import { changeDemo, useDemo } from '../../../state/demo.ts';
+import { type ChapterEnd, changeDemo, useDemo } from '../../../state/demo.ts';
+import { showStep, useShownStop } from '../../../state/demo-stop.ts';
 import { openScheduling, showPictureStep } from '../../../state/scheduling.ts';
 import { clearSelection, select } from '../../../state/selection.ts';
 import { useWorld, world } from '../../../state/store.ts';
 import { NETWORK_PICTURES, NODE_SECTIONS, showView, useViews } from '../../../state/views.ts';
-import type { Chapter } from '../../../view/story/chapters.ts';
+import { type Chapter, viewMarkOf } from '../../../view/story/chapters.ts';
 import { type Cursor, START, isAtEnd, stopAfter, stopBefore } from '../../../view/story/stops.ts';
 import { flushEdits, showFile } from '../files/files.ts';
 import { closeInspector, openInspector } from '../layout.ts';
@@ -16,6 +17,7 @@ import { showSpotlight } from './panels.ts';
 
 /** Limits a jump, in case a damaged link places a chapter in the far future. */
 const MAX_JUMP_STEPS = 200;
+const LAST_STEP = Number.MAX_SAFE_INTEGER;
 
 let queue: Promise<unknown> = Promise.resolve();
 /** Identifies the latest move. Only that move may record its final position. */
@@ -28,17 +30,23 @@ function enqueue<T>(move: () => Promise<T>): Promise<T> {
   return result;
 }
 
-function setStop({ index, phase }: Cursor, isDriving: boolean): number {
-  useDemo.setState({ stop: { index, phase, position: useWorld.getState().model.position }, isDriving });
+function setStop({ index, phase }: Cursor, isDriving: boolean, end?: ChapterEnd): number {
+  useDemo.setState({ stop: { ...end, index, phase, position: useWorld.getState().model.position }, isDriving });
   return ++moves;
 }
 
 const hasEnded = (chapters: readonly Chapter[], index: number): boolean => isAtEnd(chapters, index, useWorld.getState());
 
-/** Opens a scheduling decision at its last step, because a remote cannot step through it. */
-function showDecision(pod: string): void {
+/** A question about a decision is asked over the decision's first step, which exists only once the chapter has been simulated. */
+function asksAboutDecision(chapter: Chapter | undefined): boolean {
+  return chapter?.mark.question !== undefined && chapter.mark.view === 'scheduling';
+}
+
+const firstStepOf = (chapter: Chapter | undefined): number => (asksAboutDecision(chapter) ? 1 : 0);
+
+function showDecision(pod: string, step: number): void {
   openScheduling({ pod, tab: 'picture' });
-  showPictureStep(Number.MAX_SAFE_INTEGER);
+  showPictureStep(step);
 }
 
 function showPicture(section: string | undefined): void {
@@ -57,9 +65,9 @@ function showScene(chapters: readonly Chapter[], index: number): void {
     flushEdits();
     showFile(file.name, file.text);
   }
-  const viewed = chapters.slice(0, Math.max(0, index) + 1).findLast(({ mark }) => mark.view)?.mark;
+  const viewed = viewMarkOf(chapters, index);
   const view = VIEW_NAMES.find((id) => id === viewed?.view);
-  if (view === 'scheduling') showDecision(viewed?.pod ?? '');
+  if (view === 'scheduling') showDecision(viewed?.pod ?? '', viewed === chapter.mark ? 0 : LAST_STEP);
   else if (view) showView(view);
   showPicture(viewed?.section);
   const { selection, emphasis } = index < 0 ? { selection: undefined, emphasis: undefined } : chapter.mark;
@@ -90,23 +98,46 @@ async function jumpToEnd(chapters: readonly Chapter[], index: number): Promise<v
   await settleAtEnd(chapters, index);
 }
 
-async function jumpTo(stop: Cursor): Promise<void> {
-  const chapters = currentChapters();
-  setStop(stop, true);
-  await jumpToEnd(chapters, stop.phase === 'done' ? stop.index : stop.index - 1);
-  showScene(chapters, stop.index);
-  setStop(stop, false);
+async function findEnd(chapters: readonly Chapter[], index: number): Promise<ChapterEnd> {
+  if (useDemo.getState().demo.marks.length === 0) return {};
+  try {
+    return await (await import('./chapter-end.ts')).describeEnd(chapters, index);
+  } catch {
+    // After a failed download or query, the demo goes on with the story's own caption.
+    return {};
+  }
 }
 
-/** Plays from the playhead to the end of a chapter. Resolves with false if playback was interrupted. */
-async function playToEnd(index: number): Promise<boolean> {
+/** Ends a move, unless another cluster has been opened during it. */
+function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
+  if (!useDemo.getState().isDriving) return;
+  if (end.steps) showStep(end.steps, stop.phase === 'question' ? 0 : step);
+  setStop(stop, false, end);
+}
+
+async function jumpTo(stop: Cursor, step = LAST_STEP): Promise<void> {
+  const chapters = currentChapters();
+  const needsEnd = stop.phase === 'done' || (stop.phase === 'question' && asksAboutDecision(chapters[stop.index]));
+  setStop(stop, true);
+  // Leave the other view first, where the jump would show the answer.
+  if (needsEnd && stop.phase === 'question') showScene(chapters, stop.index);
+  await jumpToEnd(chapters, needsEnd ? stop.index : stop.index - 1);
+  const end = needsEnd ? await findEnd(chapters, stop.index) : {};
+  showScene(chapters, stop.index);
+  arrive(stop, end, step);
+}
+
+/** Plays from the playhead to the end of a chapter. */
+async function playToEnd(index: number): Promise<void> {
   const chapters = currentChapters();
   const move = setStop({ index, phase: 'playing' }, true);
   showScene(chapters, index);
   const isDone = hasEnded(chapters, index) || (await world.playUntil(() => hasEnded(chapters, index)));
   if (isDone && move === moves) await settleAtEnd(chapters, index);
-  if (move === moves && useDemo.getState().isDriving) setStop({ index, phase: isDone ? 'done' : 'playing' }, false);
-  return isDone;
+  await enqueue(async () => {
+    const end = isDone && move === moves ? await findEnd(chapters, index) : {};
+    if (move === moves) arrive({ index, phase: isDone ? 'done' : 'playing' }, end, 0);
+  });
 }
 
 /** Locks the demo, so that later commands start a detour instead of extending it. */
@@ -119,12 +150,13 @@ function lock(): void {
 
 async function resume(): Promise<void> {
   const { stop, demo, hands } = useDemo.getState();
+  const shown = useShownStop.getState();
   if (demo.prepared && !(await (await import('./detour.ts')).endDetour())) return;
   // Ending a detour reopens the session, which forgets the show of hands.
   useDemo.setState({ hands });
   const cursor = stop && stop.index < currentChapters().length ? stop : currentCursor();
   if (cursor.phase === 'playing') showScene(currentChapters(), cursor.index);
-  else await jumpTo(cursor);
+  else await jumpTo(cursor, shown.stop ? shown.step : LAST_STEP);
 }
 
 /** Ends a detour, if there is one, and shows the last stop again. */
@@ -137,15 +169,23 @@ export function nextStop(): Promise<void> {
   return enqueue(async () => {
     if (useDemo.getState().demo.prepared) return resume();
     const [chapters, cursor] = [currentChapters(), currentCursor()];
+    const { stop: shown, step, hasStepsLeft } = useShownStop.getState();
+    if (shown?.steps && (hasStepsLeft || shown.phase === 'question')) {
+      showStep(shown.steps, step + 1);
+      return void setStop({ index: shown.index, phase: 'done' }, false, shown);
+    }
     const stop = stopAfter(chapters, cursor);
     if (!stop) return;
     lock();
-    if (cursor.phase === 'playing' && useWorld.getState().playing) return jumpTo(stop);
+    if (cursor.phase === 'playing' && useWorld.getState().playing) return jumpTo(stop, 0);
     if (cursor.index < 0) await jumpTo(START);
-    if (stop.phase === 'done') return void playToEnd(stop.index);
+    if (asksAboutDecision(chapters[stop.index])) return jumpTo(stop, 0);
+    if (stop.phase === 'done' && !hasEnded(chapters, stop.index)) return void playToEnd(stop.index);
     world.pause();
+    const end = stop.phase === 'done' ? await findEnd(chapters, stop.index) : {};
+    setStop(stop, true);
     showScene(chapters, stop.index);
-    setStop(stop, false);
+    arrive(stop, end, 0);
   });
 }
 
@@ -153,6 +193,8 @@ export function previousStop(): Promise<void> {
   return enqueue(async () => {
     if (useDemo.getState().demo.prepared) return resume();
     lock();
+    const { stop, step } = useShownStop.getState();
+    if (stop?.steps && step > firstStepOf(currentChapters()[stop.index])) return showStep(stop.steps, step - 1);
     await jumpTo(stopBefore(currentChapters(), currentCursor()));
   });
 }
@@ -169,7 +211,11 @@ export function startDemo(): Promise<void> {
 
 /** Goes to the start of a chapter and shows its view and selection. */
 export function rewindToChapter(index: number): Promise<void> {
-  return enqueue(() => jumpTo({ index, phase: 'playing' }));
+  return enqueue(async () => {
+    await jumpTo({ index, phase: 'playing' });
+    // A video does not step through a decision.
+    showPictureStep(LAST_STEP);
+  });
 }
 
 /** Goes to a chapter's question or, without one, to its first step. */
@@ -182,6 +228,9 @@ export function openChapter(index: number): Promise<void> {
     await jumpTo({ index, phase: chapter.mark.question ? 'question' : 'playing' });
     if (chapter.mark.question) return;
     if (!hasEnded(chapters, index)) await world.step();
-    setStop({ index, phase: hasEnded(chapters, index) ? 'done' : 'playing' }, false);
+    if (!hasEnded(chapters, index)) return void setStop({ index, phase: 'playing' }, false);
+    const stop: Cursor = { index, phase: 'done' };
+    setStop(stop, true);
+    arrive(stop, await findEnd(chapters, index), 0);
   });
 }

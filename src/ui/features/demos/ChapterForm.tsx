@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { parseCheck } from '../../../lessons/demos/closing.ts';
 import { DEMO_LIMITS } from '../../../state/saved-demo.ts';
 import { useScheduling } from '../../../state/scheduling.ts';
 import { useSelection } from '../../../state/selection.ts';
@@ -11,6 +12,7 @@ import { demoText, titleText } from '../../actions/demos/chapters.ts';
 import styles from './Dialogs.module.css';
 import { editMark, removeMark } from './edit.ts';
 
+const EXAMPLE_CHECK = 'objects: {kind: pods, count: 3}';
 const EMPHASES = ['highlight', 'spotlight', 'inspector'] as const;
 
 function selectionName(selection: NonNullable<ChapterScene['selection']>): string {
@@ -19,11 +21,50 @@ function selectionName(selection: NonNullable<ChapterScene['selection']>): strin
   return `${resource.split('.')[0]}/${name}`;
 }
 
+function useSelectedPart(): ChapterScene['selection'] {
+  return useSelection(({ selection }) => (selection?.type === 'message' || selection?.type === 'explorer' ? undefined : selection));
+}
+
+function ClosingFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const selected = useSelectedPart();
+  const { check = '', subject } = mark;
+  const isInvalid = check.trim() !== '' && !parseCheck(check);
+  const chosen = selected && [selected.type === 'object' ? selected.key : selected.actor];
+  const offer = selected ? t('edit.useSubject', { name: selectionName(selected) }) : t('edit.noSubject');
+  return (
+    <>
+      <label>
+        {t('edit.check')}
+        <textarea
+          value={check}
+          rows={2}
+          maxLength={DEMO_LIMITS.check}
+          placeholder={EXAMPLE_CHECK}
+          spellCheck={false}
+          aria-invalid={isInvalid}
+          data-testid="chapter-check"
+          onChange={({ target }) => editMark(mark, { check: target.value || undefined })}
+        />
+      </label>
+      {isInvalid && <p role="status">{t('edit.invalidCheck', { example: EXAMPLE_CHECK })}</p>}
+      <div className={styles['buttons']}>
+        <Button
+          look="outlined"
+          unavailable={!subject && !selected}
+          data-testid="chapter-subject"
+          onClick={() => editMark(mark, { subject: subject ? undefined : chosen })}
+        >
+          {subject ? t('edit.clearSubject') : offer}
+        </Button>
+      </div>
+    </>
+  );
+}
+
 function SceneFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Element {
   const { t } = useTranslation(['demos', 'views']);
-  const selected = useSelection(({ selection }) =>
-    selection?.type === 'message' || selection?.type === 'explorer' ? undefined : selection,
-  );
+  const selected = useSelectedPart();
   const setView = (view: string): void => {
     const { networkPicture, nodeSection } = useViews.getState();
     const pod = (view === 'scheduling' && useScheduling.getState().place.pod) || undefined;
@@ -117,7 +158,7 @@ function OptionFields({ mark }: { readonly mark: ChapterMark }): React.JSX.Eleme
 /** The form for a teacher's additions to one chapter. Changes are saved as they are typed. */
 export function ChapterForm({ chapter: { mark, title } }: { readonly chapter: Chapter }): React.JSX.Element {
   const { t } = useTranslation('demos');
-  const field = (key: 'name' | 'note' | 'question' | 'answer', maxLength: number) => ({
+  const field = (key: 'name' | 'note' | 'question' | 'answer' | 'closing', maxLength: number) => ({
     value: demoText(mark[key]),
     maxLength,
     'data-testid': `chapter-${key}`,
@@ -142,6 +183,11 @@ export function ChapterForm({ chapter: { mark, title } }: { readonly chapter: Ch
         {t('edit.answer')}
         <input {...field('answer', DEMO_LIMITS.question)} />
       </label>
+      <label>
+        {t('edit.closing')}
+        <input {...field('closing', DEMO_LIMITS.closing)} />
+      </label>
+      {(mark.closing || mark.check || mark.subject) && <ClosingFields mark={mark} />}
       <SceneFields mark={mark} />
       {mark.offset && (
         <div className={styles['buttons']}>

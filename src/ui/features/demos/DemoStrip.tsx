@@ -2,20 +2,22 @@ import { useTranslation } from 'react-i18next';
 import type { ChapterMark } from '../../../protocol/index.ts';
 import { useDemo } from '../../../state/demo.ts';
 import { useWorld } from '../../../state/store.ts';
-import { optionsOf } from '../../../view/story/hands.ts';
-import { type Cursor, stopAfter } from '../../../view/story/stops.ts';
+import { stopAfter } from '../../../view/story/stops.ts';
 import { Glossed } from '../../kit/Glossed.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { PHONE } from '../../kit/screen.ts';
 import { useMediaQuery } from '../../kit/useMediaQuery.ts';
-import { chapterName, demoText, useChapterCommand, useChapters, useCursor } from '../../actions/demos/chapters.ts';
+import { chapterName, demoText, useChapterCommand, useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import styles from './DemoStrip.module.css';
 import { keepDetour } from '../../actions/demos/detour.ts';
 import { openNotesWindow } from './notes-window.ts';
 import { showDemoDialog, showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
 import { nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
+import { useIsSlide } from '../../actions/demos/slide.ts';
+import { useShownStop } from '../../../state/demo-stop.ts';
+import { ClosingProblem } from './ClosingProblem.tsx';
 import { Tally } from './Tally.tsx';
 import '../../kit/texts/demos.ts';
 
@@ -57,6 +59,25 @@ function Tools(): React.JSX.Element {
   );
 }
 
+function Buttons({ hasStarted, hasNext }: Readonly<Record<'hasStarted' | 'hasNext', boolean>>): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  return (
+    <div className={styles['buttons']} data-auto-hide>
+      <Tools />
+      <IconButton
+        icon="chevronLeft"
+        label={t('previous')}
+        unavailable={!hasStarted}
+        data-testid="demo-previous"
+        onClick={() => void previousStop()}
+      />
+      <Button look="outlined" hint={t('nextHint')} unavailable={!hasNext} data-testid="demo-next" onClick={() => void nextStop()}>
+        {t(hasStarted ? 'next' : 'start')}
+      </Button>
+    </div>
+  );
+}
+
 /** On a phone the note is folded, so that the picture keeps its size. */
 function TeachingNote({ text }: { readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('demos');
@@ -74,11 +95,11 @@ function TeachingNote({ text }: { readonly text: string }): React.JSX.Element {
   );
 }
 
-function Question({ mark, phase }: { readonly mark: ChapterMark | undefined; readonly phase: Cursor['phase'] }): React.ReactNode {
+function Question({ mark, isAnswered }: { readonly mark: ChapterMark | undefined; readonly isAnswered: boolean }): React.ReactNode {
   if (!mark?.question) return null;
   return (
     <span className={styles['question']} data-testid="demo-question">
-      {demoText(mark.question)} {phase === 'done' && mark.answer && <strong data-testid="demo-answer">{demoText(mark.answer)}</strong>}
+      {demoText(mark.question)} {isAnswered && mark.answer && <strong data-testid="demo-answer">{demoText(mark.answer)}</strong>}
     </span>
   );
 }
@@ -92,23 +113,35 @@ function Presentation(): React.JSX.Element | null {
   const presenter = usePreferences((state) => state.presenter);
   const hasNotesWindow = useDemoPanels((state) => state.notesWindow !== undefined);
   const isOpening = useWorld((state) => state.status === 'opening');
+  const isSlide = useIsSlide();
+  const isAnswered = useIsAnswered(cursor);
+  const { step, hasStepsLeft } = useShownStop();
+  const isDriving = useDemo((state) => state.isDriving);
   if (isOpening || chapters.length === 0) return null;
   const { index, phase } = cursor;
   const chapter = chapters[index];
   const mark = chapter?.mark;
-  // On a projector the question replaces the name, so that the options cost the view only one line.
-  const isQuestionTitle = presenter && optionsOf(mark).length > 0;
+  const isQuestionTitle = presenter && mark?.question !== undefined;
   // Hide the notes from the audience in presenter mode, or when they have their own window.
   const showsNotes = !presenter && !hasNotesWindow;
   return (
-    <section className={styles['strip']} aria-label={t('strip')} data-testid="demo-strip" data-chapter={index + 1} data-phase={phase}>
+    <section
+      className={styles['strip']}
+      aria-label={t('strip')}
+      data-testid="demo-strip"
+      data-chapter={index + 1}
+      data-phase={phase}
+      data-step={step}
+      data-steps-left={hasStepsLeft || undefined}
+      data-moving={isDriving || undefined}
+    >
       <div className={styles['row']}>
         <p className={styles['heading']} aria-live="polite">
           {chapter && <span className={styles['count']}>{`${index + 1} / ${chapters.length}`}</span>}
           <strong data-testid="demo-name" hidden={isQuestionTitle}>
             {chapter ? chapterName(chapter) : demoText(title) || t('untitled')}
           </strong>
-          {isQuestionTitle && <Question mark={mark} phase={phase} />}
+          {isQuestionTitle && <Question mark={mark} isAnswered={isAnswered} />}
           {mark?.name && command && (
             <code title={command} data-testid="chapter-command">
               {command}
@@ -116,36 +149,23 @@ function Presentation(): React.JSX.Element | null {
           )}
           {!chapter && <span>{t('startHint')}</span>}
         </p>
-        <Tools />
-        <IconButton
-          icon="chevronLeft"
-          label={t('previous')}
-          unavailable={!chapter}
-          data-testid="demo-previous"
-          onClick={() => void previousStop()}
-        />
-        <Button
-          look="outlined"
-          hint={t('nextHint')}
-          unavailable={!stopAfter(chapters, cursor)}
-          data-testid="demo-next"
-          onClick={() => void nextStop()}
+        <Buttons hasStarted={chapter !== undefined} hasNext={hasStepsLeft || stopAfter(chapters, cursor) !== undefined} />
+      </div>
+      {!isSlide && (
+        <div
+          className={styles['words']}
+          data-notes={showsNotes || undefined}
+          role="region"
+          aria-label={t('words')}
+          aria-live="polite"
+          tabIndex={0}
         >
-          {t(chapter ? 'next' : 'start')}
-        </Button>
-      </div>
-      <div
-        className={styles['words']}
-        data-notes={showsNotes || undefined}
-        role="region"
-        aria-label={t('words')}
-        aria-live="polite"
-        tabIndex={0}
-      >
-        {!isQuestionTitle && <Question mark={mark} phase={phase} />}
-        <Tally mark={mark} cursor={cursor} showsRight={phase === 'done'} />
-        {showsNotes && mark?.note && phase !== 'question' && <TeachingNote text={demoText(mark.note)} />}
-      </div>
+          {!isQuestionTitle && <Question mark={mark} isAnswered={isAnswered} />}
+          <Tally mark={mark} cursor={cursor} showsRight={isAnswered} />
+          {showsNotes && <ClosingProblem />}
+          {showsNotes && mark?.note && phase !== 'question' && <TeachingNote text={demoText(mark.note)} />}
+        </div>
+      )}
     </section>
   );
 }

@@ -14,6 +14,9 @@ import { copyAppearance, watchWindow } from './notes-window.ts';
 import styles from './NotesWindow.module.css';
 import { nextStop, previousStop, returnToDemo } from '../../actions/demos/present.ts';
 import { Tally } from './Tally.tsx';
+import { useShownStop } from '../../../state/demo-stop.ts';
+import { useToldSequence } from '../../../state/sequence.ts';
+import { ClosingProblem } from './ClosingProblem.tsx';
 
 const KEYS = new Map([
   ['PageDown', nextStop],
@@ -31,6 +34,8 @@ function onKeyDown(event: KeyboardEvent): void {
 
 function NextStop({ chapters, cursor }: { readonly chapters: readonly Chapter[]; readonly cursor: Cursor }): React.JSX.Element {
   const { t } = useTranslation('demos');
+  const hasStepsLeft = useShownStop((state) => state.hasStepsLeft);
+  if (hasStepsLeft) return <p>{t('notes.step')}</p>;
   const stop = stopAfter(chapters, cursor);
   const chapter = stop && chapters[stop.index];
   if (!chapter) return <p>{t('notes.end')}</p>;
@@ -44,6 +49,8 @@ function Notes(): React.JSX.Element {
   const cursor = useCursor(chapters);
   const { title, prepared } = useDemo((state) => state.demo);
   const frame = useWorld((state) => state.frame);
+  const closing = useShownStop(({ closed }) => closed?.closing);
+  const sequence = useToldSequence();
   const chapter = prepared ? undefined : chapters[cursor.index];
   const { question, answer, note } = chapter?.mark ?? {};
   const heading = chapter ? `${cursor.index + 1} / ${chapters.length} · ${chapterName(chapter)}` : demoText(title) || t('untitled');
@@ -57,12 +64,13 @@ function Notes(): React.JSX.Element {
           </p>
         )}
         <Tally mark={chapter?.mark} cursor={cursor} showsRight />
+        <ClosingProblem />
         <p>{prepared ? t('detour.explain') : chapter ? demoText(note) : t('startHint')}</p>
       </div>
       {chapter && frame && (
         <section>
           <h2>{t('notes.onScreen')}</h2>
-          <p>{captionParts(frame.caption, i18n).map(({ text }) => text)}</p>
+          <p>{demoText(closing) || sequence?.caption || captionParts(frame.caption, i18n).map(({ text }) => text)}</p>
         </section>
       )}
       <section data-testid="notes-next">

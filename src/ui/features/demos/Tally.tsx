@@ -30,7 +30,7 @@ export function Tally({ mark, cursor, showsRight }: TallyProps): React.ReactNode
           return (
             <li
               key={letter}
-              style={{ backgroundSize: `${(100 * count) / (total || 1)}% 0.2em` }}
+              style={{ '--share': `${(100 * count) / (total || 1)}%` } as React.CSSProperties}
               data-testid="demo-option"
               data-active={(cursor.phase === 'question' && hands?.active === index) || undefined}
               data-right={isRight || undefined}
@@ -44,13 +44,19 @@ export function Tally({ mark, cursor, showsRight }: TallyProps): React.ReactNode
                   <Icon name="check" size={14} />
                 </span>
               )}
-              {hands && <b data-testid="demo-hands">{count}</b>}
+              {hands && (
+                <b className={styles['hands']} data-testid="demo-hands">
+                  {count}
+                </b>
+              )}
             </li>
           );
         })}
       </ul>
       {cursor.phase === 'question' && (
-        <p className={styles['hint']}>{t('hands.hint', { example: `${first.letter}12 ${second?.letter}7` })}</p>
+        <p className={styles['hint']} data-auto-hide>
+          {t('hands.hint', { example: `${first.letter}12 ${second?.letter}7` })}
+        </p>
       )}
     </>
   );

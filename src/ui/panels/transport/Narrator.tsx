@@ -12,6 +12,9 @@ import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
 import { useSentence } from '../../actions/sentence.ts';
 import styles from './Narrator.module.css';
+import { useShownStop } from '../../../state/demo-stop.ts';
+import { textIn } from '../../../view/story/chapters.ts';
+import { usePreferences } from '../../kit/preferences.ts';
 
 interface CaptionState {
   readonly text: string;
@@ -62,6 +65,13 @@ function useVisibleFrame(): StoryFrame | undefined {
   return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
 }
 
+/** Returns the sentence that a demo has for its current stop, or ''. */
+function useClosing(): string {
+  const language = usePreferences((state) => state.language);
+  const closing = useShownStop(({ closed }) => closed?.closing);
+  return useWorld(isResponsive) ? textIn(closing, language) : '';
+}
+
 interface NarratorProps {
   /** A button that suggests what to do after a story. */
   readonly offer?: React.ReactNode;
@@ -73,7 +83,8 @@ export function Narrator({ offer }: NarratorProps): React.JSX.Element {
   const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
   const sequence = useToldSequence();
   const isWell = useWorld(isResponsive);
-  if (sequence && isWell) return <SequenceCaption sequence={sequence} />;
+  const closing = useClosing();
+  if (sequence && isWell) return <SequenceCaption sequence={closing ? { ...sequence, caption: closing } : sequence} />;
   return isIntroductory && fresh ? <Tour /> : <Caption offer={offer} />;
 }
 
@@ -96,18 +107,19 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
   const { text, message } = useCaptionState();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
   const frame = useVisibleFrame();
+  const closing = useClosing();
   return (
     <div className={styles['narrator']}>
-      {frame && <CaptionSign frame={frame} />}
+      {frame && !closing && <CaptionSign frame={frame} />}
       <p
         className={styles['sentence']}
         aria-live="polite"
-        title={frame ? undefined : text}
+        title={frame || closing ? undefined : text}
         data-testid="narrator"
         data-step={frame?.caption.code}
         data-result={frame?.result}
       >
-        {frame ? <CaptionText frame={frame} /> : <Glossed text={text} />}
+        {frame && !closing ? <CaptionText frame={frame} /> : <Glossed text={closing || text} />}
       </p>
       {slow && (
         <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.restart()}>
@@ -117,7 +129,7 @@ function Caption({ offer }: NarratorProps): React.JSX.Element {
       <FirstLesson />
       {frame && <StoryActions offer={offer} frame={frame} />}
       {message && !frame && (
-        <div className={styles['ways']}>
+        <div className={styles['ways']} data-auto-hide>
           <Button small look="outlined" onClick={() => inspectMessage(message.messageId)} data-testid="why">
             {t('why')}
           </Button>

@@ -69,7 +69,7 @@ export function StoryActions({ frame, offer }: { readonly frame: StoryFrame; rea
     openInspector();
   };
   return (
-    <div className={styles['ways']}>
+    <div className={styles['ways']} data-auto-hide>
       {offer}
       {frame.messageId > 0 && (
         <Button small look="outlined" onClick={explain} data-testid="why">

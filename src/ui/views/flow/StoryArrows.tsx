@@ -9,11 +9,14 @@ import { useFocus } from './focus.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { SubmittedCard } from './SubmittedCard.tsx';
 import styles from './Stage.module.css';
+import { useIsAsking } from '../../actions/demos/slide.ts';
 
 /** The arrows of the story step, drawn wave by wave. They stay until the step changes. */
 export function StoryArrows({ scene }: { readonly scene: Scene }): React.JSX.Element | null {
   const story = useWorld((state) => state.story);
-  return story ? <Step key={`${story.step.toPosition} ${story.startedMs}`} scene={scene} story={story} /> : null;
+  // The arrows of the step before a demo's question often point at its answer.
+  const isAsking = useIsAsking();
+  return story && !isAsking ? <Step key={`${story.step.toPosition} ${story.startedMs}`} scene={scene} story={story} /> : null;
 }
 
 function Step({ scene, story: { step, travelMs } }: { readonly scene: Scene; readonly story: ShownStep }): React.JSX.Element {

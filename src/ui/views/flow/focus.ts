@@ -11,6 +11,8 @@ import { podTravel, waveDuration, wavesArrived } from '../../../view/flow/story.
 import type { Mark, MarkStore } from '../../../view/mark-store.ts';
 import type { Model } from '../../../view/model.ts';
 import { type Highlight, useIsInspected } from '../../diagram/subject.ts';
+import { useIsDemoSubject } from '../../../state/demo-stop.ts';
+import { useIsAsking } from '../../actions/demos/slide.ts';
 
 /** A pod on its way from the scheduler to its node. */
 export interface Traveller {
@@ -153,8 +155,13 @@ export function useFollowPlayback(): void {
 /** Returns the highlight of an actor (by id or kind) that is inspected, or that sends or receives a message on screen. */
 export function useHighlight(actor: string): Highlight | undefined {
   const isSpotlit = useViews(({ spotlight }) => spotlight === kindOf(actor));
+  const isDemoSubject = useIsDemoSubject(actor);
   const resting = useIsInspected(actor) ? 'selected' : undefined;
-  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'refused' : isSpotlit || actors.has(actor) ? 'now' : resting));
+  const isAsking = useIsAsking();
+  const highlight = useFocus(({ actors, failed }) =>
+    failed.has(actor) ? 'refused' : isSpotlit || isDemoSubject || actors.has(actor) ? 'now' : resting,
+  );
+  return isAsking ? resting : highlight;
 }
 
 /** Whether playback is at a deeper level, where revisions, keys and queues are shown. */

@@ -101,6 +101,7 @@ export function HopDetail({ hop }: { readonly hop: PacketHop }): React.JSX.Eleme
       role="region"
       className={styles['detail']}
       data-testid="hop-detail"
+      data-auto-hide
       data-failed={hop.failed || undefined}
       aria-label={t('detail')}
       tabIndex={0}

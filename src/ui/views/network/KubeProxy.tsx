@@ -17,6 +17,9 @@ import { ComponentIcon } from '../../diagram/icons.tsx';
 import styles from './Overview.module.css';
 import { Pod } from './Pods.tsx';
 import { ProxyMode, ProxySwitch } from './Toolbar.tsx';
+import { useIsAsking } from '../../actions/demos/slide.ts';
+
+const MISSING_MAX = 3;
 
 interface KubeProxyProps {
   readonly answer: NetworkAnswer;
@@ -89,6 +92,7 @@ function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
             look="outlined"
             icon="play"
             data-testid="send-visitors"
+            data-auto-hide
             onClick={() => sendVisitors({ kind: 'Service', namespace, name })}
           >
             {t('rules.send')}
@@ -102,6 +106,10 @@ function Choice({ rules, port }: ChoiceProps): React.JSX.Element {
           const detail = share === undefined ? target : <b>{t('rules.share', { percent: Math.round(share * 100) })}</b>;
           return <Pod key={target} id={pod} anchor={`to ${target}`} detail={detail} />;
         })}
+        {port.missing.slice(0, MISSING_MAX).map(({ address: target, pod }) => (
+          <Pod key={target} id={pod} highlight="refused" detail={<Note tone="bad">{t('rules.missing', { node: rules.node })}</Note>} />
+        ))}
+        {port.missing.length > MISSING_MAX && <Note tone="bad">{t('morePods', { count: port.missing.length - MISSING_MAX })}</Note>}
       </div>
       <Comparison isUserspace={!isUserspace} />
       <Edges links={links} />
@@ -113,6 +121,7 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
   const { t } = useTranslation('network');
   const { node, mode, scheduler } = rules;
   const summary = useWorld(({ model }) => model.nodes.get(node));
+  const isAsking = useIsAsking();
   const isStopped = summary?.stopped.includes('kube-proxy') === true;
   const isUserspace = mode === 'userspace';
   const list = rulesOf(rules);
@@ -145,7 +154,7 @@ function NodeRules({ rules, port }: ChoiceProps): React.JSX.Element {
       </ObjectCard>
       <ObjectCard
         anchor="kernel"
-        highlight="now"
+        highlight={isAsking ? undefined : 'now'}
         kind={t('rules.kernel')}
         name={t('box.modeRules', { mode: isUserspace ? 'iptables' : mode })}
         aside={isStopped && <Note tone="bad">{t('proxy.stale')}</Note>}

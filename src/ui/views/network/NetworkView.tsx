@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld } from '../../../state/store.ts';
 import { NETWORK_PICTURES, useViews } from '../../../state/views.ts';
-import { isOldRequest } from '../../../view/network/requests.ts';
+import { countGivenInputs, isOldRequest } from '../../../view/network/requests.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { Segments, ViewHeader } from '../../diagram/ViewHeader.tsx';
 import { variableTargets } from '../../../view/network/variables.ts';
@@ -14,6 +14,7 @@ import { PacketPath } from './PacketPath.tsx';
 import { Invitation, RequestBar } from './RequestBar.tsx';
 import { SendForm } from './Toolbar.tsx';
 import { useHops } from './useHops.ts';
+import { useIsAsking } from '../../actions/demos/slide.ts';
 
 /** Three pictures of the cluster's network, above the request that they show. */
 export function NetworkView(): React.JSX.Element {
@@ -21,10 +22,7 @@ export function NetworkView(): React.JSX.Element {
   const picture = useViews((state) => state.networkPicture);
   const showSystem = useViews((state) => state.showSystem);
   const allInputs = useWorld(({ model }) => model.inputs);
-  // In a replay, an input at the playhead has not happened yet: a demo stops there before its next chapter.
-  const given = useWorld(
-    ({ model }) => model.inputs.findLastIndex(({ position }) => position < model.position || model.position >= model.endPosition) + 1,
-  );
+  const given = useWorld(({ model }) => countGivenInputs(model));
   const inputs = useMemo(() => allInputs.slice(0, given), [allInputs, given]);
   // A picked request stays picked only until the user acts again.
   const [picked, setPicked] = useState<{ readonly id: number; readonly given: number }>();
@@ -38,6 +36,8 @@ export function NetworkView(): React.JSX.Element {
   const isOld = path !== undefined && isOldRequest(path, inputs);
   const current = isOld && request === undefined ? undefined : path;
   const hops = useHops(path, inputs, picture === 'path', isOld);
+  // Under a demo's question, the path of the previous request would look like the answer.
+  const isAsking = useIsAsking();
   const options = NETWORK_PICTURES.map((id) => ({ id, label: t(`picture.${id}`), testId: `network-picture-${id}` }));
   return (
     <div className={styles['view']} data-testid="network" data-picture={picture}>
@@ -53,7 +53,7 @@ export function NetworkView(): React.JSX.Element {
             </p>
           )}
           {picture === 'overview' && answer.map && <Overview answer={answer} map={answer.map} path={current} inputs={inputs} />}
-          {picture === 'path' && <PacketPath answer={answer} isOld={isOld} {...hops} />}
+          {picture === 'path' && <PacketPath answer={isAsking ? { ...answer, path: undefined } : answer} isOld={isOld} {...hops} />}
           {picture === 'kube-proxy' && <KubeProxy answer={answer} onChoose={setRules} />}
           {path ? (
             <RequestBar

@@ -39,7 +39,11 @@ export function PacketPath(props: PathProps): React.JSX.Element {
       </Canvas>
       {hop && <HopDetail hop={hop} />}
       <div className={styles['side']}>
-        {proxyConfig !== undefined && <ProxyMode config={proxyConfig} />}
+        {proxyConfig !== undefined && (
+          <div className={styles['mode']} data-auto-hide>
+            <ProxyMode config={proxyConfig} />
+          </div>
+        )}
         {path && <HopList {...props} hops={path.hops} />}
       </div>
     </div>

@@ -35,7 +35,7 @@ export function RequestBar({ requests, path, isOld, onPick, onOpenHop }: Request
       ? [success, status].filter(Boolean).join(' · ')
       : t('verdict.pending');
   return (
-    <div className={styles['bar']}>
+    <div className={styles['bar']} data-auto-hide>
       <select
         value={path.id}
         aria-label={t('recent')}

@@ -1,9 +1,11 @@
 // Lends a request's hops to the page's transport and caption.
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import type { RequestPath, SessionInput } from '../../../protocol/index.ts';
 import { playSequence, useSequence } from '../../../state/sequence.ts';
 import { showPicture } from './actions.ts';
 import { useHopText } from './texts.ts';
+import { useDemo } from '../../../state/demo.ts';
+import { useViews } from '../../../state/views.ts';
 
 export interface HopCursor {
   /** The index of the hop that the packet has reached. */
@@ -14,15 +16,16 @@ export interface HopCursor {
 /** Plays a new request's hops once. After the user's next action the transport follows the cluster again, until a hop is selected. */
 export function useHops(path: RequestPath | undefined, inputs: readonly SessionInput[], isShown: boolean, isOld: boolean): HopCursor {
   const text = useHopText();
-  const [cursor, setCursor] = useState({ id: 0, index: 0, inputs: 0 });
+  const cursor = useViews((state) => state.hop);
+  useEffect(() => () => useViews.setState({ hop: undefined }), []);
   const { id = 0, hops = [], atUs = 0, isBackground = true } = path ?? {};
   // Background requests arrive too quickly to play.
   const isNew = isShown && !isBackground && !isOld && inputs.every((each) => each.atUs <= atUs);
-  const isHeld = cursor.id === id && cursor.inputs === inputs.length;
+  const isHeld = cursor?.id === id && cursor.inputs === inputs.length;
   const last = hops.length - 1;
   const active = Math.min(last, isHeld ? cursor.index : isNew ? 0 : last);
   const hop = hops[active];
-  const goTo = (index: number): void => setCursor({ id, index, inputs: inputs.length });
+  const goTo = (index: number): void => useViews.setState({ hop: { id, index, inputs: inputs.length } });
   const isLent = isShown && !isOld && (isNew || isHeld);
   useSequence(
     hop && isLent
@@ -36,7 +39,8 @@ export function useHops(path: RequestPath | undefined, inputs: readonly SessionI
       : undefined,
   );
   useEffect(() => {
-    if (isNew && !isHeld) playSequence(true);
+    // In a demo, the clicker moves the packet.
+    if (isNew && !isHeld && !useDemo.getState().isDriving) playSequence(true);
   }, [id, isNew, isHeld]);
   useEffect(() => (isLent ? () => playSequence(false) : undefined), [isLent]);
   const select = (index: number): void => {

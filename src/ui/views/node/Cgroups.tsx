@@ -8,6 +8,7 @@ import { Note, Row, Zone } from '../../diagram/Card.tsx';
 import { Gauge } from '../../diagram/Gauge.tsx';
 import styles from './NodeView.module.css';
 import { usePod } from './usePod.ts';
+import { useIsSlide } from '../../actions/demos/slide.ts';
 
 /** A memory gauge extends slightly past the limit. */
 const LIMIT_HEADROOM = 1.25;
@@ -114,13 +115,16 @@ export function Cgroups({ linux, workloads }: CgroupsProps): React.JSX.Element {
   const cpuScale = cpuScaleOf(rows, linux.cores);
   const workloadOf = ({ ownerId }: CgroupRow): NodeWorkload | undefined =>
     workloads.find(({ sandboxId, containers }) => ownerId !== '' && (sandboxId === ownerId || containers.some(({ id }) => id === ownerId)));
+  // A presented demo has no room for the slices above the user's own cgroups.
+  const own = rows.filter((row) => row.kind === 'custom' || workloadOf(row));
+  const shown = useIsSlide() && own.length > 0 ? own : rows;
   return (
     <Zone className={styles['zone']} data-testid="cgroups">
       <p>
         <b>cgroups</b> {note ? <Event note={note} /> : <Note>{t('cgroups.idea')}</Note>}
       </p>
-      <div className={styles['cgroups']} data-many={rows.length > 5 || undefined}>
-        {rows.map((row) => (
+      <div className={styles['cgroups']} data-many={shown.length > 5 || undefined}>
+        {shown.map((row) => (
           <Cgroup key={row.path} row={row} workload={workloadOf(row)} cpuScale={cpuScale} nodeBytes={linux.memoryBytes} />
         ))}
       </div>

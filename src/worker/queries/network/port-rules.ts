@@ -1,6 +1,7 @@
 // Reads the rules that kube-proxy has written on a node for one Service port.
 import { isSystemNamespace } from '../../../base/workload.ts';
 import type { NetworkQuery, PortRules } from '../../../protocol/index.ts';
+import type { EndpointSlice } from '../../../sim/api/generated/types.ts';
 import { joinHostPort } from '../../../sim/net/endpoints.ts';
 import { proxyNodeOf } from '../../../sim/node/args.ts';
 import { proxyPorts } from '../../../sim/node/kube-proxy/service-ports.ts';
@@ -9,7 +10,26 @@ import { userspacePort } from '../../../sim/node/kube-proxy/userspace.ts';
 import type { NetworkState } from './cluster.ts';
 import { podAt } from './service-hops.ts';
 
+type Targets = NonNullable<PortRules['port']>['targets'];
+
 const isBuiltIn = ({ namespace, id }: ProxyPort): boolean => isSystemNamespace(namespace) || id.startsWith('default/kubernetes:');
+
+/** Lists the endpoints that the rules would have if kube-proxy wrote them now. */
+function currentTargets(
+  state: NetworkState,
+  rules: Parameters<typeof proxyPorts>[0],
+  node: ReturnType<typeof proxyNodeOf>,
+  id: string,
+): Targets {
+  const slices = state.list<EndpointSlice>('endpointslices');
+  const port = proxyPorts({ ...rules, slices }, node).find((each) => each.id === id);
+  return port ? targetsOf(port, slices) : [];
+}
+
+function targetsOf(port: ProxyPort, slices: readonly EndpointSlice[]): Targets {
+  const own = slices.filter(({ metadata }) => metadata.namespace === port.namespace);
+  return port[port.internal.policy].map((target) => ({ address: joinHostPort(target), pod: podAt(own, target.address).key }));
+}
 
 /** Defaults to the first node that has rules, and to the first of the user's own Services. Returns undefined if no node has rules. */
 export function portRulesOf(state: NetworkState, wanted: NonNullable<NetworkQuery['rules']>): PortRules | undefined {
@@ -20,7 +40,8 @@ export function portRulesOf(state: NetworkState, wanted: NonNullable<NetworkQuer
   if (!plugin || !rules) return undefined;
   const ports = proxyPorts(rules, proxyNodeOf(plugin.args)).toSorted((a, b) => Number(isBuiltIn(a)) - Number(isBuiltIn(b)));
   const port = ports.find(({ id }) => id === wanted.port) ?? ports[0];
-  const slices = rules.slices.filter(({ metadata }) => metadata.namespace === port?.namespace);
+  const targets = port ? targetsOf(port, rules.slices) : [];
+  const addresses = new Set(targets.map(({ address }) => address));
   return {
     node,
     mode: rules.mode,
@@ -34,7 +55,8 @@ export function portRulesOf(state: NetworkState, wanted: NonNullable<NetworkQuer
       isSticky: port.affinitySeconds > 0,
       proxyPort: userspacePort(port.id),
       verdict: port.internal.verdict === 'drop' ? 'drop' : 'reject',
-      targets: port[port.internal.policy].map((target) => ({ address: joinHostPort(target), pod: podAt(slices, target.address).key })),
+      targets,
+      missing: currentTargets(state, rules, proxyNodeOf(plugin.args), port.id).filter(({ address }) => !addresses.has(address)),
     },
   };
 }

@@ -104,7 +104,7 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
     ),
   });
   return (
-    <div className={styles['column']}>
+    <div className={styles['column']} data-unasked={(request === 0 && ghost.cpu + ghost.memory > 0 && !onResize) || undefined}>
       <div>
         <div className={styles['tank']} style={{ '--capacity': percent(all) } as React.CSSProperties}>
           {blocks.map((each) => (

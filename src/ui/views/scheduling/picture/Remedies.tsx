@@ -42,7 +42,7 @@ export function Remedies({ found, messageId, hasLabel }: Props): React.ReactNode
   });
   const labels = Object.entries(machine?.labels ?? {}).map((pair) => pair.join('='));
   return (
-    <Zone className={styles['remedies']} label={hasLabel && t('picture.remedies')} data-testid="decision-remedies">
+    <Zone className={styles['remedies']} label={hasLabel && t('picture.remedies')} data-testid="decision-remedies" data-auto-hide>
       {[...new Map(rows.map((each) => [each.key, each])).values()]}
       {machine &&
         row(t('pending.addNode'), `+ ${[machine.name, `${machine.cpu} CPU`, ...labels].join(', ')}`, <AddNode node={machine} isShort />)}

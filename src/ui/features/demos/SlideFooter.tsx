@@ -1,0 +1,21 @@
+import { useTranslation } from 'react-i18next';
+import { useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
+import styles from './SlideFooter.module.css';
+import { Tally } from './Tally.tsx';
+import { useAutoHide } from './useAutoHide.ts';
+import '../../kit/texts/demos.ts';
+
+/** The bottom of a presented demo: the question's options with their votes, and a bar for the progress. */
+export function SlideFooter(): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const chapters = useChapters();
+  const cursor = useCursor(chapters);
+  const isAnswered = useIsAnswered(cursor);
+  useAutoHide();
+  return (
+    <footer className={styles['footer']} aria-label={t('hands.label')} aria-live="polite" data-testid="demo-footer">
+      <Tally mark={chapters[cursor.index]?.mark} cursor={cursor} showsRight={isAnswered} />
+      <div className={styles['progress']} style={{ backgroundSize: `${(100 * (cursor.index + 1)) / (chapters.length || 1)}%` }} />
+    </footer>
+  );
+}
