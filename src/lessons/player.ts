@@ -28,7 +28,7 @@ import { showOpeningPrediction, stopForPrediction } from './predictions.ts';
 import { currentContext, currentRecord, record, records } from './progress.ts';
 import { findUndoneTask, reopenFrom } from './records.ts';
 import { noteFinished } from './review/store.ts';
-import { FINISHED, type LessonState, TASK_START, setLessonInAddress, useLesson } from './state.ts';
+import { FINISHED, type LessonState, TASK_START, isInTest, setLessonInAddress, useLesson } from './state.ts';
 import { editClusterAddress } from '../state/address.ts';
 import { anchor } from '../state/clusters/solved-moments.ts';
 
@@ -53,7 +53,7 @@ export function showClusterLesson(): void {
   const task = lesson?.tasks[at];
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
-  const hidesCauses = lesson !== undefined && at < lesson.tasks.length && isTroubleshooting(lesson);
+  const hidesCauses = lesson !== undefined && at < lesson.tasks.length && (isTroubleshooting(lesson) || isInTest(progress ?? {}));
   useLesson.setState({
     lesson,
     at,

@@ -79,6 +79,9 @@ export function isHidden({ lesson, at, assigned }: LessonState, control: Control
   return lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control);
 }
 
+/** Whether the open lesson is an item of a practice test, which gives no hints, causes or ticks. */
+export const isInTest = ({ assigned }: Pick<LessonState, 'assigned'>): boolean => assigned?.hides === 'help';
+
 export const useIsHidden = (control: Control): boolean => useLesson((state) => isHidden(state, control));
 
 /** The storage key for the space-separated ids of finished lessons. */

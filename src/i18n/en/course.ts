@@ -1,5 +1,5 @@
 export default {
-  tabs: { course: 'Course', review: 'Review', drills: 'Drills', homework: 'Homework', glossary: 'Glossary' },
+  tabs: { course: 'Course', review: 'Review', drills: 'Drills', test: 'Practice test', homework: 'Homework', glossary: 'Glossary' },
   chapters: 'Chapters',
   finishedCount: '{{done}} of {{total}} lessons finished',
   next: 'Next: {{title}}',

@@ -1,5 +1,5 @@
 export default {
-  tabs: { course: '课程', review: '复习', drills: '排障练习', homework: '作业', glossary: '术语表' },
+  tabs: { course: '课程', review: '复习', drills: '排障练习', test: '自测', homework: '作业', glossary: '术语表' },
   chapters: '章节',
   finishedCount: '已完成 {{done}} / {{total}} 课',
   next: '下一课：{{title}}',

@@ -12,7 +12,7 @@ const VERSION = 1;
 export const ITEMS_MAX = 20;
 export const TITLE_MAX = 100;
 /** Divisible by 2 to 6, so that the values of a variable are given out equally often. */
-const VARIANT_SEEDS = 60;
+export const VARIANT_SEEDS = 60;
 
 export const RULES = ['hidesSolutions', 'countsFirstAnswers', 'variesByStudent'] as const;
 export type Rule = (typeof RULES)[number];

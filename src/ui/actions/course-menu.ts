@@ -1,7 +1,7 @@
 // Tracks the open tab of the Lessons menu. This module is part of the initial page load.
 import { create } from 'zustand';
 
-export const MENU_TABS = ['course', 'review', 'drills', 'homework', 'glossary'] as const;
+export const MENU_TABS = ['course', 'review', 'drills', 'test', 'homework', 'glossary'] as const;
 export type MenuTab = (typeof MENU_TABS)[number];
 
 export const useLessonMenu = create<{ readonly tab: MenuTab | undefined }>()(() => ({ tab: undefined }));

@@ -5,7 +5,7 @@ import { Button, IconButton } from '../kit/Button.tsx';
 import type { IconName } from '../kit/Icon.tsx';
 import { KeyHint } from '../kit/KeyHint.tsx';
 import { lazyComponent } from '../kit/lazy.tsx';
-import { useIsHidden, useLesson } from '../../lessons/state.ts';
+import { isInTest, useIsHidden, useLesson } from '../../lessons/state.ts';
 import { useHasDemo } from '../../state/demo.ts';
 import { showSystemNamespaces, useCurrentView, useViews } from '../../state/views.ts';
 import { closeLessonMenu, openLessonMenu, useLessonMenu } from '../actions/course-menu.ts';
@@ -171,7 +171,8 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
 
 function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Element | null {
   useFindingsUpdates();
-  return useFindings(({ findings }) => findings.length > 0) ? <ProblemCount isShort={isShort} /> : null;
+  const isTest = useLesson(isInTest);
+  return useFindings(({ findings }) => findings.length > 0) && !isTest ? <ProblemCount isShort={isShort} /> : null;
 }
 
 const NARROW = '(max-width: 999px)';

@@ -1,7 +1,8 @@
-import { useLesson } from '../../../lessons/state.ts';
+import { isInTest, useLesson } from '../../../lessons/state.ts';
 
-/** Whether the open lesson has this wrong value on purpose, so that advice would give away the exercise. */
+/** Whether the open lesson has this wrong value on purpose, so that advice would give away the exercise. In a test, any advice would. */
 export function isPartOfLesson(value: string): boolean {
+  if (isInTest(useLesson.getState())) return true;
   const { source = '', files, before } = useLesson.getState().lesson ?? {};
   const text = source + JSON.stringify([files, before]);
   return text

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isInTest, useLesson } from '../../../lessons/state.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
 import { Button } from '../../kit/Button.tsx';
 import styles from './Findings.module.css';
@@ -7,8 +8,9 @@ import './texts.ts';
 const reveal = (): void => void import('../../../lessons/player.ts').then(({ askForCauses }) => askForCauses()).catch(reportFailure);
 
 /** Takes the place of the findings in an exercise whose task is to find them. */
-export function HiddenCause(): React.JSX.Element {
+export function HiddenCause(): React.ReactNode {
   const { t } = useTranslation('findings');
+  if (useLesson(isInTest)) return null;
   return (
     <div className={styles['card']}>
       {t('hidden')}

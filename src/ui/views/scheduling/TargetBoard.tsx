@@ -1,5 +1,6 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isInTest, useLesson } from '../../../lessons/state.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Board } from './game/Board.tsx';
 import { BoardContext, Slots } from './picture/Target.tsx';
@@ -9,9 +10,11 @@ import styles from './picture/Picture.module.css';
 export function TargetBoard(): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { nodes = [], slots = [] } = use(BoardContext) ?? {};
+  // In a test, the places never fill.
+  const isTest = useLesson(isInTest);
   return (
     <Canvas label={t('picture.allNodes')} className={styles['scene']} growth={1.4}>
-      <b>{t('picture.target.says')}</b>
+      {!isTest && <b>{t('picture.target.says')}</b>}
       <Board nodes={nodes} overlay={(node) => <Slots slots={slots} node={node} />} />
       <Slots slots={slots} node="" />
     </Canvas>

@@ -13,9 +13,10 @@ import { Dialog } from '../../../kit/Dialog.tsx';
 import { OwnLessonActions } from './OwnLessonActions.tsx';
 import { startLesson } from '../../../actions/start-lesson.ts';
 
+const PracticeTab = lazyComponent(async () => (await import('../practice/PracticeTab.tsx')).PracticeTab, { preload: false });
 const Homework = lazyComponent(async () => (await import('../homework/Homework.tsx')).Homework, { preload: false });
 
-/** The Lessons menu: the course map, the review, drills, homework and the glossary. */
+/** The Lessons menu: the course map, the review, drills, the practice test, homework and the glossary. */
 export function LessonList({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['lessons', 'course']);
   const tab = useLessonMenu((state) => state.tab ?? 'course');
@@ -45,6 +46,7 @@ export function LessonList({ onClose }: { readonly onClose: () => void }): React
           {tab === 'course' && <CourseMap onStart={start} />}
           {tab === 'review' && <Review onStart={start} />}
           {tab === 'drills' && <DrillPicker onStart={start} />}
+          {tab === 'test' && <PracticeTab />}
           {tab === 'homework' && <Homework />}
           {tab === 'glossary' && <GlossaryList />}
         </Tabs.Content>

@@ -9,6 +9,7 @@ import { showPictureStep, useIsDecisionAhead, useScheduling } from '../../../../
 import { HandInButton } from '../homework/HandInButton.tsx';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
+import { lazyComponent } from '../../../kit/lazy.tsx';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { useTabbed } from '../../../kit/screen.ts';
 import { closeInspector, PANEL_IDS, showTaskTools, useLayout } from '../../../actions/layout.ts';
@@ -21,6 +22,8 @@ import { showLessonView } from '../../../actions/lesson-view.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { restartTask } from '../../../actions/task-help.ts';
 import { Words } from './Words.tsx';
+
+const PracticePanel = lazyComponent(async () => (await import('../practice/PracticePanel.tsx')).PracticePanel, { preload: false });
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -137,7 +140,7 @@ export function LessonScene(): null {
 }
 
 /** The task, with its help or its explanation below it. */
-export function LessonPanel(): React.JSX.Element | null {
+function TaskPanel(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
   const { lesson, at, hinted, hints, finding, chosen, solved, prediction } = useLesson();
@@ -166,4 +169,9 @@ export function LessonPanel(): React.JSX.Element | null {
       </div>
     </div>
   );
+}
+
+export function LessonPanel(): React.JSX.Element {
+  const assigned = useLesson((state) => state.assigned);
+  return assigned?.hides === 'help' ? <PracticePanel assigned={assigned} /> : <TaskPanel />;
 }

@@ -2,7 +2,7 @@
 import { createContext } from 'react';
 import { useTranslation } from 'react-i18next';
 import { targetsOf } from '../../../../lessons/goals/targets.ts';
-import { useLesson } from '../../../../lessons/state.ts';
+import { isInTest, useLesson } from '../../../../lessons/state.ts';
 import type { PlacementBoardAnswer, PlacementSlot } from '../../../../protocol/index.ts';
 import { useAnswer } from '../../../actions/useAnswer.ts';
 import { Chip, Note } from '../../../diagram/Card.tsx';
@@ -18,9 +18,14 @@ export function BoardProvider({ children }: React.PropsWithChildren): React.JSX.
   return <BoardContext value={useAnswer({ type: 'placementBoard', targets: useTargets() })}>{children}</BoardContext>;
 }
 
+const withoutVerdicts = (slots: readonly PlacementSlot[]): readonly PlacementSlot[] =>
+  slots.filter(({ state }) => state !== 'extra').map((slot) => ({ ...slot, state: 'open' }));
+
 export function Slots({ slots, node }: { readonly slots: readonly PlacementSlot[]; readonly node: string }): React.ReactNode {
   const { t } = useTranslation('scheduling');
-  const own = slots.filter((slot) => slot.node === node);
+  const isTest = useLesson(isInTest);
+  const shown = isTest ? withoutVerdicts(slots) : slots;
+  const own = shown.filter((slot) => slot.node === node);
   if (node === '' && own.length === 0) return undefined;
   return (
     <div className={styles['slots']} data-testid={`target-${node || 'pending'}`}>
@@ -28,7 +33,7 @@ export function Slots({ slots, node }: { readonly slots: readonly PlacementSlot[
       {own.length === 0 && <Note>{t('picture.target.none')}</Note>}
       {own.map(({ workload, state }, i) => {
         const name = workload.split('/')[1] ?? '';
-        const label = t(`picture.target.${state}`, { name });
+        const label = isTest ? name : t(`picture.target.${state}`, { name });
         return (
           <Chip key={i} role="img" aria-label={label} workload={workload} tone={state === 'extra' ? 'bad' : 'identity'} data-slot={state}>
             {GLYPHS[state] + name}

@@ -1,0 +1,50 @@
+// Marks one item of a practice test, and finds the cause of a miss.
+import type { Finding as Diagnosis } from '../../protocol/diagnosis.ts';
+import { contextOf, willHold } from '../goals/check.ts';
+import { checkTask, unmetText } from '../goals/checklist.ts';
+import type { Finding } from '../goals/finding.ts';
+import type { Attempt } from '../homework/attempt.ts';
+import type { Lesson, Text } from '../lesson.ts';
+import { type ClusterDriver, settle } from '../run/driver.ts';
+import { markSession } from '../run/mark.ts';
+import { solveTask } from '../run/solve-task.ts';
+
+const CAUSES_SHOWN = 3;
+
+export interface UnmetItem {
+  readonly index: number;
+  readonly text: Text;
+  /** The author's words for the finding. */
+  readonly reason?: Text;
+  readonly finding?: Finding;
+}
+
+export interface ItemResult {
+  readonly verdict: 'solved' | 'missed' | 'skipped' | 'unverified';
+  readonly unmet?: readonly UnmetItem[];
+  /** The faults that are left in the cluster. */
+  readonly causes?: readonly Diagnosis[];
+}
+
+/** Every exercise of a test has one task. */
+export async function resultOf(lesson: Lesson, { session, progress }: Attempt, driver: ClusterDriver): Promise<ItemResult> {
+  const [task] = lesson.tasks;
+  const { matchesLesson, solved, isUnverified } = await markSession(lesson, session, progress, driver);
+  if (solved[0]) return { verdict: 'solved' };
+  if (!matchesLesson || isUnverified || task?.kind !== 'deed') return { verdict: 'unverified' };
+  // No tick tells the student to wait, so their last action is given time to take effect.
+  await settle(driver);
+  const context = contextOf(lesson, [], 0);
+  const { holds, needsInput, items } = await checkTask(task, driver, context);
+  if (holds) return { verdict: 'solved' };
+  const { findings } = await driver.query<'findings'>({ type: 'findings' });
+  const isWorthWaiting = !needsInput && (await willHold(task, driver, context));
+  if (isWorthWaiting && (await solveTask({ ...task, solution: [] }, [], context, driver))) return { verdict: 'solved' };
+  const unmet = (task.checklist ?? []).flatMap((item, index) => {
+    const check = items[index];
+    // An item that waits for another one was not checked.
+    if (!check || check.holds || check.finding?.code === 'later') return [];
+    return { index, text: item.text, reason: unmetText(item, check), finding: check.finding };
+  });
+  return { verdict: 'missed', unmet, causes: findings.filter(({ isNote }) => !isNote).slice(0, CAUSES_SHOWN) };
+}

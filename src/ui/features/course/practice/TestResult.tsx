@@ -1,0 +1,111 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { builtInLesson } from '../../../../lessons/content/built-in.ts';
+import { planDrill } from '../../../../lessons/drills/plan.ts';
+import { seedOf } from '../../../../lessons/drills/seed.ts';
+import { latestLessonFor } from '../../../../lessons/lookup.ts';
+import { lessonToRepeat } from '../../../../lessons/practice/pool.ts';
+import type { ItemResult } from '../../../../lessons/practice/result.ts';
+import { closeLessonMenu } from '../../../actions/course-menu.ts';
+import { reportFailure } from '../../../actions/files/actions.ts';
+import { restartLesson } from '../../../actions/start-lesson.ts';
+import { wordsOf } from '../../../diagram/findings/texts.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { usePreferences } from '../../../kit/preferences.ts';
+import course from '../Course.module.css';
+import { Found } from '../lessons/Checklist.tsx';
+import { Words } from '../lessons/Words.tsx';
+import styles from './Practice.module.css';
+import { type PracticeTest, isMarked, markTest, usePractice } from './practice.ts';
+
+interface ItemProps {
+  readonly id: string;
+  readonly result: ItemResult;
+}
+
+function Causes({ id, result: { unmet = [], causes = [] } }: ItemProps): React.JSX.Element {
+  const { t } = useTranslation(['practice', 'drills']);
+  const seed = seedOf(id);
+  return (
+    <>
+      {unmet.length > 0 && (
+        <ol className={styles['numbered']}>
+          {unmet.map(({ index, text, reason, finding }) => (
+            <li key={index} value={index + 1}>
+              {t('unmet')}
+              <Words text={text} label />
+              <div className={styles['found']}>{reason ? <Words text={reason} label /> : finding && <Found finding={finding} />}</div>
+            </li>
+          ))}
+        </ol>
+      )}
+      {causes.map((diagnosis) => (
+        <p key={diagnosis.id} data-testid="test-cause">
+          <strong>{t('cause')}</strong>
+          {!diagnosis.cause && `${diagnosis.subject.kind} ${diagnosis.subject.name} · `}
+          {wordsOf(diagnosis).headline} <span className={styles['found']}>{wordsOf(diagnosis).remedy}</span>
+        </p>
+      ))}
+      {seed !== undefined && (
+        <p>
+          <strong>{t('planted')}</strong>
+          {t(`drills:faults.${planDrill(seed).kind}.why`)}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Item({ id, result }: ItemProps): React.JSX.Element {
+  const { t } = useTranslation('practice');
+  const language = usePreferences((state) => state.language);
+  const { verdict, unmet } = result;
+  const repeated = verdict === 'missed' || verdict === 'skipped' ? builtInLesson(lessonToRepeat(id, unmet?.[0]?.index) ?? '') : undefined;
+  const repeat = (): void => {
+    closeLessonMenu();
+    if (repeated) restartLesson(repeated).catch(reportFailure);
+  };
+  return (
+    <li className={styles['result']} data-testid="test-result" data-verdict={verdict}>
+      <div className={styles['head']}>
+        <span className={styles['verdict']}>{t(`verdict.${verdict}`)}</span>
+        <strong>{latestLessonFor({ id, task: 0 })?.title[language]}</strong>
+        {repeated && (
+          <Button look="outlined" data-testid="test-repeat" onClick={repeat}>
+            {t('repeat', { title: repeated.title[language] })}
+          </Button>
+        )}
+      </div>
+      {verdict === 'missed' && <Causes id={id} result={result} />}
+      {verdict === 'unverified' && <p>{t('unverified')}</p>}
+    </li>
+  );
+}
+
+/** Marks a test that is over, and shows each item as soon as it has a result. */
+export function TestResult({ test }: { readonly test: PracticeTest }): React.JSX.Element {
+  const { t } = useTranslation(['practice', 'homework']);
+  const isMarking = usePractice((state) => state.isMarking);
+  useEffect(() => void markTest(), []);
+  const { assignment, results = [], hasTimedOut } = test;
+  const total = assignment.items.length;
+  const solved = results.filter(({ verdict }) => verdict === 'solved').length;
+  return (
+    <section className={course['chapter']}>
+      <h3 aria-live="polite" data-testid="test-score">
+        {hasTimedOut && t('timeUp')}
+        {isMarked(test) ? t('score', { solved, total }) : t('marking', { done: results.length, total })}
+      </h3>
+      <ol>
+        {results.map((result, index) => (
+          <Item key={index} id={assignment.items[index]?.id ?? ''} result={result} />
+        ))}
+      </ol>
+      {!isMarking && !isMarked(test) && (
+        <Button look="outlined" onClick={() => void markTest()}>
+          {t('homework:continue')}
+        </Button>
+      )}
+    </section>
+  );
+}
