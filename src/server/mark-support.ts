@@ -1,7 +1,7 @@
 // Node's counterparts of the file picker, the database and the Web Worker that marking uses in the page.
 import { lstatSync, openAsBlob, readdirSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { Script, createContext } from 'node:vm';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { decodeCharacters } from '../base/decode-text.ts';
@@ -10,6 +10,8 @@ import type { AttemptStore } from '../lessons/homework/book.ts';
 import { type ClosableDriver, TIME_LIMIT_S } from '../lessons/homework/marker.ts';
 import type { PackedFile } from '../lessons/homework/zip.ts';
 import { hostDriver } from './host-driver.ts';
+
+const TIMER_SLACK_MS = 50;
 
 /** `location` is in bytes, because `unzip` leaves GBK names as they are. Links inside a folder are not followed. */
 function* walk(location: Buffer, path: string): Generator<PackedFile> {
@@ -48,6 +50,10 @@ export function timedDriver(): ClosableDriver {
     try {
       context['command'] = command;
       return await (script.runInContext(context, { timeout: TIME_LIMIT_S * 1000 }) as Promise<T>);
+    } catch (error) {
+      // After an interruption the marker's timer is due, and it gives the better reason.
+      await setTimeout(TIMER_SLACK_MS);
+      throw error;
     } finally {
       await setImmediate();
     }

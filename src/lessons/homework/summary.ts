@@ -13,7 +13,7 @@ export interface Miss {
   readonly place: MarkPlace;
   readonly text: Text;
   readonly missed: number;
-  /** The number of students who got as far as this task. */
+  /** The number of students who got as far as this task, and met the items that this one needs. */
   readonly reached: number;
   /** An attempt with the most common wrong result. */
   readonly typical: Work | undefined;
@@ -49,10 +49,12 @@ function typicalOf(works: readonly Work[]): Work | undefined {
 function missesOf(lesson: Lesson, works: readonly Work[]): readonly Miss[] {
   return placesOf(lesson).flatMap((place, index) => {
     const task = lesson.tasks[place.task];
-    const missed = works.filter((work) => MISSED.has(markIfReached(work, index)));
+    const item = task?.kind === 'deed' ? task.checklist?.[place.item ?? -1] : undefined;
+    const needed = item?.needs.map((number) => index - (place.item ?? 0) + number - 1) ?? [];
+    const checked = works.filter((work) => needed.every((other) => PASSED.has(markIfReached(work, other) ?? 'unsolved')));
+    const missed = checked.filter((work) => MISSED.has(markIfReached(work, index)));
     if (!task || missed.length === 0) return [];
     const solved = works.filter((work) => markIfReached(work, index) === 'solved');
-    const item = task.kind === 'deed' ? task.checklist?.[place.item ?? -1] : undefined;
     const wrong = missed.filter((work) => task.kind === 'deed' && markIfReached(work, index) !== 'retried');
     return {
       lesson,

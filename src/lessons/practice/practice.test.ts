@@ -27,7 +27,7 @@ test.each(SCOPES)('a seed decides eight different exercises from the %s', (scope
 });
 
 test('a solution counts even if the student moves on before it takes effect', async () => {
-  const lesson = builtInLesson('challenge-shop.v1') as Lesson;
+  const lesson = builtInLesson('challenge-release.v2') as Lesson;
   const driver = hostDriver();
   await setUp(lesson, driver);
   await performAll((lesson.tasks[0] as Deed).solution, lesson.files, driver);

@@ -10,6 +10,9 @@ import { markSession } from '../run/mark.ts';
 import { solveTask } from '../run/solve-task.ts';
 
 const CAUSES_SHOWN = 3;
+/** Long enough for periodic work, such as metrics, which does not keep a cluster from being idle. */
+const GRACE_US = 120_000_000;
+const GRACE_MESSAGES = 300_000;
 
 export interface UnmetItem {
   readonly index: number;
@@ -33,6 +36,7 @@ export async function resultOf(lesson: Lesson, { session, progress }: Attempt, d
   if (solved[0]) return { verdict: 'solved' };
   if (!matchesLesson || isUnverified || task?.kind !== 'deed') return { verdict: 'unverified' };
   // No tick tells the student to wait, so their last action is given time to take effect.
+  await driver.update({ type: 'advance', us: GRACE_US, maxMessages: GRACE_MESSAGES });
   await settle(driver);
   const context = contextOf(lesson, [], 0);
   const { holds, needsInput, items } = await checkTask(task, driver, context);
