@@ -84,7 +84,12 @@ async function main(): Promise<void> {
   }
   const pattern = new RegExp(args.only, 'i');
   const wanted = BENCHMARKS.filter(({ name, isOptional }) => (args.only === '' ? !isOptional : pattern.test(name)));
-  if (wanted.length === 0) throw new Error(`no benchmark matches ${pattern}; there are: ${BENCHMARKS.map(({ name }) => name).join('; ')}`);
+  if (wanted.length === 0) {
+    console.error(`No benchmark matches "${args.only}". If an earlier release had it, it has been renamed or removed. There are:`);
+    for (const { name } of BENCHMARKS) console.error(`  ${name}`);
+    process.exitCode = 1;
+    return;
+  }
   const rows = await measureAll(wanted, (text) => process.stderr.isTTY && process.stderr.write(`${text} …\n`));
   const results = rows.map((row) => checkLimit(row, row.value));
   const better = new Map(rows.map((each) => [each.name, each.better]));
