@@ -17,6 +17,7 @@ export default {
   },
   missed: {
     now: 'Not yet. ',
+    hidden: 'A fault is left, and finding it is the exercise.',
     fields: 'In {{objects}}, {{fields}} is now: {{text}}',
     noFields: 'Nothing in {{objects}} has a {{fields}} now.',
     prints: 'Now, “{{command}}” gives: {{text}}',

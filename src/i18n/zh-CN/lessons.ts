@@ -17,6 +17,7 @@ export default {
   },
   missed: {
     now: '还没完成。',
+    hidden: '还有故障没排除，找出它正是这道练习。',
     fields: '{{objects}} 现在的 {{fields}} 是：{{text}}',
     noFields: '现在在 {{objects}} 里找不到 {{fields}}。',
     prints: '现在“{{command}}”的结果是：{{text}}',

@@ -32,12 +32,13 @@ function CurrentState({ finding }: { readonly finding: Finding }): React.JSX.Ele
 
 function Missed({ task, finding }: { readonly task: Deed; readonly finding: Finding }): React.JSX.Element {
   const { t } = useTranslation('lessons');
-  const isSpoiler = useLesson((state) => state.hidesCauses) && CAUSES.has(finding.code);
+  const isSymptom = !CAUSES.has(finding.code) || String(finding.params?.['path']).startsWith('status.');
+  const isSpoiler = useLesson((state) => state.hidesCauses) && !isSymptom;
   return (
     <div className={styles['missed']} data-testid="lesson-missed">
       <p>
         <strong>{t('missed.now')}</strong>
-        {!isSpoiler && <CurrentState finding={finding} />}
+        {isSpoiler ? t('missed.hidden') : <CurrentState finding={finding} />}
       </p>
       {task.wanted && (
         <p>
