@@ -17,6 +17,8 @@ const CHARACTERS: readonly (readonly [RegExp, LookAlikeKind, plain: string])[] =
   [/[\u2010-\u2015\u2212]/, 'longDash', '-'],
   [/。/, 'fullWidth', '.'],
   [/、/, 'fullWidth', '/'],
+  [/《/, 'fullWidth', '<'],
+  [/》/, 'fullWidth', '>'],
   [/【/, 'fullWidth', '['],
   [/】/, 'fullWidth', ']'],
 ];

@@ -1,4 +1,5 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
+import { isQuiet } from '../protocol/index.ts';
 import {
   type Assigned,
   type ClusterInfo,
@@ -319,6 +320,7 @@ useWorld.subscribe((state, before) => {
   if (inputs !== before.model.inputs && before.status === 'ready') {
     hasActed = inputs.length >= before.model.inputs.length;
     useLesson.setState({ finding: undefined });
+    if (inputs.slice(before.model.inputs.length).some(({ input }) => !isQuiet(input))) useLesson.setState({ hasChangedCluster: true });
     checkSoon();
   }
   if (position < before.model.position || inputs.length < before.model.inputs.length) rules?.forget();

@@ -27,6 +27,8 @@ export interface LessonState {
   readonly hints: readonly Text[];
   /** A hint that fits the cluster's state has not been shown yet. */
   readonly hasMoreHints: boolean;
+  /** The student has changed the cluster since the task was opened. */
+  readonly hasChangedCluster: boolean;
   /** Restart or "Do it for me" is at work. */
   readonly isBusy: boolean;
   /** After an attempt that has missed: the state that keeps the goal from holding. */
@@ -49,6 +51,7 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   hinted: false,
   hints: [],
   hasMoreHints: false,
+  hasChangedCluster: false,
   isBusy: false,
   finding: undefined,
   items: [],

@@ -292,7 +292,7 @@ export default {
     noScheduler_other: 'Stuck: {{count}} pods stay Pending, because {{why}}.',
     noControllers: 'Stuck: it is stored, but no controller acts on it, because {{why}}.',
     failed: 'The last command failed: {{why}}.',
-    failedKind: 'The last command failed: this cluster has no {{kind}} in {{version}}. Update the apiVersion, or install its CRD first.',
+    failedKind: 'The last command failed: this cluster has no {{kind}} in {{version}}. Check kind and apiVersion, or install its CRD.',
     failedRefused: 'The last command failed, and nothing was stored: {{why}}.',
     failedPartly: 'The last command failed in part: {{why}}.',
     failedStopped: 'The last command failed, because {{part}} is stopped.',

@@ -260,7 +260,7 @@ export default {
     noScheduler_other: '卡住了：{{count}} 个 Pod 一直 Pending，因为{{why}}。',
     noControllers: '卡住了：对象已保存，却没有控制器处理它，因为{{why}}。',
     failed: '上一条命令失败：{{why}}。',
-    failedKind: '上一条命令失败：集群中没有 {{version}} 的 {{kind}}。请更新 apiVersion，或先安装它的 CRD。',
+    failedKind: '上一条命令失败：集群中没有 {{version}} 的 {{kind}}。请检查 kind 和 apiVersion，或安装它的 CRD。',
     failedRefused: '上一条命令失败，没有保存任何内容：{{why}}。',
     failedPartly: '上一条命令部分失败：{{why}}。',
     failedStopped: '上一条命令失败，因为 {{part}} 已停止。',

@@ -68,7 +68,9 @@ function Hints(): React.JSX.Element {
 /** Offers the solution only after the hints, so that learners can still work it out themselves. */
 export function TaskHelp({ task }: { readonly task: Task }): React.JSX.Element {
   const { t } = useTranslation('lessons');
-  const { hinted, hasMoreHints, finding, isBusy } = useLesson();
+  const { hinted, hasMoreHints, finding, hasChangedCluster, isBusy } = useLesson();
+  // A question has no goal to miss, but a change may remove what it asks about.
+  const offersRestart = task.kind === 'deed' ? finding !== undefined : hasChangedCluster;
   const hasHint = hinted ? hasMoreHints : task.hints.length > 0;
   const hasSolution = task.kind === 'deed' && (task.solution.length > 0 || hasCondition(task.goal, 'answer') || finding !== undefined);
   const canSolve = !useIsHidden('solution') && hasSolution && !hasHint;
@@ -81,11 +83,11 @@ export function TaskHelp({ task }: { readonly task: Task }): React.JSX.Element {
     <>
       {hinted && <Hints />}
       {finding && task.kind === 'deed' && <Missed task={task} finding={finding} />}
-      {(hasHint || canSolve || finding) && (
+      {(hasHint || canSolve || offersRestart) && (
         <div className={styles['help']}>
           {hasHint && button('lesson-hint', t(hinted ? 'anotherHint' : 'hint'), askHint)}
           {canSolve && button('lesson-show', t('show'), showSolution)}
-          {finding && button('lesson-missed-restart', t('restart.label'), restartTask)}
+          {offersRestart && button('lesson-missed-restart', t('restart.label'), restartTask)}
         </div>
       )}
       {isBusy && <p className={styles['aside']}>{t('restart.working')}</p>}
