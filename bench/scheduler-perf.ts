@@ -10,6 +10,7 @@ import { Nominator } from '../src/sim/scheduler/nominator.ts';
 import { podInfoOf } from '../src/sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../src/sim/scheduler/profile.ts';
 import { schedulePod } from '../src/sim/scheduler/schedule-pod.ts';
+import { randomTieBreaker } from '../src/base/tie-breaker.ts';
 
 export interface Shape {
   readonly name: string;
@@ -129,7 +130,7 @@ function scheduleUntilBound(world: World, waiting: Pod, random: Prng, framework:
       framework,
       handle: world.handle,
       pod: info,
-      random,
+      tieBreaker: randomTieBreaker(random),
       startNodeIndex: world.start,
       percentageOfNodesToScore: 0,
       detail: false,

@@ -60,8 +60,7 @@ function findMoment(session: Session, messageId: MessageId): AttemptMoment | und
     explanation,
     state,
     pod,
-    random: slot.random,
-    tiesByIdentity: kernel.stable !== undefined,
+    tieBreakerFor: (podUid) => kernel.randomSourceOf(() => slot.random.clone()).tieBreakerFor(podUid),
     unixUs,
   };
 }

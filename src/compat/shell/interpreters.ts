@@ -16,6 +16,7 @@ import { olderCurl, olderWget, printAddresses } from './network.ts';
 import { expandStars } from './pathnames.ts';
 import { OLDER_TOOLS } from './tools.ts';
 import { olderDockerCli } from '../docker/lazy-modules.ts';
+import { olderZookeeper } from './zookeeper.ts';
 
 /** Versions 2 and 3. */
 export class OlderShell extends ShellInterpreter {
@@ -29,6 +30,11 @@ export class OlderShell extends ShellInterpreter {
 
   /** A further line of output would be a further message, which changes the random values of a session in format 1. */
   override note(): void {}
+
+  /** A path that only may exist is treated as an ordinary file. */
+  override noteIfAssumed(): boolean {
+    return false;
+  }
 
   override expand(word: string): readonly string[] {
     const words = expandWord(word, this);
@@ -44,6 +50,7 @@ export class OlderShell extends ShellInterpreter {
   protected override runProgram(name: string, args: readonly string[], isWatched: boolean, isInstalled: boolean): number {
     if (name === 'curl') return olderCurl(args, this);
     if (name === 'wget') return olderWget(args, this);
+    if (name === 'start-zookeeper') return olderZookeeper(args, this);
     return super.runProgram(name, args, isWatched, isInstalled);
   }
 

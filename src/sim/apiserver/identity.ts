@@ -17,12 +17,12 @@ function pinnedNodeOf(object: ApiObject): string {
   return required?.nodeSelectorTerms?.[0]?.matchFields?.[0]?.values?.[0] ?? '';
 }
 
-/** Returns the random stream for a new object. Without stable randomness, this is the API server's shared stream. */
+/** Returns the random stream for a new object. */
 export function randomForNew(object: ApiObject, purpose: string, ctx: Context): Prng {
-  return ctx.stable?.streamFor(identityOf(object), purpose) ?? ctx.random;
+  return ctx.stable.streamFor(identityOf(object), purpose);
 }
 
 /** The random stream for an object that already has a UID. */
 export function randomForUid({ metadata }: ApiObject, purpose: string, ctx: Context): Prng {
-  return ctx.stable?.streamFor(metadata.uid ?? '', purpose) ?? ctx.random;
+  return ctx.stable.streamFor(metadata.uid ?? '', purpose);
 }

@@ -30,7 +30,7 @@ const SYNC_SPREAD_US = 1_000;
 
 /** Returns the duration of one fsync of the log. */
 export function syncUs(ctx: Context): number {
-  // With stable randomness a disk has one speed, so that an extra write does not change the timing of later ones.
-  const random = ctx.stable?.streamFor(ctx.self, 'disk') ?? ctx.random;
+  // A disk has one speed, so that an extra write does not change the timing of later ones.
+  const random = ctx.stable.streamFor(ctx.self, 'disk');
   return SYNC_MIN_US + random.below(SYNC_SPREAD_US);
 }

@@ -1,5 +1,5 @@
 import type { Prng } from '../../base/prng.ts';
-import type { StableRandom } from './stable-random.ts';
+import type { RandomSource } from '../../base/random-source.ts';
 
 /** The component kind, then the instance after a slash: `kube-apiserver`, `etcd`, `kubelet/node-1`. */
 export type ActorId = string;
@@ -39,8 +39,8 @@ export interface Context<Sent extends Body = RegisteredMessage> {
   /** The current virtual time in Unix microseconds, for timestamps in objects. */
   readonly unixUs: number;
   readonly random: Prng;
-  /** When present, use it for every value that a user's command may refer to: names, UIDs, addresses. */
-  readonly stable?: StableRandom | undefined;
+  /** Use it for every value that a user's command may refer to: names, UIDs, addresses. */
+  readonly stable: RandomSource;
   /** The message being received, and who sent it. */
   readonly messageId: MessageId;
   readonly from: ActorId;

@@ -3,7 +3,7 @@
 import { kindOf } from '../../base/actor-id.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { Actor, ActorId, Body, Context, Explanation, LinkFault, MessageId, TimerId } from './actor.ts';
-import type { StableRandom } from './stable-random.ts';
+import type { RandomSource } from '../../base/random-source.ts';
 
 export const addressIn = (cluster: string, id: ActorId): ActorId => `${cluster}:${id}`;
 
@@ -73,7 +73,7 @@ class ScopedContext implements Context<Body> {
     return this.outer.random;
   }
 
-  get stable(): StableRandom | undefined {
+  get stable(): RandomSource {
     return this.outer.stable;
   }
 

@@ -10,6 +10,8 @@ import { EventQueue } from './queue.ts';
 import type { PendingSnapshot } from './queue.ts';
 import { StableRandom } from './stable-random.ts';
 import { FATE_DELIVERED, FATE_LOST, Trace } from './trace.ts';
+import type { RandomSource } from '../../base/random-source.ts';
+import { SequentialRandom } from '../../base/compat/sequential-random.ts';
 
 export interface KernelConfig {
   readonly seed: number;
@@ -23,8 +25,8 @@ export interface KernelConfig {
   /** Deep-freezes every message (development and tests), so that mutating shared data throws. */
   readonly freeze?: boolean;
   /**
-   * Keeps unrelated messages from changing random values: actors get `Context.stable` and one stream per message type, and link latencies
-   * are fixed.
+   * Keeps unrelated messages from changing random values: `Context.stable` derives them from identities, actors get one stream per message
+   * type, and link latencies are fixed.
    */
   readonly stableRandom?: boolean;
   /**
@@ -115,7 +117,7 @@ export class Kernel {
   delivered = 0;
   /** Asks actors for explanations that are too large to build on every run. Never affects state. */
   detail = false;
-  stable: StableRandom | undefined;
+  private stable: StableRandom | undefined;
   /** Set in the result of `copy`, which must not change a state that the original has handed out. Its trace holds the copy's past. */
   original: Kernel | undefined;
   private lastMessageId = 0;
@@ -217,6 +219,11 @@ export class Kernel {
       slot.randomByType.set(type, stream);
     }
     return stream;
+  }
+
+  /** Returns an actor's `Context.stable`. Its own stream is asked for only when needed, because a new stream changes `randomDigest`. */
+  randomSourceOf(ownStream: () => Prng): RandomSource {
+    return this.stable ?? new SequentialRandom(ownStream());
   }
 
   linkFaults(): ReadonlyMap<string, LinkFault> {
@@ -541,8 +548,8 @@ class KernelContext implements Context {
     return this.kernel.randomFor(this.index, this.messageType);
   }
 
-  get stable(): StableRandom | undefined {
-    return this.kernel.stable;
+  get stable(): RandomSource {
+    return this.kernel.randomSourceOf(() => this.random);
   }
 
   begin(self: ActorId, index: number, from: number, id: MessageId, messageType: string): void {

@@ -1,11 +1,13 @@
 import { CowMap } from '../../base/cow-map.ts';
 import { Prng } from '../../base/prng.ts';
+import type { RandomSource } from '../../base/random-source.ts';
+import { type TieBreaker, identityTieBreaker } from '../../base/tie-breaker.ts';
 
 /**
  * Random values that depend only on the seed and an identity such as `pods/default/web`, not on earlier draws. Names, UIDs and addresses
  * come from here, so that they stay the same when the simulator changes (docs/formats.md).
  */
-export class StableRandom {
+export class StableRandom implements RandomSource {
   private readonly seed: number;
   /** How often each identity has been advanced. It lives in the kernel because it must outlast a component's restart. */
   private readonly generations: CowMap<number>;
@@ -20,9 +22,12 @@ export class StableRandom {
     return Prng.keyed(this.seed, `${purpose} ${this.generations.get(identity) ?? 0} ${identity}`);
   }
 
-  /** Advances an identity, so that its next object (another replica, or a recreated pod) gets different values. */
   advance(identity: string): void {
     this.generations.set(identity, (this.generations.get(identity) ?? 0) + 1);
+  }
+
+  tieBreakerFor(podUid: string): TieBreaker {
+    return identityTieBreaker(podUid);
   }
 
   clone(): StableRandom {

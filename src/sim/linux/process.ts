@@ -36,6 +36,8 @@ export interface ToolProcess {
   emit(text: string, to?: 'out' | 'err'): void;
   /** Prints a line about a limit of the simulation on stderr. */
   note(line: string): void;
+  /** Says so if a path is only assumed to exist, and returns whether it is. */
+  noteIfAssumed(path: string): boolean;
   readonly dialect: Dialect;
   /** Reads the next chunk of stdin. Returns undefined at EOF or when `over`. */
   chunk(): string | undefined;

@@ -17,6 +17,7 @@ import type { NetworkNamespace } from '../linux/ip.ts';
 import { attachPod, nodeNamespace, podBlockOf, podNamespace } from './network/pod-networks.ts';
 import type { NetworkPeer } from './network/pod-networks.ts';
 import { hasBareMachines } from '../../base/bare-machines.ts';
+import { SequentialRandom } from '../../base/compat/sequential-random.ts';
 
 /** The runtime executes the plugins as programs, so process startup dominates their latency. */
 const ADD_US = 50_000;
@@ -45,7 +46,7 @@ function reserve(state: CniState, range: Range, sandboxId: string, ctx: Context)
   const count = range.last - range.first + 1;
   const next = state.lastReserved >= range.first && state.lastReserved < range.last ? state.lastReserved + 1 : range.first;
   // Pick a stable random address. The real host-local counts upwards, which would make an address depend on all earlier pods.
-  const begin = ctx.stable ? range.first + ctx.stable.streamFor(sandboxId, 'address').below(count) : next;
+  const begin = ctx.stable instanceof SequentialRandom ? next : range.first + ctx.stable.streamFor(sandboxId, 'address').below(count);
   for (let i = 0; i < count; i++) {
     const address = range.first + ((begin - range.first + i) % count);
     if (state.reserved.has(address)) continue;

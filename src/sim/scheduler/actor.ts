@@ -260,12 +260,13 @@ function cycle(state: SchedulerState, ctx: Context): void {
   if (!item || !framework) return;
   ctx.cause = item.causedBy;
   if (item.pod.metadata.deletionTimestamp) return skipDeleted(state, item, ctx);
+  // Reading the stream creates it, and the fingerprints of saved sessions include every stream.
+  void ctx.random;
   const attempt = schedulePod({
     framework,
     handle: state.handle(ctx),
     pod: podInfoOf(item.pod),
-    random: ctx.random,
-    tiesByIdentity: ctx.stable !== undefined,
+    tieBreaker: ctx.stable.tieBreakerFor(item.pod.metadata.uid ?? ''),
     startNodeIndex: state.startNodeIndex,
     percentageOfNodesToScore: state.configuration.percentageOfNodesToScore,
     detail: ctx.detail,

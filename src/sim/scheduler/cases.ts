@@ -15,6 +15,7 @@ import { ObjectListers } from './listers.ts';
 import { Nominator } from './nominator.ts';
 import { podInfoOf } from './pod-info.ts';
 import { schedulePod } from './schedule-pod.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 /** The cluster of a case: lists of plain objects, missing ones empty. */
 export interface CaseCluster {
@@ -188,7 +189,7 @@ export function answerCase({ cluster, pod }: ScheduleCase, framework: Framework,
     framework,
     handle,
     pod: podInfoOf(pod),
-    random,
+    tieBreaker: randomTieBreaker(random),
     startNodeIndex: 0,
     percentageOfNodesToScore: 100,
     detail: true,

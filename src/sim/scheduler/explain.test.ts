@@ -9,6 +9,7 @@ import type { Framework } from './framework/framework.ts';
 import { podInfoOf } from './pod-info.ts';
 import { defaultFramework } from './profile.ts';
 import { schedulePod } from './schedule-pod.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
 
@@ -37,7 +38,7 @@ function detailOf(
     framework,
     handle: handleOf({ nodes, pods }, 0),
     pod: podInfoOf(waiting),
-    random: Prng.stream(1, 'x'),
+    tieBreaker: randomTieBreaker(Prng.stream(1, 'x')),
     startNodeIndex: 0,
     percentageOfNodesToScore: 0,
     detail: true,

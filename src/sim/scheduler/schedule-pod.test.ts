@@ -12,6 +12,7 @@ import { Nominator } from './nominator.ts';
 import { podInfoOf } from './pod-info.ts';
 import { defaultFramework } from './profile.ts';
 import { schedulePod } from './schedule-pod.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
 const HOSTNAME = 'kubernetes.io/hostname';
@@ -56,7 +57,7 @@ class World {
       framework: profile,
       handle: this.handle,
       pod: podInfoOf(waiting),
-      random: this.random,
+      tieBreaker: randomTieBreaker(this.random),
       startNodeIndex: this.start,
       percentageOfNodesToScore: 0,
       detail: this.detail,

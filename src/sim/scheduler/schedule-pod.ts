@@ -1,6 +1,6 @@
 // Runs one scheduling attempt: PreFilter, Filter, PostFilter, PreScore, Score and node selection.
 // Changes nothing in the cluster: the caller assumes, nominates and evicts pods.
-import type { Prng } from '../../base/prng.ts';
+import type { TieBreaker } from '../../base/tie-breaker.ts';
 import { fitErrorMessage } from './fit-error.ts';
 import type { Attempt, AttemptDetail, BindWrite, ScoreColumnHead, ScoreRow, ScoreTerm } from './framework/attempt.ts';
 import { TIES_NAMED_NODES_MAX } from './framework/attempt.ts';
@@ -14,7 +14,6 @@ import type { NodeInfo } from './node-info.ts';
 import type { Search, SearchSettings } from './node-search.ts';
 import { NO_SEARCH, searchNodes } from './node-search.ts';
 import type { PodInfo } from './pod-info.ts';
-import { identityTieBreaker, randomTieBreaker } from './framework/tie-breaker.ts';
 
 const NO_NODES_MESSAGE = 'no nodes available to schedule pods';
 
@@ -22,9 +21,7 @@ export interface ScheduleInput extends SearchSettings {
   readonly framework: Framework;
   readonly handle: Handle;
   readonly pod: PodInfo;
-  readonly random: Prng;
-  /** Breaks ties by the pod's UID and the node's name instead of `random`. */
-  readonly tiesByIdentity?: boolean;
+  readonly tieBreaker: TieBreaker;
   /** Whether to record the filter and score tables as well as the decision. */
   readonly detail: boolean;
 }
@@ -44,8 +41,7 @@ export function schedulePod(input: ScheduleInput): Attempt {
   const { nodeCount } = handle.cache;
   if (nodeCount === 0) return failedAttempt(pod, { outcome: 'noNodes', message: NO_NODES_MESSAGE, nextStartNodeIndex: startNodeIndex });
   const uid = pod.pod.metadata.uid ?? '';
-  const ties = input.tiesByIdentity ? identityTieBreaker(uid) : randomTieBreaker(input.random);
-  const cycle = new Cycle(framework, handle, pod, ties, input.detail);
+  const cycle = new Cycle(framework, handle, pod, input.tieBreaker, input.detail);
   const preFilterStatus = cycle.runPreFilter();
   cycle.unevaluatedStatus = preFilterStatus;
   const search = preFilterStatus ? NO_SEARCH : searchNodes(cycle, input);

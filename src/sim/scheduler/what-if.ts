@@ -1,5 +1,5 @@
 // Re-runs a past scheduling decision from the scheduler's state at that time, with edited objects or configuration.
-import type { Prng } from '../../base/prng.ts';
+import type { TieBreaker } from '../../base/tie-breaker.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import type { SchedulerConfiguration, SchedulerProfile } from './config/configuration.ts';
 import type { Attempt } from './framework/attempt.ts';
@@ -28,8 +28,8 @@ export const NO_EDITS: SchedulingEdits = { nodes: [], weights: {}, disabled: [] 
 export interface CycleSnapshot {
   readonly state: SchedulerState;
   readonly pod: Pod;
-  readonly random: Prng;
-  readonly tiesByIdentity?: boolean;
+  /** Each result makes the same choices as the cycle would have. */
+  readonly tieBreakerFor: (podUid: string) => TieBreaker;
   readonly unixUs: number;
 }
 
@@ -57,8 +57,7 @@ export function replayDecision(moment: CycleSnapshot, edits: SchedulingEdits): A
     framework,
     handle: state.handle({ unixUs }),
     pod: podInfoOf(pod),
-    random: moment.random.clone(),
-    tiesByIdentity: moment.tiesByIdentity ?? false,
+    tieBreaker: moment.tieBreakerFor(pod.metadata.uid ?? ''),
     startNodeIndex: state.startNodeIndex,
     percentageOfNodesToScore: state.configuration.percentageOfNodesToScore,
     detail: true,

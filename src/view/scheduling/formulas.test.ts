@@ -8,6 +8,7 @@ import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
 import { formulaOf } from './formulas.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 const cases = unpackCases(readFileSync(new URL('../../sim/scheduler/fixtures/recorded-cases.json', import.meta.url), 'utf8'));
 const NOW_US = 4_102_444_800_000_000;
@@ -31,7 +32,7 @@ test('every formula shown for the recorded decisions evaluates to the recorded s
       framework: defaultFramework(),
       handle: handleOf(cluster, NOW_US),
       pod: podInfoOf(pod),
-      random: Prng.stream(1, id),
+      tieBreaker: randomTieBreaker(Prng.stream(1, id)),
       startNodeIndex: 0,
       percentageOfNodesToScore: 100,
       detail: true,

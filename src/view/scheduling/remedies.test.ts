@@ -14,12 +14,21 @@ import { fixedNode, fixedPod } from './fixes.ts';
 import { pendingOf } from './pending.ts';
 import { remediesOf, type Remedy } from './remedies.ts';
 import { isBytes, MEBI } from './requests.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 const framework = defaultFramework();
 
 function decide({ cluster, pod }: ScheduleCase): Attempt {
   const [handle, random] = [handleOf(cluster, 4_102_444_800_000_000), Prng.stream(1, 'ties')];
-  return schedulePod({ framework, handle, pod: podInfoOf(pod), random, startNodeIndex: 0, percentageOfNodesToScore: 100, detail: true });
+  return schedulePod({
+    framework,
+    handle,
+    pod: podInfoOf(pod),
+    tieBreaker: randomTieBreaker(random),
+    startNodeIndex: 0,
+    percentageOfNodesToScore: 100,
+    detail: true,
+  });
 }
 
 async function offered({ cluster, pod }: ScheduleCase): Promise<readonly Remedy[]> {

@@ -7,6 +7,7 @@ import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
 import { preemptionStory, sceneOf, sceneSteps } from './scene.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 const cases = unpackCases(readFileSync(new URL('../../sim/scheduler/fixtures/recorded-cases.json', import.meta.url), 'utf8'));
 const ROOM = { free: 0, all: 0 };
@@ -19,7 +20,7 @@ test("the drawn verdicts and winner are the scheduler's, and the first step show
       framework: defaultFramework(),
       handle: handleOf(cluster, 4_102_444_800_000_000),
       pod: podInfoOf(pod),
-      random: Prng.stream(1, id),
+      tieBreaker: randomTieBreaker(Prng.stream(1, id)),
       startNodeIndex: 0,
       percentageOfNodesToScore: 100,
       detail: true,

@@ -11,6 +11,7 @@ import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
 import { placementConstraints, nodesOf } from './attempt-facts.ts';
 import { HOSTNAME, type Round, ROUNDS } from './game-rounds.ts';
+import { randomTieBreaker } from '../../base/tie-breaker.ts';
 
 function moveOf(pod: Pod, node: string, { detail }: Attempt): GameMove {
   const best = detail?.best ?? [];
@@ -41,12 +42,20 @@ function play({ nodes, queue }: Round, choose: (attempt: Attempt, index: number)
   const cache = new SchedulerCache();
   for (const node of nodes) cache.setNode(node);
   const handle = { cache, nominated: new Nominator(), listers: new ObjectListers(), unixUs: 0 };
-  const [framework, random] = [defaultFramework(), Prng.stream(1, 'game')];
+  const [framework, tieBreaker] = [defaultFramework(), randomTieBreaker(Prng.stream(1, 'game'))];
   const moves: GameMove[] = [];
   const boardFor = (pod: Pod): GameBoard => ({ moves, nodes: nodesFor(cache, pod) });
   for (const [index, pod] of queue.entries()) {
     const info = podInfoOf(pod);
-    const attempt = schedulePod({ framework, handle, pod: info, random, startNodeIndex: 0, percentageOfNodesToScore: 100, detail: true });
+    const attempt = schedulePod({
+      framework,
+      handle,
+      pod: info,
+      tieBreaker,
+      startNodeIndex: 0,
+      percentageOfNodesToScore: 100,
+      detail: true,
+    });
     const node = choose(attempt, index);
     const feasible = attempt.detail?.feasible ?? [];
     if (node === undefined || (node === '' ? feasible.length > 0 : !feasible.includes(node)))

@@ -101,7 +101,7 @@ function create(state: BackendState, { requestId, name, requiredBytes, traits }:
     respond(ctx, { type: 'csi-create-volume-response', requestId, volumeId: '', capacityBytes: 0, error }, CREATE_US);
     return;
   }
-  const volumeId = existing?.id ?? `vol-${randomUuid(ctx.stable?.streamFor(name, 'volume id') ?? ctx.random)}`;
+  const volumeId = existing?.id ?? `vol-${randomUuid(ctx.stable.streamFor(name, 'volume id'))}`;
   if (!existing) {
     state.names.set(name, volumeId);
     state.volumes.set(volumeId, { id: volumeId, bytes, nodes: [], isShared: false, files: NO_FILES, ...(traits && { traits }) });

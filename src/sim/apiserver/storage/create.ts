@@ -79,7 +79,7 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
     const object = resource.kind.asRead?.(prepared) ?? prepared;
     chargeQuota(server, { step: 'create', call, key, object, attempt: attempts }, attributes, ctx, writeCreate);
     // Dry runs and rejected requests must not change the name or UID of the next object.
-    if (ctx.stable && !dryRun && !isRecordedEvent(call) && !(admitted.metadata.name && cacheOf(server, resource).getByKey(key)))
+    if (!dryRun && !isRecordedEvent(call) && !(admitted.metadata.name && cacheOf(server, resource).getByKey(key)))
       ctx.stable.advance(identityOf(admitted));
   } catch (error) {
     if (allocated !== named && !dryRun) releaseFor(server, allocated, undefined);

@@ -4,6 +4,7 @@ import type { RaftMessage } from '../../wire/raft.ts';
 import { nextCommitted, propose, takeReady, restart, markPersisted, step, tick } from './raft.ts';
 import { HEARTBEAT_US, cloneRaft, newRaft } from './state.ts';
 import type { MemberId, Raft } from './state.ts';
+import { SequentialRandom } from '../../../base/compat/sequential-random.ts';
 
 type Member = Raft<string, undefined>;
 const IDS = ['a', 'b', 'c'];
@@ -19,8 +20,8 @@ class Group {
     for (const member of this.members.values()) restart(member, this.moment);
   }
 
-  private get moment(): { nowUs: number; random: Prng } {
-    return { nowUs: this.nowUs, random: this.random };
+  private get moment(): { nowUs: number; stable: SequentialRandom } {
+    return { nowUs: this.nowUs, stable: new SequentialRandom(this.random) };
   }
 
   at(id: MemberId): Member {
@@ -132,7 +133,7 @@ describe('Raft', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     group.write('a', 'old');
-    const moment = { nowUs: 10_000_000, random: Prng.stream(2, 'dice') };
+    const moment = { nowUs: 10_000_000, stable: new SequentialRandom(Prng.stream(2, 'dice')) };
     const a = group.at('a');
     restart(a, moment);
     tick(a, { ...moment, nowUs: 20_000_000 });
@@ -153,7 +154,7 @@ describe('Raft', () => {
     propose(group.at('a'), ['x']);
     takeReady(group.at('a'));
     expect(group.log('a')).toBe('1· 1x');
-    restart(group.at('a'), { nowUs: 0, random: Prng.stream(3, 'dice') });
+    restart(group.at('a'), { nowUs: 0, stable: new SequentialRandom(Prng.stream(3, 'dice')) });
     expect([group.log('a'), group.at('a').term, group.at('a').vote]).toEqual(['1·', 1, 'a']);
   });
 });

@@ -1,6 +1,5 @@
 // The state of one Raft member, and its role transitions.
-import type { Prng } from '../../../base/prng.ts';
-import type { StableRandom } from '../../kernel/stable-random.ts';
+import type { RandomSource } from '../../../base/random-source.ts';
 import { RaftLog } from './log.ts';
 import type { RaftMessage } from '../../wire/raft.ts';
 
@@ -14,8 +13,7 @@ export const ELECTION_US = 1_000_000;
 /** The current time, and the random source for election timeouts. */
 export interface RaftClock {
   readonly nowUs: number;
-  readonly random: Prng;
-  readonly stable?: StableRandom | undefined;
+  readonly stable: RandomSource;
 }
 
 /** The leader's view of a follower (etcd-io/raft's tracker.Progress). */
@@ -148,7 +146,7 @@ export function send<T, S>(raft: Raft<T, S>, to: MemberId, message: RaftMessage<
 
 /** Resets the election timer to a random value between one and two election timeouts, so that split votes are rare. */
 export function waitForLeader(raft: Raft<unknown, unknown>, moment: RaftClock): void {
-  const random = moment.stable?.streamFor(`${raft.id} ${raft.term}`, 'election') ?? moment.random;
+  const random = moment.stable.streamFor(`${raft.id} ${raft.term}`, 'election');
   raft.electionUs = moment.nowUs + ELECTION_US + random.below(ELECTION_US);
 }
 

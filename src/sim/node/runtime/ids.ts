@@ -3,7 +3,7 @@ import type { Context } from '../../kernel/actor.ts';
 
 /** Generates the id of a sandbox or container. Each restart of the same one gets a new id. */
 export function newId(identity: string, ctx: Context): string {
-  const id = randomId(ctx.stable?.streamFor(identity, 'id') ?? ctx.random);
-  ctx.stable?.advance(identity);
+  const id = randomId(ctx.stable.streamFor(identity, 'id'));
+  ctx.stable.advance(identity);
   return id;
 }

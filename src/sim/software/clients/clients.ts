@@ -14,6 +14,7 @@ import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from '../../linux/rea
 import type { ClientProcess } from '../../linux/reach.ts';
 import { listen } from '../../node/process/start-errors.ts';
 import type { Program } from '../../../shell/program.ts';
+import { isOnNode } from '../shell/unknown-paths.ts';
 
 type Client = Program<ClientProcess>;
 
@@ -145,8 +146,8 @@ export function curl({ args, headers, body, unreadable }: HttpOptions, process: 
     );
   if (dialled.text === CONNECTION_RESET) return end(url.secure ? 35 : 56, `Recv failure: ${CONNECTION_RESET}`);
   if (url.secure && dialled.secure && !args.has('k', 'insecure') && args.value('cacert') === undefined) return end(60, UNTRUSTED);
-  if (url.secure && dialled.secure && process.hasImageContents && isCheckAssumed(args))
-    process.emit('Wheelhouse does not simulate certificates, and assumes that they are valid.\n', 'err');
+  if (url.secure && dialled.secure && !isOnNode(process) && isCheckAssumed(args))
+    process.note('Wheelhouse does not simulate certificates, and assumes that they are valid.');
   if (url.secure && !dialled.secure && dialled.text !== '')
     return end(35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long');
   if (dialled.text === '') return end(52, 'Empty reply from server');

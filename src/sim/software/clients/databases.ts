@@ -6,7 +6,7 @@ import { globOf } from '../../../shell/globs.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from '../../linux/reach.ts';
 import type { ClientProcess } from '../../linux/reach.ts';
 
-const NO_PASSWORDS = 'Wheelhouse does not check the passwords of databases.\n';
+const NO_PASSWORDS = 'Wheelhouse does not check the passwords of databases.';
 
 /** Whether the session is interactive, so that output is formatted for humans. */
 const isTerminal = ({ environment }: ClientProcess): boolean => environment.has('TERM');
@@ -86,7 +86,7 @@ export function redisCli(words: readonly string[], process: ClientProcess): numb
     return 1;
   }
   const needsPassword = (): boolean => process.machine.processes().some(({ command }) => command.includes('--requirepass'));
-  if (process.hasImageContents && (args.has('a') || needsPassword())) process.emit(NO_PASSWORDS, 'err');
+  if (args.has('a') || needsPassword()) process.note(NO_PASSWORDS);
   const say = (line: string): boolean => {
     if (/^(?:quit|exit)$/i.test(line)) return false;
     process.emit(`${formatReply(runRedisCommand(process, line, LOOPBACK.test(host)), isTerminal(process))}\n`);
@@ -124,9 +124,7 @@ function runRedisCommand(process: ClientProcess, line: string, isHere: boolean):
   }
   const store = new Map(Object.entries(JSON.parse(process.files.contentOf(STORE, process.nowUs) ?? '{}') as Record<string, Value>));
   const reply = runDataCommand(store, command, key, values);
-  if (reply === null && process.hasImageContents) return { error: `ERR Wheelhouse does not simulate "${name}". Try it with a real Redis.` };
-  if (reply === null)
-    return { error: `ERR unknown command '${name}', with args beginning with: ${given.map((word) => `'${word}' `).join('')}` };
+  if (reply === null) return { error: `ERR Wheelhouse does not simulate "${name}". Try it with a real Redis.` };
   process.files.write(STORE, JSON.stringify(Object.fromEntries(store)), process.nowUs);
   return reply;
 }
@@ -193,8 +191,7 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
     process.emit(`ERROR ${code} (111)\n`, 'err');
     return 1;
   }
-  if (process.hasImageContents && (args.has('p', 'password') || process.environment.has('MYSQL_ROOT_PASSWORD')))
-    process.emit(NO_PASSWORDS, 'err');
+  if (args.has('p', 'password') || process.environment.has('MYSQL_ROOT_PASSWORD')) process.note(NO_PASSWORDS);
   let failures = 0;
   const say = (line: string): boolean => {
     if (/^(?:quit|exit|\\q);?$/i.test(line)) return false;
@@ -247,38 +244,54 @@ export function xbstream(words: readonly string[], process: ClientProcess): numb
 
 // ---- ZooKeeper ----
 
-/** The start script of the `kubernetes-zookeeper` image. It derives the server's ID from the hostname. */
-export function startZookeeper(words: readonly string[], process: ClientProcess): number {
+type FlagReader = (name: string, otherwise: string) => string;
+
+interface ZookeeperSettings {
+  readonly dataDir: string;
+  readonly [name: string]: string | undefined;
+}
+
+export function zookeeperFlags(words: readonly string[]): FlagReader {
   const flags = new Map(words.map((word) => word.replace(/^--/, '').split(/=(.*)/s) as [string, string]));
-  const of = (name: string, otherwise: string): string => flags.get(name) ?? otherwise;
-  const [, name = process.hostname, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];
-  const domain = process.files.contentOf('/etc/hosts', process.nowUs)?.match(new RegExp(`${process.hostname}(\\.[\\w.-]+)`))?.[1] ?? '';
+  return (name, otherwise) => flags.get(name) ?? otherwise;
+}
+
+export function zookeeperSettings(of: FlagReader): ZookeeperSettings {
   const data = of('data_dir', '/var/lib/zookeeper/data');
-  const settings = {
+  return {
     clientPort: of('client_port', '2181'),
     dataDir: data,
     dataLogDir: of('data_log_dir', `${data}/log`),
     tickTime: of('tick_time', '2000'),
     initLimit: of('init_limit', '10'),
     syncLimit: of('sync_limit', '5'),
-    ...(process.hasImageContents && {
-      maxClientCnxns: of('max_client_cnxns', '60'),
-      minSessionTimeout: of('min_session_timeout', '4000'),
-      maxSessionTimeout: of('max_session_timeout', '40000'),
-      'autopurge.snapRetainCount': of('snap_retain_count', '3'),
-      'autopurge.purgeInterval': of('purge_interval', '0'),
-    }),
+    maxClientCnxns: of('max_client_cnxns', '60'),
+    minSessionTimeout: of('min_session_timeout', '4000'),
+    maxSessionTimeout: of('max_session_timeout', '40000'),
+    'autopurge.snapRetainCount': of('snap_retain_count', '3'),
+    'autopurge.purgeInterval': of('purge_interval', '0'),
   };
+}
+
+/** The start script of the `kubernetes-zookeeper` image. */
+export function startZookeeper(words: readonly string[], process: ClientProcess): number {
+  const flags = zookeeperFlags(words);
+  const settings = zookeeperSettings(flags);
+  process.files.makeFolder(settings.dataDir, process.nowUs);
+  process.unsimulated.push({ kind: 'program', name: process.image });
+  return serveZookeeper(flags, settings, process);
+}
+
+/** Writes the configuration and the server's ID, which derives from the hostname, and starts the server. */
+export function serveZookeeper(of: FlagReader, settings: ZookeeperSettings, process: ClientProcess): number {
+  const [, name = process.hostname, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];
+  const domain = process.files.contentOf('/etc/hosts', process.nowUs)?.match(new RegExp(`${process.hostname}(\\.[\\w.-]+)`))?.[1] ?? '';
   const servers = Array.from(
     { length: Number(of('servers', '1')) },
     (_, i) => `server.${i + 1}=${name}-${i}${domain}:${of('server_port', '2888')}:${of('election_port', '3888')}\n`,
   );
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
-  if (process.hasImageContents) {
-    process.files.makeFolder(data, process.nowUs);
-    process.unsimulated.push({ kind: 'program', name: process.image });
-  }
-  process.files.write(`${data}/myid`, `${Number(ordinal) + 1}\n`, process.nowUs);
+  process.files.write(`${settings.dataDir}/myid`, `${Number(ordinal) + 1}\n`, process.nowUs);
   process.files.write(`${of('conf_dir', '/opt/zookeeper/conf')}/zoo.cfg`, lines.join('') + servers.join(''), process.nowUs);
   process.serve([]);
   return 0;

@@ -2,7 +2,6 @@
 import { changeVariables, matchPattern } from '../../../shell/builtins.ts';
 import { absolute } from '../../linux/files.ts';
 import type { ToolProcess } from '../../linux/process.ts';
-import { noteIfAssumed } from './unknown-paths.ts';
 import type { Variables } from '../../../shell/variables.ts';
 import { SIGNALS } from '../../linux/names.ts';
 import { printError } from './arguments.ts';
@@ -107,7 +106,7 @@ function changeDirectory(name: string, shell: BuiltinShell): number {
   const path = name === '-' ? before : absolute(name, shell.folder);
   const { files, nowUs } = shell;
   const mayBeFolder = shell.hasImageContents && files.exists(path, nowUs) && files.contentOf(path, nowUs) === undefined;
-  if (!noteIfAssumed(shell, path) && !mayBeFolder && !files.isFolder(path, nowUs)) {
+  if (!shell.noteIfAssumed(path) && !mayBeFolder && !files.isFolder(path, nowUs)) {
     printError(shell, `sh: cd: ${shell.isTyped ? '' : 'line 0: '}can't cd to ${name}: No such file or directory`);
     return 2;
   }

@@ -17,7 +17,7 @@ import { AS_FILE, withoutProcessSubstitution } from './process-substitution.ts';
 import { notFound, runProgram } from './programs.ts';
 import { SessionProcess } from './session.ts';
 import { runTool } from './tools.ts';
-import { noteUnknownContent } from './unknown-paths.ts';
+import { noteIfAssumed, noteUnknownContent } from './unknown-paths.ts';
 import { ASSIGNMENT, Variables, environmentIn } from '../../../shell/variables.ts';
 import type { Variable } from '../../wire/cri.ts';
 import { expandText, expandWord } from '../../../shell/words.ts';
@@ -106,6 +106,10 @@ export abstract class CommandRunner extends SessionProcess implements ImageShell
 
   note(line: string): void {
     this.emit(`${line}\n`, 'err');
+  }
+
+  noteIfAssumed(path: string): boolean {
+    return noteIfAssumed(this, path);
   }
 
   get isBuild(): boolean {

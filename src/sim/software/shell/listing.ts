@@ -9,7 +9,7 @@ import { absolute } from '../../linux/files.ts';
 import type { Files } from '../../linux/files.ts';
 import { accountName } from './system.ts';
 import type { Tool, ToolProcess } from '../../linux/process.ts';
-import { noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
+import { noteUnlisted } from './unknown-paths.ts';
 import { leaveOut } from '../system/hints.ts';
 import { CGROUP_MOUNT } from '../../linux/paths.ts';
 
@@ -37,7 +37,7 @@ export function listPaths(args: readonly string[], process: ToolProcess, entries
     return !options.includes('d') && (place === folder || files.isFolder(place, nowUs));
   };
   const asked = paths.length > 0 ? paths.toSorted() : ['.'];
-  const named = asked.filter((path) => !isFolder(path) && !noteIfAssumed(process, absolute(path, folder)));
+  const named = asked.filter((path) => !isFolder(path) && !process.noteIfAssumed(absolute(path, folder)));
   const folders = asked
     .filter(isFolder)
     .flatMap((path) => (options.includes('R') ? [path, ...foldersBelow(path, options, process)] : [path]));
@@ -169,7 +169,7 @@ export const stat: Tool = (words, process) => {
   const failed = printError(process, unreadablePathError(process, 'stat', args.words));
   for (const name of args.words) {
     const path = absolute(name, process.folder);
-    if (!process.files.exists(path, process.nowUs) || noteIfAssumed(process, path)) continue;
+    if (!process.files.exists(path, process.nowUs) || process.noteIfAssumed(path)) continue;
     const { kind, mode, uid, gid, links, sizeBytes, unixUs, link } = detailsOf(path, process, args.has('L'));
     const modified = formatTime(unixUs ?? process.startedUnixUs).replace(/T(.*)Z$/, ' $1.000000000 +0000');
     const what = kind === '-' && sizeBytes === 0 ? 'regular empty file' : KINDS[kind];
@@ -209,7 +209,7 @@ export const readlink: Tool = (args, process) => {
     ? (namespaceAt(path, process) ?? process.files.linkOf(path, process.nowUs))
     : (process.files.linkOf(path, process.nowUs) ?? namespaceAt(path, process));
   const isFull = args.some((word) => /^-\w*[fe]/.test(word));
-  if (link === undefined) noteIfAssumed(process, path);
+  if (link === undefined) process.noteIfAssumed(path);
   if (!isFull && link === undefined) return 1;
   process.emit(`${isFull ? process.files.realPath(path, process.nowUs) : link}\n`);
   return 0;

@@ -9,7 +9,7 @@ import type { Tool, ToolProcess } from '../../linux/process.ts';
 import type { LinuxProcess } from '../../linux/model.ts';
 import { ZOMBIE_SUFFIX, visibleProcesses } from '../../linux/names.ts';
 import { printError } from './arguments.ts';
-import { isOnNode, noteIfAssumed, noteUnlisted } from './unknown-paths.ts';
+import { isOnNode, noteUnlisted } from './unknown-paths.ts';
 
 const KIB = 1024;
 const NOT_FOUND = 127;
@@ -368,7 +368,7 @@ const find: Tool = (args, process) => {
     process.emit(`find: ${start}: No such file or directory\n`, 'err');
     return 1;
   }
-  if (noteIfAssumed(process, top)) return 0;
+  if (process.noteIfAssumed(top)) return 0;
   const depthOf = (path: string): number => (path === top ? 0 : path.slice(top === '/' ? 0 : top.length).split('/').length - 1);
   const depths = { least: Number(option('-mindepth') ?? 0), most: Number(option('-maxdepth') ?? Infinity) };
   const found = [top, ...files.below(top, nowUs)].filter(

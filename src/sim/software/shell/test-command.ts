@@ -3,12 +3,11 @@ import { evaluateExpr, evaluateTest } from '../../../shell/conditions.ts';
 import type { FilterResult } from '../../../shell/programs/filters.ts';
 import { absolute } from '../../linux/files.ts';
 import type { Tool, ToolProcess } from '../../linux/process.ts';
-import { noteIfAssumed } from './unknown-paths.ts';
 
 function testFile(operator: string, path: string, process: ToolProcess): boolean {
   const { files, folder, nowUs } = process;
   const place = absolute(path, folder);
-  noteIfAssumed(process, place);
+  process.noteIfAssumed(place);
   const isFolder = files.isFolder(place, nowUs);
   if (operator === '-d') return isFolder;
   if (operator === '-L') return files.linkOf(place, nowUs) !== undefined;

@@ -25,7 +25,7 @@ export function notePartialFiles(process: ToolProcess, names: readonly string[])
 /** Says that a directory holds more than the listed entries. A search below the system's directories always does. */
 export function noteUnlisted(process: ToolProcess, path: string, isDeep = false): void {
   const { files, nowUs } = process;
-  if (!(isOnNode(process) || process.hasImageContents) || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return;
+  if (process.image === '' || path.startsWith('/dev/') || files.contentOf(path, nowUs)) return;
   const isUnknown =
     KERNEL_FILE.test(path) || isOnNode(process)
       ? files.isFolder(path, nowUs) && (path.startsWith(CGROUP_MOUNT) || files.exists(absolute('any file', path), nowUs))
@@ -34,10 +34,10 @@ export function noteUnlisted(process: ToolProcess, path: string, isDeep = false)
     process.note(`Wheelhouse does not know all the files in ${path}.`);
 }
 
-/** Says so if a path is only assumed to exist, and returns whether it is. */
+/** Implements `ToolProcess.noteIfAssumed`, which is the one for tools to call. */
 export function noteIfAssumed(process: ToolProcess, path: string): boolean {
   const { files, nowUs } = process;
-  const isCovered = isOnNode(process) || (process.hasImageContents && KERNEL_FILE.test(path));
+  const isCovered = isOnNode(process) || KERNEL_FILE.test(path);
   if (!isCovered || PARTIAL_FILE.test(path) || DEVICE.test(path)) return false;
   if (files.isKnown(path, nowUs) || files.isFolder(path, nowUs) || !files.exists(path, nowUs)) return false;
   const [, program] = /^(?:\/usr)?\/s?bin\/([^/]+)$/.exec(path) ?? [];

@@ -1,4 +1,4 @@
-import { Prng, fnv1a } from '../../../base/prng.ts';
+import { Prng, fnv1a } from './prng.ts';
 
 /** The scheduler's arbitrary choices. */
 export interface TieBreaker {
