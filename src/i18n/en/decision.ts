@@ -68,7 +68,7 @@ export default {
     LeastAllocated: 'A node gets a point for each percent that would stay free, averaged over its resources',
     MostAllocated: 'A node gets a point for each percent of its room that would be taken',
     NodeResourcesFit: 'A node gets up to 100 points for how full it would be',
-    NodeResourcesBalancedAllocation: 'A node gets over 75 points if the pod evens out its CPU and memory use',
+    NodeResourcesBalancedAllocation: '75 points if CPU and memory requests stay as even; more if better, fewer if worse',
     TaintToleration: 'A node without soft taints gets 100 points, and the most tainted gets none',
     NodeAffinity: 'The node that matches the most weight gets 100 points, the others in proportion',
     InterPodAffinity: 'The node with the best neighbours gets 100 points, and the worst gets none',

@@ -37,7 +37,8 @@ export const autoscaling: DemoScript = {
   chapters: [
     {
       input: apply('busy-server.yaml', SERVER, SERVICE),
-      view: 'apps',
+      view: 'network',
+      section: 'overview',
       name: text('One server', '一个服务器'),
       closing: text('One pod stands behind the Service, and has nothing to do yet.', 'Service 后面只有一个 Pod，它暂时无事可做。'),
       check: [readyPods(1), object('service', 'web')],
@@ -48,6 +49,7 @@ export const autoscaling: DemoScript = {
     },
     {
       input: apply('autoscaler.yaml', AUTOSCALER),
+      view: 'apps',
       name: text('Set a target', '设定目标'),
       closing: text(
         'The autoscaler aims for 50% CPU. The pod is idle, so one is enough.',
@@ -71,8 +73,8 @@ export const autoscaling: DemoScript = {
       ],
       right: 0,
       closing: text(
-        'One pod takes every request. The autoscaler has not measured the load yet.',
-        '所有请求都落在一个 Pod 上，自动扩缩器还没有测到这些负载。',
+        'One pod takes 100% of the traffic, at 120% CPU. The autoscaler still has its old reading, 0%.',
+        '一个 Pod 承担 100% 的流量，CPU 达到 120%。自动扩缩器的读数还是之前的 0%。',
       ),
       check: [pods(1), object('hpa', 'web', { [UTILIZATION]: { max: 10 } })],
       note: text(
@@ -83,7 +85,10 @@ export const autoscaling: DemoScript = {
     {
       after: 'visitorsSet',
       name: text('Scale up', '扩容'),
-      question: text('The pod is overloaded. How far does the autoscaler scale up?', '这个 Pod 已经过载。自动扩缩器会扩容到什么程度？'),
+      question: text(
+        'The autoscaler’s 0% is about to become 120%. How far will it scale?',
+        '自动扩缩器的读数即将从 0% 变为 120%。它会扩容到几个 Pod？',
+      ),
       options: [
         text('To two pods', '扩到两个 Pod'),
         text('To three pods', '扩到三个 Pod'),
@@ -91,14 +96,28 @@ export const autoscaling: DemoScript = {
       ],
       right: 1,
       closing: text(
-        'Three pods now share the load, and their CPU use is under the target.',
-        '三个 Pod 分担了负载，CPU 利用率降到了目标以下。',
+        '1 pod × 120% ÷ 50% is 2.4, which the autoscaler rounds up to three pods.',
+        '1 个 Pod × 120% ÷ 50% = 2.4，自动扩缩器向上取整，得到三个 Pod。',
+      ),
+      check: [pods(3), object('hpa', 'web', { [UTILIZATION]: 120 })],
+      subject: [AUTOSCALER_KEY],
+      note: text(
+        'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest.',
+        '规则就写在扩缩器的卡片上：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。',
+      ),
+    },
+    {
+      after: 'autoscale',
+      name: text('Share the load', '分担负载'),
+      closing: text(
+        'Three pods now share the traffic (blue figures), and their CPU use is under the target.',
+        '三个 Pod 分担了流量（蓝色数字），CPU 利用率降到了目标以下。',
       ),
       check: [readyPods(3), object('hpa', 'web', { [UTILIZATION]: { max: 49 } })],
       subject: [AUTOSCALER_KEY],
       note: text(
-        'The rule is on the autoscaler’s card: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.',
-        '规则就写在扩缩器的卡片上：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均利用率降到目标值附近或以下，图表中的延迟也随之下降。',
+        'As more pods share the requests, the average falls to about the target or below, and the latency falls too in the chart.',
+        '分担请求的 Pod 多了，平均利用率降到目标值附近或以下，图表中的延迟也随之下降。',
       ),
     },
     {

@@ -35,7 +35,7 @@ export const containers: DemoScript = {
       input: apply('two-containers.yaml', podOn('node-1', 'web', WEB)),
       ...inside('node-1'),
       section: 'virtual-machines',
-      name: text('Containers are processes', '容器就是进程'),
+      name: text('Containers and virtual machines', '容器与虚拟机'),
       closing: text(
         'Containers share the node’s kernel. Each virtual machine would need its own.',
         '容器共用节点的内核，而每台虚拟机都要有自己的内核。',
@@ -67,7 +67,7 @@ export const containers: DemoScript = {
       options: [
         text('app restarts; same IP', 'app 重启，IP 不变'),
         text('app restarts; new IP', 'app 重启，换了新 IP'),
-        text('Both containers restart', '两个容器都重启'),
+        text('app and shell restart', 'app 和 shell 都重启'),
       ],
       right: 0,
       closing: text(
@@ -92,13 +92,13 @@ export const containers: DemoScript = {
       ],
       right: 2,
       closing: text(
-        'The pod got a new sandbox with a new IP address, and both containers were restarted.',
-        'Pod 换了新的沙箱和新的 IP，两个容器都重启了。',
+        'The pod got a new pause process and a new IP address, and app and shell were restarted.',
+        'Pod 换了新的 pause 进程和新的 IP，app 和 shell 都重启了。',
       ),
       check: object('pod', 'web', { 'status.containerStatuses[0].restartCount': 2, 'status.containerStatuses[1].restartCount': 1 }),
       note: text(
-        'Without pause, the pod’s sandbox is broken. The kubelet makes a new one, with new namespaces and a new IP address, and starts both containers in it. The pod keeps its name.',
-        '没有了 pause，Pod 的沙箱就失效了。kubelet 新建一个沙箱，命名空间和 IP 都是新的，再在里面启动两个容器。Pod 的名字不变。',
+        'Without pause, the pod’s sandbox is broken. The kubelet makes a new one, with new namespaces and a new IP address, and starts app and shell in it. The pod keeps its name.',
+        '没有了 pause，Pod 的沙箱就失效了。kubelet 新建一个沙箱，命名空间和 IP 都是新的，再在里面启动 app 和 shell。Pod 的名字不变。',
       ),
     },
     {
@@ -151,8 +151,8 @@ export const containers: DemoScript = {
       options: [text('It is killed', '被杀掉'), text('It is slowed down', '运行变慢'), text('It borrows memory', '借用空闲的内存')],
       right: 0,
       closing: text(
-        'greedy reached its memory limit, so the kernel killed it: OOMKilled.',
-        'greedy 的内存达到了限制值，被内核杀掉：OOMKilled。',
+        'The kernel killed greedy at its 100 MiB limit: OOMKilled. Its cgroup is gone too.',
+        'greedy 达到 100 MiB 的限制值，被内核杀掉（OOMKilled），它的 cgroup 也已删除。',
       ),
       check: object('pod', 'greedy', { 'status.containerStatuses[0].state.terminated.reason': 'OOMKilled' }),
       note: text(

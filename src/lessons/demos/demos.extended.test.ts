@@ -155,6 +155,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect(field(now, 'pods', 'spec.containers[0].resources.requests.cpu')).toEqual(['500m']),
     (now) => expect([servers(now).length, utilization(now) < 10]).toEqual([1, true]),
     (now) => expect([servers(now).length, codes(now)]).toEqual([1, ['visitorsSet']]),
+    (now) => expect([field(now, 'deployments', 'spec.replicas'), utilization(now)]).toEqual([['3'], 120]),
     (now) => {
       expect(running(servers(now)).length).toBeGreaterThan(2);
       expect(servers(now).length).toBeLessThan(8);
@@ -224,10 +225,6 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
       const areScored = attempts.every((attempt) => attempt?.detail?.best.includes(attempt.node ?? ''));
       return [attempts.every((attempt) => attempt?.feasibleNodes === 1), areScored, !areScored];
     },
-    (now) => {
-      const targets = now.steps.flatMap(({ frame }) => frame.step.waves.flat()).filter(({ from }) => from.startsWith('kube-scheduler'));
-      return [running(now.pods).length > 0, now.pods.every(({ node }) => node), targets.some(({ to }) => to !== 'kube-apiserver')];
-    },
     (now, before) => [
       leastReady(now) === 3 && kept(now, before).length === 3,
       now.pods.some((pod) => pod.restarts > 0),
@@ -235,9 +232,9 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
     ],
   ],
   scheduling: [
-    (now, before) => [
+    (now) => [
       decision(now, 'medium')?.feasibleNodes === 3,
-      kept(now, before).length === 0,
+      nodeOf(now, 'medium') === nodeOf(now, 'big'),
       decision(now, 'medium')?.feasibleNodes === 2,
     ],
     (now, before) => {
@@ -246,7 +243,7 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
     },
     (now, before) => {
       const [huge] = added(now, before);
-      return [huge?.phase === 'Running', huge?.status === 'Pending', huge?.cpuMilli !== 5000];
+      return [huge?.phase === 'Running', huge?.status === 'Pending', huge?.cpuMilli !== 4000];
     },
     ({ pods }) => {
       const there = names(pods.filter(({ node }) => node === 'node-4'));
@@ -256,7 +253,7 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
   'rolling-update': [
     (now, before) => [leastReady(now) < 3, added(now, before).length === 1, kept(now, before).some(({ version }) => version !== '1.27')],
     (now, before) => {
-      const isKept = field(now, 'deployments', 'spec.template.spec.containers[0].image').includes('ngnix:1.28');
+      const isKept = field(now, 'deployments', 'spec.template.spec.containers[0].image').includes('nginx:9.99');
       return [isKept && running(kept(now, before)).length === 3, !isKept, failedRequests(now) !== 0];
     },
     (now, before) => [3, 1, 0].map((count) => added(now, before).length === count),

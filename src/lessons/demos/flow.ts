@@ -68,8 +68,8 @@ export const flow: DemoScript = {
       ],
       right: 1,
       closing: text(
-        'The scheduler scores the nodes for each pod. For this one they tie, so it picks at random.',
-        '调度器为每个 Pod 给节点打分。对这个 Pod，三个节点同分，于是随机选一个。',
+        'It scores the nodes for each pod. The pod for node-1 went first, when all nodes were tied.',
+        '调度器为每个 Pod 给节点打分。去 node-1 的 Pod 最先调度，当时三个节点同分。',
       ),
       check: pods(3, { 'status.phase': 'Pending' }),
       note: text(
@@ -80,16 +80,9 @@ export const flow: DemoScript = {
     {
       after: 'schedule',
       name: text('Bind', '绑定'),
-      question: text('The scheduler has chosen. What does it do with each pod?', '节点选好了。调度器接着对每个 Pod 做什么？'),
-      options: [
-        text('Starts its containers', '启动它的容器'),
-        text('Tells the API server', '告诉 API 服务器'),
-        text('Sends it to a kubelet', '把它直接发给 kubelet'),
-      ],
-      right: 1,
       closing: text(
-        'The scheduler told only the API server, which stores each choice and informs the kubelet.',
-        '调度器只告诉了 API 服务器，由后者保存结果并通知 kubelet。',
+        'The API server stores each pod’s node in etcd, and informs that node’s kubelet.',
+        'API 服务器把每个 Pod 的节点存入 etcd，并通知该节点的 kubelet。',
       ),
       check: [pods(3, { 'spec.nodeName': { exists: true } }), readyPods(0)],
       note: text(

@@ -49,7 +49,7 @@ export const rollingUpdate: DemoScript = {
       options: [
         text('Stops an old pod', '先停掉一个旧 Pod'),
         text('Adds a new pod', '先加一个新 Pod'),
-        text('Changes the image in the old pods', '直接换掉旧 Pod 里的镜像'),
+        text('Updates the pods in place', '直接换掉旧 Pod 里的镜像'),
       ],
       right: 1,
       closing: text(
@@ -74,17 +74,17 @@ export const rollingUpdate: DemoScript = {
       ),
     },
     {
-      input: kubectl('set image deployment/web web=ngnix:1.28'),
-      name: text('A release with a typo', '一次拼错镜像名的发布'),
-      question: text('What happens if we misspell the image as ngnix?', '如果把镜像名错拼成 ngnix，会怎样？'),
+      input: kubectl('set image deployment/web web=nginx:9.99'),
+      name: text('A release with a wrong tag', '一次写错镜像标签的发布'),
+      question: text('nginx 9.99 does not exist. What if we release it?', '如果发布并不存在的 nginx 9.99，会怎样？'),
       options: [
-        text('The update stalls; old pods serve', '更新卡住，旧 Pod 照常服务'),
+        text('It stalls; old pods serve', '更新卡住，旧 Pod 照常服务'),
         text('It rolls back by itself', '自动回滚'),
         text('Requests start to fail', '请求开始失败'),
       ],
       right: 0,
       closing: text('The new pod cannot pull its image, so no old pod is stopped.', '新 Pod 拉不到镜像，所以旧 Pod 一个也没有被停掉。'),
-      check: [readyPods(3), pods(1, { 'spec.containers[0].image': 'ngnix:1.28' }), NO_FAILURES],
+      check: [readyPods(3), pods(1, { 'spec.containers[0].image': 'nginx:9.99' }), NO_FAILURES],
       subject: 'newPods',
       note: text(
         'The API server cannot know that the image does not exist, so the rollout begins. The new pod fails to pull it and never becomes ready. The same rule now protects us: no old pod is stopped. The rollout is stuck, and Kubernetes does not roll it back by itself.',

@@ -1,7 +1,7 @@
 import type { UserInput } from '../../protocol/index.ts';
 import { type DemoScript, apply, object, pods, readyPods, text } from './script.ts';
 
-const pod = (name: string, cpu: string): UserInput =>
+const pod = (name: string, requests: string): UserInput =>
   apply(
     `${name}.yaml`,
     `apiVersion: v1
@@ -13,8 +13,7 @@ spec:
     - name: app
       image: nginx:1.27
       resources:
-        requests:
-          cpu: ${cpu}
+        requests: {${requests}}
 `,
   );
 
@@ -24,7 +23,7 @@ export const scheduling: DemoScript = {
   about: text('Filters, scores, and a pod that fits nowhere.', '过滤、打分，以及一个哪里都放不下的 Pod。'),
   chapters: [
     {
-      input: pod('big', '3'),
+      input: pod('big', 'cpu: 3, memory: 2Gi'),
       view: 'flow',
       name: text('A big pod', '一个大 Pod'),
       closing: text(
@@ -49,7 +48,7 @@ export const scheduling: DemoScript = {
       ),
     },
     {
-      input: pod('medium', '2'),
+      input: pod('medium', 'cpu: 2, memory: 2Gi'),
       view: 'scheduling',
       pod: 'default/medium',
       name: text('First, filter', '第一步：过滤'),
@@ -59,7 +58,7 @@ export const scheduling: DemoScript = {
       ),
       options: [
         text('Yes, the CPUs are unused', '放得下，CPU 都闲着'),
-        text('Yes, if big is evicted', '放得下，big 会被驱逐'),
+        text('Yes, with just 1 CPU', '放得下，但只分到 1 个 CPU'),
         text('No, 3 + 2 is over 4', '放不下，3 + 2 大于 4'),
       ],
       right: 2,
@@ -74,7 +73,7 @@ export const scheduling: DemoScript = {
       ),
     },
     {
-      input: pod('small', '1'),
+      input: pod('small', 'cpu: 1, memory: 2Gi'),
       view: 'scheduling',
       pod: 'default/small',
       name: text('Then, score', '第二步：打分'),
@@ -94,16 +93,19 @@ export const scheduling: DemoScript = {
       ),
       check: [object('pod', 'small', { 'spec.nodeName': 'node-1' }), pods(1, { 'spec.nodeName': 'node-1' })],
       note: text(
-        'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total.',
-        '三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高。',
+        'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.',
+        '三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。',
       ),
     },
     {
-      input: pod('huge', '5'),
+      input: pod('huge', 'cpu: 4'),
       view: 'scheduling',
       pod: 'default/huge',
       name: text('A huge pod', '一个超大的 Pod'),
-      question: text('Six CPUs are free in all, and huge requests 5. What happens?', '集群一共还剩 6 个 CPU，huge 请求 5 个。它会怎样？'),
+      question: text(
+        '3 + 1 + 2 CPUs are free. huge requests 4. What happens?',
+        '三个节点还剩 3 + 1 + 2 个 CPU，huge 请求 4 个。它会怎样？',
+      ),
       options: [
         text('It runs across several nodes', '跨几个节点运行'),
         text('It stays Pending', '一直 Pending'),
@@ -111,8 +113,8 @@ export const scheduling: DemoScript = {
       ],
       right: 1,
       closing: text(
-        'A pod must fit on one node. None has 5 CPUs, so huge stays Pending.',
-        '一个 Pod 必须整个放进一个节点。哪个节点都没有 5 个 CPU，所以 huge 一直 Pending。',
+        'A pod must fit on one node. None has 4 CPUs free, so huge stays Pending.',
+        '一个 Pod 必须整个放进一个节点。哪个节点都没有 4 个空闲的 CPU，所以 huge 一直 Pending。',
       ),
       check: object('pod', 'huge', { 'status.conditions[type=PodScheduled].reason': 'Unschedulable' }),
       note: text(
@@ -138,7 +140,10 @@ export const scheduling: DemoScript = {
       input: { type: 'nodeAdd', node: { name: 'node-4', cpu: '8', memory: '16Gi', pods: 110, zone: 'zone-a' } },
       view: 'flow',
       name: text('Add a larger node', '添加一个更大的节点'),
-      question: text('If we add a node with plenty of room, which pods go there?', '如果加入一个足够大的节点，哪些 Pod 会过去？'),
+      question: text(
+        'huge requests 4 CPUs. If we add a node with 8, which pods go there?',
+        'huge 请求 4 个 CPU。加入一个 8 CPU 的节点，哪些 Pod 会过去？',
+      ),
       options: [
         text('None, until we apply again', '都不去，除非重新应用'),
         text('huge, and some running pods', 'huge 和一些运行中的 Pod'),

@@ -80,8 +80,8 @@ export const selfHealing: DemoScript = {
       ],
       right: 2,
       closing: text(
-        'Without heartbeats, node-2 and its pod are marked as not ready. The pod is not replaced yet.',
-        '心跳中断后，node-2 和它的 Pod 被标为未就绪，但 Pod 还没有被替换。',
+        'Without heartbeats, node-2 is marked NotReady. Its pod is not replaced yet.',
+        '心跳中断后，node-2 被标为 NotReady，但它的 Pod 还没有被替换。',
       ),
       check: [object('node', NODE, { 'status.conditions[type=Ready].status': 'Unknown' }), pods(3)],
       note: text(

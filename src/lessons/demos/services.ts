@@ -153,11 +153,14 @@ export const services: DemoScript = {
     {
       input: { type: 'componentStart', component: 'kube-proxy/node-1' },
       name: text('kube-proxy returns', 'kube-proxy 恢复'),
-      closing: text('kube-proxy is back and has written the fourth rule.', 'kube-proxy 恢复后，补上了第四条规则。'),
+      closing: text(
+        'kube-proxy is back and has added the missing rule: four pods, four rules.',
+        'kube-proxy 恢复后，补上了缺少的规则：四个 Pod，四条规则。',
+      ),
       check: rules(4),
       note: text(
-        'kube-proxy reads the current state and writes the fourth rule. To sum up: DNS gives the cluster IP, kube-proxy keeps the rules up to date, and the kernel forwards the packets.',
-        'kube-proxy 读取当前状态，补上了第四条规则。总结：DNS 给出集群 IP，kube-proxy 维护规则，内核转发数据包。',
+        'kube-proxy reads the current state and writes the missing rule. To sum up: DNS gives the cluster IP, kube-proxy keeps the rules up to date, and the kernel forwards the packets.',
+        'kube-proxy 读取当前状态，补上了缺少的规则。总结：DNS 给出集群 IP，kube-proxy 维护规则，内核转发数据包。',
       ),
     },
   ],

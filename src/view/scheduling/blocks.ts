@@ -23,6 +23,24 @@ export function columnTops(nodes: readonly AttemptNode[]): Readonly<Record<Resou
   return { cpu: largest('cpu'), memory: largest('memory') };
 }
 
+/** A block that does not fit ends at this multiple of the column's height, where its label can still be seen. */
+export const OVERFLOW = 1.2;
+/** Columns that shrank further would have no room for their labels. */
+const MAX_SHRINK = 2;
+
+/** Like `columnTops`, but shrinks all columns alike, so that a pod that does not fit is drawn whole. */
+export function columnTopsWithRoom(
+  nodes: readonly AttemptNode[],
+  requests: Readonly<Record<Resource, number>>,
+): Readonly<Record<Resource, number>> {
+  const tops = columnTops(nodes);
+  const tallest = (resource: Resource): number =>
+    requests[resource] + Math.max(0, ...nodes.map((node) => node[resource].all - node[resource].free));
+  const needed = Math.max(tallest('cpu') / tops.cpu, tallest('memory') / tops.memory) / OVERFLOW;
+  const shrink = Math.min(MAX_SHRINK, Math.max(1, needed));
+  return { cpu: Math.ceil(tops.cpu * shrink), memory: Math.ceil(tops.memory * shrink) };
+}
+
 /** Names a block's workload in at most `letters` letters. */
 export function blockName({ workload, pods }: Pick<Block, 'workload' | 'pods'>, letters = Infinity): string {
   const [name = '', count] = [workload.split('/')[1], pods > 1 ? ` ×${pods}` : ''];

@@ -27,6 +27,8 @@ import { openInNodeView } from '../../actions/open-node.ts';
 import { isWatching } from '../../../state/watch.ts';
 import { MachineStatus } from './setup/lazy.ts';
 import { useMachineTile } from './setup/machines.ts';
+import { useIsSlide } from '../../actions/demos/slide.ts';
+import { Chip } from '../../diagram/Card.tsx';
 
 const GIB = 1024 ** 3;
 
@@ -55,6 +57,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   );
   const wait = useWait();
   const countdown = hasParts && !open && wait && !isFocused && waitsForPods && <Countdown shown={wait} />;
+  const condition = hasParts && state === 'off' && summary?.ready === 'Unknown' && <NotReadyChip />;
   const hasBars = tile.style === 'stacked' && summary && state === 'ready' && !(wait && isFocused) && !hasVerdict;
   const isNear = !isWatching && !hasVerdict && hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
@@ -80,7 +83,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       title={[headTitle(summary, stateText), ...(isWatching ? [] : [t('node.lookInside')])].join('\n')}
       onSelect={() => (state === 'bare' ? runInTerminal(`ssh ${node}`) : inspectNode(node))}
       onDoubleClick={(event) => openOnDoubleClick(event, node, lookInside)}
-      aside={countdown || (hasBars && <NodeBars summary={summary} width={tile.width} />)}
+      aside={countdown || condition || (hasBars && <NodeBars summary={summary} width={tile.width} />)}
       controls={hasParts && controlled && !isWatching && <NodeControls node={controlled} isNode={summary !== undefined} />}
     >
       {open?.node === node && openPod && <OpenNode tile={open} pod={openPod} stopped={stopped} isOff={state === 'off'} />}
@@ -99,6 +102,11 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       {hasParts && !open && <NodeDisks node={node} />}
     </NodeFrame>
   );
+}
+
+/** A presented demo has no terminal to show the status of a node that is powered off, so the node's heading does. */
+function NotReadyChip(): React.ReactNode {
+  return useIsSlide() && <Chip tone="bad">NotReady</Chip>;
 }
 
 function openOnDoubleClick({ target, shiftKey }: React.MouseEvent, node: string, lookInside: TileData['lookInside']): void {

@@ -8,6 +8,7 @@ import { Gauge } from '../../diagram/Gauge.tsx';
 import { PodName } from '../../diagram/PodName.tsx';
 import styles from './NodeView.module.css';
 import { usePod } from './usePod.ts';
+import { useIsSlide } from '../../actions/demos/slide.ts';
 
 const MAX_DRAWN = 4;
 const MEASURES: readonly (readonly [keyof Cost, (value: number) => string])[] = [
@@ -85,7 +86,8 @@ interface VirtualMachinesProps {
 export function VirtualMachines({ linux, workloads, images }: VirtualMachinesProps): React.JSX.Element {
   const { t } = useTranslation('node');
   const running = workloads.filter(({ startUs }) => startUs !== undefined);
-  if (running.length === 0) return <Note className={styles['vacant']}>{`${t('machines.nothing')}\n${t('vacant')}`}</Note>;
+  const suggestion = useIsSlide() ? '' : `\n${t('vacant')}`;
+  if (running.length === 0) return <Note className={styles['vacant']}>{t('machines.nothing') + suggestion}</Note>;
   const costs = compareCosts(linux, running, images);
   const guest = { boot: formatSeconds(GUEST.bootUs), memory: formatBytes(GUEST.memoryBytes), disk: formatBytes(GUEST.diskBytes) };
   return (

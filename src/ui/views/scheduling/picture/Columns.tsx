@@ -1,7 +1,7 @@
 // A node's CPU and memory as columns filled with its pods.
 import { useTranslation } from 'react-i18next';
 import { identityOf } from '../../../../state/identity.ts';
-import { type Block, blockName, blocksOf, isThin } from '../../../../view/scheduling/blocks.ts';
+import { type Block, OVERFLOW, blockName, blocksOf, isThin } from '../../../../view/scheduling/blocks.ts';
 import { amountText, capacityText, type Resource, shortQuantity } from '../../../../view/scheduling/requests.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
 import styles from './Picture.module.css';
@@ -23,8 +23,6 @@ interface Props {
   readonly resource: Resource;
 }
 
-/** A block that does not fit ends at this multiple of the column's height, where its label can still be seen. */
-const OVERFLOW = 1.2;
 const DEFAULT_LETTERS = 7;
 
 /** Reports how far the pointer has moved up, as a fraction of the column. Listens on the window, because the block may unmount mid-drag. */
@@ -106,7 +104,11 @@ export function Column({ scene, ghost, resource }: Props): React.JSX.Element {
   return (
     <div className={styles['column']} data-unasked={(request === 0 && ghost.cpu + ghost.memory > 0 && !onResize) || undefined}>
       <div>
-        <div className={styles['tank']} style={{ '--capacity': percent(all) } as React.CSSProperties}>
+        <div
+          className={styles['tank']}
+          data-overfull={(lacksRoom && request > free) || undefined}
+          style={{ '--capacity': percent(all) } as React.CSSProperties}
+        >
           {blocks.map((each) => (
             <span
               key={each.key}

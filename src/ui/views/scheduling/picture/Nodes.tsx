@@ -3,11 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { arrange } from '../../../../view/scheduling/arrangement.ts';
-import { columnTops, isThin } from '../../../../view/scheduling/blocks.ts';
+import { columnTops, columnTopsWithRoom, isThin } from '../../../../view/scheduling/blocks.ts';
 import { RESOURCES } from '../../../../view/scheduling/requests.ts';
 import { byName, type DecisionFrame, type Region, regionsOf, type SceneNode } from '../../../../view/scheduling/scene.ts';
 import { contestOf, decidingScores } from '../../../../view/scheduling/scores.ts';
 import { tileMarks } from '../../../../view/scheduling/tags.ts';
+import { useIsSlide } from '../../../actions/demos/slide.ts';
 import { openInNodeView } from '../../../actions/open-node.ts';
 import type { Room } from '../../../diagram/Canvas.tsx';
 import { Chip, Note, Zone } from '../../../diagram/Card.tsx';
@@ -49,8 +50,9 @@ function RegionLabel({ name, count, limit, isJudged }: Region & { readonly isJud
   );
 }
 
-function ghostOf({ pod, requests, nodes }: FoundAttempt): Ghost {
-  return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops: columnTops(nodes) };
+function ghostOf({ pod, requests, nodes }: FoundAttempt, isWhole: boolean): Ghost {
+  const tops = isWhole ? columnTopsWithRoom(nodes, requests) : columnTops(nodes);
+  return { ...requests, workload: workloadOf(pod), priority: pod.spec?.priority, tops };
 }
 
 function linksTo(cards: readonly SceneNode[], isDecided: boolean, prefix: string): readonly Link[] {
@@ -80,7 +82,7 @@ export function Nodes({ frame: { found, scene, step, evicted }, actual, room, wh
   const parts = decidingScores(found.attempt).length;
   const rival = step.kind === 'result' ? contestOf(found.attempt).rival : '';
   const { isTerse, cards, tiles, cardsPerRow, cardPx, columnPx, isWide, letters } = arrange(scene, room, parts, { picked, rival });
-  const ghost = { ...ghostOf(found), letters, onResize: whatIf?.resize };
+  const ghost = { ...ghostOf(found, useIsSlide() && !whatIf && step.kind !== 'start'), letters, onResize: whatIf?.resize };
   const isSmall = RESOURCES.some((resource) => isThin(actual.requests[resource], ghost.tops[resource]));
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   const regions = !tiles && scene.some(({ node }) => node.region) ? regionsOf(found, scene) : undefined;
