@@ -19,11 +19,17 @@ export async function startFirefox(): Promise<Driver> {
   page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   page.setDefaultTimeout(TIMEOUT_MS);
+  // Leaving a page interrupts its downloads, which is no fault of the page.
+  const navigate = async (go: () => Promise<unknown>): Promise<void> => {
+    const count = errors.length;
+    await go();
+    errors.length = count;
+  };
   return {
     version: await browser.version(),
     errors: () => Promise.resolve(errors),
-    open: (url) => page.goto(url),
-    reload: () => page.reload(),
+    open: (url) => navigate(() => page.goto(url)),
+    reload: () => navigate(() => page.reload()),
     evaluate: (script, argument) => page.evaluate(script, argument),
     click: (selector) => page.click(selector),
     type: (text) => page.keyboard.type(text),

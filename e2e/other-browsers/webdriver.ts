@@ -12,10 +12,8 @@ const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
 /** WebDriver has no events, so the page records its own errors once it has loaded. The record outlasts a reload. */
 const RECORD_ERRORS = `
-  const record = (error) => sessionStorage.setItem('journey-errors', (sessionStorage.getItem('journey-errors') ?? '') + error + '\\0');
-  // Monaco rethrows the plain event by which a worker reports a failed download. An exception in a worker is an ErrorEvent instead.
-  const isWorkerDownload = (error) => error?.constructor === Event && error.target instanceof Worker;
-  addEventListener('error', (event) => record(isWorkerDownload(event.error) ? 'Failed to load a worker' : event.message));
+  const record = (error) => window.isLeaving || sessionStorage.setItem('journey-errors', (sessionStorage.getItem('journey-errors') ?? '') + error + '\\0');
+  addEventListener('error', (event) => record(event.message));
   console.error = (...parts) => record(parts.join(' '));
   addEventListener('unhandledrejection', (event) => record(event.reason));`;
 const READ_ERRORS = `return (sessionStorage.getItem('journey-errors') ?? '').split('\\0').slice(0, -1)`;
@@ -47,10 +45,16 @@ function actionsOf(send: Send): Omit<Driver, 'version' | 'close'> {
     return send('POST', '/actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   };
   const execute = <T>(script: string, ...args: string[]): Promise<T> => send('POST', '/execute/sync', { script, args });
+  // Leaving a page interrupts its downloads, which is no fault of the page.
+  const navigate = async (path: string, body: object): Promise<void> => {
+    await execute('window.isLeaving = true');
+    await send('POST', path, body);
+    await execute(RECORD_ERRORS);
+  };
   return {
     errors: () => execute(READ_ERRORS),
-    open: (url) => send('POST', '/url', { url }).then(() => execute(RECORD_ERRORS)),
-    reload: () => send('POST', '/refresh', {}).then(() => execute(RECORD_ERRORS)),
+    open: (url) => navigate('/url', { url }),
+    reload: () => navigate('/refresh', {}),
     evaluate: (script, argument) => execute(`return (${String(script)})(arguments[0])`, argument),
     click: async (selector) => {
       const element = await send<Record<typeof ELEMENT, string>>('POST', '/element', { using: 'css selector', value: selector });
