@@ -109,7 +109,7 @@ function firstPositionalIndex(args: readonly string[], known: readonly Flag[]): 
     if (!arg.startsWith('-') || arg === '-') return i;
     const isLong = arg.startsWith('--');
     const found = known.find(({ name, short }) => (isLong ? arg === `--${name}` : short !== undefined && arg === `-${short}`));
-    const takesNext = found ? found.type !== 'bool' && found.bare === undefined : !arg.includes('=') && (isLong || arg.length === 2);
+    const takesNext = found ? found.bare === undefined : !arg.includes('=') && (isLong || arg.length === 2);
     if (takesNext) i++;
   }
   return -1;

@@ -1,5 +1,6 @@
-// The flags of a command, and how a command line gives them values.
+// The flags of kubectl's commands: their types, their values and the errors for wrong ones.
 import { parseGoDuration } from '../go/duration.ts';
+import { COBRA_SYNTAX, parseGoBool, parseGoFlags, type FlagSpec, type GivenFlag } from '../go/flags.ts';
 import { KubectlError, usageError } from './errors.ts';
 
 export type FlagType =
@@ -13,13 +14,9 @@ export type FlagType =
   /** Multiple values from repeating the flag; commas are part of a value. */
   | 'array';
 
-export interface Flag {
-  readonly name: string;
-  readonly short?: string;
+export interface Flag extends FlagSpec {
   readonly type: FlagType;
   readonly initial?: string;
-  /** The value used when the flag is given as a bare `--name`. If unset, the flag requires a value. */
-  readonly bare?: string;
   /** The command fails without this flag. */
   readonly required?: boolean;
   /** The deprecation hint, printed when the flag is used. */
@@ -28,8 +25,11 @@ export interface Flag {
   readonly isGlobal?: boolean;
 }
 
-export const flag = (name: string, type: FlagType = 'string', rest: Omit<Flag, 'name' | 'type'> = {}): Flag => ({ name, type, ...rest });
-export const bool = (name: string, short?: string): Flag => ({ name, type: 'bool', ...(short !== undefined && { short }) });
+export function flag(name: string, type: FlagType = 'string', rest: Omit<Flag, 'name' | 'type'> = {}): Flag {
+  return { name, type, ...(type === 'bool' && { bare: 'true' }), ...rest };
+}
+
+export const bool = (name: string, short?: string): Flag => flag(name, 'bool', { short });
 
 /** The parsed flags of a command line. */
 export class Flags {
@@ -79,7 +79,7 @@ export class Flags {
   }
 
   on(name: string): boolean {
-    return TRUE.has(this.text(name));
+    return parseGoBool(this.text(name)) === true;
   }
 
   number(name: string): number {
@@ -104,13 +104,11 @@ export interface ParsedLine {
   /** The whole command line as text, with the flags and their values last. */ readonly written: string;
 }
 
-const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
-const BOOLEANS = new Set([...TRUE, '0', 'f', 'F', 'false', 'FALSE', 'False']);
 const INT32_MAX = 2 ** 31 - 1;
 
 /** Go's error message for a value that is invalid for the flag's type. */
 function problemOf({ type }: Flag, value: string): string | undefined {
-  if (type === 'bool' && !BOOLEANS.has(value)) return `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
+  if (type === 'bool' && parseGoBool(value) === undefined) return `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
   if ((type === 'int' || type === 'int32') && !/^[+-]?\d+$/.test(value))
     return `strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`;
   if (type === 'int32' && Math.abs(Number(value)) > INT32_MAX)
@@ -120,39 +118,10 @@ function problemOf({ type }: Flag, value: string): string | undefined {
   return duration.ok ? undefined : duration.message;
 }
 
-/** A flag as an argument names it. */
-interface Mention {
-  /** Undefined if the command has no such flag. */
-  readonly flag: Flag | undefined;
-  readonly spelling: string;
-  /** The value that the same argument gives. */
-  readonly attached: string | undefined;
-}
-
-const bareValue = (named: Flag | undefined): string | undefined => (named?.type === 'bool' ? 'true' : named?.bare);
-
-/**
- * A long argument mentions one flag. A short one mentions a flag per letter, up to the letter whose value is the rest.
- *
- * Example: `-Aowide` mentions `-A`, which needs no value, and `-o` with the value `wide`.
- */
-function mentionsIn(arg: string, known: readonly Flag[]): readonly Mention[] {
-  const [, long, value] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
-  if (long !== undefined) return [{ flag: known.find(({ name }) => name === long), spelling: `--${long}`, attached: value }];
-  const letters = Array.from(arg.slice(1).matchAll(/./gs), ({ 0: letter, index }): Mention => {
-    const named = known.find(({ short }) => short === letter);
-    const rest = arg.slice(index + 2);
-    const directValue = rest !== '' && bareValue(named) === undefined ? rest : undefined;
-    const attached = /^=./s.test(rest) ? rest.slice(1) : directValue;
-    return { flag: named, spelling: `'${letter}' in ${arg}`, attached };
-  });
-  return letters.slice(0, letters.findIndex(({ attached }) => attached !== undefined) + 1 || undefined);
-}
-
-/** Gives a mention its value, if need be by taking it from `remaining`. A string is the fault. */
-function bind({ flag: named, spelling, attached }: Mention, remaining: string[]): readonly [Flag, string] | string {
-  if (!named) return `unknown ${spelling.startsWith('--') ? '' : 'shorthand '}flag: ${spelling}`;
-  const value = attached ?? bareValue(named) ?? remaining.shift();
+/** Returns a flag with its value, or the error message. */
+function checkFlag({ spec: named, name, isShort, argument, value }: GivenFlag<Flag>): readonly [Flag, string] | string {
+  const spelling = isShort ? `'${name}' in ${argument}` : `--${name}`;
+  if (!named) return `unknown ${isShort ? 'shorthand ' : ''}flag: ${spelling}`;
   if (value === undefined) return `flag needs an argument: ${spelling}`;
   const problem = problemOf(named, value);
   const names = `${named.short ? `-${named.short}, ` : ''}--${named.name}`;
@@ -167,23 +136,14 @@ function flagError(command: string, fault: string): KubectlError {
 
 /** Splits the arguments after a command's name into words and flags. Throws KubectlError for the leftmost fault. */
 export function parseFlags(args: readonly string[], known: readonly Flag[], command: string): ParsedLine {
-  const remaining = [...args];
-  const words: string[] = [];
+  const { flags, words, dash } = parseGoFlags(args, known, COBRA_SYNTAX);
   const given = new Map<string, readonly string[]>();
   let settings = '';
-  while (remaining.length > 0 && remaining[0] !== '--') {
-    const arg = remaining.shift() ?? '';
-    const mentions = arg.startsWith('-') ? mentionsIn(arg, known) : [];
-    if (mentions.length === 0) words.push(arg);
-    for (const mention of mentions) {
-      const bound = bind(mention, remaining);
-      if (typeof bound === 'string') throw flagError(command, bound);
-      const [{ name, type }, value] = bound;
-      given.set(name, [...(given.get(name) ?? []), ...(type !== 'strings' ? [value] : value === '' ? [] : value.split(','))]);
-      settings += ` --${name}=${value}`;
-    }
+  for (const checked of flags.map(checkFlag)) {
+    if (typeof checked === 'string') throw flagError(command, checked);
+    const [{ name, type }, value] = checked;
+    given.set(name, [...(given.get(name) ?? []), ...(type !== 'strings' ? [value] : value === '' ? [] : value.split(','))]);
+    settings += ` --${name}=${value}`;
   }
-  const dash = remaining.length > 0 ? words.length : -1;
-  words.push(...remaining.slice(1));
   return { words, flags: new Flags(known, given), dash, written: ['kubectl', command, ...words].join(' ') + settings };
 }

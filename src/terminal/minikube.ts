@@ -1,6 +1,6 @@
 // Emulates `minikube` and `kind` as tutorials use them. Queries describe the existing cluster. Commands that start, build or open something
 // print the Wheelhouse equivalent.
-import { readArgs } from '../shell/programs/args.ts';
+import { parseLeniently } from '../go/flag-lists.ts';
 import { kubectl } from './kubectl.ts';
 import { notSimulated } from './missing-programs.ts';
 import { type ProgramResult, out } from './output.ts';
@@ -31,7 +31,7 @@ function explain(program: string, verb: string, { around }: Process): ProgramRes
 
 /** Adds the context that kind would add, because tutorials go on to name it. */
 async function addKindContext(args: readonly string[], process: Process): Promise<ProgramResult> {
-  const context = `kind-${readArgs(args, 'n', ['name']).value('n', 'name') ?? 'kind'}`;
+  const context = `kind-${parseLeniently(args, 'n|name=').value('n', 'name') ?? 'kind'}`;
   const added = await kubectl(['config', 'set-context', context, '--cluster=kubernetes', '--user=kubernetes-admin'], process);
   if (added.exitCode !== 0) return added;
   const said = explain('kind', 'create', process);

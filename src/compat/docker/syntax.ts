@@ -1,7 +1,16 @@
 // The commands and flags of docker in sessions before version 4. They refuse everything else, as they did when they were saved.
+import { needsValue, type GivenFlag } from '../../go/flags.ts';
 import type { DockerSyntax } from '../../shell/programs/docker-line.ts';
 
+/** A long switch is on with any value but `false`. The `=` after a short one is an unknown flag. */
+function readSwitch(flag: GivenFlag): readonly GivenFlag[] {
+  if (!flag.spec || needsValue(flag.spec) || flag.attached === undefined) return [flag];
+  if (flag.isShort) return [{ ...flag, spec: undefined, name: '=' }];
+  return flag.attached === 'false' ? [] : [{ ...flag, value: 'true' }];
+}
+
 export const FIRST_SYNTAX: DockerSyntax = {
+  adjustFlags: (flags) => flags.flatMap(readSwitch),
   commands: {
     build: [1, 't|tag= f|file= build-arg= target= no-cache q|quiet platform= progress='],
     images: [0, 'a|all q|quiet format= no-trunc'],

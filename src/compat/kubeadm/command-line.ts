@@ -1,5 +1,5 @@
 // kubeadm's command line in a cluster before version 4.
-import { readArgs } from '../../shell/programs/args.ts';
+import { flagList, parseLeniently } from '../../go/flag-lists.ts';
 import { exitWith } from '../../sim/software/system/output.ts';
 import { join } from '../../sim/software/kubeadm/join.ts';
 import { reset } from '../../sim/software/kubeadm/reset.ts';
@@ -14,53 +14,24 @@ interface Command {
   readonly run: (run: Run) => void;
   /** The most positional arguments after its name. */
   readonly words: number;
-  /** Flags that take a value, and flags that do not. */
-  readonly values: readonly string[];
-  readonly switches: readonly string[];
+  /** A `flagList`. */
+  readonly flags: string;
 }
 
-const ON_MACHINE = ['ignore-preflight-errors', 'cri-socket'];
+const ON_MACHINE = 'ignore-preflight-errors= cri-socket=';
+const INIT_FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= control-plane-endpoint= kubernetes-version= token= token-ttl= ${ON_MACHINE}`;
+const JOIN_FLAGS = `token= discovery-token= discovery-token-ca-cert-hash= ${ON_MACHINE} discovery-token-unsafe-skip-ca-verification`;
 const COMMANDS: ReadonlyMap<string, Command> = new Map([
-  [
-    'init',
-    {
-      usage: 'init',
-      run: olderInit,
-      words: 0,
-      values: [
-        'pod-network-cidr',
-        'service-cidr',
-        'apiserver-advertise-address',
-        'control-plane-endpoint',
-        'kubernetes-version',
-        'token',
-        'token-ttl',
-        ...ON_MACHINE,
-      ],
-      switches: [],
-    },
-  ],
-  [
-    'join',
-    {
-      usage: 'join HOST:PORT',
-      run: join,
-      words: 1,
-      values: ['token', 'discovery-token', 'discovery-token-ca-cert-hash', ...ON_MACHINE],
-      switches: ['discovery-token-unsafe-skip-ca-verification'],
-    },
-  ],
-  ['reset', { usage: 'reset', run: reset, words: 0, values: ON_MACHINE, switches: ['f', 'force'] }],
-  [
-    'token',
-    { usage: 'token create|delete|generate|list [TOKEN]', run: token, words: 2, values: ['ttl'], switches: ['print-join-command'] },
-  ],
-  ['version', { usage: 'version', run: version, words: 0, values: ['o', 'output'], switches: [] }],
+  ['init', { usage: 'init', run: olderInit, words: 0, flags: INIT_FLAGS }],
+  ['join', { usage: 'join HOST:PORT', run: join, words: 1, flags: JOIN_FLAGS }],
+  ['reset', { usage: 'reset', run: reset, words: 0, flags: `${ON_MACHINE} f force` }],
+  ['token', { usage: 'token create|delete|generate|list [TOKEN]', run: token, words: 2, flags: 'ttl= print-join-command' }],
+  ['version', { usage: 'version', run: version, words: 0, flags: 'o= output=' }],
 ]);
 
-function usageOf({ usage, values, switches }: Command): string {
-  const flags = [...values, ...switches].filter((flag) => flag.length > 1).map((flag) => `\n    --${flag}`);
-  return `  kubeadm ${usage}${flags.join('')}`;
+function usageOf({ usage, flags }: Command): string {
+  const lines = flagList(flags).flatMap(({ name }) => (name.length > 1 ? `\n    --${name}` : []));
+  return `  kubeadm ${usage}${lines.join('')}`;
 }
 
 export function kubeadm(given: readonly string[], process: ProgramProcess): number {
@@ -69,8 +40,9 @@ export function kubeadm(given: readonly string[], process: ProgramProcess): numb
   const usage = `Usage:\n${(command ? [command] : [...COMMANDS.values()]).map(usageOf).join('\n')}`;
   if (name === 'help' || given.includes('--help') || given.includes('-h')) return exitWith(process, usage);
   if (!command) return exitWith(process, `error: Wheelhouse does not simulate "kubeadm ${name}".\n${usage}`, 1);
-  const args = readArgs(given, 'vo', [...command.values, 'v']);
-  const known = [...command.values, ...command.switches, 'v'];
+  const flags = `${command.flags} v=`;
+  const args = parseLeniently(given, flags);
+  const known = flagList(flags).map((flag) => flag.name);
   const unknown =
     given.find((word) => word.startsWith('-') && !known.includes(word.replace(/^--?|=.*/g, ''))) ?? args.words[command.words + 1];
   if (unknown !== undefined) return exitWith(process, `error: "${unknown}" is unknown, or Wheelhouse does not simulate it.\n${usage}`, 1);

@@ -1,9 +1,8 @@
-// The docker command line: the simulated commands, their flags, and a parser. The CLI on a node and the terminal's client share it.
+// The docker command line: the simulated commands and their flags. The CLI on a node and the terminal's client share it.
+import { flagList } from '../../go/flag-lists.ts';
+import { needsValue, parseGoBool, parseGoFlags, type FlagSyntax, type GivenFlag } from '../../go/flags.ts';
 
-/**
- * The number of arguments that a command requires, its simulated flags, and those that ask for what happens anyway. Flags are
- * `short|long` or `long`, separated by spaces. A trailing `=` marks a flag that takes a value.
- */
+/** The number of arguments that a command requires, and the `flagList`s of its simulated flags and of those that ask for what happens anyway. */
 type CommandSyntax = readonly [required: number, simulated?: string, harmless?: string];
 
 const CREATE_FLAGS = `i|interactive t|tty p|publish= P|publish-all expose= v|volume= mount= tmpfs= volumes-from= e|env= env-file= name= rm
@@ -78,6 +77,8 @@ export interface DockerSyntax {
   readonly commands: Readonly<Partial<Record<DockerCommand, CommandSyntax>>>;
   /** Other spellings of a line's first one or two words, with their replacements. */
   readonly aliases: readonly (readonly [RegExp, string])[];
+  /** Changes the flags as they were parsed, before they are checked. */
+  readonly adjustFlags?: (flags: readonly GivenFlag[]) => readonly GivenFlag[];
 }
 
 export const DOCKER_SYNTAX: DockerSyntax = {
@@ -115,20 +116,6 @@ export type DockerRefusal =
   | { readonly refusal: 'command'; readonly words: readonly string[] }
   | { readonly refusal: 'flag' | 'value' | 'boolean' | 'arguments' | 'help'; readonly of: DockerCommand; readonly flag?: string };
 
-interface Flag {
-  readonly short: string;
-  readonly long: string;
-  readonly takesValue: boolean;
-}
-
-export function parseFlagList(list = ''): readonly Flag[] {
-  return [...list.matchAll(/(?:(\w)\|)?([\w-]+)(=?)/g)].map(([, short = '', long = '', value]) => ({
-    short,
-    long,
-    takesValue: value === '=',
-  }));
-}
-
 function withoutAlias(given: readonly string[], { aliases }: DockerSyntax): readonly string[] {
   for (const count of [2, 1]) {
     const head = given.slice(0, count).join(' ');
@@ -143,46 +130,32 @@ export function readDockerLine(given: readonly string[], syntax = DOCKER_SYNTAX)
   const command = DOCKER_COMMANDS.find((each) => syntax.commands[each] && each.split(' ').every((word, i) => word === words[i]));
   if (!command) return { refusal: 'command', words };
   const [required = 0, simulated = '', harmless = ''] = syntax.commands[command] ?? [];
-  const line = readFlags(command, parseFlagList(`${simulated} ${harmless} help`), words.slice(command.split(' ').length), syntax);
-  if ('refusal' in line) return line;
-  if (line.flags.has('help')) return { refusal: 'help', of: command };
-  return line.words.length >= required ? line : { refusal: 'arguments', of: command };
+  const args = words.slice(command.split(' ').length);
+  const line = parseGoFlags(args, flagList(`${simulated} ${harmless} help`), { ...FLAG_SYNTAX, endsAtWord: TAKE_COMMAND.has(command) });
+  const flags = valuesByName(command, syntax.adjustFlags?.(line.flags) ?? line.flags);
+  if ('refusal' in flags) return flags;
+  if (flags.has('help')) return { refusal: 'help', of: command };
+  return line.words.length >= required ? { command, words: line.words, flags } : { refusal: 'arguments', of: command };
 }
 
 /** After their first argument, the rest of the line is a command to run. */
 const TAKE_COMMAND: ReadonlySet<DockerCommand> = new Set(['run', 'create', 'exec', 'top']);
 
-const BOOLEAN = /^(?:[01tTfF]|[tT]rue|TRUE|[fF]alse|FALSE)$/;
+const FLAG_SYNTAX: FlagSyntax = { long: /^--([^=]+)(?:=(.*))?$/s, group: /^-[^-]/, equals: /^=/, dashEndsGroup: true };
 
-function readFlags(
-  command: DockerCommand,
-  known: readonly Flag[],
-  args: readonly string[],
-  syntax: DockerSyntax,
-): DockerLine | DockerRefusal {
-  const words: string[] = [];
+/** Refuses the first flag that is wrong. A switch that is set to false is the same as none. */
+function valuesByName(of: DockerCommand, given: readonly GivenFlag[]): DockerLine['flags'] | DockerRefusal {
   const flags = new Map<string, readonly string[]>();
-  const rest = [...args];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, dashes, name = '', attached] = /^(--)([^=]+)(?:=(.*))?$/s.exec(word) ?? /^(-)([^-])(.+)?$/s.exec(word) ?? [];
-    if (dashes === undefined || (words.length > 0 && TAKE_COMMAND.has(command))) {
-      words.push(word);
-      continue;
-    }
-    const flag = known.find(({ short, long }) => name === (dashes === '-' ? short : long));
-    if (!flag) return { refusal: 'flag', of: command, flag: dashes + name };
-    // `-it` is `-i -t`, but `-d=true` is one flag.
-    const hasOwnValue = flag.takesValue || (syntax === DOCKER_SYNTAX && attached?.startsWith('='));
-    if (dashes === '-' && !hasOwnValue && attached !== undefined) rest.unshift(`-${attached}`);
-    const text = dashes === '-' ? attached?.replace(/^=/, '') : attached;
-    const value = flag.takesValue ? (text ?? rest.shift()) : '';
-    if (value === undefined) return { refusal: 'value', of: command, flag: dashes + name };
-    const setting = syntax === DOCKER_SYNTAX && !flag.takesValue && (dashes === '--' || hasOwnValue) ? text : undefined;
-    if (setting !== undefined && !BOOLEAN.test(setting)) return { refusal: 'boolean', of: command, flag: dashes + name };
-    if (/^[0f]/i.test(setting ?? '')) flags.delete(flag.long);
-    else if (flag.takesValue || text !== 'false') flags.set(flag.long, [...(flags.get(flag.long) ?? []), value]);
+  for (const { spec, name, isShort, value } of given) {
+    const flag = `${isShort ? '-' : '--'}${name}`;
+    if (!spec) return { refusal: 'flag', of, flag };
+    if (value === undefined) return { refusal: 'value', of, flag };
+    const isOn = needsValue(spec) || parseGoBool(value);
+    if (isOn === undefined) return { refusal: 'boolean', of, flag };
+    if (isOn) flags.set(spec.name, [...(flags.get(spec.name) ?? []), needsValue(spec) ? value : '']);
+    else flags.delete(spec.name);
   }
-  return { command, words, flags };
+  return flags;
 }
 
 /** Splits `CONTAINER:PATH`. The container is '' for a local path. */

@@ -1,7 +1,7 @@
 // The flags in a static pod of the control plane: which take effect, which stop the component, and which are not simulated.
+import { parseComponentLine } from '../../../go/flag-lists.ts';
 import type { BareMachine, PlaneComponent } from '../../wire/setup.ts';
 import { ETCD_CA, certificateOf, identityIn, keyOf } from '../system/certificates.ts';
-import { readFlags } from '../system/command-flags.ts';
 import type { Disk } from '../system/disk.ts';
 import { goesOnWith, noEffect } from '../system/hints.ts';
 import { readKubeconfig, serverError } from '../system/kubeconfig.ts';
@@ -98,13 +98,13 @@ export function planComponentStart(
   machineDisk: Disk,
   bare: BareMachine,
 ): ComponentStart {
-  const { flags, positional } = readFlags(words);
+  const { flags, words: positional } = parseComponentLine(words);
   const error =
     flagError(component, flags, disk) ?? (positional[0] && `"${component}" does not take any arguments, got ["${positional.join('" "')}"]`);
   if (error) return { error };
   const connection = connectionOf(component, flags, disk, machineDisk, bare);
   if (connection.error ?? connection.connectionError) return connection;
-  const standard = readFlags(
+  const standard = parseComponentLine(
     allFlagsOf(component, { address: bare.report?.address ?? '', podCidr: '', serviceCidr: '' }).map((flag) => `--${flag}`),
   ).flags;
   const isFixed = (name: string): boolean => !EFFECTIVE[component].test(name) && !CONNECTION.test(name);

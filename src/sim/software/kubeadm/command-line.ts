@@ -1,6 +1,6 @@
 // kubeadm's command line. Every command and flag of the real kubeadm takes effect or says that it is not simulated.
-import { readArgs } from '../../../shell/programs/args.ts';
-import type { Args } from '../../../shell/programs/args.ts';
+import { parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
+import { COBRA_SYNTAX, parseGoFlags } from '../../../go/flags.ts';
 import { goesOnWith, leaveOut, noEffect } from '../system/hints.ts';
 import { isContainerdSocket } from '../system/kubelet-start.ts';
 import { exitWith, warn } from '../system/output.ts';
@@ -82,11 +82,10 @@ const VALUE_FLAGS = [...Object.values(COMMANDS), EVERY_COMMAND].flatMap(flagsOf)
 const TRACE_HINT = 'To see the stack trace of this error execute with --v=5 or higher';
 
 /** A switch that is set to false is the same as none. */
-const parse = (given: readonly string[]): Args =>
-  readArgs(
+const parse = (given: readonly string[]): LenientLine =>
+  parseLeniently(
     given.filter((word) => !SWITCHES.some((name) => word === `--${name}=false`)),
-    'vo',
-    VALUE_FLAGS,
+    VALUE_FLAGS.map((name) => `${name}=`).join(' '),
   );
 
 function usageOf([name, { simulated }]: readonly [string, Command]): string {
@@ -95,7 +94,7 @@ function usageOf([name, { simulated }]: readonly [string, Command]): string {
 
 function checkFlags(given: readonly string[], command: Command, process: ProgramProcess): void {
   for (const word of given.filter((each) => each.startsWith('-'))) {
-    const name = word.startsWith('--') ? word.slice(2).replace(/=.*/s, '') : word.charAt(1);
+    const name = parseGoFlags([word], [], COBRA_SYNTAX).flags[0]?.name ?? '';
     const flag = word.replace(/=.*/s, '');
     if (namesIn(command.refused, EVERY_COMMAND.refused).includes(name)) throw new KubeadmError(leaveOut(flag));
     if (namesIn(command.ignored, EVERY_COMMAND.ignored).includes(name)) warn(process, noEffect(flag));

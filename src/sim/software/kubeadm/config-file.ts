@@ -1,5 +1,5 @@
 // kubeadm's configuration file. Its simulated fields become the flags that mean the same.
-import type { Args } from '../../../shell/programs/args.ts';
+import type { LenientLine } from '../../../go/flag-lists.ts';
 import type { Json } from '../../api/generated/types.ts';
 import { processDisk } from '../system/disk.ts';
 import { noEffect } from '../system/hints.ts';
@@ -124,10 +124,10 @@ function settingsIn(text: string, process: ProgramProcess): readonly (readonly [
 }
 
 /** Returns the flags that stand for the file of --config, and warns about its other settings. */
-export function flagsFromConfig(args: Args, process: ProgramProcess): readonly string[] {
+export function flagsFromConfig(args: LenientLine, process: ProgramProcess): readonly string[] {
   const path = args.value('config');
   if (path === undefined) return [];
-  const mixed = [...FLAGS_BY_FIELD.values()].filter((flag) => args.has('', flag) && !OVERRIDES.includes(flag));
+  const mixed = [...FLAGS_BY_FIELD.values()].filter((flag) => args.has(flag) && !OVERRIDES.includes(flag));
   if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
   const text = processDisk(process).read(path);
   if (text === undefined) throw new KubeadmError(`unable to read config from "${path}" : open ${path}: no such file or directory`);

@@ -45,7 +45,7 @@ export function init(run: Run, settings = settingsOf(run), steps = FILE_STEPS): 
   startKubelet(run, settings.endpoint, settings.serviceCidr, 'wait-control-plane');
   waitForControlPlane(run);
   if (runs('mark-control-plane')) markControlPlane(run);
-  const showsToken = !run.args.has('', 'skip-token-print');
+  const showsToken = !run.args.has('skip-token-print');
   if (showsToken) run.print(`[bootstrap-token] Using token: ${token}`);
   createToken(run, token, ttlUs);
   installAddons(run, settings, runs);

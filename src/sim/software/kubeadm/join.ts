@@ -80,7 +80,7 @@ export function join(run: Run): void {
   if (host === undefined || token === undefined)
     throw new KubeadmError(`discovery: the API server's address (HOST:${API_PORT}) and --token must be set. ${HINT}`);
   checkToken(token);
-  if (pins.length === 0 && !args.has('', 'discovery-token-unsafe-skip-ca-verification'))
+  if (pins.length === 0 && !args.has('discovery-token-unsafe-skip-ca-verification'))
     throw new KubeadmError(
       `discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. ${HINT}`,
     );

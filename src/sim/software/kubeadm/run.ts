@@ -1,5 +1,5 @@
 // One run of kubeadm: its output, its files and its requests. A pending request or an error ends the evaluation by throwing.
-import type { Args } from '../../../shell/programs/args.ts';
+import type { LenientLine } from '../../../go/flag-lists.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { DialResult } from '../../wire/network.ts';
 import type { ApiCall, BareMachine, SetupCall, SetupEvent, SetupEventCode, WaitTarget } from '../../wire/setup.ts';
@@ -39,9 +39,9 @@ function resultOf(result: DialResult | undefined): DialResult {
 
 export class Run {
   readonly process: ProgramProcess;
-  readonly args: Args;
+  readonly args: LenientLine;
 
-  constructor(process: ProgramProcess, args: Args) {
+  constructor(process: ProgramProcess, args: LenientLine) {
     this.process = process;
     this.args = args;
   }

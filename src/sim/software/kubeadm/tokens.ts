@@ -89,7 +89,7 @@ export function token(run: Run): void {
   }
   const created = chooseToken(run, given);
   createToken(run, created, ttlOf(run, 'ttl'));
-  run.print(run.args.has('', 'print-join-command') ? joinCommand(run, created) : created);
+  run.print(run.args.has('print-join-command') ? joinCommand(run, created) : created);
 }
 
 function listTokens(run: Run): void {

@@ -1,6 +1,5 @@
 // crictl: queries a node's container runtime directly, bypassing the kubelet.
-import { readArgs } from '../../../shell/programs/args.ts';
-import type { Args } from '../../../shell/programs/args.ts';
+import { parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
 import { alignCells } from '../../../go/tab-writer.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
@@ -15,14 +14,15 @@ import { parseDurationUs } from '../../linux/durations.ts';
 
 const ID_LENGTH = 13;
 const TABLE_STYLE = { minWidth: 20, padding: 3 };
-const VALUE_FLAGS = ['output', 'name', 'namespace', 'pod', 'state', 'last', 'tail', 'since', 'timeout', 'id', 'label', 'runtime-endpoint'];
+const VALUE_FLAGS = 'o|output= name= namespace= pod= state= last= tail= since= timeout= id= label= runtime-endpoint=';
+/** `logs` lacks these shorthands, and its -t is --timestamps. */
+const SHORTHANDS = 'p|pod= s|state= n|last= t|timeout=';
 const RUNTIME_DOWN = `validate service connection: validate CRI v1 runtime API for endpoint "unix://${CRI_SOCKET}": ${CRI_DOWN}`;
 
-type Command = (args: Args, node: ServicesView, process: ProgramProcess) => number;
+type Command = (args: LenientLine, node: ServicesView, process: ProgramProcess) => number;
 
 export function crictl(given: readonly string[], process: ProgramProcess): number {
-  // -t is --timestamps for `logs`, and --timeout with a value for other commands.
-  const args = readArgs(given, given.includes('logs') ? 'o' : 'opsnt', VALUE_FLAGS);
+  const args = parseLeniently(given, given.includes('logs') ? VALUE_FLAGS : `${VALUE_FLAGS} ${SHORTHANDS}`);
   const { node } = process.machine;
   const [name = ''] = args.words;
   const command = COMMANDS[name];
@@ -41,7 +41,7 @@ function fatal(process: ProgramProcess, message: string): number {
 
 // ---- lists ----
 
-const truncateId = (id: string, args: Args): string => (args.has('', 'no-trunc') ? id : id.slice(0, ID_LENGTH));
+const truncateId = (id: string, args: LenientLine): string => (args.has('no-trunc') ? id : id.slice(0, ID_LENGTH));
 const digestOf = (ref: string): string => ref.slice(ref.indexOf('sha256:') + 'sha256:'.length);
 const matches = (pattern: string | undefined, text: string): boolean => pattern === undefined || new RegExp(pattern).test(text);
 /** Display names of the CRI states. */
@@ -54,12 +54,12 @@ const STATES = {
 };
 
 /** Sorts newest first, and applies the limit of `-n` or `-l`. */
-function newest<T extends RuntimeContainer | RuntimeSandbox>(all: readonly T[], args: Args): readonly T[] {
+function newest<T extends RuntimeContainer | RuntimeSandbox>(all: readonly T[], args: LenientLine): readonly T[] {
   const count = args.has('l', 'latest') ? 1 : Number(args.value('n', 'last') ?? 0) || Infinity;
   return all.toSorted((a, b) => b.createdUnixUs - a.createdUnixUs).slice(0, count);
 }
 
-function table(process: ProgramProcess, args: Args, ids: readonly string[], rows: readonly (readonly string[])[]): number {
+function table(process: ProgramProcess, args: LenientLine, ids: readonly string[], rows: readonly (readonly string[])[]): number {
   const lines = args.has('q', 'quiet') ? ids : alignCells(rows, TABLE_STYLE);
   process.emit(lines.map((line) => `${line}\n`).join(''));
   return 0;
@@ -152,7 +152,7 @@ const images: Command = (args, { images: all }, process) => {
 // ---- one container ----
 
 /** Finds a container by ID prefix. Prints an error if the ID is empty or unknown. */
-function findContainer(args: Args, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
+function findContainer(args: LenientLine, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
   const word = args.words[at] ?? '';
   const found = word === '' ? undefined : containers.find(({ id }) => id.startsWith(word));
   if (word === '') fatal(process, 'ID cannot be empty');
@@ -217,7 +217,7 @@ const call = (process: ProgramProcess, request: Request): DialResult | undefined
 
 /** Runs an action on each argument and prints the argument as it was typed. */
 function forEachArgument(
-  args: Args,
+  args: LenientLine,
   node: ServicesView,
   process: ProgramProcess,
   act: (container: RuntimeContainer, word: string) => DialResult | number | undefined,

@@ -1,36 +1,36 @@
 // The reading commands of etcdctl. They reach etcd only on the machine on which its static pod runs.
 import { SECOND_US } from '../../../base/time.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
-import { readArgs } from '../../../shell/programs/args.ts';
-import type { Args } from '../../../shell/programs/args.ts';
+import { flagList, parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
+import { COBRA_SYNTAX, parseGoFlags } from '../../../go/flags.ts';
 import type { EtcdCall, EtcdReading } from '../../wire/setup.ts';
 import { sendServiceRequest } from '../../node/machine/services.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import { ETCD_CA, certificateOf, identityIn, keyOf } from './certificates.ts';
 import { processDisk, resolveHost } from './disk.ts';
 import { goesOnWith, leaveOut, alternativeHint } from './hints.ts';
-import { exitWith, unknownOption, warn } from './output.ts';
+import { exitWith, warn } from './output.ts';
 
 export const ETCD_VERSION = '3.6.8';
 const COMMAND_TIMEOUT_US = 5 * SECOND_US;
-const VALUE_FLAGS = ['endpoints', 'cacert', 'cert', 'key', 'write-out', 'limit', 'rev'];
-const SWITCHES = ['prefix', 'from-key', 'keys-only', 'print-value-only', 'cluster', 'insecure-skip-tls-verify'];
+const FLAGS = `endpoints= cacert= cert= key= w|write-out= limit= rev= prefix from-key keys-only print-value-only cluster
+insecure-skip-tls-verify`;
 const READING_COMMANDS = 'etcdctl version, get, member list, endpoint status, endpoint health';
 /** A range end above every key. */
 const LAST_KEY = '\uffff';
 
 interface Request {
-  readonly args: Args;
+  readonly args: LenientLine;
   readonly process: ProgramProcess;
   readonly endpoint: string;
   readonly isTable: boolean;
 }
 type Printer = (reading: EtcdReading, request: Request) => number;
 
-const isOn = (args: Args, name: string): boolean => args.has('', name) && args.value(name) !== 'false';
+const isOn = (args: LenientLine, name: string): boolean => args.has(name) && args.value(name) !== 'false';
 
 /** Returns a flag's value, or that of its environment variable. */
-const settingOf = (args: Args, process: ProgramProcess, name: string): string | undefined =>
+const settingOf = (args: LenientLine, process: ProgramProcess, name: string): string | undefined =>
   args.value(name) ?? process.environment.get(`ETCDCTL_${name.toUpperCase()}`);
 
 function printRows({ process, isTable }: Request, row: Readonly<Record<string, string | number>>): number {
@@ -94,7 +94,7 @@ const printHealth = (tookUs: number, request: Request): number => {
   return exitWith(request.process, `${request.endpoint} is healthy: successfully committed proposal: took = ${took}`);
 };
 
-function rangeOf(args: Args): Omit<EtcdCall, 'op'> {
+function rangeOf(args: LenientLine): Omit<EtcdCall, 'op'> {
   const [command, key = '', end = ''] = args.words;
   if (command !== 'get') return { key: '', rangeEnd: LAST_KEY, revision: 0, limit: 0, returns: 'nothing' };
   return {
@@ -165,19 +165,20 @@ const PRINTERS: ReadonlyMap<string, Printer | undefined> = new Map([
   ['endpoint health', undefined],
 ]);
 
+function isUnknownFlag(word: string): boolean {
+  const [flag] = parseGoFlags([word], flagList(FLAGS), COBRA_SYNTAX).flags;
+  return flag ? !flag.spec : word === '--';
+}
+
 export function etcdctl(given: readonly string[], process: ProgramProcess): number {
-  const args = readArgs(given, 'w', VALUE_FLAGS);
+  const args = parseLeniently(given, FLAGS);
   const command = args.words.slice(0, /^(?:member|endpoint|snapshot)$/.test(args.words[0] ?? '') ? 2 : 1).join(' ');
   if (command === 'version') return exitWith(process, `etcdctl version: ${ETCD_VERSION}\nAPI version: 3.6`);
   if (!PRINTERS.has(command)) return exitWith(process, alternativeHint(`etcdctl ${command || '--help'}`, READING_COMMANDS), 1);
   const format = args.value('w', 'write-out') ?? 'simple';
   const endpoint = settingOf(args, process, 'endpoints') ?? '127.0.0.1:2379';
   const unknown =
-    unknownOption(
-      given.filter((word) => !word.startsWith('-w')),
-      '',
-      [...VALUE_FLAGS, ...SWITCHES],
-    ) ??
+    given.find(isUnknownFlag) ??
     (format === 'simple' || (format === 'table' && command !== 'get') ? undefined : `--write-out=${format}`) ??
     (endpoint.includes(',') ? `--endpoints=${endpoint}` : undefined);
   if (unknown !== undefined) return exitWith(process, `etcdctl: ${leaveOut(unknown)}`, 1);

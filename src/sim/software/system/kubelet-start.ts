@@ -1,4 +1,5 @@
 // Decides how the kubelet's start ends, from its unit, flags, configuration file and kubeconfig.
+import { parseComponentLine } from '../../../go/flag-lists.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isAddress } from '../../net/names.ts';
 import { clusterDnsOf, internalIpOf } from '../../node/args.ts';
@@ -7,7 +8,6 @@ import { MACHINE_DNS } from '../../node/etc-files.ts';
 import { CRI_SOCKET, STATIC_PODS } from '../../node/machine/paths.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { absolute } from '../../linux/files.ts';
-import { readFlags } from './command-flags.ts';
 import { machineDisk } from './disk.ts';
 import type { Disk } from './disk.ts';
 import { noEffect } from './hints.ts';
@@ -100,7 +100,7 @@ export function planKubeletStart(state: RuntimeState, ctx: Context): KubeletStar
   const { words, ignored } = kubeletCommand(disk);
   const [program = '', ...rest] = words;
   if (!/^(?:(?:\/usr)?\/bin\/)?kubelet$/.test(program)) return { failure: { kind: 'exec', message: program } };
-  const { flags, positional } = readFlags(rest);
+  const { flags, words: positional } = parseComponentLine(rest);
   const config = flagError(flags, positional) ?? loadConfig(disk, flags.get('config'));
   if (typeof config === 'string') return { failure: { kind: 'config', message: config } };
   const overrides = Object.entries(FIELDS_BY_FLAG).flatMap(([flag, field]) =>

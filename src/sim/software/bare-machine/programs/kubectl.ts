@@ -1,6 +1,5 @@
 // kubectl on a bare machine. It checks the machine's kubeconfig, and has the built-in kubectl run the command with the machine's files.
-import { readArgs } from '../../../../shell/programs/args.ts';
-import type { Args } from '../../../../shell/programs/args.ts';
+import { parseLeniently, type LenientLine } from '../../../../go/flag-lists.ts';
 import type { KubectlCall, KubectlOutput } from '../../../wire/setup.ts';
 import { processDisk } from '../../system/disk.ts';
 import { leaveOut, terminalHint } from '../../system/hints.ts';
@@ -15,7 +14,7 @@ import { callMachine, machineOf } from './call.ts';
 import { download, isUrl } from './downloads.ts';
 
 const DEFAULT_KUBECONFIG = '/root/.kube/config';
-const VALUE_FLAGS = ['kubeconfig', 'namespace', 'context', 'output'];
+const VALUE_FLAGS = 'kubeconfig= n|namespace= context= o|output= l= c=';
 /** These run until they are interrupted, need a terminal, or write files. */
 const TERMINAL_COMMANDS = /^(?:attach|completion|config|cp|debug|edit|port-forward|proxy)$/;
 /** The real kubeadm init creates these, by namespace. */
@@ -24,10 +23,10 @@ const NO_KUBECONFIG = `The connection to the server localhost:8080 was refused -
 hint: kubectl found no kubeconfig. Copy ${ADMIN_KUBECONFIG} from the control-plane machine to ~/.kube/config.`;
 
 /** Returns the part of a command line that only the page's terminal can run. */
-function terminalPart(args: Args): string | undefined {
+function terminalPart(args: LenientLine): string | undefined {
   const [verb = ''] = args.words;
   if (TERMINAL_COMMANDS.test(verb)) return verb;
-  if (args.has('w', 'watch') || args.has('', 'watch-only')) return `${verb} --watch`;
+  if (args.has('w', 'watch') || args.has('watch-only')) return `${verb} --watch`;
   if (verb === 'logs' && args.has('f', 'follow')) return 'logs --follow';
   return /^(?:exec|run)$/.test(verb) && (args.has('t', 'tty') || args.has('i', 'stdin')) ? `${verb} -it` : undefined;
 }
@@ -65,7 +64,7 @@ function filesNamed(words: readonly string[], { files, folder, nowUs }: ProgramP
 }
 
 /** Returns kubeadm's ConfigMaps that a command has failed to find, or that its list lacks. */
-function lackedConfigMaps(args: Args, namespace: string, stderr: string): readonly string[] {
+function lackedConfigMaps(args: LenientLine, namespace: string, stderr: string): readonly string[] {
   const isList = /^get (?:cm|configmaps?)$/.test(args.words.join(' '));
   return Object.entries(KUBEADM_CONFIG_MAPS).flatMap(([home, names]) =>
     isList && (args.has('A', 'all-namespaces') || (args.value('n', 'namespace') ?? namespace) === home)
@@ -76,13 +75,13 @@ function lackedConfigMaps(args: Args, namespace: string, stderr: string): readon
 
 export function kubectl(given: readonly string[], process: ProgramProcess): number {
   const own = given.includes('--') ? given.slice(0, given.indexOf('--')) : given;
-  const args = readArgs(own, 'nolc', VALUE_FLAGS);
+  const args = parseLeniently(own, VALUE_FLAGS);
   const part = terminalPart(args);
   if (part !== undefined) return exitWith(process, terminalHint(`kubectl ${part}`), 1);
   const disk = processDisk(process);
   const path = args.value('kubeconfig') ?? (process.environment.get('KUBECONFIG') || DEFAULT_KUBECONFIG);
-  const kubeconfig = disk.has(path) || args.has('', 'kubeconfig') ? readKubeconfig(disk, path) : undefined;
-  const needsServer = args.words.length > 0 && !args.has('h', 'help') && !args.has('', 'client');
+  const kubeconfig = disk.has(path) || args.has('kubeconfig') ? readKubeconfig(disk, path) : undefined;
+  const needsServer = args.words.length > 0 && !args.has('h', 'help') && !args.has('client');
   if (typeof kubeconfig === 'string') return exitWith(process, `error: ${kubeconfig}`, 1);
   const error = needsServer ? (kubeconfig ? connectionError(kubeconfig, process) : NO_KUBECONFIG) : undefined;
   if (error !== undefined) return exitWith(process, error, 1);

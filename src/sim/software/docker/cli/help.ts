@@ -1,5 +1,7 @@
 // Help, and the messages for a command line that does not run.
-import { DOCKER_COMMANDS, DOCKER_SYNTAX, parseFlagList } from '../../../../shell/programs/docker-line.ts';
+import { flagList } from '../../../../go/flag-lists.ts';
+import { needsValue } from '../../../../go/flags.ts';
+import { DOCKER_COMMANDS, DOCKER_SYNTAX } from '../../../../shell/programs/docker-line.ts';
 import type { DockerCommand, DockerLine, DockerRefusal, DockerSyntax } from '../../../../shell/programs/docker-line.ts';
 import { EXIT_CODE_DOCKER_ERROR } from './client.ts';
 import { ADVICE, GLOBAL_FLAGS, MISSING_COMMANDS, MISSING_FLAGS, adviceForFlag, findFlag, notSimulated } from './not-simulated.ts';
@@ -71,8 +73,8 @@ export interface DockerMessage {
 
 function usageOf(command: DockerCommand, { commands }: DockerSyntax): string {
   const [about, usage = ''] = HELP[command];
-  const options = parseFlagList(commands[command]?.slice(1).join(' ')).map(
-    ({ short, long, takesValue }) => `  ${short === '' ? '   ' : `-${short},`} --${long}${takesValue ? ' VALUE' : ''}\n`,
+  const options = flagList(commands[command]?.slice(1).join(' ')).map(
+    (flag) => `  ${flag.short ? `-${flag.short},` : '   '} --${flag.name}${needsValue(flag) ? ' VALUE' : ''}\n`,
   );
   const head = `Usage:  docker ${command}${options.length === 0 ? '' : ' [OPTIONS]'} ${usage}`.trimEnd();
   return `${head}\n\n${about}\n${options.length === 0 ? '' : `\nOptions that Wheelhouse simulates:\n${options.join('')}`}`;

@@ -1,5 +1,5 @@
 // The commands and flags of Docker 28 that are not simulated, and what to do instead.
-import { parseFlagList } from '../../../../shell/programs/docker-line.ts';
+import { flagList } from '../../../../go/flag-lists.ts';
 import type { DockerCommand } from '../../../../shell/programs/docker-line.ts';
 
 export const ADVICE = {
@@ -82,7 +82,7 @@ pids-limit`,
 
 /** Returns the long name of a flag, given with its dashes, if a list has it. */
 export function findFlag(list: string | undefined, flag: string): string | undefined {
-  return parseFlagList(list).find(({ short, long }) => flag === `--${long}` || flag === `-${short}`)?.long;
+  return flagList(list).find(({ short = '', name }) => flag === `--${name}` || flag === `-${short}`)?.name;
 }
 
 export const adviceForFlag = (long: string): string =>
