@@ -19,26 +19,15 @@ export function configurationText(object: JsonObject): string {
   return `${goJson(sortedKeys({ ...object, metadata: { ...metadata, annotations } }))}\n`;
 }
 
+export function withAnnotation(object: JsonObject, key: string, value: string): JsonObject {
+  const metadata = (object['metadata'] ?? {}) as JsonObject;
+  return { ...object, metadata: { ...metadata, annotations: { ...(metadata['annotations'] as JsonObject | undefined), [key]: value } } };
+}
+
 /** --save-config for a generated object, serialized as its Go type would be. */
 export function withTypedLastApplied(object: JsonObject): JsonObject {
-  const metadata = object['metadata'] as JsonObject;
-  return {
-    ...object,
-    metadata: {
-      ...metadata,
-      annotations: { ...(metadata['annotations'] as JsonObject | undefined), [LAST_APPLIED]: `${goJson(inGoFieldOrder(object))}\n` },
-    },
-  };
+  return withAnnotation(object, LAST_APPLIED, `${goJson(inGoFieldOrder(object))}\n`);
 }
 
 /** Stores the object in its own last-applied annotation, for the next apply to compare with. */
-export function withLastApplied(object: JsonObject): JsonObject {
-  const metadata = (object['metadata'] ?? {}) as JsonObject;
-  return {
-    ...object,
-    metadata: {
-      ...metadata,
-      annotations: { ...(metadata['annotations'] as JsonObject | undefined), [LAST_APPLIED]: configurationText(object) },
-    },
-  };
-}
+export const withLastApplied = (object: JsonObject): JsonObject => withAnnotation(object, LAST_APPLIED, configurationText(object));

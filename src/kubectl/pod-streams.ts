@@ -1,5 +1,6 @@
 // Streams to a process in a container: relays its output and the user's input.
 import type { Container, Pod } from '../sim/api/generated/types.ts';
+import { PODS } from '../sim/api/resources.ts';
 import type { RequestOptions } from '../sim/wire/api.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
 import { getRequest } from '../sim/client/requests.ts';
@@ -7,8 +8,6 @@ import type { RequestSpec } from '../sim/client/requests.ts';
 import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
-
-const PODS = { group: '', version: 'v1', resource: 'pods' };
 
 /** Builds a request for a pod's `log`, `exec` or `attach` subresource. */
 export const podRequest = (

@@ -1,4 +1,5 @@
 // The table format of each kind (models the API server's tables and kubectl's TablePrinter).
+import { CRDS } from '../sim/api/resources.ts';
 import { metricsTable } from '../sim/rest/metrics-table.ts';
 import { METRICS_GROUP } from '../sim/api/metrics.ts';
 import type { CustomResourceDefinition } from '../sim/api/generated/types.ts';
@@ -22,8 +23,6 @@ import type { TableFormat } from './table-text.ts';
 export const GET_FORMATS = ['custom-columns', 'custom-columns-file', 'wide'];
 
 export type Table = Pick<Kind, 'columns' | 'row' | 'rowOrder'>;
-
-const DEFINITIONS = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' };
 
 interface ComponentStatus extends ApiObject {
   readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string; readonly error?: string }[];
@@ -58,7 +57,7 @@ export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping
   if (group === METRICS_GROUP) return metricsTable;
   const builtIn = byKind(apiVersionOf(group, version), kind);
   if (builtIn) return builtIn;
-  const response = yield* send(shell, getRequest(DEFINITIONS, '', `${plural}.${group}`));
+  const response = yield* send(shell, getRequest(CRDS, '', `${plural}.${group}`));
   const definition = isErrorResponse(response) ? undefined : (response.body as CustomResourceDefinition);
   return tableOfKind(definition?.spec.versions.find(({ name }) => name === version)?.additionalPrinterColumns);
 }

@@ -6,6 +6,7 @@ import type { RequestSpec } from '../sim/client/requests.ts';
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';
 import type { Flag } from './flags.ts';
+import { withAnnotation } from './last-applied.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, requirePrinter } from './print.ts';
 import type { Shell } from './shell.ts';
 
@@ -19,15 +20,7 @@ export const RECORD: Flag = { ...bool('record'), deprecated: '--record will be r
 
 /** With --record, adds the change-cause annotation to an object or a patch. */
 export function withChangeCause({ flags, written }: Shell, object: JsonObject): JsonObject {
-  if (!flags.on('record')) return object;
-  const metadata = object['metadata'] as JsonObject | undefined;
-  return {
-    ...object,
-    metadata: {
-      ...metadata,
-      annotations: { ...(metadata?.['annotations'] as JsonObject | undefined), 'kubernetes.io/change-cause': written },
-    },
-  };
+  return flags.on('record') ? withAnnotation(object, 'kubernetes.io/change-cause', written) : object;
 }
 
 /** Validates the --dry-run, --output and --validate flags. */

@@ -1,6 +1,7 @@
 // kubectl logs (models kubectl's pkg/cmd/logs).
 import { SECOND_US, parseTime } from '../../base/time.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
+import { PODS } from '../../sim/api/resources.ts';
 import type { LogOptions } from '../../sim/wire/streams.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
@@ -99,7 +100,7 @@ function check({ flags, words }: Shell): void {
 }
 
 function* listSelectedPods(shell: Shell, labelSelector: string): Task<readonly Pod[]> {
-  const response = yield* send(shell, listRequest({ group: '', version: 'v1', resource: 'pods' }, shell.namespace, { labelSelector }));
+  const response = yield* send(shell, listRequest(PODS, shell.namespace, { labelSelector }));
   if (isErrorResponse(response))
     throw serverError(
       response,

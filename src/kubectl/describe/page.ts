@@ -2,13 +2,13 @@
 import { formatLongDate, parseTime } from '../../base/time.ts';
 import { bytesOfText, utf8Text } from '../../base/byte-text.ts';
 import { alignTabs } from '../../go/tab-writer.ts';
+import { LAST_APPLIED } from '../last-applied.ts';
 
 export type Lines = readonly (string | Lines)[];
 
 const INDENT = '  ';
 /** An annotation longer than this many bytes is printed on separate lines, truncated to this length. */
 const MAX_ANNOTATION_LENGTH = 140;
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Escapes control characters so that they do not reach the terminal (models cli-runtime's terminalEscaper). */
 const escapeTerminal = (text: string): string => text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r');

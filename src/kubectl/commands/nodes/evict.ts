@@ -1,6 +1,7 @@
 // Evicts a node's pods and waits until they are gone (models kubectl's pkg/drain/drain.go). The real kubectl handles all pods concurrently;
 // here their steps are interleaved in the order in which they are due.
 import { SECOND_US } from '../../../base/time.ts';
+import { PODS } from '../../../sim/api/resources.ts';
 import { createRequest, deleteRequest, getRequest } from '../../../sim/client/requests.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { isErrorResponse, serverError } from '../../errors.ts';
@@ -9,7 +10,7 @@ import { dryRunOf, dryRunSuffix } from '../../print.ts';
 import type { Task } from '../../program.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { PODS, isPastDeleteTimeout } from './filters.ts';
+import { isPastDeleteTimeout } from './filters.ts';
 import type { PodObject } from './filters.ts';
 
 const RETRY_US = 5 * SECOND_US;

@@ -2,7 +2,8 @@
 import { SECOND_US } from '../../../base/time.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { controllerOf, keyOf } from '../../../sim/api/meta.ts';
-import type { ApiObject, GroupVersionResource } from '../../../sim/api/meta.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { DAEMON_SETS, PODS } from '../../../sim/api/resources.ts';
 import { getRequest, listRequest } from '../../../sim/client/requests.ts';
 import { KubectlError } from '../../errors.ts';
 import type { Task } from '../../program.ts';
@@ -10,8 +11,6 @@ import { attempt, fetch } from '../../shell.ts';
 import type { ListOf, Shell } from '../../shell.ts';
 
 export type PodObject = Pod & ApiObject;
-export const PODS: GroupVersionResource = { group: '', version: 'v1', resource: 'pods' };
-const DAEMON_SETS: GroupVersionResource = { group: 'apps', version: 'v1', resource: 'daemonsets' };
 
 /** A note is the reason for a blocked pod, and a warning for any other. */
 type Decision = readonly [action: 'remove' | 'leave' | 'block', note?: string];
