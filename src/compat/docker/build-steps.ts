@@ -1,8 +1,9 @@
 // COPY, ADD, RUN and WORKDIR in a cluster before version 4.
+import type { Source } from '../../sim/software/docker/build-copy.ts';
 import { COPY_US, RUN_US, type StepResult } from '../../sim/software/docker/build-steps.ts';
 import { buildError, commandOf, type Instruction } from '../../sim/software/docker/dockerfile.ts';
 import { baseName, packFiles } from '../../sim/software/docker/files.ts';
-import { isolatedHost, mergeVariables, plainConfig } from '../../sim/software/docker/image-config.ts';
+import { isolatedHost, isolatedProcess, mergeVariables, plainConfig } from '../../sim/software/docker/image-config.ts';
 import { execProblem } from '../../sim/software/images/userland.ts';
 import { ROOT_FILE, ROOT_PROGRAM, changedMode } from '../../sim/linux/access.ts';
 import { absolute, fileFromStart, type Files } from '../../sim/linux/files.ts';
@@ -19,7 +20,7 @@ const BUILD_TOOLS =
   /\b(?:go|gcc|g\+\+|make|cargo|mvnw?|gradlew?|javac|dotnet|npm|npx|yarn|pnpm|pip3?|gem|bundle|git|curl|wget|tar|unzip)\b/;
 const COMPILER_OUTPUT = /\b(?:go build|gcc|g\+\+|cc|rustc)\s(?:[^;&|]*\s)?-o[\s=]+([\w./-]+)/g;
 
-const filesOfImage = (image: BuiltImage): Files => new HostedProcess(isolatedHost(mergeGenericImage(plainConfig(''), image))).files;
+const filesOfImage = (image: BuiltImage): Files => isolatedProcess(mergeGenericImage(plainConfig(''), image)).files;
 const fileAt = (path: string, content: string | undefined): FileEvent => fileFromStart(path.slice(1), content);
 const folderAt = (path: string, content: '' | undefined): FileEvent => ({ ...fileAt(path, content), is: 'folder' });
 
@@ -28,7 +29,7 @@ export function makeWorkingDir(image: BuiltImage, path: string): StepResult {
 }
 
 /** Returns the files that a COPY source matches, with paths relative to the destination. `isFile` is set if the source is a single file. */
-function matchSource(source: string, from: readonly PackedFile[] | BuiltImage): readonly (PackedFile & { readonly isFile: boolean })[] {
+function matchSource(source: string, from: Source): readonly (PackedFile & { readonly isFile: boolean })[] {
   const all = 'layers' in from ? (packFiles(filesOfImage(from), '/', 0) ?? []) : from;
   const pattern = patternWithoutSets(source);
   const found = all.flatMap((file) => {
@@ -42,12 +43,7 @@ function matchSource(source: string, from: readonly PackedFile[] | BuiltImage): 
 }
 
 /** `from` is the build context, or the image that `--from` names. Archives are not unpacked, and a URL gives a file of unknown content. */
-export function copyFiles(
-  instruction: Instruction,
-  words: readonly string[],
-  image: BuiltImage,
-  from: readonly PackedFile[] | BuiltImage,
-): StepResult {
+export function copyFiles(instruction: Instruction, words: readonly string[], image: BuiltImage, from: Source): StepResult {
   const { keyword, flags } = instruction;
   if (words.length < 2) throw buildError(instruction, `${keyword} requires at least two arguments: a source and a destination`);
   const found = words.slice(0, -1).flatMap((source) => {

@@ -1,17 +1,18 @@
 // The docker command before version 4.
 import { fullName } from '../../catalog/images/reference.ts';
-import { dockerArguments, readDockerLine, type DockerLine } from '../../shell/programs/docker-line.ts';
+import { readDockerLine, type DockerLine } from '../../shell/programs/docker-line.ts';
 import { build, findDockerfile, readContext, withoutIgnored } from '../../sim/software/docker/cli/build.ts';
-import { CliError, lastValue } from '../../sim/software/docker/cli/client.ts';
+import { lastValue, valuesOf } from '../../sim/software/docker/cli/client.ts';
 import { removeContainers } from '../../sim/software/docker/cli/containers.ts';
-import { COMMANDS, execute, print } from '../../sim/software/docker/cli/docker.ts';
+import { COMMANDS, print } from '../../sim/software/docker/cli/docker.ts';
 import { explainRefusal } from '../../sim/software/docker/cli/help.ts';
 import { inspectAmong, portLines, ps } from '../../sim/software/docker/cli/listings.ts';
 import { parseVolume } from '../../sim/software/docker/cli/mounts.ts';
 import { basicSpecOf, run } from '../../sim/software/docker/cli/run.ts';
 import { shortVersion } from '../../sim/software/docker/cli/system.ts';
-import { filterBy, type Filters } from '../../sim/software/docker/cli/tables.ts';
+import { filterBy, hasId, type Filters } from '../../sim/software/docker/cli/tables.ts';
 import type { ProgramProcess } from '../../sim/linux/process.ts';
+import { CliError, exitCodeOf } from '../../sim/software/system/command.ts';
 import type { BuildSpec, ContainerDetails, ContainerSpec, VolumeBinding } from '../../sim/wire/docker.ts';
 import { patternWithoutSets } from './path-pattern.ts';
 import { FIRST_SYNTAX } from './syntax.ts';
@@ -29,7 +30,7 @@ function readSpec(line: DockerLine, process: ProgramProcess): ContainerSpec {
   if (network !== 'bridge' && network !== 'host') throw new CliError(`Wheelhouse simulates the networks bridge and host, not ${network}`);
   const invalid = line.flags.get('publish')?.find((text) => !/^[\d.:]+(?:\/tcp)?$/.test(text));
   if (invalid !== undefined) throw new CliError(`invalid port "${invalid}": use HOST_PORT:CONTAINER_PORT with TCP ports, such as 8080:80`);
-  return { ...basicSpecOf(line, process), volumes: (line.flags.get('volume') ?? []).map((text) => readVolume(text, process)) };
+  return { ...basicSpecOf(line, process), volumes: valuesOf(line, 'volume').map((text) => readVolume(text, process)) };
 }
 
 function readSources(line: DockerLine, process: ProgramProcess): Pick<BuildSpec, 'dockerfile' | 'context'> {
@@ -41,7 +42,7 @@ function readSources(line: DockerLine, process: ProgramProcess): Pick<BuildSpec,
 
 const FIRST_FILTERS: Filters<ContainerDetails> = {
   name: ({ name }, value) => name.includes(value),
-  id: ({ inspect: { Id } }, value) => Id.startsWith(value),
+  id: hasId,
   status: ({ status }, value) => status === value,
   ancestor: ({ image }, value) => fullName(image) === fullName(value),
 };
@@ -66,7 +67,6 @@ const OLDER_COMMANDS: typeof COMMANDS = {
   // A port that is not published is no failure.
   port({ words: [name = '', wanted] }, process) {
     for (const text of portLines(name, wanted, process)) process.emit(text);
-    return 0;
   },
   ps: (line, process) => ps(line, process, selectContainers),
   // A missing container is a failure even with --force.
@@ -78,8 +78,8 @@ const OLDER_COMMANDS: typeof COMMANDS = {
 const IGNORED_FLAGS = new Set(['platform', 'progress']);
 
 export function docker(args: readonly string[], process: ProgramProcess): number {
-  const line = readDockerLine(dockerArguments('docker', args), FIRST_SYNTAX);
+  const line = readDockerLine(args, FIRST_SYNTAX);
   if ('refusal' in line) return print(explainRefusal(line, FIRST_SYNTAX), process);
   const flags = new Map([...line.flags].filter(([name]) => !IGNORED_FLAGS.has(name)));
-  return execute(OLDER_COMMANDS[line.command], { ...line, flags }, process);
+  return exitCodeOf(process, () => OLDER_COMMANDS[line.command]({ ...line, flags }, process));
 }

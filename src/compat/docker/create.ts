@@ -2,9 +2,8 @@
 import { hostPathOf, mountTypeOf } from '../../sim/software/docker/call.ts';
 import type { ImageSteps } from '../../sim/software/docker/create.ts';
 import { packFiles, unpackFiles } from '../../sim/software/docker/files.ts';
-import { isolatedHost } from '../../sim/software/docker/image-config.ts';
+import { imageFilesOf } from '../../sim/software/docker/image-config.ts';
 import { withNodeFiles } from '../../sim/software/docker/workspace.ts';
-import { HostedProcess } from '../../sim/linux/host.ts';
 import { applyImage, withParsedUser } from './image-config.ts';
 
 export const OLDER_IMAGE_STEPS: ImageSteps = {
@@ -22,7 +21,7 @@ export const OLDER_IMAGE_STEPS: ImageSteps = {
         const isNamed = mountTypeOf(volume) === 'volume';
         if (isNamed ? files.isFolder(path, 0) : files.exists(path, 0)) continue;
         files.makeFolder(path, 0);
-        const image = new HostedProcess(isolatedHost({ ...config, mounts: [] })).files;
+        const image = imageFilesOf(config);
         if (isNamed && image.isFolder(volume.target, 0)) unpackFiles(files, path, packFiles(image, volume.target, 0) ?? [], 0);
       }
     });

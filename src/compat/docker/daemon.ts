@@ -12,6 +12,7 @@ import { daemonError, isInPod, type DockerResult } from '../../sim/node/runtime/
 import { lookUpInRegistry, storeKeyOf } from '../../sim/node/runtime/image-store.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { ROOT_FILE, ROOT_PROGRAM } from '../../sim/linux/access.ts';
+import { noSuchImage, shortId } from '../../sim/software/docker/text.ts';
 import { OlderBuild } from './build.ts';
 import { OLDER_IMAGE_STEPS } from './create.ts';
 import { OLDER_NETWORKING } from './network.ts';
@@ -34,15 +35,14 @@ function removeImageEntry(state: RuntimeState, name: string, force: boolean): Do
   );
   const user = users.find(({ container }) => !force || container.state === 'CONTAINER_RUNNING');
   if (user && !hasOtherName)
-    throw daemonError(`conflict: unable to delete ${shortName(key)} - container ${user.container.id.slice(0, 12)} is using it`);
+    throw daemonError(`conflict: unable to delete ${shortName(key)} - container ${shortId(user.container.id)} is using it`);
   dockerStore(state).delete(key);
   return { text: `${key === id ? '' : `Untagged: ${shortName(key)}\n`}${hasOtherName ? '' : `Deleted: ${id}\n`}` };
 }
 
 /** `NAME@DIGEST` finds only an image that was pulled by that name. */
 function checkDigest(state: RuntimeState, name: string): void {
-  if (name.includes('@sha256:') && !dockerStore(state).has(fullName(name)))
-    throw daemonError(`No such image: ${shortName(fullName(name))}`);
+  if (name.includes('@sha256:') && !dockerStore(state).has(fullName(name))) throw daemonError(noSuchImage(name));
 }
 
 const OLDER_ENGINE: current.Engine = {

@@ -1,6 +1,13 @@
 // Containers of built images before version 4, which know neither the accounts nor the programs of their base image.
-import { pulledImage } from '../../catalog/images/registry.ts';
-import { ANONYMOUS_IMAGE, EMPTY_IMAGE, isolatedHost, mergeImage, plainConfig } from '../../sim/software/docker/image-config.ts';
+import {
+  EMPTY_IMAGE,
+  asStandIn,
+  isolatedHost,
+  isolatedProcess,
+  mergeImage,
+  plainConfig,
+  runsEntrypoint,
+} from '../../sim/software/docker/image-config.ts';
 import { DEFAULT_PATH } from '../../sim/software/images/base-images.ts';
 import { execProblem } from '../../sim/software/images/userland.ts';
 import { ROOT_PROGRAM } from '../../sim/linux/access.ts';
@@ -46,7 +53,7 @@ function resolveProgram(config: ContainerConfig): ContainerConfig {
   const file = findProgram(config, word);
   if (file?.content === undefined) return config;
   const path = `/${file.path}`;
-  const isExecutable = new HostedProcess(isolatedHost(config)).files.isExecutable(path, 0);
+  const isExecutable = isolatedProcess(config).files.isExecutable(path, 0);
   if (!isExecutable) return config;
   if (SHELL_SCRIPT.test(file.content) && config.image !== EMPTY_IMAGE) {
     if (word.includes('/') && !/\/s?bin\//.test(path)) return config;
@@ -76,9 +83,9 @@ function needsStandIn(config: ContainerConfig, built: BuiltImage): boolean {
   const host = isolatedHost(config);
   const { image } = host.userland;
   const argv = [...config.command, ...config.args];
-  const [program] = argv;
+  const [program = ''] = argv;
   if (image.isStandIn) return true;
-  if (program === undefined || (config.command.length === 0 && (image.entrypoint || program.startsWith('-')))) return false;
+  if (runsEntrypoint(config, host.userland)) return false;
   const file = findProgram(config, program);
   const mayBeInstalled = hasUnknownFiles(built);
   if (execProblem(host.userland, file ? `/${file.path}` : program, new HostedProcess(host)) !== undefined) return !file && mayBeInstalled;
@@ -91,6 +98,5 @@ export const runsAsStandIn = (built: BuiltImage): boolean => needsStandIn(resolv
 
 export function applyImage(config: ContainerConfig, built: BuiltImage): ContainerConfig {
   const merged = resolveProgram(mergeGenericImage(config, built));
-  if (!needsStandIn(merged, built)) return merged;
-  return { ...merged, image: pulledImage(config.image).isStandIn ? config.image : ANONYMOUS_IMAGE };
+  return needsStandIn(merged, built) ? asStandIn(merged, config.image) : merged;
 }

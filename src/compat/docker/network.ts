@@ -13,12 +13,14 @@ import { isLoopbackOnly } from '../../sim/linux/listeners.ts';
 import { serveRequest } from '../../sim/node/runtime/requests.ts';
 import { listenerOf } from '../../sim/node/runtime/serving.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
-import type { NetConnect, NetDial, NetDialResponse } from '../../sim/wire/network.ts';
+import { respond } from '../../sim/software/docker/routing.ts';
+import type { NetConnect, NetDial } from '../../sim/wire/network.ts';
 
 const ACCEPT_US = 300;
 
 /** Handles a connection to a container from its own node. Returns whether it did. */
-export function routeThroughDocker(state: RuntimeState, _sandboxId: string, { requestId, dial, client }: NetDial, ctx: Context): boolean {
+export function routeThroughDocker(state: RuntimeState, _sandboxId: string, request: NetDial, ctx: Context): boolean {
+  const { dial, client } = request;
   const { host, port, asked, protocol } = dial;
   const found = containerAt(state, host);
   if (!found) return false;
@@ -26,17 +28,7 @@ export function routeThroughDocker(state: RuntimeState, _sandboxId: string, { re
   const server = listener && !isLoopbackOnly(listener.plan, port) ? listener : undefined;
   const text = (server && asked && serveRequest(state, server, port, asked, client || BRIDGE_GATEWAY, ctx)?.text) ?? '';
   const outcome = server || protocol !== 'TCP' ? 'answered' : 'refused';
-  const response: NetDialResponse = {
-    type: 'net-dial-response',
-    requestId,
-    outcome,
-    name: host,
-    addresses: [host],
-    missing: '',
-    secure: false,
-    text,
-  };
-  ctx.after(ACCEPT_US, response);
+  respond(request, { outcome, addresses: [host], text }, ctx, ACCEPT_US);
   return true;
 }
 

@@ -1,9 +1,10 @@
 // kubeadm's command line in a cluster before version 4.
 import { flagList, parseLeniently } from '../../go/flag-lists.ts';
+import { exitCodeOf } from '../../sim/software/system/command.ts';
 import { exitWith } from '../../sim/software/system/output.ts';
 import { join } from '../../sim/software/kubeadm/join.ts';
 import { reset } from '../../sim/software/kubeadm/reset.ts';
-import { exitCodeOf, type Run } from '../../sim/software/kubeadm/run.ts';
+import { type Run } from '../../sim/software/kubeadm/run.ts';
 import { token } from '../../sim/software/kubeadm/tokens.ts';
 import { version } from '../../sim/software/kubeadm/version.ts';
 import type { ProgramProcess } from '../../sim/linux/process.ts';

@@ -1,11 +1,11 @@
 // A bare machine before version 4. It has few programs, and the kubelet and the control plane check almost nothing when they start.
 import { receiveOnBareMachine as receiveWith, type MachineSoftware } from '../../sim/software/bare-machine/machine.ts';
 import type { Context } from '../../sim/kernel/actor.ts';
+import { machineDisk } from '../../sim/software/system/disk.ts';
 import type { KubeletFailure } from '../../sim/software/system/kubelet-service.ts';
 import { SWAP_ERROR } from '../../sim/software/system/kubelet-start.ts';
 import { exitWith } from '../../sim/software/system/output.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
-import { filesOfMachine } from '../../sim/node/runtime/volumes.ts';
 import { PLANE_COMPONENTS, onContainerStarted } from '../../sim/software/bare-machine/containers.ts';
 import { BASIC_PROGRAMS } from '../../sim/software/bare-machine/programs/index.ts';
 import { KUBELET_CONFIG, KUBELET_KUBECONFIG, bareOf } from '../../sim/software/bare-machine/settings.ts';
@@ -23,21 +23,20 @@ const noKubectl = (_args: readonly string[], process: ProgramProcess): number =>
 const PROGRAMS: MachinePrograms = new Map([...BASIC_PROGRAMS, ['kubeadm', kubeadm], ['kubectl', noKubectl]]);
 
 function startError(state: RuntimeState, ctx: Context): KubeletFailure | undefined {
-  const files = filesOfMachine(state, ctx);
-  const config = files.contentOf(`/host${KUBELET_CONFIG}`, 0);
+  const disk = machineDisk(state, ctx);
+  const config = disk.read(KUBELET_CONFIG);
   if (config === undefined)
     return {
       kind: 'config',
       message: `failed to load kubelet config file, path: ${KUBELET_CONFIG}, error: open ${KUBELET_CONFIG}: no such file or directory`,
     };
-  if (!files.isKnown(`/host${KUBELET_KUBECONFIG}`, 0))
+  if (!disk.has(KUBELET_KUBECONFIG))
     return {
       kind: 'config',
       message:
         'failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory',
     };
-  const allowsSwap =
-    /^failSwapOn: *false/m.test(config) || files.contentOf('/host/etc/default/kubelet', 0)?.includes('--fail-swap-on=false');
+  const allowsSwap = /^failSwapOn: *false/m.test(config) || disk.read('/etc/default/kubelet')?.includes('--fail-swap-on=false');
   return !bareOf(state).isSwapOn || allowsSwap ? undefined : { kind: 'swap', message: SWAP_ERROR };
 }
 

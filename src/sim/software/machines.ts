@@ -4,7 +4,7 @@ import type { Actor, Body, Context } from '../kernel/actor.ts';
 import type { RuntimeState } from '../node/runtime/state.ts';
 import { HOST } from '../linux/files.ts';
 
-type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
+export type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 type Wrapper = (state: RuntimeState, message: Body, ctx: Context, receive: Receive) => void;
 
 /** Whether a user logs in, or the kubelet may start with files that a pod has changed. */

@@ -16,7 +16,7 @@ import { scheduleExit } from '../../node/runtime/stop.ts';
 import type { MachinePrograms } from '../../linux/process.ts';
 import { planComponentStart } from './component-flags.ts';
 import { componentPorts } from './component-ports.ts';
-import { PLANE_COMPONENTS } from './containers.ts';
+import { PLANE_COMPONENTS, errorLine } from './containers.ts';
 import { imageOf } from '../kubeadm/images.ts';
 import { ETCD_DATA } from '../kubeadm/manifests.ts';
 import { bareOf } from './settings.ts';
@@ -47,7 +47,7 @@ export function failComponentStart(state: RuntimeState, { requestId, containerId
 
 /** Changes a container's record, and adds lines to its log. */
 function update(state: RuntimeState, record: ContainerRecord, lines: readonly string[], change: Partial<ContainerRecord> = {}): void {
-  const parts = lines.map((line) => ({ atUs: 0, text: `${line}\n`, to: 'err' as const }));
+  const parts = lines.map((line) => errorLine(line));
   state.containers.set(record.container.id, { ...record, ...change, farewell: [...record.farewell, ...parts] });
 }
 
@@ -106,10 +106,7 @@ export function onComponentStarted(state: RuntimeState, containerId: string, ctx
     'instance.go:232',
     'Error creating leases: error creating storage factory: context deadline exceeded',
   );
-  const farewell = [
-    { atUs: 0, text: `${klogLine('W', ctx.unixUs, 1, 'logging.go:55', retry)}\n`, to: 'err' as const },
-    { atUs: STORAGE_TIMEOUT_US, text: `F${fatal.slice(1)}\n`, to: 'err' as const },
-  ];
+  const farewell = [errorLine(klogLine('W', ctx.unixUs, 1, 'logging.go:55', retry)), errorLine(`F${fatal.slice(1)}`, STORAGE_TIMEOUT_US)];
   state.containers.set(containerId, { ...record, farewell });
   scheduleExit(state, containerId, 255, STORAGE_TIMEOUT_US + EXIT_US, ctx);
 }

@@ -1,12 +1,13 @@
 // The flags in a static pod of the control plane: which take effect, which stop the component, and which are not simulated.
 import { parseComponentLine } from '../../../go/flag-lists.ts';
+import { invalidArgument } from '../../../go/flags.ts';
 import type { BareMachine, PlaneComponent } from '../../wire/setup.ts';
-import { ETCD_CA, certificateOf, identityIn, keyOf } from '../system/certificates.ts';
+import { ETCD_CA, NO_TLS, UNTRUSTED_ETCD, certificateOf, identityIn, keyOf } from '../system/certificates.ts';
 import type { Disk } from '../system/disk.ts';
 import { goesOnWith, noEffect } from '../system/hints.ts';
 import { readKubeconfig, serverError } from '../system/kubeconfig.ts';
 import { isRealFlag } from '../system/real-flags.ts';
-import { allFlagsOf } from '../kubeadm/manifests.ts';
+import { flagsOf } from '../kubeadm/manifests.ts';
 
 type Flags = ReadonlyMap<string, string>;
 
@@ -59,7 +60,7 @@ function flagError(component: PlaneComponent, flags: Flags, disk: Disk): string 
   const unknown = [...flags.keys()].find((name) => !isRealFlag(component, name));
   if (unknown !== undefined) return component === 'etcd' ? `flag provided but not defined: -${unknown}` : `unknown flag: --${unknown}`;
   for (const [name, value] of flags) {
-    if (VALUES[name]?.test(value) === false) return `invalid argument "${value}" for "--${name}" flag`;
+    if (VALUES[name]?.test(value) === false) return invalidArgument(value, `--${name}`);
     if (NAMES_FILE.test(name) && name !== 'kubeconfig' && value !== '' && !disk.has(value))
       return `open ${value}: no such file or directory`;
     const plugin = name.endsWith('-admission-plugins') && value.split(',').find((each) => !ADMISSION_PLUGINS.includes(each));
@@ -73,10 +74,9 @@ function etcdError(flags: Flags, disk: Disk, address: string): string | undefine
   const server = servers.find((each) => ['127.0.0.1', 'localhost', address].some((host) => each.endsWith(`//${host}:2379`)));
   if (server === undefined)
     return `transport: Error while dialing: dial tcp ${servers[0]?.replace(/^\w+:\/\//, '')}: connect: connection refused`;
-  if (!server.startsWith('https:')) return 'error reading server preface: EOF';
+  if (!server.startsWith('https:')) return NO_TLS;
   const [ca, certificate, key] = ['etcd-cafile', 'etcd-certfile', 'etcd-keyfile'].map((name) => disk.read(flags.get(name) ?? '/'));
-  if (ca !== certificateOf(ETCD_CA))
-    return 'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  if (ca !== certificateOf(ETCD_CA)) return UNTRUSTED_ETCD;
   const isAccepted = identityIn(certificate).startsWith(ETCD_CA) && key === keyOf(identityIn(certificate));
   return isAccepted ? undefined : 'error reading server preface: remote error: tls: bad certificate';
 }
@@ -105,7 +105,7 @@ export function planComponentStart(
   const connection = connectionOf(component, flags, disk, machineDisk, bare);
   if (connection.error ?? connection.connectionError) return connection;
   const standard = parseComponentLine(
-    allFlagsOf(component, { address: bare.report?.address ?? '', podCidr: '', serviceCidr: '' }).map((flag) => `--${flag}`),
+    flagsOf(component, { address: bare.report?.address ?? '', podCidr: '', serviceCidr: '' }).map((flag) => `--${flag}`),
   ).flags;
   const isFixed = (name: string): boolean => !EFFECTIVE[component].test(name) && !CONNECTION.test(name);
   const warnings = [...new Set([...flags.keys(), ...standard.keys()])]

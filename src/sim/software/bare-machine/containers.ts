@@ -23,6 +23,8 @@ export const PLANE_COMPONENTS: readonly PlaneComponent[] = ['etcd', 'kube-apiser
 const VXLAN_PORT = 8472;
 const FLANNEL_EXIT_US = 500_000;
 
+export const errorLine = (line: string, atUs = 0): ContainerRecord['farewell'][number] => ({ atUs, text: `${line}\n`, to: 'err' });
+
 /** Stores the node's pod CIDR. The network is ready only once a plugin has written its configuration. */
 export function onPodCidr(state: RuntimeState, { requestId, podCidr }: UpdateRuntimeConfigRequest, ctx: Context): void {
   updateBare(state, { podCidr });
@@ -73,7 +75,7 @@ export function onContainerStarted(state: RuntimeState, containerId: string, ctx
   const line = error
     ? klogLine('E', ctx.unixUs, 1, 'main.go:359', `Error registering network: failed to acquire lease: ${error}`)
     : klogLine('I', ctx.unixUs, 1, 'main.go:412', `Wrote subnet file to /run/flannel/subnet.env: ${podCidr}`);
-  state.containers.set(containerId, { ...record, farewell: [{ atUs: 0, text: `${line}\n`, to: 'err' }] });
+  state.containers.set(containerId, { ...record, farewell: [errorLine(line)] });
   if (error) {
     if (record.config.attempt === 0) recordEvent(state.nodeName, 'networkNoCidr', ctx);
     return scheduleExit(state, containerId, 1, FLANNEL_EXIT_US, ctx);

@@ -4,6 +4,7 @@ import type { Message } from '../../wire/message.ts';
 import { SETUP } from '../../wire/setup.ts';
 import type { ClusterInfoRequest, MachineReport, SetupCalled, SetupEvent } from '../../wire/setup.ts';
 import { internalIpOf } from '../../node/args.ts';
+import type { Receive } from '../machines.ts';
 import { installFiles, loadSettings } from '../system/boot.ts';
 import { restartKubelet } from '../system/kubelet-service.ts';
 import type { KubeletRestart } from '../system/kubelet-service.ts';
@@ -25,7 +26,6 @@ import { planKubeletStart } from '../system/kubelet-start.ts';
 
 type MachineDial = Omit<NetDial, 'type'> & { readonly type: 'machine-dial' };
 type Incoming = Message | MachineDial | SetupCalled | SetupEvent | KubeletRestart | WaitExpired | ProcessExit;
-type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 
 /** The messages after which the machine's files may have changed. */
 const MAY_CHANGE_FILES = /^(?:stream-due|login|net-dial-response|process-exit|setup-called|cri-status)/;

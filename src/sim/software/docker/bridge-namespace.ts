@@ -1,7 +1,7 @@
 // The network devices of Docker's bridges and containers, which the network plugin knows nothing about.
 import type { RuntimeSandbox } from '../../wire/cri.ts';
 import { dockerContainers } from './call.ts';
-import { bridgeOf, interfacesOf, macOf, networksOf } from './network.ts';
+import { bridgeOf, inSubnet, interfacesOf, macOf, networksOf } from './network.ts';
 import type { NetworkNamespace } from '../../linux/ip.ts';
 import { LOOPBACK, podNamespace, subnetRoute } from '../../node/network/pod-networks.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
@@ -9,8 +9,6 @@ import type { RuntimeState } from '../../node/runtime/state.ts';
 const ETHERNET_MTU = 1500;
 /** Above the indexes of the pods' devices. */
 const FIRST_BRIDGE_INDEX = 300;
-
-const inSubnet = (ip: string, subnet: string): string => subnet.replace(/.*\//, `${ip}/`);
 
 /** Returns undefined for a pod's sandbox and for one on the host's network. */
 export function bridgeNamespace(state: RuntimeState, { id, hostNetwork }: RuntimeSandbox): NetworkNamespace | undefined {

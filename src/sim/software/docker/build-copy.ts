@@ -6,13 +6,13 @@ import { resolveUser } from '../images/accounts.ts';
 import { hasUnknownEntries } from '../images/locate.ts';
 import { ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, changedMode } from '../../linux/access.ts';
 import { INSTALLED_IN, absolute, fileFromStart } from '../../linux/files.ts';
-import { HostedProcess } from '../../linux/host.ts';
+import type { HostedProcess } from '../../linux/host.ts';
 import { COPY_US } from './build-steps.ts';
 import type { StepResult } from './build-steps.ts';
 import { buildError, expand, jsonWords } from './dockerfile.ts';
 import type { Instruction } from './dockerfile.ts';
 import { baseName, pathPattern } from './files.ts';
-import { isolatedHost, mergeImage, plainConfig } from './image-config.ts';
+import { isolatedProcess, mergeImage, plainConfig } from './image-config.ts';
 
 /** The build context, or the stage or image that `--from` names. */
 export type Source = readonly PackedFile[] | BuiltImage;
@@ -43,7 +43,7 @@ const GENERATED =
   /\.(?:[jwe]ar|exe|dll|so|bin|tar|t?gz|zip|whl|lock|sum)$|lock\.(?:json|yaml)$|(?:^|\/)(?:bin|dist|build|out|publish|target)(?:\/|$)|(?:^|\/)[^./]+$/;
 const SOURCE_FOLDER = /(?:^|\/)(?:src|lib|conf|config|html|public|static|templates|scripts|tests?)\/?$/;
 
-const processIn = (image: BuiltImage): HostedProcess => new HostedProcess(isolatedHost(mergeImage(plainConfig(''), image)));
+const processIn = (image: BuiltImage): HostedProcess => isolatedProcess(mergeImage(plainConfig(''), image));
 const eventOf = ({ path, is, content, access }: Entry): FileEvent => ({ ...fileFromStart(path.slice(1), content), is, access });
 const unknownFolder = (path: string): Entry => ({ path, is: 'folder', content: undefined, access: ROOT_FOLDER });
 

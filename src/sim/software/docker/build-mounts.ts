@@ -9,6 +9,7 @@ import type { Source } from './build-copy.ts';
 import { buildError, parseError } from './dockerfile.ts';
 import type { Instruction } from './dockerfile.ts';
 import { baseName } from './files.ts';
+import { splitPair } from './text.ts';
 
 /** The files of the cache mounts, by volume. */
 export type Caches = Map<string, readonly FileEvent[]>;
@@ -30,8 +31,8 @@ const OPTIONS: ReadonlyMap<string, string> = new Map(
 );
 
 function optionsOf(instruction: Instruction, text: string): Options {
-  const pairs = text.split(',').map((part) => /^([^=]*)=?(.*)$/s.exec(part)?.slice(1) ?? []);
-  const options = new Map([['type', 'bind'], ...pairs.map(([key = '', value = '']) => [ALIASES.get(key) ?? key, value] as const)]);
+  const pairs = text.split(',').map(splitPair);
+  const options = new Map([['type', 'bind'], ...pairs.map(([key, value]) => [ALIASES.get(key) ?? key, value] as const)]);
   const known = OPTIONS.get(options.get('type') ?? '');
   if (known === undefined) throw parseError(instruction, `unsupported mount type "${options.get('type')}"`);
   const other = [...options.keys()].find((key) => !`type target ${known}`.split(' ').includes(key));

@@ -5,10 +5,9 @@ import type { DockerRequest } from '../../wire/docker.ts';
 import { collapseEvents, sizeOf } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { absolute } from '../../linux/files.ts';
-import { HostedProcess } from '../../linux/host.ts';
 import type { DockerCall, FoundContainer } from './call.ts';
 import { runtimeImageOf } from './image-cache.ts';
-import { isolatedHost, mergeVariables } from './image-config.ts';
+import { imageFilesOf, mergeVariables } from './image-config.ts';
 import { checkedTag } from './images.ts';
 import { argvOf } from './public-images.ts';
 import type { DockerResult } from '../../node/runtime/docker-state.ts';
@@ -35,7 +34,7 @@ export function changesOf({ state, ctx }: DockerCall, { id, record }: FoundConta
 export const bytesOf = (events: readonly FileEvent[]): number => events.reduce((sum, event) => sum + sizeOf(event), 0);
 
 export function diffContainer(call: DockerCall, found: FoundContainer): DockerResult {
-  const image = new HostedProcess(isolatedHost({ ...found.record.config, mounts: [] })).files;
+  const image = imageFilesOf(found.record.config);
   const wasThere = (path: string): boolean => image.isKnown(path, 0) || image.isFolder(path, 0);
   const marks = new Map<string, string>();
   for (const { path: inside, is } of changesOf(call, found)) {

@@ -19,6 +19,7 @@ import { assignPorts, newEndpoint } from './networks.ts';
 import { exposedPortsOf, volumePathsOf } from './public-images.ts';
 import { updateDocker } from '../../node/runtime/docker-state.ts';
 import type { DockerResult } from '../../node/runtime/docker-state.ts';
+import { hexOf, shortId } from './text.ts';
 import { createVolume, mountsOf, prepareVolumes, withSourceFolders } from './volumes.ts';
 
 const CREATE_US = 40_000;
@@ -66,7 +67,7 @@ function flagConfigOf(state: RuntimeState, id: string, spec: ContainerSpec, imag
     cpuLimitMilli,
     command: entrypoint === '' ? [] : [entrypoint],
     mounts: mountsOf(state, id, spec.volumes),
-    hostname: spec.hostname || (spec.hostNetwork ? state.nodeName : id.slice(0, 12)),
+    hostname: spec.hostname || (spec.hostNetwork ? state.nodeName : shortId(id)),
     workingDir: spec.workingDir || '/',
     readOnlyRoot: spec.readOnlyRoot ?? false,
     seesProcessesOf: spec.seesHostProcesses ? HOST : '',
@@ -125,7 +126,7 @@ export function createContainer(call: DockerCall, given: ContainerSpec, steps = 
   const spec = { ...named, ports: assignPorts(state, portsOf(named, config, image)) };
   const container: RuntimeContainer = {
     id,
-    sandboxId: digestOf(`sandbox ${id}`).slice('sha256:'.length),
+    sandboxId: hexOf(digestOf(`sandbox ${id}`)),
     podUid: '',
     name,
     attempt: 0,

@@ -20,12 +20,13 @@ import { connectContainer, createNetwork, disconnectContainer, removeNetwork } f
 import { diskUsageOf, listNetworks, listVolumes, usageOf } from './resources.ts';
 import { onContainerEvent, onRestartDue } from './restarts.ts';
 import { routeDial } from './routing.ts';
-import { attachToMain, interruptSession, onSessionOutput, openExec, openLog, openWait, readSession } from './sessions.ts';
+import { attachToMain, clientOf, endSessionOf, onSessionOutput, openExec, openLog, openWait, readSession } from './sessions.ts';
 import { DockerError, updateDocker } from '../../node/runtime/docker-state.ts';
 import type { DockerCalled, DockerDone, DockerResult, DockerTimer } from '../../node/runtime/docker-state.ts';
+import { hexOf } from './text.ts';
 import { createEmptyVolume, readFromContainer, removeVolume, writeToContainer } from './volumes.ts';
-import { dockerNeeds, type DockerNeeds } from '../../../shell/programs/docker-line.ts';
 
+export { dockerNeeds as needsOf } from '../../../shell/programs/docker-line.ts';
 export { bridgeNamespace, nodeBridges } from './bridge-namespace.ts';
 export { missingBytes, runtimeImageOf } from './image-cache.ts';
 export { applyImage } from './image-config.ts';
@@ -95,7 +96,7 @@ function clearCache(state: RuntimeState, isAll: boolean, untilUnixUs: number): D
     layers: new Map(layers.filter((layer) => !removed.includes(layer))),
     ...(untilUnixUs === Infinity && { caches: new Map() }),
   });
-  return json(removed.map(([id]) => id.replace('sha256:', '').slice(0, 25)));
+  return json(removed.map(([id]) => hexOf(id).slice(0, 25)));
 }
 
 export function handle(call: DockerCall, request: DockerRequest): Handled {
@@ -136,7 +137,7 @@ export function handle(call: DockerCall, request: DockerRequest): Handled {
     case 'remove-network':
       return removeNetwork(state, request.name, request.force);
     case 'interrupt':
-      return interruptSession(call);
+      return endSessionOf(state, clientOf(call), call.ctx);
     case 'read':
       readSession(call);
       return PENDING;
@@ -193,5 +194,3 @@ export function receive(state: RuntimeState, message: DockerTimer | ContainerEve
       return onSessionOutput(state, message, ctx);
   }
 }
-
-export const needsOf = (args: readonly string[]): DockerNeeds => dockerNeeds(args);

@@ -1,11 +1,11 @@
 // Describes containers and images with the fields of `docker inspect`. The CLI derives its lists from these too.
-import { formatMicroTime } from '../../../base/time.ts';
 import { shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { ContainerDetails, ImageDetails, Labels, PortBinding, PortMap, VolumeBinding } from '../../wire/docker.ts';
 import type { BuiltImage, ImageConfig } from '../../wire/built-image.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
+import { formatTimestamp } from '../system/human-units.ts';
 import { dockerContainers, hostPathOf, isRunning, mountTypeOf } from './call.ts';
 import type { DockerCall, FoundContainer } from './call.ts';
 import { bytesOf, changesOf } from './commit.ts';
@@ -17,7 +17,6 @@ import type { Interface } from './network.ts';
 import { argvOf, exposedPortsOf, imageLabelsOf, volumePathsOf } from './public-images.ts';
 import { dnsNamesOf } from './routing.ts';
 
-const timeOf = (unixUs: number): string => (unixUs === 0 ? '0001-01-01T00:00:00Z' : formatMicroTime(unixUs));
 const envOf = (env: readonly Variable[]): readonly string[] =>
   mergeVariables([{ name: 'PATH', value: DEFAULT_PATH }], env).map(({ name, value }) => `${name}=${value}`);
 const portName = (port: number, isUdp = false): string => `${port}/${isUdp ? 'udp' : 'tcp'}`;
@@ -25,7 +24,8 @@ const portNames = (tcp: readonly number[], { config: { udpPorts = [] } }: BuiltI
   ...tcp.map((port) => portName(port)),
   ...udpPorts.map((port) => portName(port, true)),
 ];
-const exposed = (ports: readonly string[]): object => Object.fromEntries(ports.map((port) => [port, {}]));
+/** Go writes a set as a map to empty structs. */
+const asSet = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, {}]));
 const orNull = (words: readonly string[]): readonly string[] | null => (words.length > 0 ? words : null);
 
 function portMap(exposedPorts: readonly string[], bindings: readonly PortBinding[]): PortMap {
@@ -51,7 +51,7 @@ function withDeclared(
 
 function volumesOf(image: BuiltImage): object | null {
   const paths = volumePathsOf(image);
-  return paths.length > 0 ? Object.fromEntries(paths.map((path) => [path, {}])) : null;
+  return paths.length > 0 ? asSet(paths) : null;
 }
 
 const labelsOf = ({ image, spec }: FoundContainer): Labels => ({ ...imageLabelsOf(image), ...spec.labels });
@@ -113,8 +113,8 @@ function stateOf(found: FoundContainer, status: ContainerDetails['status']): obj
     Pid: status === 'running' ? pid : 0,
     ExitCode: exitCode,
     Error: message,
-    StartedAt: timeOf(startedUnixUs),
-    FinishedAt: timeOf(finishedUnixUs),
+    StartedAt: formatTimestamp(startedUnixUs),
+    FinishedAt: formatTimestamp(finishedUnixUs),
   };
 }
 
@@ -130,7 +130,7 @@ function containerDetails(call: DockerCall, found: FoundContainer): ContainerDet
   const { entrypoint, cmd } = withDeclared(image, config.command, config.args);
   const inspect = {
     Id: id,
-    Created: timeOf(createdUnixUs),
+    Created: formatTimestamp(createdUnixUs),
     Path: argv[0],
     Args: argv.slice(1),
     State: stateOf(found, status),
@@ -138,11 +138,11 @@ function containerDetails(call: DockerCall, found: FoundContainer): ContainerDet
     Name: `/${spec.name}`,
     RestartCount: found.restarts,
     HostConfig: hostConfigOf(found),
-    Mounts: spec.volumes.map((volume) => mountOf(volume)),
+    Mounts: spec.volumes.map(mountOf),
     Config: {
       Hostname: config.hostname,
       User: spec.user,
-      ExposedPorts: exposed(exposedPorts),
+      ExposedPorts: asSet(exposedPorts),
       Tty: spec.tty,
       OpenStdin: spec.stdin,
       Env: envOf(config.env),
@@ -185,10 +185,10 @@ function imageDetails(state: RuntimeState, image: BuiltImage, names: readonly st
     RepoTags: names,
     Author: author,
     Comment: comment,
-    Created: timeOf(createdUnixUs),
+    Created: formatTimestamp(createdUnixUs),
     Config: {
       User: config.user,
-      ExposedPorts: exposed(portNames([...(base === SCRATCH ? [] : pulledImage(base).ports), ...config.ports], image)),
+      ExposedPorts: asSet(portNames([...(base === SCRATCH ? [] : pulledImage(base).ports), ...config.ports], image)),
       Env: envOf(config.env),
       Cmd: orNull(cmd),
       WorkingDir: config.workingDir,

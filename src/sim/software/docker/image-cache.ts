@@ -1,5 +1,5 @@
 // The layers of the images on a node. Layers with the same id are stored once.
-import { digestOf, fullName, shortName } from '../../../catalog/images/reference.ts';
+import { digestOf, shortName } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
 import type { BuiltImage, ImageConfig, ImageLayer } from '../../wire/built-image.ts';
@@ -7,6 +7,7 @@ import { storeKeyOf } from '../../node/runtime/image-store.ts';
 import type { ImageStore } from '../../node/runtime/image-store.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { hasRule } from '../../../base/compat/rules.ts';
+import { taggedName } from './text.ts';
 
 export const SCRATCH = 'scratch';
 
@@ -30,7 +31,7 @@ function publicLayers(name: string): readonly ImageLayer[] {
     sizeBytes: bytes,
     files: [],
   });
-  const own = shortName(fullName(name));
+  const own = taggedName(name);
   const isOfficial = !isStandIn && repository.startsWith('docker.io/library/');
   const system = name.includes('alpine') ? ALPINE : tags.test('1.27-bookworm') ? DEBIAN : undefined;
   if (!isOfficial || !system || system.sizeBytes > sizeBytes) return [layer(own, sizeBytes)];
@@ -52,7 +53,8 @@ export const historyOf = ({ base, layers }: BuiltImage): readonly ImageLayer[] =
 /** The layers that hold files, bottom first. */
 export const layersOf = (image: BuiltImage): readonly ImageLayer[] => historyOf(image).filter(({ files }) => files);
 
-export const totalBytes = (layers: readonly ImageLayer[]): number => layers.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+export const totalBytes = (items: readonly { readonly sizeBytes: number }[]): number =>
+  items.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 
 /** Makes the store's entry for an image under a full name, or under its id if the name is ''. */
 export function runtimeImageOf(built: BuiltImage, name: string): RuntimeImage {

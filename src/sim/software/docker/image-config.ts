@@ -8,7 +8,7 @@ import { resolveUser } from '../images/accounts.ts';
 import { baseImageOf } from '../images/base-images.ts';
 import { containerEnvironment, userlandOf } from '../../node/process/process.ts';
 import { ROOT_USER } from '../../linux/access.ts';
-import { fileFromStart } from '../../linux/files.ts';
+import { fileFromStart, type Files } from '../../linux/files.ts';
 import { HostedProcess } from '../../linux/host.ts';
 import type { ShellHost, Userland } from '../../linux/host.ts';
 import { SCRATCH } from './image-cache.ts';
@@ -17,7 +17,7 @@ import { installedShell } from '../../node/software.ts';
 /** Like `scratch`, this image has no shell and no other programs. */
 export const EMPTY_IMAGE = 'registry.k8s.io/pause';
 /** A stand-in needs a name that no public image has. */
-export const ANONYMOUS_IMAGE = 'local/app';
+const ANONYMOUS_IMAGE = 'local/app';
 
 /** The configuration of a container that is started without any flags. */
 export const plainConfig = (image: string): ContainerConfig => ({
@@ -74,7 +74,7 @@ export function mergeImage(config: ContainerConfig, { base, layers, config: imag
 /** Applies `USER[:GROUP]`, unless it is ''. */
 export function withUser(config: ContainerConfig, name: string): ContainerConfig {
   if (name === '') return config;
-  const user = resolveUser(name, new HostedProcess(isolatedHost(config)));
+  const user = resolveUser(name, isolatedProcess(config));
   return typeof user === 'string' ? { ...config, startProblem: user } : { ...config, user };
 }
 
@@ -84,16 +84,31 @@ export function isolatedHost(config: ContainerConfig, startedUnixUs = 0): ShellH
   return { startUs: 0, startedUnixUs, by: 'build', listening: () => false, ...containerEnvironment(config, ''), userland };
 }
 
+export const isolatedProcess = (config: ContainerConfig): HostedProcess => new HostedProcess(isolatedHost(config));
+
+/** Returns the files that a container has from its image, without its mounts. */
+export const imageFilesOf = (config: ContainerConfig): Files => isolatedProcess({ ...config, mounts: [] }).files;
+
+/** Whether a container runs its image's own entrypoint, perhaps with arguments. */
+export function runsEntrypoint({ command, args }: ContainerConfig, { image }: Userland): boolean {
+  const [first] = args;
+  return command.length === 0 && (first === undefined || Boolean(image.entrypoint) || first.startsWith('-'));
+}
+
+/** Returns runc's error if it cannot execute a container's program. */
+function execProblemOf(config: ContainerConfig): string | undefined {
+  const [program = ''] = [...config.command, ...config.args];
+  const host = isolatedHost(config);
+  return installedShell.get().execProblem(host.userland, program, new HostedProcess(host));
+}
+
 /** Runs the command to check whether it reaches a program that is not simulated. */
 function needsStandIn(config: ContainerConfig): boolean {
   const host = isolatedHost(config);
   const { image } = host.userland;
-  const argv = [...config.command, ...config.args];
-  const [program] = argv;
   if (image.isStandIn && !baseImageOf(config.baseImage ?? '')) return true;
-  if (program === undefined || (config.command.length === 0 && (image.entrypoint || program.startsWith('-')))) return false;
-  if (installedShell.get().execProblem(host.userland, program, new HostedProcess(host)) !== undefined) return false;
-  const { guessedArgs, serving, end } = installedShell.get().runCommand(argv, host);
+  if (runsEntrypoint(config, host.userland) || execProblemOf(config) !== undefined) return false;
+  const { guessedArgs, serving, end } = installedShell.get().runCommand([...config.command, ...config.args], host);
   if (serving && end) return false;
   if (serving) return serving.root === undefined && (image.kind !== 'server' || image.isStandIn === true);
   return guessedArgs !== undefined;
@@ -104,18 +119,8 @@ function withEntrypoint(config: ContainerConfig): ContainerConfig {
   const base = baseImageOf(config.baseImage ?? '');
   const [program] = [...config.command, ...config.args];
   if (program === undefined) return base?.family === 'empty' ? { ...config, startProblem: 'no command specified' } : config;
-  const isForNode = base?.name === 'node' && config.command.length === 0 && startError(config) !== undefined;
+  const isForNode = base?.name === 'node' && config.command.length === 0 && (config.startProblem ?? execProblemOf(config)) !== undefined;
   return isForNode ? { ...config, command: ['node'] } : config;
-}
-
-/** Returns runc's error if it cannot start a container's command. */
-function startError(config: ContainerConfig): string | undefined {
-  const [program] = [...config.command, ...config.args];
-  const host = isolatedHost(config);
-  return (
-    config.startProblem ??
-    (program === undefined ? undefined : installedShell.get().execProblem(host.userland, program, new HostedProcess(host)))
-  );
 }
 
 const prepare = (config: ContainerConfig, built: BuiltImage): ContainerConfig => withEntrypoint(mergeImage(config, built));
@@ -125,8 +130,12 @@ export function runsAsStandIn(built: BuiltImage): boolean {
   return needsStandIn(prepare(plainConfig(''), built));
 }
 
+/** Makes a container that was started from the image `name` run a stand-in. */
+export function asStandIn(config: ContainerConfig, name: string): ContainerConfig {
+  return { ...config, image: pulledImage(name).isStandIn ? name : ANONYMOUS_IMAGE };
+}
+
 export function applyImage(config: ContainerConfig, built: BuiltImage): ContainerConfig {
   const merged = prepare(config, built);
-  if (!needsStandIn(merged)) return merged;
-  return { ...merged, image: pulledImage(config.image).isStandIn ? config.image : ANONYMOUS_IMAGE };
+  return needsStandIn(merged) ? asStandIn(merged, config.image) : merged;
 }

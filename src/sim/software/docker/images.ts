@@ -10,15 +10,14 @@ import { contentOf, dockerStore, layersOf, missingLayers, runtimeImageOf, totalB
 import { DockerError, daemonError } from '../../node/runtime/docker-state.ts';
 import type { DockerResult } from '../../node/runtime/docker-state.ts';
 import { baseImageOf } from '../images/base-images.ts';
-
-const shortId = ({ id }: ImageLayer): string => id.slice('sha256:'.length, 'sha256:'.length + 12);
+import { noSuchImage, shortId, taggedName } from './text.ts';
 
 /** Finds an image by its name, its digest or a prefix of its id. */
 export function findImage(state: RuntimeState, name: string): RuntimeImage {
   const images = dockerStore(state);
   const prefix = `sha256:${name.replace(/^(?:.*@)?sha256:/, '')}`;
   const found = images.get(fullName(name)) ?? [...images.values()].find((each) => name !== '' && contentOf(each).id.startsWith(prefix));
-  if (!found) throw daemonError(`No such image: ${shortName(fullName(name))}`);
+  if (!found) throw daemonError(noSuchImage(name));
   return found;
 }
 
@@ -68,7 +67,7 @@ export function pushImage(state: RuntimeState, given: string): DockerResult {
   const layers = layersOf(image).toReversed();
   const statusOf = (layer: ImageLayer): string =>
     inRegistry.has(layer.id) ? 'Layer already exists' : isOwn(layer) ? 'Pushed' : `Mounted from ${image.base.replace(/[:@][^/]*$/, '')}`;
-  const lines = layers.map((layer) => `${shortId(layer)}: ${statusOf(layer)}\n`);
+  const lines = layers.map((layer) => `${shortId(layer.id)}: ${statusOf(layer)}\n`);
   return {
     text: `${head}${lines.join('')}${tag}: digest: ${image.id} size: ${MANIFEST_BYTES + layers.length * MANIFEST_BYTES_PER_LAYER}\n`,
     afterUs: REGISTRY_US + transferUs(totalBytes(layers.filter((layer) => isOwn(layer) && !inRegistry.has(layer.id)))),
@@ -97,7 +96,7 @@ export function findInRegistry(state: RuntimeState, name: string): RuntimeImage 
   const found = lookUpInRegistry(state, name);
   if ('code' in found || found.built) return found;
   if (name.startsWith('mcr.microsoft.com/windows')) return { message: 'no matching manifest for linux/amd64 in the manifest list entries' };
-  const version = SAME_IMAGE.get(shortName(fullName(name)));
+  const version = SAME_IMAGE.get(taggedName(name));
   const same = version === undefined ? found : lookUpInRegistry(state, version);
   return 'code' in same ? found : { ...found, ref: same.ref, names: [same.ref, storeKeyOf(found)] };
 }
@@ -115,7 +114,7 @@ export function pullImage(state: RuntimeState, given: string, lookUp = findInReg
   const lines = [
     `${tag || digest}: Pulling from ${repository.slice(repository.indexOf('/') + 1)}`,
     ...(hasContent ? [] : layersOf(image)).map(
-      (layer) => `${shortId(layer)}: ${missing.has(layer.id) ? 'Pull complete' : 'Already exists'}`,
+      (layer) => `${shortId(layer.id)}: ${missing.has(layer.id) ? 'Pull complete' : 'Already exists'}`,
     ),
     `Digest: ${image.id}`,
     `Status: ${isCurrent ? 'Image is up to date' : 'Downloaded newer image'} for ${shortName(familiar)}`,
@@ -132,16 +131,16 @@ export function removeImage(state: RuntimeState, name: string, force: boolean): 
   const [entries, isById] = [entriesOf(state, id), !dockerStore(state).has(fullName(name))];
   const removed = isById ? entries : [image];
   const users = removed.length === entries.length ? dockerContainers(state).filter((each) => each.image.id === id) : [];
-  const [user, digest] = [users.find(isRunning) ?? users[0], id.replace('sha256:', '').slice(0, 12)];
+  const [user, digest] = [users.find(isRunning) ?? users[0], shortId(id)];
   const conflict = (why: string): DockerError => daemonError(`conflict: unable to ${why}`);
   if (isById && user && isRunning(user))
-    throw conflict(`delete ${digest} (cannot be forced) - image is being used by running container ${user.id.slice(0, 12)}`);
+    throw conflict(`delete ${digest} (cannot be forced) - image is being used by running container ${shortId(user.id)}`);
   if (!force && removed.length > 1) throw conflict(`delete ${digest} (must be forced) - image is referenced in multiple repositories`);
   if (!force && user)
     throw conflict(
       isById
-        ? `delete ${digest} (must be forced) - image is being used by stopped container ${user.id.slice(0, 12)}`
-        : `remove repository reference "${name}" (must force) - container ${user.id.slice(0, 12)} is using its referenced image ${digest}`,
+        ? `delete ${digest} (must be forced) - image is being used by stopped container ${shortId(user.id)}`
+        : `remove repository reference "${name}" (must force) - container ${shortId(user.id)} is using its referenced image ${digest}`,
     );
   const keys = removed.map(storeKeyOf);
   for (const key of keys) dockerStore(state).delete(key);

@@ -10,6 +10,7 @@ import type { RuntimeState } from '../../node/runtime/state.ts';
 import { dockerContainers, isRunning } from './call.ts';
 import type { FoundContainer } from './call.ts';
 import type { DockerDial, DockerNetwork } from '../../node/runtime/docker-state.ts';
+import { hexOf, shortId } from './text.ts';
 
 export const BRIDGE_GATEWAY = '172.17.0.1';
 export const ANY_ADDRESS = '0.0.0.0';
@@ -17,14 +18,21 @@ export const ANY_ADDRESS = '0.0.0.0';
 /** The built-in networks, then the user's. */
 export function networksOf({ nodeName, docker }: RuntimeState): readonly DockerNetwork[] {
   const builtIn = (name: string, subnet = '', gateway = ''): DockerNetwork => {
-    const id = digestOf(`network ${nodeName} ${name}`).slice('sha256:'.length);
+    const id = hexOf(digestOf(`network ${nodeName} ${name}`));
     return { id, name, subnet, gateway, isInternal: false, isBuiltIn: true, labels: {}, createdUnixUs: 0 };
   };
   return [builtIn('bridge', '172.17.0.0/16', BRIDGE_GATEWAY), builtIn('host'), builtIn('none'), ...docker.networks];
 }
 
+export function networkAt(state: RuntimeState, address: string): DockerNetwork | undefined {
+  return networksOf(state).find(({ subnet }) => subnet !== '' && containsAddress(subnet, address));
+}
+
 /** The name of a network's bridge device on the node. */
-export const bridgeOf = ({ id, isBuiltIn }: DockerNetwork): string => (isBuiltIn ? 'docker0' : `br-${id.slice(0, 12)}`);
+export const bridgeOf = ({ id, isBuiltIn }: DockerNetwork): string => (isBuiltIn ? 'docker0' : `br-${shortId(id)}`);
+
+/** Writes an address with the prefix length of its subnet. */
+export const inSubnet = (ip: string, subnet: string): string => subnet.replace(/.*\//, `${ip}/`);
 
 export const macOf = (ip: string): string =>
   ['02', '42', ...ip.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
@@ -53,10 +61,7 @@ export function containerAt(state: RuntimeState, address: string): FoundContaine
 export function routeThroughDocker(state: RuntimeState, sandboxId: string, request: NetDial, ctx: Context): boolean {
   if (state.docker.containers.length === 0) return false;
   const sandbox = state.sandboxes.get(sandboxId);
-  const isForDocker =
-    sandbox && !sandbox.hostNetwork
-      ? sandbox.podUid === ''
-      : networksOf(state).some(({ subnet }) => subnet !== '' && containsAddress(subnet, request.dial.host));
+  const isForDocker = sandbox && !sandbox.hostNetwork ? sandbox.podUid === '' : networkAt(state, request.dial.host) !== undefined;
   const dial: DockerDial = { type: 'docker-dial', sandboxId, request };
   if (isForDocker) ctx.after(0, dial);
   return isForDocker;

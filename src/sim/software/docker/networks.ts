@@ -4,6 +4,7 @@ import type { EndpointSpec, NetworkSpec, PortBinding } from '../../wire/docker.t
 import { internalIpOf } from '../../node/args.ts';
 import { newId } from '../../node/runtime/ids.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
+import { overlaps } from '../system/subnets.ts';
 import { dockerContainers, isRunning, updateContainer } from './call.ts';
 import type { DockerCall, FoundContainer } from './call.ts';
 import { namesOf } from './name-files.ts';
@@ -18,7 +19,9 @@ const POOLS = [
   ...Array.from({ length: 16 }, (_, i) => `192.168.${16 * i}.0/20`),
 ];
 
-const baseOf = (subnet: string): string => subnet.replace(/\/.*/, '');
+const HOST_NETWORK = 'container cannot be disconnected from host network or connected to host network';
+
+const setUpError = (why: string): Error => daemonError(`failed to set up container networking: ${why}`);
 
 /** Finds a network by its name or a prefix of its id. */
 function lookUp(state: RuntimeState, name: string): DockerNetwork | undefined {
@@ -42,10 +45,7 @@ export function createNetwork({ state, ctx }: DockerCall, spec: NetworkSpec): Do
   if (existing?.isBuiltIn || name === 'default') throw daemonError(`operation is not permitted on predefined ${name} network`);
   if (existing) throw daemonError(`network with name ${name} already exists`);
   if (name.trim() === '') throw daemonError('invalid name: name is empty');
-  const isFree = (wanted: string): boolean =>
-    networksOf(state).every(
-      ({ subnet }) => subnet === '' || !(containsAddress(subnet, baseOf(wanted)) || containsAddress(wanted, baseOf(subnet))),
-    );
+  const isFree = (wanted: string): boolean => networksOf(state).every(({ subnet }) => subnet === '' || !overlaps(subnet, wanted));
   const subnet = spec.subnet || POOLS.find(isFree);
   if (subnet === undefined) throw daemonError('all predefined address pools have been fully subnetted');
   if (!isFree(subnet)) throw daemonError('invalid pool request: Pool overlaps with other one on this address space');
@@ -79,18 +79,17 @@ export function newEndpoint(state: RuntimeState, spec: EndpointSpec): Endpoint {
 }
 
 export function withAddress(state: RuntimeState, endpoint: Endpoint): Endpoint {
-  const fail = (why: string): Error => daemonError(`failed to set up container networking: ${why}`);
   const network = lookUp(state, endpoint.network);
-  if (!network) throw fail(`network ${endpoint.network} not found`);
+  if (!network) throw setUpError(`network ${endpoint.network} not found`);
   const range = rangeOf(network.subnet);
   if (!range) return endpoint;
   const isFree = (ip: string): boolean => ip !== network.gateway && !containerAt(state, ip);
-  if (endpoint.fixedIp !== '' && !isFree(endpoint.fixedIp)) throw fail('Address already in use');
+  if (endpoint.fixedIp !== '' && !isFree(endpoint.fixedIp)) throw setUpError('Address already in use');
   for (let address = range.gateway; address <= range.last; address++) {
     const ip = endpoint.fixedIp || formatAddress(address);
     if (isFree(ip)) return { ...endpoint, ip };
   }
-  throw fail(`no available IPv4 addresses on this network's address pools: ${network.name}`);
+  throw setUpError(`no available IPv4 addresses on this network's address pools: ${network.name}`);
 }
 
 /** Stores a container's networks. If it runs, its address and its name files follow at once. */
@@ -108,7 +107,7 @@ export function connectContainer(state: RuntimeState, found: FoundContainer, spe
   const { name } = findNetwork(state, spec.network);
   const names = [name, ...found.endpoints.map(({ network }) => network)];
   if (names.lastIndexOf(name) > 0) throw daemonError(`endpoint with name ${found.spec.name} already exists in network ${name}`);
-  if (names.includes('host')) throw daemonError('container cannot be disconnected from host network or connected to host network');
+  if (names.includes('host')) throw daemonError(HOST_NETWORK);
   if (names.includes('none') && names.length > 1)
     throw daemonError('container cannot be connected to multiple networks with one of the networks in private (none) mode');
   const endpoint = newEndpoint(state, spec);
@@ -117,7 +116,7 @@ export function connectContainer(state: RuntimeState, found: FoundContainer, spe
 
 export function disconnectContainer(state: RuntimeState, found: FoundContainer, given: string): void {
   const { name } = found.endpoints.some(({ network }) => network === given) ? { name: given } : findNetwork(state, given);
-  if (name === 'host') throw daemonError('container cannot be disconnected from host network or connected to host network');
+  if (name === 'host') throw daemonError(HOST_NETWORK);
   const others = found.endpoints.filter(({ network }) => network !== name);
   if (others.length === found.endpoints.length) throw daemonError(`container ${found.id} is not connected to network ${name}`);
   setEndpoints(state, found, others);
@@ -140,11 +139,10 @@ function collide(a: PortBinding, b: PortBinding): boolean {
 }
 
 export function checkPortsAreFree(state: RuntimeState, ports: readonly PortBinding[]): void {
-  const fail = (why: string): Error => daemonError(`failed to set up container networking: ${why}`);
   const own = [ANY_ADDRESS, internalIpOf(state.args.index), ...networksOf(state).map(({ gateway }) => gateway)];
   const foreign = ports.find(({ hostIp }) => !own.includes(hostIp) && !/^(?:127\.|::1?$)/.test(hostIp));
-  if (foreign) throw fail(`failed to bind host port for ${foreign.hostIp}:${foreign.hostPort}: cannot assign requested address`);
+  if (foreign) throw setUpError(`failed to bind host port for ${foreign.hostIp}:${foreign.hostPort}: cannot assign requested address`);
   const used = dockerContainers(state).flatMap((found) => (publishedAddress(state, found) ? found.spec.ports : []));
   const taken = ports.find((port) => used.some((each) => collide(each, port)));
-  if (taken) throw fail(`Bind for ${taken.hostIp}:${taken.hostPort} failed: port is already allocated`);
+  if (taken) throw setUpError(`Bind for ${taken.hostIp}:${taken.hostPort} failed: port is already allocated`);
 }

@@ -1,4 +1,5 @@
 // Describes Docker's volumes and networks, and the disk space, CPU and memory that it uses.
+import { by } from '../../../base/order.ts';
 import { formatMicroTime, formatTime } from '../../../base/time.ts';
 import type { ContainerUsage, DiskUsage, NetworkDetails, VolumeDetails } from '../../wire/docker.ts';
 import { snapshotOf } from '../../node/os/snapshot.ts';
@@ -8,12 +9,12 @@ import type { DockerCall } from './call.ts';
 import { bytesOf, changesOf } from './commit.ts';
 import { findContainer } from './containers.ts';
 import { contentOf, dockerStore, layersOf, totalBytes } from './image-cache.ts';
-import { interfacesOf, macOf, networksOf } from './network.ts';
+import { inSubnet, interfacesOf, macOf, networksOf } from './network.ts';
 import { membersOf } from './networks.ts';
 import { usersOf } from './volumes.ts';
 import { withNodeFiles } from './workspace.ts';
 
-const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
+const byName = by<{ readonly name: string }>(({ name }) => name);
 
 export function listVolumes(state: RuntimeState): readonly VolumeDetails[] {
   return state.docker.volumes.toSorted(byName).map((volume) => {
@@ -38,10 +39,7 @@ export function listNetworks(state: RuntimeState): readonly NetworkDetails[] {
     .map(({ id, name, subnet, gateway, labels, isInternal, isAttachable = false, isBuiltIn, createdUnixUs }) => {
       const members = membersOf(state, name).map((found) => {
         const ip = interfacesOf(state, found).find(({ network }) => network.name === name)?.ip ?? '';
-        return [
-          found.id,
-          { Name: found.spec.name, MacAddress: ip && macOf(ip), IPv4Address: ip && subnet.replace(/.*\//, `${ip}/`) },
-        ] as const;
+        return [found.id, { Name: found.spec.name, MacAddress: ip && macOf(ip), IPv4Address: ip && inSubnet(ip, subnet) }] as const;
       });
       const inspect = {
         Name: name,
@@ -88,9 +86,8 @@ interface Item {
 }
 
 function summarise(type: string, items: readonly Item[]): DiskUsage {
-  const bytes = (some: readonly Item[]): number => some.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const unused = items.filter(({ isUsed }) => !isUsed);
-  return { type, count: items.length, active: items.length - unused.length, sizeBytes: bytes(items), unusedBytes: bytes(unused) };
+  return { type, count: items.length, active: items.length - unused.length, sizeBytes: totalBytes(items), unusedBytes: totalBytes(unused) };
 }
 
 export function diskUsageOf(call: DockerCall): readonly DiskUsage[] {

@@ -1,6 +1,5 @@
 // Connections on Docker's networks. Containers reach each other only on a network that they share, and by name only on a user-defined one.
 import type { Context } from '../../kernel/actor.ts';
-import { containsAddress } from '../../net/addresses.ts';
 import { isAddress } from '../../net/names.ts';
 import { externalHostHint, siteNamed } from '../../net/sites.ts';
 import { cniId } from '../../wire/actors.ts';
@@ -15,21 +14,24 @@ import { listenerOf } from '../../node/runtime/serving.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { dockerContainers } from './call.ts';
 import type { FoundContainer } from './call.ts';
-import { containerAt, interfacesOf, networksOf } from './network.ts';
+import { containerAt, interfacesOf, networkAt } from './network.ts';
 import type { Interface } from './network.ts';
 import type { DockerDial } from '../../node/runtime/docker-state.ts';
+import { shortId } from './text.ts';
 
 const BRIDGE_US = 100;
 
-function respond({ requestId, dial }: NetDial, result: Partial<DialResult> & Pick<DialResult, 'outcome'>, ctx: Context): void {
+type Result = Partial<DialResult> & Pick<DialResult, 'outcome'>;
+
+export function respond({ requestId, dial }: NetDial, result: Result, ctx: Context, delayUs = BRIDGE_US): void {
   const defaults = { name: dial.host, addresses: [], missing: '', secure: false, text: '' };
   const response: NetDialResponse = { type: 'net-dial-response', requestId, ...defaults, ...result };
-  ctx.after(result.outcome === 'timeout' ? dial.timeoutUs : BRIDGE_US, response);
+  ctx.after(result.outcome === 'timeout' ? dial.timeoutUs : delayUs, response);
 }
 
 /** The names by which Docker's DNS server knows a container on a user-defined network. */
 export const dnsNamesOf = ({ id, spec, record }: FoundContainer, aliases: readonly string[]): readonly string[] => [
-  ...new Set([spec.name, ...aliases, id.slice(0, 12), record.config.hostname]),
+  ...new Set([spec.name, ...aliases, shortId(id), record.config.hostname]),
 ];
 
 /** Looks a name up on the first of a container's networks that knows it. Several containers can share an alias. */
@@ -64,7 +66,7 @@ function leave(state: RuntimeState, request: NetDial, host: string, ctx: Context
 /** `own` is undefined for a connection from the node, which is on every bridge. */
 function connect(state: RuntimeState, own: readonly Interface[] | undefined, request: NetDial, address: string, ctx: Context): void {
   const addresses = [address];
-  const network = networksOf(state).find(({ subnet }) => subnet !== '' && containsAddress(subnet, address));
+  const network = networkAt(state, address);
   const client = own ? own.find((each) => each.network.name === network?.name)?.ip : network?.gateway;
   if (client === undefined && own?.every((each) => each.network.isInternal))
     return respond(request, { outcome: 'refused', addresses, text: NETWORK_UNREACHABLE }, ctx);

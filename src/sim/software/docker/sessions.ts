@@ -175,8 +175,6 @@ export function endSessionOf(state: RuntimeState, client: number, ctx: Context):
     scheduleExit(state, record.container.id, EXIT_CODE_SIGINT, 0, ctx);
 }
 
-export const interruptSession = (call: DockerCall): void => endSessionOf(call.state, clientOf(call), call.ctx);
-
 /** Passes a login's input to the container that it is attached to. Returns false if the input is for the login's own shell. */
 export function forwardInput(state: RuntimeState, { requestId, text, end }: LoginInput, ctx: Context): boolean {
   const session = sessionOf(state, requestId);

@@ -1,6 +1,7 @@
 // kubeadm's command line. Every command and flag of the real kubeadm takes effect or says that it is not simulated.
 import { parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
 import { COBRA_SYNTAX, parseGoFlags } from '../../../go/flags.ts';
+import { exitCodeOf } from '../system/command.ts';
 import { goesOnWith, leaveOut, noEffect } from '../system/hints.ts';
 import { isContainerdSocket } from '../system/kubelet-start.ts';
 import { exitWith, warn } from '../system/output.ts';
@@ -13,7 +14,7 @@ import { init } from './init.ts';
 import { join } from './join.ts';
 import { version } from './version.ts';
 import { reset } from './reset.ts';
-import { KubeadmError, Run, exitCodeOf } from './run.ts';
+import { KubeadmError, Run } from './run.ts';
 import { token } from './tokens.ts';
 
 /** The lists of flags are separated by spaces. */

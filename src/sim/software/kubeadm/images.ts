@@ -1,10 +1,10 @@
 // The images of the control plane, and `kubeadm config images`.
 import { pulledImage } from '../../../catalog/images/registry.ts';
+import { callService } from '../system/command.ts';
 import { goesOnWith, alternativeHint } from '../system/hints.ts';
 import { warn } from '../system/output.ts';
 import { ETCD_VERSION } from '../system/etcdctl.ts';
-import { sendServiceRequest } from '../../node/machine/services.ts';
-import { KubeadmError, Suspended, VERSION } from './run.ts';
+import { KubeadmError, VERSION } from './run.ts';
 import type { Run } from './run.ts';
 
 export const DEFAULT_REPOSITORY = 'registry.k8s.io';
@@ -48,8 +48,7 @@ export const listImages = (run: Run): void => run.print(...imagesOf(run));
 export function pullImages(run: Run): void {
   for (const image of imagesOf(run)) {
     if (!run.process.machine.node?.services.containerd.isActive) throw new KubeadmError('container runtime is not running');
-    const result = sendServiceRequest(run.process, { to: 'containerd', request: { type: 'cri-pull-image', requestId: 0, image } });
-    if (!result) throw new Suspended();
+    const result = callService(run.process, { to: 'containerd', request: { type: 'cri-pull-image', requestId: 0, image } });
     if (result.outcome !== 'answered') throw new KubeadmError(`failed to pull image "${image}": ${result.text}`);
     run.print(`[config/images] Pulled ${image}`);
   }

@@ -7,6 +7,7 @@ import { PKI } from '../system/certificates.ts';
 import { resolveHost } from '../system/disk.ts';
 import { leaveOut, alternativeHint } from '../system/hints.ts';
 import { API_PORT } from '../bare-machine/settings.ts';
+import { overlaps } from '../system/subnets.ts';
 import { DEFAULT_REPOSITORY, repositoryOf } from './images.ts';
 import type { PlaneSettings } from './manifests.ts';
 import { KubeadmError } from './run.ts';
@@ -34,8 +35,7 @@ function podCidrProblem(cidr: string, taken: readonly string[]): string | undefi
   if (!range || cidr.split(/[./]/).some((part) => Number(part) > 255)) return "couldn't parse subnet; expected one such as 10.244.0.0/16";
   if (range.prefix > NODE_MASK)
     return `the size of podSubnet with mask ${range.prefix} is smaller than the size of node subnet with mask 24`;
-  const baseOf = (text: string): string => text.split('/')[0] ?? '';
-  const overlap = taken.find((each) => containsAddress(cidr, baseOf(each)) || containsAddress(each, baseOf(cidr)));
+  const overlap = taken.find((each) => overlaps(cidr, each));
   return overlap && `${OVERLAPS} ${overlap}`;
 }
 

@@ -24,54 +24,39 @@ const CPU_REQUESTS: Readonly<Record<PlaneComponent, string>> = {
   'kube-scheduler': '100m',
 };
 
+/** Returns a component's flags in alphabetical order, without dashes. */
 export function flagsOf(component: PlaneComponent, { address, podCidr, serviceCidr }: Networks): readonly string[] {
-  const client = (name: string): readonly string[] => [
-    'bind-address=127.0.0.1',
-    `kubeconfig=/etc/kubernetes/${name}.conf`,
-    'leader-elect=true',
-  ];
-  switch (component) {
-    case 'etcd':
-      return [`advertise-client-urls=https://${address}:2379`, `data-dir=${ETCD_DATA}`, 'listen-client-urls=https://127.0.0.1:2379'];
-    case 'kube-apiserver':
-      return [
-        `advertise-address=${address}`,
-        'authorization-mode=Node,RBAC',
-        'client-ca-file=/etc/kubernetes/pki/ca.crt',
-        'enable-bootstrap-token-auth=true',
-        'etcd-servers=https://127.0.0.1:2379',
-        `secure-port=${API_PORT}`,
-        `service-cluster-ip-range=${serviceCidr}`,
-      ];
-    case 'kube-controller-manager':
-      return [...(podCidr === '' ? [] : ['allocate-node-cidrs=true', `cluster-cidr=${podCidr}`]), ...client('controller-manager')];
-    case 'kube-scheduler':
-      return client('scheduler');
-  }
-}
-
-/** Adds the flags that name certificates, which the components check. */
-export function allFlagsOf(component: PlaneComponent, networks: Networks): readonly string[] {
-  const added = {
+  const client = ['bind-address=127.0.0.1', `kubeconfig=/etc/kubernetes/${component.replace('kube-', '')}.conf`, 'leader-elect=true'];
+  const serviceRange = `service-cluster-ip-range=${serviceCidr}`;
+  const podRange = podCidr === '' ? [] : ['allocate-node-cidrs=true', `cluster-cidr=${podCidr}`];
+  return {
     etcd: [
+      `advertise-client-urls=https://${address}:2379`,
       `cert-file=${PKI}/etcd/server.crt`,
       'client-cert-auth=true',
+      `data-dir=${ETCD_DATA}`,
       `key-file=${PKI}/etcd/server.key`,
-      `listen-client-urls=https://127.0.0.1:2379,https://${networks.address}:2379`,
+      `listen-client-urls=https://127.0.0.1:2379,https://${address}:2379`,
       `trusted-ca-file=${PKI}/etcd/ca.crt`,
     ],
     'kube-apiserver': [
+      `advertise-address=${address}`,
       'allow-privileged=true',
+      'authorization-mode=Node,RBAC',
+      `client-ca-file=${PKI}/ca.crt`,
+      'enable-bootstrap-token-auth=true',
       `etcd-cafile=${PKI}/etcd/ca.crt`,
       `etcd-certfile=${PKI}/apiserver-etcd-client.crt`,
       `etcd-keyfile=${PKI}/apiserver-etcd-client.key`,
+      'etcd-servers=https://127.0.0.1:2379',
+      `secure-port=${API_PORT}`,
+      serviceRange,
       `tls-cert-file=${PKI}/apiserver.crt`,
       `tls-private-key-file=${PKI}/apiserver.key`,
     ],
-    'kube-controller-manager': [`service-cluster-ip-range=${networks.serviceCidr}`, 'use-service-account-credentials=true'],
-    'kube-scheduler': [],
-  }[component];
-  return [...new Map([...flagsOf(component, networks), ...added].map((flag) => [flag.replace(/=.*/, ''), flag])).values()].sort();
+    'kube-controller-manager': [...podRange, ...client, serviceRange, 'use-service-account-credentials=true'],
+    'kube-scheduler': client,
+  }[component].sort();
 }
 
 /** The host paths that each component mounts, by volume name. */
@@ -98,7 +83,7 @@ function volumesOf(component: PlaneComponent): string {
 }
 
 export function staticPodManifest(component: PlaneComponent, settings: PlaneSettings): string {
-  return podManifest(component, settings.repository, allFlagsOf(component, settings), mountsOf(component)) + volumesOf(component);
+  return podManifest(component, settings.repository, flagsOf(component, settings), mountsOf(component)) + volumesOf(component);
 }
 
 export const podManifest = (

@@ -1,8 +1,9 @@
 // kubeadm reset: reverts what init or join did to a machine.
 import { STATIC_PODS } from '../../node/machine/paths.ts';
 import { KUBELET_KUBECONFIG } from '../bare-machine/settings.ts';
+import { Suspended } from '../system/command.ts';
 import { KUBECONFIGS } from './init.ts';
-import { KubeadmError, Suspended } from './run.ts';
+import { KubeadmError } from './run.ts';
 import type { Run } from './run.ts';
 
 const DIRECTORIES = [`/${STATIC_PODS}`, '/var/lib/kubelet', '/etc/kubernetes/pki'];

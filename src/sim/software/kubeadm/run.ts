@@ -1,40 +1,27 @@
 // One run of kubeadm: its output, its files and its requests. A pending request or an error ends the evaluation by throwing.
 import type { LenientLine } from '../../../go/flag-lists.ts';
+import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { DialResult } from '../../wire/network.ts';
 import type { ApiCall, BareMachine, SetupCall, SetupEvent, SetupEventCode, WaitTarget } from '../../wire/setup.ts';
-import { exitWith } from '../system/output.ts';
-import { sendServiceRequest } from '../../node/machine/services.ts';
+import { CliError, callService } from '../system/command.ts';
+import { joinLines } from '../system/output.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
-import { callMachine, machineOf } from '../bare-machine/programs/call.ts';
+import { machineOf } from '../bare-machine/programs/call.ts';
 import { parseGoDuration } from '../../../go/duration.ts';
 import { processDisk, type Disk } from '../system/disk.ts';
 
-export const VERSION = 'v1.36.2';
+export const VERSION = KUBELET_VERSION;
 
-/** The process waits for a response, or was interrupted. It is evaluated again when the response arrives. */
-export class Suspended extends Error {}
-export class KubeadmError extends Error {}
-
-/** Runs a command, and prints the error that ends it. */
-export function exitCodeOf(process: ProgramProcess, command: () => void): number {
-  try {
-    command();
-  } catch (error) {
-    if (error instanceof KubeadmError) return exitWith(process, `error: ${error.message}`, 1);
-    if (!(error instanceof Suspended)) throw error;
+export class KubeadmError extends CliError {
+  constructor(message: string) {
+    super(`error: ${message}`);
   }
-  return 0;
 }
 
 export interface ApiResult<T> {
   readonly code: number;
   readonly body: T & { readonly message?: string };
-}
-
-function resultOf(result: DialResult | undefined): DialResult {
-  if (!result) throw new Suspended();
-  return result;
 }
 
 export class Run {
@@ -72,7 +59,7 @@ export class Run {
   }
 
   print(...lines: readonly string[]): void {
-    this.process.emit(lines.map((line) => `${line}\n`).join(''));
+    this.process.emit(joinLines(lines));
   }
 
   exists(path: string): boolean {
@@ -85,11 +72,11 @@ export class Run {
   }
 
   call(call: SetupCall): DialResult {
-    return resultOf(callMachine(this.process, call));
+    return callService(this.process, { to: 'setup', call });
   }
 
   systemctl(verb: 'start' | 'stop', service: ServiceName): void {
-    resultOf(sendServiceRequest(this.process, { to: 'systemd', verb, service }));
+    callService(this.process, { to: 'systemd', verb, service });
   }
 
   record(code: SetupEventCode, params: SetupEvent['params'] = {}): void {

@@ -2,6 +2,7 @@
 import { latin1Text } from '../../../base/base64.ts';
 import { SECOND_US, formatTime, parseTime } from '../../../base/time.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
+import { invalidArgument } from '../../../go/flags.ts';
 import type { Secret } from '../../api/generated/types.ts';
 import { SECRETS } from '../../api/resources.ts';
 import { API_PORT } from '../bare-machine/settings.ts';
@@ -37,7 +38,7 @@ export function ttlOf(run: Run, flag: string): number {
   const text = run.args.value(flag);
   if (text === undefined) return DEFAULT_TTL_US;
   const ttlUs = run.parseDurationUs(text);
-  if (ttlUs === undefined) throw new KubeadmError(`invalid argument "${text}" for "--${flag}" flag: expected a duration such as 2h`);
+  if (ttlUs === undefined) throw new KubeadmError(invalidArgument(text, `--${flag}`, 'expected a duration such as 2h'));
   return ttlUs;
 }
 

@@ -1,16 +1,16 @@
 // crictl: queries a node's container runtime directly, bypassing the kubelet.
 import { parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
 import { alignCells } from '../../../go/tab-writer.ts';
-import { formatMicroTime } from '../../../base/time.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from '../../node/machine/paths.ts';
+import { sendServiceRequest } from '../../node/machine/services.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
-import type { DialResult, NodeCommand } from '../../wire/network.ts';
 import type { ProgramProcess, ServicesView } from '../../linux/process.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
-import { sendServiceRequest } from '../../node/machine/services.ts';
-import { formatAge, formatSize } from './human-units.ts';
+import { CliError, callService, exitCodeOf } from './command.ts';
+import { formatAge, formatSize, formatTimestamp } from './human-units.ts';
 import { parseDurationUs } from '../../linux/durations.ts';
+import { exitWith, joinLines } from './output.ts';
 
 const ID_LENGTH = 13;
 const TABLE_STYLE = { minWidth: 20, padding: 3 };
@@ -19,7 +19,7 @@ const VALUE_FLAGS = 'o|output= name= namespace= pod= state= last= tail= since= t
 const SHORTHANDS = 'p|pod= s|state= n|last= t|timeout=';
 const RUNTIME_DOWN = `validate service connection: validate CRI v1 runtime API for endpoint "unix://${CRI_SOCKET}": ${CRI_DOWN}`;
 
-type Command = (args: LenientLine, node: ServicesView, process: ProgramProcess) => number;
+type Command = (args: LenientLine, node: ServicesView, process: ProgramProcess) => void;
 
 export function crictl(given: readonly string[], process: ProgramProcess): number {
   const args = parseLeniently(given, given.includes('logs') ? VALUE_FLAGS : `${VALUE_FLAGS} ${SHORTHANDS}`);
@@ -27,17 +27,15 @@ export function crictl(given: readonly string[], process: ProgramProcess): numbe
   const [name = ''] = args.words;
   const command = COMMANDS[name];
   const isOther = command !== inspect && (args.value('o', 'output') ?? 'table') !== 'table';
-  if (!node || !command || isOther) {
-    process.emit(`crictl: Wheelhouse does not simulate ${isOther ? '--output' : name === '' ? 'its help' : name}\n`, 'err');
-    return 1;
-  }
-  return node.services.containerd.isActive ? command(args, node, process) : fatal(process, RUNTIME_DOWN);
+  if (!node || !command || isOther)
+    return exitWith(process, `crictl: Wheelhouse does not simulate ${isOther ? '--output' : name === '' ? 'its help' : name}`, 1);
+  return exitCodeOf(process, () => {
+    if (!node.services.containerd.isActive) throw fatal(RUNTIME_DOWN);
+    command(args, node, process);
+  });
 }
 
-function fatal(process: ProgramProcess, message: string): number {
-  process.emit(`FATA[0000] ${message} \n`, 'err');
-  return 1;
-}
+const fatal = (message: string): CliError => new CliError(`FATA[0000] ${message} `);
 
 // ---- lists ----
 
@@ -59,10 +57,20 @@ function newest<T extends RuntimeContainer | RuntimeSandbox>(all: readonly T[], 
   return all.toSorted((a, b) => b.createdUnixUs - a.createdUnixUs).slice(0, count);
 }
 
-function table(process: ProgramProcess, args: LenientLine, ids: readonly string[], rows: readonly (readonly string[])[]): number {
-  const lines = args.has('q', 'quiet') ? ids : alignCells(rows, TABLE_STYLE);
-  process.emit(lines.map((line) => `${line}\n`).join(''));
-  return 0;
+/** Prints a row for each item, or with `--quiet` its id. */
+function printTable<T extends { readonly id: string }>(
+  process: ProgramProcess,
+  args: LenientLine,
+  items: readonly T[],
+  titles: readonly string[],
+  rowOf: (item: T) => readonly string[],
+): void {
+  const lines = args.has('q', 'quiet') ? items.map(({ id }) => id) : alignCells([titles, ...items.map(rowOf)], TABLE_STYLE);
+  process.emit(joinLines(lines));
+}
+
+function commonCells({ createdUnixUs, state, name }: RuntimeContainer | RuntimeSandbox, process: ProgramProcess): readonly string[] {
+  return [formatAge(process, createdUnixUs), STATES[state], name];
 }
 
 const ps: Command = (args, { containers, sandboxes }, process) => {
@@ -76,30 +84,12 @@ const ps: Command = (args, { containers, sandboxes }, process) => {
       matches(args.value('namespace'), podOf(each)?.namespace ?? '') &&
       each.sandboxId.startsWith(args.value('p', 'pod') ?? ''),
   );
-  const shown = newest(found, args);
-  const rows = shown.map((each) => {
-    const { id, imageRef, createdUnixUs, state, name, attempt, sandboxId } = each;
-    const { name: pod = 'unknown', namespace = 'unknown' } = podOf(each) ?? {};
-    const [container, image, sandbox] = [id, digestOf(imageRef), sandboxId].map((text) => truncateId(text, args));
-    return [
-      container ?? '',
-      image ?? '',
-      formatAge(process, createdUnixUs),
-      STATES[state],
-      name,
-      String(attempt),
-      sandbox ?? '',
-      pod,
-      namespace,
-    ];
-  });
   const titles = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'];
-  return table(
-    process,
-    args,
-    shown.map(({ id }) => id),
-    [titles, ...rows],
-  );
+  printTable(process, args, newest(found, args), titles, (each) => {
+    const { name: pod = 'unknown', namespace = 'unknown' } = podOf(each) ?? {};
+    const ids = [each.id, digestOf(each.imageRef)].map((id) => truncateId(id, args));
+    return [...ids, ...commonCells(each, process), String(each.attempt), truncateId(each.sandboxId, args), pod, namespace];
+  });
 };
 
 const pods: Command = (args, { sandboxes }, process) => {
@@ -113,60 +103,44 @@ const pods: Command = (args, { sandboxes }, process) => {
       id.startsWith(args.value('id') ?? '') &&
       (wanted === undefined || STATES[state].toLowerCase() === wanted),
   );
-  const shown = newest(found, args);
-  const rows = shown.map(({ id, createdUnixUs, state, name, namespace, attempt }) => [
-    truncateId(id, args),
-    formatAge(process, createdUnixUs),
-    STATES[state],
-    name,
-    namespace,
-    String(attempt),
+  const titles = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'];
+  printTable(process, args, newest(found, args), titles, (each) => [
+    truncateId(each.id, args),
+    ...commonCells(each, process),
+    each.namespace,
+    String(each.attempt),
     '(default)',
   ]);
-  const titles = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'];
-  return table(
-    process,
-    args,
-    shown.map(({ id }) => id),
-    [titles, ...rows],
-  );
 };
 
 const images: Command = (args, { images: all }, process) => {
   const shown = all
-    .map(({ ref, names, sizeBytes }) => ({ id: digestOf(ref), name: names.find((name) => !name.includes('@')) ?? '', sizeBytes }))
+    .map(({ ref, names, sizeBytes }) => ({
+      id: `sha256:${digestOf(ref)}`,
+      name: names.find((name) => !name.includes('@')) ?? '',
+      sizeBytes,
+    }))
     .filter(({ name }) => name.includes(args.words[1] ?? ''))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const rows = shown.map(({ id, name, sizeBytes }) => {
+  printTable(process, args, shown, ['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ({ id, name, sizeBytes }) => {
     const colon = name.lastIndexOf(':');
-    return [name.slice(0, colon), name.slice(colon + 1), truncateId(id, args), formatSize(sizeBytes)];
+    return [name.slice(0, colon), name.slice(colon + 1), truncateId(digestOf(id), args), formatSize(sizeBytes)];
   });
-  return table(
-    process,
-    args,
-    shown.map(({ id }) => `sha256:${id}`),
-    [['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows],
-  );
 };
 
 // ---- one container ----
 
-/** Finds a container by ID prefix. Prints an error if the ID is empty or unknown. */
-function findContainer(args: LenientLine, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
-  const word = args.words[at] ?? '';
-  const found = word === '' ? undefined : containers.find(({ id }) => id.startsWith(word));
-  if (word === '') fatal(process, 'ID cannot be empty');
-  else if (!found) fatal(process, `rpc error: code = NotFound desc = an error occurred when try to find container "${word}": not found`);
+/** Finds a container by ID prefix. */
+function findContainer({ containers }: ServicesView, word = ''): RuntimeContainer {
+  if (word === '') throw fatal('ID cannot be empty');
+  const found = containers.find(({ id }) => id.startsWith(word));
+  if (!found) throw fatal(`rpc error: code = NotFound desc = an error occurred when try to find container "${word}": not found`);
   return found;
 }
 
 const logs: Command = (args, node, process) => {
-  const container = findContainer(args, node, process);
-  if (!container) return 1;
-  if (args.has('f', 'follow')) {
-    process.emit('crictl: Wheelhouse does not simulate logs --follow; use kubectl logs -f\n', 'err');
-    return 1;
-  }
+  const container = findContainer(node, args.words[1]);
+  if (args.has('f', 'follow')) throw new CliError('crictl: Wheelhouse does not simulate logs --follow; use kubectl logs -f');
   const tail = args.value('tail');
   const since = args.value('since');
   const options = {
@@ -175,20 +149,17 @@ const logs: Command = (args, node, process) => {
     tailLines: tail === undefined || Number(tail) < 0 ? undefined : Number(tail),
     sinceSeconds: since === undefined ? 0 : (parseDurationUs(since) ?? 0) / 1_000_000,
   };
-  process.emit(sendServiceRequest(process, { to: 'logs', containerId: container.id, options })?.text ?? '');
-  return 0;
+  process.emit(callService(process, { to: 'logs', containerId: container.id, options }).text);
 };
 
 const inspect: Command = (args, node, process) => {
-  const container = findContainer(args, node, process);
-  if (!container) return 1;
+  const container = findContainer(node, args.words[1]);
   const { id, sandboxId, podUid, name, attempt, image, imageRef, state, pid, exitCode, reason, message } = container;
   const pod = node.sandboxes.find((each) => each.id === sandboxId);
-  const timeOf = (unixUs: number): string => (unixUs === 0 ? '0001-01-01T00:00:00Z' : formatMicroTime(unixUs));
   const status = {
-    createdAt: timeOf(container.createdUnixUs),
+    createdAt: formatTimestamp(container.createdUnixUs),
     exitCode,
-    finishedAt: timeOf(container.finishedUnixUs),
+    finishedAt: formatTimestamp(container.finishedUnixUs),
     id,
     image: { image, userSpecifiedImage: image },
     imageRef,
@@ -202,68 +173,53 @@ const inspect: Command = (args, node, process) => {
     message,
     metadata: { attempt, name },
     reason,
-    startedAt: timeOf(container.startedUnixUs),
+    startedAt: formatTimestamp(container.startedUnixUs),
     state,
   };
   process.emit(`${JSON.stringify({ info: { pid, sandboxID: sandboxId }, status }, undefined, 2)}\n`);
-  return 0;
 };
 
 // ---- mutating commands ----
 
-type Request = Extract<NodeCommand, { readonly to: 'containerd' }>['request'];
-const call = (process: ProgramProcess, request: Request): DialResult | undefined =>
-  sendServiceRequest(process, { to: 'containerd', request });
-
 /** Runs an action on each argument and prints the argument as it was typed. */
 function forEachArgument(
-  args: LenientLine,
+  { words: [, first = '', ...others] }: LenientLine,
   node: ServicesView,
   process: ProgramProcess,
-  act: (container: RuntimeContainer, word: string) => DialResult | number | undefined,
-): number {
-  for (let at = 1; at < Math.max(2, args.words.length); at++) {
-    const container = findContainer(args, node, process, at);
-    if (!container) return 1;
-    const word = args.words[at] ?? '';
-    const done = act(container, word);
-    if (typeof done === 'number') return done;
-    if (!done) return 0;
+  act: (container: RuntimeContainer, word: string) => void,
+): void {
+  for (const word of [first, ...others]) {
+    act(findContainer(node, word), word);
     process.emit(`${word}\n`);
   }
-  return 0;
 }
 
-const stopRequest = ({ id }: RuntimeContainer, seconds: number): Request => ({
-  type: 'cri-stop-container',
-  requestId: 0,
-  containerId: id,
-  timeoutSeconds: seconds,
-});
+function stopContainer(process: ProgramProcess, { id }: RuntimeContainer, timeoutSeconds: number): void {
+  callService(process, { to: 'containerd', request: { type: 'cri-stop-container', requestId: 0, containerId: id, timeoutSeconds } });
+}
 
 const stop: Command = (args, node, process) =>
-  forEachArgument(args, node, process, (container) => call(process, stopRequest(container, Number(args.value('t', 'timeout') ?? 0))));
+  forEachArgument(args, node, process, (container) => stopContainer(process, container, Number(args.value('t', 'timeout') ?? 0)));
 
 const rm: Command = (args, node, process) =>
   forEachArgument(args, node, process, (container, word) => {
     if (container.state === 'CONTAINER_RUNNING') {
-      if (!args.has('f', 'force')) return fatal(process, `container "${word}" is running, please stop it first`);
-      if (!call(process, stopRequest(container, 0))) return undefined;
+      if (!args.has('f', 'force')) throw fatal(`container "${word}" is running, please stop it first`);
+      stopContainer(process, container, 0);
       process.emit(`${word}\n`);
     }
-    return call(process, { type: 'cri-remove-container', requestId: 0, containerId: container.id });
+    callService(process, { to: 'containerd', request: { type: 'cri-remove-container', requestId: 0, containerId: container.id } });
   });
 
 const pull: Command = (args, _, process) => {
   const image = args.words[1] ?? '';
-  if (image === '') return fatal(process, 'image name cannot be empty');
-  const pulled = call(process, { type: 'cri-pull-image', requestId: 0, image });
-  if (pulled?.outcome === 'refused') return fatal(process, `pulling image: ${pulled.text}`);
+  if (image === '') throw fatal('image name cannot be empty');
+  const pulled = sendServiceRequest(process, { to: 'containerd', request: { type: 'cri-pull-image', requestId: 0, image } });
+  if (pulled?.outcome === 'refused') throw fatal(`pulling image: ${pulled.text}`);
   const reference = parseImage(image);
   const name = typeof reference === 'string' ? '' : reference.familiar;
   const found = process.machine.node?.images.find(({ names }) => names.includes(name));
   if (found) process.emit(`Image is up to date for sha256:${digestOf(found.ref)}\n`);
-  return 0;
 };
 
 const COMMANDS: Readonly<Record<string, Command>> = { ps, pods, images, image: images, img: images, logs, inspect, stop, rm, pull };

@@ -2,14 +2,14 @@
 import { SECOND_US } from '../../../base/time.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
 import { flagList, parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
-import { COBRA_SYNTAX, parseGoFlags } from '../../../go/flags.ts';
+import { COBRA_SYNTAX, invalidArgument, parseGoFlags } from '../../../go/flags.ts';
 import type { EtcdCall, EtcdReading } from '../../wire/setup.ts';
 import { sendServiceRequest } from '../../node/machine/services.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
-import { ETCD_CA, certificateOf, identityIn, keyOf } from './certificates.ts';
+import { ETCD_CA, NO_TLS, UNTRUSTED_ETCD, certificateOf, identityIn, keyOf } from './certificates.ts';
 import { processDisk, resolveHost } from './disk.ts';
 import { goesOnWith, leaveOut, alternativeHint } from './hints.ts';
-import { exitWith, warn } from './output.ts';
+import { exitWith, joinLines, warn } from './output.ts';
 
 export const ETCD_VERSION = '3.6.8';
 const COMMAND_TIMEOUT_US = 5 * SECOND_US;
@@ -51,7 +51,7 @@ const printKeys: Printer = ({ entries, error }, { args, process }) => {
   const hasValues = !isOn(args, 'keys-only');
   if (hasValues && entries.length > 0) warn(process, goesOnWith('protobuf', 'JSON'));
   const lines = entries.flatMap(([key, value]) => (isOn(args, 'print-value-only') ? [value] : [key, value]));
-  process.emit(lines.map((line) => `${line}\n`).join(''));
+  process.emit(joinLines(lines));
   return 0;
 };
 
@@ -122,9 +122,8 @@ function fileError({ args, process }: Request): string | undefined {
 function handshakeError({ args, process, endpoint }: Request): string | undefined {
   const disk = processDisk(process);
   const [cacert, cert] = ['cacert', 'cert'].map((name) => disk.read(settingOf(args, process, name) ?? ''));
-  if (endpoint.startsWith('http:') || (!endpoint.startsWith('https:') && !cacert && !cert)) return 'error reading server preface: EOF';
-  if (cacert !== certificateOf(ETCD_CA) && !isOn(args, 'insecure-skip-tls-verify'))
-    return 'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  if (endpoint.startsWith('http:') || (!endpoint.startsWith('https:') && !cacert && !cert)) return NO_TLS;
+  if (cacert !== certificateOf(ETCD_CA) && !isOn(args, 'insecure-skip-tls-verify')) return UNTRUSTED_ETCD;
   if (identityIn(cert).startsWith(ETCD_CA)) return undefined;
   return `error reading server preface: remote error: tls: ${cert ? 'unknown certificate authority' : 'certificate required'}`;
 }
@@ -183,7 +182,7 @@ export function etcdctl(given: readonly string[], process: ProgramProcess): numb
     (endpoint.includes(',') ? `--endpoints=${endpoint}` : undefined);
   if (unknown !== undefined) return exitWith(process, `etcdctl: ${leaveOut(unknown)}`, 1);
   const invalid = ['limit', 'rev'].find((name) => !/^\d+$/.test(args.value(name) ?? '0'));
-  if (invalid) return exitWith(process, `Error: invalid argument "${args.value(invalid)}" for "--${invalid}" flag`, 1);
+  if (invalid) return exitWith(process, `Error: ${invalidArgument(args.value(invalid) ?? '', `--${invalid}`)}`, 1);
   if (command === 'get' && args.words.length < 2)
     return exitWith(process, 'Error: get command needs one argument as key and an optional argument as range_end', 128);
   const request = { args, process, endpoint, isTable: format === 'table' };

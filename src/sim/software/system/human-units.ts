@@ -1,5 +1,5 @@
-// Sizes and ages as `docker` and `crictl` list them.
-import { SECOND_US } from '../../../base/time.ts';
+// Sizes, times and ages as `docker` and `crictl` list them.
+import { SECOND_US, formatMicroTime } from '../../../base/time.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 
 const SIZE_UNITS = [
@@ -12,6 +12,9 @@ export function formatSize(sizeBytes: number): string {
   const [unitBytes, unit] = SIZE_UNITS.find(([least]) => sizeBytes >= least) ?? [1, 'B'];
   return `${Number((sizeBytes / unitBytes).toPrecision(3))}${unit}`;
 }
+
+/** Formats a time for `inspect`. 0 gives Go's zero time. */
+export const formatTimestamp = (unixUs: number): string => (unixUs === 0 ? '0001-01-01T00:00:00Z' : formatMicroTime(unixUs));
 
 const HOUR_S = 3600;
 /** From hours on, an age is rounded to the nearest hour before it is counted. */

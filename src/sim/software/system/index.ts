@@ -2,13 +2,12 @@
 // first login.
 import type { Body, Context } from '../../kernel/actor.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
+import type { Receive } from '../machines.ts';
 import { installFiles, loadSettings } from './boot.ts';
 import { applyKubeletStart, restartKubelet } from './kubelet-service.ts';
 import type { KubeletRestart } from './kubelet-service.ts';
 import { planKubeletStart } from './kubelet-start.ts';
 import { NODE_PROGRAMS } from './programs.ts';
-
-type Receive = (state: RuntimeState, message: Body, ctx: Context) => void;
 
 /** Handles a message to the runtime of a node. `receive` is the ordinary handler. */
 export function receiveOnNode(state: RuntimeState, message: Body, ctx: Context, receive: Receive): void {

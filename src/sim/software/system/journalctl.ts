@@ -4,6 +4,7 @@ import type { Args } from '../../../shell/programs/args.ts';
 import { formatDate, parseTime } from '../../../base/time.ts';
 import type { JournalLine, ProgramProcess } from '../../linux/process.ts';
 import { sendServiceRequest } from '../../node/machine/services.ts';
+import { exitWith } from './output.ts';
 
 interface JournalFilter {
   /** Empty selects all units. */
@@ -70,10 +71,8 @@ export function journalctl(given: readonly string[], process: ProgramProcess): n
   const nowUnixUs = process.startedUnixUs + process.nowUs;
   const [since, until, grep] = [args.value('S', 'since'), args.value('U', 'until'), args.value('g', 'grep')];
   for (const text of [since, until])
-    if (text !== undefined && parseJournalTime(text, nowUnixUs) === undefined) {
-      process.emit(`Failed to parse timestamp: ${text}\n`, 'err');
-      return 1;
-    }
+    if (text !== undefined && parseJournalTime(text, nowUnixUs) === undefined)
+      return exitWith(process, `Failed to parse timestamp: ${text}`, 1);
   const wanted: JournalFilter = {
     units: args.all('u', 'unit').map((unit) => unit.replace(/\.service$/, '')),
     last: countOf(args),

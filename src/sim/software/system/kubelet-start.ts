@@ -1,11 +1,12 @@
 // Decides how the kubelet's start ends, from its unit, flags, configuration file and kubeconfig.
 import { parseComponentLine } from '../../../go/flag-lists.ts';
+import { invalidArgument } from '../../../go/flags.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isAddress } from '../../net/names.ts';
 import { clusterDnsOf, internalIpOf } from '../../node/args.ts';
 import type { KubeletSettings } from '../../node/args.ts';
 import { MACHINE_DNS } from '../../node/etc-files.ts';
-import { CRI_SOCKET, STATIC_PODS } from '../../node/machine/paths.ts';
+import { CRI_DOWN, CRI_SOCKET, STATIC_PODS } from '../../node/machine/paths.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { absolute } from '../../linux/files.ts';
 import { machineDisk } from './disk.ts';
@@ -35,7 +36,7 @@ function flagError(flags: Values, positional: readonly string[]): string | undef
   const invalid = Object.entries({ 'max-pods': /^-?\d+$/, 'fail-swap-on': /^(?:true|false)$/ }).find(
     ([name, pattern]) => flags.has(name) && !pattern.test(flags.get(name) ?? ''),
   )?.[0];
-  if (invalid) return `failed to parse kubelet flag: invalid argument "${flags.get(invalid)}" for "--${invalid}" flag`;
+  if (invalid) return `failed to parse kubelet flag: ${invalidArgument(flags.get(invalid) ?? '', `--${invalid}`)}`;
   return positional[0] === undefined ? undefined : `unknown command ${positional[0]}`;
 }
 
@@ -54,18 +55,19 @@ function loadConfig(disk: Disk, path: string | undefined): KubeletConfig | strin
 
 function valueError(disk: Disk, values: Values): string | undefined {
   const missing = (field: string): string | undefined => [values.get(field)].find((path) => path && !disk.has(path));
-  const [ca, tls] = [missing(CLIENT_CA), missing('tlsCertFile') ?? missing('tlsPrivateKeyFile')];
+  const tls = missing('tlsCertFile') ?? missing('tlsPrivateKeyFile');
   const caPath = values.get(CLIENT_CA) ?? '';
+  const caError = `failed to construct kubelet dependencies: unable to load client CA file ${caPath}`;
   const driver = values.get('cgroupDriver') || 'systemd';
   const endpoint = values.get('containerRuntimeEndpoint') || CRI_SOCKET;
   if (Number(values.get('maxPods')) < 0)
     return `failed to validate kubelet configuration, error: invalid configuration: maxPods (--max-pods) ${values.get('maxPods')} must not be a negative number`;
-  if (ca) return `failed to construct kubelet dependencies: unable to load client CA file ${ca}: ${noFile(ca)}`;
+  if (missing(CLIENT_CA)) return `${caError}: ${noFile(caPath)}`;
   if (caPath !== '' && disk.read(caPath)?.includes('BEGIN CERTIFICATE') === false)
-    return `failed to construct kubelet dependencies: unable to load client CA file ${caPath}: data does not contain any valid RSA or ECDSA certificates`;
+    return `${caError}: data does not contain any valid RSA or ECDSA certificates`;
   if (tls) return `failed to construct kubelet dependencies: ${noFile(tls)}`;
   if (!isContainerdSocket(endpoint))
-    return `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: no such file or directory"`;
+    return `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${CRI_DOWN.replace(CRI_SOCKET, () => endpoint.replace('unix://', ''))}`;
   return /^(?:systemd|cgroupfs)$/.test(driver) ? undefined : `failed to run Kubelet: invalid cgroup driver "${driver}"`;
 }
 

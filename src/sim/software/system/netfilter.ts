@@ -4,6 +4,7 @@ import type { RulesListing } from '../../wire/network.ts';
 import { noEffect } from './hints.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
 import { sendServiceRequest } from '../../node/machine/services.ts';
+import { exitWith, joinLines } from './output.ts';
 
 const ONLY_KUBE_PROXY = 'Wheelhouse lists only the rules of kube-proxy, not those of Docker, the firewall or the network plugin.';
 const ALL_CHAINS = ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'];
@@ -16,26 +17,20 @@ const BUILT_IN_CHAINS: ReadonlyMap<string, readonly string[]> = new Map([
   ['security', ['INPUT', 'FORWARD', 'OUTPUT']],
 ]);
 
-function fail(process: ProgramProcess, text: string): number {
-  process.emit(`${text}\n`, 'err');
-  return 1;
-}
-
-/** Fetches a listing from the node's network stack and passes it to `print`, which returns the exit code. */
-function withListing(tool: string, listing: RulesListing, process: ProgramProcess, print: (text: string) => number): number {
+/** Fetches a listing from the node's network stack and passes it to `print`, which may return an exit code. */
+function withListing(tool: string, listing: RulesListing, process: ProgramProcess, print: (text: string) => number | void): number {
   const result = sendServiceRequest(process, { to: 'netfilter', listing });
   if (!result) return 0;
   if (result.outcome === 'answered') {
-    const code = print(result.text);
+    const code = print(result.text) ?? 0;
     if (listing === 'iptables') process.note(ONLY_KUBE_PROXY);
     return code;
   }
-  return fail(process, `${tool}: this cluster has no kube-proxy; select a node or a Service on the page to see the rules it would write`);
-}
-
-function emit(process: ProgramProcess, text: string): number {
-  process.emit(text);
-  return 0;
+  return exitWith(
+    process,
+    `${tool}: this cluster has no kube-proxy; select a node or a Service on the page to see the rules it would write`,
+    1,
+  );
 }
 
 /** Returns one table of iptables-save's output, or '' if it has none of that name. */
@@ -44,16 +39,17 @@ const tableOf = (saved: string, name: string): string =>
 
 export function iptablesSave(given: readonly string[], process: ProgramProcess): number {
   const table = readArgs(given, 't', ['table']).value('t', 'table');
-  return withListing('iptables-save', 'iptables', process, (saved) => emit(process, table === undefined ? saved : tableOf(saved, table)));
+  return withListing('iptables-save', 'iptables', process, (saved) => process.emit(table === undefined ? saved : tableOf(saved, table)));
 }
 
 export function iptables(given: readonly string[], process: ProgramProcess): number {
   const args = readArgs(given, 't', ['table']);
   const isList = args.has('L', 'list');
-  if (!isList && !args.has('S', 'list-rules')) return fail(process, 'iptables: Wheelhouse simulates only -L and -S, which list rules');
+  if (!isList && !args.has('S', 'list-rules'))
+    return exitWith(process, 'iptables: Wheelhouse simulates only -L and -S, which list rules', 1);
   const table = args.value('t', 'table') ?? 'filter';
   const builtIn = BUILT_IN_CHAINS.get(table);
-  if (!builtIn) return fail(process, `iptables: table '${table}' does not exist`);
+  if (!builtIn) return exitWith(process, `iptables: table '${table}' does not exist`, 1);
   return withListing('iptables', 'iptables', process, (saved) => {
     const lines = tableOf(saved, table).split('\n');
     const [wanted] = args.words;
@@ -61,11 +57,11 @@ export function iptables(given: readonly string[], process: ProgramProcess): num
     const chains = [...declared].filter((chain) => wanted === undefined || chain === wanted);
     if (args.has('v', 'verbose')) process.note(noEffect('iptables -v'));
     const style = { isNumeric: args.has('n', 'numeric'), isNumbered: args.has('line-numbers', 'line') };
-    if (wanted !== undefined && chains.length === 0) return fail(process, 'iptables: No chain/target/match by that name.');
+    if (wanted !== undefined && chains.length === 0) return exitWith(process, 'iptables: No chain/target/match by that name.', 1);
     const rulesOf = (chain: string): readonly string[] => lines.filter((line) => line.startsWith(`-A ${chain} `));
-    if (isList) return emit(process, chains.map((chain) => listChain(chain, rulesOf(chain), lines, style)).join('\n'));
+    if (isList) return process.emit(chains.map((chain) => listChain(chain, rulesOf(chain), lines, style)).join('\n'));
     const declarations = chains.map((chain) => (isBuiltIn(chain) ? `-P ${chain} ACCEPT` : `-N ${chain}`));
-    return emit(process, [...declarations, ...chains.flatMap(rulesOf)].map((line) => `${line}\n`).join(''));
+    process.emit(joinLines([...declarations, ...chains.flatMap(rulesOf)]));
   });
 }
 
@@ -103,13 +99,13 @@ function listChain(chain: string, rules: readonly string[], all: readonly string
 export function ipvsadm(given: readonly string[], process: ProgramProcess): number {
   const args = readArgs(given, '', []);
   if (given.length > 0 && !args.has('L', 'list') && !args.has('l'))
-    return fail(process, 'ipvsadm: Wheelhouse simulates only -L, which lists virtual servers');
-  return withListing('ipvsadm', 'ipvs', process, (text) => emit(process, text));
+    return exitWith(process, 'ipvsadm: Wheelhouse simulates only -L, which lists virtual servers', 1);
+  return withListing('ipvsadm', 'ipvs', process, (text) => process.emit(text));
 }
 
 export function nft(given: readonly string[], process: ProgramProcess): number {
   const command = readArgs(given, '', []).words.join(' ');
   if (!/^list (?:ruleset|tables|table (?:ip )?kube-proxy)$/.test(command))
-    return fail(process, 'nft: Wheelhouse simulates only "list ruleset", "list tables" and "list table ip kube-proxy"');
-  return withListing('nft', 'nftables', process, (text) => emit(process, command === 'list tables' ? text.replace(/ \{[^]*/, '\n') : text));
+    return exitWith(process, 'nft: Wheelhouse simulates only "list ruleset", "list tables" and "list table ip kube-proxy"', 1);
+  return withListing('nft', 'nftables', process, (text) => process.emit(command === 'list tables' ? text.replace(/ \{[^]*/, '\n') : text));
 }

@@ -7,6 +7,8 @@ export function exitWith(process: ProgramProcess, line: string, code = 0): numbe
   return code;
 }
 
+export const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+
 /** Prints a line to stderr, and returns the exit code of a program that succeeds all the same. */
 export function warn(process: ProgramProcess, line: string): number {
   process.emit(`${line}\n`, 'err');

@@ -6,7 +6,7 @@ import type { ProgramProcess } from '../../linux/process.ts';
 import { readAll } from '../shell/text.ts';
 import { processDisk, settingLines } from './disk.ts';
 import { goesOnWith, leaveOut, noEffect } from './hints.ts';
-import { exitWith, warn } from './output.ts';
+import { exitWith, joinLines, warn } from './output.ts';
 
 const KUBERNETES = `${KUBELET_VERSION.slice(1)}-1.1`;
 const VERSIONS: ReadonlyMap<string, string> = new Map([
@@ -74,7 +74,7 @@ export function managePackages(name: string, given: readonly string[], process: 
 
 export function aptMark([verb = '--help', ...names]: readonly string[], process: ProgramProcess): number {
   const held = settingLines(processDisk(process).read(HELD));
-  const lines = (all: readonly string[]): string => [...new Set(all)].map((name) => `${name}\n`).join('');
+  const lines = (all: readonly string[]): string => joinLines([...new Set(all)]);
   const unknown = /^(?:hold|unhold|showhold)$/.test(verb) ? names.find((name) => !isInstalled(name)) : verb;
   if (unknown !== undefined) return exitWith(process, `apt-mark: ${leaveOut(unknown)}`, APT_FAILED);
   if (verb === 'showhold') process.emit(lines(held.toSorted()));

@@ -6,6 +6,7 @@ import { linesOf } from './journalctl.ts';
 import { SERVICES, sendServiceRequest } from '../../node/machine/services.ts';
 import type { NodeCommand } from '../../wire/network.ts';
 import type { ServiceName } from '../../wire/machine.ts';
+import { exitWith, warn } from './output.ts';
 
 /** systemctl's exit codes, inherited from init scripts. */
 const NOT_RUNNING = 3;
@@ -41,29 +42,16 @@ export function systemctl(given: readonly string[], process: ProgramProcess): nu
   const [verb = 'list-units', ...words] = args.words;
   if (verb === 'daemon-reload' || verb === 'reset-failed') return 0;
   const look = QUERY_VERBS[verb];
-  const orders = ACTIONS_BY_VERB[verb];
-  if (!look && !orders) return printAndExit(process, `systemctl: Wheelhouse does not simulate ${verb}`, 1);
+  const orders = ACTIONS_BY_VERB[verb] ?? [];
+  if (!look && orders.length === 0) return exitWith(process, `systemctl: Wheelhouse does not simulate ${verb}`, 1);
   if (words.length === 0)
-    return printAndExit(
-      process,
-      look && verb === 'status' ? 'systemctl: Wheelhouse does not simulate status without a unit' : 'Too few arguments.',
-      1,
-    );
+    return exitWith(process, verb === 'status' ? 'systemctl: Wheelhouse does not simulate status without a unit' : 'Too few arguments.', 1);
   let code = 0;
   for (const each of words.map((word) => parseUnitName(word, process))) {
     if (process.over) return code;
-    const next = look
-      ? look(each, process, args.has('q', 'quiet'))
-      : orders
-        ? command(each, verb, orders, args.has('', 'now'), process)
-        : 0;
+    const next = look ? look(each, process, args.has('q', 'quiet')) : command(each, verb, orders, args.has('', 'now'), process);
     code = next || code;
   }
-  return code;
-}
-
-function printAndExit(process: ProgramProcess, text: string, code: number): number {
-  process.emit(`${text}\n`, 'err');
   return code;
 }
 
@@ -72,8 +60,8 @@ function printAndExit(process: ProgramProcess, text: string, code: number): numb
 function command({ unit, service }: UnitName, verb: string, orders: readonly Verb[], isNow: boolean, process: ProgramProcess): number {
   const isFile = verb === 'enable' || verb === 'disable';
   if (!service) {
-    if (isFile) return printAndExit(process, `Failed to ${verb} unit: Unit ${unit} does not exist`, 1);
-    return printAndExit(process, `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === 'stop' ? 'loaded' : 'found'}.`, NOT_INSTALLED);
+    if (isFile) return exitWith(process, `Failed to ${verb} unit: Unit ${unit} does not exist`, 1);
+    return exitWith(process, `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === 'stop' ? 'loaded' : 'found'}.`, NOT_INSTALLED);
   }
   const wasEnabled = process.machine.node?.services[service].isEnabled === true;
   const now: readonly Verb[] = isFile && isNow ? [verb === 'enable' ? 'start' : 'stop'] : [];
@@ -87,7 +75,7 @@ function command({ unit, service }: UnitName, verb: string, orders: readonly Ver
 /** Reports the symlink in multi-user.target.wants that enable creates and disable removes. */
 function printSymlinkChange(unit: string, verb: string, process: ProgramProcess): void {
   const link = `'/etc/systemd/system/multi-user.target.wants/${unit}'`;
-  printAndExit(process, verb === 'enable' ? `Created symlink ${link} → '${UNITS}/${unit}'.` : `Removed ${link}.`, 0);
+  warn(process, verb === 'enable' ? `Created symlink ${link} → '${UNITS}/${unit}'.` : `Removed ${link}.`);
 }
 
 // ---- read-only commands ----
@@ -95,8 +83,7 @@ function printSymlinkChange(unit: string, verb: string, process: ProgramProcess)
 const QUERY_VERBS: Readonly<Record<string, (unit: UnitName, process: ProgramProcess, isQuiet: boolean) => number>> = {
   status,
   'is-active': ({ service }, process, isQuiet) => {
-    const isActive = service !== undefined && process.machine.node?.services[service].isActive === true;
-    const isRestarting = service !== undefined && process.machine.node?.services[service].isRestarting === true;
+    const { isActive, isRestarting } = (service && process.machine.node?.services[service]) ?? {};
     if (!isQuiet) process.emit(isActive ? 'active\n' : isRestarting ? 'activating\n' : 'inactive\n');
     return isActive ? 0 : service ? NOT_RUNNING : NO_SUCH_UNIT;
   },
@@ -106,7 +93,7 @@ const QUERY_VERBS: Readonly<Record<string, (unit: UnitName, process: ProgramProc
     return isEnabled ? 0 : service ? 1 : NO_SUCH_UNIT;
   },
   cat: ({ unit, service }, process) => {
-    if (!service) return printAndExit(process, `No files found for ${unit}.`, 1);
+    if (!service) return exitWith(process, `No files found for ${unit}.`, 1);
     const { dropIn } = SERVICES[service];
     const files = [`${UNITS}/${unit}`, ...(dropIn === undefined ? [] : [`${UNITS}/${unit}.d/${dropIn}`])];
     process.emit(files.map((file) => `# ${file}\n${process.files.contentOf(file, process.nowUs) ?? ''}`).join('\n'));
@@ -116,7 +103,7 @@ const QUERY_VERBS: Readonly<Record<string, (unit: UnitName, process: ProgramProc
 
 function status({ unit, service }: UnitName, process: ProgramProcess): number {
   const { node } = process.machine;
-  if (!service || !node) return printAndExit(process, `Unit ${unit} could not be found.`, NO_SUCH_UNIT);
+  if (!service || !node) return exitWith(process, `Unit ${unit} could not be found.`, NO_SUCH_UNIT);
   const { isActive } = node.services[service];
   const lines = linesOf(node.journal, process, { units: [service], last: STATUS_LINES });
   process.emit(`${describe(unit, service, node, process)}${lines === '' ? '' : `\n${lines}`}`);

@@ -1,6 +1,7 @@
 // kubectl on a bare machine. It checks the machine's kubeconfig, and has the built-in kubectl run the command with the machine's files.
 import { parseLeniently, type LenientLine } from '../../../../go/flag-lists.ts';
 import type { KubectlCall, KubectlOutput } from '../../../wire/setup.ts';
+import { UNKNOWN_AUTHORITY } from '../../system/certificates.ts';
 import { processDisk } from '../../system/disk.ts';
 import { leaveOut, terminalHint } from '../../system/hints.ts';
 import { readKubeconfig, serverError } from '../../system/kubeconfig.ts';
@@ -44,7 +45,7 @@ function connectionError(kubeconfig: Kubeconfig, process: ProgramProcess): strin
   if (kubeconfig('client-certificate-data') === '' || kubeconfig('user') !== ADMIN)
     return terminalHint(`kubectl --user=${kubeconfig('user')}`);
   if (kubeconfig('certificate-authority-data') !== certificateData(host.caHash))
-    return 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    return `Unable to connect to the server: ${UNKNOWN_AUTHORITY}`;
   const isAdmin = kubeconfig('client-certificate-data') === certificateData(host.caHash, ADMIN);
   return isAdmin ? undefined : 'error: You must be logged in to the server (Unauthorized)';
 }

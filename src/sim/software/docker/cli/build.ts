@@ -5,8 +5,10 @@ import type { BuildSpec, PackedFile } from '../../../wire/docker.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
 import { readAll } from '../../shell/text.ts';
+import { CliError, Suspended } from '../../system/command.ts';
 import { packFiles, pathPattern } from '../files.ts';
-import { CliError, Suspended, call, checkPlatform, lastValue, splitPair, variablesOf } from './client.ts';
+import { splitPair } from '../text.ts';
+import { call, checkPlatform, lastValue, variablesOf } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 
 const buildFailure = (why: string): CliError => new CliError(`ERROR: failed to build: ${why}`);
@@ -104,7 +106,7 @@ function runBuild(spec: BuildSpec, progress: string, process: ProgramProcess): v
   for (const [note] of report.matchAll(/^.*(?:WARN: |\bassumes\b|stand-in|does not run).*\n/gm)) process.emit(note, 'err');
 }
 
-export function build(line: DockerLine, process: ProgramProcess, readSources = sourcesOf): number {
+export function build(line: DockerLine, process: ProgramProcess, readSources = sourcesOf): void {
   const { flags, words } = line;
   if (words.length > 1) throw new CliError("docker: 'docker build' requires 1 argument: the directory to build in");
   checkPlatform(line);
@@ -122,5 +124,4 @@ export function build(line: DockerLine, process: ProgramProcess, readSources = s
   };
   runBuild(spec, progress, process);
   for (const image of flags.has('push') ? spec.tags : []) process.emit(call(process, { call: 'push', image }));
-  return 0;
 }

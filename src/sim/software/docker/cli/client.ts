@@ -1,36 +1,33 @@
 // The docker CLI's connection to the daemon.
 import { SECOND_US, parseTime } from '../../../../base/time.ts';
 import { parseGoDuration } from '../../../../go/duration.ts';
+import { invalidArgument } from '../../../../go/flags.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
+import { daemonError } from '../../../node/runtime/docker-state.ts';
 import type { Variable } from '../../../wire/cri.ts';
 import type { AttachOptions, DockerAnswers, DockerRequest, Labels, SessionOutput } from '../../../wire/docker.ts';
 import { sendServiceRequest } from '../../../node/machine/services.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
+import { CliError, Suspended, callService } from '../../system/command.ts';
+import { exitWith } from '../../system/output.ts';
+import { splitPair } from '../text.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 
-export type CliCommand = (line: DockerLine, process: ProgramProcess) => number;
+/** Returns the exit code, or nothing for 0. */
+export type CliCommand = (line: DockerLine, process: ProgramProcess) => number | void;
 
 const EXIT_CODE_SIGINT = 130;
 export const EXIT_CODE_DOCKER_ERROR = 125;
 
-/** Ends the command with a message. */
-export class CliError extends Error {
-  readonly exitCode: number;
+export const invalidFlag = (value: string, flag: string, reason?: string): CliError => new CliError(invalidArgument(value, flag, reason));
 
-  constructor(message: string, exitCode = 1) {
-    super(message);
-    this.exitCode = exitCode;
-  }
-}
-
-/** Unwinds a command that is waiting or was interrupted. The shell re-evaluates the command when a response or input arrives. */
-export class Suspended extends Error {}
+/** An error that the real CLI gets from the daemon. */
+export const fromDaemon = (message: string): CliError => new CliError(daemonError(message).message);
 
 /** Calls the daemon and returns its response. Throws CliError if the call fails. */
 export function call(process: ProgramProcess, request: DockerRequest): string {
-  const response = sendServiceRequest(process, { to: 'dockerd', request });
-  if (!response) throw new Suspended();
+  const response = callService(process, { to: 'dockerd', request });
   if (response.outcome === 'refused') throw new CliError(response.text);
   return response.text;
 }
@@ -42,6 +39,9 @@ export const query = <Call extends keyof DockerAnswers>(
 ): DockerAnswers[Call] => JSON.parse(call(process, request)) as DockerAnswers[Call];
 
 export const lastValue = ({ flags }: DockerLine, name: string): string | undefined => flags.get(name)?.at(-1);
+
+export const valuesOf = ({ flags }: DockerLine, ...names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => flags.get(name) ?? []);
 
 /** Returns the lines of the files that `--env-file` names. Quotes in them are part of the values. */
 function envFileLines({ flags }: DockerLine, { files, folder, nowUs }: ProgramProcess): readonly string[] {
@@ -55,15 +55,7 @@ function envFileLines({ flags }: DockerLine, { files, folder, nowUs }: ProgramPr
   });
 }
 
-export function labelsOf({ flags }: DockerLine): Labels {
-  return Object.fromEntries((flags.get('label') ?? []).map((word) => splitPair(word)));
-}
-
-/** Splits `KEY=VALUE` at the first `=`. */
-export function splitPair(word: string): readonly [key: string, value: string] {
-  const [, key = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(word) ?? [];
-  return [key, value];
-}
+export const labelsOf = (line: DockerLine): Labels => Object.fromEntries(valuesOf(line, 'label').map(splitPair));
 
 /** Refuses a `--platform` other than that of the nodes. */
 export function checkPlatform(line: DockerLine): void {
@@ -84,9 +76,9 @@ export function parseMoment(text: string, { startedUnixUs, nowUs }: ProgramProce
 
 /** Reads the values of a flag such as `-e`. A name without a value takes it from the CLI's own environment. */
 export function variablesOf(line: DockerLine, flag: string, process: ProgramProcess): readonly Variable[] {
-  return [...(flag === 'env' ? envFileLines(line, process) : []), ...(line.flags.get(flag) ?? [])].flatMap((word) => {
+  return [...(flag === 'env' ? envFileLines(line, process) : []), ...valuesOf(line, flag)].flatMap((word) => {
     const [, name = '', value = process.environment.get(name)] = /^([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name === '') throw new CliError(`invalid argument "${word}" for "--${flag}" flag: the variable has no name`);
+    if (name === '') throw invalidFlag(word, `--${flag}`, 'the variable has no name');
     return value === undefined ? [] : [{ name, value }];
   });
 }
@@ -99,12 +91,20 @@ export function forEachWord({ words }: DockerLine, process: ProgramProcess, act:
       act(word);
     } catch (error) {
       if (!(error instanceof CliError)) throw error;
-      process.emit(`${error.message}\n`, 'err');
-      exitCode = error.exitCode;
+      exitCode = exitWith(process, error.message, error.exitCode);
     }
   }
   return exitCode;
 }
+
+/** Acts on each argument and prints it as it was typed. */
+export const forEachName =
+  (act: (name: string, line: DockerLine, process: ProgramProcess) => void): CliCommand =>
+  (line, process) =>
+    forEachWord(line, process, (name) => {
+      act(name, line, process);
+      process.emit(`${name}\n`);
+    });
 
 /** Builds the attach options. Piped or redirected input is sent at once, while the daemon reads terminal input directly. */
 export function attachOptions(process: ProgramProcess, stdin: boolean): AttachOptions {

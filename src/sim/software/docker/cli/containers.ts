@@ -6,8 +6,9 @@ import type { AttachOptions, CopySource } from '../../../wire/docker.ts';
 import { WHOLE_LOG } from '../../../wire/streams.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
+import { CliError } from '../../system/command.ts';
 import { baseName, copyTo, packFiles } from '../files.ts';
-import { CliError, attachOptions, call, forEachWord, lastValue, parseMoment, query, relay, variablesOf } from './client.ts';
+import { attachOptions, call, forEachName, forEachWord, lastValue, parseMoment, query, relay, variablesOf } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { parseCpus, parseMemory, parseMemorySwap, parseRestart, parseSeconds, warnOfSwap } from './values.ts';
@@ -36,31 +37,22 @@ export function startContainer(process: ProgramProcess, container: string, attac
   if (!attach) process.advanceTime(DETACH_US);
 }
 
-/** Acts on each container and prints its name as it was typed. */
-const forEachContainer =
-  (act: (container: string, line: DockerLine, process: ProgramProcess) => void): CliCommand =>
-  (line, process) =>
-    forEachWord(line, process, (container) => {
-      act(container, line, process);
-      process.emit(`${container}\n`);
-    });
-
 function stopContainer(container: string, line: DockerLine, process: ProgramProcess): void {
   const text = lastValue(line, 'timeout') ?? lastValue(line, 'time');
   call(process, { call: 'stop', container, timeoutSeconds: text === undefined ? undefined : parseSeconds(text, '-t, --timeout') });
 }
 
-export const stop = forEachContainer(stopContainer);
+export const stop = forEachName(stopContainer);
 
 const SIGNALS = { 1: 'HUP', 2: 'INT', 3: 'QUIT', 9: 'KILL', 15: 'TERM' } as const;
 
-export const kill = forEachContainer((container, line, process) => {
+export const kill = forEachName((container, line, process) => {
   const given = (lastValue(line, 'signal') ?? 'KILL').toUpperCase().replace(/^SIG/, '');
   const [, signal] = Object.entries(SIGNALS).find(([number, name]) => given === number || given === name) ?? [];
   if (!signal) throw new CliError(notSimulated(`--signal ${given}`, ADVICE.signal));
   call(process, { call: 'kill', container, ...(signal !== 'KILL' && { signal }) });
 });
-export const removeContainers = forEachContainer((container, { flags }, process) =>
+export const removeContainers = forEachName((container, { flags }, process) =>
   call(process, { call: 'remove', container, force: flags.has('force'), withVolumes: flags.has('volumes') }),
 );
 
@@ -69,7 +61,7 @@ export const rm: CliCommand = (line, process) => {
   // With --force, a missing container is reported but is no failure.
   return line.flags.has('force') ? 0 : exitCode;
 };
-export const update = forEachContainer((container, line, process) => {
+export const update = forEachName((container, line, process) => {
   const [memory, cpus, policy] = [lastValue(line, 'memory'), lastValue(line, 'cpus'), lastValue(line, 'restart')];
   if (line.flags.size === 0) throw new CliError('you must provide one or more flags when using this command');
   const change = {
@@ -81,7 +73,7 @@ export const update = forEachContainer((container, line, process) => {
   call(process, { call: 'update', container, change });
   warnOfSwap(line, process);
 });
-export const restart = forEachContainer((container, line, process) => {
+export const restart = forEachName((container, line, process) => {
   stopContainer(container, line, process);
   startContainer(process, container, undefined);
 });
@@ -89,7 +81,7 @@ export const restart = forEachContainer((container, line, process) => {
 export const start: CliCommand = (line, process) => {
   const { flags, words } = line;
   if (!flags.has('attach') && !flags.has('interactive'))
-    return forEachContainer((container) => startContainer(process, container, undefined))(line, process);
+    return forEachName((container) => startContainer(process, container, undefined))(line, process);
   if (words.length > 1) throw new CliError('you cannot start and attach multiple containers at once');
   startContainer(process, words[0] ?? '', attachOptions(process, flags.has('interactive')));
   return relay(process);
@@ -103,19 +95,16 @@ export const wait: CliCommand = (line, process) =>
 
 export const rename: CliCommand = ({ words: [container = '', name = ''] }, process) => {
   call(process, { call: 'rename', container, name });
-  return 0;
 };
 
 export const diff: CliCommand = ({ words: [container = ''] }, process) => {
   process.emit(call(process, { call: 'diff', container }));
-  return 0;
 };
 
 export const commit: CliCommand = (line, process) => {
   const [container = '', image = ''] = line.words;
   const [author = '', comment = ''] = [lastValue(line, 'author'), lastValue(line, 'message')];
   process.emit(`${call(process, { call: 'commit', container, image, author, comment })}\n`);
-  return 0;
 };
 
 export const attach: CliCommand = ({ words: [container = ''], flags }, process) => {
@@ -172,13 +161,9 @@ export const cp: CliCommand = ({ words, flags }, process) => {
     const source = query(process, { call: 'read-files', ...from });
     const unknown = source.files.find(({ content }) => content === undefined);
     if (unknown) process.note(`Wheelhouse does not simulate the contents of ${absolute(unknown.path, absolute(from.path, '/'))}.`);
-    if (to.path === '-') {
-      process.emit(archiveOf(source, process));
-      return 0;
-    }
+    if (to.path === '-') return process.emit(archiveOf(source, process));
     const problem = copyTo(files, to.path, folder, source, process.nowUs);
     if (problem !== undefined) throw new CliError(`invalid output path: ${problem}`);
   }
   if (!flags.has('quiet')) process.emit(`Successfully copied to ${words[1]}\n`, 'err');
-  return 0;
 };

@@ -1,9 +1,9 @@
 // The docker command on a node.
-import { DOCKER_SYNTAX, dockerArguments, readDockerLine, type DockerLine } from '../../../../shell/programs/docker-line.ts';
+import { DOCKER_SYNTAX, dockerArguments, readDockerLine } from '../../../../shell/programs/docker-line.ts';
 import type { DockerCommand } from '../../../../shell/programs/docker-line.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
+import { exitCodeOf } from '../../system/command.ts';
 import { build } from './build.ts';
-import { CliError, Suspended } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { attach, commit, cp, diff, exec, kill, logs, rename, restart, rm, start, stop, update, wait } from './containers.ts';
 import { explainRefusal, refuseSurplus } from './help.ts';
@@ -89,16 +89,5 @@ export function docker(program: string, given: readonly string[], process: Progr
   const line = readDockerLine(args[0] === 'help' ? [...args.slice(1), '--help'] : args);
   if ('refusal' in line) return print(explainRefusal(line, DOCKER_SYNTAX), process);
   const surplus = refuseSurplus(line);
-  return surplus ? print(surplus, process) : execute(COMMANDS[line.command], line, process);
-}
-
-/** Runs a command, and prints the error that ends it. */
-export function execute(command: CliCommand, line: DockerLine, process: ProgramProcess): number {
-  try {
-    return command(line, process);
-  } catch (error) {
-    if (error instanceof Suspended) return 0;
-    if (!(error instanceof CliError)) throw error;
-    return print({ text: `${error.message}\n`, exitCode: error.exitCode }, process);
-  }
+  return surplus ? print(surplus, process) : exitCodeOf(process, () => COMMANDS[line.command](line, process));
 }

@@ -2,13 +2,12 @@
 import { CATALOGUE } from '../../../../catalog/images/catalogue.ts';
 import { OTHER_OFFICIAL_IMAGES } from '../../../../catalog/images/official.ts';
 import { fullName, shortName } from '../../../../catalog/images/reference.ts';
-import { CliError, call, checkPlatform, forEachWord, lastValue } from './client.ts';
+import { call, checkPlatform, forEachWord, invalidFlag, lastValue } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { filterBy, isTrue, printRows } from './tables.ts';
 
 export const tag: CliCommand = ({ words: [image = '', target = ''] }, process) => {
   call(process, { call: 'tag', image, target });
-  return 0;
 };
 
 const defaultTagNote = (image: string): string => (/[:@][^/]*$/.test(image) ? '' : 'Using default tag: latest\n');
@@ -18,7 +17,6 @@ export const push: CliCommand = ({ words: [image = ''], flags }, process) => {
   if (!isQuiet) process.emit(defaultTagNote(image));
   const report = call(process, { call: 'push', image });
   process.emit(isQuiet ? `${fullName(image)}\n` : report);
-  return 0;
 };
 
 export const pull: CliCommand = (line, process) => {
@@ -28,7 +26,6 @@ export const pull: CliCommand = (line, process) => {
   if (!isQuiet) process.emit(defaultTagNote(image));
   const report = call(process, { call: 'pull', image });
   process.emit(`${isQuiet ? '' : report}${fullName(image)}\n`);
-  return 0;
 };
 
 export const rmi: CliCommand = (line, process) =>
@@ -37,12 +34,10 @@ export const rmi: CliCommand = (line, process) =>
 export const login: CliCommand = (_, process) => {
   process.note('Wheelhouse checks no password: its registry accepts everyone.');
   process.emit('Login Succeeded\n');
-  return 0;
 };
 
 export const logout: CliCommand = ({ words: [server = 'https://index.docker.io/v1/'] }, process) => {
   process.emit(`Removing login credentials for ${server}\n`);
-  return 0;
 };
 
 const SEARCH_RESULTS = 25;
@@ -50,7 +45,7 @@ const SEARCH_RESULTS = 25;
 export const search: CliCommand = (line, process) => {
   const term = (line.words[0] ?? '').toLowerCase();
   const limit = lastValue(line, 'limit') ?? String(SEARCH_RESULTS);
-  if (!/^\d+$/.test(limit)) throw new CliError(`invalid argument "${limit}" for "--limit" flag`);
+  if (!/^\d+$/.test(limit)) throw invalidFlag(limit, '--limit');
   const found = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICIAL_IMAGES]
     .filter((repository) => repository.startsWith('docker.io/'))
     .map(shortName)
@@ -65,5 +60,5 @@ export const search: CliCommand = (line, process) => {
   );
   const titles = { Name: 'NAME', Description: 'DESCRIPTION', StarCount: 'STARS', IsOfficial: 'OFFICIAL' };
   process.emit('Wheelhouse searches only the images that it knows, and has no descriptions or stars.\n', 'err');
-  return printRows(line, process, titles, 'Name Description StarCount IsOfficial', rows.slice(0, Number(limit) || SEARCH_RESULTS));
+  printRows(line, process, titles, 'Name Description StarCount IsOfficial', rows.slice(0, Number(limit) || SEARCH_RESULTS));
 };

@@ -3,13 +3,15 @@ import type { JsonObject } from '../../../../base/json.ts';
 import { formatTime } from '../../../../base/time.ts';
 import { fullName, shortName } from '../../../../catalog/images/reference.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
+import { CliError } from '../../system/command.ts';
 import { formatAge, formatSize } from '../../system/human-units.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
 import type { ContainerDetails, ImageDetails } from '../../../wire/docker.ts';
-import { CliError, forEachWord, lastValue, query, splitPair } from './client.ts';
+import { noSuchImage, splitPair, taggedName } from '../text.ts';
+import { forEachWord, fromDaemon, invalidFlag, lastValue, query } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
-import { filterBy, formatLabels, hasLabel, idOf, isTrue, matchesName, printRows, render } from './tables.ts';
+import { filterBy, formatLabels, hasId, hasLabel, hasName, idOf, isTrue, printRows, render } from './tables.ts';
 import type { Filters, Row } from './tables.ts';
 
 const containersOf = (process: ProgramProcess): readonly ContainerDetails[] => query(process, { call: 'list-containers' });
@@ -20,18 +22,18 @@ const findNamed = <T extends { readonly name: string; readonly inspect: { readon
   word: string,
 ): T | undefined => all.find(({ name }) => name === word) ?? all.find(({ inspect: { Id } }) => word !== '' && Id.startsWith(word));
 const findImage = (all: readonly ImageDetails[], word: string): ImageDetails | undefined =>
-  all.find(({ names }) => names.includes(shortName(fullName(word)))) ??
+  all.find(({ names }) => names.includes(taggedName(word))) ??
   all.find(({ inspect: { Id } }) => word !== '' && Id.startsWith(`sha256:${word.replace(/^sha256:/, '')}`));
 
 function requireContainer(all: readonly ContainerDetails[], name: string): ContainerDetails {
   const found = findNamed(all, name);
-  if (!found) throw new CliError(`Error response from daemon: No such container: ${name}`);
+  if (!found) throw fromDaemon(`No such container: ${name}`);
   return found;
 }
 
 function requireImage(all: readonly ImageDetails[], name: string): ImageDetails {
   const found = findImage(all, name);
-  if (!found) throw new CliError(`Error response from daemon: No such image: ${shortName(fullName(name))}`);
+  if (!found) throw fromDaemon(noSuchImage(name));
   return found;
 }
 
@@ -51,11 +53,11 @@ function statusOf({ status, exitCode, changedUnixUs }: ContainerDetails, process
 function filterContainers(line: DockerLine, all: readonly ContainerDetails[]): readonly ContainerDetails[] {
   const given = line.flags.get('filter') ?? [];
   const badStatus = given.find((filter) => /^status=(?!(?:created|restarting|running|removing|paused|exited|dead)$)/.test(filter));
-  if (badStatus !== undefined) throw new CliError(`Error response from daemon: invalid filter '${badStatus}'`);
+  if (badStatus !== undefined) throw fromDaemon(`invalid filter '${badStatus}'`);
   const tests: Filters<ContainerDetails> = {
-    id: ({ inspect: { Id } }, value) => Id.startsWith(value),
+    id: hasId,
     status: ({ status }, value) => status === value,
-    name: ({ name }, value) => matchesName(name, value),
+    name: hasName,
     ancestor: ({ image, ancestors = [] }, value) => [image, ...ancestors].some((each) => fullName(each) === fullName(value)),
     label: hasLabel,
     exited: ({ status, exitCode }, value) => status === 'exited' && String(exitCode) === value,
@@ -108,23 +110,17 @@ function containerRow(line: DockerLine, process: ProgramProcess, each: Container
   };
 }
 
-export function ps(line: DockerLine, process: ProgramProcess, select = filterContainers): number {
+export function ps(line: DockerLine, process: ProgramProcess, select = filterContainers): void {
   const { flags } = line;
   const last = flags.has('latest') ? '1' : lastValue(line, 'last');
-  if (last !== undefined && !/^-?\d+$/.test(last)) throw new CliError(`invalid argument "${last}" for "-n, --last" flag`);
+  if (last !== undefined && !/^-?\d+$/.test(last)) throw invalidFlag(last, '-n, --last');
   const count = Number(last) > 0 ? Number(last) : undefined;
   const isAll = flags.has('all') || count !== undefined || (flags.get('filter') ?? []).some((filter) => filter.startsWith('status='));
   const found = select(line, containersOf(process)).filter(({ status }) => isAll || /running|restarting/.test(status));
   if (flags.has('quiet') && flags.has('format'))
     process.emit('WARNING: Ignoring custom format, because both --format and --quiet are set.\n', 'err');
   const rows = found.slice(0, count).map((each) => containerRow(line, process, each));
-  return printRows(
-    line,
-    process,
-    CONTAINER_TITLES,
-    `ID Image Command RunningFor Status Ports Names${flags.has('size') ? ' Size' : ''}`,
-    rows,
-  );
+  printRows(line, process, CONTAINER_TITLES, `ID Image Command RunningFor Status Ports Names${flags.has('size') ? ' Size' : ''}`, rows);
 }
 
 /** One name of an image. */
@@ -150,7 +146,7 @@ function imageFilters({ flags }: DockerLine, all: readonly ImageDetails[]): Filt
   for (const [key, name] of flags.get('filter')?.map(splitPair) ?? []) if (key === 'before' || key === 'since') timeOf(name);
   return {
     dangling: ({ names }, value) => (names.length === 0) === isTrue(value),
-    reference: (image, value) => matchesReference(image, value),
+    reference: matchesReference,
     label: hasLabel,
     before: ({ createdUnixUs }, value) => createdUnixUs < timeOf(value),
     since: ({ createdUnixUs }, value) => createdUnixUs > timeOf(value),
@@ -199,7 +195,6 @@ export const images: CliCommand = (line, process) => {
     process.note('Wheelhouse knows no age for public images, and only one rough download size for all of their tags.');
   if (line.words.length + line.flags.size === 0 && all.some((image) => isOnlyBase(image, all)))
     process.note('Wheelhouse also lists the base images that builds have pulled.');
-  return 0;
 };
 
 export const history: CliCommand = (line, process) => {
@@ -214,7 +209,7 @@ export const history: CliCommand = (line, process) => {
       Comment: commit?.comment ?? '',
     }));
   const titles = { ID: 'IMAGE', CreatedSince: 'CREATED', CreatedBy: 'CREATED BY', Size: 'SIZE', Comment: 'COMMENT' };
-  return printRows(line, process, titles, 'ID CreatedSince CreatedBy Size Comment', rows);
+  printRows(line, process, titles, 'ID CreatedSince CreatedBy Size Comment', rows);
 };
 
 export function portLines(name: string, wanted: string | undefined, process: ProgramProcess): readonly string[] {
@@ -229,12 +224,11 @@ export const port: CliCommand = ({ words: [name = '', wanted] }, process) => {
   const lines = portLines(name, wanted, process);
   if (wanted !== undefined && lines.length === 0) throw new CliError(`no public port '${wanted}' published for ${name}`);
   for (const text of lines) process.emit(text);
-  return 0;
 };
 
 const NOT_FOUND: Readonly<Record<string, (name: string) => string>> = {
   container: (name) => `No such container: ${name}`,
-  image: (name) => `No such image: ${shortName(fullName(name))}`,
+  image: noSuchImage,
   volume: (name) => `get ${name}: no such volume`,
   network: (name) => `network ${name} not found`,
 };
@@ -255,7 +249,7 @@ export function inspectAmong(types: readonly string[], line: DockerLine, process
     const object =
       findNamed(containers, word) ?? findImage(stored, word) ?? findNamed(networks, word) ?? volumes.find(({ name }) => name === word);
     const problem = types.length === 1 ? NOT_FOUND[types[0] ?? '']?.(word) : undefined;
-    if (!object) throw new CliError(problem ? `Error response from daemon: ${problem}` : `Error: No such object: ${word}`);
+    if (!object) throw problem ? fromDaemon(problem) : new CliError(`Error: No such object: ${word}`);
     if (stored.some((each) => each === object && each.createdUnixUs === 0))
       process.note(`Wheelhouse knows only some of the settings of the public image ${word}.`);
     if (format === undefined) found.push(object.inspect);

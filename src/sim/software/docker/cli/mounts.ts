@@ -3,7 +3,9 @@ import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import type { VolumeBinding } from '../../../wire/docker.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { CliError, splitPair } from './client.ts';
+import { CliError } from '../../system/command.ts';
+import { splitPair } from '../text.ts';
+import { fromDaemon, invalidFlag } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 import { parseSize } from './values.ts';
 
@@ -28,9 +30,7 @@ export function parseVolume(text: string, { folder }: ProgramProcess): VolumeBin
   const modes = options.split(',');
   const other = modes.find((mode) => !VOLUME_MODES.test(mode));
   if (other !== undefined)
-    throw new CliError(
-      /^r?(?:shared|slave)$/.test(other) ? notSimulated(`:${other}`) : `Error response from daemon: invalid mode: ${other}`,
-    );
+    throw /^r?(?:shared|slave)$/.test(other) ? new CliError(notSimulated(`:${other}`)) : fromDaemon(`invalid mode: ${other}`);
   return {
     source: isPath ? absolute(source, folder) : source,
     target: absolute(target, '/'),
@@ -45,11 +45,12 @@ function tmpfsOf(size: string | undefined, mode = '1777'): NonNullable<VolumeBin
   return { sizeBytes: size === undefined ? 0 : parseSize(size, 'tmpfs-size'), mode: Number.parseInt(mode, 8) };
 }
 
+const invalidMount = (type: string, why: string): CliError => fromDaemon(`invalid mount config for type "${type}": ${why}`);
+
 function checkedTarget(type: string, target: string): string {
-  const fail = (why: string): CliError => new CliError(`Error response from daemon: invalid mount config for type "${type}": ${why}`);
-  if (target === '') throw fail('field Target must not be empty');
-  if (!target.startsWith('/')) throw fail(`invalid mount path: '${target}' mount path must be absolute`);
-  if (absolute(target, '/') === '/') throw fail("invalid specification: destination can't be '/'");
+  if (target === '') throw invalidMount(type, 'field Target must not be empty');
+  if (!target.startsWith('/')) throw invalidMount(type, `invalid mount path: '${target}' mount path must be absolute`);
+  if (absolute(target, '/') === '/') throw invalidMount(type, "invalid specification: destination can't be '/'");
   return absolute(target, '/');
 }
 
@@ -60,7 +61,7 @@ function mountFields(text: string): ReadonlyMap<string, string> {
     const key = Object.hasOwn(KEY_ALIASES, given) ? (KEY_ALIASES[given] ?? '') : given.toLowerCase();
     if (/^(?:bind-(?:propagation|recursive|nonrecursive)|volume-(?:subpath|opt|driver|label)|image-subpath)$/.test(key))
       throw new CliError(notSimulated(`--mount ${key}`));
-    if (!MOUNT_KEYS.test(key)) throw new CliError(`invalid argument "${text}" for "--mount" flag: unexpected key '${given}' in '${field}'`);
+    if (!MOUNT_KEYS.test(key)) throw invalidFlag(text, '--mount', `unexpected key '${given}' in '${field}'`);
     fields.set(key, value);
   }
   return fields;
@@ -71,30 +72,32 @@ function parseMount(text: string, process: ProgramProcess): VolumeBinding {
   const fields = mountFields(text);
   const [type = 'volume', source = ''] = [fields.get('type'), fields.get('source')];
   const isSet = (key: string): boolean => fields.has(key) && !/^(?:false|0)$/.test(fields.get(key) ?? '');
-  const fail = (why: string): CliError => new CliError(`Error response from daemon: invalid mount config for type "${type}": ${why}`);
   if (/^(?:image|npipe|cluster)$/.test(type)) throw new CliError(notSimulated(`--mount type=${type}`));
   const [, other] = [...fields.keys()].map((key) => /^(volume|tmpfs)-/.exec(key)).find((match) => match && match[1] !== type) ?? [];
-  if (other !== undefined)
-    throw new CliError(`invalid argument "${text}" for "--mount" flag: cannot mix '${other}-*' options with mount type '${type}'`);
+  if (other !== undefined) throw invalidFlag(text, '--mount', `cannot mix '${other}-*' options with mount type '${type}'`);
   const common = { target: checkedTarget(type, fields.get('target') ?? ''), readOnly: isSet('readonly') };
   switch (type) {
     case 'tmpfs':
-      if (source !== '') throw fail('field Source must not be specified');
+      if (source !== '') throw invalidMount(type, 'field Source must not be specified');
       return { ...common, source: '', tmpfs: tmpfsOf(fields.get('tmpfs-size'), fields.get('tmpfs-mode')) };
     case 'volume':
       if (source !== '' && !VOLUME_NAME.test(source))
-        throw fail(`"${source}" includes invalid characters for a local volume name. For a directory of the host, add type=bind`);
+        throw invalidMount(
+          type,
+          `"${source}" includes invalid characters for a local volume name. For a directory of the host, add type=bind`,
+        );
       return { ...common, source, options: 'z', ...(isSet('volume-nocopy') && { staysEmpty: true }) };
     case 'bind':
-      if (source === '') throw fail('field Source must not be empty');
-      if (!/^[./]/.test(source)) throw fail(`invalid mount path: '${source}' mount path must be absolute`);
+      if (source === '') throw invalidMount(type, 'field Source must not be empty');
+      if (!/^[./]/.test(source)) throw invalidMount(type, `invalid mount path: '${source}' mount path must be absolute`);
       // Unlike -v, --mount does not create a missing directory.
-      if (!files.exists(absolute(source, folder), nowUs)) throw fail(`bind source path does not exist: ${absolute(source, folder)}`);
+      if (!files.exists(absolute(source, folder), nowUs))
+        throw invalidMount(type, `bind source path does not exist: ${absolute(source, folder)}`);
       if (/^\/(?:etc|var)\/[^/]+\/./.test(source) && !files.isKnown(source, nowUs) && !files.isFolder(source, nowUs))
         process.emit(`Wheelhouse does not know whether ${source} exists there, and assumes that it does.\n`, 'err');
       return { ...common, source: absolute(source, folder) };
     default:
-      throw fail('mount type unknown');
+      throw invalidMount(type, 'mount type unknown');
   }
 }
 
@@ -118,6 +121,6 @@ export function mountsOf({ flags }: DockerLine, process: ProgramProcess): readon
     ...(flags.get('tmpfs') ?? []).map(parseTmpfs),
   ];
   const twice = mounts.find(({ target }, i) => mounts.findIndex((each) => each.target === target) < i);
-  if (twice) throw new CliError(`Error response from daemon: Duplicate mount point: ${twice.target}`);
+  if (twice) throw fromDaemon(`Duplicate mount point: ${twice.target}`);
   return mounts;
 }

@@ -1,9 +1,11 @@
 // The prune commands, which ask for confirmation and then remove what is unused.
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import type { Labels } from '../../../wire/docker.ts';
+import { Suspended } from '../../system/command.ts';
 import { formatSize } from '../../system/human-units.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { Suspended, call, parseMoment, query, splitPair } from './client.ts';
+import { splitPair } from '../text.ts';
+import { call, parseMoment, query } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { filterBy, hasLabel } from './tables.ts';
 import type { Filters } from './tables.ts';
@@ -94,7 +96,7 @@ export const prune =
     const chosen = kinds.filter((kind) => kind !== 'volumes' || kinds.length === 1 || line.flags.has('volumes'));
     const pruners = chosen.map((kind) => PRUNERS[kind]);
     const warnings = pruners.map((pruner) => pruner.warning(line));
-    if (!line.flags.has('force') && !confirms(warnings, process)) return 0;
+    if (!line.flags.has('force') && !confirms(warnings, process)) return;
     if (kinds.includes('images') && line.flags.has('all') && line.flags.get('filter')?.some((text) => text.startsWith('until=')))
       process.emit('Wheelhouse counts every public image as older than the filter.\n', 'err');
     const before = usedBytes(process);
@@ -103,5 +105,4 @@ export const prune =
       if (removed.length > 0) process.emit(`${pruner.title}\n${removed.join('\n')}\n\n`);
     }
     if (line.command !== 'network prune') process.emit(`Total reclaimed space: ${formatSize(Math.max(0, before - usedBytes(process)))}\n`);
-    return 0;
   };

@@ -1,5 +1,5 @@
 // docker run and create: pulls the image if it is missing, then creates the container. run also starts it and attaches to it.
-import { fullName, parseImage, shortName } from '../../../../catalog/images/reference.ts';
+import { parseImage } from '../../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../../catalog/images/registry.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import { isAddress } from '../../../net/names.ts';
@@ -8,17 +8,21 @@ import type { ContainerSpec, ImageDetails, RunOptions } from '../../../wire/dock
 import { capabilitiesOf } from '../../../linux/capabilities.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
+import { CliError } from '../../system/command.ts';
 import { carriesTraffic } from '../network.ts';
+import { taggedName } from '../text.ts';
 import {
-  CliError,
   EXIT_CODE_DOCKER_ERROR,
   attachOptions,
   call,
   checkPlatform,
+  fromDaemon,
+  invalidFlag,
   labelsOf,
   lastValue,
   query,
   relay,
+  valuesOf,
   variablesOf,
 } from './client.ts';
 import type { CliCommand } from './client.ts';
@@ -26,8 +30,6 @@ import { startContainer } from './containers.ts';
 import { mountsOf } from './mounts.ts';
 import { ADVICE, notSimulated } from './not-simulated.ts';
 import { parseAddressFlag, parseCpus, parseMemory, parseMemorySwap, parsePorts, parseRestart, parseSeconds, warnOfSwap } from './values.ts';
-
-const valuesOf = ({ flags }: DockerLine, ...names: readonly string[]): readonly string[] => names.flatMap((name) => flags.get(name) ?? []);
 
 function endpointsOf(line: DockerLine): RunOptions['endpoints'] {
   const networks = valuesOf(line, 'network', 'net').map((name) => (name === 'default' ? 'bridge' : name));
@@ -46,12 +48,12 @@ function endpointsOf(line: DockerLine): RunOptions['endpoints'] {
 function parseHost(text: string): RunOptions['hosts'][number] {
   const [, name = '', ip = ''] = /^([^:=]+)[:=](.*)$/.exec(text) ?? [];
   if (ip === 'host-gateway' || isAddress(ip)) return { name, ip };
-  throw new CliError(`invalid argument "${text}" for "--add-host" flag: invalid IP address in add-host: "${ip}"`);
+  throw invalidFlag(text, '--add-host', `invalid IP address in add-host: "${ip}"`);
 }
 
 function parseDnsServer(text: string): string {
   if (isAddress(text) || text.includes(':')) return text;
-  throw new CliError(`invalid argument "${text}" for "--dns" flag: IP address is not correctly formatted: ${text}`);
+  throw invalidFlag(text, '--dns', `IP address is not correctly formatted: ${text}`);
 }
 
 function runOptionsOf(line: DockerLine): RunOptions {
@@ -60,20 +62,20 @@ function runOptionsOf(line: DockerLine): RunOptions {
   const restart = parseRestart(lastValue(line, 'restart'));
   if (restart.name !== 'no' && flags.has('rm')) throw new CliError('conflicting options: cannot specify both --restart and --rm');
   if (pid !== undefined && pid !== 'host') throw new CliError(notSimulated(`--pid ${pid}`, ADVICE.pod));
-  if (!/^\d+$/.test(shares)) throw new CliError(`invalid argument "${shares}" for "-c, --cpu-shares" flag`);
+  if (!/^\d+$/.test(shares)) throw invalidFlag(shares, '-c, --cpu-shares');
   const unexposed = valuesOf(line, 'expose').find((text) => text.endsWith('/udp'));
   if (unexposed !== undefined) throw new CliError(notSimulated(`--expose ${unexposed}`));
   const [, mode] =
     valuesOf(line, 'volumes-from')
       .map((text) => text.split(':'))
       .find(([, each = 'rw']) => !/^r[ow]$/.test(each)) ?? [];
-  if (mode !== undefined) throw new CliError(`Error response from daemon: invalid mode: ${mode}`);
+  if (mode !== undefined) throw fromDaemon(`invalid mode: ${mode}`);
   const memorySwapBytes = parseMemorySwap(lastValue(line, 'memory-swap')) || 2 * parseMemory(lastValue(line, 'memory'));
   const capabilities = { add: valuesOf(line, 'cap-add'), drop: valuesOf(line, 'cap-drop') };
   const unknown = [...capabilities.add, ...capabilities.drop].find(
     (name) => capabilitiesOf({ capabilities: { add: [name] } }) === capabilitiesOf({ capabilities: { drop: [name] } }),
   );
-  if (unknown !== undefined) throw new CliError(`Error response from daemon: invalid CapAdd or CapDrop: unknown capability: "${unknown}"`);
+  if (unknown !== undefined) throw fromDaemon(`invalid CapAdd or CapDrop: unknown capability: "${unknown}"`);
   return {
     endpoints: endpointsOf(line),
     restart,
@@ -97,14 +99,13 @@ function runOptionsOf(line: DockerLine): RunOptions {
 
 function specOf(line: DockerLine, process: ProgramProcess): ContainerSpec {
   const workingDir = lastValue(line, 'workdir') ?? '';
-  if (/^[^/]/.test(workingDir))
-    throw new CliError(`Error response from daemon: the working directory '${workingDir}' is invalid, it needs to be an absolute path`);
+  if (/^[^/]/.test(workingDir)) throw fromDaemon(`the working directory '${workingDir}' is invalid, it needs to be an absolute path`);
   checkPlatform(line);
   const spec = { ...basicSpecOf(line, process), volumes: mountsOf(line, process), ...runOptionsOf(line) };
   if (lastValue(line, 'entrypoint') !== '') return spec;
   // An empty --entrypoint removes the image's, so that the first argument is the program.
   const [entrypoint = '', ...args] = spec.args;
-  if (entrypoint === '') throw new CliError('Error response from daemon: no command specified');
+  if (entrypoint === '') throw fromDaemon('no command specified');
   return { ...spec, entrypoint, args };
 }
 
@@ -144,7 +145,7 @@ function pullAndCreate(line: DockerLine, spec: ContainerSpec, process: ProgramPr
     if (policy !== 'always') return call(process, { call: 'create', spec });
   } catch (error) {
     if (policy === 'never' || !(error instanceof CliError && error.message.includes('No such image'))) throw error;
-    report(`Unable to find image '${shortName(fullName(spec.image))}' locally\n`);
+    report(`Unable to find image '${taggedName(spec.image)}' locally\n`);
   }
   report(call(process, { call: 'pull', image: spec.image }));
   return call(process, { call: 'create', spec });
@@ -152,7 +153,7 @@ function pullAndCreate(line: DockerLine, spec: ContainerSpec, process: ProgramPr
 
 /** Whether a name resolves to a public image about which nothing is known. */
 function isUnknownImage(name: string, process: ProgramProcess): boolean {
-  const isOwn = ({ names, createdUnixUs }: ImageDetails): boolean => createdUnixUs !== 0 && names.includes(shortName(fullName(name)));
+  const isOwn = ({ names, createdUnixUs }: ImageDetails): boolean => createdUnixUs !== 0 && names.includes(taggedName(name));
   return pulledImage(name).isStandIn === true && !query(process, { call: 'list-images' }).some(isOwn);
 }
 
@@ -197,7 +198,6 @@ function withNewContainer(
 
 export const create: CliCommand = (line, process) => {
   withNewContainer(line, process, specOf, (id) => process.emit(`${id}\n`));
-  return 0;
 };
 
 export function run(line: DockerLine, process: ProgramProcess, readSpec = specOf): number {

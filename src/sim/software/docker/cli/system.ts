@@ -4,9 +4,10 @@ import { CLEAR_SCREEN } from '../../../../base/screen.ts';
 import { SECOND_US, formatTime } from '../../../../base/time.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import type { ContainerUsage } from '../../../wire/docker.ts';
+import { CliError } from '../../system/command.ts';
 import { formatSize } from '../../system/human-units.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { CliError, lastValue, query } from './client.ts';
+import { fromDaemon, lastValue, query } from './client.ts';
 import type { CliCommand } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 import { idOf, printRows, render } from './tables.ts';
@@ -17,15 +18,13 @@ const API_VERSION = '1.51';
 const SIMULATED = ', simulated by Wheelhouse';
 const SCREENS_MAX = 60;
 
-function printReport(line: DockerLine, process: ProgramProcess, fields: JsonObject, text: string): number {
+function printReport(line: DockerLine, process: ProgramProcess, fields: JsonObject, text: string): void {
   const format = lastValue(line, 'format');
   process.emit(`${format === undefined ? text : render(format, fields)}\n`);
-  return 0;
 }
 
 export const shortVersion: CliCommand = (_, process) => {
   process.emit(`Docker version ${VERSION}${SIMULATED}\n`);
-  return 0;
 };
 
 export const version: CliCommand = (line, process) => {
@@ -37,7 +36,7 @@ export const version: CliCommand = (line, process) => {
       .map((each) => indent + each)
       .join('\n');
   const text = `Client: Docker Engine${SIMULATED}\n${lines(' ')}\n\nServer: Docker Engine${SIMULATED}\n Engine:\n${lines('  ')}`;
-  return printReport(line, process, { Client: side, Server: side }, text);
+  printReport(line, process, { Client: side, Server: side }, text);
 };
 
 const BINARY_UNITS = ['B', 'KiB', 'MiB', 'GiB'];
@@ -73,7 +72,7 @@ export const info: CliCommand = (line, process) => {
   ];
   const lines = rows.map(([label, field, value]) => ` ${label}: ${field === 'MemTotal' ? formatBinarySize(Number(value)) : value}`);
   const text = `Client: Docker Engine${SIMULATED}\n Version: ${VERSION}\n Context: default\n\nServer:\n${lines.join('\n')}`;
-  return printReport(line, process, Object.fromEntries(rows.map(([, field, value]) => [field, value])), text);
+  printReport(line, process, Object.fromEntries(rows.map(([, field, value]) => [field, value])), text);
 };
 
 export const diskUsage: CliCommand = (line, process) => {
@@ -85,7 +84,7 @@ export const diskUsage: CliCommand = (line, process) => {
     Reclaimable: formatSize(unusedBytes) + (sizeBytes > 0 ? ` (${Math.floor((100 * unusedBytes) / sizeBytes)}%)` : ''),
   }));
   const titles = { Type: 'TYPE', TotalCount: 'TOTAL', Active: 'ACTIVE', Size: 'SIZE', Reclaimable: 'RECLAIMABLE' };
-  return printRows(line, process, titles, 'Type TotalCount Active Size Reclaimable', rows);
+  printRows(line, process, titles, 'Type TotalCount Active Size Reclaimable', rows);
 };
 
 const STATS_TITLES = {
@@ -128,14 +127,13 @@ export const stats: CliCommand = (line, process) => {
     if (screen === 0 && !flags.has('format')) process.emit('Wheelhouse does not count network and disk traffic.\n', 'err');
   }
   if (isLive) process.emit(`Wheelhouse stops after ${SCREENS_MAX} screens. Run the command again to go on.\n`, 'err');
-  return 0;
 };
 
 export const top: CliCommand = (line, process) => {
   const [container = '', ...options] = line.words;
   if (options.some((option) => option !== '-ef')) throw new CliError(notSimulated(`"${options.join(' ')}"`));
   const [usage] = query(process, { call: 'usage', containers: [container] });
-  if (!usage?.processes.length) throw new CliError(`Error response from daemon: container ${usage?.id} is not running`);
+  if (!usage?.processes.length) throw fromDaemon(`container ${usage?.id} is not running`);
   const rows = usage.processes.map(({ uid, pid, parent, cpuMilli, startedUnixUs, cpuUs, command }) => ({
     UID: uid === 0 ? 'root' : String(uid),
     PID: String(pid),
@@ -147,5 +145,5 @@ export const top: CliCommand = (line, process) => {
     CMD: command,
   }));
   const columns = ['UID', 'PID', 'PPID', 'C', 'STIME', 'TTY', 'TIME', 'CMD'];
-  return printRows(line, process, Object.fromEntries(columns.map((name) => [name, name])), columns.join(' '), rows);
+  printRows(line, process, Object.fromEntries(columns.map((name) => [name, name])), columns.join(' '), rows);
 };

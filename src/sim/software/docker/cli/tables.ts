@@ -7,7 +7,10 @@ import type { TemplateFunctions } from '../../../../go/template/functions.ts';
 import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import type { Labels } from '../../../wire/docker.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { CliError, lastValue, splitPair } from './client.ts';
+import { CliError } from '../../system/command.ts';
+import { joinLines } from '../../system/output.ts';
+import { shortId, splitPair } from '../text.ts';
+import { fromDaemon, invalidFlag, lastValue } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 
 const TABLE_STYLE = { minWidth: 10, padding: 3 };
@@ -35,7 +38,7 @@ export function render(format: string, value: JsonObject): string {
 export type Row = Readonly<Record<string, string>>;
 
 /** Prints rows with `--format`, `--quiet`, or as a table of `columns`. `titles` has the heading of every field. */
-export function printRows(line: DockerLine, process: ProgramProcess, titles: Row, columns: string, rows: readonly Row[]): number {
+export function printRows(line: DockerLine, process: ProgramProcess, titles: Row, columns: string, rows: readonly Row[]): void {
   const usual = `table ${columns.replaceAll(/\w+/g, '{{.$&}}').replaceAll(' ', '\t')}`;
   // Only docker ps prefers --quiet to a format.
   const isQuiet = line.flags.has('quiet') && (line.command === 'ps' || !line.flags.has('format'));
@@ -44,11 +47,10 @@ export function printRows(line: DockerLine, process: ProgramProcess, titles: Row
   const [, table] = /^table\s*(.*)$/s.exec(format) ?? [];
   const cells = (row: Row): readonly string[] => render(table ?? '', row).split('\t');
   const lines = table === undefined ? rows.map((row) => render(format, row)) : alignCells([titles, ...rows].map(cells), TABLE_STYLE);
-  process.emit(lines.map((text) => `${text}\n`).join(''));
-  return 0;
+  process.emit(joinLines(lines));
 }
 
-export const idOf = ({ flags }: DockerLine, id: string): string => (flags.has('no-trunc') ? id : id.replace('sha256:', '').slice(0, 12));
+export const idOf = ({ flags }: DockerLine, id: string): string => (flags.has('no-trunc') ? id : shortId(id));
 
 export type Filters<T> = Readonly<Record<string, (item: T, value: string) => boolean>>;
 
@@ -60,15 +62,12 @@ export function filterBy<T>({ flags }: DockerLine, items: readonly T[], tests: F
   const given = flags.get('filter') ?? [];
   const pairs = given.map(splitPair);
   const malformed = given.find((word) => !word.includes('='));
-  if (malformed !== undefined)
-    throw new CliError(`invalid argument "${malformed}" for "--filter" flag: bad format of filter (expected name=value)`);
+  if (malformed !== undefined) throw invalidFlag(malformed, '--filter', 'bad format of filter (expected name=value)');
   const [unknown] = pairs.find(([key]) => !Object.hasOwn(tests, key)) ?? [];
   if (unknown !== undefined)
-    throw new CliError(
-      missing.split(' ').includes(unknown)
-        ? notSimulated(`--filter ${unknown}`)
-        : `Error response from daemon: invalid filter '${unknown}'`,
-    );
+    throw missing.split(' ').includes(unknown)
+      ? new CliError(notSimulated(`--filter ${unknown}`))
+      : fromDaemon(`invalid filter '${unknown}'`);
   const matches = (item: T, key: string, own: string): boolean =>
     pairs.some(([other, value]) => other === key && (!key.startsWith('label') || value === own) && tests[key]?.(item, value));
   return items.filter((item) => pairs.every(([key, value]) => matches(item, key, value)));
@@ -77,11 +76,13 @@ export function filterBy<T>({ flags }: DockerLine, items: readonly T[], tests: F
 export const isTrue = (value: string): boolean => value === 'true' || value === '1';
 
 /** Matches a name against a filter. Of regular expressions, it reads anchors, alternatives and wildcards. */
-export function matchesName(name: string, pattern: string): boolean {
+export function hasName({ name }: { readonly name: string }, pattern: string): boolean {
   const [, start, text = '', end] = /^(\^\/?)?(.*?)(\$)?$/s.exec(pattern) ?? [];
   const source = text.replaceAll(/\.\*|[^\w|]/g, (part) => (part === '.*' || part === '.' ? part : part === '*' ? '.*' : `\\${part}`));
   return new RegExp(`${start ? '^' : ''}${source}${end ?? ''}`).test(name);
 }
+
+export const hasId = ({ inspect }: { readonly inspect: { readonly Id: string } }, prefix: string): boolean => inspect.Id.startsWith(prefix);
 
 /** Tests `KEY` or `KEY=VALUE`. */
 export function hasLabel({ labels = {} }: { readonly labels?: Labels }, wanted: string): boolean {

@@ -3,7 +3,8 @@ import type { DockerLine } from '../../../../shell/programs/docker-line.ts';
 import { isAddress } from '../../../net/names.ts';
 import type { PortBinding, RestartPolicy } from '../../../wire/docker.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
-import { CliError, lastValue } from './client.ts';
+import { CliError } from '../../system/command.ts';
+import { fromDaemon, invalidFlag, lastValue } from './client.ts';
 import { notSimulated } from './not-simulated.ts';
 
 const PORT_MAX = 65_535;
@@ -33,19 +34,19 @@ export function parsePorts(given: string): readonly PortBinding[] {
 /** Returns '' if the flag is not given. */
 export function parseAddressFlag(line: DockerLine, flag: string): string {
   const text = lastValue(line, flag) ?? '';
-  if (text !== '' && !isAddress(text)) throw new CliError(`invalid argument "${text}" for "--${flag}" flag: invalid IP address`);
+  if (text !== '' && !isAddress(text)) throw invalidFlag(text, `--${flag}`, 'invalid IP address');
   return text;
 }
 
 export function parseSize(text: string, flag: string): number {
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)([kmg]?)i?b?$/i.exec(text) ?? [];
-  if (amount === undefined) throw new CliError(`invalid argument "${text}" for "${flag}" flag: use a size such as 100m or 1g`);
+  if (amount === undefined) throw invalidFlag(text, flag, 'use a size such as 100m or 1g');
   return Math.floor(Number(amount) * 1024 ** (unit === '' ? 0 : 1 + 'kmg'.indexOf(unit.toLowerCase())));
 }
 
 export function parseMemory(text = '0'): number {
   const bytes = parseSize(text, '-m, --memory');
-  if (bytes > 0 && bytes < MEMORY_MIN_BYTES) throw new CliError('Error response from daemon: Minimum memory limit allowed is 6MB');
+  if (bytes > 0 && bytes < MEMORY_MIN_BYTES) throw fromDaemon('Minimum memory limit allowed is 6MB');
   return bytes;
 }
 
@@ -60,17 +61,15 @@ export function warnOfSwap(line: DockerLine, process: ProgramProcess): void {
 
 export function parseCpus(text: string | undefined, process: ProgramProcess): number {
   if (text === undefined) return 0;
-  if (!/^\d*\.?\d+$/.test(text)) throw new CliError(`invalid argument "${text}" for "--cpus" flag: use a number such as 0.5`);
+  if (!/^\d*\.?\d+$/.test(text)) throw invalidFlag(text, '--cpus', 'use a number such as 0.5');
   const [cpus, { cores }] = [Number(text), process.machine];
   if (cpus > cores || (cpus > 0 && cpus < 0.01))
-    throw new CliError(
-      `Error response from daemon: range of CPUs is from 0.01 to ${cores.toFixed(2)}, as there are only ${cores} CPUs available`,
-    );
+    throw fromDaemon(`range of CPUs is from 0.01 to ${cores.toFixed(2)}, as there are only ${cores} CPUs available`);
   return Math.round(cpus * 1000);
 }
 
 export function parseSeconds(text: string, flag: string): number {
-  if (!/^\d{1,6}$/.test(text)) throw new CliError(`invalid argument "${text}" for "${flag}" flag: use a number of seconds`);
+  if (!/^\d{1,6}$/.test(text)) throw invalidFlag(text, flag, 'use a number of seconds');
   return Number(text);
 }
 
