@@ -1,7 +1,8 @@
 // The commands of a Docker course, in a new cluster of the page.
 import { beforeAll, describe, expect, test } from 'vitest';
+import { flagList } from '../../../go/flag-lists.ts';
 import type { NodeInternalsAnswer } from '../../../protocol/index.ts';
-import { DOCKER_COMMANDS, DOCKER_SYNTAX, parseFlagList, readDockerLine } from '../../../shell/programs/docker-line.ts';
+import { DOCKER_COMMANDS, DOCKER_SYNTAX, readDockerLine } from '../../../shell/programs/docker-line.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';
 import { PageCluster } from '../../../testing/page-cluster.ts';
 import { PageTerminal } from '../../../testing/page-terminal.ts';
@@ -232,14 +233,14 @@ describe('what is not simulated', () => {
 
   test('every such command and flag of Docker says so', () => {
     const commands = MISSING_COMMANDS.flatMap(([names]) => names.split(','));
-    const flags = DOCKER_COMMANDS.flatMap((command) => parseFlagList(MISSING_FLAGS[command]).map(({ long }) => `${command} --${long}`));
+    const flags = DOCKER_COMMANDS.flatMap((command) => flagList(MISSING_FLAGS[command]).map(({ name }) => `${command} --${name}`));
     expect([...commands, ...flags].filter((line) => !isExplained(line))).toEqual([]);
   });
 
   test('no flag is in two lists', () => {
     for (const command of DOCKER_COMMANDS) {
-      const flags = parseFlagList([...(DOCKER_SYNTAX.commands[command]?.slice(1) ?? []), MISSING_FLAGS[command] ?? ''].join(' '));
-      const names = flags.flatMap(({ short, long }) => (short === '' ? [long] : [short, long]));
+      const flags = flagList([...(DOCKER_SYNTAX.commands[command]?.slice(1) ?? []), MISSING_FLAGS[command] ?? ''].join(' '));
+      const names = flags.flatMap(({ short, name }) => (short === undefined ? [name] : [short, name]));
       expect({ command, names }).toEqual({ command, names: [...new Set(names)] });
     }
   });

@@ -29,7 +29,7 @@ export function flagsOf(component: PlaneComponent, { address, podCidr, serviceCi
   const client = ['bind-address=127.0.0.1', `kubeconfig=/etc/kubernetes/${component.replace('kube-', '')}.conf`, 'leader-elect=true'];
   const serviceRange = `service-cluster-ip-range=${serviceCidr}`;
   const podRange = podCidr === '' ? [] : ['allocate-node-cidrs=true', `cluster-cidr=${podCidr}`];
-  return {
+  const flags: Record<PlaneComponent, readonly string[]> = {
     etcd: [
       `advertise-client-urls=https://${address}:2379`,
       `cert-file=${PKI}/etcd/server.crt`,
@@ -56,7 +56,8 @@ export function flagsOf(component: PlaneComponent, { address, podCidr, serviceCi
     ],
     'kube-controller-manager': [...podRange, ...client, serviceRange, 'use-service-account-credentials=true'],
     'kube-scheduler': client,
-  }[component].sort();
+  };
+  return flags[component].toSorted();
 }
 
 /** The host paths that each component mounts, by volume name. */
