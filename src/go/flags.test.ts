@@ -1,5 +1,6 @@
+import { parseComponentLine, parseLeniently } from './lenient-flags.ts';
 import { describe, expect, test } from 'vitest';
-import { flagList, parseComponentLine, parseLeniently } from './flag-lists.ts';
+import { flagList } from './flag-list.ts';
 import { COBRA_SYNTAX, invalidArgument, parseGoBool, parseGoFlags, type FlagSyntax } from './flags.ts';
 
 const SPECS = [...flagList('a|all d|detach o|output= rm'), { name: 'dry-run', bare: 'client' }];

@@ -1,6 +1,6 @@
 // Emulates `minikube` and `kind` as tutorials use them. Queries describe the existing cluster. Commands that start, build or open something
 // print the Wheelhouse equivalent.
-import { parseLeniently } from '../go/flag-lists.ts';
+import { parseLeniently } from '../go/lenient-flags.ts';
 import { kubectl } from './kubectl.ts';
 import { notSimulated } from './missing-programs.ts';
 import { type ProgramResult, out } from './output.ts';

@@ -1,5 +1,6 @@
 // kubeadm's command line in a cluster before version 4.
-import { flagList, parseLeniently } from '../../go/flag-lists.ts';
+import { flagList } from '../../go/flag-list.ts';
+import { parseLeniently } from '../../go/lenient-flags.ts';
 import { exitCodeOf } from '../../sim/software/system/command.ts';
 import { exitWith } from '../../sim/software/system/output.ts';
 import { join } from '../../sim/software/kubeadm/join.ts';

@@ -1,5 +1,5 @@
 // The docker command line: the simulated commands and their flags. The CLI on a node and the terminal's client share it.
-import { flagList } from '../../go/flag-lists.ts';
+import { flagList } from '../../go/flag-list.ts';
 import { needsValue, parseGoBool, parseGoFlags, type FlagSyntax, type GivenFlag } from '../../go/flags.ts';
 
 /** The number of arguments that a command requires, and the `flagList`s of its simulated flags and of those that ask for what happens anyway. */

@@ -222,13 +222,13 @@ export interface ContainerDetails {
   /** The time at which the container exited, or else the time at which it started. */
   readonly changedUnixUs: number;
   readonly ports: PortMap;
-  readonly labels?: Labels;
+  readonly labels: Labels;
   /** The id of its image, and the public image below that. */
-  readonly ancestors?: readonly string[];
-  readonly networks?: readonly string[];
-  readonly mounts?: readonly VolumeBinding[];
-  readonly layerBytes?: number;
-  readonly imageBytes?: number;
+  readonly ancestors: readonly string[];
+  readonly networks: readonly string[];
+  readonly mounts: readonly VolumeBinding[];
+  readonly layerBytes: number;
+  readonly imageBytes: number;
   readonly inspect: { readonly Id: string };
 }
 
@@ -239,9 +239,9 @@ export interface ImageDetails {
   /** 0 for a public image, whose age is not simulated. */
   readonly createdUnixUs: number;
   readonly history: readonly Omit<ImageLayer, 'files'>[];
-  readonly labels?: Labels;
-  readonly isUsed?: boolean;
-  readonly isInRegistry?: boolean;
+  readonly labels: Labels;
+  readonly isUsed: boolean;
+  readonly isInRegistry: boolean;
   readonly inspect: { readonly Id: string };
 }
 

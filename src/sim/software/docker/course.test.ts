@@ -1,6 +1,6 @@
 // The commands of a Docker course, in a new cluster of the page.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { flagList } from '../../../go/flag-lists.ts';
+import { flagList } from '../../../go/flag-list.ts';
 import type { NodeInternalsAnswer } from '../../../protocol/index.ts';
 import { DOCKER_COMMANDS, DOCKER_SYNTAX, readDockerLine } from '../../../shell/programs/docker-line.ts';
 import { DEFAULT_CONFIG } from '../../../state/config.ts';

@@ -22,9 +22,8 @@ export const exposedPortsOf = ({ image, containerPorts }: ContainerConfig): read
 
 /** Returns a container's command line. For a public image whose command is not known, returns only the program's name. */
 export function argvOf({ command, args, image }: ContainerConfig): readonly string[] {
-  const { kind, repository, entrypoint } = pulledImage(image);
-  const declared = command.length + args.length === 0 ? pulledImage(image).command : undefined;
-  if (declared) return declared;
+  const { kind, repository, entrypoint, command: declared } = pulledImage(image);
+  if (declared && command.length + args.length === 0) return declared;
   if (command.length > 0 || (args.length > 0 && !entrypoint)) return [...command, ...args];
   return [kind === 'shell' ? 'sh' : (/([^/:]*)(?::[^/]*)?$/.exec(repository)?.[1] ?? ''), ...args];
 }

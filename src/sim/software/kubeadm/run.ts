@@ -1,5 +1,5 @@
 // One run of kubeadm: its output, its files and its requests. A pending request or an error ends the evaluation by throwing.
-import type { LenientLine } from '../../../go/flag-lists.ts';
+import type { LenientLine } from '../../../go/lenient-flags.ts';
 import { KUBELET_VERSION } from '../../node/kubelet/node-object.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { DialResult } from '../../wire/network.ts';

@@ -1,5 +1,5 @@
 // crictl: queries a node's container runtime directly, bypassing the kubelet.
-import { parseLeniently, type LenientLine } from '../../../go/flag-lists.ts';
+import { parseLeniently, type LenientLine } from '../../../go/lenient-flags.ts';
 import { alignCells } from '../../../go/tab-writer.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from '../../node/machine/paths.ts';

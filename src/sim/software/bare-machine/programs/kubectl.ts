@@ -1,5 +1,5 @@
 // kubectl on a bare machine. It checks the machine's kubeconfig, and has the built-in kubectl run the command with the machine's files.
-import { parseLeniently, type LenientLine } from '../../../../go/flag-lists.ts';
+import { parseLeniently, type LenientLine } from '../../../../go/lenient-flags.ts';
 import type { KubectlCall, KubectlOutput } from '../../../wire/setup.ts';
 import { UNKNOWN_AUTHORITY } from '../../system/certificates.ts';
 import { processDisk } from '../../system/disk.ts';

@@ -9,6 +9,7 @@ import type { AttachOptions, DockerAnswers, DockerRequest, Labels, SessionOutput
 import { sendServiceRequest } from '../../../node/machine/services.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ProgramProcess } from '../../../linux/process.ts';
+import { readAll } from '../../shell/text.ts';
 import { CliError, Suspended, callService } from '../../system/command.ts';
 import { exitWith } from '../../system/output.ts';
 import { splitPair } from '../text.ts';
@@ -108,10 +109,7 @@ export const forEachName =
 
 /** Builds the attach options. Piped or redirected input is sent at once, while the daemon reads terminal input directly. */
 export function attachOptions(process: ProgramProcess, stdin: boolean): AttachOptions {
-  if (!stdin || !process.isInputComplete) return { stdin };
-  let piped = '';
-  for (let text = process.chunk(); text !== undefined; text = process.chunk()) piped += text;
-  return { stdin, piped };
+  return stdin && process.isInputComplete ? { stdin, piped: readAll(process) } : { stdin };
 }
 
 /** Prints the output of the session that the last call opened, and returns its exit code. */

@@ -1,5 +1,5 @@
 // Help, and the messages for a command line that does not run.
-import { flagList } from '../../../../go/flag-lists.ts';
+import { flagList } from '../../../../go/flag-list.ts';
 import { needsValue } from '../../../../go/flags.ts';
 import { DOCKER_COMMANDS, DOCKER_SYNTAX } from '../../../../shell/programs/docker-line.ts';
 import type { DockerCommand, DockerLine, DockerRefusal, DockerSyntax } from '../../../../shell/programs/docker-line.ts';

@@ -58,11 +58,11 @@ function filterContainers(line: DockerLine, all: readonly ContainerDetails[]): r
     id: hasId,
     status: ({ status }, value) => status === value,
     name: hasName,
-    ancestor: ({ image, ancestors = [] }, value) => [image, ...ancestors].some((each) => fullName(each) === fullName(value)),
+    ancestor: ({ image, ancestors }, value) => [image, ...ancestors].some((each) => fullName(each) === fullName(value)),
     label: hasLabel,
     exited: ({ status, exitCode }, value) => status === 'exited' && String(exitCode) === value,
-    network: ({ networks = [] }, value) => networks.includes(value),
-    volume: ({ mounts = [] }, value) => mounts.some(({ source, target }) => source === value || target === value),
+    network: ({ networks }, value) => networks.includes(value),
+    volume: ({ mounts }, value) => mounts.some(({ source, target }) => source === value || target === value),
     before: ({ createdUnixUs }, value) => createdUnixUs < requireContainer(all, value).createdUnixUs,
     since: ({ createdUnixUs }, value) => createdUnixUs > requireContainer(all, value).createdUnixUs,
     expose: ({ ports }, value) => Object.hasOwn(ports, value) || Object.hasOwn(ports, `${value}/tcp`),
@@ -89,7 +89,7 @@ const CONTAINER_TITLES = {
 };
 
 function containerRow(line: DockerLine, process: ProgramProcess, each: ContainerDetails): Row {
-  const { labels, mounts = [], networks = [], layerBytes = 0, imageBytes = 0 } = each;
+  const { labels, mounts, networks, layerBytes, imageBytes } = each;
   return {
     ID: idOf(line, each.inspect.Id),
     Image: each.image,

@@ -1,5 +1,5 @@
 // The commands and flags of Docker 28 that are not simulated, and what to do instead.
-import { flagList } from '../../../../go/flag-lists.ts';
+import { flagList } from '../../../../go/flag-list.ts';
 import type { DockerCommand } from '../../../../shell/programs/docker-line.ts';
 
 export const ADVICE = {

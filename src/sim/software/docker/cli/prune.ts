@@ -19,7 +19,7 @@ interface Pruner {
   remove(line: DockerLine, process: ProgramProcess): readonly string[];
 }
 
-function matching<T extends { readonly labels?: Labels; readonly createdUnixUs: number }>(
+function matching<T extends { readonly labels: Labels; readonly createdUnixUs: number }>(
   line: DockerLine,
   process: ProgramProcess,
   items: readonly T[],

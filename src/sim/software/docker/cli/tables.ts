@@ -85,12 +85,12 @@ export function hasName({ name }: { readonly name: string }, pattern: string): b
 export const hasId = ({ inspect }: { readonly inspect: { readonly Id: string } }, prefix: string): boolean => inspect.Id.startsWith(prefix);
 
 /** Tests `KEY` or `KEY=VALUE`. */
-export function hasLabel({ labels = {} }: { readonly labels?: Labels }, wanted: string): boolean {
+export function hasLabel({ labels }: { readonly labels: Labels }, wanted: string): boolean {
   const [key, value] = splitPair(wanted);
   return Object.hasOwn(labels, key) && (!wanted.includes('=') || labels[key] === value);
 }
 
-export const formatLabels = (labels: Labels = {}): string =>
+export const formatLabels = (labels: Labels): string =>
   Object.entries(labels)
     .map((pair) => pair.join('='))
     .join(',');

@@ -1,17 +1,6 @@
-// Flags that are declared in a text, and the command lines of programs that declare only some of their flags or none.
-import { needsValue, parseGoFlags, type FlagSpec, type FlagSyntax } from './flags.ts';
-
-/**
- * Reads a list such as `a|all n|last= format= v=`. A flag is `short|long` or `long`, and a trailing `=` marks one that takes a value. A name
- * of one letter is also its own shorthand.
- */
-export function flagList(list = ''): readonly FlagSpec[] {
-  return [...list.matchAll(/(?:(\w)\|)?([\w-]+)(=?)/g)].map(([, short, name = '', equals]) => ({
-    name,
-    short: name.length === 1 ? name : short,
-    bare: equals ? undefined : 'true',
-  }));
-}
+// The command lines of programs that declare only the flags that take a value, or none at all.
+import { flagList } from './flag-list.ts';
+import { needsValue, parseGoFlags, type FlagSyntax } from './flags.ts';
 
 /** A command line whose flags are looked up by the names and letters that were typed. */
 export interface LenientLine {
