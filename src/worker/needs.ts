@@ -4,7 +4,7 @@ import { CONTROL_PLANES_OPTION } from '../base/control-plane.ts';
 import { memberCountOf } from '../base/federation.ts';
 import { isObject } from '../base/is-object.ts';
 import type { LazyModule } from '../base/lazy-module.ts';
-import type { CatalogueImage } from '../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../catalog/images/entry.ts';
 import { pulledImage } from '../catalog/images/registry.ts';
 import { re2 } from '../go/lazy-modules.ts';
 import { applySets } from '../kubectl/commands/apply/lazy-modules.ts';
@@ -28,11 +28,13 @@ import { kindExport, snapshotLoader, snapshotReader } from './real-cluster/lazy-
 import { machineOutcomes } from './story/lazy-modules.ts';
 import { olderModulesOf } from '../compat/index.ts';
 import { dockerDaemon, imageLayouts, nodeShell } from '../sim/software/lazy-modules.ts';
+import { PRELOADED_SOFTWARE } from '../sim/software/servers/index.ts';
+import { onDemandSoftware } from '../sim/software/servers/lazy-modules.ts';
 
 type Needs = readonly LazyModule[];
 type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
 
-const SHELL: Needs = [nodeShell, re2, imageLayouts, machineOutcomes, findingsModule];
+const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOutcomes, findingsModule];
 
 /** A query that is not listed needs `queries`, and brings the diagnosis in time for the story's outcome. */
 const BY_QUERY: Table<Query['type']> = {
@@ -97,9 +99,6 @@ const BY_ACTOR: Table<NonNullable<CatalogueImage['actor']>['kind']> = {
   'website-operator': [sim.operator],
 };
 
-/** The images whose own programs come with the shell. */
-const RUNS_PROGRAM = /hello-world|mongo-express/;
-
 /** The fields of a container that make its server read the image's files as soon as it starts. */
 const READS_FILES = /Probe$|^volumeMounts$|^securityContext$/;
 
@@ -111,11 +110,11 @@ function containersOf(object: unknown): readonly Readonly<Record<string, unknown
 }
 
 function containerNeeds({ image, command, args, stdin, lifecycle, ...rest }: Readonly<Record<string, unknown>>): Needs {
-  const actor = typeof image === 'string' ? pulledImage(image).actor : undefined;
-  if (actor) return [findingsModule, ...(BY_ACTOR[actor.kind] ?? [])];
+  const entry = typeof image === 'string' ? pulledImage(image) : undefined;
+  const software = entry?.software === undefined || PRELOADED_SOFTWARE.has(entry.software) ? [] : [onDemandSoftware];
+  if (entry?.actor) return [findingsModule, ...software, ...(BY_ACTOR[entry.actor.kind] ?? [])];
   const hasExecProbe = Object.values(rest).some((field) => isObject(field) && 'exec' in field);
-  const runsProgram = typeof image === 'string' && RUNS_PROGRAM.test(image);
-  if ([command, args, stdin, lifecycle, hasExecProbe, runsProgram].some(Boolean)) return SHELL;
+  if ([command, args, stdin, lifecycle, hasExecProbe].some(Boolean) || software.length > 0) return SHELL;
   return Object.keys(rest).some((field) => READS_FILES.test(field)) ? [imageLayouts] : [];
 }
 

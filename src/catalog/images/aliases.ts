@@ -1,6 +1,6 @@
 // Finds a repository in the catalogue under any of its public names.
 import { CATALOGUE } from './catalogue.ts';
-import type { CatalogueImage } from './catalogue.ts';
+import type { CatalogueImage } from './entry.ts';
 
 const BY_REPOSITORY = new Map(CATALOGUE.map((image) => [image.repository, image]));
 

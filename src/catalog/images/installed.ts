@@ -1,28 +1,46 @@
 // Approximate data for the images that well-known projects and tutorials use in their manifests.
+import type { CatalogueImage } from './entry.ts';
+
+type Declared = Partial<CatalogueImage>;
 
 /**
- * Compressed size in MB, startup time in ms, memory in Mi, and ports. An image that has several programs or configurable ports lists none
- * here, and listens on the ports in the pod spec.
+ * Compressed size in MB, startup time in ms, memory in Mi, ports, and last any other fields of its entry. An image that has several
+ * programs or configurable ports lists no ports here, and listens on those in the pod spec.
  */
-export type InstalledImage = readonly [sizeMB: number, startMs: number, memoryMi: number, ...ports: readonly number[]];
+export type InstalledImage = readonly [
+  sizeMB: number,
+  startMs: number,
+  memoryMi: number,
+  ...portsAndFields: readonly (number | Declared)[],
+];
 
 type Names = Readonly<Record<string, InstalledImage>>;
 
 /** Gives several images the same figures. */
 const withSameSpec = (names: string, ...image: InstalledImage): Names => Object.fromEntries(names.split(' ').map((name) => [name, image]));
 
+/** Adds the same fields to several images. */
+const withFields = (fields: Declared, images: Names): Names =>
+  Object.fromEntries(Object.entries(images).map(([name, image]): [string, InstalledImage] => [name, [...image, fields]]));
+
+/** For a repository that has no `latest` tag. */
+const VERSIONS_ONLY: Declared = { tags: /^\d[\w.-]*$/, hasOnlyListedTags: true };
+export const POSTGRES_PASSWORD = ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD', 'POSTGRES_PASSWORD_FILE'];
+const NO_PASSWORD = 'ALLOW_EMPTY_PASSWORD';
+const BITNAMI_REDIS: Declared = { software: 'redis', requiresEnv: ['REDIS_PASSWORD', NO_PASSWORD] };
+
 const BITNAMI: Names = {
-  redis: [45, 200, 8, 6379],
-  postgresql: [110, 2500, 45, 5432],
-  mysql: [230, 9000, 380, 3306],
-  mariadb: [140, 5000, 100, 3306],
+  redis: [45, 200, 8, 6379, BITNAMI_REDIS],
+  postgresql: [110, 2500, 45, 5432, { requiresEnv: ['POSTGRESQL_PASSWORD', 'POSTGRES_PASSWORD', NO_PASSWORD] }],
+  mysql: [230, 9000, 380, 3306, { software: 'mysql', requiresEnv: ['MYSQL_ROOT_PASSWORD', NO_PASSWORD] }],
+  mariadb: [140, 5000, 100, 3306, { software: 'mariadb', requiresEnv: ['MARIADB_ROOT_PASSWORD', NO_PASSWORD] }],
   mongodb: [260, 4000, 160, 27_017],
-  nginx: [60, 200, 8, 8080, 8443],
+  nginx: [60, 200, 8, 8080, 8443, { software: 'nginx-copy' }],
   apache: [70, 300, 12, 8080, 8443],
   wordpress: [230, 9000, 90, 8080, 8443],
   tomcat: [220, 2500, 130, 8080],
-  memcached: [40, 80, 6, 11_211],
-  rabbitmq: [130, 7000, 140, 4369, 5672, 15_672, 25_672],
+  memcached: [40, 80, 6, 11_211, { software: 'memcached' }],
+  rabbitmq: [130, 7000, 140, 4369, 5672, 15_672, 25_672, { software: 'rabbitmq' }],
   kafka: [330, 7000, 400, 9092, 9093],
   zookeeper: [280, 3000, 90, 2181, 2888, 3888, 8080],
   elasticsearch: [480, 20_000, 1200, 9200, 9300],
@@ -87,7 +105,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
   },
   'mcr.microsoft.com/': {
     ...withSameSpec('azuredocs/azure-vote-front azuredocs/aks-helloworld azuredocs/aci-helloworld', 330, 1500, 50, 80),
-    'oss/bitnami/redis': [35, 200, 8, 6379],
+    'oss/bitnami/redis': [35, 200, 8, 6379, BITNAMI_REDIS],
     'dotnet/samples': [90, 800, 40, 8080],
     'azure-storage/azurite': [80, 1200, 50, 10_000, 10_001, 10_002],
   },
@@ -95,16 +113,18 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...withSameSpec('gb-redis-follower gb-redisslave', 40, 150, 8, 6379),
     xtrabackup: [90, 600, 20, 3307],
     cassandra: [140, 15_000, 700, 7000, 7001, 7199, 9042],
-    'hello-go-gke': [30, 100, 6, 80],
+    'hello-go-gke': [30, 100, 6, 80, { software: 'hello-go-gke' }],
     ...withSameSpec('whereami hello-app-redis hello-app-cdn', 30, 300, 20, 8080),
   },
   'registry.k8s.io/': {
     goproxy: [8, 60, 5, 8080],
     // The real image listens on 3000. Saved clusters may reach it on 80.
     guestbook: [30, 120, 8, 80, 3000],
-    ...withSameSpec('update-demo nginx test-webserver example-dns-frontend', 30, 120, 8, 80),
-    ...withSameSpec('redis redis-slave', 40, 150, 8, 6379),
-    serve_hostname: [4, 20, 4, 9376],
+    ...withSameSpec('update-demo test-webserver example-dns-frontend', 30, 120, 8, 80),
+    nginx: [30, 120, 8, 80, { software: 'nginx-copy' }],
+    redis: [40, 150, 8, 6379, { software: 'redis' }],
+    'redis-slave': [40, 150, 8, 6379],
+    serve_hostname: [4, 20, 4, 9376, { software: 'serve-hostname' }],
     'example-dns-backend': [260, 200, 10, 8000],
     explorer: [1, 20, 3, 8080],
     rethinkdb: [90, 900, 60, 8080, 28_015, 29_015],
@@ -112,8 +132,11 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     zeppelin: [600, 8000, 300, 8080],
     'volume-nfs': [100, 1500, 10, 2049, 20_048, 111],
     etcd: [22, 300, 30, 2379, 2380],
-    ...withSameSpec('e2e-test-images/nginx e2e-test-images/httpd e2e-test-images/nautilus e2e-test-images/kitten', 50, 100, 6, 80),
-    ...withSameSpec('e2e-test-images/echoserver e2e-test-images/resource-consumer', 40, 100, 6, 8080),
+    'e2e-test-images/nginx': [50, 100, 6, 80, { software: 'nginx-copy' }],
+    'e2e-test-images/httpd': [50, 100, 6, 80, { software: 'httpd' }],
+    ...withSameSpec('e2e-test-images/nautilus e2e-test-images/kitten', 50, 100, 6, 80),
+    'e2e-test-images/echoserver': [40, 100, 6, 8080, { software: 'echoserver' }],
+    'e2e-test-images/resource-consumer': [40, 100, 6, 8080],
     ...withSameSpec('fluentd-gcp fluentd-elasticsearch', 150, 2000, 70, 24_231),
     // ---- Kubernetes components ----
     ...withSameSpec('kube-apiserver kube-controller-manager kube-scheduler cloud-controller-manager', 28, 1500, 50),
@@ -149,32 +172,33 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...withSameSpec('sig-storage/hostpathplugin sig-storage/local-volume-provisioner', 60, 200, 12),
   },
   // ---- Servers ----
-  'docker.io/bitnami/': BITNAMI,
+  // Bitnami keeps only the newest version of its images here. It moved all others to `bitnamilegacy`.
+  'docker.io/bitnami/': withFields({ tags: /^latest$/ }, BITNAMI),
   'docker.io/bitnamilegacy/': BITNAMI,
   'docker.io/library/': {
     cassandra: [130, 20_000, 1100, 7000, 7001, 7199, 9042],
-    consul: [50, 1500, 40, 8300, 8301, 8302, 8500, 8600],
+    consul: [50, 1500, 40, 8300, 8301, 8302, 8500, 8600, VERSIONS_ONLY],
     drupal: [190, 600, 50, 80],
     'eclipse-mosquitto': [6, 50, 3, 1883],
     flink: [330, 4000, 400, 6123, 8081],
     ghost: [190, 5000, 130, 2368],
-    haproxy: [42, 100, 15],
+    haproxy: [42, 100, 15, { maxVersion: [4] }],
     influxdb: [120, 1200, 60, 8086],
     joomla: [180, 900, 50, 80],
     kong: [110, 3000, 250, 8000, 8001, 8443, 8444],
     nats: [7, 40, 10, 4222, 6222, 8222],
     neo4j: [330, 9000, 500, 7473, 7474, 7687],
     nextcloud: [340, 6000, 70, 80],
-    php: [170, 150, 12, 80, 9000],
+    php: [170, 150, 12, 80, 9000, { maxVersion: [9], optionsProgram: 'php' }],
     odoo: [600, 5000, 120, 8069, 8071, 8072],
     redmine: [200, 8000, 180, 3000],
     solr: [330, 7000, 500, 8983],
     sonarqube: [520, 60_000, 2000, 9000],
     telegraf: [110, 500, 45, 8092, 8094, 8125],
-    vault: [80, 800, 60, 8200],
+    vault: [80, 800, 60, 8200, VERSIONS_ONLY],
     zookeeper: [110, 2000, 80, 2181, 2888, 3888, 8080],
   },
-  'docker.elastic.co/': {
+  'docker.elastic.co/': withFields(VERSIONS_ONLY, {
     'elasticsearch/elasticsearch': [650, 18_000, 1200, 9200, 9300],
     'kibana/kibana': [420, 20_000, 600, 5601],
     'logstash/logstash': [430, 15_000, 700, 5044, 9600],
@@ -183,11 +207,11 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     'elastic-agent/elastic-agent': [600, 5000, 250],
     'apm/apm-server': [80, 900, 60, 8200],
     'eck/eck-operator': [40, 1500, 60],
-  },
+  }),
   'docker.io/': {
-    'luksa/kubia': [265, 300, 30, 8080],
-    'luksa/kubia-unhealthy': [265, 300, 30, 8080],
-    'mccutchen/go-httpbin': [8, 40, 8, 8080],
+    'luksa/kubia': [265, 300, 30, 8080, { software: 'kubia', namesake: 'luksa/kubia' }],
+    'luksa/kubia-unhealthy': [265, 300, 30, 8080, { software: 'kubia-unhealthy', namesake: 'luksa/kubia-unhealthy' }],
+    'mccutchen/go-httpbin': [8, 40, 8, 8080, { software: 'go-httpbin' }],
     'kennethreitz/httpbin': [190, 900, 50, 80],
     'paulbouwer/hello-kubernetes': [35, 400, 30, 8080],
     'jmalloc/echo-server': [4, 20, 4, 8080],
@@ -212,7 +236,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     'qdrant/qdrant': [70, 400, 60, 6333, 6334],
     'valkey/valkey': [45, 80, 8, 6379],
     'redis/redis-stack': [270, 700, 40, 6379, 8001],
-    ...withSameSpec('postgis/postgis pgvector/pgvector timescale/timescaledb', 200, 2200, 50, 5432),
+    ...withSameSpec('postgis/postgis pgvector/pgvector timescale/timescaledb', 200, 2200, 50, 5432, { requiresEnv: POSTGRES_PASSWORD }),
     'dpage/pgadmin4': [170, 8000, 180, 80, 443],
     'jenkins/jenkins': [270, 20_000, 500, 8080, 50_000],
     'gitea/gitea': [75, 2500, 130, 22, 3000],
@@ -253,8 +277,8 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     'hashicorp/vault-k8s': [30, 300, 15, 8080],
     'envoyproxy/envoy': [65, 400, 25, 9901, 10_000],
     'kong/kubernetes-ingress-controller': [35, 700, 40, 10_254, 10_255],
-    'nginx/nginx-ingress': [95, 800, 50, 80, 443, 8081, 9113],
-    'nginx/nginx-prometheus-exporter': [6, 50, 6, 9113],
+    'nginx/nginx-ingress': [95, 800, 50, 80, 443, 8081, 9113, { software: 'nginx-processes' }],
+    'nginx/nginx-prometheus-exporter': [6, 50, 6, 9113, { software: 'nginx-processes' }],
     // ---- Controllers ----
     'kubernetesui/dashboard': [75, 600, 25, 8443, 9090],
     ...withSameSpec('kubernetesui/dashboard-web kubernetesui/dashboard-api kubernetesui/dashboard-auth', 30, 400, 20, 8000),
@@ -269,7 +293,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     'datadog/agent': [350, 4000, 150, 5555, 8125, 8126],
   },
   'quay.io/': {
-    'argoproj/argocd': [170, 1500, 60],
+    'argoproj/argocd': [170, 1500, 60, { software: 'argocd' }],
     ...withSameSpec(
       'argoproj/argo-rollouts argoproj/kubectl-argo-rollouts argoproj/workflow-controller argoproj/argocli argoproj/argo-events',
       60,
@@ -281,7 +305,8 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     'prometheus-operator/prometheus-config-reloader': [15, 100, 10, 8080],
     'brancz/kube-rbac-proxy': [18, 150, 12, 8443],
     'kiali/kiali': [90, 1500, 60, 9090, 20_001],
-    ...withSameSpec('metallb/controller metallb/speaker metallb/frr-k8s', 30, 400, 25),
+    'metallb/controller': [30, 400, 25, { software: 'metallb-controller', namesake: 'metallb/controller' }],
+    ...withSameSpec('metallb/speaker metallb/frr-k8s', 30, 400, 25),
     'frrouting/frr': [70, 500, 20],
     'connordoyle/cpuset-visualizer': [8, 50, 5, 80],
     'pires/hazelcast-kubernetes': [110, 9000, 250, 5701],

@@ -1,12 +1,12 @@
 // Resolves an image name to a catalogue image, a stand-in or a mistake, when stand-ins are enabled.
 import { memoize } from '../../base/memoize.ts';
 import { CATALOGUE } from './catalogue.ts';
-import type { CatalogueImage } from './catalogue.ts';
+import type { CatalogueImage } from './entry.ts';
 import { currentRepository, findRepository } from './aliases.ts';
 import { possibleOriginals, upstreamRepository } from './mirrors.ts';
 import { closest, isNonexistentName } from './mistakes.ts';
 import { OTHER_OFFICIAL_IMAGES } from './official.ts';
-import { parseImage, shortName } from './reference.ts';
+import { isOfficial, lastPartOf, parseImage, shortName } from './reference.ts';
 import type { ImageReference } from './reference.ts';
 import { correctTag, isPlaceholderTag, tagCanExist } from './tags.ts';
 
@@ -17,7 +17,6 @@ export interface ImageMistake {
   readonly suggestion?: string;
 }
 
-const OFFICIAL = 'docker.io/library/';
 const KNOWN = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICIAL_IMAGES];
 /** Looks up an image. Memoised, because the search for near misses reads the whole catalogue. */
 export const lookUpImage = memoize((name: string): CatalogueImage | ImageMistake => {
@@ -54,9 +53,9 @@ function tagMistake({ repository, tag }: ImageReference): ImageMistake {
 function nameMistake({ repository: written, tag }: ImageReference, repository: string): ImageMistake | undefined {
   if (OTHER_OFFICIAL_IMAGES.includes(repository)) return undefined;
   // An unknown official name fails anyway, so a looser match is safe.
-  const isOfficial = repository.startsWith(OFFICIAL);
-  const meant = closest(repository, KNOWN, isOfficial && repository.length - OFFICIAL.length > 5 ? 2 : 1);
-  if (meant === undefined) return isOfficial ? { mistake: 'official' } : undefined;
+  const isOfficialName = isOfficial(repository);
+  const meant = closest(repository, KNOWN, isOfficialName && shortName(repository).length > 5 ? 2 : 1);
+  if (meant === undefined) return isOfficialName ? { mistake: 'official' } : undefined;
   const suggested = shortName(keepMirror(written, repository, meant));
   return { mistake: 'typo', suggestion: tag === '' || tag === 'latest' ? suggested : `${suggested}:${tag}` };
 }
@@ -67,8 +66,16 @@ function keepMirror(written: string, upstream: string, meant: string): string {
   return folderOf(upstream) === folderOf(meant) ? folderOf(written) + meant.slice(folderOf(meant).length) : meant;
 }
 
+/** Returns the software of the first entry that an unknown image is named after, such as `nginx` for `astudent/nginx:v1`. */
+function softwareOfNamesake(name: string): string | undefined {
+  const path = `/${name.replace(/[:@][^/]*$/, '')}`;
+  const found = CATALOGUE.find(({ software, repository, namesake = lastPartOf(repository) }) => software && path.endsWith(`/${namesake}`));
+  return found?.software ?? (lastPartOf(name).includes('nginx') ? 'nginx-processes' : undefined);
+}
+
 /** Creates the entry for a small web server that replaces an unknown image. */
-export function standIn(repository: string): CatalogueImage {
+export const standIn = memoize((repository: string): CatalogueImage => {
+  const software = softwareOfNamesake(repository);
   return {
     repository,
     tags: /^/,
@@ -81,5 +88,6 @@ export function standIn(repository: string): CatalogueImage {
     stop: { exitCode: 0, afterMs: 80 },
     bringsPrograms: true,
     isStandIn: true,
+    ...(software !== undefined && { software }),
   };
-}
+});

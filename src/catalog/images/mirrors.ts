@@ -1,6 +1,6 @@
 // Maps a repository on a registry mirror to the repository that it copies.
 import { CATALOGUE } from './catalogue.ts';
-import { qualify } from './reference.ts';
+import { lastPartOf, qualify } from './reference.ts';
 
 /** Hosts that serve other registries' images and have none of their own. */
 const MIRROR_HOST =
@@ -29,12 +29,11 @@ const COPY_HOST = /\.(?:aliyuncs|myhuaweicloud|tencentyun|volces|baidubce)\.com$
 const AMBIGUOUS = /^(?:node|python|golang|ruby|perl|php|registry|hello-world)$/;
 
 const KUBERNETES = 'registry.k8s.io/';
-const nameOf = (repository: string): string => repository.slice(repository.lastIndexOf('/') + 1);
 
 /** Copies of registry.k8s.io are flat: `coredns/coredns` becomes `coredns`. Earlier catalogue entries win. */
 const BY_FLAT_NAME = new Map<string, string>([
   ...CATALOGUE.filter(({ repository }) => repository.startsWith(KUBERNETES))
-    .map(({ repository }) => [nameOf(repository), repository] as const)
+    .map(({ repository }) => [lastPartOf(repository), repository] as const)
     .reverse(),
   ['nginx-ingress-controller', `${KUBERNETES}ingress-nginx/controller`],
 ]);
@@ -60,7 +59,7 @@ export function upstreamRepository(repository: string): string {
 export function possibleOriginals(repository: string): readonly string[] {
   const [host, path] = split(repository);
   if (host === 'docker.io' || AMBIGUOUS.test(path.replace(/^library\//, ''))) return [];
-  const name = nameOf(path);
+  const name = lastPartOf(path);
   const paths = COPY_HOST.test(host) && !AMBIGUOUS.test(name) ? [path, name] : [path];
   return paths.map((each) => qualify(`docker.io/${each}`));
 }

@@ -55,6 +55,15 @@ export function shortName(repository: string): string {
   return repository.replace(/^docker\.io\/(?:library\/)?/, '');
 }
 
+/** Whether a repository is one of Docker's official images, which have no namespace of their own. */
+export const isOfficial = (repository: string): boolean => repository.startsWith('docker.io/library/');
+
+/** Returns the last part of a repository: `docker.io/bitnami/redis` → `redis`. */
+export const lastPartOf = (repository: string): string => repository.slice(repository.lastIndexOf('/') + 1);
+
+/** Returns the version number with which an image's tag begins: `nginx:1.27-alpine` → `1.27`. */
+export const versionNumberOf = (image: string): string | undefined => /:v?(\d+(?:\.\d+)*)/.exec(image)?.[1];
+
 /** Expands a name: `nginx` → `docker.io/library/nginx:latest`. An invalid name is returned unchanged. */
 export function fullName(image: string): string {
   const reference = parseImage(image);

@@ -1,7 +1,7 @@
 // Simulates the registries: whether a pull succeeds, and containerd's error if it does not.
 import { findRepository } from './aliases.ts';
 import { CATALOGUE } from './catalogue.ts';
-import type { CatalogueImage } from './catalogue.ts';
+import type { CatalogueImage } from './entry.ts';
 import { lookUpImage, standIn } from './lookup.ts';
 import type { ImageMistake } from './lookup.ts';
 import { isNonexistentName } from './mistakes.ts';

@@ -1,42 +1,7 @@
 // Decides whether a tag can exist, from the way projects name their tags.
-import type { CatalogueImage } from './catalogue.ts';
+import type { CatalogueImage } from './entry.ts';
 import { closest, isNonexistentName } from './mistakes.ts';
-
-type Ceiling = readonly [major: number, minor?: number];
-
-/**
- * The highest plausible version of popular images, with room for future releases. The minor version is limited only for projects that
- * release by incrementing it.
- */
-const CEILINGS: Readonly<Record<string, Ceiling>> = {
-  nginx: [1, 31],
-  'nginx-unprivileged': [1, 31],
-  httpd: [2, 6],
-  caddy: [3],
-  traefik: [4],
-  haproxy: [4],
-  redis: [9],
-  memcached: [1, 7],
-  postgres: [20],
-  mysql: [27],
-  mariadb: [14],
-  mongo: [9],
-  rabbitmq: [5],
-  wordpress: [8],
-  tomcat: [12],
-  registry: [3],
-  busybox: [1, 39],
-  alpine: [3, 26],
-  debian: [14],
-  ubuntu: [27],
-  centos: [8],
-  python: [3, 16],
-  node: [28],
-  golang: [1, 29],
-  php: [9],
-  perl: [5, 46],
-  ruby: [4],
-};
+import { isOfficial } from './reference.ts';
 
 /** Distributions, channels and build flavours. A version may follow each: `alpine3.20`, `jdk8`. */
 const VARIANTS = [
@@ -63,20 +28,20 @@ export function isPlaceholderTag(tag: string): boolean {
 export function tagCanExist(image: CatalogueImage, tag: string): boolean {
   if (tag === '') return true;
   if (isPlaceholderTag(tag)) return false;
-  const name = /^docker\.io\/(?:library|nginxinc)\/(.+)$/.exec(image.repository)?.[1] ?? '';
-  const ceiling = Object.hasOwn(CEILINGS, name) ? CEILINGS[name] : undefined;
+  const { maxVersion, hasPrefixedVersions, isOfficialNginx } = image;
+  const followsOfficialStyle = isOfficial(image.repository) || isOfficialNginx;
   const [, prefix, version] = VERSION.exec(tag) ?? [];
-  if (ceiling && version !== undefined && (exceeds(version, ceiling) || (prefix === 'v' && name !== 'traefik'))) return false;
-  if (correctTag(tag) !== undefined && name !== '') return false;
+  if (maxVersion && version !== undefined && (exceeds(version, maxVersion) || (prefix === 'v' && !hasPrefixedVersions))) return false;
+  if (followsOfficialStyle && correctTag(tag) !== undefined) return false;
   if (image.tags.test(tag)) return true;
   if (image.hasOnlyListedTags) return false;
-  if (name === '') return true;
+  if (!followsOfficialStyle) return true;
   const words = tag.split('-').map(wordOf);
-  if (name.startsWith('nginx')) return image.tags.test(version ?? 'latest') && words.every((word) => word === '' || VARIANT_SET.has(word));
+  if (isOfficialNginx) return image.tags.test(version ?? 'latest') && words.every((word) => word === '' || VARIANT_SET.has(word));
   return version !== undefined || VARIANT_SET.has(words[0] ?? '');
 }
 
-function exceeds(version: string, [maxMajor, maxMinor = Infinity]: Ceiling): boolean {
+function exceeds(version: string, [maxMajor, maxMinor = Infinity]: NonNullable<CatalogueImage['maxVersion']>): boolean {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   return !DATE.test(version) && (major > maxMajor || minor >= 99 || (major === maxMajor && minor > maxMinor));
 }

@@ -14,7 +14,7 @@ import { ROOT_USER } from './access.ts';
 import { INSTALLED_IN } from './files.ts';
 import type { LocalCall, MachinePrograms, MachineView } from './process.ts';
 import type { Variable } from '../wire/cri.ts';
-import type { CatalogueImage } from '../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../catalog/images/entry.ts';
 import type { Unsimulated } from '../../base/unsimulated.ts';
 import { kernelEntry, type KernelEntry } from './kernel-entries.ts';
 

@@ -6,6 +6,8 @@ import type { ContainerConfig, PodNames } from '../wire/cri.ts';
 import { fileFromStart } from '../linux/files.ts';
 import type { FileEvent } from '../wire/files.ts';
 import { CLUSTER_DOMAIN } from '../net/names.ts';
+import { guessRelease } from '../../catalog/images/distributions.ts';
+
 /** The DNS server of the machines' network. */
 export const MACHINE_DNS = '172.18.0.1';
 const NO_ALIASES: readonly HostAlias[] = [];
@@ -49,20 +51,8 @@ function resolvConfOf(base: PodDNSConfig, more: PodDNSConfig = {}): string {
     .join('')}${options.size > 0 ? `options ${[...options.values()].join(' ')}\n` : ''}`;
 }
 
-/** OS release data by image name. busybox has no os-release file. */
-const OS_RELEASES: readonly (readonly [RegExp, id: string, name: string, version: string])[] = [
-  [/busybox/, '', '', ''],
-  [/alpine|netshoot|\/curl/, 'alpine', 'Alpine Linux', 'v3.22'],
-  [/ubuntu/, 'ubuntu', 'Ubuntu', '24.04.3 LTS'],
-  [/fedora/, 'fedora', 'Fedora Linux', '42 (Container Image)'],
-  [/centos/, 'centos', 'CentOS Linux', '7 (Core)'],
-  [/mysql/, 'ol', 'Oracle Linux Server', '9.6'],
-];
-const DEBIAN = ['debian', 'Debian GNU/Linux', '12 (bookworm)'] as const;
-
 function osRelease(image: string): readonly FileEvent[] {
-  const [, ...found] = OS_RELEASES.find(([pattern]) => pattern.test(image)) ?? [/./, ...DEBIAN];
-  const [id, name, version] = found;
+  const [id, name, version] = guessRelease(image);
   if (id === '') return [];
   const text = `PRETTY_NAME="${name} ${version}"\nNAME="${name}"\nVERSION_ID="${/[\d.]+/.exec(version)?.[0]}"\nID=${id}\n`;
   return [fileFromStart('etc/os-release', text)];

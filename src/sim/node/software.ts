@@ -1,7 +1,6 @@
 // The software that a node runs but does not implement. src/sim/software registers it here.
 import type { ImageLayout } from '../wire/files.ts';
 import type { HostedProcess, ShellHost, ShellRun, TermTrapResult, Userland } from '../linux/host.ts';
-import type { ServerProcess } from '../linux/process.ts';
 
 /** The place of a module that a higher layer supplies. */
 export class Slot<T> {
@@ -22,8 +21,6 @@ interface ShellSoftware {
   signalShell(argv: readonly string[], host: ShellHost, atUs: number): TermTrapResult | undefined;
   execProblem(userland: Userland, program: string, process: HostedProcess): string | undefined;
   promptProgram(image: string): string | undefined;
-  connectToMongo(process: ServerProcess): number | undefined;
-  readonly HELLO_WORLD: string;
 }
 
 export const installedShell = new Slot<ShellSoftware>();

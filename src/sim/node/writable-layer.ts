@@ -1,9 +1,10 @@
 import { WeakCache } from '../../base/weak-cache.ts';
+import { pulledImage } from '../../catalog/images/registry.ts';
 import type { ContainerConfig } from '../wire/cri.ts';
 import { NO_FILES } from '../wire/files.ts';
 import type { FileEvent, Mount } from '../wire/files.ts';
 import { etcFiles } from './etc-files.ts';
-import { filesOfContainer, knownImage } from './process/image-files.ts';
+import { contentsOf } from './process/image-software.ts';
 
 /** Every request to a server gets a new layer. */
 const filesByConfig = new WeakCache<ContainerConfig, readonly FileEvent[]>();
@@ -21,7 +22,7 @@ export class WritableLayer implements Mount {
   constructor(config: ContainerConfig, containerId: string, layoutOf: (config: ContainerConfig) => Mount['layout']) {
     this.volume = containerId;
     this.readOnly = config.readOnlyRoot;
-    this.image = knownImage(config.image)?.image;
+    this.image = contentsOf(pulledImage(config.image)).layout;
     this.#config = config;
     this.#layoutOf = layoutOf;
   }
@@ -34,7 +35,8 @@ export class WritableLayer implements Mount {
     const config = this.#config;
     let files = filesByConfig.get(config);
     if (files) return files;
-    files = [...etcFiles(config), ...filesOfContainer(config), ...(this.layout?.files ?? NO_FILES), ...(config.imageFiles ?? NO_FILES)];
+    const own = contentsOf(pulledImage(config.baseImage ?? config.image)).files?.(config) ?? NO_FILES;
+    files = [...etcFiles(config), ...own, ...(this.layout?.files ?? NO_FILES), ...(config.imageFiles ?? NO_FILES)];
     filesByConfig.set(config, files);
     return files;
   }

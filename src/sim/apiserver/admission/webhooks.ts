@@ -11,7 +11,7 @@ import type {
 } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseIp } from '../../api/validation/ip-address.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import { pulledImage, resolveImage } from '../../../catalog/images/registry.ts';
 import { StatusError, internalError } from '../../api/status.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';

@@ -15,7 +15,6 @@ import type { GroupVersionResource } from '../../api/meta.ts';
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { runtimeId } from '../../wire/actors.ts';
-import { filesOfArtifact } from '../process/image-files.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { FileVariable } from '../../wire/cri.ts';
 import type { WriteFiles } from '../../wire/volumes.ts';
@@ -32,6 +31,8 @@ import type { KubeletState, PodWorker, VolumeFiles } from './state.ts';
 import { memoryVolumeBytes } from './storage-limits.ts';
 import { volumeAccess } from './volume-access.ts';
 import { setVolume } from './volumes.ts';
+import { NO_FILES } from '../../wire/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 
 const NO_VOLUMES: readonly Volume[] = [];
 const NO_MOUNTS: readonly Mount[] = [];
@@ -222,4 +223,9 @@ function downwardApiFiles(state: KubeletState, worker: PodWorker, items: readonl
           : '',
     ]),
   );
+}
+
+/** Returns the files of an OCI artifact mounted as a volume. The Kubernetes docs use one. */
+function filesOfArtifact(reference: string): readonly FileEvent[] {
+  return reference.startsWith('quay.io/crio/artifact') ? [fileFromStart('dir/file', '1\n'), fileFromStart('file', '2\n')] : NO_FILES;
 }

@@ -8,7 +8,7 @@ import { runtimeId } from '../../wire/actors.ts';
 import { printedParts } from '../process/process.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { receivedInputs } from '../runtime/serving.ts';
-import { parseDirective } from '../process/server-programs.ts';
+import { parseDirective } from '../process/server-responses.ts';
 import { NodeWorld } from '../testing.ts';
 
 const inDefault = (name: string, labels: Readonly<Record<string, string>> = {}): ApiObject['metadata'] => ({

@@ -3,12 +3,14 @@
 import { WritableLayer } from '../writable-layer.ts';
 import { parseBehavior } from './behavior.ts';
 import type { Behavior } from './behavior.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { mountProblem } from './mount-conflicts.ts';
 import { loopbackOf, portFlag, portsOf } from './server-ports.ts';
-import { SERVER_PROGRAMS } from './server-names.ts';
+import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
+import { shellReplacesItself } from '../../../catalog/images/distributions.ts';
+import { isOfficial } from '../../../catalog/images/reference.ts';
 import { HostedProcess, type TermTrapResult } from '../../linux/host.ts';
 import type { PrintedPart, ShellHost, ShellRun, Userland } from '../../linux/host.ts';
 import { NO_VOLUMES } from '../../linux/files.ts';
@@ -19,13 +21,12 @@ import type { PendingDial, RunningServer } from '../../linux/history.ts';
 import type { BusySpan } from '../../linux/load.ts';
 import { outOfMemoryUs } from '../../linux/memory.ts';
 import type { MemoryStep } from '../../linux/memory.ts';
-import { requestScript } from './request-scripts.ts';
+import { contentsOf } from './image-software.ts';
 import { NO_INPUT, OPEN_INPUT } from '../../linux/input.ts';
 import type { ProcessInput } from '../../linux/input.ts';
 import type { Unsimulated } from '../../../base/unsimulated.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import { SETUP_US, startDefaultServer } from './default-server.ts';
-import { isOfficialNginx } from './server-start.ts';
 import { installedLayouts, installedShell } from '../software.ts';
 
 /** Times are relative to the start of the process. Infinity means never. */
@@ -101,7 +102,7 @@ function initialInputs(config: ContainerConfig): ReceivedInputs {
 
 /** Plans a container's main process as far as its inputs so far allow. Pure. */
 export function planProcess(image: CatalogueImage, config: ContainerConfig, inputs = initialInputs(config)): ProcessPlan {
-  const clash = inputs.from ? undefined : (config.startProblem ?? mountProblem(config));
+  const clash = inputs.from ? undefined : (config.startProblem ?? mountProblem(image, config.mounts));
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
   const behavior = parseBehavior(config.behavior);
   const argv = argvOf(image, config);
@@ -125,33 +126,34 @@ export function defaultShell(image: CatalogueImage, config: ContainerConfig): re
 
 /** Returns the image's shell prompt. */
 export function promptOf(image: CatalogueImage): string {
-  return /\/(?:busybox|alpine)$/.test(image.repository) ? '/ # ' : '# ';
+  return contentsOf(image).prompt ?? '# ';
 }
 
 /** Whether a program starts the image's default server. One that a build installed or copied is run instead. */
 function isServerOf(name: string, { isStandIn }: CatalogueImage, { baseImage, imageFiles = NO_FILES }: ContainerConfig): boolean {
   return (
-    SERVER_PROGRAMS.has(name) && (baseImage === undefined || !(isStandIn || imageFiles.some(({ path }) => `/${path}`.endsWith(`/${name}`))))
+    SERVER_COMMANDS.has(name) && (baseImage === undefined || !(isStandIn || imageFiles.some(({ path }) => `/${path}`.endsWith(`/${name}`))))
   );
 }
 
 /** Arguments that begin with an option replace the command, and so fail, unless the image's entrypoint passes them to its program. */
-function commandOfOptions({ kind, repository }: CatalogueImage, args: readonly string[]): readonly string[] | undefined {
-  const [, name] = /^docker\.io\/library\/(.+)$/.exec(repository) ?? [];
-  if (name === undefined) return undefined;
-  if (/^(?:node|php|bash)$/.test(name)) return [name, ...args];
-  return kind === 'shell' || /^(?:nginx|httpd|tomcat)$/.test(name) ? args : undefined;
+function commandOfOptions(image: CatalogueImage, args: readonly string[]): readonly string[] | undefined {
+  if (image.optionsProgram !== undefined) return [image.optionsProgram, ...args];
+  return image.takesNoOptions || (image.kind === 'shell' && isOfficial(image.repository)) ? args : undefined;
 }
 
 /** Returns the command that overrides the image's default program, or undefined if the default runs. */
 function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
-  const script = requestScript(image, config);
-  if (script) return script;
+  const script = contentsOf(image).script?.([...config.command, ...config.args], config);
+  if (script !== undefined) return ['sh', '-c', script];
   const first = config.command[0];
   if (first !== undefined) {
     const name = first.slice(first.lastIndexOf('/') + 1);
     const isNamesake =
-      !config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`) && (config.hasGenericImage || name !== 'php');
+      !config.isTask &&
+      !image.isStandIn &&
+      image.repository.endsWith(`/${name}`) &&
+      (config.hasGenericImage || name !== image.optionsProgram);
     const isOwn = isServerOf(name, image, config) || isNamesake;
     return image.kind === 'server' && isOwn && !config.args.includes('-s') ? undefined : [...config.command, ...config.args];
   }
@@ -334,7 +336,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
       listensFromUs: run.serving.atUs + (image.kind === 'server' ? image.startMs * 1000 : 0),
       ...socketsOf(run.serving, image, config),
       // A server in the background ends with the script that started it.
-      exit: run.end && (!config.hasGenericImage || isOfficialNginx(image)) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
+      exit: run.end && (!config.hasGenericImage || image.isOfficialNginx) ? exitOf(run.end.atUs, run.end.exitCode) : undefined,
       root: run.serving.root,
       ...(image.isStandIn &&
         (run.guessedArgs !== undefined || run.serving.ports.length === 0) &&
@@ -369,7 +371,7 @@ function stopOf(run: ShellRun): ProcessPlan['stop'] {
  */
 function missesStopSignal({ baseImage }: ContainerConfig, [shell, option, script = '']: readonly string[]): boolean {
   if (baseImage === undefined || shell !== '/bin/sh' || option !== '-c' || /\b(?:exec|trap)\b/.test(script)) return false;
-  return !/alpine|busybox|centos|fedora|linux/.test(baseImage) || /^(?:node|python)/.test(script);
+  return !shellReplacesItself(baseImage) || /^(?:node|python)/.test(script);
 }
 
 /** Runs a shell's SIGTERM trap at `atUs` after the start. Returns undefined if the shell keeps running. */

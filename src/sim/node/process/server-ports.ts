@@ -1,9 +1,10 @@
 // Determines a server's ports from its flags, variables and files. Declaring a containerPort does not open it.
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
 import type { ServerProcess } from '../../linux/process.ts';
 import { isLoopbackAddress } from '../../linux/listeners.ts';
+import { serverOf } from './image-software.ts';
 
 const PORT_FLAG = /^--?(?:web\.)?(?:http-)?(?:port|listen)(?:-address)?$/;
 /** Controllers listen on several ports, each with its own flag. */
@@ -46,12 +47,13 @@ export function loopbackOf(words: readonly string[]): ServerSetup['loopback'] {
 
 /** Returns the ports that a server is known to bind, or undefined if its settings may have changed them. */
 export function boundPorts(image: CatalogueImage, words: readonly string[], process: ServerProcess): readonly number[] | undefined {
-  const { ports, isStandIn, actor, bringsPrograms, portVariable, repository } = image;
+  const { ports, isStandIn, actor, bringsPrograms, portVariable } = image;
   if (isStandIn || actor || ports.length === 0 || (bringsPrograms && (words.length > 0 || ports.length > 1))) return undefined;
   const { environment, files } = process;
   const named = portFlag(words) ?? portIn(environment.get(portVariable ?? ''));
   if (named !== undefined) return [named];
-  if (repository.endsWith('/agnhost')) return words.includes('netexec') ? [8080] : undefined;
+  const server = serverOf(image);
+  if (server.boundPorts) return server.boundPorts(words);
   const mayHaveMoved =
     words.some((word) => /(?:^|[=:]|^-p)\d{2,5}$/.test(word)) ||
     files.mounted.some(({ containerPath }) => isConfigurationPath(containerPath) || words.some((word) => word.includes(containerPath))) ||

@@ -1,8 +1,8 @@
 // Effects of a configured nginx on the runtime: its log files and reloads.
 import type { Context } from '../../kernel/actor.ts';
 import type { ServerSetup } from '../../wire/servers.ts';
-import { CONTAINER_LOG } from '../process/nginx/own-files.ts';
-import type { LogLine } from '../process/nginx/responses.ts';
+import { CONTAINER_LOG } from '../process/image-software.ts';
+import type { LogLine } from '../process/image-software.ts';
 import { containerEnvironment } from '../process/process.ts';
 import { Files } from '../../linux/files.ts';
 import { appendAccessLog } from './logs.ts';

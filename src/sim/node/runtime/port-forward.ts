@@ -4,7 +4,7 @@ import { isKeepAlive, readHttp } from '../../net/http-text.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { netnsPath } from '../../linux/namespaces.ts';
 import type { PortForwardRequest, StreamInput } from '../../wire/streams.ts';
-import { speaksHttp } from '../process/server-programs.ts';
+import { speaksHttp } from '../process/server-responses.ts';
 import { serveRequest } from './requests.ts';
 import { LOCALHOST, listenerOf } from './serving.ts';
 import type { ForwardStream, RuntimeState } from './state.ts';

@@ -1,6 +1,6 @@
 // Programs implemented as actors. They start and stop with their container, and do their I/O through the runtime.
 import type { Context } from '../../kernel/actor.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import { programId } from '../../wire/programs.ts';
 import { sizeOf } from '../../wire/files.ts';
 import type {

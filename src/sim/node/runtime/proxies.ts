@@ -19,7 +19,6 @@ import { sendToKubelet, activeDaemon } from './state.ts';
 import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { isLoopbackAddress } from '../../linux/listeners.ts';
-import { addedHeaders, logLines } from '../process/nginx/responses.ts';
 import { writeLogLines } from './nginx-sites.ts';
 import { serveRequest } from './requests.ts';
 import { LOCALHOST, decideByConfiguration, hasRequestEffects, httpProgramOf, listenerOf, respondToRequest } from './serving.ts';
@@ -132,12 +131,12 @@ export function passToUpstream(
     ctx.send(program, { type: 'program-request', asked, route: { requestId, cause: ctx.messageId, plugin: ctx.from, localClient } });
     return true;
   }
-  const { decision } = (asked && decideByConfiguration(state, record, { port, asked, client }, ctx.unixUs)) ?? {};
+  const decision = asked && decideByConfiguration(state, record, { port, asked, client }, ctx.unixUs);
   if (!decision?.upstream || state.proxied.size >= IN_FLIGHT_MAX) return false;
   const { addresses } = decision.upstream;
   const first = addresses.length > 1 ? ctx.random.below(addresses.length) : 0;
   const from = { connect, localClient, cause: ctx.messageId, plugin: ctx.from, containerId: record.container.id, id: '', isSecure: false };
-  const answerHeaders = { set: [{ name: 'Server', value: 'nginx' }], add: addedHeaders(decision) };
+  const answerHeaders = { set: [{ name: 'Server', value: 'nginx' }], add: decision.addedHeaders };
   const turned = [...addresses.slice(first), ...addresses.slice(0, first)];
   tryUpstream(state, { ...from, upstream: '', asked: decision.upstream.asked, addresses: turned, answerHeaders, sentUs: ctx.nowUs }, ctx);
   return true;
@@ -251,7 +250,7 @@ function finish(
   const configured = record && asked && decideByConfiguration(state, record, { port: connect.port, asked, client }, ctx.unixUs);
   if (configured) {
     const bytes = bytesOfText(text.slice(text.indexOf('\r\n\r\n') + 4)).length;
-    writeLogLines(state, record, logLines(configured.server, configured.decision, status, bytes), ctx);
+    writeLogLines(state, record, configured.logLines(status, bytes), ctx);
   }
   const { localClient } = proxied;
   if (localClient === undefined) reply(proxied, 'answered', text, ctx);

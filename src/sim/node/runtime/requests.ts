@@ -2,13 +2,12 @@
 import type { Context } from '../../kernel/actor.ts';
 import { headerOf } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
-import { parseDirective } from '../process/server-programs.ts';
+import { healthyRequests, parseDirective } from '../process/server-responses.ts';
 import { appendAccessLog, recordAccess } from './logs.ts';
 import { respondToRequest } from './serving.ts';
 import type { ServerResponse } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { scheduleExit } from './stop.ts';
-import { healthyRequests } from '../process/demo-apps.ts';
 import { writeLogLines } from './nginx-sites.ts';
 
 /** Returns the response, or undefined if there is none. Logs the request, and exits the server if the request asks for that. */

@@ -1,16 +1,15 @@
 // The log lines of an image's default server.
 import { bytesOfText } from '../../../base/byte-text.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import { accessLine } from '../../net/access-log.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
-import { missingPasswordLines, readyLines, shutdownLines, standInLines } from '../process/server-logs.ts';
+import { missingPasswordLines, standInLines } from '../process/server-logs.ts';
 import type { LogEntry } from '../process/server-logs.ts';
-import { buildHttpResponse } from '../process/server-programs.ts';
+import { buildHttpResponse } from '../process/server-responses.ts';
 import { serverContext } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
-import { isOfficialNginx } from '../process/server-start.ts';
-import { installedShell } from '../software.ts';
+import { serverOf } from '../process/image-software.ts';
 
 /** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
 export function serverLogLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
@@ -18,8 +17,9 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
-  if (!config.hasGenericImage && image.repository === 'docker.io/library/hello-world' && config.command.length + config.args.length === 0)
-    return at(plan.exit?.atUs ?? 0, installedShell.get().HELLO_WORLD.split('\n'));
+  const { output, readyLines, shutdownLines } = serverOf(image);
+  if (output !== undefined && !config.hasGenericImage && config.command.length + config.args.length === 0)
+    return at(plan.exit?.atUs ?? 0, output.split('\n'));
   const startup = linesOf(plan.startupOutput ?? []);
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : startup;
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
@@ -28,12 +28,15 @@ export function serverLogLines(state: RuntimeState, record: ContainerRecord, ima
   return [
     ...startup,
     ...at(plan.bindsAtUs, onlyListens ? [note] : ignoredSettings(record, image)),
-    ...at(plan.listensFromUs, image.isStandIn ? standInLines(config, plan) : readyLines(image, config, startedUnixUs)),
+    ...at(
+      plan.listensFromUs,
+      image.isStandIn ? standInLines(config, plan) : (readyLines?.({ image, config, unixUs: startedUnixUs }) ?? []),
+    ),
     ...(state.accesses.get(container.id) ?? []).map((access) => ({
       atUs: access.unixUs - startedUnixUs,
       text: lineOf(state, record, image, access),
     })),
-    ...(hasStopped ? at(finishedUnixUs - startedUnixUs, shutdownLines(image, finishedUnixUs)) : []),
+    ...(hasStopped && shutdownLines ? at(finishedUnixUs - startedUnixUs, shutdownLines(finishedUnixUs)) : []),
   ];
 }
 
@@ -44,7 +47,7 @@ function ignoredSettings({ container, config, plan }: ContainerRecord, image: Ca
   if (container.podUid !== '' || image.isStandIn) return [];
   const paths = [...config.mounts.map(({ containerPath }) => containerPath), ...(config.imageFiles ?? []).map(({ path }) => `/${path}`)];
   const directives = (plan.unsimulated ?? []).flatMap(({ kind, name }) => (kind === 'directive' ? [name] : []));
-  const names = isOfficialNginx(image) ? directives : paths.filter((path) => SETTINGS_FILE.test(path));
+  const names = image.isOfficialNginx ? directives : paths.filter((path) => SETTINGS_FILE.test(path));
   return [...new Set(names)].map((name) => `Wheelhouse does not simulate ${name}, so it has no effect here.`);
 }
 

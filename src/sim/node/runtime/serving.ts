@@ -2,23 +2,20 @@
 import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
 import type { RawHttpRequest } from '../../wire/http.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/entry.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { ShellHost } from '../../linux/host.ts';
 import { portResponse, containerEnvironment } from '../process/process.ts';
 import type { PortResponse, ReceivedInputs } from '../process/process.ts';
-import { buildHttpResponse, parseDirective, serverName } from '../process/server-programs.ts';
-import type { ServerContext } from '../process/server-programs.ts';
+import { TEXT, buildHttpResponse, healthyRequests, parseDirective, serverName } from '../process/server-responses.ts';
+import { installedServers } from '../process/image-software.ts';
+import type { LogLine, ServerContext, SiteDecision } from '../process/image-software.ts';
 import { Files } from '../../linux/files.ts';
 import { machineAt } from './machine.ts';
 import { staticCommands } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { withHeaders } from '../../net/proxy-program.ts';
-import { healthyRequests } from '../process/demo-apps.ts';
-import { addedHeaders, decide, logLines } from '../process/nginx/responses.ts';
-import type { LogLine, NginxDecision, NginxServer } from '../process/nginx/responses.ts';
-import type { NginxRequest } from '../process/nginx/variables.ts';
 import { bindChecker } from './ports.ts';
 
 /** Returns a read-only view of a container's files. */
@@ -102,15 +99,12 @@ export const LOCALHOST = '127.0.0.1';
 export function decideByConfiguration(
   state: RuntimeState,
   record: ContainerRecord,
-  { port, asked, client }: Pick<NginxRequest, 'port' | 'asked' | 'client'>,
+  { port, asked, client }: { readonly port: number; readonly asked: RawHttpRequest; readonly client: string },
   unixUs: number,
-): { readonly server: NginxServer; readonly decision: NginxDecision } | undefined {
+): SiteDecision | undefined {
   const { config, plan } = record;
   if (!plan.site || connectToPort(record, unixUs, 'tcpSocket', port, '').outcome === 'refused') return undefined;
-  const { image, files, atUs, ip } = serverContext(state, record, pulledImage(config.image), client, unixUs);
-  const server = { site: plan.site, files, atUs, uid: config.user.uid, name: serverName(image, config) };
-  const values = { nginx_version: server.name.slice('nginx/'.length) };
-  return { server, decision: decide(server, { asked, client, port, ip, hostname: config.hostname, unixUs, values }) };
+  return installedServers.get().applySite(plan.site, port, asked, serverContext(state, record, pulledImage(config.image), client, unixUs));
 }
 
 /** Returns a server's response and its wire text, or undefined if it does not respond. */
@@ -127,16 +121,15 @@ export function respondToRequest(
   if (at.outcome === 'refused') return undefined;
   const configured = decideByConfiguration(state, record, { port, asked, client }, unixUs);
   if (configured) {
-    const { server, decision } = configured;
-    const { answer } = decision;
-    const text = withHeaders(writeHttp(answer, asked, server.name, unixUs), { add: addedHeaders(decision) });
-    return { answer, text, requestMs: REQUEST_MS, logLines: logLines(server, decision, answer.status, bytesOfText(answer.body).length) };
+    const { answer, addedHeaders, logLines } = configured;
+    const text = withHeaders(writeHttp(answer, asked, serverName(image, record.config), unixUs), { add: addedHeaders });
+    return { answer, text, requestMs: REQUEST_MS, logLines: logLines(answer.status, bytesOfText(answer.body).length) };
   }
   const body = at.statusCode === 200 ? record.bodies?.[`${port}${asked.path}`] : undefined;
   const answer =
     body === undefined
       ? buildHttpResponse(at.statusCode, asked, serverContext(state, record, image, client, unixUs))
-      : { status: 200, type: 'text/plain; charset=utf-8', body };
+      : { status: 200, type: TEXT, body };
   return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
 }
 

@@ -5,7 +5,6 @@ import type { AttachOptions, CatchableSignal, ContainerChange, ContainerSpec } f
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import { newNamespaces } from '../../linux/namespaces.ts';
 import { NOT_STARTED } from '../../node/process/process.ts';
-import { isOfficialNginx } from '../../node/process/server-start.ts';
 import { endProcess, newContainerRecord, startContainer } from '../../node/runtime/containers.ts';
 import { filteredLog } from '../../node/runtime/logs.ts';
 import { changeLimits } from '../../node/runtime/resources.ts';
@@ -138,7 +137,7 @@ export function kill(call: DockerCall, found: FoundContainer, signal?: Catchable
   const { state, ctx } = call;
   const { id, record } = found.restartUnixUs === 0 ? findRunning(state, found.id) : found;
   const { traps, stop: handler, listensFromUs } = record.plan;
-  const isNginx = isOfficialNginx(pulledImage(record.config.image)) && listensFromUs < Infinity && handler !== undefined;
+  const isNginx = pulledImage(record.config.image).isOfficialNginx && listensFromUs < Infinity && handler !== undefined;
   if (signal !== undefined && signal !== 'TERM' && (traps || !(isNginx || signal === 'INT')))
     throw new DockerError('Wheelhouse does not simulate this signal for this process. Send KILL or TERM, or use docker restart.');
   if (signal === 'HUP') {

@@ -1,7 +1,7 @@
 // Runs a command in a container. A program that the real image lacks is not found. One that it has is simulated, or says that it is not.
 import { clientOf } from '../clients/clients.ts';
-import { SERVER_PROGRAMS } from '../../node/process/server-names.ts';
-import { isOfficialNginx, onlyListens } from '../../node/process/server-start.ts';
+import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
+import { onlyListens } from '../../node/process/server-start.ts';
 import { BUILTINS } from '../shell/builtins.ts';
 import { runProgram } from '../shell/programs.ts';
 import { ACCOUNT_TOOLS } from './account-tools.ts';
@@ -113,13 +113,13 @@ function runNetworkProgram(name: string, args: readonly string[], shell: ImageSh
   if (name === 'httpd' && args.some((word) => word.endsWith('FOREGROUND'))) return runProgram('httpd-foreground', [], shell, false);
   const settings = (): string => `${args.join(' ')} ${shell.files.contentOf('/etc/nginx/nginx.conf', shell.nowUs)}`;
   const isStart = !args.some((word) => /^-[stvV]$/.test(word));
-  if (name === 'nginx' && baseOf(shell.userland) && !isOfficialNginx(image) && isStart && !/daemon\s+off/.test(settings())) {
+  if (name === 'nginx' && baseOf(shell.userland) && !image.isOfficialNginx && isStart && !/daemon\s+off/.test(settings())) {
     shell.serve([80], undefined, true);
     return 0;
   }
   const isPi = name === 'perl' && /\bbpi\(/.test(args.join(' '));
   const isClient = clientOf(name) !== undefined && !(name === 'mongosh' && shell.isWatched);
-  const isKnown = isPi || isClient || name === 'ip' || name === 'httpd' || SERVER_PROGRAMS.has(name);
+  const isKnown = isPi || isClient || name === 'ip' || name === 'httpd' || SERVER_COMMANDS.has(name);
   return isKnown ? runProgram(name, args, shell, shell.isWatched, true) : undefined;
 }
 

@@ -4,7 +4,7 @@ import { MACHINE_PROGRAMS } from '../system/basic-programs.ts';
 import { clientOf } from '../clients/clients.ts';
 import { absolute } from '../../linux/files.ts';
 import type { HostedProcess, Userland } from '../../linux/host.ts';
-import { SERVER_PROGRAMS } from '../../node/process/server-names.ts';
+import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
 import { isTool } from '../shell/tools.ts';
 import { baseImageOf } from './base-images.ts';
 import { baseOf, locate } from './locate.ts';
@@ -83,7 +83,7 @@ export function isSimulated(program: string): boolean {
 /** Whether an image has a program beyond the simulated basic tools. */
 export function hasImageProgram({ image, name, isMachine, programs: added }: Userland, program: string): boolean {
   if (isMachine) return added?.has(program) === true || COMMON.has(program) || NODE_PROGRAMS.has(program) || MACHINE_PROGRAMS.has(program);
-  if (SERVER_PROGRAMS.has(program)) return image.kind === 'server';
+  if (SERVER_COMMANDS.has(program)) return image.kind === 'server';
   return (
     COMMON.has(program) ||
     IMAGE_PROGRAMS.some(([pattern, programs]) => pattern.test(`${image.repository} ${name}`) && programs.has(program))

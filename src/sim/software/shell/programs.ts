@@ -9,10 +9,10 @@ import { absolute } from '../../linux/files.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
 import type { ProgramProcess } from '../../linux/process.ts';
-import { runNginx } from '../../node/process/nginx/command.ts';
-import { isOfficialNginx, startNginx, startServer } from '../../node/process/server-start.ts';
+import { runNginx, startNginx } from '../servers/nginx/command.ts';
+import { startServer } from '../../node/process/server-start.ts';
 import { listen } from '../../node/process/start-errors.ts';
-import { SERVER_PROGRAMS } from '../../node/process/server-names.ts';
+import { SERVER_COMMANDS } from '../../../catalog/images/catalogue.ts';
 
 const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
 /** Suggested alternatives to programs that are not simulated. */
@@ -57,13 +57,13 @@ export function runProgram(
     case 'httpd':
       return httpd(args, process);
     default:
-      return SERVER_PROGRAMS.has(name) ? runServer(name, args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
+      return SERVER_COMMANDS.has(name) ? runServer(name, args, process) : runUnknownProgram(name, args, process, isWatched, isInstalled);
   }
 }
 
 function runServer(name: string, args: readonly string[], process: ProgramProcess): number {
   const image = pulledImage(process.image);
-  if (isOfficialNginx(image)) return startNginx([name, ...args], process, name.endsWith('entrypoint.sh'));
+  if (image.isOfficialNginx) return startNginx([name, ...args], process, name.endsWith('entrypoint.sh'));
   if (image.kind === 'server') return startServer(image, args, process);
   process.serve([]);
   return 0;
@@ -101,7 +101,7 @@ export function runUnknownProgram(
 function nginx(args: readonly string[], process: ProgramProcess): number {
   if (args.includes('-v') || args.includes('-V')) return printLine(process, `nginx version: ${versionOf('nginx/', process)}`);
   const signal = args.includes('-s') ? args[args.indexOf('-s') + 1] : undefined;
-  if (isOfficialNginx(pulledImage(process.image)) && (signal ?? 'reload') === 'reload') return runNginx(args, process);
+  if (pulledImage(process.image).isOfficialNginx && (signal ?? 'reload') === 'reload') return runNginx(args, process);
   if (args.includes('-t')) {
     const file = '/etc/nginx/nginx.conf';
     return printLine(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);

@@ -3,9 +3,10 @@
 import { readArgs } from '../../../shell/programs/args.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { encodeBytes } from '../../../base/base64.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
+import type { ImageSoftware } from '../../node/process/image-software.ts';
+import { nginxProcesses } from './nginx/images.ts';
 
 const API = 'https://kubernetes.default.svc';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -15,19 +16,13 @@ const CERTIFICATE = encodeBytes(bytesOfText('-----BEGIN CERTIFICATE-----\nsimula
 
 type Argv = readonly string[];
 
-/** Scripts by image name suffix. Each makes the program's API calls and may then start a long-running program. */
-const SCRIPTS: readonly (readonly [string, (words: Argv, config: ContainerConfig) => string | undefined])[] = [
-  ['/kube-webhook-certgen', certgen],
-  ['/argocd', argocd],
-  ['/metallb/controller', metallb],
-  ['/nginx-gateway-fabric', nginxGateway],
-];
-
-/** Returns the script that replaces a container's program, or undefined if the program makes no known API calls. */
-export function requestScript({ repository }: CatalogueImage, config: ContainerConfig): Argv | undefined {
-  const script = SCRIPTS.find(([end]) => repository.endsWith(end))?.[1]([...config.command, ...config.args], config);
-  return script === undefined ? undefined : ['sh', '-c', script];
-}
+/** Each script makes the program's API calls and may then start a long-running program. */
+export const INSTALLERS: Readonly<Record<string, ImageSoftware>> = {
+  'kube-webhook-certgen': { script: certgen },
+  argocd: { script: argocd },
+  'metallb-controller': { script: metallb },
+  'nginx-gateway-fabric': { script: nginxGateway, processes: nginxProcesses },
+};
 
 function certgen(words: Argv): string {
   const args = readArgs(words, '', []);

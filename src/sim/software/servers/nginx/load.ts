@@ -1,6 +1,6 @@
 // Loads an nginx configuration from a container's files and checks it.
 import type { NginxDirective } from '../../../wire/servers.ts';
-import { isStockNginxFile } from '../image-files.ts';
+import { isStockNginxFile } from './stock-files.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { ServerProcess } from '../../../linux/process.ts';
 import { checkDirectives } from './directives.ts';

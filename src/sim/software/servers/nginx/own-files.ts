@@ -4,15 +4,14 @@ import type { NginxDirective } from '../../../wire/servers.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { Files } from '../../../linux/files.ts';
 import type { ServerProcess } from '../../../linux/process.ts';
-import { errnoOf, resolveRunDirectory } from '../start-errors.ts';
+import { CONTAINER_LOG } from '../../../node/process/image-software.ts';
+import { errnoOf, resolveRunDirectory } from '../../../node/process/start-errors.ts';
 import { NGINX_PREFIX } from './load.ts';
 import { NginxError, allDirectives, directivesNamed } from './syntax.ts';
 
 export const NGINX_UID = 101;
 export const ACCESS_LOG = '/var/log/nginx/access.log';
 export const ERROR_LOG = '/var/log/nginx/error.log';
-/** Stands for the container's log where a path is expected. */
-export const CONTAINER_LOG = '/dev/stdout';
 const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 
 /** Returns the file that a log directive names, CONTAINER_LOG, or undefined if the log is discarded. */

@@ -7,6 +7,8 @@ import type { NginxDirective, NginxSite } from '../../../wire/servers.ts';
 import { allows } from '../../../linux/access.ts';
 import { absolute } from '../../../linux/files.ts';
 import type { Files } from '../../../linux/files.ts';
+import type { LogLine, ServerContext, SiteDecision } from '../../../node/process/image-software.ts';
+import { serverName } from '../../../node/process/server-responses.ts';
 import { httpBlockOf, parseUpstreamUrl, upstreamServers } from './addresses.ts';
 import { NGINX_PREFIX } from './load.ts';
 import { ACCESS_LOG, ERROR_LOG, NGINX_UID, errorLogLine, logPath } from './own-files.ts';
@@ -17,7 +19,7 @@ import { expandVariables } from './variables.ts';
 import type { NginxRequest } from './variables.ts';
 
 /** A running nginx. `atUs` is the time since its container started. */
-export interface NginxServer {
+interface NginxServer {
   readonly site: NginxSite;
   readonly files: Files;
   readonly atUs: number;
@@ -26,10 +28,7 @@ export interface NginxServer {
   readonly name: string;
 }
 
-export interface NginxDecision {
-  /** For a proxied request, the response to send if no upstream is tried. */
-  readonly answer: HttpAnswer;
-  readonly upstream?: { readonly asked: RawHttpRequest; readonly addresses: readonly string[] };
+interface NginxDecision extends Pick<SiteDecision, 'answer' | 'upstream'> {
   /** The message for the error log. */
   readonly error?: string;
   readonly route?: Route;
@@ -169,7 +168,15 @@ function follow(server: NginxServer, request: NginxRequest, target: string, redi
   };
 }
 
-export function decide(server: NginxServer, request: NginxRequest): NginxDecision {
+export function applySite(site: NginxSite, port: number, asked: RawHttpRequest, from: ServerContext): SiteDecision {
+  const { image, config, files, atUs, ip, client, unixUs } = from;
+  const server = { site, files, atUs, uid: config.user.uid, name: serverName(image, config) };
+  const values = { nginx_version: server.name.slice('nginx/'.length) };
+  const decision = decide(server, { asked, client, port, ip, hostname: config.hostname, unixUs, values });
+  return { ...decision, addedHeaders: addedHeaders(decision), logLines: (status, bytes) => logLines(server, decision, status, bytes) };
+}
+
+function decide(server: NginxServer, request: NginxRequest): NginxDecision {
   const decision = follow(server, request, request.asked.path);
   const { route, answer, upstream } = decision;
   const page = route && !upstream ? inherited(route, 'error_page').find(({ args }) => args.includes(String(answer.status))) : undefined;
@@ -182,20 +189,15 @@ export function decide(server: NginxServer, request: NginxRequest): NginxDecisio
 }
 
 /** Returns the headers of `add_header`, which skips error responses unless it says `always`. */
-export function addedHeaders({ route, answer, upstream }: NginxDecision): readonly Header[] {
+function addedHeaders({ route, answer, upstream }: NginxDecision): readonly Header[] {
   if (!route) return [];
   return inherited(route, 'add_header')
     .filter(({ args }) => upstream !== undefined || answer.status < 400 || args[2] === 'always')
     .map(({ args: [name = '', value = ''] }) => ({ name, value: expandVariables(value, route.request) }));
 }
 
-export interface LogLine {
-  readonly path: string;
-  readonly line: string;
-}
-
 /** Returns the lines that a request adds to the error log and the access logs. */
-export function logLines({ site, files }: NginxServer, { route, error }: NginxDecision, status: number, bytes: number): readonly LogLine[] {
+function logLines({ site, files }: NginxServer, { route, error }: NginxDecision, status: number, bytes: number): readonly LogLine[] {
   if (!route) return [];
   const request = { ...route.request, values: { ...route.request.values, status: String(status), body_bytes_sent: String(bytes) } };
   const formats = directivesNamed(httpBlockOf(site.directives), 'log_format');

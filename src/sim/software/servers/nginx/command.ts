@@ -6,7 +6,8 @@ import type { NginxDirective, NginxSite, ServerSetup } from '../../../wire/serve
 import { absolute } from '../../../linux/files.ts';
 import type { ServerProcess } from '../../../linux/process.ts';
 import { isLoopbackAddress } from '../../../linux/listeners.ts';
-import { bindPorts } from '../start-errors.ts';
+import type { BindError } from '../../../node/process/image-software.ts';
+import { bindPorts } from '../../../node/process/start-errors.ts';
 import { httpBlockOf, listenersOfServer, parseUpstreamUrl, upstreamServers } from './addresses.ts';
 import { NGINX_PREFIX, loadConfiguration } from './load.ts';
 import type { LoadedConfiguration } from './load.ts';
@@ -16,8 +17,13 @@ import { NginxError, allDirectives, directivesNamed } from './syntax.ts';
 const TEMPLATES = `${NGINX_PREFIX}/templates`;
 const LOOKUP_TIMEOUT_US = 30_000_000;
 
+export const NGINX_BIND_ERROR: BindError = {
+  text: ({ address, port, errno, reason }) => `nginx: [emerg] bind() to ${address}:${port} failed (${errno}: ${reason})`,
+  retries: { count: 5, delayUs: 500_000, lastText: 'nginx: [emerg] still could not bind()' },
+};
+
 /** The image's entrypoint substitutes environment variables into templates and writes the results to conf.d. */
-export function renderTemplates({ files, nowUs, environment }: ServerProcess): void {
+function renderTemplates({ files, nowUs, environment }: ServerProcess): void {
   for (const name of files.list(TEMPLATES, nowUs).filter((each) => each.endsWith('.template'))) {
     const path = `${NGINX_PREFIX}/conf.d/${name.slice(0, -'.template'.length)}`;
     const text = files
@@ -104,7 +110,7 @@ function apply(process: ServerProcess, args: Args, { directives, isStock }: Load
   }
   createTemporaryDirectories(process, http);
   openLogs(process, logs);
-  const failure = bindPorts(process, 'nginx', setup);
+  const failure = bindPorts(process, setup, NGINX_BIND_ERROR);
   if (failure !== undefined) return failure;
   writePidFile(process, directives);
   process.serve(setup.bound, undefined, directivesNamed(directives, 'daemon')[0]?.args[0] !== 'off', setup);
@@ -133,4 +139,11 @@ export function runNginx(words: readonly string[], process: ServerProcess): numb
     if (isTest) process.emit(`nginx: configuration file ${path} test failed\n`, 'err');
     return 1;
   }
+}
+
+/** Runs the nginx image's entrypoint, or the command that replaces it. */
+export function startNginx(words: readonly string[], process: ServerProcess, usesEntrypoint: boolean): number {
+  const at = words.findIndex((word) => /(?:^|\/)nginx(?:-debug)?$/.test(word));
+  if (usesEntrypoint) renderTemplates(process);
+  return runNginx(at < 0 || words[at - 1] === '-p' ? ['-g', 'daemon off;', ...words] : words.slice(at + 1), process);
 }
