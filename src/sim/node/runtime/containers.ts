@@ -1,4 +1,5 @@
 // Container lifecycle: create, start, stop and exit, plus connections from the kubelet.
+import { NEW_CONTAINER } from './defaults.ts';
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -73,6 +74,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   }
   const id = newId(`container/${sandbox.podUid}/${config.name}`, ctx);
   const container: RuntimeContainer = {
+    ...NEW_CONTAINER,
     id,
     sandboxId,
     podUid: sandbox.podUid,
@@ -80,14 +82,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     attempt: config.attempt,
     image: config.image,
     imageRef: image.ref,
-    state: 'CONTAINER_CREATED',
-    pid: 0,
     createdUnixUs: ctx.unixUs,
-    startedUnixUs: 0,
-    finishedUnixUs: 0,
-    exitCode: 0,
-    reason: '',
-    message: '',
   };
   const plain = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
   state.containers.set(id, newContainerRecord(container, image.built ? state.dockerd.get().applyImage(plain, image.built) : plain));

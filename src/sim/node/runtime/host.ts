@@ -1,6 +1,5 @@
 // Models the node itself as a container, so that a login gets the node's filesystem and sees all its processes. The runtime does not list
 // it.
-import { MACHINE_DNS } from '../etc-files.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
@@ -9,55 +8,22 @@ import { HOST } from '../../linux/files.ts';
 import type { ShellHost } from '../../linux/host.ts';
 import { NO_INPUT } from '../../linux/input.ts';
 import { EMPTY_HISTORY } from '../../linux/history.ts';
-import { ROOT_USER } from '../../linux/access.ts';
+import { NEW_CONTAINER, PLAIN_CONFIG } from './defaults.ts';
 import { NO_REQUEST_LOAD } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
 const CONFIG: ContainerConfig = {
-  name: '',
-  attempt: 0,
+  ...PLAIN_CONFIG,
   image: 'debian',
   hasGenericImage: true,
-  command: [],
-  args: [],
   env: [
     { name: 'USER', value: 'root' },
     { name: 'SHELL', value: '/bin/bash' },
   ],
-  containerPorts: [],
-  mounts: [],
-  readOnlyRoot: false,
-  stdin: false,
-  stdinOnce: false,
-  tty: false,
-  hostname: '',
   workingDir: '/root',
-  names: { ip: '', domain: '', aliases: [], resolvConf: `nameserver ${MACHINE_DNS}\n` },
-  user: ROOT_USER,
-  terminationMessage: { path: '', orLog: false },
-  seesProcessesOf: '',
-  behavior: '',
-  memoryLimitBytes: 0,
-  cpuLimitMilli: 0,
 };
-const CONTAINER: RuntimeContainer = {
-  id: HOST,
-  sandboxId: '',
-  podUid: '',
-  name: '',
-  attempt: 0,
-  image: CONFIG.image,
-  imageRef: '',
-  state: 'CONTAINER_RUNNING',
-  pid: 1,
-  createdUnixUs: 0,
-  startedUnixUs: 0,
-  finishedUnixUs: 0,
-  exitCode: 0,
-  reason: '',
-  message: '',
-};
+const CONTAINER: RuntimeContainer = { ...NEW_CONTAINER, id: HOST, image: CONFIG.image, state: 'CONTAINER_RUNNING', pid: 1 };
 
 /** Returns the record of a container, or of the node for HOST. Times are relative to its start. */
 export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id: string): ContainerRecord | undefined {

@@ -1,6 +1,7 @@
 // Creates Docker's containers. They are ordinary records of the runtime that belong to no pod.
 import { digestOf } from '../../../catalog/images/reference.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
+import { NEW_CONTAINER } from '../../node/runtime/defaults.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { ContainerConfig, RuntimeContainer, RuntimeImage } from '../../wire/cri.ts';
 import type { ContainerSpec, PortBinding, VolumeBinding } from '../../wire/docker.ts';
@@ -125,21 +126,13 @@ export function createContainer(call: DockerCall, given: ContainerSpec, steps = 
   const config = steps.configOf(flagConfigOf(state, id, named, stored), named, stored);
   const spec = { ...named, ports: assignPorts(state, portsOf(named, config, image)) };
   const container: RuntimeContainer = {
+    ...NEW_CONTAINER,
     id,
     sandboxId: hexOf(digestOf(`sandbox ${id}`)),
-    podUid: '',
     name,
-    attempt: 0,
     image: spec.image,
     imageRef: stored.ref,
-    state: 'CONTAINER_CREATED',
-    pid: 0,
     createdUnixUs: ctx.unixUs,
-    startedUnixUs: 0,
-    finishedUnixUs: 0,
-    exitCode: 0,
-    reason: '',
-    message: '',
   };
   state.containers.set(id, newContainerRecord(container, steps.prepareMounts(call, spec.volumes, config)));
   const created = { id, spec, image, endpoints, earlierLog: '', restarts: 0, backoffUs: 0, restartUnixUs: 0, isStoppedByUser: false };

@@ -1,13 +1,12 @@
 // Applies a built image to a container's configuration: its files, environment, user and command.
 import { pulledImage } from '../../../catalog/images/registry.ts';
+import { PLAIN_CONFIG } from '../../node/runtime/defaults.ts';
 import type { ContainerConfig, Variable } from '../../wire/cri.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { MACHINE_DNS } from '../../node/etc-files.ts';
 import { resolveUser } from '../images/accounts.ts';
 import { baseImageOf } from '../images/base-images.ts';
 import { containerEnvironment, userlandOf } from '../../node/process/process.ts';
-import { ROOT_USER } from '../../linux/access.ts';
 import { fileFromStart, type Files } from '../../linux/files.ts';
 import { HostedProcess } from '../../linux/host.ts';
 import type { ShellHost, Userland } from '../../linux/host.ts';
@@ -21,27 +20,10 @@ const ANONYMOUS_IMAGE = 'local/app';
 
 /** The configuration of a container that is started without any flags. */
 export const plainConfig = (image: string): ContainerConfig => ({
-  name: '',
-  attempt: 0,
+  ...PLAIN_CONFIG,
   image,
-  command: [],
-  args: [],
-  env: [],
-  containerPorts: [],
-  mounts: [],
-  readOnlyRoot: false,
-  stdin: false,
-  stdinOnce: false,
-  tty: false,
   hostname: 'buildkitsandbox',
-  workingDir: '/',
-  names: { ip: '127.0.0.1', domain: '', aliases: [], resolvConf: `nameserver ${MACHINE_DNS}\n` },
-  user: ROOT_USER,
-  terminationMessage: { path: '', orLog: false },
-  seesProcessesOf: '',
-  behavior: '',
-  memoryLimitBytes: 0,
-  cpuLimitMilli: 0,
+  names: { ...PLAIN_CONFIG.names, ip: '127.0.0.1' },
 });
 
 export const mergeVariables = (first: readonly Variable[], overrides: readonly Variable[]): readonly Variable[] => [
