@@ -20,7 +20,8 @@ import { walkStory } from './story.ts';
 /** A demo and a lesson may have the same id, so a demo's has a prefix. */
 const DEMOS = new Map(READY_DEMOS.map((demo) => [`demo-${demo.id}`, demo]));
 
-export const WALK_IDS: readonly string[] = [...LESSON_IDS, ...DEMOS.keys()];
+export const DEMO_IDS: readonly string[] = [...DEMOS.keys()];
+export const WALK_IDS: readonly string[] = [...LESSON_IDS, ...DEMO_IDS];
 
 /** Playwright's errors list every retry. The first one has the reason. */
 const ERROR_LINES_MAX = 10;
@@ -33,7 +34,7 @@ export interface WalkSettings {
   /** Screens on which each stop is looked at too. */
   readonly otherScreens?: readonly Screen[];
   readonly stories?: Readonly<Record<string, Story>>;
-  /** Whether a story is played in presenter mode. */
+  /** Whether a story or a demo is played in presenter mode. */
   readonly isPresenter?: boolean;
   /** Whether lessons and demos get a screenshot at every step, as stories always do. */
   readonly capturesSteps?: boolean;
@@ -56,7 +57,7 @@ export async function walk(
     if ('action' in subject) await walkStory(page, subject, language, isPresenter, recorder);
     else {
       if (capturesSteps) await page.exposeFunction('walkCaptureStep', () => recorder.captureStep());
-      await ('tasks' in subject ? walkLesson(page, subject, language, recorder) : walkDemo(page, subject, language, recorder));
+      await ('tasks' in subject ? walkLesson(page, subject, language, recorder) : walkDemo(page, subject, language, isPresenter, recorder));
     }
     // An error after the last task gets an entry of its own.
     if (recorder.current.problems.length > 0) await recorder.finishTask();

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { ViewportSize } from '@playwright/test';
 import type { Language } from '../../src/i18n/index.ts';
-import { WALK_IDS, type WalkSettings } from './course.ts';
+import { DEMO_IDS, WALK_IDS, type WalkSettings } from './course.ts';
 import { type Screen, parseScreen } from './screens.ts';
 import { STORIES, storyOfFile } from './stories.ts';
 
@@ -58,7 +58,7 @@ export function parseOptions(args: string[]): Options {
   const chosen = [...new Set(named), ...Object.keys(fileStory)];
   const ids = chosen.length > 0 ? chosen : WALK_IDS;
   const screen = screenOf('--size', size);
-  if (screen.isPresenter && !ids.every((id) => id in stories))
+  if (screen.isPresenter && !ids.every((id) => id in stories || DEMO_IDS.includes(id)))
     throw new Error(`Lessons are played outside presenter mode. Use --also ${size}.`);
   return {
     ids,
