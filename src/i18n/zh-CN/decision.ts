@@ -68,7 +68,7 @@ export default {
     LeastAllocated: '放入 Pod 后各项资源平均还空闲百分之几，节点就得几分',
     MostAllocated: '放入 Pod 后占用了百分之几，节点就得几分',
     NodeResourcesFit: '按节点装满的程度打分，最高 100 分',
-    NodeResourcesBalancedAllocation: '以 75 分为基准，CPU 和内存请求的均衡度每升降 2%，就加减 1 分',
+    NodeResourcesBalancedAllocation: 'CPU 和内存请求的均衡度不变得 75 分，更均衡就加分，更不均衡就减分',
     TaintToleration: '没有软性污点的节点得 100 分，污点最多的得 0 分',
     NodeAffinity: '匹配权重最高的节点得 100 分，其余按比例折算',
     InterPodAffinity: '邻居最合适的节点得 100 分，最不合适的得 0 分',

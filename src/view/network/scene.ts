@@ -120,7 +120,7 @@ function chooseNodes(input: SceneInput): readonly NetworkNode[] {
 }
 
 /** Roles in order of priority, for when the pods do not all fit. */
-const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'candidate', 'dns', undefined];
+const ROLES: readonly (PathPod['role'] | undefined)[] = ['client', 'server', 'dns', 'candidate', undefined];
 
 type ListedPod = Omit<PlacedPod, keyof Box>;
 

@@ -66,7 +66,9 @@ function showScene(chapters: readonly Chapter[], index: number): void {
     showFile(file.name, file.text);
   }
   const viewed = viewMarkOf(chapters, index);
-  const view = VIEW_NAMES.find((id) => id === viewed?.view);
+  const namedView = VIEW_NAMES.find((id) => id === viewed?.view);
+  // Before the first chapter the caption is about the nodes, and the other views are still empty.
+  const view = namedView && index < 0 ? 'flow' : namedView;
   if (view === 'scheduling') showDecision(viewed?.pod ?? '', viewed === chapter.mark ? 0 : LAST_STEP);
   else if (view) showView(view);
   showPicture(viewed?.section);
