@@ -147,3 +147,12 @@ test('typed commands change the cluster, and are there again after a reload', as
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('panel-stage')).toBeFocused();
 });
+
+test('the terminal stays at its last line when presenter mode enlarges it', async ({ page }) => {
+  await openMessages(page);
+  await page.getByTestId('terminal-toggle').click();
+  await run(page, 'kubectl api-resources');
+  await page.keyboard.press('Alt+Shift+P');
+  await expect(page.locator('html')).toHaveAttribute('data-presenter', 'on');
+  await expect(page.getByTestId('terminal-input')).toBeInViewport();
+});

@@ -47,7 +47,14 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
       { passive: true, signal },
     );
     scroller.addEventListener('click', (event) => onClick(event, scroller), { signal });
-    return () => listening.abort();
+    const resizes = new ResizeObserver(() => {
+      if (seen.current.atEnd) scroller.scrollTop = scroller.scrollHeight;
+    });
+    resizes.observe(scroller);
+    return () => {
+      listening.abort();
+      resizes.disconnect();
+    };
   }, []);
   useLayoutEffect(() => {
     const newest = entries.at(-1)?.id ?? 0;
