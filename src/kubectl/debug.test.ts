@@ -64,3 +64,12 @@ it('debugs a pod copy that no Service selects, and a node', () => {
     volumes: [{ hostPath: { path: '/' } }, {}],
   });
 });
+
+it('says that a file cannot name the pod to debug', () => {
+  const { stderr } = cluster.runCommand({
+    type: 'kubectl-run',
+    args: ['debug', '-f', 'pod.yaml', '--image=busybox'],
+    files: [{ name: 'pod.yaml', text: JSON.stringify(pod('web')) }],
+  });
+  expect(stderr).toContain('debug with --filename is not simulated');
+});

@@ -184,6 +184,7 @@ export default {
   kubeconfigRemove: 'the kubeconfig setting {{name}} is not simulated. Remove it.',
   kubeconfigServer: "the server {{server}} is not simulated. Set the cluster's server to: ",
   kubeconfigFlatten: '--flatten is not simulated for certificates in files. Set them again with --embed-certs.',
+  debugFile: 'debug with --filename is not simulated. Give the name of the pod or node instead.',
   kubectlSetting: "kubectl's setting {{name}} is not simulated, and has no effect.",
   kustomizeField: 'the field "{{name}}" of a kustomization is not simulated. Build it with a real kustomize, and apply the result.',
   applySetParent: 'a custom resource as the parent of an ApplySet is not simulated. Use a Secret or a ConfigMap.',

@@ -174,6 +174,7 @@ export default {
   kubeconfigRemove: '没有模拟 kubeconfig 的设置 {{name}}，请删除它。',
   kubeconfigServer: '没有模拟服务器 {{server}}。请把集群的 server 设为：',
   kubeconfigFlatten: '没有模拟用 --flatten 嵌入文件中的证书。请加上 --embed-certs 重新设置这些证书。',
+  debugFile: '没有模拟带 --filename 的 debug。请直接写出 Pod 或节点的名字。',
   kubectlSetting: '没有模拟 kubectl 的设置 {{name}}，它不会生效。',
   kustomizeField: '没有模拟 kustomization 的字段 "{{name}}"。请用真实的 kustomize 构建，再应用构建结果。',
   applySetParent: '没有模拟用自定义资源作为 ApplySet 的父对象。请使用 Secret 或 ConfigMap。',

@@ -10,7 +10,7 @@ import { containersOf } from '../container-choice.ts';
 import type { NamedObject } from '../pod-choice.ts';
 import { patchOf } from '../proposals.ts';
 import type { Shell } from '../shell.ts';
-import { profileOf, stripPodCopy, withHostAccess } from './debug-profiles.ts';
+import { applyProfileToCopy, profileOf, withHostAccess } from './debug-profiles.ts';
 import type { Style } from './debug-profiles.ts';
 
 interface Plan {
@@ -18,7 +18,7 @@ interface Plan {
   /** The base of the debug container. Absent if there is to be none. */
   readonly base?: Container & { readonly targetContainerName?: string };
   /** Takes the debug container, if any. The first request is answered with the pod that has it. */
-  readonly requests: (made: readonly Container[]) => readonly RequestSpec[];
+  readonly requests: (debugContainers: readonly Container[]) => readonly RequestSpec[];
 }
 
 /** The `name=value` pairs of an array flag. */
@@ -41,6 +41,7 @@ function newContainer({ flags, unixUs }: Shell, pod: Pod): { readonly base: Cont
   }
 }
 
+/** Copies a pod with the flags that were typed. The profile's defaults, such as a shared process namespace, are added later. */
 function copyOf({ metadata: { namespace, labels, annotations }, spec }: Pod, flags: Flags): Pod {
   const { ephemeralContainers: _, nodeName, ...kept } = spec ?? { containers: [] };
   const images = new Map(pairsOf(flags, 'set-image'));
@@ -58,8 +59,8 @@ function copyOf({ metadata: { namespace, labels, annotations }, spec }: Pod, fla
 }
 
 /** Puts each container in the place of the one with its name, or else at the end. */
-function withContainers(pod: Pod, made: readonly Container[]): Pod {
-  const byName = new Map([...(pod.spec?.containers ?? []), ...made].map((each) => [each.name, each]));
+function withContainers(pod: Pod, debugContainers: readonly Container[]): Pod {
+  const byName = new Map([...(pod.spec?.containers ?? []), ...debugContainers].map((each) => [each.name, each]));
   return { ...pod, spec: { ...pod.spec, containers: [...byName.values()] } };
 }
 
@@ -70,9 +71,9 @@ export const PLANS: Readonly<Record<Style, (shell: Shell, subject: NamedObject) 
     return {
       notice,
       base: { ...base, ...(targetContainerName !== '' && { targetContainerName }) },
-      requests(made) {
-        const order = [...(object.spec?.ephemeralContainers ?? []), ...made].map(({ name }) => ({ name }));
-        const spec = { '$setElementOrder/ephemeralContainers': order, ephemeralContainers: made };
+      requests(debugContainers) {
+        const order = [...(object.spec?.ephemeralContainers ?? []), ...debugContainers].map(({ name }) => ({ name }));
+        const spec = { '$setElementOrder/ephemeralContainers': order, ephemeralContainers: debugContainers };
         return [patchOf(target, 'strategic', { spec }, 'ephemeralcontainers')];
       },
     };
@@ -80,15 +81,16 @@ export const PLANS: Readonly<Record<Style, (shell: Shell, subject: NamedObject) 
 
   copy(shell, { target: { namespace, name }, object }) {
     const { flags } = shell;
-    const whole = copyOf(object, flags);
-    const stripped = stripPodCopy(whole, flags);
-    const existing = stripped.spec?.containers.find((each) => each.name === flags.text('container'));
-    const start = existing ? { base: existing } : flags.text('image') !== '' && newContainer(shell, whole);
-    if (!start && !flags.has('set-image')) throw new KubectlError('you must specify image when creating new container');
+    const plainCopy = copyOf(object, flags);
+    const profiledCopy = applyProfileToCopy(plainCopy, flags);
+    const existing = profiledCopy.spec?.containers.find((each) => each.name === flags.text('container'));
+    const debugTarget = existing ? { base: existing } : flags.text('image') !== '' && newContainer(shell, plainCopy);
+    if (!debugTarget && !flags.has('set-image')) throw new KubectlError('you must specify image when creating new container');
+    // With only --set-image no profile applies, so the copy keeps its labels and probes.
     return {
-      ...start,
-      requests: (made) => [
-        createRequest(PODS, start ? withContainers(stripped, made) : whole, namespace),
+      ...debugTarget,
+      requests: (debugContainers) => [
+        createRequest(PODS, debugTarget ? withContainers(profiledCopy, debugContainers) : plainCopy, namespace),
         ...(flags.on('replace') ? [deleteRequest(PODS, namespace, name, { gracePeriodSeconds: 0 })] : []),
       ],
     };

@@ -71,8 +71,9 @@ export function withHostAccess(spec: PodSpec, { seesFiles, sharesHost }: Profile
 
 /**
  * Removes labels, probes and similar fields from a pod copy, so that it is not mistaken for the original. The --keep-* flags preserve them.
+ * All profiles but `legacy` also share the process namespace, unless the pod or a flag says otherwise.
  */
-export function stripPodCopy({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
+export function applyProfileToCopy({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
   const { labels, annotations, ...named } = metadata;
   const isLegacy = flags.text('profile') === 'legacy';
   const shouldKeep = (what: string): boolean => isLegacy || flags.on(`keep-${what}`);

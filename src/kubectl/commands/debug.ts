@@ -53,8 +53,9 @@ const forbid =
 const imageProblem = (image: string, where = ''): string | false =>
   !parseImageName(image) && `invalid image name ${quoted(image)}${where}: invalid reference format`;
 
-/** The objections and notices, strongest first. */
+/** The objections and notices, in the order in which they are checked. */
 const CHECKS: readonly Objection[] = [
+  // Throws if the profile is unknown.
   ({ flags }) => void profileOf(flags),
   forbid(['attach'], ['image', 'container'], 'you must specify --container or create a new container using --image in order to attach.'),
   forbid(['copy-to'], ['image', 'set-image', 'ARGS'], 'you must specify --image, --set-image or command arguments.'),
@@ -151,7 +152,9 @@ export const debug: Command = {
   *run(shell) {
     raise(CHECKS, shell);
     const attaches = shell.flags.on(shell.flags.has('attach') ? 'attach' : 'stdin');
-    for (const name of namesOf(shell).length > 0 ? namesOf(shell) : ['']) {
+    const names = namesOf(shell);
+    if (names.length === 0) throw new KubectlError('debug with --filename is not simulated. Give the name of the pod or node instead.');
+    for (const name of names) {
       const subject = yield* objectNamed(shell, [name]);
       const style = styleFor(shell, subject.target.kind);
       const { notice, base, requests } = PLANS[style](shell, subject);

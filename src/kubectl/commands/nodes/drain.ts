@@ -22,16 +22,16 @@ interface Stage {
   readonly errors: readonly string[];
 }
 
-interface Row {
+interface StageRule {
   readonly text?: (stage: Stage, node: string) => readonly (readonly [stream: 'out' | 'err', text: string])[];
-  /** Absent for a final stage. */
+  /** Finds the next stage, or names it. Absent for a final stage. */
   readonly work?: ((shell: Shell, stage: Stage, node: string) => Task<Partial<Stage>>) | Stage['name'];
 }
 
 const joined = (messages: readonly string[]): string => joinMessages([...new Set(messages)]);
-const errorIf = (applies: boolean, text: string): readonly (readonly ['err', string])[] => (applies ? [['err', text]] : []);
+const stderrIf = (applies: boolean, text: string): readonly (readonly ['err', string])[] => (applies ? [['err', text]] : []);
 
-const STAGES: Readonly<Record<Stage['name'], Row>> = {
+const STAGES: Readonly<Record<Stage['name'], StageRule>> = {
   cordoned: {
     *work(shell, _, node) {
       const pods = yield* listDrainPods(shell, node);
@@ -39,7 +39,7 @@ const STAGES: Readonly<Record<Stage['name'], Row>> = {
     },
   },
   evicting: {
-    text: ({ pods: { warnings } }) => errorIf(warnings.length > 0, `Warning: ${warnings.join('; ')}\n`),
+    text: ({ pods: { warnings } }) => stderrIf(warnings.length > 0, `Warning: ${warnings.join('; ')}\n`),
     *work(shell, { pods }) {
       if (dryRunOf(shell) === 'client') return { name: 'dryRun' };
       const errors = yield* evictOrDeletePods(shell, pods.toRemove);
@@ -54,12 +54,12 @@ const STAGES: Readonly<Record<Stage['name'], Row>> = {
   },
   leftWithPods: {
     text: ({ pods, errors }, node) => [
-      ...errorIf(
+      ...stderrIf(
         pods.toRemove.length > 0,
         `There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${joined(errors)}\n`,
       ),
       ...pods.toRemove.map(({ metadata }) => ['err', `pod/${metadata.name}\n`] as const),
-      ...errorIf(pods.errors.length > 0, `Following errors occurred while getting the list of pods to delete:\n${joined(pods.errors)}`),
+      ...stderrIf(pods.errors.length > 0, `Following errors occurred while getting the list of pods to delete:\n${joined(pods.errors)}`),
     ],
     work: 'failed',
   },
@@ -75,7 +75,7 @@ const STAGES: Readonly<Record<Stage['name'], Row>> = {
 function* drainNode(shell: Shell, { name: node, object }: Item): Task<readonly string[]> {
   let stage: Stage = { name: 'cordoned', pods: { toRemove: [], warnings: [], errors: [] }, errors: [] };
   for (;;) {
-    const { text, work }: Row = STAGES[stage.name];
+    const { text, work }: StageRule = STAGES[stage.name];
     for (const [stream, part] of text?.(stage, node) ?? []) shell.write(stream, part);
     if (!work) break;
     const next: Partial<Stage> | KubectlError = typeof work === 'string' ? { name: work } : yield* caught(work(shell, stage, node));
@@ -113,6 +113,7 @@ export const drain: Command = {
     for (const node of nodes) results.push({ name: node.name, errors: yield* drainNode(shell, node) });
     const failed = results.filter(({ errors }) => errors.length > 0);
     if (failed.length > 0) shell.printStderr(['There are pending nodes to be drained:', ...failed.map(({ name }) => name)].join('\n '));
+    // A single failed node reports each of its errors. Several report one joined message each.
     const messages = failed.flatMap(({ errors }) => (failed.length === 1 ? errors : joined(errors)));
     shell.errors.push(...messages.map((message) => new KubectlError(message, { isPlain: true })));
   },

@@ -42,7 +42,7 @@ export interface NodeContext {
   /** At or below the apiVersion, kind or metadata of a resource. */
   readonly isInMeta?: boolean;
   /** Why the node may have no default. */
-  readonly noDefaults?: string;
+  readonly whyNoDefault?: string;
 }
 
 function breaks(rules: Rules<Props>, node: Props): boolean {
@@ -61,10 +61,10 @@ const knownType: Rules<Props> = { type: optional(oneOf(['array', 'boolean', 'int
 export const ON_ENTRY: Rules<Props, NodeContext> = [
   unlessBrokenBefore(knownType),
   when(
-    (node, { context }) => node.default !== undefined && context.noDefaults,
+    (node, { context }) => node.default !== undefined && context.whyNoDefault,
     reportAt(
       'default',
-      forbidden((_, { context }) => `must not be set ${context.noDefaults}`),
+      forbidden((_, { context }) => `must not be set ${context.whyNoDefault}`),
     ),
   ),
   { id: optional(forbidden('id is not supported')) },
@@ -141,7 +141,7 @@ const atKeys = (text: string): Check<MapKey> =>
     invalid(text, ({ keys }) => keys),
   );
 
-const keysAreScalars = eachKey(
+const validMapKeys = eachKey(
   when(
     ({ items }) => items.type === 'object',
     when(({ property }) => !property, atKeys('entries must all be names of item properties')),
@@ -156,7 +156,7 @@ const keysAreScalars = eachKey(
   ),
 );
 
-const identitiesExist: Rules<Props> = [
+const itemsAreIdentifiable: Rules<Props> = [
   when(
     (node) => itemsOf(node)?.nullable && (node[LIST_TYPE] === 'set' || node[LIST_TYPE] === 'map'),
     reportAt(
@@ -187,12 +187,12 @@ const mapList: Rules<Props> = [
       must((type) => type === 'object', `must be object if parent array's ${LIST_TYPE} is map`),
     ),
   }),
-  keysAreScalars,
+  validMapKeys,
 ];
 
-const isBlank = (text: string): boolean => text !== '' && text.trim() === '';
+const isOnlyWhitespace = (text: string): boolean => text !== '' && text.trim() === '';
 const hasBreak = (text = ''): boolean => /[\r\n]/.test(text);
-const notBlank: Rules<string> = must((text) => !isBlank(text), 'must be non-empty if specified');
+const notBlank: Rules<string> = must((text) => !isOnlyWhitespace(text), 'must be non-empty if specified');
 const NO_BREAKS = 'must not contain line breaks';
 
 /** The context is the node that has the rule. */
@@ -212,7 +212,7 @@ const validationRule: Rules<ValidationRule, Props> = [
     ],
   ),
   {
-    messageExpression: when(isBlank, missing('messageExpression must be non-empty if specified')),
+    messageExpression: when(isOnlyWhitespace, missing('messageExpression must be non-empty if specified')),
     reason: oneOf(['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']),
     fieldPath: optional(
       notBlank,
@@ -241,6 +241,6 @@ export const ON_EXIT: Rules<Props, NodeContext> = [
     ],
   },
   when((node) => node[LIST_TYPE] === 'map', mapList),
-  unlessBrokenBefore(identitiesExist),
+  unlessBrokenBefore(itemsAreIdentifiable),
   using((node: Props) => node, validations),
 ];

@@ -35,9 +35,9 @@ interface SchemaNode {
 function childrenOf({ node, path, nodeContext }: SchemaNode, isRoot: boolean): readonly SchemaNode[] {
   const contextOf = (keyword: string, name: string): NodeContext => {
     if (keyword === 'properties' && metaFields.has(name) && (isRoot || node[EMBEDDED]))
-      return { ...nodeContext, isInMeta: true, ...(isRoot && { noDefaults: `in top-level ${name}` }) };
+      return { ...nodeContext, isInMeta: true, ...(isRoot && { whyNoDefault: `in top-level ${name}` }) };
     const forbidsDefaults = keyword === 'additionalProperties' && nodeContext.isInMeta;
-    return forbidsDefaults ? { ...nodeContext, noDefaults: 'inside additionalProperties applying to object metadata' } : nodeContext;
+    return forbidsDefaults ? { ...nodeContext, whyNoDefault: 'inside additionalProperties applying to object metadata' } : nodeContext;
   };
   return BRANCHES.flatMap((keyword) => {
     const held: unknown = node[keyword];

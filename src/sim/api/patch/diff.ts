@@ -113,7 +113,8 @@ function addList(parent: Delta, name: string, list: Versions<List>, rules: Rules
   }
   const gone = [...last].flatMap(([id, item]) => (wanted.has(id) ? [] : [identityOf(item, key) ?? null])).sort(by(goValue));
   removes ||= gone.length > 0;
-  if (key === '') {
+  const isScalarList = key === '';
+  if (isScalarList) {
     parent.add(name, items, { sets });
     parent.add(`$deleteFromPrimitiveList/${name}`, gone, { removes });
   } else parent.add(name, [...items, ...gone.map((identity) => ({ $patch: 'delete', [key]: identity }))], { sets, removes });

@@ -145,10 +145,10 @@ function compileRows(table: readonly (readonly [string, Rules<unknown>])[]): Che
   });
   const bits = new Map(rows.map(({ name }, index) => [name, 1 << index]));
   const alwaysRows = rows.reduce((mask, { always }, index) => mask | (Number(always) << index), 0);
-  const isShort = rows.length <= 3;
+  const visitsEveryRow = rows.length <= 3;
   return (object, at) => {
-    let pendingRows = isShort ? (1 << rows.length) - 1 : alwaysRows;
-    if (!isShort) for (const name in object) pendingRows |= bits.get(name) ?? 0;
+    let pendingRows = visitsEveryRow ? (1 << rows.length) - 1 : alwaysRows;
+    if (!visitsEveryRow) for (const name in object) pendingRows |= bits.get(name) ?? 0;
     for (; pendingRows !== 0; pendingRows = withoutLowestBit(pendingRows)) {
       const { name, check, always } = rows[lowestBitIndex(pendingRows)] as (typeof rows)[number];
       const value = object?.[name] ?? undefined;

@@ -95,6 +95,7 @@ const available: Rule = ({ deployment, counts, unixUs }) =>
 
 const progressing: Rule = (observed) => {
   const { deployment, sets, unixUs } = observed;
+  // An update without a condition removes the stored one.
   if (!hasProgressDeadline(deployment)) return { type: PROGRESSING };
   const next = nextProgress(observed);
   if (!next) return undefined;
@@ -135,7 +136,10 @@ export function syncAvailabilityStatus(sync: Sync, sets: RevisionSets): Outcome 
   return updateStatusIfChanged(sync, observe(sync, sets), [available]) ?? {};
 }
 
-/** Updates the counts and all conditions. If nothing has changed in an unfinished rollout, requeues it for just after its deadline. */
+/**
+ * Updates the counts and all conditions. If nothing has changed and the replicas are not all updated and available, even after a finished
+ * rollout, requeues the Deployment: for just after its deadline, or rate-limited if that is past or less than a second away.
+ */
 export function syncRolloutStatus(sync: Sync, sets: RevisionSets): Outcome {
   const observed = observe(sync, sets);
   const written = updateStatusIfChanged(sync, observed, [available, progressing, replicaFailure]);

@@ -46,6 +46,7 @@ function conditionsFor(
   return old ? conditions.map((each) => (each === old && !jsonEqual(old, wanted) ? wanted : each)) : [...conditions, wanted];
 }
 
+/** Makes an absent `disruptedPods` equal to an empty one. The order of its entries counts. */
 const comparable = (status: Status | undefined): unknown => ({ ...status, disruptedPods: Object.entries(status?.disruptedPods ?? {}) });
 
 export function computeStatus(budget: PodDisruptionBudget, pods: readonly Pod[], expected: ExpectedCounts, unixUs: number): StatusResult {

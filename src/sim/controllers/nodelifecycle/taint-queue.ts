@@ -9,7 +9,7 @@
 //   20 s   1          c is released
 //   90 s   1          unused turns do not add up, so later failures are spread out in the same way
 //
-// Saved work depends on how progress is rounded, and so on the order of the arithmetic and on when `updateProgress` is called.
+// The replay of a saved session depends on how progress is rounded: on the order of the arithmetic, and on when `updateProgress` is called.
 import { SECOND_US } from '../../../base/time.ts';
 
 export interface TaintQueue {
@@ -82,7 +82,7 @@ export function releaseNodes(queue: TaintQueue, nowUs: number): readonly string[
   return released;
 }
 
-/** Returns Infinity if no node waits or evictions are stopped. */
+/** Returns Infinity if no node waits or evictions are stopped. Also brings `progress` up to date. */
 export function timeToNextReleaseUs(queue: TaintQueue, nowUs: number): number {
   if (isIdle(queue)) return Infinity;
   updateProgress(queue, nowUs);
