@@ -12,7 +12,7 @@ export interface PreemptionResult {
   readonly nomination?: { readonly nominated: Victims; readonly tied: number; readonly tiedNodes: readonly string[] | undefined };
   /** The nodes on which preemption does not help, each with the reason, in the order in which they were examined. */
   readonly refusals: readonly (readonly [string, Status])[];
-  /** These two are filled only if the attempt records its details. */
+  /** `candidates` and `rules` are filled only if the attempt records its details. */
   readonly candidates: readonly CandidateDetail[];
   readonly rules: readonly RuleDetail[];
 }
@@ -32,7 +32,7 @@ function nodeExaminer(context: PostFilterContext): (node: NodeInfo) => Candidate
  * Ranks candidates by `CRITERIA`. The first criterion on which two candidates differ decides between them.
  *
  * Example: no budget is violated, and the victims' priorities are [50] on node-1, [10, 10] on node-2 and [10] on node-3. `highestPriority`
- * rules out node-1, and `sumOfPriorities` then prefers node-3.
+ * rules out node-1, and `sumOfPriorities`, in which every further victim adds to the cost, then prefers node-3.
  */
 class Ranking {
   /** The best candidates, which tie on every criterion. */
@@ -66,8 +66,9 @@ class Ranking {
     return this.candidates.filter((candidate) => this.tiedCriteria(this.best[0] ?? candidate, candidate) >= count);
   }
 
-  private score({ merits: scores }: Candidate, criterion: number): number {
-    return scores[criterion] ?? this.nowUs;
+  /** Higher is better. Only `latestStartTime` can be undefined: victims without a start time count as starting now. */
+  private score({ merits }: Candidate, criterion: number): number {
+    return merits[criterion] ?? this.nowUs;
   }
 
   /** The number of criteria on which two candidates tie before they first differ. */
@@ -88,14 +89,14 @@ const detailOf = ({ node, pods, reprieved, pdbViolations }: Candidate): Candidat
 
 /** Examines `nodes`, which must not be empty, from an offset and wrapping around. It goes on while all candidates violate a budget. */
 export function nominateNode(context: PostFilterContext, nodes: readonly NodeInfo[], args: DefaultPreemptionArgs): PreemptionResult {
-  const enough = Math.max(Math.trunc((nodes.length * args.minCandidateNodesPercentage) / 100), args.minCandidateNodesAbsolute);
+  const candidatesWanted = Math.max(Math.trunc((nodes.length * args.minCandidateNodesPercentage) / 100), args.minCandidateNodesAbsolute);
   const examine = nodeExaminer(context);
   const start = context.tieBreaker.startOffset(nodes.length);
   const withinBudgets: Candidate[] = [];
   const violatingBudgets: Candidate[] = [];
   const refusals: [string, Status][] = [];
   for (let i = 0; i < nodes.length; i++) {
-    const hasEnough = withinBudgets.length > 0 && withinBudgets.length + violatingBudgets.length >= enough;
+    const hasEnough = withinBudgets.length > 0 && withinBudgets.length + violatingBudgets.length >= candidatesWanted;
     if (hasEnough) break;
     const node = nodes[(start + i) % nodes.length] as NodeInfo;
     const result = examine(node);

@@ -7,7 +7,7 @@ import type { SpreadRule } from './spread-rules.ts';
 import { matchingPodsPerSlot } from './spread-rules.ts';
 import type { Topology } from './topology-index.ts';
 
-/** Whether the node has a label for each of the topologies. */
+/** Whether the node in this slot has a label for each of the topologies. A domain id of -1 means that the label is missing. */
 export function hasAllTopologyKeys(topologies: readonly Topology[], slot: number): boolean {
   for (let i = 0; i < topologies.length; i++) if (topologies[i]?.idAt(slot) === -1) return false;
   return true;
@@ -16,7 +16,7 @@ export function hasAllTopologyKeys(topologies: readonly Topology[], slot: number
 export class DomainCounts {
   readonly rule: SpreadRule;
   readonly topology: Topology;
-  /** Only nodes that have the label of each of these topologies are counted. */
+  /** Only nodes that have the label of each of these topologies are counted. Empty when scoring with the system's default constraints. */
   private readonly required: readonly Topology[];
   /** By domain id. */
   private readonly pods: Int32Array;
@@ -67,7 +67,7 @@ export class DomainCounts {
     return this.pods[domain] ?? 0;
   }
 
-  /** Counts one pod more or less on the node. */
+  /** Counts one pod more or less on the node. The caller checks that the rule selects the pod. */
   adjust(node: NodeInfo, step: 1 | -1): void {
     if (!hasAllTopologyKeys(this.required, node.slot) || !this.rule.isEligible(node)) return;
     if (this.histogram === undefined) this.buildHistogram();
@@ -76,8 +76,8 @@ export class DomainCounts {
     const to = from + step;
     this.pods[domain] = to;
     this.updateHistogram(to, 1);
-    const remaining = this.updateHistogram(from, -1);
-    const wasOnlyLowest = from === this.lowest && remaining === 0;
+    const domainsWithOldCount = this.updateHistogram(from, -1);
+    const wasOnlyLowest = from === this.lowest && domainsWithOldCount === 0;
     if (to < this.lowest || wasOnlyLowest) this.lowest = to;
   }
 
@@ -87,7 +87,7 @@ export class DomainCounts {
     });
   }
 
-  /** Changes the number of domains that hold this many pods, and returns it. */
+  /** Changes the number of domains that hold this many pods, and returns the new number. */
   private updateHistogram(pods: number, change: number): number {
     this.histogram ??= new Map();
     const domains = (this.histogram.get(pods) ?? 0) + change;

@@ -36,26 +36,27 @@ export function spreadRules(
   pod: Pod,
   listers: Listers,
   args: PodTopologySpreadArgs,
-  action: TopologySpreadConstraint['whenUnsatisfiable'],
+  whenUnsatisfiable: TopologySpreadConstraint['whenUnsatisfiable'],
 ): readonly SpreadRule[] {
   const own = pod.spec?.topologySpreadConstraints ?? [];
   const defaults = args.defaultingType === 'System' ? SYSTEM_DEFAULTS : args.defaultConstraints;
   const constraints = own.length > 0 ? own : defaults;
-  let siblingSelector: Selector | undefined;
+  // Set only for default constraints, which select the pods that share this pod's Services and controller. Without either, none applies.
+  let selectorForDefaults: Selector | undefined;
   return constraints.flatMap((constraint, at): readonly SpreadRule[] => {
-    if (constraint.whenUnsatisfiable !== action) return [];
-    if (constraints !== own) siblingSelector ??= defaultSelector(pod, listers);
-    if (siblingSelector?.requirements.length === 0) return [];
+    if (constraint.whenUnsatisfiable !== whenUnsatisfiable) return [];
+    if (constraints !== own) selectorForDefaults ??= defaultSelector(pod, listers);
+    if (selectorForDefaults?.requirements.length === 0) return [];
     const { maxSkew, minDomains = 1, topologyKey, nodeTaintsPolicy, nodeAffinityPolicy = 'Honor' } = constraint;
     const honorsTaints = nodeTaintsPolicy === 'Honor';
     const honorsAffinity = nodeAffinityPolicy === 'Honor' && hasRequiredNodeAffinity(pod);
     return [
       {
-        index: siblingSelector ? -1 : at,
+        index: selectorForDefaults ? -1 : at,
         maxSkew,
         minDomains,
         topologyKey,
-        selector: siblingSelector ?? selectorWithLabelKeys(pod, constraint),
+        selector: selectorForDefaults ?? selectorWithLabelKeys(pod, constraint),
         areAllEligible: !honorsTaints && !honorsAffinity,
         isEligible: ({ node }) =>
           node !== undefined &&
@@ -67,12 +68,17 @@ export function spreadRules(
 }
 
 function selectorWithLabelKeys({ metadata: { labels } }: Pod, { labelSelector, matchLabelKeys }: TopologySpreadConstraint): Selector {
-  const shared = (matchLabelKeys ?? []).filter((key) => Object.hasOwn(labels ?? {}, key)).map((key) => [key, labels?.[key] ?? ''] as const);
+  const labelsToMatch = (matchLabelKeys ?? [])
+    .filter((key) => Object.hasOwn(labels ?? {}, key))
+    .map((key) => [key, labels?.[key] ?? ''] as const);
   const selector = selectorOf(labelSelector);
-  return shared.length > 0 ? intersectSelectors(selectorOfLabels(Object.fromEntries(shared)), selector) : selector;
+  return labelsToMatch.length > 0 ? intersectSelectors(selectorOfLabels(Object.fromEntries(labelsToMatch)), selector) : selector;
 }
 
-/** By node slot, the pods of a namespace that match and are not terminating. An empty selector counts none. */
+/**
+ * Counts the pods of a namespace that match and are not terminating, by slot: a node's index in the scheduler cache. An empty selector
+ * counts none. The pods of a group have equal labels, so one sample decides for all of them.
+ */
 export function matchingPodsPerSlot({ cache }: Handle, namespace: string, selector: Selector): Int32Array {
   const totals = new Int32Array(cache.slotCount);
   for (const { sample, slots, counts } of selector.requirements.length > 0 ? cache.groups().inNamespace(namespace) : []) {

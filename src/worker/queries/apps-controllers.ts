@@ -27,7 +27,7 @@ export function describeController(stored: Stored, cluster: Cluster): Descriptio
   const spec = templateOf(object)?.spec;
   if (!spec) return undefined;
   const description = describeKind(stored, cluster);
-  // Omit the containers, because a Job's template is immutable and a Deployment would undo changes to its ReplicaSets.
+  // `containers` offers `kubectl set image`. A Job's template is immutable, and a Deployment would undo a change to its ReplicaSet.
   if (object.kind === 'Job' || description.controller.revision) return description;
   const containers = spec.containers.map(({ name, image = '' }) => ({ name, image }));
   const details = containers.slice(0, MAX_IMAGES).map(({ image }) => text(image.slice(image.lastIndexOf('/') + 1).split('@')[0]));
@@ -56,8 +56,12 @@ function problemIn(conditions: Conditions, type: string, status: string): { read
   return message === undefined ? undefined : { problem: text(message) };
 }
 
-/** The condition keeps the message of the first refusal, so the diagnosis supplies the one that holds now. */
-function refusalOf(workload: Stored['object'], conditions: Conditions, { kernel }: Cluster): { readonly problem: Phrase } | undefined {
+/** Why the API server rejects the workload's pods now. The ReplicaFailure condition keeps its first message, which may be out of date. */
+function podCreationProblem(
+  workload: Stored['object'],
+  conditions: Conditions,
+  { kernel }: Cluster,
+): { readonly problem: Phrase } | undefined {
   const message = problemIn(conditions, 'ReplicaFailure', 'True') && creationProblem(new ClusterReader(kernel), workload)?.message;
   return message === undefined ? undefined : { problem: text(message) };
 }
@@ -72,7 +76,7 @@ function describeDeployment(stored: Stored, cluster: Cluster): Description {
   return {
     facts: [phrase(code, { ready, updated, desired: replicas })],
     controller: { plannedPods: maxPods, replicas, rollout },
-    ...(refusalOf(deployment, status?.conditions, cluster) ?? problemIn(status?.conditions, 'Progressing', 'False')),
+    ...(podCreationProblem(deployment, status?.conditions, cluster) ?? problemIn(status?.conditions, 'Progressing', 'False')),
   };
 }
 
@@ -89,12 +93,13 @@ function describeReplicaSet(stored: Stored, cluster: Cluster): Description {
     return { facts, controller: { plannedPods: replicas, revision: describeRevision(replicaSet) } };
   const { kind, spec } = stored.object as Api.ReplicationController;
   const requirements = kind === 'ReplicationController' ? selectorOfLabels(spec?.selector) : selectorOf(replicaSet.spec?.selector);
+  // One string for each requirement. The commas inside `in (a,b)` do not separate requirements.
   const selector = formatSelector(requirements).split(/,(?![^(]*\))/);
   return {
     facts,
     selector,
     controller: { plannedPods: replicas, replicas },
-    ...refusalOf(replicaSet, replicaSet.status?.conditions, cluster),
+    ...podCreationProblem(replicaSet, replicaSet.status?.conditions, cluster),
   };
 }
 
@@ -157,10 +162,10 @@ function describeJob({ metadata, spec, status }: Api.Job, { kernel }: Cluster): 
 
 function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
   const { schedule, suspend = false, successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
-  const timetable = scheduleOf(cronJob);
+  const parsedSchedule = scheduleOf(cronJob);
   const comingUs: number[] = [];
-  for (let afterUs: number | undefined = cluster.unixUs; timetable && !suspend && comingUs.length < COMING_RUNS;) {
-    afterUs = nextTime(timetable, afterUs);
+  for (let afterUs: number | undefined = cluster.unixUs; parsedSchedule && !suspend && comingUs.length < COMING_RUNS;) {
+    afterUs = nextTime(parsedSchedule, afterUs);
     if (afterUs === undefined) break;
     comingUs.push(afterUs - cluster.kernel.config.epochUs);
   }

@@ -7,12 +7,13 @@ import type { Generator } from './generator.ts';
 
 interface Rule {
   readonly host: string;
-  readonly route: JsonObject;
-  /** Undefined without TLS; '' for TLS with the controller's own certificate. */
+  readonly httpPath: JsonObject;
+  /** Undefined without TLS; '' for TLS with the ingress controller's default certificate. */
   readonly secret: string | undefined;
 }
 
-const eachOf =
+/** Rejects the first value of a repeatable flag that does not match the pattern. */
+const requireFormat =
   (name: string, pattern: RegExp, format: string): Objection =>
   ({ flags }) => {
     const bad = flags.all(name).find((text) => !pattern.test(text));
@@ -24,8 +25,8 @@ const OBJECTIONS: readonly Objection[] = [
     flags.all('rule').length === 0 &&
     flags.text('default-backend') === '' &&
     'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
-  eachOf('rule', /^[\w*.-]*\/.*=[\w-]+:[\w-]/, 'host/path=svcname:svcport[,tls[=secret]]'),
-  eachOf('annotation', /=/, 'key=[value]'),
+  requireFormat('rule', /^[\w*.-]*\/.*=[\w-]+:[\w-]/, 'host/path=svcname:svcport[,tls[=secret]]'),
+  requireFormat('annotation', /=/, 'key=[value]'),
   ({ flags }) => !/^([^:]*:[^:]*)?$/.test(flags.text('default-backend')) && 'default-backend should be in format servicename:serviceport',
 ];
 
@@ -37,20 +38,21 @@ function backendOf(text: string): Json {
   return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };
 }
 
+/** Parses `host/path=service:port[,tls[=secret]]`. A `*` at the end of the path selects the path type Prefix. */
 function ruleOf(text: string): Rule {
   const [, host = '', path = '', star, backend = ''] = /^([^/]*)([^=,]*?)(\*)?(?:=([^=,]*)|,|$)/.exec(text) ?? [];
-  const [, tls, ...more] = text.split(',');
-  const secret = tls === undefined || more.length > 0 ? undefined : (tls.split('=')[1] ?? '');
-  return { host, route: { backend: backendOf(backend), path, pathType: star ? 'Prefix' : 'Exact' }, secret };
+  const [, tls, ...extraOptions] = text.split(',');
+  const secret = tls === undefined || extraOptions.length > 0 ? undefined : (tls.split('=')[1] ?? '');
+  return { host, httpPath: { backend: backendOf(backend), path, pathType: star ? 'Prefix' : 'Exact' }, secret };
 }
 
 function rulesByHost(rules: readonly Rule[]): Json {
   return [...new Set(rules.map(({ host }) => host))].map((host) =>
-    withoutEmpty({ host, http: { paths: rules.filter((rule) => rule.host === host).map(({ route }) => route) } }),
+    withoutEmpty({ host, http: { paths: rules.filter((rule) => rule.host === host).map(({ httpPath }) => httpPath) } }),
   );
 }
 
-/** Only the first TLS rule of a host counts. */
+/** Only the first TLS rule of a host counts. As in kubectl, an empty host is left out of a new entry, but is added to an existing one. */
 function tlsBySecret(rules: readonly Rule[]): Json {
   const hostsBySecret = new Map<string, readonly string[]>();
   const secured = rules.filter(({ secret }) => secret !== undefined);
@@ -71,14 +73,14 @@ export const ingress: Generator = {
     raise(OBJECTIONS, shell);
     const { flags } = shell;
     const rules = flags.all('rule').map(ruleOf);
-    const fallback = flags.text('default-backend');
+    const defaultBackendText = flags.text('default-backend');
     const annotations = Object.fromEntries(flags.all('annotation').map((text) => text.split(/=(.*)/s, 2) as [string, string]));
     return {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: withoutEmpty({ annotations, name }),
       spec: withoutEmpty({
-        defaultBackend: fallback && backendOf(fallback),
+        defaultBackend: defaultBackendText && backendOf(defaultBackendText),
         ingressClassName: flags.text('class'),
         rules: rulesByHost(rules),
         tls: tlsBySecret(rules),

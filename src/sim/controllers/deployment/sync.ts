@@ -68,16 +68,18 @@ const MODES: Readonly<Record<'deleted' | 'paused' | 'rollingBack' | 'running', (
     rollBack(sync, allOf(sets));
     return {};
   },
-  // The real controller repeats the revision step here, and recordings show the conflicts that this causes.
+  // Scaling and both strategies call `syncRevision` again, as the real controller does. The second call starts from the same cached
+  // objects, so a write that it repeats fails with a conflict, as in a real cluster.
   running(sync, sets) {
     const { desired } = boundsOf(sync.deployment);
-    const wasScaled = allOf(sets).some(
+    // `spec.replicas` has changed if a ReplicaSet with replicas has another value in its desired-replicas annotation.
+    const isScalingEvent = allOf(sets).some(
       (replicaSet) => isRunning(replicaSet) && (recordedBounds(replicaSet).desired ?? desired) !== desired,
     );
-    if (wasScaled) {
-      const found = syncRevision(sync, false);
-      applyEdits(sync, planSizes(sync.deployment, found));
-      return syncAvailabilityStatus(sync, found);
+    if (isScalingEvent) {
+      const syncedSets = syncRevision(sync, false);
+      applyEdits(sync, planSizes(sync.deployment, syncedSets));
+      return syncAvailabilityStatus(sync, syncedSets);
     }
     const type = sync.deployment.spec?.strategy?.type ?? '';
     const strategy = STRATEGIES.get(type);

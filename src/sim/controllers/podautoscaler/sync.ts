@@ -1,4 +1,5 @@
 // One sync of a HorizontalPodAutoscaler: read the target's scale, compute a recommendation, apply it, and update the status.
+// The sync is replayed from the top after each API response, so it reaches the host's state through `steps.remember` and `steps.once`.
 import { formatTime } from '../../../base/time.ts';
 import type { HorizontalPodAutoscaler, HPAScalingRules, MetricStatus, Pod } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
@@ -38,6 +39,7 @@ export interface SyncHost {
   history(): ScaleHistory;
   saveHistory(history: ScaleHistory): void;
   readonly syncPeriodUs: number;
+  /** The default stabilization window for scaling down. */
   readonly windowUs: number;
   readonly tolerance: number;
   readonly cpuInitializationUs: number;
@@ -64,7 +66,7 @@ type Recommendation = { readonly metrics?: readonly MetricStatus[] } & (
   | { readonly error: string }
 );
 
-const MAX_ATTEMPTS = 5;
+const MAX_SCALE_WRITE_ATTEMPTS = 5;
 
 export function explainAutoscaler({ key, hpa: { spec, status } }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const observed = { replicas: status?.currentReplicas ?? 0, desired: status?.desiredReplicas ?? 0 };
@@ -89,12 +91,12 @@ export function syncAutoscaler({ hpa }: SyncInput, steps: Steps, host: SyncHost)
     report.publish(report.stored);
   } else {
     report.ableToScale('True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
-    scaleTarget(context, scale);
+    recommendAndResize(context, scale);
   }
   return { requeueAfterUs: host.syncPeriodUs };
 }
 
-function scaleTarget(context: SyncContext, scale: Scale): void {
+function recommendAndResize(context: SyncContext, scale: Scale): void {
   const { steps, host, report } = context;
   const current = scale.object.spec?.replicas ?? 0;
   steps.once(() => host.initHistory(current));
@@ -145,14 +147,15 @@ function recommendFromBounds({ hpa, report }: SyncContext, current: number): Rec
 /** The metric that asks for the most replicas wins. While one is invalid, the others may scale up but not down. */
 function recommendFromMetrics(context: SyncContext, current: number, selector: string | undefined): Recommendation {
   const { hpa, steps, report } = context;
-  const target = targetOf(context, current, selector);
+  const target = metricInputsOf(context, current, selector);
   if (typeof target === 'string') return { error: target };
   const results = (hpa.spec.metrics ?? []).map((spec) => evaluateMetric(target, spec, steps));
+  // `currentMetrics` has one entry for each metric of the spec. That of an invalid metric is empty.
   const metrics = results.map((result) => ('status' in result ? result.status : ({ type: '' } as unknown as MetricStatus)));
   const valid = results.filter((result) => 'status' in result);
   const invalid = results.filter((result) => 'condition' in result);
   const highest = Math.max(0, ...valid.map(({ replicas }) => replicas));
-  const winner = highest > 0 ? valid.find(({ replicas }) => replicas === highest) : valid.at(-1);
+  const decidingMetric = highest > 0 ? valid.find(({ replicas }) => replicas === highest) : valid.at(-1);
   if (invalid[0] && highest < current) {
     report.set(invalid[0].condition);
     return {
@@ -160,17 +163,21 @@ function recommendFromMetrics(context: SyncContext, current: number, selector: s
       error: `invalid metrics (${invalid.length} invalid out of ${results.length}), first error is: ${invalid[0].message}`,
     };
   }
-  const name = winner?.name ?? '';
+  const name = decidingMetric?.name ?? '';
   report.scalingActive('True', 'ValidMetricFound', `the HPA was able to successfully calculate a replica count from ${name}`);
   return {
     metrics,
-    size: applyScalingBehavior(context, current, winner),
+    size: applyScalingBehavior(context, current, decidingMetric),
     why: highest > current ? `${name} above target` : highest < current ? 'All metrics below target' : '',
   };
 }
 
 /** Returns the pods and settings with which to evaluate the metrics. A missing or ambiguous selector is reported and returns an error. */
-function targetOf({ hpa, steps, host, report, unixUs }: SyncContext, replicas: number, selector: string | undefined): Target | string {
+function metricInputsOf(
+  { hpa, steps, host, report, unixUs }: SyncContext,
+  replicas: number,
+  selector: string | undefined,
+): Target | string {
   if (!selector) {
     report.event('Warning', 'SelectorRequired', 'selector is required');
     report.scalingActive('False', 'InvalidSelector', "the HPA target's scale is missing a selector");
@@ -196,14 +203,14 @@ function targetOf({ hpa, steps, host, report, unixUs }: SyncContext, replicas: n
 function applyScalingBehavior(
   { hpa: { spec }, steps, host, report }: SyncContext,
   current: number,
-  winner: MetricResult | undefined,
+  decidingMetric: MetricResult | undefined,
 ): number {
   const request = {
     current,
-    desired: winner?.replicas ?? 0,
+    desired: decidingMetric?.replicas ?? 0,
     min: spec.minReplicas ?? 1,
     max: spec.maxReplicas,
-    calculation: winner?.calculation,
+    calculation: decidingMetric?.calculation,
   };
   const { replicas, conditions } = steps.remember(() => {
     const result = normalise(spec, { ...request, nowUs: host.nowUs(), windowUs: host.windowUs }, host.history());
@@ -218,7 +225,7 @@ function applyScalingBehavior(
 function resize(context: SyncContext, scale: Scale, from: number, { size, why }: { readonly size: number; readonly why: string }): boolean {
   const { hpa, steps, host, report } = context;
   steps.action(size > from ? 'scaleUp' : 'scaleDown', { from, to: size });
-  const error = writeScale(context, scale, size, MAX_ATTEMPTS);
+  const error = writeScale(context, scale, size, MAX_SCALE_WRITE_ATTEMPTS);
   if (error !== undefined) {
     report.event('Warning', 'FailedRescale', `New size: ${size}; reason: ${why}; error: ${error}`);
     report.ableToScale('False', 'FailedUpdateScale', `the HPA controller was unable to update the target scale: ${error}`);

@@ -15,7 +15,7 @@ import { podBody } from './pod-template.ts';
 import { podsToDelete } from './ranking.ts';
 import { newStatus, statusIsCurrent } from './status.ts';
 
-/** Requests that go out together. A batch without actions has no explanation. */
+/** Requests that go out together. `actions` go into the explanation that the user sees; without them, none is recorded. */
 export interface Batch {
   readonly writes: readonly Write[];
   readonly actions?: readonly Action[];
@@ -33,12 +33,12 @@ export function ownedPods(set: PodSet, { scope }: SyncContext): readonly Pod[] {
   return scope.informer('pods').byIndex('controller', ownedIndexValue(set)) as readonly Pod[];
 }
 
-/** The pods without a controller in the set's namespace. */
+/** The pods without a controller in the set's namespace. The `controller` index lists such pods under their namespace. */
 export function orphanedPods(set: PodSet, { scope }: SyncContext): readonly Pod[] {
   return scope.informer('pods').byIndex('controller', set.metadata.namespace ?? '') as readonly Pod[];
 }
 
-/** How many pods the sync adds; negative if it removes some. */
+/** How many pods the sync adds; negative if it removes some. Zero while expectations are unsatisfied or the set is being deleted. */
 function replicaChange({ set, counts, isCacheCurrent }: SyncState): number {
   if (!isCacheCurrent || set.metadata.deletionTimestamp !== undefined) return 0;
   return Math.max(-MAX_CHANGE, Math.min(MAX_CHANGE, (set.spec?.replicas ?? 1) - counts.replicas));
@@ -48,6 +48,7 @@ function reread(purpose: string, { metadata: { namespace = '', name = '' } }: Po
   return singleRequest(write(purpose, getRequest(kind.gvr, namespace, name)));
 }
 
+/** Before it adopts, the set is read from the API server, because the cache may not show yet that it was deleted or replaced. */
 const recheckOwner: Stage = ({ set, orphans }, context) => (orphans.size > 0 ? reread('recheckOwner', set, context) : NONE);
 
 const adoptAndRelease: Stage = (sync) => {
@@ -78,8 +79,8 @@ const scaleUp: Stage = (sync, { key, state, scope }) => {
   return batches;
 };
 
-/** The pods that each ReplicaSet under the set's controller selects, among its own and the orphans. */
-function siblingPods(set: PodSet, context: SyncContext): readonly Pod[] {
+/** The owned and orphaned pods that the ReplicaSets of the set's Deployment select, this set included. Scale-down counts them per node. */
+function relatedPods(set: PodSet, context: SyncContext): readonly Pod[] {
   const parent = context.kind.kind === 'ReplicaSet' ? controllerOf(set) : undefined;
   const siblings = parent ? context.scope.informer(context.kind.plural).byIndex('controller', parent.uid) : NONE;
   const orphans = orphanedPods(set, context);
@@ -101,7 +102,7 @@ const scaleDown: Stage = (sync, context) => {
   const cached = ownedPods(set, context).filter((pod) => isActive(pod) && matchesSelector(selector, pod.metadata.labels));
   const cachedUids = new Set(adopted.length > 0 ? cached.map(({ metadata }) => metadata.uid) : NONE);
   const active = cached.concat(adopted.filter(({ metadata }) => !cachedUids.has(metadata.uid)));
-  const choices = podsToDelete(active, siblingPods(set, context), count, scope.unixUs);
+  const choices = podsToDelete(active, relatedPods(set, context), count, scope.unixUs);
   state.expectations.expectDeletions(
     key,
     choices.map(({ pod }) => keyOf(pod)),
@@ -123,6 +124,7 @@ const updateStatus: Stage = ({ set, counts, failure }, context) => {
   return statusIsCurrent(set, status) ? NONE : statusUpdate({ ...set, status }, context);
 };
 
+// A failed status update is retried once, on a fresh copy of the set.
 const refetch: Stage = ({ set, unsavedStatus }, context) => (unsavedStatus ? reread('refetch', set, context) : NONE);
 const retryStatus: Stage = ({ latest, unsavedStatus }, context) =>
   unsavedStatus ? statusUpdate({ ...latest, status: unsavedStatus }, context) : NONE;

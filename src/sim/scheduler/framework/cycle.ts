@@ -26,6 +26,7 @@ export class Cycle implements PostFilterContext {
   readonly handle: Handle;
   readonly pod: PodInfo;
   readonly tieBreaker: TieBreaker;
+  /** Whether to record every plugin's result as well as the decision. Cached results are then not used. */
   readonly detail: boolean;
   readonly preFilterRows: PreFilterRow[] = [];
   readonly preScoreRows: PluginResult[] = [];
@@ -37,18 +38,19 @@ export class Cycle implements PostFilterContext {
   readonly rejected: NodeInfo[] = [];
   /** The status of each node in `rejected`, at the same index. */
   readonly rejections: Status[] = [];
-  private readonly counts = new Map<Status, number>();
+  private readonly countByStatus = new Map<Status, number>();
   // Consecutive nodes are usually rejected for the same reason, so count them in runs.
-  private lastRefusal: Status | undefined = undefined;
-  private lastCount = 0;
+  private lastRejection: Status | undefined = undefined;
+  private consecutiveCount = 0;
+  /** Cached filter results and victims for this pod spec. Set only if every active filter is `nodeLocal`. */
   private memo: PodMemo | undefined = undefined;
   private scoreMemos: PodMemo['scores'] | undefined = undefined;
-  /** Whether an earlier pod had the same spec. Results are cached only then. */
+  /** Whether an earlier pod had the same spec. Scores are cached only then; filter results are cached from the first pod on. */
   private isRepeatedSpec = false;
   /** The status of nodes that were not evaluated. */
   unevaluatedStatus: Status | undefined = undefined;
   private readonly states: unknown[] = [];
-  private readonly ran = new Set<string>();
+  private readonly preFiltersRun = new Set<string>();
   private readonly skipped = new Set<Plugin>();
   private filters: readonly ActiveFilter[] = [];
   /** The plugins whose PreFilter state has to follow `addPod` and `removePod`. */
@@ -66,11 +68,11 @@ export class Cycle implements PostFilterContext {
   runPreFilter(): Status | undefined {
     let rejection: Status | undefined;
     // After plain Unschedulable the other plugins are still asked, because preemption needs their states.
-    const isUnresolvable = this.framework.preFilter.some((entry) => {
+    const hasStoppedEarly = this.framework.preFilter.some((entry) => {
       rejection = this.runPreFilterPlugin(entry) ?? rejection;
       return rejection !== undefined && rejection.code !== 'Unschedulable';
     });
-    if (!isUnresolvable) this.activateFilters();
+    if (!hasStoppedEarly) this.activateFilters();
     return rejection;
   }
 
@@ -78,7 +80,7 @@ export class Cycle implements PostFilterContext {
   private runPreFilterPlugin({ plugin, index }: Entry<PreFilterPlugin>): Status | undefined {
     const { name } = plugin;
     const { status: answer, state, nodes } = plugin.preFilter(this.handle, this.pod);
-    this.ran.add(name);
+    this.preFiltersRun.add(name);
     if (this.detail) this.recordPreFilter(name, answer, nodes);
     if (answer === undefined) this.states[index] = state;
     else if (answer.code === 'Skip') this.skipped.add(plugin);
@@ -106,8 +108,8 @@ export class Cycle implements PostFilterContext {
   runFilters(node: NodeInfo): Status | undefined {
     const { filters, pod, handle } = this;
     for (const filter of filters) {
-      const refusal = filter.plugin.filter(filter.state, pod, node, handle);
-      if (refusal !== undefined) return refusal;
+      const rejection = filter.plugin.filter(filter.state, pod, node, handle);
+      if (rejection !== undefined) return rejection;
     }
     return undefined;
   }
@@ -116,8 +118,8 @@ export class Cycle implements PostFilterContext {
   verdicts(node: NodeInfo): Record<string, FilterVerdict> {
     const row: Record<string, FilterVerdict> = {};
     for (const { plugin, state } of this.filters) {
-      const refusal = plugin.filter(state, this.pod, node, this.handle);
-      row[plugin.name] = refusal === undefined ? 'passed' : { code: refusal.code, reasons: refusal.reasons };
+      const rejection = plugin.filter(state, this.pod, node, this.handle);
+      row[plugin.name] = rejection === undefined ? 'passed' : { code: rejection.code, reasons: rejection.reasons };
     }
     return row;
   }
@@ -156,9 +158,9 @@ export class Cycle implements PostFilterContext {
     const version = cache.versionAt(slot);
     const cached = memo.filter.get(slot, version);
     if (cached !== undefined) return cached === PASSED ? undefined : cached;
-    const refusal = this.runFilters(cache.at(slot));
-    memo.filter.set(slot, version, refusal ?? PASSED);
-    return refusal;
+    const rejection = this.runFilters(cache.at(slot));
+    memo.filter.set(slot, version, rejection ?? PASSED);
+    return rejection;
   }
 
   /** Returns a plugin's cached raw scores for this pod spec; undefined if they cannot be cached. */
@@ -196,20 +198,20 @@ export class Cycle implements PostFilterContext {
     for (const { plugin, state } of this.extensions) plugin.removePod?.(state, this.handle, this.pod, removed, node);
   }
 
-  rejectNode(node: NodeInfo, refusal: Status): void {
+  rejectNode(node: NodeInfo, rejection: Status): void {
     this.rejected.push(node);
-    this.rejections.push(refusal);
-    if (refusal !== this.lastRefusal) {
+    this.rejections.push(rejection);
+    if (rejection !== this.lastRejection) {
       this.flushCount();
-      this.lastRefusal = refusal;
+      this.lastRejection = rejection;
     }
-    this.lastCount++;
+    this.consecutiveCount++;
   }
 
   /** Returns the number of rejected nodes per status. */
   rejectionCounts(): ReadonlyMap<Status, number> {
     this.flushCount();
-    return this.counts;
+    return this.countByStatus;
   }
 
   rememberedVictims(node: NodeInfo): Candidate | Status | undefined {
@@ -223,7 +225,7 @@ export class Cycle implements PostFilterContext {
   }
 
   preFilterRan(plugin: string): boolean {
-    return this.ran.has(plugin);
+    return this.preFiltersRun.has(plugin);
   }
 
   rejectedNodes(code: Code): readonly NodeInfo[] {
@@ -240,7 +242,7 @@ export class Cycle implements PostFilterContext {
     return index < 0 ? this.unevaluatedStatus : this.rejections[index];
   }
 
-  /** Returns the Score plugins that are not skipped, with their states, or an error status. */
+  /** Returns the Score plugins that are not skipped, with their states, or an error status. `feasible` holds node slots. */
   runPreScore(feasible: Int32Array): readonly ActiveScore[] | Status {
     const results: (PreScoreResult<unknown> | undefined)[] = [];
     for (const { plugin, index } of this.framework.preScore) {
@@ -268,8 +270,9 @@ export class Cycle implements PostFilterContext {
   }
 
   private flushCount(): void {
-    if (this.lastRefusal !== undefined) this.counts.set(this.lastRefusal, (this.counts.get(this.lastRefusal) ?? 0) + this.lastCount);
-    this.lastCount = 0;
+    if (this.lastRejection !== undefined)
+      this.countByStatus.set(this.lastRejection, (this.countByStatus.get(this.lastRejection) ?? 0) + this.consecutiveCount);
+    this.consecutiveCount = 0;
   }
 
   private activateFilters(): void {
@@ -277,7 +280,7 @@ export class Cycle implements PostFilterContext {
     let areNodeLocal = true;
     for (const { plugin, index } of this.framework.filter) {
       // A profile may enable Filter without PreFilter: then Filter computes what it needs itself.
-      if (plugin.preFilter !== undefined && !this.ran.has(plugin.name)) {
+      if (plugin.preFilter !== undefined && !this.preFiltersRun.has(plugin.name)) {
         const result = plugin.preFilter(this.handle, this.pod);
         this.states[index] = result.state;
         if (result.status?.code === 'Skip') this.skipped.add(plugin);
@@ -298,8 +301,8 @@ export class Cycle implements PostFilterContext {
       if (plugin.addPod !== undefined && !this.skipped.has(plugin)) this.extensions.push({ plugin, state: this.states[index] });
   }
 
-  private recordPreFilter(plugin: string, refusal: Status | undefined, nodes: ReadonlySet<string> | undefined): void {
-    const row = resultRow(plugin, refusal);
+  private recordPreFilter(plugin: string, answer: Status | undefined, nodes: ReadonlySet<string> | undefined): void {
+    const row = resultRow(plugin, answer);
     this.preFilterRows.push(nodes === undefined ? row : { ...row, nodes: [...nodes].sort() });
   }
 }

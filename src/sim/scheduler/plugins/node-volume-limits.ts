@@ -10,6 +10,7 @@ import type { ClaimUse } from '../volumes.ts';
 const NAME = 'NodeVolumeLimits';
 const SKIP = { status: status(NAME, 'Skip') };
 const TOO_MANY = unschedulable(NAME, 'node(s) exceed max volume count');
+/** The volume sources for which Filter runs. Only claims count against a limit: inline in-tree volumes are not translated to CSI. */
 const ATTACHABLE = [
   'persistentVolumeClaim',
   'ephemeral',
@@ -30,8 +31,8 @@ function limitsOf(node: CSINode | undefined): readonly { readonly driver: string
   );
 }
 
-/** The distinct disks of one driver behind these claims. A claim without a volume stands for the disk that will be made for it. */
-function disksOf(uses: readonly ClaimUse[], driver: string): ReadonlySet<string> {
+/** The distinct volume handles of one driver behind these claims. For a claim without a PersistentVolume, its key stands in. */
+function volumeHandlesOf(uses: readonly ClaimUse[], driver: string): ReadonlySet<string> {
   return new Set(
     uses.flatMap(({ volume, storageClass, key }) => {
       const csi = volume?.spec?.csi;
@@ -41,20 +42,20 @@ function disksOf(uses: readonly ClaimUse[], driver: string): ReadonlySet<string>
   );
 }
 
-/** The disks that VolumeAttachments hold on a node, which may outlast their pods. */
-function attachedDisks(listers: Listers, node: string, driver: string): readonly string[] {
+/** The handles of the volumes that VolumeAttachments hold on a node. An attachment may outlast its pod. */
+function attachedVolumeHandles(listers: Listers, node: string, driver: string): readonly string[] {
   return listers
     .list('volumeattachments')
     .filter(({ spec }) => spec.nodeName === node && spec.attacher === driver)
     .flatMap(({ spec }) => listers.get('persistentvolumes', spec.source.persistentVolumeName ?? '')?.spec?.csi?.volumeHandle ?? []);
 }
 
-function refusalFor(use: ClaimUse | undefined): Status | undefined {
+function unusableClaimStatus(use: ClaimUse | undefined): Status | undefined {
   if (use?.ownerError) return status(NAME, 'Error', use.ownerError);
   return use && unresolvable(NAME, `looking up PVC ${use.key}: ${claimNotFound(use)}`);
 }
 
-/** Models NodeVolumeLimits: a CSI driver can attach only so many disks to a node. */
+/** Models NodeVolumeLimits: a CSI driver can attach only so many volumes to a node. */
 export const nodeVolumeLimits: Plugin = {
   name: NAME,
   events: [
@@ -67,19 +68,21 @@ export const nodeVolumeLimits: Plugin = {
   ],
   preFilter: (_handle, { pod }) => (mayAttach(pod) ? {} : SKIP),
   filter(_state, { pod }, node, { listers }) {
-    const own = claimUsesOf(pod, listers);
+    const podClaims = claimUsesOf(pod, listers);
     const limits = limitsOf(listers.get('csinodes', node.name));
-    const isLimited = limits.length > 0 && own.some(({ volume, storageClass }) => (volume ? volume.spec?.csi : storageClass));
-    const others = isLimited ? node.pods.flatMap((other) => claimUsesOf(other.pod, listers)) : [];
+    const isLimited = limits.length > 0 && podClaims.some(({ volume, storageClass }) => (volume ? volume.spec?.csi : storageClass));
+    const claimsOnNode = isLimited ? node.pods.flatMap((other) => claimUsesOf(other.pod, listers)) : [];
     const exceedsLimit = ({ driver, limit }: (typeof limits)[number]): boolean => {
-      const mounted = disksOf(others, driver);
-      const added = [...disksOf(own, driver)].filter((disk) => !mounted.has(disk)).length;
+      const usedByPods = volumeHandlesOf(claimsOnNode, driver);
+      const added = [...volumeHandlesOf(podClaims, driver)].filter((handle) => !usedByPods.has(handle)).length;
       if (added === 0) return false;
-      const inUse = new Set([...mounted, ...attachedDisks(listers, node.name, driver)]);
+      // A volume that the pod needs and that only a VolumeAttachment holds counts twice: as in use and as added.
+      const inUse = new Set([...usedByPods, ...attachedVolumeHandles(listers, node.name, driver)]);
       return inUse.size + added > limit;
     };
-    const faulty = own.find(({ claim, ownerError }) => !claim || ownerError) ?? others.find(({ ownerError }) => ownerError);
-    return refusalFor(faulty) ?? (limits.some(exceedsLimit) ? TOO_MANY : undefined);
+    const unusableClaim =
+      podClaims.find(({ claim, ownerError }) => !claim || ownerError) ?? claimsOnNode.find(({ ownerError }) => ownerError);
+    return unusableClaimStatus(unusableClaim) ?? (limits.some(exceedsLimit) ? TOO_MANY : undefined);
   },
   explainFilter: (_state, _pod, node, { listers }) =>
     limitsOf(listers.get('csinodes', node.name)).map((params) => ({ code: 'volumeLimit', pod: 'spec.volumes', params })),
