@@ -118,7 +118,7 @@ test('the packed package serves the page, the bridge, the API and kubectl, and e
   await test.step('export', () => {
     const list = (site: string): string[] => readdirSync(site, { recursive: true, encoding: 'utf8' }).sort();
     expect(wheelhouse.run('export', 'my site').status).toBe(0);
-    expect(list(join(folder, 'my site'))).toEqual(list('dist'));
+    expect(list(join(folder, 'my site'))).toEqual(list('dist').filter((file) => !/\.(br|gz)$/.test(file)));
     expect(readFileSync(join(folder, 'my site/index.html'), 'utf8')).toBe(readFileSync('dist/index.html', 'utf8'));
   });
 

@@ -1,12 +1,13 @@
 /** A plain web server that holds a copy of the build under a sub-path, as a school's static host would. */
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Fixtures, PlaywrightTestArgs, PlaywrightWorkerOptions } from '@playwright/test';
 import sirv from 'sirv';
+import { exportSite } from '../src/server/export-site.ts';
 import { writeServiceWorker } from '../tools/service-worker-plugin.ts';
 
 export const SUB_PATH = '/courses/k8s/';
@@ -19,7 +20,7 @@ export class StaticHost {
 
   /** Starts on a free port, or again on the same one. */
   async start(): Promise<void> {
-    if (this.port === 0) cpSync('dist', this.site, { recursive: true });
+    if (this.port === 0) exportSite('dist', this.site);
     await once(this.server.listen(this.port, '127.0.0.1'), 'listening');
     this.port = (this.server.address() as AddressInfo).port;
   }

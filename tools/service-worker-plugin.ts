@@ -19,8 +19,10 @@ function precacheEntry(site: string, url: string): PrecacheEntry {
 export async function writeServiceWorker(site: string): Promise<void> {
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll(sep, '/'))
-    // Skip dot files, which web servers often refuse to serve.
-    .filter((file) => !['sw.js', 'preview.jpg'].includes(file) && !/^\.|\.(md|map)$/.test(file) && statSync(join(site, file)).isFile())
+    // Skip dot files, which web servers often refuse to serve, and the compressed copies of other files.
+    .filter(
+      (file) => !['sw.js', 'preview.jpg'].includes(file) && !/^\.|\.(md|map|br|gz)$/.test(file) && statSync(join(site, file)).isFile(),
+    )
     .sort()
     .map((file) => precacheEntry(site, file));
   const entryScript = /<script type="module"[^>]* src="[^"]*(assets\/[^"]+)"/.exec(readFileSync(join(site, 'index.html'), 'utf8'))?.[1];

@@ -19,7 +19,7 @@ function createFolder(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-const site = createFolder({ 'index.html': INDEX, 'sw.js': 'new', 'assets/new.js': '' });
+const site = createFolder({ 'index.html': INDEX, 'sw.js': 'new', 'assets/new.js': '', 'assets/new.js.br': '', 'assets/new.js.gz': '' });
 
 it('updates an earlier export, and keeps its chunks and unrelated files', () => {
   const target = createFolder({ 'index.html': `${INDEX} `, 'sw.js': 'old', 'assets/old.js': '', CNAME: 'k8s.example' });

@@ -4,6 +4,8 @@ import { UsageError } from './users.ts';
 
 /** These files are copied last, so that a folder that is being served never refers to a missing file. */
 const ENTRY_FILES = ['index.html', 'sw.js'];
+/** Most static hosts compress files themselves, and would never serve these. */
+const COMPRESSED_COPY = /\.(br|gz)$/;
 
 function isEarlierExport(folder: string): boolean {
   const index = join(folder, 'index.html');
@@ -17,7 +19,7 @@ function isEarlierExport(folder: string): boolean {
 export function exportSite(site: string, target: string, replaced: ReadonlyMap<string, string> = new Map()): number {
   if (statSync(target, { throwIfNoEntry: false })?.isDirectory() === false) throw new UsageError(`${target} is a file: name a directory`);
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
-    .filter((file) => statSync(join(site, file)).isFile())
+    .filter((file) => !COMPRESSED_COPY.test(file) && statSync(join(site, file)).isFile())
     .sort((a, b) => ENTRY_FILES.indexOf(a) - ENTRY_FILES.indexOf(b));
   const wouldBeLost = (file: string): boolean =>
     existsSync(join(target, file)) && !readFileSync(join(target, file)).equals(readFileSync(join(site, file)));

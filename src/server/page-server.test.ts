@@ -54,6 +54,25 @@ it('serves the page with its policy, and assets compressed and cacheable', async
   });
 });
 
+it.each([
+  ['gzip, deflate, br', 'br', 'brotli copy'],
+  ['gzip, deflate', 'gzip', 'gzip copy'],
+  ['identity', undefined, 'script'],
+])('chooses among the copies of an asset for a browser that accepts %s', async (accepted, encoding, body) => {
+  for (const [name, content] of Object.entries({ 'b.js': 'script', 'b.js.br': 'brotli copy', 'b.js.gz': 'gzip copy' }))
+    writeFileSync(join(folder, 'site/assets', name), content);
+  const response = await request('/assets/b.js', { 'accept-encoding': accepted });
+  expect(response).toMatchObject({ body, headers: { 'content-type': 'text/javascript', vary: 'Accept-Encoding' } });
+  expect(Reflect.get(response.headers, 'content-encoding')).toBe(encoding);
+});
+
+it('compresses the page itself', async () => {
+  const replaced = new Map([['index.html', '<p>page</p>'.repeat(500)]]);
+  for (const server of served.servers) server.close();
+  served = await servePage({ site: join(folder, 'site'), port: 0, host: '127.0.0.1', replaced });
+  expect((await request('/', { 'accept-encoding': 'gzip' })).headers).toMatchObject({ 'content-encoding': 'gzip' });
+});
+
 it('serves a replaced page under its own policy, and a replaced service worker', async () => {
   for (const server of served.servers) server.close();
   const page = '<head><meta http-equiv="Content-Security-Policy" content="connect-src &#39;self&#39;"></head>';

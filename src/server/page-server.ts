@@ -45,12 +45,13 @@ export function createSiteHandler(site: string, localTag: string, replaced?: Rep
     // Checks the disk on each request, so that the server keeps working if the package is upgraded while it runs.
     dev: true,
     etag: true,
+    brotli: true,
+    gzip: true,
     setHeaders: (response, path) => {
       if (path.startsWith('/assets/')) response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
     },
   });
-  return (request, response) => {
-    if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405, { Allow: 'GET, HEAD' }).end();
+  const serve: RequestListener = (request, response) => {
     response.setHeader('Content-Security-Policy', policyHeader(policy, request.url));
     response.setHeader('X-Content-Type-Options', 'nosniff');
     if (/^\/(index\.html)?(\?|$)/.test(request.url ?? '')) {
@@ -61,7 +62,13 @@ export function createSiteHandler(site: string, localTag: string, replaced?: Rep
       return void response.writeHead(200, { 'Content-Type': 'text/javascript', 'Cache-Control': 'no-cache' }).end(serviceWorker);
     // The page needs no ranges, and sirv throws on a reversed one.
     delete request.headers.range;
-    compress(request, response, () => serveFile(request, response));
+    serveFile(request, response);
+  };
+  return (request, response) => {
+    if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405, { Allow: 'GET, HEAD' }).end();
+    response.setHeader('Vary', 'Accept-Encoding');
+    // This compresses only what the build has not, such as the page itself.
+    compress(request, response, () => serve(request, response));
   };
 }
 
