@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -10,6 +11,7 @@ import { BUILD_TARGETS, oldestBrowsers } from './tools/browsers.ts';
 import { defaultPicture } from './tools/default-picture-plugin.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
+import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
 
@@ -20,6 +22,8 @@ function inlineScriptSource(): string {
   const [, script = ''] = /<script>(.*?)<\/script>/s.exec(readFileSync(new URL('index.html', import.meta.url), 'utf8')) ?? [];
   return `'sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}'`;
 }
+
+const FONTS = fileURLToPath(new URL('src/ui/kit/fonts', import.meta.url));
 
 const SCRIPT_POLICY = "script-src 'self' 'wasm-unsafe-eval'";
 
@@ -91,25 +95,36 @@ export default defineConfig({
     lessonSchemaFile(),
     defaultPicture(),
     serviceWorker(),
+    precompress(),
     bridge(),
   ],
   resolve: {
-    // monaco-worker-manager still imports the paths from before Monaco's exports map.
-    alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
+    alias: [
+      // monaco-worker-manager still imports the paths from before Monaco's exports map.
+      { find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' },
+      // Every visit downloads the Latin fonts, so Fontsource's style sheets get the smaller ones from tools/subset-fonts.sh.
+      { find: /^\.\/files\/(.*-latin-wght-normal\.woff2)$/, replacement: `${FONTS}/$1` },
+    ],
   },
   worker: {
     format: 'es',
     plugins: () => [oldestBrowsers()],
     rolldownOptions: {
+      // Related modules compress better side by side.
+      experimental: { chunkModulesOrder: 'module-id' },
       output: {
         // Vite drops annotations such as `@__PURE__` only from the page's scripts.
         comments: { annotation: false },
         // The simulator's static imports are one chunk, because workers cannot preload their imports.
         codeSplitting: {
           groups: [
-            { name: 'simulator', test: (id) => id.endsWith('src/worker/simulator.ts'), priority: 1 },
+            { name: 'simulator', test: (id) => id.endsWith('src/worker/simulator.ts'), priority: 4 },
             // So is kubectl: while the cluster boots, the worker cannot request the imports of a chunk that has arrived.
-            { name: 'kubectl', test: (id) => id.endsWith('src/workstation/run.ts') },
+            { name: 'kubectl', test: (id) => id.endsWith('src/workstation/run.ts'), priority: 3 },
+            // The first story's queries come before the larger rest, and must not import it.
+            { name: 'queries', test: (id) => id.endsWith('src/worker/queries/entry.ts'), priority: 2 },
+            { name: 'findings', test: (id) => id.endsWith('src/worker/queries/diagnosis/findings.ts'), priority: 1 },
+            { name: 'deferred', test: /src\/.*\/deferred(-[a-z]+)?\.ts$/ },
           ],
         },
       },

@@ -5,16 +5,17 @@ import type { Page } from '@playwright/test';
 import { expect, expectAccessible, openPage, test } from './support.ts';
 import { pods, setSpeed } from './world.ts';
 
-const FIRST_APPLY_MAX_KIB = 1400;
+const FIRST_APPLY_MAX_KIB = 1000;
+const WORKER_START = /assets\/(worker|rolldown-runtime|simulator|kubectl)-/;
 const EDITOR = /Monaco|editor\.api/;
 
 /** Holds back the files that match, until the returned function is called. */
-async function holdBack(page: Page, pattern: RegExp): Promise<() => void> {
+async function holdBack(page: Page, pattern: RegExp | ((url: URL) => boolean)): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route(pattern, (route) => released.then(() => route.continue()));
+  await page.route(pattern, (route) => released.then(() => route.fallback()));
   return release;
 }
 
@@ -37,9 +38,13 @@ test('a first visit shows the cluster, takes an edit and queues Apply while the 
   await expectAccessible(page);
   expect(paths.filter((path) => EDITOR.test(path))).toEqual([]);
 
+  // The answer must come although only the worker's first files can still be downloaded.
+  const pagePaths = [...paths];
+  const releaseLater = await holdBack(page, (url) => !WORKER_START.test(url.pathname));
   releaseSimulator();
   await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created');
-  const needed = [...new Set(paths)].filter((path) => !EDITOR.test(path));
+  releaseLater();
+  const needed = [...new Set([...pagePaths, ...paths.filter((path) => WORKER_START.test(path))])];
   const bytes = needed.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   expect(bytes / 1024, needed.join('\n')).toBeLessThanOrEqual(FIRST_APPLY_MAX_KIB);
   // The simulator has loaded the bundler's runtime. Any other import of kubectl's file would cost a round trip after the cluster has booted.

@@ -10,6 +10,9 @@ export const FIRST_VIEW = [
   'src/ui/panels/transport/Narrator.tsx',
 ];
 
+/** The files of workers are assets of the page's bundle. */
+const WORKER_RUNTIME = /\/rolldown-runtime-[^/]*\.js$/;
+
 type Bundle = Rollup.OutputBundle;
 
 /** Adds a chunk and its static imports to `found`. */
@@ -51,6 +54,9 @@ export function preloadFirstView(): Plugin {
         const styles = new Set(
           chunks.filter(({ fileName }) => scripts.has(fileName)).flatMap((chunk) => [...(chunk.viteMetadata?.importedCss ?? [])]),
         );
+        // The simulator imports this small file. Without a copy in the HTTP cache, it would cost a round trip after the simulator has arrived.
+        for (const { type, fileName } of Object.values(bundle))
+          if (type === 'asset' && WORKER_RUNTIME.test(fileName)) scripts.add(fileName);
         const notInHtml = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
         return [
           // Preload the styles, because a stylesheet link would block the entry script.

@@ -8,14 +8,17 @@ import type { CatalogueImage } from '../catalog/images/entry.ts';
 import { pulledImage } from '../catalog/images/registry.ts';
 import { re2 } from '../go/lazy-modules.ts';
 import { applySets } from '../kubectl/commands/apply/lazy-modules.ts';
+import { isApply } from '../kubectl/command.ts';
 import { commands } from '../workstation/lazy-modules.ts';
 import { parseManifest } from '../kubectl/manifest.ts';
 import type { Command, CommandLine, HttpRequest, Query, UserInput, WorldConfig } from '../protocol/index.ts';
 import { addonDrivers } from '../sim/addons/csi-controller/lazy-modules.ts';
 import { cel, unsimulated } from '../sim/api/lazy-modules.ts';
 import { replica } from '../sim/apiserver/lazy-modules.ts';
+import { raftMember } from '../sim/etcd/lazy-modules.ts';
 import * as sim from '../sim/lazy-modules.ts';
 import { dockerCli } from '../sim/software/docker/cli/lazy-modules.ts';
+import { DEFERRED } from './all-deferred.ts';
 import { federationModule } from './federation/lazy-modules.ts';
 import { openApiDocuments, queries } from './lazy-modules.ts';
 import { setupFacts } from './lazy-setup.ts';
@@ -36,7 +39,7 @@ type Table<Key extends string> = Readonly<Partial<Record<Key, Needs>>>;
 
 const SHELL: Needs = [nodeShell, onDemandSoftware, re2, imageLayouts, machineOutcomes, findingsModule];
 
-/** A query that is not listed needs `queries`, and brings the diagnosis in time for the story's outcome. */
+/** A query that is not listed needs `queries` and the diagnosis. Those that the first story asks wait for as little as possible. */
 const BY_QUERY: Table<Query['type']> = {
   look: [],
   nextStep: [],
@@ -45,6 +48,9 @@ const BY_QUERY: Table<Query['type']> = {
   apiExchange: [queries, explorers],
   controllerLoop: [queries, explorers],
   etcdKeys: [queries, explorers],
+  explain: [queries],
+  object: [queries],
+  podParts: [queries],
   raft: [queries, explorers],
   dashboardMetrics: [queries, dashboardQueries],
   dashboardParse: [queries, dashboardQueries],
@@ -123,17 +129,22 @@ function objectNeeds(object: Readonly<Record<string, unknown>>): Needs {
 }
 
 function commandLineNeeds({ program, args, files }: CommandLine): Needs {
-  if (program) return [commands, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
+  if (program) return [commands, ...DEFERRED, ...SHELL, ...(BY_PROGRAM[program] ?? [])];
   const objects = files.flatMap((file) => parseManifest(file).documents.map(({ object }) => object));
-  return [commands, ...args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []), ...objects.flatMap(objectNeeds)];
+  const special = [...args.flatMap((word) => BY_ARGUMENT.get(word.replace(/=.*/s, '')) ?? []), ...objects.flatMap(objectNeeds)];
+  const isOrdinary = isApply(args) && special.length === 0 && objects.every(({ kind }) => kind === 'Deployment');
+  return isOrdinary ? [commands] : [commands, ...DEFERRED, ...special];
 }
 
 /** An external client may send any object. */
-const requestNeeds = ({ url }: HttpRequest): Needs => (url.startsWith('/openapi/') ? [openApiDocuments] : [cel, ...SHELL]);
+const requestNeeds = ({ url }: HttpRequest): Needs => [
+  ...DEFERRED,
+  ...(url.startsWith('/openapi/') ? [openApiDocuments] : [cel, ...SHELL]),
+];
 
 function inputNeeds(input: UserInput): Needs {
   if (input.type === 'kubectl') return commandLineNeeds(input);
-  return input.type === 'request' ? [...requestNeeds(input.http), ...(input.client ? [sim.dashboard] : [])] : [];
+  return input.type === 'request' ? [...requestNeeds(input.http), ...(input.client ? [sim.dashboard] : [])] : DEFERRED;
 }
 
 function queryNeeds(query: Query): Needs {
@@ -146,12 +157,14 @@ function queryNeeds(query: Query): Needs {
 }
 
 function configNeeds({ options, snapshot }: WorldConfig): Needs {
-  return [
+  const special = [
+    ...(options['etcd.members'] === undefined ? [] : [raftMember]),
     ...(options[CONTROL_PLANES_OPTION] === undefined ? [] : [replica, sim.apiBalancer, sim.controlPlaneMachines]),
     ...(hasBareMachines(options) ? [sim.clusterSetup, setupFacts] : []),
     ...(memberCountOf(options) > 0 ? [federationModule, cel, re2] : []),
     ...(snapshot ? [snapshotLoader, ...snapshot.objects.flatMap(objectNeeds)] : []),
   ];
+  return special.length === 0 ? [] : [...DEFERRED, ...special];
 }
 
 export function needsOf(command: Command): Needs {
@@ -160,7 +173,7 @@ export function needsOf(command: Command): Needs {
       return [
         ...configNeeds(command.config),
         ...olderModulesOf(command.config, command.session?.inputs ?? []),
-        ...(command.session?.inputs ?? []).flatMap(({ input }) => [imageLayouts, findingsModule, ...inputNeeds(input)]),
+        ...(command.session?.inputs ?? []).flatMap(({ input }) => [...DEFERRED, imageLayouts, ...inputNeeds(input)]),
       ];
     case 'input':
       return inputNeeds(command.input);

@@ -6,11 +6,15 @@ import { ADMINISTRATOR } from '../kubectl/default-config.ts';
 import { commands as kubectlCommands } from '../workstation/lazy-modules.ts';
 import type { Command, CommandLine, ObserveQuery, Reply, Update, WorldConfig } from '../protocol/index.ts';
 import { deviceDriver } from '../sim/lazy-modules.ts';
-import { DEFAULT_CONFIG, bareConfigOf, configOf, withControlPlanes, withMemberClusters } from '../state/config.ts';
+import { DEFAULT_CONFIG, bareConfigOf, configOf, withControlPlanes, withEtcdMembers, withMemberClusters } from '../state/config.ts';
 import { firstDeployment } from '../ui/panels/editor/samples/firstDeployment.ts';
+import { DEFERRED } from './all-deferred.ts';
 import { CommandRunner, HISTORY_SIZE_MAX } from './runner.ts';
 
-const DECLARATIONS = import.meta.glob<object>(['../**/lazy-modules.ts', './lazy-setup.ts'], { eager: true });
+const DECLARATIONS = import.meta.glob<object>(
+  ['../{sim,kubectl,workstation,compat,go,worker}/**/lazy-*.ts', './**/lazy-*.ts', '!**/*.test.ts'],
+  { eager: true },
+);
 const MODULES = Object.values(DECLARATIONS)
   .flatMap((file): unknown[] => Object.values(file))
   .filter((each) => each instanceof LazyModule);
@@ -30,6 +34,12 @@ function unloadModules(download: (module: LazyModule) => Promise<void> | void): 
 function onlyKubectl(module: LazyModule): void {
   if (module !== kubectlCommands) throw new Error('offline');
   arrive(module);
+}
+
+/** The connection fails after the downloads that every visit makes. */
+function onlyPreloaded(module: LazyModule): void {
+  if (DEFERRED.includes(module)) arrive(module);
+  else onlyKubectl(module);
 }
 
 afterEach(() => {
@@ -117,7 +127,7 @@ it.each([1, 2, 3])('gives the same replies when modules arrive late, in random o
 it('leaves the session as it was if a download fails in the middle of a command', async () => {
   const expected = await runAll([...START_DRIVER, SAVE, advance(60)]);
   const runner = newRunner();
-  unloadModules(onlyKubectl);
+  unloadModules(onlyPreloaded);
   const [, , failed, saved] = await runAll([...START_DRIVER, advance(60), SAVE], runner);
   expect(failed).toMatchObject({ type: 'failure', what: 'notDownloaded' });
   arrive(deviceDriver);
@@ -143,7 +153,6 @@ it('needs only kubectl for the first Apply, its story and an idle hour', async (
     { type: 'query', query: { type: 'nodeUsage', node: 'node-1' } },
     apply(firstDeployment.manifest),
     NEXT,
-    look('get pods'),
     RESULT,
     { type: 'query', query: { type: 'storyStep' } },
     advance(3900),
@@ -152,7 +161,15 @@ it('needs only kubectl for the first Apply, its story and an idle hour', async (
   expect(replies.filter(({ type }) => type === 'failure')).toEqual([]);
 });
 
+it('needs no download for kubectl get once the deferred modules have arrived', async () => {
+  unloadModules(onlyPreloaded);
+  const replies = await runAll([open(DEFAULT_CONFIG), apply(firstDeployment.manifest), NEXT, look('get pods'), RESULT]);
+  expect(replies.filter(({ type }) => type === 'failure')).toEqual([]);
+});
+
 it.each<[string, readonly Command[]]>([
+  ['three etcd members', [open(withEtcdMembers(DEFAULT_CONFIG, 3)), advance(5)]],
+  ['a Service', [open(configOf(1)), kubectl('create service clusterip web --tcp=80'), RESULT]],
   ['three control planes', [open(withControlPlanes(DEFAULT_CONFIG, 3)), advance(5)]],
   ['a federation', [open(withMemberClusters(DEFAULT_CONFIG, 1)), advance(5)]],
   ['bare machines', [open(bareConfigOf(2)), advance(5)]],

@@ -1,8 +1,8 @@
 // The worker's side of the protocol. The simulation runs only here.
 import { commands } from '../workstation/lazy-modules.ts';
 import { holdWhileAlive } from '../protocol/liveness.ts';
-import { imageLayouts } from '../sim/software/lazy-modules.ts';
 import { buffersOf } from './marks.ts';
+import { preloadModules } from './preload.ts';
 import { CommandRunner } from './runner.ts';
 import type { CommandEnvelope, DownloadReport, LivenessMessage, ReplayProgressReport, ReplyEnvelope } from '../protocol/index.ts';
 
@@ -11,7 +11,10 @@ const PROGRESS_INTERVAL_MS = 100;
 const SEEK_DELAY_MS = 500;
 /** A download that ends sooner than this is not reported. */
 const DOWNLOAD_DELAY_MS = 300;
+/** Leaves the page time to send an early input, or to show an answer, before more code is downloaded. */
+const PRELOAD_DELAY_MS = 500;
 let reportedMs = -Infinity;
+let hasInput = false;
 
 function reportProgress(fraction: number): void {
   if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
@@ -30,13 +33,19 @@ async function followDownload(download: Promise<boolean>): Promise<void> {
 
 const runner = new CommandRunner({ onReplayProgress: reportProgress, onDownload: (download) => void followDownload(download) });
 
+/** The answer to an early input comes first. */
+function preloadUnlessAsked(): void {
+  if (!hasInput) void preloadModules();
+}
+
 async function handle({ id, command }: CommandEnvelope): Promise<void> {
   reportedMs = command.type === 'open' ? -Infinity : performance.now() + SEEK_DELAY_MS;
   const reply = await runner.run(command);
   const envelope: ReplyEnvelope = { id, reply };
   self.postMessage(envelope, { transfer: reply.type === 'update' ? [...buffersOf(reply.marks)] : [] });
-  // After the first answer, any request or ending container may read an image's files, and a miss in a large cluster is slow to replay.
-  if (reply.type === 'update' && reply.outputs.some(({ exitCode }) => exitCode !== undefined)) imageLayouts.load().catch(() => undefined);
+  if (reply.type !== 'update') return;
+  if (reply.outputs.some(({ exitCode }) => exitCode !== undefined)) setTimeout(() => void preloadModules(), PRELOAD_DELAY_MS);
+  else if (command.type === 'open') setTimeout(preloadUnlessAsked, PRELOAD_DELAY_MS);
 }
 
 const holding = holdWhileAlive(self.name);
@@ -55,6 +64,7 @@ function announceLock(): Promise<void> {
 let last: Promise<void> = Promise.resolve();
 
 self.addEventListener('message', ({ data }: MessageEvent<CommandEnvelope>) => {
+  hasInput ||= data.command.type === 'input';
   last = last.then(announceLock).then(() => handle(data));
 });
 reportDownload(false);

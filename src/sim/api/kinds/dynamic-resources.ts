@@ -14,17 +14,7 @@ import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
-import {
-  validateDeviceClass,
-  validateDeviceClassUpdate,
-  validateResourceClaim,
-  validateResourceClaimUpdate,
-  validateResourceClaimStatusWrite,
-  validateResourceClaimTemplate,
-  validateResourceClaimTemplateUpdate,
-  validateResourceSlice,
-  validateResourceSliceUpdate,
-} from '../validation/devices.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 const group = 'resource.k8s.io';
 
@@ -59,8 +49,8 @@ export const deviceClassKind = defineKind<DeviceClass>({
   schema: schemaName('resource.v1', 'DeviceClass'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: validateDeviceClass,
-  validateUpdate: validateDeviceClassUpdate,
+  validate: deferredRules.forward('validateDeviceClass'),
+  validateUpdate: deferredRules.forward('validateDeviceClassUpdate'),
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
 
@@ -82,11 +72,11 @@ export const resourceClaimKind = defineKind<ResourceResourceClaim>({
   defaults: (claim) => change(claim, 'spec', defaultClaim),
   prepareForCreate: (claim) => ({ ...claim, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateResourceClaim,
-  validateUpdate: validateResourceClaimUpdate,
+  validate: deferredRules.forward('validateResourceClaim'),
+  validateUpdate: deferredRules.forward('validateResourceClaimUpdate'),
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: validateResourceClaimStatusWrite,
+    validateUpdate: deferredRules.forward('validateResourceClaimStatusWrite'),
   },
   row: (claim, nowMs) => [claim.metadata.name ?? '', stateOf(claim), age(claim.metadata.creationTimestamp, nowMs)],
 });
@@ -100,8 +90,8 @@ export const resourceClaimTemplateKind = defineKind<ResourceClaimTemplate>({
   schema: schemaName('resource.v1', 'ResourceClaimTemplate'),
   nameRule: subdomainName,
   defaults: (template) => change(template, 'spec', (spec) => change(spec, 'spec', defaultClaim)),
-  validate: validateResourceClaimTemplate,
-  validateUpdate: validateResourceClaimTemplateUpdate,
+  validate: deferredRules.forward('validateResourceClaimTemplate'),
+  validateUpdate: deferredRules.forward('validateResourceClaimTemplateUpdate'),
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 });
 
@@ -114,8 +104,8 @@ export const resourceSliceKind = defineKind<ResourceSlice>({
   schema: schemaName('resource.v1', 'ResourceSlice'),
   generation: ['spec'],
   nameRule: subdomainName,
-  validate: validateResourceSlice,
-  validateUpdate: validateResourceSliceUpdate,
+  validate: deferredRules.forward('validateResourceSlice'),
+  validateUpdate: deferredRules.forward('validateResourceSliceUpdate'),
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec.nodeName ?? '', 'spec.driver': spec.driver }),
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',

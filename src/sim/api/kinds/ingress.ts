@@ -6,7 +6,7 @@ import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { balancerCell } from './service.ts';
-import { validateIngress, validateIngressUpdate, validateIngressStatusWrite } from '../validation/ingress.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 const classAnnotation = 'kubernetes.io/ingress.class';
 
@@ -35,9 +35,12 @@ export const ingressKind = defineKind<Ingress>({
   nameRule: subdomainName,
   prepareForCreate: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateIngress,
-  validateUpdate: validateIngressUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateIngressStatusWrite },
+  validate: deferredRules.forward('validateIngress'),
+  validateUpdate: deferredRules.forward('validateIngressUpdate'),
+  status: {
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
+    validateUpdate: deferredRules.forward('validateIngressStatusWrite'),
+  },
   warnings: ({ metadata, spec }, old) => {
     const hasAnnotation = metadata.annotations?.[classAnnotation] !== undefined && spec?.ingressClassName === undefined;
     return old === undefined && hasAnnotation

@@ -15,8 +15,7 @@ import { templateWarnings } from '../validation/pod-warnings.ts';
 import { podNameWarnings } from '../validation/workloads.ts';
 import { defineKind, restoreFields } from './define.ts';
 import { withSelector } from '../job-labels.ts';
-import { validateJobStatusWrite } from '../validation/job-status.ts';
-import { validateJob, validateJobUpdate } from '../validation/job.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 const specPath = new Path('spec');
 const maxInt32 = 2_147_483_647;
@@ -100,9 +99,12 @@ export const jobKind = defineKind<Job>({
   prepareForCreate: (job) => ({ ...withSelector(job), status: {} }),
   asRead: withLabels,
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validateJob,
-  validateUpdate: validateJobUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validateJobStatusWrite },
+  validate: deferredRules.forward('validateJob'),
+  validateUpdate: deferredRules.forward('validateJobUpdate'),
+  status: {
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
+    validateUpdate: deferredRules.forward('validateJobStatusWrite'),
+  },
   warnings: (next, old) => {
     const changed = old === undefined || next.metadata.generation !== old.metadata.generation;
     return [...(old === undefined ? podNameWarnings(next.metadata.name) : []), ...(changed ? jobSpecWarnings(next.spec, specPath) : [])];

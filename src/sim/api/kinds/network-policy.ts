@@ -6,7 +6,7 @@ import { schemaName } from '../schema.ts';
 import { formatLabelSelector } from '../selectors.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
-import { networkPolicyWarnings, validateNetworkPolicy, validateNetworkPolicyUpdate } from '../validation/network-policy.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 function defaultSpec(before: NetworkPolicySpec): NetworkPolicySpec {
   const port = (item: NetworkPolicyPort): NetworkPolicyPort => fill(item, { protocol: 'TCP' });
@@ -27,9 +27,9 @@ export const networkPolicyKind = defineKind<NetworkPolicy>({
   generation: ['spec'],
   nameRule: subdomainName,
   defaults: (policy) => change(policy, 'spec', defaultSpec),
-  validate: validateNetworkPolicy,
-  validateUpdate: validateNetworkPolicyUpdate,
-  warnings: networkPolicyWarnings,
+  validate: deferredRules.forward('validateNetworkPolicy'),
+  validateUpdate: deferredRules.forward('validateNetworkPolicyUpdate'),
+  warnings: deferredRules.forward('networkPolicyWarnings'),
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     formatLabelSelector(spec?.podSelector ?? {}),

@@ -8,12 +8,7 @@ import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
 import { storageClassOf } from '../volumes.ts';
 import { defineKind, restoreFields } from './define.ts';
-import {
-  persistentVolumeWarnings,
-  validatePersistentVolume,
-  validatePersistentVolumeUpdate,
-  validatePersistentVolumeStatusWrite,
-} from '../validation/persistent-volume.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 const emptySpec: PersistentVolumeSpec = {};
 
@@ -43,8 +38,8 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
   },
   prepareForCreate: (volume, ctx) => ({ ...volume, status: { phase: 'Pending', lastPhaseTransitionTime: ctx.now } }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validatePersistentVolume,
-  validateUpdate: validatePersistentVolumeUpdate,
+  validate: deferredRules.forward('validatePersistentVolume'),
+  validateUpdate: deferredRules.forward('validatePersistentVolumeUpdate'),
   status: {
     prepareForUpdate: (next, old, ctx) => {
       const kept = restoreFields(next, old, 'spec');
@@ -55,9 +50,9 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
         return time === undefined && before !== undefined ? { ...kept, status: { ...kept.status, lastPhaseTransitionTime: before } } : kept;
       return time === undefined || time === before ? { ...kept, status: { ...kept.status, lastPhaseTransitionTime: ctx.now } } : kept;
     },
-    validateUpdate: validatePersistentVolumeStatusWrite,
+    validateUpdate: deferredRules.forward('validatePersistentVolumeStatusWrite'),
   },
-  warnings: persistentVolumeWarnings,
+  warnings: deferredRules.forward('persistentVolumeWarnings'),
   row: ({ metadata, spec = emptySpec, status }, nowMs) => {
     const claim = spec.claimRef;
     const phase = metadata.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating';

@@ -5,11 +5,7 @@ import { age } from '../printing.ts';
 import { schemaName, schemaOf } from '../schema.ts';
 import { pathSegmentName } from '../validation/names.ts';
 import { defineKind, restoreFields } from './define.ts';
-import {
-  validatePodDisruptionBudget,
-  validatePodDisruptionBudgetUpdate,
-  validatePodDisruptionBudgetStatusWrite,
-} from '../validation/disruption-budget.ts';
+import { deferredRules } from './lazy-modules.ts';
 
 export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
   group: 'policy',
@@ -31,9 +27,12 @@ export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
     >,
   }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validatePodDisruptionBudget,
-  validateUpdate: validatePodDisruptionBudgetUpdate,
-  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: validatePodDisruptionBudgetStatusWrite },
+  validate: deferredRules.forward('validatePodDisruptionBudget'),
+  validateUpdate: deferredRules.forward('validatePodDisruptionBudgetUpdate'),
+  status: {
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
+    validateUpdate: deferredRules.forward('validatePodDisruptionBudgetStatusWrite'),
+  },
   row: ({ metadata, spec, status }, nowMs) => [
     metadata.name ?? '',
     String(spec?.minAvailable ?? 'N/A'),

@@ -11,13 +11,7 @@ import type {
 } from '../generated/types.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import {
-  validateBinding,
-  validateBindingUpdate,
-  validatePolicy,
-  validatePolicyStatusWrite,
-  validatePolicyUpdate,
-} from '../validation/admission-policies.ts';
+import { deferredRules } from './lazy-modules.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
@@ -65,11 +59,11 @@ export const validatingAdmissionPolicyKind = defineKind<ValidatingAdmissionPolic
   },
   prepareForCreate: (policy) => ({ ...policy, status: {} }),
   prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
-  validate: validatePolicy,
-  validateUpdate: validatePolicyUpdate,
+  validate: deferredRules.forward('validatePolicy'),
+  validateUpdate: deferredRules.forward('validatePolicyUpdate'),
   status: {
     prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
-    validateUpdate: validatePolicyStatusWrite,
+    validateUpdate: deferredRules.forward('validatePolicyStatusWrite'),
   },
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
@@ -98,8 +92,8 @@ export const validatingAdmissionPolicyBindingKind = defineKind<ValidatingAdmissi
   nameRule: subdomainName,
   anyFinalizers: true,
   defaults: (binding) => change(binding, 'spec', (spec) => change(spec, 'matchResources', defaultMatch)),
-  validate: validateBinding,
-  validateUpdate: validateBindingUpdate,
+  validate: deferredRules.forward('validateBinding'),
+  validateUpdate: deferredRules.forward('validateBindingUpdate'),
   row: ({ metadata, spec }, nowMs) => [
     metadata.name ?? '',
     spec.policyName,

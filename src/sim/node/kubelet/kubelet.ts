@@ -25,7 +25,7 @@ import type { NodeResponse } from './calls.ts';
 import { onDriverMessage, onWiped } from './device-drivers.ts';
 import { sameJson } from './equal.ts';
 import { onEventResponse, sendEvents } from './events.ts';
-import { onDiskLow } from './disk-eviction.ts';
+import { deferredKubelet } from './lazy-modules.ts';
 import { onMemoryLow, onStorageUsed, clearPressure } from './eviction.ts';
 import { onGraceExpired, onPreStopResponse } from './kill.ts';
 import { onLeaseResponse, onLeaseTimer } from './lease.ts';
@@ -50,7 +50,6 @@ import {
 } from './node-status.ts';
 import { onObjectChange } from './object-changes.ts';
 import { onObject } from './objects.ts';
-import { onAccessReviewed, onTokenReviewed, onConnection } from './auth.ts';
 import { onHttpRequest, onStats } from './http-endpoints.ts';
 import { onPodChange, removeOrphans } from './pods.ts';
 import { onProbeTimer } from './prober.ts';
@@ -59,7 +58,6 @@ import { onEnvironmentFetched, onPostStartResponse } from './start.ts';
 import { cloneKubelet, newPods } from './state.ts';
 import { onToken } from './pod-token.ts';
 import type { KubeletState, KubeletTag, KubeletTimer, NodeTimer, PodTimer, PodWorker } from './state.ts';
-import { runHousekeeping, listManifests, onManifestsFound, onMirrorChange, onMirrorWritten, syncStaticPods } from './static-pods.ts';
 import { onPodDeleted, onStatusRetry, onStatusWritten } from './status-manager.ts';
 import { advance, onClaimsFetched, onPodRelisted, mountNow, requestSync, unmountLocalVolumes } from './sync.ts';
 import { writeVolumes } from './volume-files.ts';
@@ -167,13 +165,13 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
       onContainerEvent(state, message, ctx);
       return;
     case 'manifests-found':
-      onManifestsFound(state, message, ctx);
+      deferredKubelet.get().onManifestsFound(state, message, ctx);
       return;
     case 'memory-low':
       onMemoryLow(state, message, ctx);
       return;
     case 'disk-low':
-      onDiskLow(state, ctx);
+      deferredKubelet.get().onDiskLow(state, ctx);
       return;
     case 'storage-used':
       onStorageUsed(state, message, ctx);
@@ -227,7 +225,7 @@ function serve(
 ): void {
   switch (message.type) {
     case 'net-connect':
-      return onConnection(state, message, ctx);
+      return deferredKubelet.get().onConnection(state, message, ctx);
     case 'kubelet-http':
       return onHttpRequest(state, message, ctx);
     case 'stream-part':
@@ -281,11 +279,11 @@ function onNodeTimer(state: KubeletState, { what }: NodeTimer, ctx: Context): vo
       clearPressure(state, what, ctx);
       return;
     case 'manifests':
-      listManifests(state, ctx);
+      deferredKubelet.get().listManifests(state, ctx);
       return;
     case 'housekeeping':
       state.housekeepingTimer = 0;
-      runHousekeeping(state, ctx);
+      deferredKubelet.get().runHousekeeping(state, ctx);
       return;
     default:
       unreachable(what);
@@ -341,7 +339,7 @@ function onClientEvent(state: KubeletState, event: ClientEvent<KubeletTag>, ctx:
       if (event.change.informer === 'nodes') onNodeChange(state, event.change, ctx);
       else if (event.change.informer === 'services') state.serviceVariables.clear();
       else if (event.change.informer !== 'pods') onObjectChange(state, event.change, ctx);
-      else if (isMirror(event.change.object)) onMirrorChange(state, event.change, ctx);
+      else if (isMirror(event.change.object)) deferredKubelet.get().onMirrorChange(state, event.change, ctx);
       else onPodChange(state, event.change, ctx);
       return;
     case 'synced':
@@ -352,7 +350,7 @@ function onClientEvent(state: KubeletState, event: ClientEvent<KubeletTag>, ctx:
       } else if (event.informer === 'pods') {
         removeOrphans(state, ctx);
         onResizeTrigger(state, { type: 'retry' }, ctx);
-        if (hasBareMachines(state.args.options)) syncStaticPods(state, ctx);
+        if (hasBareMachines(state.args.options)) deferredKubelet.get().syncStaticPods(state, ctx);
       }
       return;
     case 'response':
@@ -394,7 +392,7 @@ function onResponse(
       return;
     case 'mirror-create':
     case 'mirror-delete':
-      onMirrorWritten(state, tag.kind, tag.uid, response, ctx);
+      deferredKubelet.get().onMirrorWritten(state, tag.kind, tag.uid, response, ctx);
       return;
     case 'event':
       onEventResponse(state, response.code, ctx);
@@ -403,10 +401,10 @@ function onResponse(
       for (const uid of onObject(state, request, response, ctx)) resume(state, state.pods.edit(uid), ctx);
       return;
     case 'token-review':
-      onTokenReviewed(state, Number(tag.uid), response, ctx);
+      deferredKubelet.get().onTokenReviewed(state, Number(tag.uid), response, ctx);
       return;
     case 'access-review':
-      onAccessReviewed(state, tag.uid, response, ctx);
+      deferredKubelet.get().onAccessReviewed(state, tag.uid, response, ctx);
       return;
     case 'token': {
       const worker = state.pods.edit(tag.uid);

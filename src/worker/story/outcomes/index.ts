@@ -19,7 +19,7 @@ import { commandOutcome, passTime, requestOutcome, sideEffects, typedOutcome } f
 import { apiOutage, lossOf, lostQuorum, redundancyOf, returnOf } from './control-plane.ts';
 import { userPods, workloadsOf } from './ending.ts';
 import type { Ending } from './ending.ts';
-import { nodeState } from './nodes.ts';
+import { deferredOutcomes } from './lazy-modules.ts';
 import { withFindings } from './open-problems.ts';
 import { combine, statesOf } from './workload-state.ts';
 
@@ -36,7 +36,7 @@ function linkOutcome(ending: Ending, link: InputOf<'link'>): Outcome {
   const [client, params] = [clientOf(link), { a: link.a, b: link.b }];
   if (!link.cut) return effectsOr(ending, done('link_slow', params));
   const isApiLink = link.a === API_SERVER || link.b === API_SERVER;
-  if (isApiLink && kindOf(client) === 'kubelet') return nodeState(ending, instanceOf(client), true);
+  if (isApiLink && kindOf(client) === 'kubelet') return deferredOutcomes.get().nodeState(ending, instanceOf(client), true);
   const loss = isApiLink ? lossOf(ending.facts, client) : apiOutage(ending.facts);
   return loss ?? (isApiLink && isOnMachine(client) ? done('link_standby', { part: client }) : effectsOr(ending, done('link_cut', params)));
 }
@@ -61,12 +61,12 @@ const INPUTS: Entries = {
   request: (ending) => requestOutcome(ending),
   requestSend: (ending) => typedOutcome(ending),
   requestEnd: (ending) => passTime(ending),
-  nodeStop: (ending, { node }) => nodeState(ending, node, true),
-  kubeletStop: (ending, { node }) => nodeState(ending, node, true),
-  nodeRemove: (ending, { node }) => nodeState(ending, node, true),
-  nodeStart: (ending, { node }) => nodeState(ending, node),
-  kubeletStart: (ending, { node }) => nodeState(ending, node),
-  nodeAdd: (ending, { node }) => nodeState(ending, node.name),
+  nodeStop: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node, true),
+  kubeletStop: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node, true),
+  nodeRemove: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node, true),
+  nodeStart: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node),
+  kubeletStart: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node),
+  nodeAdd: (ending, { node }) => deferredOutcomes.get().nodeState(ending, node.name),
   componentStop: ({ facts }, { component }) => lossOf(facts, component) ?? redundancyOf(facts, component),
   componentStart: componentStartOutcome,
   containerKill: containerKillOutcome,

@@ -12,8 +12,9 @@ import type { Outcome } from '../outcome.ts';
 import { missingControllers } from './control-plane.ts';
 import { activePods, changedLabels, hasChanged, nameOf, named, namespaceOf, userPods, workloadsOf } from './ending.ts';
 import type { Ending, Subject } from './ending.ts';
-import { entryOf } from './kinds.ts';
-import { podRemoval } from './pods.ts';
+import { REPLICATED } from './kind-entry.ts';
+import type { KindEntry } from './kind-entry.ts';
+import { deferredOutcomes } from './lazy-modules.ts';
 import { affectedWorkloads, combine, statesOf, terminatingOutcome } from './workload-state.ts';
 import { builtInKindOf } from '../../picture-kinds.ts';
 
@@ -22,6 +23,10 @@ interface Change extends Subject {
   readonly isRemoval: boolean;
   readonly stored: ApiObject | undefined;
 }
+
+/** The table of all kinds is not needed for a Deployment. */
+const entryOf = (object: ApiObject): KindEntry =>
+  builtInKindOf(object) === 'Deployment' ? REPLICATED : deferredOutcomes.get().entryOf(object);
 
 const byRank = (a: Subject, b: Subject): number => entryOf(a.object).rank - entryOf(b.object).rank;
 
@@ -102,7 +107,7 @@ function outcomesOfChanges(changes: readonly Change[], ending: Ending): readonly
   const isGonePod = ({ object, stored, isRemoval }: Change): boolean => isRemoval && builtInKindOf(object) === 'Pod' && stored !== object;
   const pods = changes.filter(isGonePod);
   return changes.flatMap((change) =>
-    !isGonePod(change) ? outcomeOfChange(change, ending) : change === pods[0] ? podRemoval(pods, ending) : [],
+    !isGonePod(change) ? outcomeOfChange(change, ending) : change === pods[0] ? deferredOutcomes.get().podRemoval(pods, ending) : [],
   );
 }
 

@@ -4,7 +4,7 @@ import type { CaptionParams } from '../../../protocol/index.ts';
 import { findCondition, isConditionTrue, isPodReady } from '../../../sim/api/conditions.ts';
 import type { CronJob, Job, Pod, StatefulSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { creationProblem } from '../../queries/diagnosis/object-problems.ts';
+import { deferredOutcomes } from './lazy-modules.ts';
 import { about, done, stuck } from '../outcome.ts';
 import type { Outcome } from '../outcome.ts';
 import { ownerOf } from '../../queries/diagnosis/owners.ts';
@@ -38,7 +38,7 @@ function shortfallOf(ending: Ending, workload: Replicated, { wanted, pods, termi
     return pods.length === wanted
       ? absent
       : stuck('workload_unattended', { ...absent.caption.params, ...counts }, 'controllers', 'stopped');
-  const refusal = creationProblem(ending.cluster, workload);
+  const refusal = deferredOutcomes.get().creationProblem(ending.cluster, workload);
   const cause = (refusal && problemOutcome(refusal)) ?? troubleOf(ending, pods) ?? terminatingOutcome(terminating);
   return cause ?? (hold === 'paused' ? stuck('workload_paused') : stuck('workload_underWay', counts));
 }
@@ -73,7 +73,7 @@ function jobState(ending: Ending, job: Job): Outcome {
   const all = ending.cluster.podsOf(job);
   const pods = all.filter(isActive);
   if (pods.length > 0) return troubleOf(ending, pods) ?? done('jobRunning');
-  const refusal = creationProblem(ending.cluster, job);
+  const refusal = deferredOutcomes.get().creationProblem(ending.cluster, job);
   const cause = missingControllers(ending.facts) ?? (refusal && problemOutcome(refusal));
   return cause ?? terminatingOutcome(all.filter(({ metadata }) => metadata.deletionTimestamp)) ?? stuck('job_retrying', { count: failed });
 }

@@ -1,0 +1,3 @@
+import { lazyModule } from '../../../base/lazy-module.ts';
+
+export const deferredAdmission = lazyModule(() => import('./deferred.ts'));

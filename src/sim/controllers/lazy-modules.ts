@@ -1,0 +1,3 @@
+import { lazyModule } from '../../base/lazy-module.ts';
+
+export const deferredSyncs = lazyModule(() => import('./deferred.ts'));

@@ -1,0 +1,2 @@
+// The files of /proc and /sys.
+export { kernelEntry } from './kernel-entries.ts';

@@ -1,0 +1,3 @@
+// nginx with a configuration of its own.
+export { startNginx } from './command.ts';
+export { applySite } from './responses.ts';
