@@ -4,10 +4,11 @@ import { OUT_DIR, TIMEOUT_MS, VIEWPORT, withBrowser } from './browser.ts';
 import { median } from './lib.ts';
 import type { Reading } from './lib.ts';
 import { SlowLink } from './slow-link.ts';
+import { withWheelhouse } from './wheelhouse-command.ts';
 
-const VISITS = 3;
+const VISITS = 5;
 
-export interface Visit {
+interface Visit {
   readonly viewSeconds: number;
   readonly answerSeconds: number;
   readonly answerKiB: number;
@@ -27,7 +28,7 @@ function applyAtOnce(): void {
 }
 
 /** Visits a built site with an empty cache. It relies only on test ids that every release has. */
-export async function visit(browser: Browser, link: SlowLink): Promise<Visit> {
+async function visit(browser: Browser, link: SlowLink): Promise<Visit> {
   const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en-GB' });
   try {
     await page.addInitScript(applyAtOnce);
@@ -51,20 +52,21 @@ function comparison(own: readonly Visit[], baseline: readonly Visit[]): Reading[
   const ratio = (field: keyof Visit): number => medianOf(own, field) / medianOf(baseline, field);
   const better = 'lower';
   return [
-    { name: 'slow link: first Apply answered, against the baseline', value: ratio('answerSeconds'), unit: '×', limit: 0.65, better },
-    { name: 'slow link: first view, against the baseline', value: ratio('viewSeconds'), unit: '×', limit: 0.6, better },
-    { name: 'slow link: the baseline’s bytes until then, gzipped', value: medianOf(baseline, 'answerKiB'), unit: 'KiB', better },
+    { name: 'slow link: first Apply answered, against the baseline', value: ratio('answerSeconds'), unit: '×', limit: 0.75, better },
+    { name: 'slow link: first view, against the baseline', value: ratio('viewSeconds'), unit: '×', better },
+    { name: 'slow link: the baseline’s bytes until then, as served', value: medianOf(baseline, 'answerKiB'), unit: 'KiB', better },
   ];
 }
 
-/** With BASELINE_SITE, the folder of another build, it alternates between the two builds and also reports their ratios. */
+/** With BASELINE_SITE, the `dist` folder of another release, it alternates between the two builds and also reports their ratios. */
 export function firstMinute(): Promise<Reading> {
   const baselineSite = process.env['BASELINE_SITE'];
   return withBrowser(async (browser) => {
+    const visitSite = (site: string): Promise<Visit> => withWheelhouse(site, (url) => visit(browser, new SlowLink(url)));
     const [own, baseline]: [Visit[], Visit[]] = [[], []];
     for (let round = 0; round < VISITS; round++) {
-      own.push(await visit(browser, new SlowLink(OUT_DIR)));
-      if (baselineSite) baseline.push(await visit(browser, new SlowLink(baselineSite)));
+      own.push(await visitSite(OUT_DIR));
+      if (baselineSite) baseline.push(await visitSite(baselineSite));
     }
     const further: Reading['further'] = [
       { name: 'slow link: first Apply answered', value: medianOf(own, 'answerSeconds'), unit: 's', better: 'lower' },

@@ -15,7 +15,7 @@ export const benchmarks: readonly Benchmark[] = [
   {
     name: 'slow link: bytes until the first Apply is answered, gzipped',
     unit: 'KiB',
-    limit: 1400,
+    limit: 1000,
     better: 'lower',
     run: async () => (await import('./first-minute.ts')).firstMinute(),
   },

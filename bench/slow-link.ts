@@ -1,22 +1,14 @@
-// Serves a built site through one slow link that all requests share. A browser's own throttling may leave out its workers.
+// One slow link that all requests to a server share. A browser's own throttling may leave out its workers.
 import { once } from 'node:events';
-import { readFileSync, readdirSync, statSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { ServerResponse } from 'node:http';
+import { createServer, request } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, sep } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { buffer } from 'node:stream/consumers';
 
 /** 1.6 Mbit/s. */
 const BYTES_PER_MS = 200;
 const ROUND_TRIP_MS = 150;
 const TICK_MS = 10;
-const TYPES: Readonly<Record<string, string>> = {
-  '.css': 'text/css',
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.svg': 'image/svg+xml',
-};
 
 export interface SentPart {
   readonly path: string;
@@ -33,18 +25,18 @@ interface Transfer {
 
 export class SlowLink {
   readonly sent: SentPart[] = [];
-  private readonly files = new Map<string, Buffer>();
+  private readonly origin: string;
   private readonly transfers = new Set<Transfer>();
-  private readonly server = createServer(({ url = '/' }, response) => void setTimeout(() => this.respond(url, response), ROUND_TRIP_MS));
+  private readonly server = createServer((incoming, response) => void this.forward(incoming, response).catch(() => response.destroy()));
   private timer: ReturnType<typeof setInterval> | undefined;
   private tickMs = 0;
 
-  constructor(site: string) {
-    for (const file of readdirSync(site, { recursive: true, encoding: 'utf8' }))
-      if (statSync(join(site, file)).isFile()) this.files.set(`/${file.replaceAll(sep, '/')}`, gzipSync(readFileSync(join(site, file))));
+  /** `origin` is the address of the server at the far end. */
+  constructor(origin: string) {
+    this.origin = origin;
   }
 
-  /** Returns the site's address. */
+  /** Returns the address of the near end. */
   async start(): Promise<string> {
     await once(this.server.listen(0, '127.0.0.1'), 'listening');
     this.tickMs = performance.now();
@@ -58,16 +50,16 @@ export class SlowLink {
     this.server.closeAllConnections();
   }
 
-  private respond(url: string, response: ServerResponse): void {
-    const path = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
-    const body = this.files.get(path);
-    if (!body) return void response.writeHead(404).end();
-    response.writeHead(200, {
-      'content-type': TYPES[extname(path)] ?? 'application/octet-stream',
-      'content-encoding': 'gzip',
-      'content-length': body.length,
-      'cache-control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
-    });
+  /**
+   * Sends the request as a browser on another machine would: for a host that is not loopback, and without brotli, which needs https.
+   * The server's time overlaps with the round trip, so that compressing on the fly costs it little.
+   */
+  private async forward({ url: path = '/', headers }: IncomingMessage, response: ServerResponse): Promise<void> {
+    const roundTrip = new Promise((resolve) => void setTimeout(resolve, ROUND_TRIP_MS));
+    const outgoing = request(this.origin, { path, headers: { ...headers, host: 'classroom.test', 'accept-encoding': 'gzip, deflate' } });
+    const [answer] = (await once(outgoing.end(), 'response')) as [IncomingMessage];
+    const [body] = await Promise.all([buffer(answer), roundTrip]);
+    response.writeHead(answer.statusCode ?? 502, answer.headers);
     this.transfers.add({ path, response, rest: body });
   }
 
