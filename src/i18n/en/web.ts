@@ -7,7 +7,7 @@ export default {
     privacy:
       '{{host}} sees your IP address and this site’s name. No cookies are sent. The limits are {{megabytes}} MB and {{seconds}} seconds.',
     clicked: 'You clicked this command instead of typing it, so the page always asks.',
-    remember: 'Remember my answer for all files from GitHub',
+    remember: 'Remember my answer for all downloads',
     deny: 'Do not download',
     allow: 'Download',
   },

@@ -16,7 +16,7 @@ export default {
     due: '该复习了',
     dueOn: '{{date}}复习',
     answer: '现在就答',
-    variant: '做一道变式题',
+    variant: '做这道题的变体',
   },
   findLesson: '查找课程',
   findTerm: '查找术语',

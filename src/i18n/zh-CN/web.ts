@@ -6,7 +6,7 @@ export default {
     url: '浏览器将请求',
     privacy: '{{host}} 会看到你的 IP 地址和本站的域名，不会收到 Cookie。文件不能超过 {{megabytes}} MB，下载不能超过 {{seconds}} 秒。',
     clicked: '这条命令是点击运行的，不是你输入的，所以每次都会询问。',
-    remember: '记住我的选择，用于 GitHub 上的所有文件',
+    remember: '记住我的选择，用于所有下载',
     deny: '不下载',
     allow: '下载',
   },
