@@ -1,11 +1,13 @@
 import { loadPolyfills } from './polyfills/load.ts';
 import { isWatching } from './state/watch.ts';
+import { prepareWorker } from './state/world-worker.ts';
 
 /** Without the page's code, only the static message in index.html can report the failure. */
 const reportNotLoaded = (): void => document.getElementById('not-loaded')?.removeAttribute('hidden');
 
 /** Loads the page, which then downloads the simulator. Downloading both at once would halve the speed of the first view. */
 async function startSimulator(root: HTMLElement): Promise<void> {
+  prepareWorker();
   const [{ startPage, connectToHost, reportStartupError }, { connectSession }] = await Promise.all([
     import('./ui/app/start.tsx'),
     import('./ui/app/connect.ts'),

@@ -14,6 +14,7 @@ Object.defineProperty(globalThis, 'navigator', { value: {} });
 const events = new EventTarget();
 Object.assign(globalThis, {
   self: globalThis,
+  name: '',
   importScripts() {},
   postMessage: (message) => parentPort.postMessage(message),
   addEventListener: events.addEventListener.bind(events),

@@ -1,3 +1,7 @@
+import { DOWNLOAD_SIGNAL, EARLY_SUFFIX } from '../protocol/early-worker.ts';
+
+let early: Worker | undefined;
+
 /** Reports a failed script load in the worker with the same event that Vite uses for the page. */
 function reportMissingChunks(worker: Worker): void {
   const report = (): void => void globalThis.dispatchEvent(new Event('vite:preloadError'));
@@ -13,12 +17,26 @@ function reportMissingChunks(worker: Worker): void {
   });
 }
 
-/** Starts a simulator's worker. Its name must be unique, because it also names the worker's lock, which all tabs of the origin can see. */
-export function startWorker(): Worker {
-  const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), {
+/** A worker's name must be unique, because it also names the worker's lock, which all tabs of the origin can see. */
+function createWorker(suffix = ''): Worker {
+  return new Worker(new URL('../worker/worker.ts', import.meta.url), {
     type: 'module',
-    name: `wheelhouse-world-${Date.now()}-${Math.random()}`,
+    name: `wheelhouse-world-${Date.now()}-${Math.random()}${suffix}`,
   });
+}
+
+/** Creates the first worker in advance. Otherwise the link would be idle for a round trip, and while the page draws its first view. */
+export function prepareWorker(): void {
+  early = createWorker(EARLY_SUFFIX);
+  // A message before the signal is a failure too. The next worker reports it again, when the page can show it.
+  for (const type of ['error', 'message']) early.addEventListener(type, () => (early = undefined));
+}
+
+/** Starts a simulator's worker. */
+export function startWorker(): Worker {
+  const worker = early ?? createWorker();
+  early?.postMessage(DOWNLOAD_SIGNAL);
+  early = undefined;
   reportMissingChunks(worker);
   return worker;
 }
