@@ -1,3 +1,5 @@
+import { copyMap } from './copy-map.ts';
+
 const HASHED_CHARS = 8;
 
 /** Hashes only the end of the key, where similar names differ. This spreads keys well enough and is much cheaper. */
@@ -78,7 +80,7 @@ export class CowMap<V> {
 
   /** Faster than iterating on hot paths. */
   forEach(visit: (value: V, key: string) => void): void {
-    for (const shard of this.shards) shard?.entries.forEach(visit);
+    for (let i = 0; i < this.shards.length; i++) this.shards[i]?.entries.forEach(visit);
   }
 
   private indexOf(key: string): number {
@@ -88,7 +90,7 @@ export class CowMap<V> {
   private writable(index: number): Map<string, V> {
     const shard = this.shards[index];
     if (shard && shard.owner === this.owner) return shard.entries;
-    const entries = new Map<string, V>(shard?.entries);
+    const entries = shard ? copyMap(shard.entries) : new Map<string, V>();
     this.shards[index] = { owner: this.owner, entries };
     return entries;
   }

@@ -24,8 +24,8 @@ export function randomUuid(random: Prng): string {
 
 /** Returns 64 random hex digits, the format of a container ID. */
 export function randomId(random: Prng): string {
-  const words = [random.uint32(), random.uint32(), random.uint32(), random.uint32()];
-  return formatHex([...words, random.uint32(), random.uint32(), random.uint32(), random.uint32()], id, ID_PLACES);
+  const word = (): number => random.uint32();
+  return formatHex([word(), word(), word(), word(), word(), word(), word(), word()], id, ID_PLACES);
 }
 
 /** Builds a flat string. A concatenated string retains its parts, which takes five times the memory. */

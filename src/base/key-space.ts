@@ -1,4 +1,5 @@
 import { CowMap } from './cow-map.ts';
+import { LazyMap } from './lazy-map.ts';
 
 /** Returns the first key after all keys that begin with `prefix` (models clientv3.GetPrefixRangeEnd). */
 export function prefixEnd(prefix: string): string {
@@ -18,7 +19,7 @@ interface Directory {
  */
 export class KeySpace<V> {
   private entries = new CowMap<V>();
-  private directories = new Map<string, Directory>();
+  private directories = new LazyMap<string, Directory>();
   private sortedDirectories: readonly string[] | undefined;
 
   get size(): number {
@@ -55,7 +56,7 @@ export class KeySpace<V> {
   clone(): KeySpace<V> {
     const copy = new KeySpace<V>();
     copy.entries = this.entries.clone();
-    copy.directories = new Map(this.directories);
+    copy.directories = this.directories.clone();
     copy.sortedDirectories = this.sortedDirectories;
     return copy;
   }
@@ -105,7 +106,10 @@ let oldestDirectory = 0;
 
 /** Returns the key up to its last slash, such as `/registry/pods/default/`. */
 export function directoryOf(key: string): string {
-  for (const recent of recentDirectories) if (key.startsWith(recent) && !key.includes('/', recent.length)) return recent;
+  for (let i = 0; i < recentDirectories.length; i++) {
+    const recent = recentDirectories[i] as string;
+    if (key.startsWith(recent) && !key.includes('/', recent.length)) return recent;
+  }
   const directory = key.slice(0, key.lastIndexOf('/') + 1);
   recentDirectories[oldestDirectory++ % recentDirectories.length] = directory;
   return directory;

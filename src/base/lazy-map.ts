@@ -1,3 +1,5 @@
+import { copyMap } from './copy-map.ts';
+
 /** Identifies the map that may write in place. Cloning revokes this for both copies. */
 interface Owner {
   readonly owner: true;
@@ -66,7 +68,7 @@ export class LazyMap<K, V> implements Iterable<[K, V]> {
   }
 
   private writable(): Map<K, V> {
-    if (this.box.owner !== this.owner) this.box = { owner: this.owner, entries: new Map(this.box.entries) };
+    if (this.box.owner !== this.owner) this.box = { owner: this.owner, entries: copyMap(this.box.entries) };
     return this.box.entries;
   }
 }

@@ -3,8 +3,8 @@
  * code that sees both kinds is deoptimised.
  */
 export function mapPacked<T, U>(list: readonly T[], change: (item: T, index: number) => U): U[] {
-  const made: U[] = [];
-  for (let i = 0; i < list.length; i++) made.push(change(list[i] as T, i));
-  // Drop the spare capacity that push() allocated.
-  return made.slice();
+  // A copy has exactly the right capacity, where push() would allocate sixteen spare elements.
+  const made: (T | U)[] = list.slice();
+  for (let i = 0; i < list.length; i++) made[i] = change(list[i] as T, i);
+  return made as U[];
 }

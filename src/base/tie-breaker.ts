@@ -17,10 +17,13 @@ export function identityTieBreaker(podUid: string): TieBreaker {
   const salt = fnv1a(podUid);
   return {
     pick(count, nodeNameAt) {
-      let [winner, highest] = [0, -1];
+      let winner = 0;
+      let highest = -1;
       for (let index = 0; index < count; index++) {
         const rank = Prng.stream(salt, nodeNameAt(index)).uint32();
-        if (rank > highest) [winner, highest] = [index, rank];
+        if (rank <= highest) continue;
+        winner = index;
+        highest = rank;
       }
       return winner;
     },

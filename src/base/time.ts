@@ -46,7 +46,7 @@ export function formatTime(unixUs: number): string {
 /** metav1.MicroTime: `2026-01-01T00:00:07.000123Z`. */
 export function formatMicroTime(unixUs: number): string {
   const second = Math.floor(unixUs / 1_000_000);
-  return `${formatSecond(second)}.${String(unixUs - second * 1_000_000).padStart(6, '0')}Z`;
+  return `${formatTime(unixUs).slice(0, -1)}.${String(unixUs - second * 1_000_000).padStart(6, '0')}Z`;
 }
 
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];

@@ -12,10 +12,12 @@ interface WithOwners {
 /** A CronJob names its Jobs after the scheduled time, in minutes since 1970. */
 const SCHEDULED_TIME = /-\d{8}$/;
 
+const isController = ({ controller }: { readonly controller?: boolean }): boolean => Boolean(controller);
+
 /** Returns `namespace/name` of the top-level workload: `default/web` for Deployment `web`, its ReplicaSets and their pods. */
 export function workloadOf({ metadata }: WithOwners): string {
   const { namespace = '', name = '', labels, ownerReferences } = metadata;
-  const owner = ownerReferences?.find(({ controller }) => controller);
+  const owner = ownerReferences?.find(isController);
   if (!owner || owner.kind === 'Node') return `${namespace}/${name}`;
   // A Job that was started from a CronJob by hand goes by its own name, as its pods do.
   if (owner.kind === 'CronJob' && !SCHEDULED_TIME.test(name)) return `${namespace}/${name}`;

@@ -99,6 +99,7 @@ function unknownCommand(word: string): KubectlError {
 
 /** Extends `path` by `word` (`rollout` and `status` give `rollout status`); undefined if this command does not match. */
 function pathBelow({ name, aliases = [] }: Command, path: string, word: string): string | undefined {
+  if (!name.includes(word) && !aliases.includes(word)) return undefined;
   const above = path === '' ? [] : path.split(' ');
   const names = name.split(' ');
   if (names.length <= above.length || above.some((each, i) => names[i] !== each)) return undefined;

@@ -243,8 +243,12 @@ export class Session {
     this.reached = this.endPosition;
     this.kernel.restore(saved.checkpoint);
     this.given = saved.given;
-    this.savedPosition = this.checkpoints.nearest(({ delivered }) => delivered <= this.position).checkpoint.delivered;
+    this.savedPosition = this.lastCheckpointPosition();
     this.plan = planFor(this.kernel);
+  }
+
+  private lastCheckpointPosition(): number {
+    return this.checkpoints.nearest(({ delivered }) => delivered <= this.position).checkpoint.delivered;
   }
 
   private snapshot(): SavedState {
@@ -254,7 +258,7 @@ export class Session {
   /** Saves a checkpoint if the last one is `spacing` events back. Call it only straight after a delivery. */
   private saveIfDue(spacing: number): void {
     if (this.position - this.savedPosition < spacing) return;
-    this.savedPosition = this.checkpoints.nearest(({ delivered }) => delivered <= this.position).checkpoint.delivered;
+    this.savedPosition = this.lastCheckpointPosition();
     if (this.position - this.savedPosition < spacing) return;
     this.plan = planFor(this.kernel);
     this.savedPosition = this.position;

@@ -15,15 +15,16 @@ import { isMilestone, isShown } from './stepper.ts';
 export function collectMarks(session: Session, after: number, upTo: number): Marks {
   const { kernel } = session;
   const { trace } = kernel;
+  const read = trace.reader();
   const positions: number[] = [];
   for (let position = after + 1; position <= upTo; position++) {
-    const entry = trace.get(trace.idAt(position));
+    const entry = read(trace.idAt(position));
     if (entry && isShown(session, entry, false)) positions.push(position);
   }
   const marks = emptyColumns(positions.length);
   const labels = new Map<string, number>();
   positions.forEach((position, row) => {
-    const entry = trace.get(trace.idAt(position)) as TraceEntry;
+    const entry = read(trace.idAt(position)) as TraceEntry;
     const info = entry.from === entry.to ? undefined : describe(kernel, entry);
     marks.id[row] = entry.id;
     marks.cause[row] = entry.cause;

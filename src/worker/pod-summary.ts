@@ -103,7 +103,7 @@ function runningPhase(pod: Pod): PodPhase {
 }
 
 function startingPhase(pod: Pod): PodPhase {
-  const all = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const all = (pod.status?.initContainerStatuses ?? []).concat(pod.status?.containerStatuses ?? []);
   return all.some(({ state }) => FAILING.has(state?.waiting?.reason ?? '') || (state?.terminated?.exitCode ?? 0) !== 0)
     ? 'Failed'
     : 'Creating';

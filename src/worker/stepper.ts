@@ -167,10 +167,11 @@ function startOfActivity(session: Session, position: number, background: boolean
 /** Returns the position of the last shown message at or before `from`, or of the last one dropped from the trace, or else 0. */
 export function lastShown(session: Session, from: number, background: boolean): number {
   const { trace } = session.kernel;
+  const read = trace.reader();
   let missing = 0;
   let position = from;
   for (; position > 0 && missing < MISSING_MAX; position--) {
-    const entry = trace.get(trace.idAt(position));
+    const entry = read(trace.idAt(position));
     if (entry && isShown(session, entry, background)) return position;
     missing = entry ? 0 : missing + 1;
   }

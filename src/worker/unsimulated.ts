@@ -10,7 +10,8 @@ import { runtimeId } from '../sim/wire/actors.ts';
 function unsimulatedInPod(kernel: Kernel, { spec, status }: Pod): readonly Unsimulated[] {
   if (spec?.nodeName === undefined) return [];
   const runtime = kernel.stateOf(runtimeId(spec.nodeName)) as RuntimeState | undefined;
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(({ containerID = '' }) => {
+  const statuses = (status?.initContainerStatuses ?? []).concat(status?.containerStatuses ?? []);
+  return statuses.flatMap(({ containerID = '' }) => {
     const record = runtime?.containers.get(containerID.replace('containerd://', ''));
     return record?.plan.unsimulated && !pulledImage(record.config.image).isStandIn ? record.plan.unsimulated : [];
   });

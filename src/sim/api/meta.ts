@@ -60,12 +60,11 @@ export function withMeta<T extends ApiObject>(object: T, metadata: Partial<Objec
   return extend(object, { metadata: extend(object.metadata, metadata) });
 }
 
+const isController = (owner: OwnerReference): boolean => Boolean(owner.controller);
+
 /** Models metav1.GetControllerOf. */
 export function controllerOf(object: ApiObject): OwnerReference | undefined {
-  const owners = object.metadata.ownerReferences;
-  if (!owners) return undefined;
-  for (const owner of owners) if (owner.controller) return owner;
-  return undefined;
+  return object.metadata.ownerReferences?.find(isController);
 }
 
 /** Models schema.ParseGroupVersion; undefined for more than one slash. */

@@ -22,7 +22,7 @@ export interface Tally<T> {
  */
 export function peakOf<T>({ containers, initContainers }: Partial<PodSpec>, { empty, add, raise, addsSidecarsFirst }: Tally<T>): T {
   const peak = empty();
-  for (const container of containers ?? []) add(peak, container, true);
+  containers?.forEach((container) => add(peak, container, true));
   if (!initContainers) return peak;
   for (const container of initContainers) if (isSidecar(container)) add(peak, container, true);
   initContainers.forEach((container, i) => {

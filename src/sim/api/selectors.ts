@@ -177,8 +177,7 @@ export interface FieldTerm {
 export type FieldSelector = readonly FieldTerm[];
 
 export function matchesFieldSelector(terms: FieldSelector, fields: Readonly<Record<string, string>>): boolean {
-  for (const { field, value, negated } of terms) if (((fields[field] ?? '') === value) === negated) return false;
-  return true;
+  return terms.every(({ field, value, negated }) => ((fields[field] ?? '') === value) !== negated);
 }
 
 export const formatFieldSelector = (terms: FieldSelector): string =>

@@ -33,7 +33,8 @@ export function storedForm(value: Members, schema: Schema, known: Members | unde
     out ??= copyOf(value);
     out[name] = stored;
   }
-  for (const field of presentFields) {
+  for (let i = 0; i < presentFields.length; i++) {
+    const field = presentFields[i] as Field;
     if (value[field.name] !== undefined) continue;
     out ??= copyOf(value);
     out[field.name] = zeroOf(field);

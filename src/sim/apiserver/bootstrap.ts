@@ -165,8 +165,11 @@ const SERVICE_CHECK_US = 10_000_000;
 const SYSTEM_OBJECTS_CHECK_US = 60_000_000;
 const SYSTEM_OBJECTS = [...NAMESPACES.map(namespace), ...PRIORITY_LEVELS, ...FLOW_SCHEMAS];
 
+const isDeletion = ({ type }: EtcdWatchEvent['events'][number]): boolean => type === 'DELETE';
+
 /** Schedules the recreation of deleted system objects (kubernetesservice, defaultservicecidr, systemnamespaces, the APF ensurer). */
 export function watchSystemObjects({ config }: Server, { events }: EtcdWatchEvent, ctx: Context): void {
+  if (!events.some(isDeletion)) return;
   for (const { type, kv } of events) {
     if (type !== 'DELETE') continue;
     const { kind, metadata } = kv.value as ApiObject;

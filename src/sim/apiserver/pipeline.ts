@@ -33,21 +33,16 @@ import { bindingKind } from './storage/subresources.ts';
 import { onRefreshed, onUpdated, update, writeUpdate } from './storage/update.ts';
 import { onWatchRevision, watch } from './storage/watch.ts';
 
-/** The handler chain (DefaultBuildHandlerChain) up to the point where a request may be queued. */
-const CHAIN = [
-  { stage: 'authentication', run: authentication },
-  { stage: 'audit', run: (_: Server, call: Call) => audit(call) },
-  { stage: 'impersonation', run: impersonation },
-] as const;
-
-/** Handles a request until it is queued, sent to etcd or completed. */
+/** Handles a request until it is queued, sent to etcd or completed. The stages are those of DefaultBuildHandlerChain. */
 export function handle(server: Server, request: ApiRequest, client: ActorId, ctx: Context): void {
   const call = newCall(request, client, ctx.nowUs);
   guard(server, call, ctx, () => {
-    for (const { stage, run } of CHAIN) {
-      call.stage = stage;
-      run(server, call, ctx);
-    }
+    call.stage = 'authentication';
+    authentication(server, call, ctx);
+    call.stage = 'audit';
+    audit(call);
+    call.stage = 'impersonation';
+    impersonation(server, call);
     call.stage = 'priorityAndFairness';
     if (priorityAndFairness(server, call, ctx)) execute(server, call, ctx);
   });

@@ -1,4 +1,5 @@
 // The API server's state and shared helpers: sending requests to etcd, responding to clients and notifying watchers.
+import { copyMap } from '../../base/copy-map.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -250,16 +251,16 @@ export function sendEvent(resource: Resource, watcher: Watcher, event: WatchEven
 export function cloneServer(server: Server): Server {
   return {
     ...server,
-    caches: new Map([...server.caches].map(([prefix, cache]) => [prefix, cache.clone()])),
+    caches: copyMap(server.caches, (cache) => cache.clone()),
     etcd: cloneEtcdClient(server.etcd),
     flowControl: server.flowControl.clone(),
-    pending: new Map(server.pending),
-    etcdWatches: new Map(server.etcdWatches),
-    watches: new Map(server.watches),
+    pending: copyMap(server.pending),
+    etcdWatches: copyMap(server.etcdWatches),
+    watches: copyMap(server.watches),
     watchingClients: new Set(server.watchingClients),
-    streams: new Map(server.streams),
-    clients: new Map(server.clients),
-    impersonationModes: new Map(server.impersonationModes),
+    streams: copyMap(server.streams),
+    clients: copyMap(server.clients),
+    impersonationModes: copyMap(server.impersonationModes),
     early: server.early.slice(),
     allocator: server.allocator.clone(),
     addresses: server.addresses.slice(),

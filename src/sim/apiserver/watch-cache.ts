@@ -1,3 +1,4 @@
+import { LazyMap } from '../../base/lazy-map.ts';
 import { CowLog } from '../../base/cow-log.ts';
 import { CowMultiMap } from '../../base/cow-map.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -75,14 +76,19 @@ export class WatchCache {
   bookmarkedRevision = 0;
   /** The oldest revision whose event can still be replayed. */
   private oldestRevision = 0;
-  private objects = new KeySpace<ApiObject>();
+  private readonly objects: KeySpace<ApiObject>;
   /** Keys of objects by the value of the indexed field. */
-  private byField = new CowMultiMap<true>();
-  private events = new CowLog<CacheEvent>();
-  private watchers = new WatcherTable();
+  private readonly byField: CowMultiMap<true>;
+  private readonly events: CowLog<CacheEvent>;
+  private readonly watchers: WatcherTable;
 
-  constructor(resource: Resource) {
+  /** With `original`, the cache starts with copies of its objects, events and watchers. */
+  constructor(resource: Resource, original?: WatchCache) {
     this.resource = resource;
+    this.objects = original?.objects.clone() ?? new KeySpace();
+    this.byField = original?.byField.clone() ?? new CowMultiMap();
+    this.events = original?.events.clone() ?? new CowLog();
+    this.watchers = original?.watchers.clone() ?? new WatcherTable();
   }
 
   get size(): number {
@@ -182,17 +188,13 @@ export class WatchCache {
   }
 
   clone(): WatchCache {
-    const copy = new WatchCache(this.resource);
+    const copy = new WatchCache(this.resource, this);
     copy.revision = this.revision;
     copy.ready = this.ready;
     copy.missingFrom = this.missingFrom;
     copy.changes = this.changes;
     copy.bookmarkedRevision = this.bookmarkedRevision;
     copy.oldestRevision = this.oldestRevision;
-    copy.objects = this.objects.clone();
-    copy.byField = this.byField.clone();
-    copy.events = this.events.clone();
-    copy.watchers = this.watchers.clone();
     return copy;
   }
 
@@ -288,7 +290,8 @@ export class WatchCache {
   }
 
   private dispatchTo(watchers: readonly Watcher[] | undefined, event: CacheEvent, deliver: Deliver): void {
-    if (watchers) for (const watcher of watchers) this.sendIfMatching(watcher, event, deliver);
+    if (!watchers) return;
+    for (let i = 0; i < watchers.length; i++) this.sendIfMatching(watchers[i] as Watcher, event, deliver);
   }
 
   /** Sends an event if it matches the watcher's selector. An object that starts or stops matching is sent as ADDED or DELETED. */
@@ -308,9 +311,9 @@ export function watcherKey(client: ActorId, requestId: number): string {
 /** Watchers indexed by scope. Lists are replaced rather than mutated, so that a clone can share them. */
 class WatcherTable {
   private everything: readonly Watcher[] = [];
-  private byNamespace = new Map<string, readonly Watcher[]>();
-  private byName = new Map<string, readonly Watcher[]>();
-  private byField = new Map<string, readonly Watcher[]>();
+  private byNamespace = new LazyMap<string, readonly Watcher[]>();
+  private byName = new LazyMap<string, readonly Watcher[]>();
+  private byField = new LazyMap<string, readonly Watcher[]>();
   private count = 0;
 
   get size(): number {
@@ -353,14 +356,14 @@ class WatcherTable {
   clone(): WatcherTable {
     const copy = new WatcherTable();
     copy.everything = this.everything;
-    copy.byNamespace = new Map(this.byNamespace);
-    copy.byName = new Map(this.byName);
-    copy.byField = new Map(this.byField);
+    copy.byNamespace = this.byNamespace.clone();
+    copy.byName = this.byName.clone();
+    copy.byField = this.byField.clone();
     copy.count = this.count;
     return copy;
   }
 
-  private tableOf(by: 'namespace' | 'name' | 'field'): Map<string, readonly Watcher[]> {
+  private tableOf(by: 'namespace' | 'name' | 'field'): LazyMap<string, readonly Watcher[]> {
     switch (by) {
       case 'namespace':
         return this.byNamespace;

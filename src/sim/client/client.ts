@@ -1,3 +1,4 @@
+import { copyMap } from '../../base/copy-map.ts';
 import { extend } from '../../base/extend.ts';
 import { API_SERVER, API_SERVERS } from '../wire/actors.ts';
 import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../wire/api.ts';
@@ -83,6 +84,8 @@ export class ApiClient<T> {
   private ticking = false;
   /** Set once the endpoint has turned out to be one of several servers, any of which may lag behind another. */
   private hasReplicas = false;
+  /** Caches `allSynced` once it is true, which it stays until another informer starts. */
+  #isSynced = false;
 
   constructor(identity: Identity, endpoint: ActorId = API_SERVER) {
     this.endpoint = endpoint;
@@ -93,6 +96,7 @@ export class ApiClient<T> {
   watch(ctx: Context, spec: InformerSpec): void {
     const informer = new Informer(spec);
     this.informers.set(spec.name, informer);
+    this.#isSynced = false;
     this.list(ctx, informer);
   }
 
@@ -129,7 +133,9 @@ export class ApiClient<T> {
   }
 
   get allSynced(): boolean {
+    if (this.#isSynced) return true;
     for (const informer of this.informers.values()) if (!informer.synced) return false;
+    this.#isSynced = true;
     return true;
   }
 
@@ -174,12 +180,12 @@ export class ApiClient<T> {
 
   clone(): ApiClient<T> {
     const copy = new ApiClient<T>(this.identity, this.endpoint);
-    for (const [name, informer] of this.informers) copy.informers.set(name, informer.clone());
+    this.informers.forEach((informer, name) => copy.informers.set(name, informer.clone()));
     copy.nextRequestId = this.nextRequestId;
-    copy.pending = new Map(this.pending);
-    copy.held = new Map(this.held);
-    copy.buckets = new Map([...this.buckets].map(([name, bucket]) => [name, { ...bucket }]));
-    copy.watches = new Map(this.watches);
+    copy.pending = copyMap(this.pending);
+    copy.held = copyMap(this.held);
+    copy.buckets = copyMap(this.buckets, (bucket) => ({ ...bucket }));
+    copy.watches = copyMap(this.watches);
     copy.lastHeardUs = this.lastHeardUs;
     copy.pingedUs = this.pingedUs;
     copy.hasReplicas = this.hasReplicas;

@@ -236,8 +236,7 @@ export class EventRecorder {
 }
 
 function aggregateOf({ aggregates }: Source, { reason }: SentEvent): Aggregate | undefined {
-  for (const each of aggregates) if (each.reason === reason) return each;
-  return undefined;
+  return aggregates.find((each) => each.reason === reason);
 }
 
 function observationOf(
@@ -245,11 +244,10 @@ function observationOf(
   { reason, message, involvedObject }: SentEvent,
   isCombined: boolean,
 ): Observation | undefined {
-  for (const each of observations) {
-    if (each.reason !== reason) continue;
-    if (isCombined ? each.message === undefined : each.message === message && each.fieldPath === involvedObject.fieldPath) return each;
-  }
-  return undefined;
+  return observations.find((each) => {
+    if (each.reason !== reason) return false;
+    return isCombined ? each.message === undefined : each.message === message && each.fieldPath === involvedObject.fieldPath;
+  });
 }
 
 /** Returns the distinct messages of similar events from the last ten minutes, including this one. */

@@ -73,7 +73,7 @@ export class Informer {
     const key = keyOf(object);
     const old = this.objects.get(key);
     this.objects.set(key, object);
-    for (const index of this.indexes) updateIndex(index, key, old, object);
+    this.updateIndexes(key, old, object);
     return { type: old ? 'updated' : 'added', informer: this.spec.name, object, old };
   }
 
@@ -82,7 +82,7 @@ export class Informer {
     const old = this.objects.get(key);
     if (!old) return undefined;
     this.objects.delete(key);
-    for (const index of this.indexes) updateIndex(index, key, old, undefined);
+    this.updateIndexes(key, old, undefined);
     return { type: 'deleted', informer: this.spec.name, object, old };
   }
 
@@ -107,6 +107,10 @@ export class Informer {
     copy.indexes = this.indexes.map(({ name, indexer, keys }) => ({ name, indexer, keys: keys.clone() }));
     return copy;
   }
+
+  private updateIndexes(key: string, old: ApiObject | undefined, object: ApiObject | undefined): void {
+    for (let i = 0; i < this.indexes.length; i++) updateIndex(this.indexes[i] as Index, key, old, object);
+  }
 }
 
 const NO_OBJECTS: readonly ApiObject[] = [];
@@ -116,7 +120,10 @@ function updateIndex({ indexer, keys }: Index, key: string, old: ApiObject | und
   const before = old ? indexer(old) : NO_VALUES;
   const after = object ? indexer(object) : NO_VALUES;
   if (before === after) return;
-  const [left, entered] = [listOf(before), listOf(after)];
+  if (!old && typeof after === 'string') return keys.set(after, key, true);
+  const left = listOf(before);
+  const entered = listOf(after);
+  if (left.length === 0 && entered.length === 0) return;
   for (const value of left) if (!entered.includes(value)) keys.delete(value, key);
   for (const value of entered) if (!left.includes(value)) keys.set(value, key, true);
 }

@@ -1,3 +1,4 @@
+import { LazyMap } from '../../base/lazy-map.ts';
 import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
 import { newTokenBucket, reserveUs } from './rate-limiter.ts';
 import type { TokenBucket } from './rate-limiter.ts';
@@ -26,10 +27,10 @@ export class WorkQueue {
   private readonly delays: RetryDelays;
   /** Queued keys in order, each with the message that enqueued it. */
   private line = new Map<string, MessageId>();
-  private processing = new Map<string, MessageId>();
-  private failures = new Map<string, number>();
+  private processing = new LazyMap<string, MessageId>();
+  private failures = new LazyMap<string, number>();
   /** Delayed keys. Only the earliest timer of each is kept. */
-  private waiting = new Map<string, { readonly timer: TimerId; readonly readyUs: number }>();
+  private waiting = new LazyMap<string, { readonly timer: TimerId; readonly readyUs: number }>();
   private bucket: TokenBucket = newTokenBucket(10, 100);
 
   constructor(name: string, delays = DEFAULT_DELAYS) {
@@ -110,9 +111,9 @@ export class WorkQueue {
   clone(): WorkQueue {
     const copy = new WorkQueue(this.name, this.delays);
     copy.line = new Map(this.line);
-    copy.processing = new Map(this.processing);
-    copy.failures = new Map(this.failures);
-    copy.waiting = new Map(this.waiting);
+    copy.processing = this.processing.clone();
+    copy.failures = this.failures.clone();
+    copy.waiting = this.waiting.clone();
     copy.bucket = { ...this.bucket };
     return copy;
   }

@@ -258,7 +258,7 @@ class Handler {
       default:
         unreachable(message);
     }
-    for (const run of this.touched) run.dispatchKeys(this.around);
+    for (let i = 0; i < this.touched.length; i++) this.touched[i]?.dispatchKeys(this.around);
   }
 
   private run(name: string): ControllerRun {
@@ -389,9 +389,9 @@ class Handler {
       current.enqueue(ctx, key, delayUs);
       this.markTouched(current);
     };
-    for (const run of runs) {
-      current = run;
-      run.controller.onChange(change, run.state, scope, enqueue);
+    for (let i = 0; i < runs.length; i++) {
+      current = runs[i] as ControllerRun;
+      current.controller.onChange(change, current.state, scope, enqueue);
     }
     if (change.informer === DEFINITIONS) this.followDefinition(change);
   }

@@ -229,8 +229,7 @@ export class EtcdStore {
   }
 
   private allHold(compares: readonly Compare[]): boolean {
-    for (const compare of compares) if (!this.evaluateCompare(compare)) return false;
-    return true;
+    return compares.every((compare) => this.evaluateCompare(compare));
   }
 
   private evaluateCompare(compare: Compare): boolean {
@@ -275,7 +274,7 @@ export class EtcdStore {
   }
 
   private applyAll(operations: readonly Operation[], revision: number): readonly OperationResult[] {
-    const [first] = operations;
+    const first = operations[0];
     if (first === undefined) return NO_RESULTS;
     const result = this.apply(first, revision);
     if (result === PUT_RESULT && operations.length === 1) return ONE_PUT;

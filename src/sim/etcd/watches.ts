@@ -84,7 +84,7 @@ export class WatchTable {
     const directory = directoryOf(key);
     let watches = this.#byDirectory.get(directory);
     if (!watches) this.#byDirectory.set(directory, (watches = this.watchesOf(directory)));
-    for (const watch of watches) visit(watch);
+    watches.forEach(visit);
     if (this.wholeKeys > 0 && directory !== key) for (const watch of this.byPrefix.get(key) ?? []) visit(watch);
   }
 

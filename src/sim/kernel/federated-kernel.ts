@@ -39,6 +39,10 @@ class FocusedTrace extends Trace {
     return { ...entry, from: actor, to: actor, cause: entry.cause || -1, body: HIDDEN, explanations: [] };
   }
 
+  override reader(): (id: MessageId) => TraceEntry | undefined {
+    return (id) => this.get(id);
+  }
+
   override bodyOf(id: MessageId): Body | undefined {
     return this.get(id)?.body;
   }

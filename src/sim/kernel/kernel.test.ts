@@ -135,6 +135,18 @@ describe('kernel', () => {
     expect(roots.has(-1)).toBe(false);
   });
 
+  it('reads the same entries into one reused object', () => {
+    const trace = new Trace();
+    trace.record(1, 0, 0, 1, 2, 10, 20, { type: 'token' });
+    trace.record(2, 1, 1, 2, 2, 20, Infinity, { type: 'tick' });
+    trace.explain(1, { about: 'pass' }, true);
+    const read = trace.reader();
+    for (const id of [0, 1, 2, 3, NaN]) expect(read(id)).toEqual(trace.get(id));
+    expect(read(1)).toMatchObject({ from: 1, to: 2, sentUs: 10, deliverUs: 20, explanations: [{ about: 'pass' }] });
+    expect(read(1)).toBe(read(2));
+    expect(trace.get(1)).not.toBe(trace.get(1));
+  });
+
   it('keeps the newest messages in a trace with a very low limit', () => {
     const trace = new Trace(10);
     for (const id of [1, 2]) trace.record(id, 0, 0, 0, 0, 0, 0, { type: 'tick' });

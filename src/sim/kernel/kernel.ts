@@ -527,6 +527,7 @@ class KernelContext implements Context {
   private explained = false;
   private hasRestarted = false;
   private readonly kernel: Kernel;
+  private readonly ownStream = (): Prng => this.random;
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
@@ -549,7 +550,7 @@ class KernelContext implements Context {
   }
 
   get stable(): RandomSource {
-    return this.kernel.randomSourceOf(() => this.random);
+    return this.kernel.randomSourceOf(this.ownStream);
   }
 
   begin(self: ActorId, index: number, from: number, id: MessageId, messageType: string): void {

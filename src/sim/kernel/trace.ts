@@ -53,6 +53,14 @@ function listOf(held: Explanation | readonly Explanation[] | undefined): readonl
   return Array.isArray(held) ? (held as readonly Explanation[]) : [held as Explanation];
 }
 
+type WritableEntry = { -readonly [K in keyof TraceEntry]: TraceEntry[K] };
+
+const NO_BODY: Body = { type: '' };
+
+function blankEntry(): WritableEntry {
+  return { id: 0, cause: 0, during: 0, from: 0, to: 0, sentUs: 0, deliverUs: 0, fate: FATE_PENDING, body: NO_BODY, explanations: NONE };
+}
+
 /** Ids in delivery order, indexed by position. */
 class OrderChunk {
   readonly ids = new Int32Array(CHUNK);
@@ -149,34 +157,32 @@ export class Trace {
   }
 
   get(id: MessageId): TraceEntry | undefined {
-    const chunk = this.chunks[Math.floor((id - 1) / CHUNK)];
-    if (!chunk || id < 1 || id > this.end) return undefined;
-    const at = (id - 1) % CHUNK;
-    const body = chunk.bodies[at];
-    // A replay may have restored only part of the chunk.
-    if (!body) return undefined;
-    return {
-      id,
-      cause: chunk.cause[at] as number,
-      during: chunk.during[at] as number,
-      from: chunk.from[at] as number,
-      to: chunk.to[at] as number,
-      sentUs: chunk.sentUs[at] as number,
-      deliverUs: chunk.deliverUs[at] as number,
-      fate: chunk.fate[at] as number,
-      body,
-      explanations: listOf(chunk.explanations[at]),
+    const body = this.storedBody(id);
+    return body && this.fill(blankEntry(), id, body);
+  }
+
+  /** Returns a `get` for long passes, which reuses one entry. The caller must copy an entry that it keeps. */
+  reader(): (id: MessageId) => TraceEntry | undefined {
+    const entry = blankEntry();
+    return (id) => {
+      const body = this.storedBody(id);
+      return body && this.fill(entry, id, body);
     };
   }
 
   /** Like `get(id)?.body`, without allocating an entry. */
   bodyOf(id: MessageId): Body | undefined {
-    return id < 1 || id > this.end ? undefined : this.chunks[(id - 1) >>> CHUNK_BITS]?.bodies[(id - 1) & CHUNK_MASK];
+    return this.storedBody(id);
   }
 
   /** The cause of a message that `bodyOf` finds, without allocating an entry. */
   causeOf(id: MessageId): MessageId {
     return this.chunks[(id - 1) >>> CHUNK_BITS]?.cause[(id - 1) & CHUNK_MASK] ?? 0;
+  }
+
+  /** The sender of a message that `bodyOf` finds, without allocating an entry. */
+  senderOf(id: MessageId): number {
+    return this.chunks[(id - 1) >>> CHUNK_BITS]?.from[(id - 1) & CHUNK_MASK] ?? 0;
   }
 
   /** Visits every message that was explained; in no particular order. */
@@ -212,6 +218,28 @@ export class Trace {
     const from = this.end - (keep - 1) * CHUNK;
     last.bodies.fill(undefined, from);
     last.explanations.fill(undefined, from);
+  }
+
+  /** Undefined for a message that has been dropped. A replay may have restored only part of its chunk. */
+  private storedBody(id: MessageId): Body | undefined {
+    const isKnown = Number.isInteger(id) && id >= 1 && id <= this.end;
+    return isKnown ? this.chunks[(id - 1) >>> CHUNK_BITS]?.bodies[(id - 1) & CHUNK_MASK] : undefined;
+  }
+
+  private fill(entry: WritableEntry, id: MessageId, body: Body): TraceEntry {
+    const chunk = this.chunks[(id - 1) >>> CHUNK_BITS] as Chunk;
+    const at = (id - 1) & CHUNK_MASK;
+    entry.id = id;
+    entry.cause = chunk.cause[at] as number;
+    entry.during = chunk.during[at] as number;
+    entry.from = chunk.from[at] as number;
+    entry.to = chunk.to[at] as number;
+    entry.sentUs = chunk.sentUs[at] as number;
+    entry.deliverUs = chunk.deliverUs[at] as number;
+    entry.fate = chunk.fate[at] as number;
+    entry.body = body;
+    entry.explanations = listOf(chunk.explanations[at]);
+    return entry;
   }
 
   /** After a branch among the dropped entries, the restored chunks before it become the newest ones. */

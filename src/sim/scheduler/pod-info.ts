@@ -119,7 +119,8 @@ function isIrrelevantUpdate(before: PodInfo, pod: Pod): boolean {
 function derive(pod: Pod): DerivedFields {
   const namespace = pod.metadata.namespace ?? '';
   const { podAffinity, podAntiAffinity } = pod.spec?.affinity ?? {};
-  const [affinity, antiAffinity] = [termsOf(podAffinity, namespace), termsOf(podAntiAffinity, namespace)];
+  const affinity = termsOf(podAffinity, namespace);
+  const antiAffinity = termsOf(podAntiAffinity, namespace);
   const labels = pod.metadata.labels ?? NO_LABELS;
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   return {

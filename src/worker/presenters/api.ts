@@ -4,7 +4,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { CLOUD_CONTROLLER_MANAGER, METRICS_SERVER, VISITORS } from '../../sim/wire/actors.ts';
 import type { ApiRequest, RequestVerb, WatchEvent } from '../../sim/wire/api.ts';
-import { findCausingRequest } from '../causing-request.ts';
+import { findCausingBody, findCausingId, findCausingRequest } from '../causing-request.ts';
 import { requestCaption, responseCaption } from './api-captions.ts';
 import { isForegroundChange, isForegroundRequest, isRead } from './background.ts';
 import { internal } from './calls.ts';
@@ -27,14 +27,14 @@ export const API_PRESENTERS = {
   'api-request': {
     kind: (request) => (isRead(request) ? 'read' : 'write'),
     label: requestLabel,
-    foreground: isForegroundRequest,
+    foreground: (_, { id }, kernel) => isForegroundRequest(id, kernel),
     caption: requestCaption,
     story: requestFindings,
   },
   'api-response': {
     kind: (_, entry, kernel) => {
-      const request = findCausingRequest(kernel, entry, 'api-request');
-      return request && !isRead(request.body) ? 'write' : 'read';
+      const request = findCausingBody(kernel, entry, 'api-request');
+      return request && !isRead(request) ? 'write' : 'read';
     },
     label: ({ code }) => (code === 0 ? 'refused' : `${code}`),
     foreground: followsForegroundRequest,
@@ -49,7 +49,7 @@ export const API_PRESENTERS = {
     kind: 'watch',
     label: ({ event, resource }) => labelOf(event, resource),
     foreground: (event, entry, kernel) =>
-      event.event !== 'BOOKMARK' && actsOn(receiverKind(kernel, entry), event) && isForegroundChange(event.resource, entry, kernel),
+      event.event !== 'BOOKMARK' && actsOn(receiverKind(kernel, entry), event) && isForegroundChange(event.resource, entry.id, kernel),
     caption: ({ event, resource, object }) => [`watch_${event}`, { resource, kind: object.kind, name: object.metadata.name ?? '' }],
     story: watchEventFindings,
   },
@@ -99,8 +99,7 @@ export function requestLabel({
 }
 
 function followsForegroundRequest(_: unknown, entry: TraceEntry, kernel: Kernel): boolean {
-  const request = findCausingRequest(kernel, entry, 'api-request');
-  return request !== undefined && isForegroundRequest(request.body, request, kernel);
+  return isForegroundRequest(findCausingId(kernel, entry.id, 'api-request'), kernel);
 }
 
 /** False for watchers that only update a cache with the event. */

@@ -1,27 +1,35 @@
 // Separates routine API and etcd traffic from the traffic that is shown by default.
+import { kindOf } from '../../base/actor-id.ts';
 import { API_EXPLORER } from '../../protocol/explorers.ts';
+import type { MessageId } from '../../sim/kernel/actor.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { EtcdTxn, Operation } from '../../sim/wire/etcd.ts';
-import { findCausingRequest } from '../causing-request.ts';
+import { hasType } from '../../sim/wire/message.ts';
+import { findCausingId } from '../causing-request.ts';
 import { isUserClient } from '../user-clients.ts';
-import { senderKind } from './presenter.ts';
 
 /** Leases are heartbeats, and events repeat what is shown anyway. */
 const BACKGROUND_RESOURCES = new Set(['leases', 'events', 'compact_rev_key']);
 
 export const isRead = ({ verb }: ApiRequest): boolean => verb === 'get' || verb === 'list' || verb === 'watch';
 
-export function isForegroundRequest(request: ApiRequest, entry: TraceEntry, kernel: Kernel): boolean {
+/** Whether the message with this id is an API request that is shown. */
+export function isForegroundRequest(id: MessageId, kernel: Kernel): boolean {
+  const { trace } = kernel;
+  const request = trace.bodyOf(id);
+  if (!hasType(request, 'api-request')) return false;
   // The user sent it by hand, so even discovery and leases are shown.
   if (request.userAgent === API_EXPLORER) return true;
   if (request.resource === '' || BACKGROUND_RESOURCES.has(request.resource)) return false;
-  const sender = senderKind(kernel, entry);
+  const sender = kindOf(kernel.actorId(trace.senderOf(id)));
   if (isUserClient(sender)) return true;
   // The network plugin forwards the requests of containers.
-  if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) return findCausingRequest(kernel, entry, 'net-dial')?.body.isTyped === true;
+  if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) {
+    const dial = trace.bodyOf(findCausingId(kernel, id, 'net-dial'));
+    return hasType(dial, 'net-dial') && dial.isTyped === true;
+  }
   if (isRead(request)) return false;
   if (sender !== 'kubelet') return true;
   return request.subresource !== 'token' && !(request.resource === 'nodes' && isHeartbeat(request.body));
@@ -34,19 +42,21 @@ function isHeartbeat(patch: unknown): boolean {
 }
 
 /** Whether a write or watch event for this resource is shown. etcd stores nodes under `minions`. */
-export function isForegroundChange(resource: string, entry: TraceEntry, kernel: Kernel): boolean {
+export function isForegroundChange(resource: string, id: MessageId, kernel: Kernel): boolean {
   if (resource !== 'minions' && resource !== 'nodes') return !BACKGROUND_RESOURCES.has(resource);
-  const request = findCausingRequest(kernel, entry, 'api-request');
-  return request === undefined || isForegroundRequest(request.body, request, kernel);
+  const requestId = findCausingId(kernel, id, 'api-request');
+  return requestId === 0 || isForegroundRequest(requestId, kernel);
 }
 
-export function isForegroundTxn(txn: EtcdTxn, entry: TraceEntry, kernel: Kernel): boolean {
+export function isForegroundTxn(txn: EtcdTxn, id: MessageId, kernel: Kernel): boolean {
   const operation = mainOperation(txn);
-  return operation?.op !== 'range' && isForegroundChange(resourceOf(operation?.key ?? ''), entry, kernel);
+  return operation?.op !== 'range' && isForegroundChange(resourceOf(operation?.key ?? ''), id, kernel);
 }
+
+const isWrite = ({ op }: Operation): boolean => op !== 'range';
 
 /** The first write of a transaction, or else its first read. */
-export const mainOperation = ({ success }: EtcdTxn): Operation | undefined => success.find(({ op }) => op !== 'range') ?? success[0];
+export const mainOperation = ({ success }: EtcdTxn): Operation | undefined => success.find(isWrite) ?? success[0];
 
 /** Captures the resource in an etcd key, skipping the API group if there is one. */
 const KEY_RESOURCE = /^[^/]*\/[^/]*\/(?:[^/.]*\.[^/]*\/)?([^/]*)/;

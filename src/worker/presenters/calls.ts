@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { runtimeId } from '../../sim/wire/actors.ts';
 import type { MessageType } from '../../sim/wire/message.ts';
-import { findCausingRequest } from '../causing-request.ts';
+import { findCausingBody } from '../causing-request.ts';
 import { instanceAt } from './presenter.ts';
 import type { Caption, Presenter } from './presenter.ts';
 
@@ -41,7 +41,7 @@ export function callCaption(kernel: Kernel, entry: TraceEntry, label: string, ou
   const { type, error }: Call = entry.body;
   const isResponse = type.endsWith(RESPONSE_SUFFIX);
   const requestType = (isResponse ? type.slice(0, -RESPONSE_SUFFIX.length) : type) as MessageType;
-  const request = (isResponse ? findCausingRequest(kernel, entry, requestType)?.body : undefined) ?? entry.body;
+  const request = (isResponse ? findCausingBody(kernel, entry, requestType) : undefined) ?? entry.body;
   const node = instanceAt(kernel, entry);
   const params = { label, ...scalarFields(request), ...runtimeNames(kernel, node, request) };
   if (error) return [node === '' ? 'storage_failed' : 'node_failed', { ...params, message: error.message }];

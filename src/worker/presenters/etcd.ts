@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { EtcdResponse, EtcdTxn, EtcdWatchEvent } from '../../sim/wire/etcd.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import { classifyPodChange, podCaptionParams } from '../pod-summary.ts';
-import { findCausingRequest } from '../causing-request.ts';
+import { findCausingBody, findCausingId } from '../causing-request.ts';
 import { isForegroundChange, isForegroundTxn, mainOperation, resourceOf } from './background.ts';
 import { internal } from './calls.ts';
 import { instanceAt, labelOf } from './presenter.ts';
@@ -20,7 +20,7 @@ export const ETCD_PRESENTERS = {
       const operation = mainOperation(txn);
       return labelOf(operation?.op ?? 'txn', resourceOf(operation?.key ?? ''));
     },
-    foreground: isForegroundTxn,
+    foreground: (txn, { id }, kernel) => isForegroundTxn(txn, id, kernel),
     caption: (txn) => {
       const operation = mainOperation(txn);
       return [isReadOnly(txn) ? 'etcdRange' : operation?.op === 'delete' ? 'etcdDelete' : 'etcdPut', { key: operation?.key ?? '' }];
@@ -33,21 +33,23 @@ export const ETCD_PRESENTERS = {
     caption: ({ key }) => ['etcdRange', { key }],
   },
   'etcd-response': {
-    kind: (_, entry, kernel) => (findCausingRequest(kernel, entry, 'etcd-txn') ? 'write' : 'read'),
+    kind: (_, entry, kernel) => (findCausingBody(kernel, entry, 'etcd-txn') ? 'write' : 'read'),
     label: ({ revision }) => `rev ${revision}`,
     foreground: (_, entry, kernel) => {
-      const txn = findCausingRequest(kernel, entry, 'etcd-txn');
-      return txn !== undefined && isForegroundTxn(txn.body, txn, kernel);
+      const txnId = findCausingId(kernel, entry.id, 'etcd-txn');
+      const txn = kernel.trace.bodyOf(txnId);
+      return hasType(txn, 'etcd-txn') && isForegroundTxn(txn, txnId, kernel);
     },
     response: true,
     refused: ({ error, succeeded }, entry, kernel) =>
-      error !== undefined || (!succeeded && findCausingRequest(kernel, entry, 'etcd-txn') !== undefined),
+      error !== undefined || (!succeeded && findCausingBody(kernel, entry, 'etcd-txn') !== undefined),
     caption: responseCaption,
   },
   'etcd-watch-event': {
     kind: 'watch',
-    label: ({ events: [first] }) => labelOf(first?.type ?? 'event', resourceOf(first?.kv.key ?? '')),
-    foreground: ({ events: [first] }, entry, kernel) => first !== undefined && isForegroundChange(resourceOf(first.kv.key), entry, kernel),
+    label: ({ events }) => labelOf(events[0]?.type ?? 'event', resourceOf(events[0]?.kv.key ?? '')),
+    foreground: ({ events }, entry, kernel) =>
+      events[0] !== undefined && isForegroundChange(resourceOf(events[0].kv.key), entry.id, kernel),
     caption: watchEventCaption,
     story: etcdEventFindings,
   },

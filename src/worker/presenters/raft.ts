@@ -71,7 +71,7 @@ export const RAFT_PRESENTERS = {
 } satisfies Presenters;
 
 function isForegroundCommand({ request }: Command, entry: TraceEntry, kernel: Kernel): boolean {
-  return request.type === 'etcd-txn' && isForegroundTxn(request, entry, kernel);
+  return request.type === 'etcd-txn' && isForegroundTxn(request, entry.id, kernel);
 }
 
 /** Whether an append is shown. One without entries announces a commit, and is shown if the committed entries were shown. */

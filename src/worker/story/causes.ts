@@ -6,10 +6,11 @@ const MAX_DEPTH = 16;
 
 /** Finds the nearest message of a type among a message and its causes. */
 export function nearestCause({ trace }: Kernel, entry: TraceEntry, type: string): TraceEntry | undefined {
-  let current: TraceEntry | undefined = entry;
-  for (let depth = 0; current && depth < MAX_DEPTH; depth++) {
-    if (current.body.type === type) return current;
-    current = trace.get(current.cause);
+  if (entry.body.type === type) return entry;
+  for (let id = entry.cause, depth = 1; depth < MAX_DEPTH; id = trace.causeOf(id), depth++) {
+    const body = trace.bodyOf(id);
+    if (!body) return undefined;
+    if (body.type === type) return trace.get(id);
   }
   return undefined;
 }

@@ -190,8 +190,13 @@ const ROUTINE: ReadonlySet<MilestoneType> = new Set([
 
 /** Keeps the first and last routine milestone of each type and workload. The others would keep old versions of every pod in memory. */
 function withoutRoutineRepeats(milestones: readonly Milestone[]): readonly Milestone[] {
-  const groupOf = ({ type, workload }: Milestone): string => `${type} ${workload}`;
-  const lastOfEach = (list: readonly Milestone[]): Iterable<Milestone> => new Map(list.map((each) => [groupOf(each), each])).values();
-  const kept = new Set([...lastOfEach(milestones), ...lastOfEach(milestones.toReversed())]);
+  const firsts = new Map<string, Milestone>();
+  const lasts = new Map<string, Milestone>();
+  for (const each of milestones) {
+    const group = `${each.type} ${each.workload}`;
+    if (!firsts.has(group)) firsts.set(group, each);
+    lasts.set(group, each);
+  }
+  const kept = new Set([...firsts.values(), ...lasts.values()]);
   return milestones.filter((each) => !ROUTINE.has(each.type) || kept.has(each));
 }

@@ -71,7 +71,8 @@ export function podUpdateFindings(before: Pod, after: Pod): readonly Finding[] {
 function placementChanges(before: Pod, after: Pod): readonly Change[] {
   const why = rejectionOf(after);
   if (why && why !== rejectionOf(before)) return [['unschedulable', { why }]];
-  const [was, is] = [controllerOf(before), controllerOf(after)];
+  const was = controllerOf(before);
+  const is = controllerOf(after);
   return is && !was ? [['adopt']] : was && !is ? [['release', { owner: was.kind }]] : [];
 }
 

@@ -2,6 +2,7 @@
 import { kindOf } from '../../base/actor-id.ts';
 import { SECOND_US } from '../../base/time.ts';
 import { isBuiltInWorkload } from '../../base/workload.ts';
+import type { Explanation } from '../../sim/kernel/actor.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Session } from '../../sim/session.ts';
@@ -86,6 +87,8 @@ const IDLE_US = 10_000_000;
 const WAITING_US = 3_600_000_000;
 const WAITING_CHECK_US = 1_000_000;
 
+const isAttempt = (explanation: Explanation): explanation is AttemptExplanation => explanation.about === 'attempt';
+
 class Scanner {
   readonly milestones: Milestone[] = [];
   readonly writes: Write[] = [];
@@ -124,6 +127,7 @@ class Scanner {
     return Math.min(Math.max(patientUs, this.lastMessageUs + quietUs), startUs + NEVER_IDLE_LIMIT_US);
   }
 
+  /** `entry` is reused for the next message, so it is copied where it is kept. */
   read(entry: TraceEntry, position: number): void {
     const { kernel } = this;
     const { type } = entry.body;
@@ -141,7 +145,7 @@ class Scanner {
     if (type === 'setup-event') return this.add(setupFindings(entry), entry, position);
     if (this.reports?.isRepeat(kernel, entry)) return;
     this.noteWrites(entry, position);
-    this.noteAttempts(entry);
+    if (entry.explanations.some(isAttempt)) this.noteAttempts(entry);
     if (this.reports) this.add(failoverFindings(kernel, entry), entry, position);
     if (entry.from === entry.to) return this.add(entry.cause === 0 ? inputFindings(entry) : visitorsFindings(entry), entry, position);
     if (isForeground(kernel, entry)) this.count(entry, position);
@@ -156,9 +160,8 @@ class Scanner {
   }
 
   private noteAttempts({ id, explanations }: TraceEntry): void {
-    for (const explanation of explanations) {
-      if (explanation.about !== 'attempt') continue;
-      const { pod, tied, feasibleNodes } = (explanation as AttemptExplanation).attempt;
+    for (const { attempt } of explanations.filter(isAttempt)) {
+      const { pod, tied, feasibleNodes } = attempt;
       this.attempts.set(`pods/${pod}`, { attempt: id, tied, feasible: feasibleNodes });
     }
   }
@@ -170,7 +173,7 @@ class Scanner {
     this.lastMessageUs = entry.deliverUs;
     if (this.firstMessages.length === FIRST_MESSAGES) return;
     const isStorage = kindOf(this.kernel.actorId(entry.from)) === 'etcd' && kindOf(this.kernel.actorId(entry.to)) === 'etcd';
-    if (!isStorage) this.firstMessages.push(entry);
+    if (!isStorage) this.firstMessages.push({ ...entry });
   }
 
   /** Adds the parameters that come from earlier messages. */
@@ -188,6 +191,7 @@ class Scanner {
   }
 
   private add(findings: readonly Finding[], entry: TraceEntry, position: number): void {
+    if (findings.length === 0) return;
     for (const found of findings) {
       const { type, key, workload } = found;
       const previous = key === '' ? undefined : this.last.get(key);
@@ -197,7 +201,7 @@ class Scanner {
         key,
         workload: workload || (previous?.workload ?? ''),
         params: this.withContext(found, entry, position),
-        entry,
+        entry: { ...entry },
         position,
         burst: this.burst.lastPosition === position ? this.burst : { firstPosition: position, lastPosition: position },
         sinceUs: previous?.entry.deliverUs ?? this.limits.fromUs,
@@ -211,19 +215,21 @@ class Scanner {
   }
 
   private expect({ type, key, workload, params, entry }: Milestone): void {
-    const expect = (subject: string, withinUs: number): void => {
-      this.expected.add(subject);
-      this.expectedUs = Math.max(this.expectedUs, entry.deliverUs + withinUs);
-    };
     if (type === 'cron') this.cronRuns++;
-    if (type === 'start' && params['owner'] === 'Job' && this.cronRuns <= CRON_RUNS_MAX) expect(key, JOB_US);
-    else if (type === 'start' && params['probeSeconds']) expect(key, Math.min(CRON_US, Number(params['probeSeconds']) * SECOND_US));
-    else if (type === 'store' && params['kind'] === 'CronJob' && params['verb'] === 'create') expect(workload, CRON_US);
-    else if (type === 'store' && params['kind'] === 'Node' && params['verb'] === 'delete') expect(key, ORPHANED_PODS_US);
+    if (type === 'start' && params['owner'] === 'Job' && this.cronRuns <= CRON_RUNS_MAX) this.waitFor(key, entry, JOB_US);
+    else if (type === 'start' && params['probeSeconds'])
+      this.waitFor(key, entry, Math.min(CRON_US, Number(params['probeSeconds']) * SECOND_US));
+    else if (type === 'store' && params['kind'] === 'CronJob' && params['verb'] === 'create') this.waitFor(workload, entry, CRON_US);
+    else if (type === 'store' && params['kind'] === 'Node' && params['verb'] === 'delete') this.waitFor(key, entry, ORPHANED_PODS_US);
     else if (ENDS_EXPECTATION.has(type) || (type === 'ready' && params['owner'] !== 'Job')) {
       this.expected.delete(type === 'cron' ? workload : key);
       if (this.expected.size === 0) this.expectedUs = 0;
     }
+  }
+
+  private waitFor(subject: string, since: TraceEntry, withinUs: number): void {
+    this.expected.add(subject);
+    this.expectedUs = Math.max(this.expectedUs, since.deliverUs + withinUs);
   }
 }
 
@@ -233,7 +239,7 @@ function withoutBuiltInWorkloads(milestones: readonly Milestone[]): readonly Mil
     workload === DNS_SERVICE ||
     key === `services/${DNS_SERVICE}` ||
     isBuiltInWorkload(workload) ||
-    isBuiltInWorkload(key.replace(/^pods\//, ''));
+    (key.includes('kube-system/') && isBuiltInWorkload(key.replace(/^pods\//, '')));
   const stored = milestones.filter(({ type }) => type === 'store');
   // A drain evicts them along with the user's pods.
   const isSubject =
@@ -250,6 +256,7 @@ function startReader(session: Session, position: number): Scan['atStart'] {
 export function scan(session: Session, limits: ScanLimits): Scan {
   const { trace } = session.kernel;
   const scanner = new Scanner(session.kernel, limits);
+  const read = trace.reader();
   let position = limits.fromPosition;
   let nowUs = limits.fromUs;
   const end = (ending: Scan['ending']): Scan => ({
@@ -277,7 +284,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
       session.step();
       if (session.position === position) return end('rest');
     }
-    const entry = trace.get(trace.idAt(position + 1));
+    const entry = read(trace.idAt(position + 1));
     if (entry && entry.deliverUs > Math.max(restUs, waitingUntilUs)) return end('rest');
     position++;
     // Old messages may have been dropped from the trace.

@@ -194,7 +194,8 @@ function validateNames<T extends ApiObject>(description: KindDescription<T>, { m
 function revalidateMetadata<T extends ApiObject>(description: KindDescription<T>, metadata: ObjectMeta, errors: Errors): void {
   if (description.checksMetadata === false) validateObjectMeta(metadata, description.namespaced, pathSegmentName, metadataPath, errors);
   // Every subdomain is a valid path segment.
-  else if (description.nameRule !== subdomainName) validateName(metadata, pathSegmentName, metadataPath, errors);
+  else if (description.nameRule !== subdomainName && description.nameRule !== pathSegmentName)
+    validateName(metadata, pathSegmentName, metadataPath, errors);
 }
 
 function validateFinalizers<T extends ApiObject>(description: KindDescription<T>, { finalizers }: ObjectMeta, errors: Errors): void {

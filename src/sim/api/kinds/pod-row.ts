@@ -15,6 +15,8 @@ export interface PodSummary {
   readonly lastRestart: string;
 }
 
+const NONE: readonly ContainerStatus[] = [];
+
 function exitText({ state }: ContainerStatus): string | undefined {
   const exit = state?.terminated;
   return exit && (exit.reason || (exit.signal ? `Signal:${exit.signal}` : `ExitCode:${exit.exitCode}`));
@@ -23,32 +25,33 @@ function exitText({ state }: ContainerStatus): string | undefined {
 const stateText = (status: ContainerStatus): string | undefined => status.state?.waiting?.reason || exitText(status);
 const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
 const isUp = (status: ContainerStatus): boolean => status.ready && status.state?.running !== undefined && !stateText(status);
+const countIfUp = (count: number, status: ContainerStatus): number => (isUp(status) ? count + 1 : count);
+const addRestarts = (sum: number, { restartCount }: ContainerStatus): number => sum + restartCount;
+
+function laterRestart(latest: string, { lastState }: ContainerStatus): string {
+  const finishedAt = lastState?.terminated?.finishedAt ?? '';
+  return finishedAt > latest ? finishedAt : latest;
+}
 
 /** Init containers run in turn. The first that has neither succeeded nor started as a sidecar blocks the rest of the pod. */
 export function podSummary(pod: Pod): PodSummary {
-  const { initContainerStatuses: inits = [], containerStatuses = [], conditions } = pod.status ?? {};
+  const { initContainerStatuses: inits = NONE, containerStatuses = NONE, conditions } = pod.status ?? {};
   const sidecars = sidecarsOf(pod.spec);
   const isOfSidecar = (status: ContainerStatus): boolean => sidecars.some(({ name }) => name === status.name);
   const blocker = inits.find((status) => !hasSucceeded(status) && !(isOfSidecar(status) && status.started));
   const passed = blocker ? inits.slice(0, inits.indexOf(blocker)) : inits;
   const reached = blocker ? [...passed, blocker] : passed;
   const main = !blocker || isConditionTrue(conditions, 'Initialized') ? containerStatuses : undefined;
-
-  let restarts = 0;
-  let lastRestart = '';
-  for (const { restartCount, lastState } of main ? reached.filter(isOfSidecar).concat(main) : reached) {
-    const finishedAt = lastState?.terminated?.finishedAt ?? '';
-    restarts += restartCount;
-    if (finishedAt > lastRestart) lastRestart = finishedAt;
-  }
-  const up = main?.filter(isUp).length ?? 0;
-  const text = main?.map(stateText).find(Boolean) ?? (blocker ? `Init:${blockerText(pod, blocker, passed.length)}` : podText(pod));
+  const counted = main ? reached.filter(isOfSidecar).concat(main) : reached;
+  const up = main?.reduce(countIfUp, 0) ?? 0;
+  const troubled = main?.find(stateText);
+  const text = (troubled && stateText(troubled)) ?? (blocker ? `Init:${blockerText(pod, blocker, passed.length)}` : podText(pod));
   return {
     reason: deletionText(pod) ?? (main && text === 'Completed' ? completionText(pod, main, up > 0) : text),
     ready: up + passed.filter((status) => status.ready && !hasSucceeded(status)).length,
     total: (pod.spec?.containers?.length ?? 0) + sidecars.length,
-    restarts,
-    lastRestart,
+    restarts: counted.reduce(addRestarts, 0),
+    lastRestart: counted.reduce(laterRestart, ''),
   };
 }
 

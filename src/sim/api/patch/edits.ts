@@ -74,11 +74,11 @@ export function readOrder(order: List, patch: List, key: string): readonly (Json
   if (stray >= 0) throw new PatchError(500, `value for key ${stray} is not a map`);
   const identities = order.map((entry) => identityOf(entry, key));
   let from = 0;
-  for (const item of order.length > 0 ? patch : []) {
-    if (hasAction(item)) continue;
+  patch.forEach((item) => {
+    if (order.length === 0 || hasAction(item)) return;
     from = identities.indexOf(requireIdentity(item, key), from) + 1;
     if (from === 0)
       throw new PatchError(500, `The order in patch list:\n${goValue(patch)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`);
-  }
+  });
   return identities;
 }

@@ -51,11 +51,15 @@ export function without(value: Json, isUnwanted: Unwanted): Json {
 }
 
 function contains(value: Json, isUnwanted: Unwanted): boolean {
-  if (Array.isArray(value)) return value.some((item: Json) => isUnwanted(item, false) || contains(item, isUnwanted));
+  if (Array.isArray(value)) return listContains(value, isUnwanted);
   if (!isObject(value)) return false;
   for (const key in value) {
     const member = value[key];
     if (member === undefined || isUnwanted(member, true) || contains(member, isUnwanted)) return true;
   }
   return false;
+}
+
+function listContains(list: readonly Json[], isUnwanted: Unwanted): boolean {
+  return list.some((item) => isUnwanted(item, false) || contains(item, isUnwanted));
 }

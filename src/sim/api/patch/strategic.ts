@@ -18,7 +18,10 @@ export function applyStrategicMergePatch(document: JsonObject, patch: Json, sche
 }
 
 function patchedObject(object: JsonObject, patch: JsonObject, schema: Schema | undefined): JsonObject {
-  if (setsOnlyScalars(patch)) return withScalars(object, patch);
+  return setsOnlyScalars(patch) ? withScalars(object, patch) : editedObject(object, patch, schema);
+}
+
+function editedObject(object: JsonObject, patch: JsonObject, schema: Schema | undefined): JsonObject {
   const action = readAction(patch, 'object');
   if (action) {
     const { $patch: _, ...replacement } = patch;
@@ -27,13 +30,17 @@ function patchedObject(object: JsonObject, patch: JsonObject, schema: Schema | u
   const edits = readEdits(patch);
   const retained = readRetained(patch, edits);
   let result = retained ? onlyMembers(object, (name) => retained.includes(name)) : object;
-  for (const [name, edit] of edits) {
+  edits.forEach((edit, name) => {
     const before = memberOf(result, name);
     const after = edited(before, edit, rulesFor(schema, name));
-    if (after === before) continue;
-    if (result === object || after === undefined) result = onlyMembers(result, (other) => other !== name || after !== undefined);
-    if (after !== undefined) setMember(result, name, after);
-  }
+    if (after === before) return;
+    if (after === undefined) {
+      result = withoutMember(result, name);
+      return;
+    }
+    if (result === object) result = onlyMembers(object, () => true);
+    setMember(result, name, after);
+  });
   return result;
 }
 
@@ -57,9 +64,13 @@ function onlyMembers(object: JsonObject, stays: (name: string) => boolean): Json
   return copy;
 }
 
+const withoutMember = (object: JsonObject, name: string): JsonObject => onlyMembers(object, (other) => other !== name);
+
+const withoutItems = (list: List, dropped: List): List => list.filter((item) => !dropped.includes(item));
+
 /** A member after its edit; undefined if it is absent. */
 function edited(before: Json | undefined, { value, dropped, order }: Edit, rules: Rules): Json | undefined {
-  const current = dropped && isList(before) ? before.filter((item) => !dropped.includes(item)) : before;
+  const current = dropped && isList(before) ? withoutItems(before, dropped) : before;
   if (order) {
     const items = value === undefined ? [] : requireList(value);
     const identities = readOrder(order, items, rules.patchMergeKey);
@@ -81,35 +92,33 @@ function patchedList(list: List, patch: List, rules: Rules, order?: readonly Ide
   requireMergeable(list, patch, rules);
   const key = rules.patchMergeKey;
   const itemsThat = (action: ReturnType<typeof readAction>): List => patch.filter((item) => readAction(item, 'item') === action);
-  const ordinary = itemsThat(undefined);
-  const hasActions = ordinary.length < patch.length;
+  const hasActions = patch.some(hasAction);
+  const ordinary = hasActions ? itemsThat(undefined) : patch;
   const deleted = hasActions ? itemsThat('delete').map((item) => requireIdentity(item, key)) : [];
   const named = ordinary.map((item) => requireIdentity(item, key));
   if (hasActions && itemsThat('replace').length > 0) return ordinary;
 
   const groups = new Map<Identity, Json[]>();
-  for (const item of list) {
+  list.forEach((item) => {
     const identity = identityOf(item, key);
     const group = groups.get(identity);
     if (!group) groups.set(identity, [item]);
     else if (isObject(item)) group.push(item);
-  }
+  });
   for (const identity of deleted) groups.delete(identity);
   const keptCount = groups.size;
-  for (const item of ordinary) {
+  ordinary.forEach((item) => {
     const identity = identityOf(item, key);
     const group = groups.get(identity);
     if (!group) groups.set(identity, [item]);
     else if (isObject(group[0]) && isObject(item)) group[0] = patchedObject(group[0], item, rules.schema?.items);
-  }
+  });
   const identities = [...groups.keys()];
   if (!jsonEqual(identities, order)) {
     const placeOf = placement(identities.slice(0, keptCount), order ?? withoutRepeats(named, identities));
     identities.sort((a, b) => placeOf(a) - placeOf(b));
   }
-  const result: Json[] = [];
-  for (const identity of identities) for (const item of groups.get(identity) ?? []) result.push(item);
-  return result;
+  return identities.flatMap((identity) => groups.get(identity) ?? []);
 }
 
 /** A patch that names an item twice allows several orders. The present order stays if it is one of them. */

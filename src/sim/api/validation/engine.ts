@@ -116,8 +116,9 @@ export function sequence<T, C, P>(checks: readonly Check<T, C, P>[], untilError 
   return wrapping(checks, (value, at) => {
     const { list } = at.errors;
     const before = list.length;
-    for (const check of value === undefined ? forAbsent : checks) {
-      check(value, at);
+    const due = value === undefined ? forAbsent : checks;
+    for (let i = 0; i < due.length; i++) {
+      due[i]?.(value, at);
       if (untilError && list.length > before) return;
     }
   });

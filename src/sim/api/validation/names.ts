@@ -11,11 +11,11 @@ type Demand = readonly [holds: (text: string) => boolean, message: string | ((te
 const valid: readonly string[] = [];
 
 export function textFormat(...demands: readonly Demand[]): TextRule {
+  const tests = demands.map(([holds]) => holds);
   return (text) => {
-    let messages = valid;
-    for (const [holds, message] of demands)
-      if (!holds(text)) messages = [...messages, typeof message === 'string' ? message : message(text)];
-    return messages;
+    if (tests.every((holds) => holds(text))) return valid;
+    const failed = demands.filter(([holds]) => !holds(text));
+    return failed.map(([, message]) => (typeof message === 'string' ? message : message(text)));
   };
 }
 

@@ -184,7 +184,8 @@ export function exactlyOne<T extends object, C, P>(
   const extra = compile<unknown, C, T>(verdicts.extra);
   return (object, at) => {
     let found = false;
-    for (const { name, check } of rows) {
+    for (let i = 0; i < rows.length; i++) {
+      const { name, check } = rows[i] as (typeof rows)[number];
       const value = object[name as keyof T];
       if (value === undefined) continue;
       (found ? extra : check)(value, at.below(name, at.old?.[name as keyof T], object));

@@ -28,8 +28,9 @@ function fromClass(pod: Pod, attributes: Attributes): Decided {
     : defaultClass(attributes);
   const decided = { priority: found?.value ?? 0, preemptionPolicy: found?.preemptionPolicy ?? 'PreemptLowerPriority' };
   for (const [field, words] of DECIDED) {
-    const [given = decided[field], computed] = [pod.spec?.[field], decided[field]];
-    if (given !== computed)
+    const given = pod.spec?.[field];
+    const computed = decided[field];
+    if (given !== undefined && given !== computed)
       forbid(
         attributes,
         pod,

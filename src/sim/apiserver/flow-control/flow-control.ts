@@ -75,8 +75,8 @@ export class FlowControl {
 
   /** Returns the first matching schema. Falls back to catch-all, even for users who are in neither of its groups. */
   classify({ user, request }: Call): Classification {
-    for (const { rule, classification } of candidatesFor(user, this.classifications))
-      if (matchesRequest(rule, request)) return classification;
+    const matching = candidatesFor(user, this.classifications).find(({ rule }) => matchesRequest(rule, request));
+    if (matching) return matching.classification;
     const fallback = this.classifications.find(({ flowSchema }) => flowSchema === 'catch-all');
     assert(fallback !== undefined, 'flow control is not configured');
     return fallback;

@@ -41,14 +41,16 @@ function isSubject({ user, group, serviceAccount }: FlowcontrolSubject, { name, 
 const includesOrWildcard = (list: readonly string[], name: string): boolean => list[0] === '*' || list.includes(name);
 
 function coversResource(rules: readonly ResourcePolicyRule[], request: ApiRequest): boolean {
+  for (let i = 0; i < rules.length; i++) if (ruleCovers(rules[i] as ResourcePolicyRule, request)) return true;
+  return false;
+}
+
+function ruleCovers(rule: ResourcePolicyRule, request: ApiRequest): boolean {
   const { verb, group, resource, subresource } = request;
   const namespace = namespaceOf(request);
-  for (const rule of rules) {
-    const isInScope = namespace === '' ? rule.clusterScope : includesOrWildcard(rule.namespaces ?? NONE, namespace);
-    if (!isInScope || !includesOrWildcard(rule.verbs, verb) || !includesOrWildcard(rule.apiGroups, group)) continue;
-    if (rule.resources[0] === '*' || rule.resources.includes(subresource === '' ? resource : `${resource}/${subresource}`)) return true;
-  }
-  return false;
+  const isInScope = namespace === '' ? rule.clusterScope : includesOrWildcard(rule.namespaces ?? NONE, namespace);
+  if (!isInScope || !includesOrWildcard(rule.verbs, verb) || !includesOrWildcard(rule.apiGroups, group)) return false;
+  return rule.resources[0] === '*' || rule.resources.includes(subresource === '' ? resource : `${resource}/${subresource}`);
 }
 
 /** Unlike in RBAC, a URL covers everything below it even without a star. */

@@ -19,12 +19,12 @@ export function mutatingAdmission(object: ApiObject, attributes: Attributes): Ap
   }
   if (plugins.some(({ asksAgain, name }) => asksAgain && steps.some(({ plugin }) => plugin === name)))
     changed = runPlugins(plugins, changed, { ...attributes, again: true }, steps);
-  const names = new Set(steps.map(({ plugin }) => plugin));
+  const names = steps.map(({ plugin }) => plugin).filter((name, index, all) => all.indexOf(name) === index);
   record(call, {
     stage: 'mutatingAdmission',
     outcome: 'changed',
     code: 'mutated',
-    params: { plugins: [...names].join(', ') },
+    params: { plugins: names.join(', ') },
     object: changed,
     // Per-plugin results are only for display, so they are not kept for every request.
     ...(attributes.ctx.detail && { steps }),
@@ -34,10 +34,10 @@ export function mutatingAdmission(object: ApiObject, attributes: Attributes): Ap
 
 function runPlugins(plugins: readonly AdmissionPlugin[], object: ApiObject, attributes: Attributes, steps: MutationStep[]): ApiObject {
   let changed = object;
-  for (const plugin of plugins) {
+  plugins.forEach((plugin) => {
     const next = plugin.admit?.(changed, attributes) ?? changed;
     if (next !== changed) steps.push({ plugin: plugin.name, object: next });
     changed = next;
-  }
+  });
   return changed;
 }

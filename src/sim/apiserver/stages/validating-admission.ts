@@ -10,6 +10,6 @@ const ADMITTED: StageOutcome = { stage: 'validatingAdmission', outcome: 'passed'
 export function validatingAdmission(object: ApiObject | undefined, attributes: Attributes): void {
   const { call } = attributes;
   call.stage = 'validatingAdmission';
-  for (const plugin of validatingFor(attributes)) plugin.validate?.(object, attributes);
+  validatingFor(attributes).forEach((plugin) => plugin.validate?.(object, attributes));
   record(call, ADMITTED);
 }

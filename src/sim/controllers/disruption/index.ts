@@ -79,12 +79,10 @@ function budgetOf(key: string, scope: Scope): PodDisruptionBudget | undefined {
 }
 
 function budgetsOf(pod: Pod, scope: Scope): readonly PodDisruptionBudget[] {
-  const found: PodDisruptionBudget[] = [];
-  for (const object of scope.informer('poddisruptionbudgets').byIndex('namespace', pod.metadata.namespace ?? '')) {
-    const budget = object as PodDisruptionBudget;
-    if (matchesLabelSelector(budget.spec?.selector, pod.metadata.labels)) found.push(budget);
-  }
-  return found;
+  const budgets = scope
+    .informer('poddisruptionbudgets')
+    .byIndex('namespace', pod.metadata.namespace ?? '') as readonly PodDisruptionBudget[];
+  return budgets.filter(({ spec }) => matchesLabelSelector(spec?.selector, pod.metadata.labels));
 }
 
 function multipleBudgetWarnings(pod: Pod, scope: Scope): readonly EventDraft[] {

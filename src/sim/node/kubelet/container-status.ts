@@ -71,8 +71,9 @@ export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly li
     fsGroup,
     supplementalGroups = [],
   } = { ...pod.spec?.securityContext, ...spec.securityContext };
+  if (uid === 0 && gid === 0 && fsGroup === undefined && supplementalGroups.length === 0) return ROOT;
   const groups = [gid, ...(fsGroup === undefined ? [] : [fsGroup]), ...supplementalGroups];
-  return uid === 0 && gid === 0 && groups.length === 1 ? ROOT : { linux: { uid, gid, supplementalGroups: [...new Set(groups)] } };
+  return { linux: { uid, gid, supplementalGroups: [...new Set(groups)] } };
 }
 
 /** Builds the status of a container that exists in the runtime. */

@@ -3,9 +3,13 @@ export function sameJson(a: unknown, b: unknown): boolean {
   if (a === b || (isAbsent(a) && isAbsent(b))) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) || Array.isArray(b)) {
-    return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => sameJson(item, b[i]));
+    return Array.isArray(a) && Array.isArray(b) && sameElements(a, b);
   }
   return sameMembers(a, b) && !hasMore(b, a);
+}
+
+function sameElements(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((item, i) => sameJson(item, b[i]));
 }
 
 function sameMembers(a: object, b: object): boolean {

@@ -33,7 +33,8 @@ function withResources<T extends Container | PodSpec>(of: T, resources: Resource
 
 /** Returns the pod with the resources of `allocated`, or the same object if they already match (UpdatePodFromAllocation). */
 export function withAllocation(pod: Pod, allocated: Pod): Pod {
-  const [spec, given] = [pod.spec, allocated.spec];
+  const { spec } = pod;
+  const given = allocated.spec;
   if (!spec || !given || spec === given) return pod;
   const keep = (asked: readonly Container[] = [], had: readonly Container[] = []): readonly Container[] =>
     asked.map((container, i) =>

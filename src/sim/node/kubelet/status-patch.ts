@@ -37,11 +37,11 @@ function changedCondition(old: AnyCondition | undefined, next: AnyCondition): Js
 function changedConditions(old: readonly AnyCondition[] | undefined, next: readonly AnyCondition[] | undefined): JsonObject[] | undefined {
   if (old === next || !next) return undefined;
   const changed: JsonObject[] = [];
-  for (const condition of next) {
+  next.forEach((condition) => {
     const before = findCondition<AnyCondition>(old, condition.type);
     const change = before === condition ? undefined : changedCondition(before, condition);
     if (change) changed.push(change);
-  }
+  });
   for (const type of RESIZE_CONDITIONS)
     if (findCondition<AnyCondition>(old, type) && !findCondition<AnyCondition>(next, type)) changed.push({ $patch: 'delete', type });
   // The list is retained with its message, so copy it to drop the array's 16 spare slots.

@@ -277,28 +277,27 @@ export class Cycle implements PostFilterContext {
 
   private activateFilters(): void {
     const filters: ActiveFilter[] = [];
-    let areNodeLocal = true;
-    for (const { plugin, index } of this.framework.filter) {
+    this.framework.filter.forEach(({ plugin, index }) => {
       // A profile may enable Filter without PreFilter: then Filter computes what it needs itself.
       if (plugin.preFilter !== undefined && !this.preFiltersRun.has(plugin.name)) {
         const result = plugin.preFilter(this.handle, this.pod);
         this.states[index] = result.state;
         if (result.status?.code === 'Skip') this.skipped.add(plugin);
       }
-      if (this.skipped.has(plugin) || (!this.detail && plugin.passesEveryNode?.(this.handle, this.pod))) continue;
+      if (this.skipped.has(plugin) || (!this.detail && plugin.passesEveryNode?.(this.handle, this.pod))) return;
       filters.push({ plugin, state: this.states[index] });
-      areNodeLocal &&= plugin.nodeLocal === true;
-    }
+    });
     this.filters = filters;
     // Container statuses can affect the result, so a pod that has them cannot share the cache for its spec.
     if (!this.detail && this.pod.pod.status?.containerStatuses === undefined) {
       const memo = this.handle.cache.memo(schedulingPart(this.pod.pod.spec), this.framework);
-      if (areNodeLocal) this.memo = memo;
+      if (filters.every(({ plugin }) => plugin.nodeLocal === true)) this.memo = memo;
       this.scoreMemos = memo.scores;
       this.isRepeatedSpec = memo.pods > 1;
     }
-    for (const { plugin, index } of this.framework.preFilter)
+    this.framework.preFilter.forEach(({ plugin, index }) => {
       if (plugin.addPod !== undefined && !this.skipped.has(plugin)) this.extensions.push({ plugin, state: this.states[index] });
+    });
   }
 
   private recordPreFilter(plugin: string, answer: Status | undefined, nodes: ReadonlySet<string> | undefined): void {

@@ -11,7 +11,7 @@ const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** Lists the statuses of a pod's containers in the order in which they start. */
 export function containerStatuses({ status }: Pod): readonly ContainerStatus[] {
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? []), ...(status?.ephemeralContainerStatuses ?? [])];
+  return (status?.initContainerStatuses ?? []).concat(status?.containerStatuses ?? [], status?.ephemeralContainerStatuses ?? []);
 }
 
 /** Reads the log of a container instance from its node, or returns the reason why it is unavailable. */

@@ -144,8 +144,8 @@ function lastPullFailed(cluster: ClusterReader, pod: Pod, image: string): boolea
 }
 
 function specOf({ spec }: Pod, container: string): Pick<NonNullable<Pod['spec']>['containers'][number], 'image' | 'resources'> | undefined {
-  const { initContainers = [], containers = [], ephemeralContainers = [] } = spec ?? {};
-  return [...initContainers, ...containers, ...ephemeralContainers].find(({ name }) => name === container);
+  const isNamed = ({ name }: { readonly name: string }): boolean => name === container;
+  return spec?.initContainers?.find(isNamed) ?? spec?.containers?.find(isNamed) ?? spec?.ephemeralContainers?.find(isNamed);
 }
 
 function imageProblem({ kernel }: ClusterReader, image: string): Problem {

@@ -15,7 +15,12 @@ type Test = (request: Attributes, node: string, server: Server) => boolean;
 /** Gives the reason for a refusal, or undefined if the request meets it. */
 type Requirement = (request: Attributes, node: string, server: Server) => string | undefined;
 /** The requests that a case covers, and what they must meet. */
-type Case = readonly [covers: Test, ...requirements: Requirement[]];
+interface Case {
+  readonly covers: Test;
+  readonly requirements: readonly Requirement[];
+}
+
+const on = (covers: Test, ...requirements: Requirement[]): Case => ({ covers, requirements });
 
 function needs(test: Test, reason: string): Requirement {
   return (request, node, server) => (test(request, node, server) ? undefined : reason);
@@ -92,46 +97,62 @@ const GETTING = [needs(is(['get']), 'can only get individual resources of this t
 const POLICY = new Map<string, readonly Case[]>(
   Object.entries<readonly Case[]>({
     pods: [
-      [is(CHANGE, 'status')],
-      [is(['create', 'delete'], '')],
-      [is(['create'], 'eviction')],
-      [is(['get'], ''), ownPod],
-      [listsOwnPods],
-      [isPodListing, needs(({ name }) => name !== '', 'can only list/watch pods with spec.nodeName field selector'), ownPod],
+      on(is(CHANGE, 'status')),
+      on(is(['create', 'delete'], '')),
+      on(is(['create'], 'eviction')),
+      on(is(['get'], ''), ownPod),
+      on(listsOwnPods),
+      on(
+        isPodListing,
+        needs(({ name }) => name !== '', 'can only list/watch pods with spec.nodeName field selector'),
+        ownPod,
+      ),
     ],
-    nodes: [[is(CHANGE, 'status')], [is(['create', ...CHANGE], '')], [is(READ, ''), ownNode]],
-    secrets: [[always, ...READING, usedByPod(({ spec }, name) => spec && secretsOf(spec).has(name))]],
-    configmaps: [[always, ...READING, usedByPod(({ spec }, name) => spec && configMapsOf(spec).has(name))]],
+    nodes: [on(is(CHANGE, 'status')), on(is(['create', ...CHANGE], '')), on(is(READ, ''), ownNode)],
+    secrets: [
+      on(
+        always,
+        ...READING,
+        usedByPod(({ spec }, name) => spec && secretsOf(spec).has(name)),
+      ),
+    ],
+    configmaps: [
+      on(
+        always,
+        ...READING,
+        usedByPod(({ spec }, name) => spec && configMapsOf(spec).has(name)),
+      ),
+    ],
     persistentvolumeclaims: [
-      [({ subresource }) => subresource === 'status', needs(is(CHANGE), 'can only get/update/patch this type'), usedClaim],
-      [always, ...GETTING, usedClaim],
+      on(({ subresource }) => subresource === 'status', needs(is(CHANGE), 'can only get/update/patch this type'), usedClaim),
+      on(always, ...GETTING, usedClaim),
     ],
-    persistentvolumes: [[always, ...GETTING, related(isUsedVolume)]],
-    'volumeattachments.storage.k8s.io': [[always, ...GETTING, related(isOwnAttachment)]],
+    persistentvolumes: [on(always, ...GETTING, related(isUsedVolume))],
+    'volumeattachments.storage.k8s.io': [on(always, ...GETTING, related(isOwnAttachment))],
     serviceaccounts: [
-      [is(['get'], ''), usedAccount],
-      [
+      on(is(['get'], ''), usedAccount),
+      on(
         always,
         needs(({ verb, name }) => verb === 'create' && name !== '', 'can only create tokens for individual service accounts'),
         needs(is(['create'], 'token'), 'can only create token subresource of serviceaccount'),
         usedAccount,
-      ],
+      ),
     ],
     'leases.coordination.k8s.io': [
-      [
+      on(
         always,
         needs(isSingleVerb, 'can only get, create, update, patch, or delete a node lease'),
         needs(({ namespace }) => namespace === 'kube-node-lease', 'can only access leases in the "kube-node-lease" system namespace'),
         needs(isOwn, 'can only access node lease with the same name as the requesting node'),
-      ],
+      ),
     ],
     'csinodes.storage.k8s.io': [
-      [
+      on(
         always,
         needs(isSingleVerb, 'can only get, create, update, patch, or delete a CSINode'),
         needs(isWhole, 'cannot authorize CSINode subresources'),
         needs(isOwn, 'can only access CSINode with the same name as the requesting node'),
-      ],
+      ),
     ],
   }),
 );
@@ -140,7 +161,7 @@ const bootstrapRules = memoize(
   (role: string) => bootstrapObjects().clusterRoles.find(({ metadata }) => metadata.name === role)?.rules ?? [],
 );
 const isInNodeRole: Test = (request) => bootstrapRules('system:node').some((rule) => ruleAllows(rule, request));
-const OTHER_RESOURCES: readonly Case[] = [[isInNodeRole]];
+const OTHER_RESOURCES: readonly Case[] = [on(isInNodeRole)];
 
 const USER_PREFIX = 'system:node:';
 const ALLOWED: Decision = { allowed: true, authorizer: 'Node', reason: 'Node: own objects of a node' };
@@ -151,10 +172,10 @@ export function nodeDecision(server: Server, request: Attributes): Decision | un
   const { user, resource, group } = request;
   if (!user.name.startsWith(USER_PREFIX) || !user.groups.includes('system:nodes')) return undefined;
   const node = user.name.slice(USER_PREFIX.length);
-  const found = (POLICY.get(qualifiedName(resource, group)) ?? OTHER_RESOURCES).find(([covers]) => covers(request, node, server));
+  const cases = POLICY.get(qualifiedName(resource, group)) ?? OTHER_RESOURCES;
+  const found = cases.find(({ covers }) => covers(request, node, server));
   if (!found) return refused('');
-  const [, ...requirements] = found;
-  for (const requirement of requirements) {
+  for (const requirement of found.requirements) {
     const reason = requirement(request, node, server);
     if (reason !== undefined) return refused(reason);
   }

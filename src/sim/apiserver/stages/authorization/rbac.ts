@@ -118,9 +118,7 @@ function grantsOf(server: Server): Index {
 
 /** The sum of the change counters. Each only increases, so any change alters the sum. */
 function changesOf(sources: readonly WatchCache[]): number {
-  let changes = 0;
-  for (const source of sources) changes += source.changes;
-  return changes;
+  return sources.reduce((sum, { changes }) => sum + changes, 0);
 }
 
 function listAll(cache: WatchCache): ReturnType<WatchCache['list']> {
