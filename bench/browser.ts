@@ -22,12 +22,20 @@ export async function launchBrowser(): Promise<Browser> {
 export async function withBrowser<T>(work: (browser: Browser, url: string) => Promise<T>): Promise<T> {
   const builtMs = statSync(`${OUT_DIR}/index.html`, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (builtMs < Number(process.env[RUN_START] ?? Infinity)) await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
-  const server = await preview({ logLevel: 'error', build: { outDir: OUT_DIR }, preview: { host: '127.0.0.1', port: 0 } });
   const browser = await launchBrowser();
   try {
-    return await work(browser, server.resolvedUrls?.local[0] ?? '');
+    return await withSite(OUT_DIR, (url) => work(browser, url));
   } finally {
     await browser.close();
+  }
+}
+
+/** Serves the folder of a build while `work` runs. */
+export async function withSite<T>(site: string, work: (url: string) => Promise<T>): Promise<T> {
+  const server = await preview({ logLevel: 'error', build: { outDir: site }, preview: { host: '127.0.0.1', port: 0 } });
+  try {
+    return await work(server.resolvedUrls?.local[0] ?? '');
+  } finally {
     await server.close();
   }
 }

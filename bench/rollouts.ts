@@ -1,6 +1,7 @@
 // Measures rollouts in the page's own worker in Chromium, with history and the story on.
 import { readdirSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
+import { build } from 'esbuild';
 import type { Command, Reply, SavedSession, WorldConfig } from '../src/protocol/index.ts';
 import { RAISED_RATE_LIMITS, configOf } from '../src/state/config.ts';
 import { OUT_DIR, withBrowser } from './browser.ts';
@@ -13,6 +14,7 @@ const FIRST_RUNS = 3;
 const WARM_UP_RUNS = 10;
 const WARM_RUNS = 3;
 const STEPS_BACK = 10;
+const PEER_SCRIPT = 'peer.js';
 
 export const createDeployment = (replicas: number): readonly string[] =>
   `create deployment web --image=registry.k8s.io/pause:3.10 --replicas=${replicas}`.split(' ');
@@ -22,19 +24,20 @@ export function largeConfig(nodes: number): WorldConfig {
   return { ...config, options: { ...config.options, ...RAISED_RATE_LIMITS } };
 }
 
-export function openSimulator(browser: Browser, url: string): Promise<Page> {
-  const script = readdirSync(`${OUT_DIR}/assets`).find((name) => /^worker-.*\.js$/.test(name));
+/** Starts the worker of the build in the folder `site`, which is served at `url`. */
+export function openSimulator(browser: Browser, url: string, site = OUT_DIR): Promise<Page> {
+  const script = readdirSync(`${site}/assets`).find((name) => /^worker-.*\.js$/.test(name));
   return openWorker(browser, url, `assets/${script}`);
 }
 
-function send(page: Page, command: Command): Promise<void> {
+export function send(page: Page, command: Command): Promise<void> {
   return page.evaluate(async (text) => {
     const reply = (await askWorker(JSON.parse(text))) as Reply;
     if (reply.type === 'failure') throw new Error(reply.detail);
   }, JSON.stringify(command));
 }
 
-async function save(page: Page): Promise<SavedSession> {
+export async function save(page: Page): Promise<SavedSession> {
   return ((await page.evaluate(() => askWorker({ type: 'save' }))) as Extract<Reply, { readonly type: 'saved' }>).session;
 }
 
@@ -60,13 +63,30 @@ async function playStory(replicas: number): Promise<void> {
   }
 }
 
-/** Opens a new cluster, and returns the worker's CPU seconds from creating a Deployment to the story's outcome. */
-async function rollOut(browser: Browser, page: Page, config: WorldConfig, replicas: number): Promise<number> {
+/** Creates a Deployment in the open cluster, and plays its story to the outcome. */
+export async function rollOut(page: Page, replicas: number): Promise<void> {
+  await send(page, { type: 'input', input: { type: 'kubectl', args: createDeployment(replicas), files: [] } });
+  await page.evaluate(playStory, replicas);
+}
+
+/** Opens a new cluster, and returns the worker's CPU seconds for a rollout. */
+async function rolloutSeconds(browser: Browser, page: Page, config: WorldConfig, replicas: number): Promise<number> {
   await send(page, { type: 'open', config, session: undefined });
-  return workerCpuSeconds(browser, async () => {
-    await send(page, { type: 'input', input: { type: 'kubectl', args: createDeployment(replicas), files: [] } });
-    await page.evaluate(playStory, replicas);
-  });
+  return workerCpuSeconds(browser, () => rollOut(page, replicas));
+}
+
+/** Returns the CPU seconds of the same rollout in the peer, in a new worker. */
+async function peerSeconds(browser: Browser, url: string): Promise<number> {
+  const page = await openWorker(browser, url, PEER_SCRIPT);
+  await page.evaluate(() => askWorker('boot'));
+  const seconds = await workerCpuSeconds(browser, () => page.evaluate(() => askWorker('rollOut')));
+  await page.close();
+  return seconds;
+}
+
+async function bundlePeer(): Promise<void> {
+  const options = { bundle: true, minify: true, format: 'esm', platform: 'browser', logLevel: 'error' } as const;
+  await build({ ...options, entryPoints: ['bench/peer-worker.ts'], outfile: `${OUT_DIR}/${PEER_SCRIPT}` });
 }
 
 const seconds = (name: string, value: number): Reading['further'][number] => ({ name, value, unit: 's CPU', better: 'lower' });
@@ -74,9 +94,14 @@ const seconds = (name: string, value: number): Reading['further'][number] => ({ 
 async function rolloutsInNewWorker(browser: Browser, url: string, count: number): Promise<readonly number[]> {
   const page = await openSimulator(browser, url);
   const runs: number[] = [];
-  for (let run = 0; run < count; run++) runs.push(await rollOut(browser, page, configOf(3), 300));
+  for (let run = 0; run < count; run++) runs.push(await rolloutSeconds(browser, page, configOf(3), 300));
   await page.close();
   return runs;
+}
+
+async function warmSeconds(browser: Browser, url: string): Promise<number> {
+  const runs = await rolloutsInNewWorker(browser, url, WARM_UP_RUNS + WARM_RUNS);
+  return median(runs.slice(WARM_UP_RUNS));
 }
 
 /** Measures 300 replicas on 3 nodes: a worker's first rollout, and a rollout after ten warm-ups. */
@@ -84,8 +109,34 @@ export function smallRollout(): Promise<Reading> {
   return withBrowser(async (browser, url) => {
     const firsts: number[] = [];
     for (let run = 0; run < FIRST_RUNS; run++) firsts.push(...(await rolloutsInNewWorker(browser, url, 1)));
-    const warm = median((await rolloutsInNewWorker(browser, url, WARM_UP_RUNS + WARM_RUNS)).slice(WARM_UP_RUNS));
+    const warm = await warmSeconds(browser, url);
     return { value: median(firsts), further: [seconds('rollout: 300 replicas on 3 nodes, warm', warm)] };
+  });
+}
+
+/** Compares the same two rollouts with the peer's first. The two simulators take turns in one browser. */
+export function againstPeer(): Promise<Reading> {
+  return withBrowser(async (browser, url) => {
+    await bundlePeer();
+    const peers: number[] = [];
+    const firsts: number[] = [];
+    for (let run = 0; run < FIRST_RUNS; run++) {
+      peers.push(await peerSeconds(browser, url));
+      firsts.push(...(await rolloutsInNewWorker(browser, url, 1)));
+    }
+    const peer = median(peers);
+    const warm = await warmSeconds(browser, url);
+    const further: Reading['further'] = [
+      {
+        name: 'rollout: the same after ten warm-ups, against the peer’s first',
+        value: peer / warm,
+        unit: '×',
+        limit: 40,
+        better: 'higher',
+      },
+      seconds('rollout: 300 replicas on 3 nodes in @ngrok/webernetes 0.3.5', peer),
+    ];
+    return { value: peer / median(firsts), further };
   });
 }
 
@@ -102,10 +153,10 @@ async function stepBackShare(browser: Browser, page: Page, config: WorldConfig):
 export function costAtScale(): Promise<Reading> {
   return withBrowser(async (browser, url) => {
     const smallPage = await openSimulator(browser, url);
-    const small = await rollOut(browser, smallPage, largeConfig(100), 1_000);
+    const small = await rolloutSeconds(browser, smallPage, largeConfig(100), 1_000);
     await smallPage.close();
     const page = await openSimulator(browser, url);
-    const large = await rollOut(browser, page, largeConfig(1_000), 10_000);
+    const large = await rolloutSeconds(browser, page, largeConfig(1_000), 10_000);
     const share = await stepBackShare(browser, page, largeConfig(1_000));
     const further: Reading['further'] = [
       { name: 'scale: a step back at 10,000 pods, against a replay', value: share, unit: '×', limit: 0.01, better: 'lower' },

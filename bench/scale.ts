@@ -11,6 +11,19 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./rollouts.ts')).smallRollout(),
   },
   {
+    name: 'rollout: times faster than @ngrok/webernetes 0.3.5, first rollout',
+    unit: '×',
+    limit: 15,
+    better: 'higher',
+    run: async () => (await import('./rollouts.ts')).againstPeer(),
+  },
+  {
+    name: 'rollout: bytes allocated for each pod',
+    unit: 'KiB',
+    better: 'lower',
+    run: async () => (await import('./allocation.ts')).allocationPerPod(),
+  },
+  {
     name: 'scale: cost per pod at 10,000 pods against 1,000',
     unit: '×',
     limit: 1.3,
