@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 /** The environment variable that tells a benchmark's process when the run began, in ms since the epoch. */
 export const RUN_START = 'BENCH_START_MS';
 
-/** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in main.ts. */
+/** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in benchmarks.ts. */
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;

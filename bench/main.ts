@@ -5,18 +5,10 @@
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
-import { benchmarks as dashboard } from './dashboard.ts';
-import { benchmarks as diagnosis } from './diagnosis.ts';
+import { BENCHMARKS } from './benchmarks.ts';
 import { checkLimit, formatMarkdown, formatTable, measureInProcess, measureInChild } from './lib.ts';
 import type { Benchmark, Threshold } from './lib.ts';
-import { benchmarks as page } from './page.ts';
-import { benchmarks as realCluster } from './real-cluster.ts';
-import { benchmarks as scale } from './scale.ts';
-import { benchmarks as scheduler } from './scheduler.ts';
-import { benchmarks as traffic } from './traffic.ts';
-
-/** All benchmark modules. Add new ones here. */
-const BENCHMARKS: readonly Benchmark[] = [...scale, ...page, ...traffic, ...dashboard, ...diagnosis, ...realCluster, ...scheduler];
+import { select } from './selection.ts';
 
 const OUT_DIR = '.cache/bench/code';
 
@@ -82,11 +74,9 @@ async function main(): Promise<void> {
     process.stdout.write(text, () => process.exit(0));
     return;
   }
-  const pattern = new RegExp(args.only, 'i');
-  const wanted = BENCHMARKS.filter(({ name, isOptional }) => (args.only === '' ? !isOptional : pattern.test(name)));
+  const { wanted, notes } = select(BENCHMARKS, args.only);
+  for (const note of notes) console.error(note);
   if (wanted.length === 0) {
-    console.error(`No benchmark matches "${args.only}". If an earlier release had it, it has been renamed or removed. There are:`);
-    for (const { name } of BENCHMARKS) console.error(`  ${name}`);
     process.exitCode = 1;
     return;
   }
@@ -97,4 +87,11 @@ async function main(): Promise<void> {
   console.log(args.json ? JSON.stringify(results) : format(results, better));
 }
 
-await main();
+try {
+  await main();
+} catch (error) {
+  const isBadArgument = error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS');
+  if (!isBadArgument) throw error;
+  console.error(`${error.message}\nThe options are --only PATTERN, --json and --markdown.`);
+  process.exitCode = 1;
+}

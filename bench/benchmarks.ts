@@ -1,0 +1,11 @@
+import { benchmarks as dashboard } from './dashboard.ts';
+import { benchmarks as diagnosis } from './diagnosis.ts';
+import type { Benchmark } from './lib.ts';
+import { benchmarks as page } from './page.ts';
+import { benchmarks as realCluster } from './real-cluster.ts';
+import { benchmarks as scale } from './scale.ts';
+import { benchmarks as scheduler } from './scheduler.ts';
+import { benchmarks as traffic } from './traffic.ts';
+
+/** All benchmark modules. Add new ones here. */
+export const BENCHMARKS: readonly Benchmark[] = [...scale, ...page, ...traffic, ...dashboard, ...diagnosis, ...realCluster, ...scheduler];
