@@ -18,6 +18,7 @@ import { attachPod, nodeNamespace, podBlockOf, podNamespace } from './network/po
 import type { NetworkPeer } from './network/pod-networks.ts';
 import { hasBareMachines } from '../../base/bare-machines.ts';
 import { SequentialRandom } from '../../base/compat/sequential-random.ts';
+import { dialResponse } from '../wire/network.ts';
 
 /** The runtime executes the plugins as programs, so process startup dominates their latency. */
 const ADD_US = 50_000;
@@ -153,8 +154,7 @@ function withoutPodNetwork({ devices, routes }: NetworkNamespace): NetworkNamesp
 }
 
 function sendListing({ nodeName }: CniState, requestId: number, namespace: NetworkNamespace, ctx: Context): void {
-  const result = { outcome: 'answered', text: JSON.stringify(namespace), name: '', addresses: [], missing: '', secure: false } as const;
-  ctx.send(runtimeId(nodeName), { type: 'net-dial-response', requestId, ...result });
+  ctx.send(runtimeId(nodeName), dialResponse(requestId, 'answered', JSON.stringify(namespace)));
 }
 
 export const cni: Actor<CniState, CniRequest | NetworkMessage | StartMessage> = {

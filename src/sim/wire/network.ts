@@ -152,3 +152,8 @@ export interface Resolver {
   /** A name with at least this many dots is tried as an absolute name first. */
   readonly ndots: number;
 }
+
+/** Builds the response to a connection that involves no name lookup and no TLS. */
+export function dialResponse(requestId: number, outcome: DialResult['outcome'], text: string): NetDialResponse {
+  return { type: 'net-dial-response', requestId, outcome, name: '', addresses: [], missing: '', secure: false, text };
+}

@@ -9,7 +9,7 @@ const LARGE_CLUSTER_ENDPOINTS = 1000;
 const NEW = '-m conntrack --ctstate NEW';
 export function iptablesRules(ports: readonly ProxyPort[], node: ProxyNode): { readonly nat: string; readonly filter: string } {
   const isLarge = ports.reduce((sum, { all }) => sum + all.length, 0) > LARGE_CLUSTER_ENDPOINTS;
-  const [nat, filter] = [natTable(), filterTable(node)];
+  const [nat, filter] = [natTable(['KUBE-SERVICES', 'KUBE-NODEPORTS']), filterTable(node)];
   for (const port of ports)
     for (const [table, chain, rule] of portRules(port, node, isLarge)) (table === 'nat' ? nat : filter).add(chain, rule);
   // IPv6 cannot route from the loopback address to other addresses.
@@ -21,22 +21,21 @@ export function iptablesRules(ports: readonly ProxyPort[], node: ProxyNode): { r
   return { nat: String(nat), filter: String(filter) };
 }
 
-function natTable(): Table {
-  const table = new Table('nat', ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING', 'KUBE-SERVICES', 'KUBE-NODEPORTS']);
+/** Returns the nat rules that iptables and ipvs mode share. `beforeMasquerading` come first in KUBE-POSTROUTING. */
+export function natTable(chains: readonly string[], beforeMasquerading: readonly string[] = []): Table {
+  const table = new Table('nat', ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING', ...chains]);
   for (const hook of ['PREROUTING', 'OUTPUT']) table.add(hook, `${comment('kubernetes service portals')} -j KUBE-SERVICES`);
   table.add('POSTROUTING', `${comment('kubernetes postrouting rules')} -j KUBE-POSTROUTING`);
-  table.add('KUBE-POSTROUTING', ...masqueradeRules());
-  table.add('KUBE-MARK-MASQ', `-j MARK --or-mark ${MARK}`);
-  return table;
-}
-
-/** Unmarked packets pass unchanged. Marked packets are unmarked and masqueraded. */
-export function masqueradeRules(): readonly string[] {
-  return [
+  // Unmarked packets pass unchanged. Marked packets are unmarked and masqueraded.
+  table.add(
+    'KUBE-POSTROUTING',
+    ...beforeMasquerading,
     `-m mark ! --mark ${MARK}/${MARK} -j RETURN`,
     `-j MARK --xor-mark ${MARK}`,
     `${comment('kubernetes service traffic requiring SNAT')} -j MASQUERADE --random-fully`,
-  ];
+  );
+  table.add('KUBE-MARK-MASQ', `-j MARK --or-mark ${MARK}`);
+  return table;
 }
 
 function filterTable({ family }: ProxyNode): Table {

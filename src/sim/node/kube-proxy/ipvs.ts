@@ -3,8 +3,8 @@
 import { joinHostPort } from '../../net/endpoints.ts';
 import { IP_SETS, filledSets } from './ip-sets.ts';
 import type { Entries, IpSet } from './ip-sets.ts';
-import { MARK, Table, comment } from './iptables-save.ts';
-import { forwardRules, masqueradeRules } from './iptables.ts';
+import { Table, comment } from './iptables-save.ts';
+import { forwardRules, natTable } from './iptables.ts';
 import { loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort, Traffic } from './service-ports.ts';
 
@@ -59,16 +59,11 @@ const inSet = (set: IpSet): string => `-m set --match-set ${set} ${IP_SETS[set].
 const setComment = (set: IpSet): string => `${comment(IP_SETS[set].comment)} ${inSet(set)}`;
 
 function natRules(sets: Entries, { family, podCidr }: ProxyNode): string {
-  const table = new Table('nat', ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING', 'KUBE-NODE-PORT']);
-  for (const hook of ['PREROUTING', 'OUTPUT']) table.add(hook, `${comment('kubernetes service portals')} -j KUBE-SERVICES`);
-  table.add('POSTROUTING', `${comment('kubernetes postrouting rules')} -j KUBE-POSTROUTING`);
+  const table = natTable(['KUBE-NODE-PORT'], sets.has('KUBE-LOOP-BACK') ? [`${setComment('KUBE-LOOP-BACK')} -j MASQUERADE`] : []);
   /** Rules for empty sets are omitted. */
   const add = (chain: string, set: IpSet, ...rules: readonly string[]): void => {
     if (sets.has(set)) table.add(chain, ...rules);
   };
-  add('KUBE-POSTROUTING', 'KUBE-LOOP-BACK', `${setComment('KUBE-LOOP-BACK')} -j MASQUERADE`);
-  table.add('KUBE-POSTROUTING', ...masqueradeRules());
-  table.add('KUBE-MARK-MASQ', `-j MARK --or-mark ${MARK}`);
   add('KUBE-LOAD-BALANCER', 'KUBE-LOAD-BALANCER-LOCAL', `${setComment('KUBE-LOAD-BALANCER-LOCAL')} -j RETURN`);
   table.add('KUBE-LOAD-BALANCER', '-j KUBE-MARK-MASQ');
   for (const [protocol, name] of [

@@ -11,6 +11,9 @@ interface Element {
   readonly value: string;
 }
 
+const formatElement = ([key, { comment, value }]: readonly [string, Element]): string =>
+  `${key}${comment && ` comment "${comment}"`}${value && ` : ${value}`}`;
+
 export class NftTable {
   private readonly family: 'ip' | 'ip6';
   private readonly chains = new Map<string, { readonly about: string; readonly rules: string[] }>();
@@ -61,9 +64,7 @@ export class NftTable {
     const block = (title: string, lines: readonly string[]): string =>
       `\t${title} {\n${lines.map((line) => `\t\t${line}\n`).join('')}\t}\n`;
     const containers = [...this.containers].sort(byKey).map(([name, { kind, about, elements }]) => {
-      const items = [...elements].map(
-        ([key, { comment, value }]) => `${key}${comment && ` comment "${comment}"`}${value && ` : ${value}`}`,
-      );
+      const items = [...elements].map(formatElement);
       return block(`${kind} ${name}`, [
         ...about.split(' ; '),
         ...(items.length > 0 ? [`elements = { ${items.join(',\n\t\t\t     ')} }`] : []),
@@ -84,9 +85,7 @@ export class NftTable {
       kind === other ? byKey([a], [b]) : kind === 'set' ? -1 : 1,
     );
     const elements = containers.flatMap(([name, each]) =>
-      [...each.elements].map(([key, { comment, value }]) =>
-        add('element', name, `{ ${key}${comment && ` comment "${comment}"`}${value && ` : ${value}`} }`),
-      ),
+      [...each.elements].map((element) => add('element', name, `{ ${formatElement(element)} }`)),
     );
     return [
       `add table ${this.family} kube-proxy { comment "rules for kube-proxy" ; }`,

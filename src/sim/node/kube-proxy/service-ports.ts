@@ -5,6 +5,8 @@ import type { EndpointSlice, Service, ServicePort, ServiceSpec } from '../../api
 import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip-address.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
 import type { TrafficOrigin, Target, UsableEndpoints } from '../../net/endpoints.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { SERVICE_NAME } from '../../client/service-slices.ts';
 
 /** kube-proxy's node and cluster configuration for one IP family. */
 export interface ProxyNode extends TrafficOrigin {
@@ -53,11 +55,9 @@ export interface ProxyPort extends UsableEndpoints {
 
 /** Returns the Service ports sorted by ID, skipping Services without a cluster IP. */
 export function proxyPorts({ services, slices }: ProxySource, node: ProxyNode): readonly ProxyPort[] {
-  const known = new Map<string, EndpointSlice[]>();
-  for (const slice of slices.filter(({ addressType }) => addressType === node.family)) {
-    const key = `${slice.metadata.namespace}/${slice.metadata.labels?.['kubernetes.io/service-name']}`;
-    known.set(key, [...(known.get(key) ?? []), slice]);
-  }
+  const known = groupBy(slices, ({ addressType, metadata: { namespace, labels } }) =>
+    addressType === node.family ? `${namespace}/${labels?.[SERVICE_NAME]}` : undefined,
+  );
   return services
     .flatMap((service) => {
       const {

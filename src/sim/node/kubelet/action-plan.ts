@@ -3,7 +3,16 @@
 //
 // Example: a pod has a sidecar, an init container and an app container. While the init container runs, a crashed sidecar is restarted and
 // the app container is not looked at.
-import { isExited, isKilledToRestart, isRunning, restartsAfter, resultOf, shouldBeRestarted, specOf } from './containers.ts';
+import {
+  isExited,
+  isKilledToRestart,
+  isRunning,
+  restartsAfter,
+  resultOf,
+  shouldBeRestarted,
+  specOf,
+  hasPassedStartup,
+} from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import type { KillAction, PodActions } from './pod-actions.ts';
 import { resizeRestarts } from './resources.ts';
@@ -50,7 +59,7 @@ function killCauseOf(worker: ReadonlyWorker, view: ContainerView): KillCause | u
 function isComplete(worker: ReadonlyWorker, view: ContainerView): boolean {
   if (view.kind === 'init') return hasSucceeded(view);
   if (!isRunning(view) || killCauseOf(worker, view)) return false;
-  return specOf(worker.pod, view).startupProbe === undefined || resultOf(view, 'startup') === 'success';
+  return hasPassedStartup(worker.pod, view);
 }
 
 /** The index of the init container or sidecar that the pod is waiting for; Infinity once it is the main containers' turn. */

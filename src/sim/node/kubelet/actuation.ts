@@ -24,6 +24,7 @@ import {
   resourcesFor,
 } from './resources.ts';
 import type { ContainerView, KubeletState, PodWorker, ResizeProgress } from './state.ts';
+import { joinErrors } from './log.ts';
 
 /**
  * Sets PodResizeInProgress. An existing condition keeps its generation, and its reason unless given a new one. Returns whether it changed.
@@ -172,5 +173,5 @@ function memoryResizeError(worker: ReadonlyWorker, { containers }: ReadMemoryRes
       errors.push(`attempting to set container ${goQuote(name)} memory limit (${lower}) below current usage (${used})`);
   }
   if (errors.length === 0) return '';
-  return `cannot decrease memory limits: ${errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`}`;
+  return `cannot decrease memory limits: ${joinErrors(errors)}`;
 }

@@ -1,5 +1,5 @@
 // The resources that pods hold on this node, and whether another pod fits beside them.
-import type { Pod, PodCondition } from '../../api/generated/types.ts';
+import type { Pod } from '../../api/generated/types.ts';
 import { competes, rejectionOf } from './admission.ts';
 import type { Rejection } from './admission.ts';
 import { pressureRejection } from './eviction.ts';
@@ -39,8 +39,4 @@ export function lastAllocation(pod: Pod): Pod {
       ...(initContainers && { initContainers: asReported(initContainers, status.initContainerStatuses) }),
     },
   };
-}
-
-export function conditionOf(pod: Pod, type: 'PodResizePending' | 'PodResizeInProgress'): PodCondition | undefined {
-  return pod.status?.conditions?.find((each) => each.type === type);
 }

@@ -1,12 +1,14 @@
 // Tracks the kubelet's calls to other node components: request IDs, pending calls and deadlines.
-import type { ActorId, Context } from '../../kernel/actor.ts';
+import type { Context } from '../../kernel/actor.ts';
 import type { DraRequest, DraResponse } from '../../wire/dra.ts';
-import type { CriRequest, CriResponse } from '../../wire/cri.ts';
+import type { CriRequest, CriResponse, ListContainerStatsRequest } from '../../wire/cri.ts';
 import type { CsiRequest, CsiResponse } from '../../wire/csi-node.ts';
 import type { CallSubject, RpcError } from '../../wire/rpc.ts';
 import { csiNodeId, runtimeId } from '../../wire/actors.ts';
 import type { Call, CallKind, KubeletState, PodWorker } from './state.ts';
+import type { StreamRequest } from '../../wire/streams.ts';
 
+type RuntimeRequest = CriRequest | DraRequest | StreamRequest | ListContainerStatsRequest;
 /** A response from another node component. */
 export type NodeResponse = CriResponse | CsiResponse | DraResponse;
 
@@ -48,16 +50,22 @@ export function subjectOf(worker: Readonly<PodWorker> | undefined, viewIndex: nu
   return { pod: worker.key, container: view.name, kind: view.kind, index: view.index, hasRunBefore };
 }
 
-export function toRuntime(state: KubeletState, ctx: Context, request: CriRequest | DraRequest): void {
-  send(ctx, runtimeId(state.nodeName), request);
+export function toRuntime(state: KubeletState, ctx: Context, request: RuntimeRequest): void {
+  ctx.send(runtimeId(state.nodeName), request);
 }
 
 export function toCsi(state: KubeletState, ctx: Context, request: CsiRequest): void {
-  send(ctx, csiNodeId(state.nodeName), request);
+  ctx.send(csiNodeId(state.nodeName), request);
 }
 
-function send(ctx: Context, to: ActorId, request: CriRequest | CsiRequest | DraRequest): void {
-  ctx.send(to, request);
+export function removeContainer(state: KubeletState, ctx: Context, uid: string, view: number, containerId: string): void {
+  toRuntime(state, ctx, { type: 'cri-remove-container', requestId: newCall(state, ctx, 'remove', uid, view), containerId });
+}
+
+/** Whether a call of this kind is pending, for the given pod or for any. */
+export function isPending({ calls }: KubeletState, kind: CallKind, uid?: string): boolean {
+  for (const call of calls.values()) if (call.kind === kind && (uid === undefined || call.uid === uid)) return true;
+  return false;
 }
 
 /** Removes and returns the pending call for a response, or undefined if it is no longer pending. */

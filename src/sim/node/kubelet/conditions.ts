@@ -18,6 +18,8 @@ export const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
 
 export const TRUE: ConditionResult = { status: 'True' };
 export const FALSE: ConditionResult = { status: 'False' };
+export const POD_COMPLETED: ConditionResult = { status: 'False', reason: 'PodCompleted' };
+export const POD_FAILED: ConditionResult = { status: 'False', reason: 'PodFailed' };
 
 /** A container of the pod with its status. */
 export interface ContainerWithStatus {

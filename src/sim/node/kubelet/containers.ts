@@ -49,6 +49,15 @@ export function specOf(pod: Pod, view: ContainerView): Container {
   return pod.spec?.[LISTS[view.kind].spec]?.[view.index] ?? { name: view.name };
 }
 
+/** Lists a pod's containers and init containers. */
+export function allContainers({ spec }: Pod): readonly Container[] {
+  return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
+}
+
+export function containerNamed(pod: Pod, name: string): Container | undefined {
+  return allContainers(pod).find((each) => each.name === name);
+}
+
 export function isRunning(view: ContainerView): boolean {
   return view.current?.state === 'CONTAINER_RUNNING';
 }
@@ -89,6 +98,11 @@ export function probeOf(view: ContainerView, type: ProbeType): ProbeState | unde
 export function resultOf(view: ContainerView, type: ProbeType): ProbeState['result'] {
   const probe = probeOf(view, type);
   return probe && probe.containerId === view.current?.id ? probe.result : undefined;
+}
+
+/** Whether the startup probe, if any, has succeeded. */
+export function hasPassedStartup(pod: Pod, view: ContainerView): boolean {
+  return specOf(pod, view).startupProbe === undefined || resultOf(view, 'startup') === 'success';
 }
 
 /** `name_namespace(uid)`, the kubelet's short form of a pod in messages. */

@@ -7,7 +7,7 @@ import { RESOURCE_CLAIMS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { DeviceClaimReference } from '../../wire/dra.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { newCall, toRuntime } from './calls.ts';
+import { newCall, toRuntime, isPending } from './calls.ts';
 import { fetchObject, forgetObject } from './objects.ts';
 import type { Call, KubeletState, PodWorker, PreparedClaim } from './state.ts';
 
@@ -129,6 +129,5 @@ export function unprepareClaims(state: KubeletState, uid: string, ctx: Context):
       driver,
       claims: left.filter(({ drivers }) => drivers.includes(driver)).map(({ reference }) => reference),
     });
-  for (const call of state.calls.values()) if (call.kind === 'unprepare-claims' && call.uid === uid) return true;
-  return false;
+  return isPending(state, 'unprepare-claims', uid);
 }

@@ -1,5 +1,5 @@
 // Resolves a container's environment variables and reports missing references.
-import type { ConfigMap, Container, EnvVar } from '../../api/generated/types.ts';
+import type { ConfigMap, ConfigMapKeySelector, Container, EnvVar } from '../../api/generated/types.ts';
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
 import { decodeUtf8 } from '../../api/utf8.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -8,6 +8,7 @@ import { fieldOf, resourceOf } from './downward-api.ts';
 import { fetchObject } from './objects.ts';
 import { serviceVariables } from './service-variables.ts';
 import type { KubeletState, PodWorker } from './state.ts';
+import { allContainers, containerNamed } from './containers.ts';
 
 type Values = Readonly<Record<string, string>>;
 type LookupResult = { readonly values: Values } | { readonly problem: string } | 'waiting';
@@ -17,12 +18,8 @@ export type Environment = { readonly variables: readonly Variable[] } | { readon
 
 const EMPTY_RESULT = { values: {} };
 
-interface Source {
-  readonly kind: 'ConfigMap' | 'Secret';
-  readonly name: string;
-  readonly key: string;
-  readonly optional: boolean;
-}
+/** A reference to a whole ConfigMap or Secret, or to one key. */
+type Source = Partial<ConfigMapKeySelector>;
 
 /** A later variable overrides an earlier one of the same name. Errors are worded as in CreateContainerConfigError. */
 export function environmentOf(state: KubeletState, worker: PodWorker, spec: Container, ctx: Context): Environment {
@@ -33,12 +30,7 @@ export function environmentOf(state: KubeletState, worker: PodWorker, spec: Cont
   for (const { prefix = '', configMapRef, secretRef } of spec.envFrom ?? []) {
     const reference = configMapRef ?? secretRef;
     if (!reference) continue;
-    const found = valuesOf(
-      state,
-      worker,
-      { kind: configMapRef ? 'ConfigMap' : 'Secret', name: reference.name ?? '', key: '', optional: reference.optional === true },
-      ctx,
-    );
+    const found = valuesOf(state, worker, configMapRef ? 'ConfigMap' : 'Secret', reference, ctx);
     if (found === 'waiting') waiting = true;
     else if ('problem' in found) return found;
     else for (const [key, value] of Object.entries(found.values)) variables.set(`${prefix}${key}`, value);
@@ -61,32 +53,17 @@ function valueOf(
   ctx: Context,
 ): LookupResult {
   const reference = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef;
-  if (reference)
-    return valuesOf(
-      state,
-      worker,
-      {
-        kind: valueFrom?.configMapKeyRef ? 'ConfigMap' : 'Secret',
-        name: reference.name ?? '',
-        key: reference.key,
-        optional: reference.optional === true,
-      },
-      ctx,
-    );
+  if (reference) return valuesOf(state, worker, valueFrom?.configMapKeyRef ? 'ConfigMap' : 'Secret', reference, ctx);
   if (valueFrom?.fileKeyRef) {
     const { volumeName } = valueFrom.fileKeyRef;
-    const { containers = [], initContainers = [] } = worker.pod.spec ?? {};
     // The runtime reads the file, and only has the volumes that some container mounts.
-    const isThere = [...containers, ...initContainers].some(({ volumeMounts = [] }) =>
-      volumeMounts.some((each) => each.name === volumeName),
-    );
+    const isThere = allContainers(worker.pod).some(({ volumeMounts = [] }) => volumeMounts.some((each) => each.name === volumeName));
     return isThere ? EMPTY_RESULT : { problem: `cannot find the volume ${JSON.stringify(volumeName)} referenced by FileKeyRef` };
   }
   if (valueFrom?.fieldRef) return { values: { [name]: fieldOf(state, worker, valueFrom.fieldRef.fieldPath) } };
   if (valueFrom?.resourceFieldRef) {
     const { containerName = '' } = valueFrom.resourceFieldRef;
-    const { containers = [], initContainers = [] } = worker.pod.spec ?? {};
-    const container = containerName === '' ? spec : [...containers, ...initContainers].find((each) => each.name === containerName);
+    const container = containerName === '' ? spec : containerNamed(worker.pod, containerName);
     if (!container) return { problem: `container ${containerName} not found` };
     return { values: { [name]: resourceOf(state, container, valueFrom.resourceFieldRef) } };
   }
@@ -94,17 +71,18 @@ function valueOf(
 }
 
 /** Returns all values of the source or the requested key, or an error message if a required one is missing. */
-function valuesOf(state: KubeletState, worker: PodWorker, source: Source, ctx: Context): LookupResult {
+function valuesOf(state: KubeletState, worker: PodWorker, kind: 'ConfigMap' | 'Secret', source: Source, ctx: Context): LookupResult {
+  const { name = '', key = '', optional } = source;
   const namespace = worker.pod.metadata.namespace ?? '';
-  const gvr = source.kind === 'Secret' ? SECRETS : CONFIG_MAPS;
-  const found = fetchObject(state, ctx, gvr, namespace, source.name, worker.uid, worker.startBeganUs);
+  const gvr = kind === 'Secret' ? SECRETS : CONFIG_MAPS;
+  const found = fetchObject(state, ctx, gvr, namespace, name, worker.uid, worker.startBeganUs);
   if (found === 'waiting') return 'waiting';
-  if (!found.object) return source.optional ? EMPTY_RESULT : { problem: found.problem };
+  if (!found.object) return optional ? EMPTY_RESULT : { problem: found.problem };
   const values = dataOf(found.object as ConfigMap);
-  if (source.key === '') return { values };
-  const value = values[source.key];
-  if (value !== undefined) return { values: { [source.key]: value } };
-  return source.optional ? EMPTY_RESULT : { problem: `couldn't find key ${source.key} in ${source.kind} ${namespace}/${source.name}` };
+  if (key === '') return { values };
+  const value = values[key];
+  if (value !== undefined) return { values: { [key]: value } };
+  return optional ? EMPTY_RESULT : { problem: `couldn't find key ${key} in ${kind} ${namespace}/${name}` };
 }
 
 /** Returns the decoded data of a ConfigMap or Secret. */

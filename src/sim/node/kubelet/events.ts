@@ -4,7 +4,9 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Identity } from '../../client/client.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { LISTS } from './containers.ts';
-import type { ContainerView, KubeletState, NodeTimer } from './state.ts';
+import type { ContainerView, KubeletState } from './state.ts';
+import { nodeTimer } from './state.ts';
+import { sortedMembers } from '../../../base/order.ts';
 
 type EventType = 'Normal' | 'Warning';
 
@@ -57,8 +59,7 @@ export function sendEvents(state: KubeletState, ctx: Context): void {
 
 export function onEventResponse(state: KubeletState, code: number, ctx: Context): void {
   const waitUs = state.recorder.onAnswer(code, ctx);
-  const timer: NodeTimer = { type: 'node-timer', what: 'events' };
-  if (waitUs > 0) ctx.after(waitUs, timer);
+  if (waitUs > 0) ctx.after(waitUs, nodeTimer('events'));
   else sendEvents(state, ctx);
 }
 
@@ -80,5 +81,5 @@ export function resizeMessage(what: string, { spec }: Pod, generation: number, e
 }
 
 function sorted(list: NonNullable<Container['resources']>['limits']): typeof list {
-  return list && Object.fromEntries(Object.entries(list).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  return list && sortedMembers(list);
 }

@@ -12,9 +12,12 @@ import { isStatic } from './mirror-pods.ts';
 import { requestNodeStatus } from './node-status.ts';
 import { qosClassOf } from '../../api/qos.ts';
 import { requestsOf } from './requests.ts';
-import type { KubeletState, NodeTimer, PodWorker, Pressure } from './state.ts';
+import type { KubeletState, PodWorker, Pressure } from './state.ts';
 import { exceededLimitMessage } from './storage-limits.ts';
 import { hasEnded, requestTermination } from './sync.ts';
+import { nodeTimer } from './state.ts';
+import { containerNamed } from './containers.ts';
+import type { ReadonlyWorker } from './containers.ts';
 
 /** evictionPressureTransitionPeriod: how long a condition stays set after pressure was last observed. */
 const TRANSITION_US = 300_000_000;
@@ -24,16 +27,26 @@ const PAGE_BYTES = 4096;
 const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000;
 
 /** A pod, and its usage above its request. */
-export interface Candidate {
+interface Candidate {
   readonly worker: Readonly<PodWorker>;
   readonly overBytes: number;
+}
+
+type ContainerUsage = readonly [name: string, bytes: number];
+
+/** A resource that the node is low on, and how the pods use it. */
+interface Shortage {
+  readonly resource: string;
+  readonly thresholdBytes: number;
+  readonly availableBytes: number;
+  readonly overBytes: (worker: ReadonlyWorker) => number;
+  readonly usageOf: (podUid: string) => readonly ContainerUsage[];
 }
 
 /** Sets a node pressure condition and restarts its transition period. */
 export function setPressure(state: KubeletState, what: Pressure, ctx: Context): void {
   if (state.pressures[what] !== 0) ctx.cancel(state.pressures[what]);
-  const timer: NodeTimer = { type: 'node-timer', what };
-  state.pressures = { ...state.pressures, [what]: ctx.after(TRANSITION_US, timer) };
+  state.pressures = { ...state.pressures, [what]: ctx.after(TRANSITION_US, nodeTimer(what)) };
   requestNodeStatus(state, ctx);
 }
 
@@ -47,7 +60,7 @@ export function isEvicting(state: KubeletState): boolean {
   return [...state.pods.values()].some(({ failure, phase }) => failure?.reason === 'Evicted' && phase !== 'terminated');
 }
 
-export function evictable(state: KubeletState): readonly Readonly<PodWorker>[] {
+function evictable(state: KubeletState): readonly Readonly<PodWorker>[] {
   return [...state.pods.values()].filter((worker) => !hasEnded(worker) && !isCritical(state, worker.pod));
 }
 
@@ -55,11 +68,12 @@ export function onMemoryLow(state: KubeletState, message: MemoryLow, ctx: Contex
   setPressure(state, 'MemoryPressure', ctx);
   if (isEvicting(state)) return;
   nodeEvent(state, ctx, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
-  const [first] = evictable(state)
-    .map((worker) => candidate(worker, message))
-    .toSorted(byRank);
-  const worker = first && state.pods.edit(first.worker.uid);
-  if (worker) evict(state, worker, evictionMessage(worker.pod, message), true, ctx);
+  const usageOf = (uid: string): readonly ContainerUsage[] =>
+    message.containers.flatMap(({ podUid, name, memoryBytes }) => (podUid === uid ? [[name, memoryBytes] as const] : []));
+  const overBytes = ({ uid, pod }: ReadonlyWorker): number =>
+    usageOf(uid).reduce((sum, [, bytes]) => sum + bytes, 0) - requestsOf(pod).memory;
+  const { availableBytes } = message;
+  evictFirst(state, { resource: 'memory', thresholdBytes: EVICTION_MEMORY_BYTES, availableBytes, overBytes, usageOf }, ctx);
 }
 
 /** Evicts a pod whose measured usage exceeds its local storage limits. */
@@ -73,13 +87,8 @@ function isCritical(state: KubeletState, pod: Pod): boolean {
   return isStatic(state, pod) || (pod.spec?.priority ?? 0) >= SYSTEM_CRITICAL_PRIORITY;
 }
 
-function candidate(worker: Readonly<PodWorker>, { containers }: MemoryLow): Candidate {
-  const usedBytes = containers.reduce((sum, { podUid, memoryBytes }) => (podUid === worker.uid ? sum + memoryBytes : sum), 0);
-  return { worker, overBytes: usedBytes - requestsOf(worker.pod).memory };
-}
-
 /** Eviction order: pods above their request first, then lowest priority, then highest usage above the request. */
-export function byRank(a: Candidate, b: Candidate): number {
+function byRank(a: Candidate, b: Candidate): number {
   return (
     Number(b.overBytes > 0) - Number(a.overBytes > 0) ||
     (a.worker.pod.spec?.priority ?? 0) - (b.worker.pod.spec?.priority ?? 0) ||
@@ -87,24 +96,29 @@ export function byRank(a: Candidate, b: Candidate): number {
   );
 }
 
-/** Memory sizes are rounded down to whole pages. */
-const formatMemorySize = (bytes: number): string =>
-  formatQuantity(quantityFromValue(Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES, 'BinarySI'));
+/** Sizes are rounded down to whole pages or disk blocks. */
+const formatSize = (bytes: number): string => formatQuantity(quantityFromValue(Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES, 'BinarySI'));
 
-function evictionMessage({ metadata, spec }: Pod, { availableBytes, containers }: MemoryLow): string {
-  const own = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
-  const greedy = containers
-    .filter(({ podUid }) => podUid === metadata.uid)
-    .flatMap(({ name, memoryBytes }) => {
-      const request = own.find((each) => each.name === name)?.resources?.requests?.['memory'] ?? '0';
-      return memoryBytes > value(request)
-        ? [`Container ${name} was using ${formatMemorySize(memoryBytes)}, request is ${request}, has larger consumption of memory. `]
-        : [];
-    });
-  return `The node was low on resource: memory. Threshold quantity: ${formatMemorySize(EVICTION_MEMORY_BYTES)}, available: ${formatMemorySize(availableBytes)}. ${greedy.join('')}`;
+function evictionMessage({ pod, uid }: ReadonlyWorker, { resource, thresholdBytes, availableBytes, usageOf }: Shortage): string {
+  const greedy = usageOf(uid).map(([name, bytes]) => {
+    const request = containerNamed(pod, name)?.resources?.requests?.[resource] ?? '0';
+    return bytes > value(request)
+      ? `Container ${name} was using ${formatSize(bytes)}, request is ${request}, has larger consumption of ${resource}. `
+      : '';
+  });
+  return `The node was low on resource: ${resource}. Threshold quantity: ${formatSize(thresholdBytes)}, available: ${formatSize(availableBytes)}. ${greedy.join('')}`;
 }
 
-export function evict(state: KubeletState, worker: PodWorker, message: string, isDisruption: boolean, ctx: Context): void {
+/** Evicts the pod that ranks first. */
+export function evictFirst(state: KubeletState, shortage: Shortage, ctx: Context): void {
+  const [first] = evictable(state)
+    .map((worker) => ({ worker, overBytes: shortage.overBytes(worker) }))
+    .toSorted(byRank);
+  const worker = first && state.pods.edit(first.worker.uid);
+  if (worker) evict(state, worker, evictionMessage(worker, shortage), true, ctx);
+}
+
+function evict(state: KubeletState, worker: PodWorker, message: string, isDisruption: boolean, ctx: Context): void {
   podEvent(state, ctx, worker.pod, 'Warning', 'Evicted', message);
   worker.failure = { reason: 'Evicted', message, isDisruption };
   worker.graceOverride = GRACE_SECONDS;

@@ -1,9 +1,9 @@
 // The status of a pod that has ended, and when the API server may learn of it.
 import { isSidecar } from '../../../base/sidecars.ts';
 import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/generated/types.ts';
-import { condition } from './conditions.ts';
-import type { ConditionResult } from './conditions.ts';
+import { condition, POD_COMPLETED, POD_FAILED } from './conditions.ts';
 import type { ReadonlyWorker } from './containers.ts';
+import { isTerminal } from './pod-status.ts';
 
 const LOST: ContainerState = {
   terminated: {
@@ -13,7 +13,6 @@ const LOST: ContainerState = {
   },
 };
 
-const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
 const hasBegun = ({ state, lastState }: ContainerStatus): boolean => !state?.waiting || lastState?.terminated !== undefined;
 const asTerminated = (status: ContainerStatus): ContainerStatus => (status.state?.terminated ? status : { ...status, state: LOST });
 
@@ -31,7 +30,7 @@ export function terminatedStatus(pod: Pod, status: PodStatus): PodStatus {
   const reached = Math.max(0, initStatuses?.findLastIndex(hasBegun) ?? 0);
   return {
     ...status,
-    ...(!hasEnded(status) && { phase: 'Failed' }),
+    ...(!isTerminal(status.phase) && { phase: 'Failed' }),
     ...(initStatuses && { initContainerStatuses: initStatuses.map((each, index) => (index <= reached ? asTerminated(each) : each)) }),
     ...(appStatuses && reachedMainContainers(pod) && { containerStatuses: appStatuses.map(asTerminated) }),
   };
@@ -39,10 +38,10 @@ export function terminatedStatus(pod: Pod, status: PodStatus): PodStatus {
 
 /** The status to write. A final phase frees the pod's resources for others, so it is held back until the containers have stopped. */
 export function mergedStatus(worker: ReadonlyWorker, api: PodStatus, status: PodStatus, now: string): PodStatus {
-  if (!hasEnded(status) || worker.phase === 'rejected') return status;
+  if (!isTerminal(status.phase) || worker.phase === 'rejected') return status;
   const hasStopped = worker.phase === 'unmounting' || worker.phase === 'terminated';
-  if (!hasStopped && !hasEnded(api)) return { ...status, phase: api.phase, reason: api.reason, message: api.message };
-  const unready: ConditionResult = { status: 'False', reason: status.phase === 'Failed' ? 'PodFailed' : 'PodCompleted' };
+  if (!hasStopped && !isTerminal(api.phase)) return { ...status, phase: api.phase, reason: api.reason, message: api.message };
+  const unready = status.phase === 'Failed' ? POD_FAILED : POD_COMPLETED;
   const conditions = status.conditions?.map((old) =>
     old.status === 'True' && (old.type === 'Ready' || old.type === 'ContainersReady')
       ? condition(old.type, unready, old, worker.pod.metadata.generation, now)

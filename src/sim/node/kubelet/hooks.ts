@@ -1,16 +1,22 @@
 // postStart and preStop hooks: exec, httpGet, tcpSocket or sleep (models pkg/kubelet/lifecycle handlers.go).
-import type { Container, LifecycleHandler } from '../../api/generated/types.ts';
+import type { Container, LifecycleHandler, Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
 import { specOf } from './containers.ts';
-import type { ContainerView, KubeletState, PodTimer, PodWorker } from './state.ts';
+import type { ContainerView, KubeletState, PodWorker } from './state.ts';
+import { podTimer } from './state.ts';
 
 /** Resolves a port number or name. Returns 0 if the container has no port with that name. */
 export function portOf(spec: Container, port: number | string | undefined): number {
   if (typeof port === 'number') return port;
   const named = spec.ports?.find(({ name }) => name === port)?.containerPort;
   return named ?? (Number(port) || 0);
+}
+
+/** Returns the port that a probe or hook connects to. */
+export function probedPort(spec: Container, { httpGet, grpc, tcpSocket }: Pick<Probe, 'httpGet' | 'grpc' | 'tcpSocket'> = {}): number {
+  return portOf(spec, httpGet?.port ?? grpc?.port ?? tcpSocket?.port);
 }
 
 /** Starts a hook. It completes with the response to a call of that kind, or with a pod timer. */
@@ -24,8 +30,7 @@ export function runHook(
   ctx: Context,
 ): void {
   if (handler.sleep) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: kind, view: index };
-    ctx.after(handler.sleep.seconds * 1_000_000, timer);
+    ctx.after(handler.sleep.seconds * 1_000_000, podTimer(worker.uid, kind, index));
     return;
   }
   const requestId = newCall(state, ctx, kind, worker.uid, index);
@@ -34,7 +39,7 @@ export function runHook(
     return;
   }
   const spec = specOf(worker.pod, worker.containers[index] as ContainerView);
-  const port = portOf(spec, handler.httpGet?.port ?? handler.tcpSocket?.port);
+  const port = probedPort(spec, handler);
   toRuntime(state, ctx, {
     type: 'connect',
     requestId,

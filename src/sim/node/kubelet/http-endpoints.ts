@@ -16,10 +16,12 @@ import type { KubeletHttpRequest, KubeletStream, ResourceMetrics } from '../../w
 import { kubeletReports } from './lazy-reports.ts';
 import { CONFIG_SEEN, CONFIG_SOURCE } from './manifests.ts';
 import { isStatic } from './mirror-pods.ts';
-import { respondWith, onServerRequest, toRuntime } from './server.ts';
+import { respondWith, onServerRequest } from './server.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 import { statsSummary } from './summary.ts';
 import { hasNotes } from '../../../base/simulation-notes.ts';
+import { toRuntime } from './calls.ts';
+import { workerOf } from './state.ts';
 
 type EndpointResponse = Pick<KubeletStream, 'status' | 'text' | 'mediaType'>;
 
@@ -68,7 +70,7 @@ export function onHttpRequest(state: KubeletState, { requestId, method, path: as
   else if (method !== 'GET' && method !== 'HEAD') respondWith(state, requestId, NOT_ALLOWED, ctx);
   else if (isLog) containerLogs(state, requestId, { namespace, pod, container }, query, ctx);
   else if (known) respondWith(state, requestId, known(state, ctx, query), ctx);
-  else toRuntime(state, { type: 'cri-list-container-stats', requestId, path }, ctx);
+  else toRuntime(state, ctx, { type: 'cri-list-container-stats', requestId, path });
 }
 
 /** Responds with fresh stats: raw numbers for metrics-server, and the endpoint's format for other clients. */
@@ -87,7 +89,7 @@ interface ContainerPath {
 }
 
 function containerLogs(state: KubeletState, requestId: number, named: ContainerPath, query: string, ctx: Context): void {
-  const worker = [...state.pods.values()].find(({ key }) => key === `${named.namespace}/${named.pod}`);
+  const worker = workerOf(state, `${named.namespace}/${named.pod}`);
   const errorResponse = (status: number, problem: string): void => respondWith(state, requestId, { status, text: problem }, ctx);
   if (!worker) return errorResponse(404, `pod ${JSON.stringify(named.pod)} does not exist`);
   if (!worker.containers.some(({ name }) => name === named.container))

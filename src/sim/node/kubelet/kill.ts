@@ -4,14 +4,15 @@ import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { newCall, subjectOf, toRuntime } from './calls.ts';
+import { newCall, subjectOf, toRuntime, removeContainer } from './calls.ts';
 import { isRunning, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';
 import { hookSucceeded, runHook } from './hooks.ts';
 import { relistPod } from './pleg.ts';
 import type { KillAction } from './pod-actions.ts';
-import type { ContainerView, KillProgress, KubeletState, PodTimer, PodWorker } from './state.ts';
+import type { ContainerView, KillProgress, KubeletState, PodWorker } from './state.ts';
 import { hasRule } from '../../../base/compat/rules.ts';
+import { podTimer } from './state.ts';
 
 /** Minimum time for a container to exit after the stop signal (minimumGracePeriodInSeconds). */
 const MINIMUM_GRACE_SECONDS = 2;
@@ -52,8 +53,7 @@ export function killContainer(state: KubeletState, worker: PodWorker, action: Ki
     restarts: action.restarts === true && hasRule(state.args.options, 'kubeletRefresh'),
   });
   if (runsHook) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'ordering', view: action.view };
-    ctx.after(grace * 1_000_000, timer);
+    ctx.after(grace * 1_000_000, podTimer(worker.uid, 'ordering', action.view));
     runHook(state, worker, action.view, hook, view.current.id, 'pre-stop', ctx);
   } else if (ordered) stopInOrder(state, worker, ctx);
   else stop(state, worker, action.view, ctx);
@@ -111,8 +111,7 @@ export function killAll(state: KubeletState, worker: PodWorker, ctx: Context): v
   for (const index of running) killContainer(state, worker, { view: index, message: '', reason: '' }, ctx, ordered);
   if (!ordered) return;
   for (const kill of worker.kills) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'ordering', view: kill.view };
-    if (kill.step === 'ordering') ctx.after(kill.graceSeconds * 1_000_000, timer);
+    if (kill.step === 'ordering') ctx.after(kill.graceSeconds * 1_000_000, podTimer(worker.uid, 'ordering', kill.view));
   }
 }
 
@@ -143,11 +142,7 @@ export function onStopResponse(state: KubeletState, worker: PodWorker, index: nu
 /** Removes all containers of an evicted pod, including their logs (ShouldPodContentBeRemoved). */
 export function removeContainers(state: KubeletState, worker: Readonly<PodWorker>, ctx: Context): void {
   worker.containers.forEach(({ current, previous }, index) => {
-    for (const container of [previous, current])
-      if (container) {
-        const requestId = newCall(state, ctx, 'remove', worker.uid, index);
-        toRuntime(state, ctx, { type: 'cri-remove-container', requestId, containerId: container.id });
-      }
+    for (const container of [previous, current]) if (container) removeContainer(state, ctx, worker.uid, index, container.id);
   });
 }
 

@@ -11,6 +11,7 @@ import { createRequest, getRequest, updateRequest } from '../../client/requests.
 import type { Context } from '../../kernel/actor.ts';
 import { log } from './log.ts';
 import type { KubeletState, NodeTimer } from './state.ts';
+import type { RequestSpec } from '../../client/requests.ts';
 
 const LEASE_RENEW_US = 10_000_000;
 const LEASE_JITTER_US = 400_000;
@@ -31,8 +32,14 @@ export function startLease(ctx: Context): void {
   ctx.after(LEASE_RENEW_US, LEASE_TIMER);
 }
 
+type LeaseRequestKind = 'lease-get' | 'lease-create' | 'lease-update';
+
+function send(state: KubeletState, kind: LeaseRequestKind, request: RequestSpec, ctx: Context): void {
+  state.client.request(ctx, request, { kind, uid: '' }, heartbeat(state));
+}
+
 export function ensureLease(state: KubeletState, ctx: Context): void {
-  state.client.request(ctx, getRequest(LEASES, LEASE_NAMESPACE, state.nodeName), { kind: 'lease-get', uid: '' }, heartbeat(state));
+  send(state, 'lease-get', getRequest(LEASES, LEASE_NAMESPACE, state.nodeName), ctx);
 }
 
 function leaseObject(state: KubeletState, ctx: Context): Lease {
@@ -53,33 +60,21 @@ function leaseObject(state: KubeletState, ctx: Context): Lease {
 export function onLeaseTimer(state: KubeletState, ctx: Context): void {
   ctx.after(LEASE_RENEW_US + ctx.random.below(LEASE_JITTER_US), LEASE_TIMER);
   if (!state.registered) return;
-  if (state.lease)
-    state.client.request(ctx, updateRequest(LEASES, leaseObject(state, ctx)), { kind: 'lease-update', uid: '' }, heartbeat(state));
+  if (state.lease) send(state, 'lease-update', updateRequest(LEASES, leaseObject(state, ctx)), ctx);
   else ensureLease(state, ctx);
 }
 
-export function onLeaseResponse(
-  state: KubeletState,
-  kind: 'lease-get' | 'lease-create' | 'lease-update',
-  response: ApiResponse,
-  ctx: Context,
-): void {
+export function onLeaseResponse(state: KubeletState, kind: LeaseRequestKind, response: ApiResponse, ctx: Context): void {
   const { code } = response;
   if (code === 200 || code === 201) {
     const { resourceVersion = '', uid = '', creationTimestamp = '' } = (response.body as ApiObject).metadata;
     state.lease = { resourceVersion, uid, creationTimestamp };
-    if (kind === 'lease-get')
-      state.client.request(ctx, updateRequest(LEASES, leaseObject(state, ctx)), { kind: 'lease-update', uid: '' }, heartbeat(state));
+    if (kind === 'lease-get') send(state, 'lease-update', updateRequest(LEASES, leaseObject(state, ctx)), ctx);
     return;
   }
   if (kind === 'lease-get' && code === 404) {
     state.lease = undefined;
-    state.client.request(
-      ctx,
-      createRequest(LEASES, leaseObject(state, ctx), LEASE_NAMESPACE),
-      { kind: 'lease-create', uid: '' },
-      heartbeat(state),
-    );
+    send(state, 'lease-create', createRequest(LEASES, leaseObject(state, ctx), LEASE_NAMESPACE), ctx);
   } else if (kind === 'lease-update' && (code === 409 || code === 404)) {
     state.lease = undefined;
     ensureLease(state, ctx);

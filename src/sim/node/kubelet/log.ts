@@ -25,3 +25,6 @@ export function logSyncError(state: KubeletState, { pod: { metadata }, uid }: Po
   const text = `"Error syncing pod, skipping" err=${goQuote(error)} pod="${metadata.namespace}/${metadata.name}" podUID="${uid}"`;
   log(state, 'E', 'pod_workers.go:1324', text, ctx);
 }
+
+/** Formats one or more errors as Kubernetes' aggregate errors do. */
+export const joinErrors = (errors: readonly string[]): string => (errors.length === 1 ? errors.join('') : `[${errors.join(', ')}]`);

@@ -6,12 +6,13 @@ import { featureMetrics } from '../../api/feature-metrics.ts';
 import { value } from '../../api/quantity.ts';
 import { buildInfo } from '../../api/version.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { parseImage } from '../../../catalog/images/reference.ts';
+import { fullName } from '../../../catalog/images/reference.ts';
 import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import { qosClassOf } from '../../api/qos.ts';
 import type { KubeletState } from './state.ts';
 import { measuredPods, sumOf } from './summary.ts';
 import type { MeasuredPod } from './summary.ts';
+import { scopeCgroup } from '../os/placement.ts';
 
 const seconds = (us: number): number => us / 1_000_000;
 const cpuSeconds = ({ cpuNs }: MachineStats): number => cpuNs / 1_000_000_000;
@@ -93,11 +94,10 @@ export function cadvisorMetrics(state: KubeletState, stats: ListContainerStatsRe
     ...measuredPods(state, stats).flatMap((pod) =>
       pod.containers.map(({ container, cpuNs, memoryBytes }) => {
         const { id, name, image, startedUnixUs } = container;
-        const reference = parseImage(image);
         const labels = {
           container: name,
-          id: `${podCgroupPath(pod)}/cri-containerd-${id}.scope`,
-          image: typeof reference === 'string' ? image : reference.familiar,
+          id: scopeCgroup({ podUid: pod.worker.uid, qosClass: qosClassOf(pod.worker.pod) }, id),
+          image: fullName(image),
           name: id,
           ...namesOf(pod),
         };
@@ -124,12 +124,4 @@ export function cadvisorMetrics(state: KubeletState, stats: ListContainerStatsRe
     metricText('gauge', 'machine_cpu_cores', 'Number of logical CPU cores.', [{ labels, value: value(cores) }]),
     metricText('gauge', 'machine_memory_bytes', 'Amount of memory installed on the machine.', [{ labels, value: value(bytes) }]),
   ].join('');
-}
-
-/** Returns a pod's cgroup path in systemd's naming scheme. */
-function podCgroupPath({ worker: { uid, pod } }: MeasuredPod): string {
-  const quality = qosClassOf(pod);
-  const parent = quality === 'Guaranteed' ? 'kubepods' : `kubepods-${quality.toLowerCase()}`;
-  const slice = `${parent}-pod${uid.replaceAll('-', '_')}.slice`;
-  return quality === 'Guaranteed' ? `/kubepods.slice/${slice}` : `/kubepods.slice/${parent}.slice/${slice}`;
 }

@@ -19,6 +19,8 @@ import type { RuntimeImage } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 import { volumesInUse } from './volumes.ts';
 import { hasBareMachines } from '../../../base/bare-machines.ts';
+import { joinErrors } from './log.ts';
+import { findCondition } from '../../api/conditions.ts';
 
 export const KUBELET_VERSION = 'v1.36.2';
 const DISK = formatQuantity(quantityFromValue(DISK_BYTES, 'BinarySI'));
@@ -209,14 +211,7 @@ function conditions(state: KubeletState, old: readonly NodeCondition[], isNew: b
   made.push(
     troubles.length === 0
       ? nodeCondition(old, 'Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', now)
-      : nodeCondition(
-          old,
-          'Ready',
-          'False',
-          'KubeletNotReady',
-          troubles.length === 1 ? (troubles[0] as string) : `[${troubles.join(', ')}]`,
-          now,
-        ),
+      : nodeCondition(old, 'Ready', 'False', 'KubeletNotReady', joinErrors(troubles), now),
   );
   const types = new Set(made.map(({ type }) => type));
   return [...old.filter(({ type }) => !types.has(type)), ...made];
@@ -230,7 +225,7 @@ function nodeCondition(
   message: string,
   now: string,
 ): NodeCondition {
-  const before = old.find((each) => each.type === type);
+  const before = findCondition(old, type);
   const lastTransitionTime = before?.status === status ? (before.lastTransitionTime ?? now) : now;
   return { type, status, lastHeartbeatTime: now, lastTransitionTime, reason, message };
 }

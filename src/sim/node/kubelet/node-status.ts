@@ -10,15 +10,17 @@ import { createRequest, getRequest, patchRequest } from '../../client/requests.t
 import type { Context } from '../../kernel/actor.ts';
 import { CRI_DOWN } from '../machine/paths.ts';
 import { formatDuration } from '../../../go/duration.ts';
-import { RUNTIME_SILENT_US, isRuntimeSilent, newCall, toCsi, toRuntime } from './calls.ts';
+import { RUNTIME_SILENT_US, isRuntimeSilent, newCall, toCsi, toRuntime, isPending } from './calls.ts';
 import { nodeEvent } from './events.ts';
 import { initialNode, nodeStatus, PRESSURE_EVENTS } from './node-object.ts';
 import { log } from './log.ts';
 import { sameJson } from './equal.ts';
 import { ensureLease, heartbeat, startLease } from './lease.ts';
-import type { KubeletState, NodeTimer } from './state.ts';
+import type { KubeletState } from './state.ts';
 import { nodeStatusPatch } from './status-patch.ts';
 import { hasBareMachines } from '../../../base/bare-machines.ts';
+import { nodeTimer } from './state.ts';
+import { findCondition, isConditionTrue } from '../../api/conditions.ts';
 
 const REGISTER_FIRST_US = 100_000;
 const REGISTER_MAX_US = 7_000_000;
@@ -26,8 +28,6 @@ const REGISTER_MAX_US = 7_000_000;
 const STATUS_TICK_US = 10_000_000;
 /** The kubelet's nodeStatusReportFrequency: how often an unchanged status is reported. */
 const STATUS_REPORT_US = 300_000_000;
-
-const nodeTimer = (what: NodeTimer['what']): NodeTimer => ({ type: 'node-timer', what });
 
 /** systemd starts the kubelet after the runtime. The kubelet polls the runtime until it responds (updateRuntimeUp). */
 const RUNTIME_FIRST_US = 500_000;
@@ -55,7 +55,7 @@ export function queryRuntime(state: KubeletState, ctx: Context): void {
 
 /** Keeps checking the runtime's status, because a network plugin can be installed on a bare machine at any time. */
 function pollRuntime(state: KubeletState, ctx: Context): void {
-  if (![...state.calls.values()].some(({ kind }) => kind === 'status')) requestRuntimeStatus(state, ctx);
+  if (!isPending(state, 'status')) requestRuntimeStatus(state, ctx);
   ctx.after(RUNTIME_CHECK_US, nodeTimer('runtime'));
 }
 
@@ -96,18 +96,22 @@ export function onRegistered(state: KubeletState, response: ApiResponse, ctx: Co
   ensureLease(state, ctx);
 }
 
+function recordStatusEvent(state: KubeletState, reason: string, ctx: Context): void {
+  nodeEvent(state, ctx, 'Normal', reason, `Node ${state.nodeName} status is now: ${reason}`);
+}
+
 /**
  * Records the registration events. The container manager starts with the Node from the API. If there is none, an initial Node is built
  * first and its conditions are recorded. A Node that was marked Unknown gets its new status before it is registered again.
  */
 function recordRegistrationEvents(state: KubeletState, node: Node, isNew: boolean, isRebooted: boolean, ctx: Context): void {
-  const wasReady = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+  const wasReady = isConditionTrue(node.status?.conditions, 'Ready');
   const tellReboot = (): void =>
     nodeEvent(state, ctx, 'Warning', 'Rebooted', `Node ${state.nodeName} has been rebooted, boot id: ${state.bootId}`);
   const tellLimits = (): void => nodeEvent(state, ctx, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
   if (!isNew) tellLimits();
   if (isRebooted && !wasReady) tellReboot();
-  for (const reason of PRESSURE_EVENTS) nodeEvent(state, ctx, 'Normal', reason, `Node ${state.nodeName} status is now: ${reason}`);
+  for (const reason of PRESSURE_EVENTS) recordStatusEvent(state, reason, ctx);
   if (isNew) tellLimits();
   if (isRebooted && wasReady) tellReboot();
 }
@@ -130,7 +134,7 @@ function reconcilePatch(state: KubeletState, { metadata: { labels = {}, annotati
 export function configureNetwork(state: KubeletState, ctx: Context): void {
   const podCidr = state.node?.spec?.podCIDR;
   if (podCidr === undefined || (state.networkTrouble === '' && !hasBareMachines(state.args.options))) return;
-  for (const call of state.calls.values()) if (call.kind === 'config') return;
+  if (isPending(state, 'config')) return;
   toRuntime(state, ctx, { type: 'cri-update-runtime-config', requestId: newCall(state, ctx, 'config', '', 0), podCidr });
 }
 
@@ -184,7 +188,7 @@ function recordSchedulableEvent(state: KubeletState, ctx: Context): void {
   if (!state.node || isSchedulable(state.node) === state.isNodeSchedulable) return;
   state.isNodeSchedulable = !state.isNodeSchedulable;
   const reason = state.isNodeSchedulable ? 'NodeSchedulable' : 'NodeNotSchedulable';
-  nodeEvent(state, ctx, 'Normal', reason, `Node ${state.nodeName} status is now: ${reason}`);
+  recordStatusEvent(state, reason, ctx);
 }
 
 /** Patches the node's status if it changed, or if it was last reported five minutes ago. */
@@ -221,8 +225,7 @@ const CONDITION_EVENTS: Readonly<Record<string, Readonly<Record<string, string>>
 function recordConditionEvents(state: KubeletState, old: NodeStatus, next: NodeStatus, ctx: Context): void {
   for (const { type, status } of next.conditions ?? []) {
     const reason = CONDITION_EVENTS[type]?.[status];
-    if (reason !== undefined && old.conditions?.find((each) => each.type === type)?.status !== status)
-      nodeEvent(state, ctx, 'Normal', reason, `Node ${state.nodeName} status is now: ${reason}`);
+    if (reason !== undefined && findCondition(old.conditions, type)?.status !== status) recordStatusEvent(state, reason, ctx);
   }
 }
 
@@ -236,7 +239,7 @@ export function onNodeStatusWritten(state: KubeletState, response: ApiResponse, 
 
 /** Whether the Node's Ready condition matches the kubelet's own state. */
 export function sameReadiness(state: KubeletState, node: Node): boolean {
-  const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+  const ready = isConditionTrue(node.status?.conditions, 'Ready');
   return ready === (state.runtimeTrouble === '' && state.networkTrouble === '');
 }
 
@@ -258,8 +261,7 @@ export function scheduleContainerGc(state: KubeletState, ctx: Context): void {
 }
 
 export function collectContainers(state: KubeletState, ctx: Context): void {
-  const isLost = [...state.calls.values()].some(({ kind }) => kind === 'status');
-  if (!isLost) return;
+  if (!isPending(state, 'status')) return;
   nodeEvent(state, ctx, 'Warning', 'ContainerGCFailed', CRI_DOWN);
   scheduleContainerGc(state, ctx);
 }

@@ -2,9 +2,10 @@
 // sync (models the watching managers of pkg/kubelet/util/manager, and the remounts that follow from each SyncPod).
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { watchName } from './objects.ts';
-import type { KubeletState, PodTimer } from './state.ts';
+import { objectKey } from './objects.ts';
+import type { KubeletState } from './state.ts';
 import { referencesOf } from './volume-files.ts';
+import { podTimer } from './state.ts';
 
 /** The periodic pod sync interval (syncFrequency), and its jitter. */
 const SYNC_US = 60_000_000;
@@ -15,7 +16,7 @@ function usersOf(state: KubeletState, watch: string): readonly string[] {
   return [...state.pods.values()]
     .filter(({ pod: { metadata, spec } }) =>
       spec?.volumes?.some((volume) =>
-        referencesOf(volume).some(({ gvr, name }) => watchName(gvr.resource, metadata.namespace ?? '', name) === watch),
+        referencesOf(volume).some(({ gvr, name }) => objectKey(gvr.resource, metadata.namespace ?? '', name) === watch),
       ),
     )
     .map(({ uid }) => uid);
@@ -30,8 +31,7 @@ export function onObjectChange(state: KubeletState, { type, informer, object }: 
   for (const uid of usersOf(state, informer)) {
     const worker = state.pods.edit(uid);
     if (!worker || worker.requeueTimer !== 0) continue;
-    const timer: PodTimer = { type: 'pod-timer', uid, what: 'requeue', view: 0 };
-    worker.requeueTimer = ctx.after(ctx.random.below(SYNC_US + ctx.random.below(SYNC_JITTER_US)), timer);
+    worker.requeueTimer = ctx.after(ctx.random.below(SYNC_US + ctx.random.below(SYNC_JITTER_US)), podTimer(uid, 'requeue'));
   }
 }
 

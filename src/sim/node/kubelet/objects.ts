@@ -11,15 +11,13 @@ const FOUND_TTL_US = 60_000_000;
 /** Shorter than the first retry delay, so that every retry fetches a missing object again. */
 const MISSING_TTL_US = 400_000;
 
-function keyOf(resource: string, namespace: string, name: string): string {
+/** Returns an object's cache key, which is also the name of its informer. */
+export function objectKey(resource: string, namespace: string, name: string): string {
   return `${resource}/${namespace}/${name}`;
 }
 
-/** A single-object informer is named after the object's cache key. */
-export const watchName = keyOf;
-
 export function watchObject(state: KubeletState, gvr: GroupVersionResource, namespace: string, name: string, ctx: Context): void {
-  const key = keyOf(gvr.resource, namespace, name);
+  const key = objectKey(gvr.resource, namespace, name);
   if (!state.client.informers.has(key))
     state.client.watch(ctx, { name: key, gvr, namespace, options: { fieldSelector: `metadata.name=${name}` } });
 }
@@ -37,7 +35,7 @@ export function fetchObject(
   uid: string,
   sinceUs = 0,
 ): CachedObject | 'waiting' {
-  const key = keyOf(gvr.resource, namespace, name);
+  const key = objectKey(gvr.resource, namespace, name);
   const cached = state.objects.get(key);
   const isFresh = ({ object, fetchedUs }: CachedObject): boolean =>
     ctx.nowUs - fetchedUs < (object ? FOUND_TTL_US : MISSING_TTL_US) &&
@@ -52,23 +50,23 @@ export function fetchObject(
 
 /** Returns the last fetched version of the object, if any. */
 export function cachedObject(state: KubeletState, resource: string, namespace: string, name: string): ApiObject | undefined {
-  return state.objects.get(keyOf(resource, namespace, name))?.object;
+  return state.objects.get(objectKey(resource, namespace, name))?.object;
 }
 
 /** Evicts an object from the cache, so that the next use fetches it again. */
 export function forgetObject(state: KubeletState, resource: string, namespace: string, name: string): void {
-  state.objects.delete(keyOf(resource, namespace, name));
+  state.objects.delete(objectKey(resource, namespace, name));
 }
 
 /** Whether the last fetch returned no object. */
 export function isMissing(state: KubeletState, resource: string, namespace: string, name: string): boolean {
-  const known = state.objects.get(keyOf(resource, namespace, name));
+  const known = state.objects.get(objectKey(resource, namespace, name));
   return known !== undefined && !known.object;
 }
 
 /** Caches the response and returns the pods that were waiting for it. */
 export function onObject(state: KubeletState, request: ApiRequest, response: ApiResponse, ctx: Context): readonly string[] {
-  const key = keyOf(request.resource, request.namespace, request.name);
+  const key = objectKey(request.resource, request.namespace, request.name);
   const singular = request.resource.slice(0, -1);
   const statusMessage = (response.body as { readonly message?: string }).message ?? '';
   const found: CachedObject =

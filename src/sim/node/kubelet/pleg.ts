@@ -3,9 +3,10 @@
 // next relist.
 import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
-import { newCall, toRuntime } from './calls.ts';
+import { removeContainer } from './calls.ts';
 import { isExited, setView } from './containers.ts';
-import type { KubeletState, NodeTimer, PodWorker } from './state.ts';
+import type { KubeletState, PodWorker } from './state.ts';
+import { nodeTimer } from './state.ts';
 
 const RELIST_US = 1_000_000;
 
@@ -16,8 +17,7 @@ export function untilRelistUs({ startedUs }: KubeletState, { nowUs }: Context): 
 
 /** Queues a container's own exit, to be observed at the next relist. */
 export function queueExit(state: KubeletState, container: RuntimeContainer, ctx: Context): void {
-  const timer: NodeTimer = { type: 'node-timer', what: 'relist' };
-  if (state.exits.length === 0) ctx.after(untilRelistUs(state, ctx), timer);
+  if (state.exits.length === 0) ctx.after(untilRelistUs(state, ctx), nodeTimer('relist'));
   state.exits = [...state.exits, container];
 }
 
@@ -32,7 +32,7 @@ export function relistPod(state: KubeletState, worker: PodWorker, ctx: Context):
 function removeDead(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const containerId = worker.containers[index]?.previous?.id ?? '';
   setView(worker, index, { previous: undefined });
-  toRuntime(state, ctx, { type: 'cri-remove-container', requestId: newCall(state, ctx, 'remove', worker.uid, index), containerId });
+  removeContainer(state, ctx, worker.uid, index, containerId);
 }
 
 /** Applies a container change from the runtime. Returns whether the pod needs a sync. */

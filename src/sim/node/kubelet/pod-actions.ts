@@ -1,5 +1,5 @@
 // The actions of a pod's sync, and their explanation for the UI.
-import type { Explanation } from '../../kernel/actor.ts';
+import type { Context, Explanation } from '../../kernel/actor.ts';
 import { isExited } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { isResizing, resizeUpdates } from './resources.ts';
@@ -27,6 +27,16 @@ export interface PodActionsExplanation extends Explanation {
   readonly about: 'podActions';
   readonly pod: string;
   readonly actions: readonly { readonly code: string; readonly params: Readonly<Record<string, string | number>> }[];
+}
+
+export function explainAction(
+  { key }: ReadonlyWorker,
+  ctx: Context,
+  code: string,
+  params: Readonly<Record<string, string | number>> = {},
+): void {
+  const explanation: PodActionsExplanation = { about: 'podActions', pod: key, actions: [{ code, params }] };
+  ctx.explain(explanation);
 }
 
 const NOTHING_TO_DO: PodActionsExplanation['actions'] = [{ code: 'nothing', params: {} }];

@@ -6,13 +6,12 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
-import { admissionRejection, conditionOf, lastAllocation } from './allocation.ts';
+import { admissionRejection, lastAllocation } from './allocation.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { unpublishInherited } from './csi-volumes.ts';
 import { newViews } from './containers.ts';
 import { sameJson } from './equal.ts';
 import { containerEvent, podEvent } from './events.ts';
-import type { PodActionsExplanation } from './pod-actions.ts';
 import { isTerminal } from './pod-status.ts';
 import { NO_TOKENS } from './pod-token.ts';
 import { onResizeTrigger } from './resizes.ts';
@@ -21,6 +20,8 @@ import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { adoptVersion, queueStatus, reconcileStatus, rejectPod } from './status-manager.ts';
 import { removePod, requestTermination, requestSync } from './sync.ts';
 import { newVolumes } from './volumes.ts';
+import { explainAction } from './pod-actions.ts';
+import { findCondition } from '../../api/conditions.ts';
 
 export function onPodChange(state: KubeletState, change: Change, ctx: Context): void {
   const pod = change.object as ApiObject as Pod;
@@ -69,8 +70,8 @@ function newWorker(state: KubeletState, pod: Pod, ctx: Context): PodWorker {
     volumes: newVolumes(pod),
     mountBackoffUs: 0,
     mountTimer: 0,
-    resizePending: conditionOf(pod, 'PodResizePending'),
-    resizeInProgress: conditionOf(pod, 'PodResizeInProgress'),
+    resizePending: findCondition(pod.status?.conditions, 'PodResizePending'),
+    resizeInProgress: findCondition(pod.status?.conditions, 'PodResizeInProgress'),
     resize: undefined,
     tokens: NO_TOKENS,
     start: undefined,
@@ -108,21 +109,13 @@ export function addPod(state: KubeletState, pod: Pod, ctx: Context): void {
     return;
   }
   const rejection = admissionRejection(state, worker.pod);
-  const explanation: PodActionsExplanation = {
-    about: 'podActions',
-    pod: worker.key,
-    actions: [
-      rejection
-        ? { code: 'reject', params: { reason: rejection.reason, message: rejection.message } }
-        : { code: 'admit', params: { node: state.nodeName } },
-    ],
-  };
-  ctx.explain(explanation);
   if (!rejection) {
+    explainAction(worker, ctx, 'admit', { node: state.nodeName });
     onResizeTrigger(state, { type: 'admitted', worker }, ctx);
     requestSync(state, worker, ctx);
     return;
   }
+  explainAction(worker, ctx, 'reject', { reason: rejection.reason, message: rejection.message });
   worker.phase = 'rejected';
   podEvent(state, ctx, pod, 'Warning', rejection.reason, rejection.message);
   rejectPod(state, worker, rejection.reason, rejection.message, ctx);

@@ -5,9 +5,9 @@ import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import { errorText, newCall, takeCall, toRuntime } from './calls.ts';
-import { isRunning, probeOf, resultOf, setView, specOf } from './containers.ts';
+import { isRunning, probeOf, setView, specOf, hasPassedStartup } from './containers.ts';
 import { containerEvent } from './events.ts';
-import { portOf } from './hooks.ts';
+import { portOf, probedPort } from './hooks.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, ProbeState, ProbeTimer, ProbeType } from './state.ts';
 
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
@@ -26,11 +26,6 @@ function periodUs(probe: Probe): number {
 function setProbe(worker: PodWorker, index: number, next: ProbeState): void {
   const view = worker.containers[index] as ContainerView;
   setView(worker, index, { probes: [...view.probes.filter((probe) => probe.type !== next.type), next] });
-}
-
-/** Whether the startup probe, if any, has succeeded, so that the other probes may run. */
-function hasStarted(worker: Readonly<PodWorker>, view: ContainerView): boolean {
-  return specOf(worker.pod, view).startupProbe === undefined || resultOf(view, 'startup') === 'success';
 }
 
 /**
@@ -58,7 +53,8 @@ function syncProbe(worker: PodWorker, index: number, type: ProbeType, spec: Prob
     setProbe(worker, index, probe);
   }
   if (worker.phase === 'terminating' && type !== 'readiness') return;
-  if (probe.isFinished || probe.call !== 0 || (type === 'startup' ? probe.result === 'success' : !hasStarted(worker, view))) return;
+  if (probe.isFinished || probe.call !== 0 || (type === 'startup' ? probe.result === 'success' : !hasPassedStartup(worker.pod, view)))
+    return;
   if (type === 'readiness' && probe.result !== 'success') schedule(worker, index, probe, 0, ctx);
   else if (probe.timer === 0) schedule(worker, index, probe, untilTick(worker, spec, ctx), ctx);
 }
@@ -119,7 +115,7 @@ function send(state: KubeletState, worker: PodWorker, view: ContainerView, spec:
     return;
   }
   const handler = spec.httpGet ? (spec.httpGet.scheme === 'HTTPS' ? 'httpsGet' : 'httpGet') : spec.grpc ? 'grpc' : 'tcpSocket';
-  const port = portOf(specOf(worker.pod, view), spec.httpGet?.port ?? spec.grpc?.port ?? spec.tcpSocket?.port);
+  const port = probedPort(specOf(worker.pod, view), spec);
   toRuntime(state, ctx, { type: 'connect', requestId, containerId, handler, port, path: spec.httpGet?.path ?? '/', timeoutSeconds });
 }
 
@@ -179,7 +175,7 @@ function probeOutcome(worker: PodWorker, view: ContainerView, spec: Probe, respo
     if (response.error) return { kind: 'error', text: errorText(response.error) };
     return response.exitCode === 0 ? SUCCESS : { kind: 'failure', text: response.output };
   }
-  const port = portOf(specOf(worker.pod, view), spec.httpGet?.port ?? spec.grpc?.port ?? spec.tcpSocket?.port);
+  const port = probedPort(specOf(worker.pod, view), spec);
   const address = `${spec.httpGet?.host ?? spec.tcpSocket?.host ?? worker.status?.podIP ?? ''}:${port}`;
   if (spec.grpc) return grpcOutcome(address, spec, response);
   const refused = `dial tcp ${address}: connect: connection refused`;

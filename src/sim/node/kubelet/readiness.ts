@@ -1,20 +1,18 @@
 // Whether a pod is initialized and ready, and if not, what holds it back.
 import { findCondition } from '../../api/conditions.ts';
 import type { Pod, PodCondition } from '../../api/generated/types.ts';
-import { TRUE } from './conditions.ts';
+import { TRUE, POD_COMPLETED, POD_FAILED } from './conditions.ts';
 import type { ConditionResult, ContainerWithStatus } from './conditions.ts';
 import type { Phase } from './pod-phase.ts';
 
 type Readiness = Readonly<Record<'Initialized' | 'ContainersReady' | 'Ready', ConditionResult>>;
 
 const ALL_TRUE: Readiness = { Initialized: TRUE, ContainersReady: TRUE, Ready: TRUE };
-const COMPLETED: ConditionResult = { status: 'False', reason: 'PodCompleted' };
-const FAILED: ConditionResult = { status: 'False', reason: 'PodFailed' };
 
 /** The verdicts that a phase settles, whatever the state of the containers. */
 const SETTLED: Readonly<Partial<Record<Phase, Partial<Readiness>>>> = {
-  Succeeded: { Initialized: { status: 'True', reason: 'PodCompleted' }, ContainersReady: COMPLETED, Ready: COMPLETED },
-  Failed: { ContainersReady: FAILED, Ready: FAILED },
+  Succeeded: { Initialized: { status: 'True', reason: 'PodCompleted' }, ContainersReady: POD_COMPLETED, Ready: POD_COMPLETED },
+  Failed: { ContainersReady: POD_FAILED, Ready: POD_FAILED },
 };
 
 const NO_GATES: readonly never[] = [];

@@ -15,6 +15,7 @@ import { isTerminal } from './pod-status.ts';
 import { requestsOf } from './requests.ts';
 import type { KubeletState, NodeTimer, PodWorker } from './state.ts';
 import { hasEnded, requestSync } from './sync.ts';
+import { explainAction } from './pod-actions.ts';
 
 const RETRY_US = 180_000_000;
 const RETRY_TIMER: NodeTimer = { type: 'node-timer', what: 'resizes' };
@@ -121,8 +122,7 @@ function runRound(state: KubeletState, ctx: Context): void {
     if (!worker) continue;
     const needsSync = change.pod !== worker.pod || change.resizePending !== worker.resizePending;
     Object.assign(worker, change);
-    const explanation: PodActionsExplanation | undefined = action && { about: 'podActions', pod: worker.key, actions: [action] };
-    if (explanation) ctx.explain(explanation);
+    if (action) explainAction(worker, ctx, action.code, action.params);
     if (event) podEvent(state, ctx, worker.desired, ...event);
     if (needsSync) requestSync(state, worker, ctx);
     if (change.resizePending) waiting.push(uid);

@@ -13,7 +13,7 @@ import type {
 } from '../../wire/cri.ts';
 import { onStatsResponse, onUpdateResponse } from './actuation.ts';
 import { isExited } from './containers.ts';
-import { newCall, takeCall, toRuntime } from './calls.ts';
+import { newCall, takeCall, toRuntime, isPending } from './calls.ts';
 import type { NodeResponse } from './calls.ts';
 import { onPrepared } from './device-claims.ts';
 import { onPublished, onStaged, onUnpublished, onUnstaged, reconstructVolumes } from './csi-volumes.ts';
@@ -228,7 +228,7 @@ function recordUnclaimed(state: KubeletState, part: RuntimeSandbox | RuntimeCont
 
 /** Runs a full PLEG relist, because events may have been missed. */
 export function relist(state: KubeletState, ctx: Context): void {
-  for (const call of state.calls.values()) if (call.kind === 'list') return;
+  if (isPending(state, 'list')) return;
   toRuntime(state, ctx, { type: 'cri-list', requestId: newCall(state, ctx, 'list', '', 0) });
 }
 

@@ -1,14 +1,15 @@
 // RestartAllContainers: a container's exit restarts all of the pod's containers in the same sandbox.
 import type { Container, ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { FALSE } from './conditions.ts';
+import { FALSE, POD_COMPLETED, POD_FAILED } from './conditions.ts';
 import type { ConditionResult } from './conditions.ts';
-import { newCall, toRuntime } from './calls.ts';
+import { removeContainer } from './calls.ts';
 import { matchingRule } from '../../api/restart-rules.ts';
 import { isExited, setView, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { killContainer } from './kill.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
+import { isConditionTrue } from '../../api/conditions.ts';
 
 const RESET = { reason: 'RestartingAllContainers', message: 'The container is removed because RestartAllContainers in place' };
 const WAITING: ContainerState = { waiting: RESET };
@@ -20,10 +21,7 @@ const STARTED: ConditionResult = {
 };
 
 const ACTION = 'RestartAllContainers';
-const ENDED: Readonly<Record<string, ConditionResult | undefined>> = {
-  Failed: { status: 'False', reason: 'PodFailed' },
-  Succeeded: { status: 'False', reason: 'PodCompleted' },
-};
+const ENDED: Readonly<Record<string, ConditionResult | undefined>> = { Failed: POD_FAILED, Succeeded: POD_COMPLETED };
 
 const hasRule = ({ restartPolicyRules }: Container): boolean => restartPolicyRules?.some(({ action }) => action === ACTION) ?? false;
 
@@ -48,7 +46,7 @@ export function restartAllCondition(worker: ReadonlyWorker, phase: PodStatus['ph
 }
 
 export function isRestartingAll({ status }: ReadonlyWorker): boolean {
-  return status?.conditions?.some((each) => each.type === 'AllContainersRestarting' && each.status === 'True') ?? false;
+  return isConditionTrue(status?.conditions, 'AllContainersRestarting');
 }
 
 /** Returns the status of a container removed by RestartAllContainers, or undefined for any other container. */
@@ -68,11 +66,7 @@ export function killForRestartAll(state: KubeletState, worker: PodWorker, ctx: C
 /** Step 2: removes all containers, including their previous instances. */
 export function removeForRestartAll(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.containers.forEach(({ current, previous }, index) => {
-    for (const container of [current, previous]) {
-      if (!container) continue;
-      const requestId = newCall(state, ctx, 'remove', worker.uid, index);
-      toRuntime(state, ctx, { type: 'cri-remove-container', requestId, containerId: container.id });
-    }
+    for (const container of [current, previous]) if (container) removeContainer(state, ctx, worker.uid, index, container.id);
     setView(worker, index, { current: undefined, previous: undefined, waiting: undefined });
   });
 }

@@ -1,8 +1,7 @@
 // The kubelet's server on port 10250. Serves the logs, exec, attach and port-forward requests that the API server proxies.
 import type { ContainerStatus } from '../../api/generated/types.ts';
-import { runtimeId, serverOfStream } from '../../wire/actors.ts';
+import { serverOfStream } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ListContainerStatsRequest } from '../../wire/cri.ts';
 import type {
   ContainerAttachRequest,
   ContainerExecRequest,
@@ -12,12 +11,13 @@ import type {
   KubeletStream,
   PodForwardRequest,
   StreamPart,
-  StreamRequest,
 } from '../../wire/streams.ts';
 import { LISTS } from './containers.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { respondToHttpClient } from './http-clients.ts';
 import { logOf } from './log-source.ts';
+import { toRuntime } from './calls.ts';
+import { workerOf } from './state.ts';
 
 export function onServerRequest(state: KubeletState, request: Exclude<KubeletServerRequest, KubeletHttpRequest>, ctx: Context): void {
   switch (request.type) {
@@ -32,13 +32,13 @@ export function onServerRequest(state: KubeletState, request: Exclude<KubeletSer
       portForward(state, request, ctx);
       return;
     case 'kubelet-input':
-      toRuntime(state, { ...request, type: 'stream-input' }, ctx);
+      toRuntime(state, ctx, { ...request, type: 'stream-input' });
       return;
     case 'kubelet-metrics':
-      toRuntime(state, { type: 'cri-list-container-stats', requestId: request.requestId, path: '' }, ctx);
+      toRuntime(state, ctx, { type: 'cri-list-container-stats', requestId: request.requestId, path: '' });
       return;
     case 'kubelet-stop':
-      toRuntime(state, { type: 'stream-end', requestId: request.requestId }, ctx);
+      toRuntime(state, ctx, { type: 'stream-end', requestId: request.requestId });
   }
 }
 
@@ -52,13 +52,6 @@ function sendToClient(state: KubeletState, message: KubeletStream, ctx: Context)
   if (httpClient) respondToHttpClient(state, httpClient, message, ctx);
   else ctx.send(serverOfStream(message.requestId), message);
 }
-
-export function toRuntime(state: KubeletState, request: StreamRequest | ListContainerStatsRequest, ctx: Context): void {
-  ctx.send(runtimeId(state.nodeName), request);
-}
-
-const respondWithError = (state: KubeletState, requestId: number, status: number, text: string, ctx: Context): void =>
-  respondWith(state, requestId, { status, text }, ctx);
 
 /** Sends a complete response. */
 export function respondWith(
@@ -90,8 +83,8 @@ function readLogs(state: KubeletState, { requestId, namespace, pod, container, o
   const status = found && statusOf(found);
   const names = `container ${JSON.stringify(container)} in pod ${JSON.stringify(pod)}`;
   const log = logOf(status, names, options.previous);
-  if ('problem' in log) return respondWithError(state, requestId, 400, log.problem, ctx);
-  toRuntime(state, { type: 'read-log', requestId, containerId: log.id.slice(log.id.indexOf('://') + 3), options }, ctx);
+  if ('problem' in log) return respondWith(state, requestId, { status: 400, text: log.problem }, ctx);
+  toRuntime(state, ctx, { type: 'read-log', requestId, containerId: log.id.slice(log.id.indexOf('://') + 3), options });
 }
 
 function statusOf({ worker, view }: NonNullable<ContainerLookup>): ContainerStatus | undefined {
@@ -106,20 +99,17 @@ function connect(state: KubeletState, request: ContainerExecRequest | ContainerA
     request.type === 'kubelet-exec'
       ? `container not found (${JSON.stringify(container)})`
       : `container ${container} not found in pod ${pod}_${namespace}`;
-  if (current?.state !== 'CONTAINER_RUNNING') return respondWithError(state, requestId, 404, ifEnded, ctx);
+  if (current?.state !== 'CONTAINER_RUNNING') return respondWith(state, requestId, { status: 404, text: ifEnded }, ctx);
   const streams = { requestId, containerId: current.id, ifEnded, stdin, tty };
   toRuntime(
     state,
-    request.type === 'kubelet-exec' ? { type: 'cri-exec', ...streams, command: request.command } : { type: 'cri-attach', ...streams },
     ctx,
+    request.type === 'kubelet-exec' ? { type: 'cri-exec', ...streams, command: request.command } : { type: 'cri-attach', ...streams },
   );
 }
 
 function portForward(state: KubeletState, { requestId, namespace, pod }: PodForwardRequest, ctx: Context): void {
-  for (const worker of state.pods.values()) {
-    if (worker.key !== `${namespace}/${pod}`) continue;
-    if (!worker.sandbox) break;
-    return toRuntime(state, { type: 'cri-port-forward', requestId, sandboxId: worker.sandbox.id }, ctx);
-  }
-  respondWithError(state, requestId, 404, 'pod does not exist', ctx);
+  const sandbox = workerOf(state, `${namespace}/${pod}`)?.sandbox;
+  if (sandbox) return toRuntime(state, ctx, { type: 'cri-port-forward', requestId, sandboxId: sandbox.id });
+  respondWith(state, requestId, { status: 404, text: 'pod does not exist' }, ctx);
 }

@@ -30,14 +30,13 @@ import { userOf } from './container-status.ts';
 import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './containers.ts';
 import { environmentOf, missingVariable, expandVariables } from './environment.ts';
 import { containerEvent } from './events.ts';
-import { hookFailure, hookSucceeded, portOf, runHook } from './hooks.ts';
+import { hookFailure, hookSucceeded, runHook, probedPort } from './hooks.ts';
 import { ensureImage, nextPull, onImageStatus, onPulled } from './image-manager.ts';
 import type { ImageOutcome } from './image-manager.ts';
 import { areKilled, killContainer } from './kill.ts';
 import { rootProblem } from './non-root.ts';
 import { privilegesOf } from './privileges.ts';
 import { logSyncError } from './log.ts';
-import type { PodActionsExplanation } from './pod-actions.ts';
 import { devicesOf } from './device-claims.ts';
 import { amountOf, limitsOf, resourcesFor } from './resources.ts';
 import { hasTokens } from './pod-token.ts';
@@ -45,10 +44,11 @@ import { countStart } from './state.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, StartProgress, StartStep } from './state.ts';
 import { fileVariablesOf, mountsOf } from './volume-files.ts';
 import { rememberImage } from './known-images.ts';
+import { explainAction } from './pod-actions.ts';
 
 export function beginStart(worker: PodWorker, queue: readonly number[], nowUs: number): void {
   worker.startBeganUs = nowUs;
-  worker.start = { queue, step: 'next', containerId: '', pullStartedUs: 0, problem: '' };
+  worker.start = { queue, step: 'next', containerId: '', problem: '' };
 }
 
 /** Starts queued containers until a step has to wait. Returns true when the queue is empty. */
@@ -71,7 +71,7 @@ function setStep(worker: PodWorker, step: StartStep, containerId = worker.start?
 
 /** Dequeues the first container, whether it started or failed. */
 function next(worker: PodWorker): void {
-  worker.start = { queue: worker.start?.queue.slice(1) ?? [], step: 'next', containerId: '', pullStartedUs: 0, problem: '' };
+  worker.start = { queue: worker.start?.queue.slice(1) ?? [], step: 'next', containerId: '', problem: '' };
 }
 
 function startFirst(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
@@ -111,16 +111,16 @@ function startFirst(state: KubeletState, worker: PodWorker, index: number, ctx: 
 /** Records a start failure as the container's waiting reason. A failed init container aborts the queue. */
 function failStart(state: KubeletState, worker: PodWorker, index: number, reason: string, message: string, ctx: Context): void {
   const view = setView(worker, index, { waiting: { reason, message } });
-  const explanation: PodActionsExplanation = {
-    about: 'podActions',
-    pod: worker.key,
-    actions: [{ code: 'cannotStart', params: { container: view.name, message } }],
-  };
-  ctx.explain(explanation);
+  explainAction(worker, ctx, 'cannotStart', { container: view.name, message });
   worker.syncError = true;
   logSyncError(state, worker, `failed to "StartContainer" for "${view.name}" with ${reason}: ${goQuote(message)}`, ctx);
   if (view.kind === 'init') worker.start = undefined;
   else next(worker);
+}
+
+function failWithEvent(state: KubeletState, worker: PodWorker, index: number, reason: string, message: string, ctx: Context): void {
+  containerEvent(state, ctx, worker.pod, worker.containers[index] as ContainerView, 'Warning', 'Failed', `Error: ${message}`);
+  failStart(state, worker, index, reason, message, ctx);
 }
 
 function onImage(state: KubeletState, worker: PodWorker, index: number, outcome: ImageOutcome, ctx: Context): void {
@@ -176,8 +176,7 @@ function create(state: KubeletState, worker: PodWorker, index: number, ctx: Cont
   const problem =
     'problem' in environment ? environment.problem : (missingVariable(spec, environment.variables) ?? rootProblem(worker.pod, spec));
   if ('problem' in environment || problem !== undefined) {
-    containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${problem}`);
-    failStart(state, worker, index, 'CreateContainerConfigError', problem ?? '', ctx);
+    failWithEvent(state, worker, index, 'CreateContainerConfigError', problem ?? '', ctx);
     return;
   }
   setStep(worker, 'creating');
@@ -244,7 +243,7 @@ function namedPorts(spec: Container): readonly number[] {
   const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? [];
   if (!pulledImage(spec.image ?? '').isStandIn) return declared;
   const probes = [spec.startupProbe, spec.readinessProbe, spec.livenessProbe];
-  const probed = probes.map((probe) => portOf(spec, probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port));
+  const probed = probes.map((probe) => probedPort(spec, probe));
   return [...new Set([...declared, ...probed])].filter((port) => port > 0);
 }
 
@@ -295,10 +294,9 @@ export function onCreateResponse(
   if (!isExpected(worker, call.view, 'creating')) return;
   const view = worker.containers[call.view] as ContainerView;
   if (response.error) {
-    containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${response.error.message}`);
     // The runtime reads variables from env files, so their errors are reported here.
     const reason = response.error.code === 'FailedPrecondition' ? 'CreateContainerConfigError' : 'CreateContainerError';
-    failStart(state, worker, call.view, reason, response.error.message, ctx);
+    failWithEvent(state, worker, call.view, reason, response.error.message, ctx);
     return;
   }
   containerEvent(state, ctx, worker.pod, view, 'Normal', 'Created', 'Container created');
@@ -315,8 +313,7 @@ export function onStartResponse(state: KubeletState, worker: PodWorker, call: Ca
   if (!isExpected(worker, call.view, 'starting')) return;
   const view = worker.containers[call.view] as ContainerView;
   if (response.error) {
-    containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${response.error.message}`);
-    failStart(state, worker, call.view, 'RunContainerError', response.error.message, ctx);
+    failWithEvent(state, worker, call.view, 'RunContainerError', response.error.message, ctx);
     return;
   }
   containerEvent(state, ctx, worker.pod, view, 'Normal', 'Started', 'Container started');

@@ -110,7 +110,6 @@ export type StartStep =
 export interface StartProgress {
   readonly queue: readonly number[];
   readonly step: StartStep;
-  readonly pullStartedUs: number;
   readonly containerId: string;
   /** Why a container that has started is being killed. */
   readonly problem: string;
@@ -408,6 +407,11 @@ export function cloneKubelet(state: KubeletState): KubeletState {
   };
 }
 
+/** Finds a pod by `namespace/name`. */
+export function workerOf(state: KubeletState, key: string): Readonly<PodWorker> | undefined {
+  return [...state.pods.values()].find((worker) => worker.key === key);
+}
+
 export function countStart(state: KubeletState, what: keyof StartCounts): void {
   state.started = { ...state.started, [what]: state.started[what] + 1 };
 }
@@ -446,6 +450,9 @@ export interface NodeTimer {
     | 'housekeeping'
     | 'relist';
 }
+export const podTimer = (uid: string, what: PodTimer['what'], view = 0): PodTimer => ({ type: 'pod-timer', uid, what, view });
+export const nodeTimer = (what: NodeTimer['what']): NodeTimer => ({ type: 'node-timer', what });
+
 export interface StatusRetryTimer {
   readonly type: 'status-retry';
   readonly uid: string;

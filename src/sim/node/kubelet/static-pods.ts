@@ -14,9 +14,11 @@ import { readManifest } from './manifests.ts';
 import { deleteMirror, onMirrorResponse } from './mirror-client.ts';
 import { adoptMirror, isMirrored } from './mirror-pods.ts';
 import { addPod, onPodRemoved } from './pods.ts';
-import type { KubeletState, NodeTimer, PodTimer, PodWorker, StaticPod } from './state.ts';
+import type { KubeletState, PodWorker, StaticPod } from './state.ts';
 import { writeLater } from './status-manager.ts';
 import { requestSync } from './sync.ts';
+import { workerOf, nodeTimer, podTimer } from './state.ts';
+import { byKey } from '../../../base/order.ts';
 
 /** fileCheckFrequency: the interval for rereading all files, regardless of inotify events. */
 const LIST_US = 20_000_000;
@@ -51,8 +53,8 @@ export function onManifestsFound(state: KubeletState, { files }: ManifestsFound,
       log(state, 'E', 'file.go:107', `"Unable to process watch event" err=${goQuote(problem)}`, ctx);
     }
   }
-  const timer: NodeTimer = { type: 'node-timer', what: 'manifests' };
-  if (state.manifestsTimer === 0) state.manifestsTimer = ctx.after(LIST_US - ((ctx.nowUs - state.startedUs) % LIST_US), timer);
+  if (state.manifestsTimer === 0)
+    state.manifestsTimer = ctx.after(LIST_US - ((ctx.nowUs - state.startedUs) % LIST_US), nodeTimer('manifests'));
   runHousekeeping(state, ctx);
 }
 
@@ -60,7 +62,7 @@ export function onManifestsFound(state: KubeletState, { files }: ManifestsFound,
 export function listManifests(state: KubeletState, ctx: Context): void {
   state.manifestsTimer = 0;
   const wanted = new Map<string, { readonly file: string; readonly pod: Pod }>();
-  for (const [file, { pod, problem }] of [...state.manifests].sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const [file, { pod, problem }] of [...state.manifests].sort(byKey)) {
     if (pod) wanted.set(keyOf(pod), { file, pod });
     else
       log(state, 'E', 'file.go:186', `"Could not process manifest file" err=${goQuote(problem)} path=${goQuote(pathOf(state, file))}`, ctx);
@@ -81,10 +83,6 @@ function setDesiredPod(state: KubeletState, key: string, file: string, pod: Pod 
   state.staticPods.set(key, { mirror: before?.mirror, isAsked: before?.isAsked ?? false, file, pod, waitsUntilUs });
 }
 
-function workerOf(state: KubeletState, key: string): Readonly<PodWorker> | undefined {
-  return [...state.pods.values()].find((worker) => worker.key === key);
-}
-
 /** Starts pods that no longer have to wait and deletes the mirrors of terminated pods. Reschedules itself until all have settled. */
 export function runHousekeeping(state: KubeletState, ctx: Context): void {
   let isSettled = true;
@@ -93,8 +91,7 @@ export function runHousekeeping(state: KubeletState, ctx: Context): void {
 }
 
 function scheduleHousekeeping(state: KubeletState, ctx: Context): void {
-  const timer: NodeTimer = { type: 'node-timer', what: 'housekeeping' };
-  if (state.housekeepingTimer === 0) state.housekeepingTimer = ctx.after(HOUSEKEEPING_US, timer);
+  if (state.housekeepingTimer === 0) state.housekeepingTimer = ctx.after(HOUSEKEEPING_US, nodeTimer('housekeeping'));
 }
 
 function reconcileStaticPod(state: KubeletState, key: string, { pod, mirror, isAsked, waitsUntilUs }: StaticPod, ctx: Context): boolean {
@@ -145,7 +142,6 @@ export function onMirrorWritten(
   if (!worker) scheduleHousekeeping(state, ctx);
   else if (kind === 'mirror-create' && isDone) writeLater(worker, ctx);
   else if (!isDone && worker.requeueTimer === 0) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'requeue', view: 0 };
-    worker.requeueTimer = ctx.after(RESYNC_US + ctx.random.below(RESYNC_JITTER_US), timer);
+    worker.requeueTimer = ctx.after(RESYNC_US + ctx.random.below(RESYNC_JITTER_US), podTimer(worker.uid, 'requeue'));
   }
 }

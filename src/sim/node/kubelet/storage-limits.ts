@@ -1,11 +1,11 @@
 // Local storage limits: emptyDir sizeLimit and ephemeral-storage limits. Both are enforced only by eviction (models localStorageEviction of
 // the eviction manager).
 import type { Pod } from '../../api/generated/types.ts';
-import { formatQuantity, parseQuantity, value } from '../../api/quantity.ts';
+import { formatQuantity, value, canonicalQuantity } from '../../api/quantity.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
 import type { PodStorage } from '../../wire/machine.ts';
 
-const STORAGE = 'ephemeral-storage';
+export const STORAGE = 'ephemeral-storage';
 
 export function hasStorageLimits({ spec }: Pod): boolean {
   return (
@@ -14,7 +14,8 @@ export function hasStorageLimits({ spec }: Pod): boolean {
   );
 }
 
-const canonicalQuantity = (quantity: string | number): string => formatQuantity(parseQuantity(String(quantity)));
+export const totalBytes = (byName: Readonly<Record<string, number>>): number =>
+  Object.values(byName).reduce((sum, bytes) => sum + bytes, 0);
 
 /**
  * Returns the size of a memory-backed emptyDir (models CalculateEmptyDirMemorySize): the minimum of node allocatable, the pod's memory
@@ -33,10 +34,12 @@ export function exceededLimitMessage({ spec }: Pod, { volumes, containers }: Pod
     if (limit !== undefined && value(limit) > 0 && (volumes[name] ?? 0) > value(limit))
       return `Usage of EmptyDir volume "${name}" exceeds the limit "${canonicalQuantity(limit)}". `;
   }
-  const sum = (of: Readonly<Record<string, number>>): number => Object.values(of).reduce((total, bytes) => total + bytes, 0);
   const inMemory = spec?.volumes?.filter(({ emptyDir }) => emptyDir?.medium === 'Memory').map(({ name }) => volumes[name] ?? 0) ?? [];
   const total = spec && podAmounts(spec, 'limits').get(STORAGE);
-  if (total && sum(volumes) + sum(containers) - inMemory.reduce((all, bytes) => all + bytes, 0) > value(formatQuantity(total)))
+  if (
+    total &&
+    totalBytes(volumes) + totalBytes(containers) - inMemory.reduce((all, bytes) => all + bytes, 0) > value(formatQuantity(total))
+  )
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${formatQuantity(total)}. `;
   for (const { name, resources } of spec?.containers ?? []) {
     const limit = resources?.limits?.[STORAGE];

@@ -4,6 +4,9 @@ import { value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import type { KubeletState, PodWorker } from './state.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { containerNamed } from './containers.ts';
+import { limitsOf } from './resources.ts';
 
 /** A pod and the stats of its running containers. */
 export interface MeasuredPod {
@@ -12,14 +15,7 @@ export interface MeasuredPod {
 }
 
 export function measuredPods({ pods }: KubeletState, { containers }: ListContainerStatsResponse): readonly MeasuredPod[] {
-  const found = new Map<string, ContainerStats[]>();
-  for (const each of containers) {
-    const { podUid } = each.container;
-    const others = found.get(podUid);
-    if (others) others.push(each);
-    else found.set(podUid, [each]);
-  }
-  return [...found].flatMap(([uid, own]) => {
+  return [...groupBy(containers, ({ container }) => container.podUid)].flatMap(([uid, own]) => {
     const worker = pods.get(uid);
     return worker ? [{ worker, containers: own }] : [];
   });
@@ -68,15 +64,9 @@ export function statsSummary(state: KubeletState, stats: ListContainerStatsRespo
       containers: containers.map((each) => ({
         name: each.container.name,
         startTime: formatTime(each.container.startedUnixUs),
-        ...usageOf(each, earlier([each]), memoryLimitOf(pod, each.container.name)),
+        ...usageOf(each, earlier([each]), limitsOf(containerNamed(pod, each.container.name)?.resources).memoryLimitBytes),
       })),
       ...usageOf(sumOf(containers), earlier(containers)),
     })),
   };
-}
-
-function memoryLimitOf({ spec }: PodWorker['pod'], name: string): number {
-  const all = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
-  const limit = all.find((each) => each.name === name)?.resources?.limits?.['memory'];
-  return limit === undefined ? 0 : value(limit);
 }

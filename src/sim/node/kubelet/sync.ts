@@ -9,7 +9,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { RunPodSandboxResponse, StopPodSandboxResponse } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { beginResize, isResized, reviewResize } from './actuation.ts';
-import { errorText, newCall, toRuntime } from './calls.ts';
+import { errorText, newCall, toRuntime, isPending } from './calls.ts';
 import { checkPullSecrets } from './pull-secrets.ts';
 import { formatPod, isHostNetwork, isRunning, setView } from './containers.ts';
 import { prepareClaims, unprepareClaims } from './device-claims.ts';
@@ -20,16 +20,16 @@ import { areKilled, killAll, killContainer, removeContainers, shortenGrace } fro
 import { reconcileMirror } from './mirror-client.ts';
 import { unwatchObjects } from './object-changes.ts';
 import { fetchObject } from './objects.ts';
-import { explainActions } from './pod-actions.ts';
-import type { PodActions, PodActionsExplanation } from './pod-actions.ts';
+import { explainActions, explainAction } from './pod-actions.ts';
+import type { PodActions } from './pod-actions.ts';
 import { isTerminal } from './pod-status.ts';
 import { stopProbes, syncProbes } from './prober.ts';
 import { relistPod, untilRelistUs } from './pleg.ts';
 import { qosClassOf } from '../../api/qos.ts';
 import { isRestartingAll, killForRestartAll, removeForRestartAll } from './restart-all.ts';
 import { advanceStart, beginStart } from './start.ts';
-import { countStart } from './state.ts';
-import type { KubeletState, PodTimer, PodWorker, WorkerPhase } from './state.ts';
+import { countStart, podTimer } from './state.ts';
+import type { KubeletState, PodWorker } from './state.ts';
 import { hasStorageLimits } from './storage-limits.ts';
 import { refreshStatus, sandboxReady, terminateStatus } from './status-manager.ts';
 import { writeVolumes } from './volume-files.ts';
@@ -63,11 +63,6 @@ export function hasEnded(worker: Readonly<PodWorker>): boolean {
   return worker.phase === 'terminating' || worker.phase === 'unmounting' || worker.phase === 'terminated' || worker.phase === 'rejected';
 }
 
-function explain(worker: PodWorker, ctx: Context, code: string, params: Readonly<Record<string, string | number>> = {}): void {
-  const explanation: PodActionsExplanation = { about: 'podActions', pod: worker.key, actions: [{ code, params }] };
-  ctx.explain(explanation);
-}
-
 function sync(state: KubeletState, worker: PodWorker, ctx: Context, again = false): void {
   worker.busy = true;
   worker.pending = again;
@@ -90,9 +85,9 @@ function sync(state: KubeletState, worker: PodWorker, ctx: Context, again = fals
     return;
   }
   reconcileMirror(state, worker.key, ctx);
-  enterPhase(worker, 'mountingVolumes');
+  worker.phase = 'mountingVolumes';
   if (!areMounted(worker)) {
-    explain(worker, ctx, 'mountVolumes', { volumes: worker.volumes.length });
+    explainAction(worker, ctx, 'mountVolumes', { volumes: worker.volumes.length });
     scheduleMount(worker, ctx);
     return;
   }
@@ -105,8 +100,7 @@ function failPastDeadline(state: KubeletState, worker: PodWorker, status: PodSta
   if (seconds === undefined || isTerminal(status.phase)) return false;
   const leftUs = (parseTime(status.startTime ?? '') ?? ctx.unixUs) + seconds * 1_000_000 - ctx.unixUs;
   if (leftUs > 0) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'deadline', view: 0 };
-    if (worker.deadlineTimer === 0) worker.deadlineTimer = ctx.after(leftUs, timer);
+    if (worker.deadlineTimer === 0) worker.deadlineTimer = ctx.after(leftUs, podTimer(worker.uid, 'deadline'));
     return false;
   }
   worker.failure = { reason: DEADLINE_EXCEEDED, message: 'Pod was active on the node longer than the specified deadline' };
@@ -123,17 +117,13 @@ function tearDownCompleted(state: KubeletState, worker: PodWorker, ctx: Context)
   }
   worker.finished = true;
   worker.busy = false;
-  enterPhase(worker, 'waiting');
+  worker.phase = 'waiting';
   requeueAfter(worker, untilRelistUs(state, ctx), ctx);
 }
 
 /** Records a DeadlineExceeded event for each status generated after the deadline. */
 function recordDeadlineEvent(state: KubeletState, { failure, pod }: PodWorker, ctx: Context): void {
   if (failure?.reason === DEADLINE_EXCEEDED) podEvent(state, ctx, pod, 'Normal', DEADLINE_EXCEEDED, failure.message);
-}
-
-function enterPhase(worker: PodWorker, phase: WorkerPhase): void {
-  worker.phase = phase;
 }
 
 /** Runs the volume reconciler for a pod that is waiting for its volumes. */
@@ -169,7 +159,7 @@ export function advance(state: KubeletState, worker: PodWorker, ctx: Context): v
       return;
     case 'resizing':
       if (!isResized(worker)) return;
-      enterPhase(worker, 'startingContainers');
+      worker.phase = 'startingContainers';
       advance(state, worker, ctx);
       return;
     case 'startingContainers':
@@ -207,7 +197,7 @@ function isBetweenSteps(worker: PodWorker): boolean {
 /** Computes and starts the pod's actions once its volumes are mounted. */
 function startActions(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (isRestartingAll(worker)) {
-    enterPhase(worker, 'killingContainers');
+    worker.phase = 'killingContainers';
     killForRestartAll(state, worker, ctx);
     advance(state, worker, ctx);
     return;
@@ -218,14 +208,14 @@ function startActions(state: KubeletState, worker: PodWorker, ctx: Context): voi
     if (actions.createSandbox && worker.sandbox)
       podEvent(state, ctx, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
     if (worker.sandbox || worker.containers.some(isRunning)) {
-      enterPhase(worker, 'killingPod');
+      worker.phase = 'killingPod';
       killAll(state, worker, ctx);
       advance(state, worker, ctx);
       return;
     }
   }
   if (actions.kill.length > 0) {
-    enterPhase(worker, 'killingContainers');
+    worker.phase = 'killingContainers';
     for (const kill of actions.kill) killContainer(state, worker, kill, ctx);
     advance(state, worker, ctx);
     return;
@@ -255,8 +245,8 @@ function runActions(state: KubeletState, worker: PodWorker, actions: PodActions,
   writeVolumes(state, worker, ctx);
   checkPullSecrets(state, worker, ctx);
   beginStart(worker, actions.start, ctx.nowUs);
-  enterPhase(worker, 'resizing');
-  if (!beginResize(state, worker, ctx)) enterPhase(worker, 'startingContainers');
+  worker.phase = 'resizing';
+  if (!beginResize(state, worker, ctx)) worker.phase = 'startingContainers';
   advance(state, worker, ctx);
 }
 
@@ -278,14 +268,14 @@ function onDevicesFailed(state: KubeletState, worker: PodWorker, problem: string
 /** Resumes a pod when one of its claims has been fetched, or prepared by a driver. */
 export function onClaimsFetched(state: KubeletState, worker: PodWorker, error: RpcError | undefined, ctx: Context): void {
   if (worker.phase !== 'creatingSandbox') return;
-  for (const call of state.calls.values()) if (call.kind === 'run-sandbox' && call.uid === worker.uid) return;
+  if (isPending(state, 'run-sandbox', worker.uid)) return;
   if (worker.endRequested) shutDownPod(state, worker, ctx, 'podDeleted');
   else if (error) onDevicesFailed(state, worker, `NodePrepareResources: ${errorText(error)}`, ctx);
   else createSandbox(state, worker, planActions(worker).attempt, ctx);
 }
 
 function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, ctx: Context): void {
-  enterPhase(worker, 'creatingSandbox');
+  worker.phase = 'creatingSandbox';
   if (worker.pod.spec?.resourceClaims !== undefined && !hasDevices(state, worker, ctx)) return;
   const handler = runtimeHandler(state, worker, ctx);
   if (handler === undefined) return;
@@ -344,7 +334,7 @@ export function onSandboxCreated(state: KubeletState, worker: PodWorker, respons
   sandboxReady(state, worker, ctx);
   worker.pending = true;
   const actions = planActions(worker);
-  explain(worker, ctx, 'sandboxReady', { sandbox: response.sandbox.id, ip: response.sandbox.ip });
+  explainAction(worker, ctx, 'sandboxReady', { sandbox: response.sandbox.id, ip: response.sandbox.ip });
   runActions(state, worker, actions, ctx);
 }
 
@@ -358,7 +348,7 @@ function forgetInitContainers(worker: PodWorker): void {
 
 function stopSandbox(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const { sandbox } = worker;
-  for (const call of state.calls.values()) if (call.kind === 'stop-sandbox' && call.uid === worker.uid) return;
+  if (isPending(state, 'stop-sandbox', worker.uid)) return;
   if (!sandbox || (sandbox.state !== 'SANDBOX_READY' && worker.phase === 'terminating')) {
     onSandboxStopped(state, worker, undefined, ctx);
     return;
@@ -394,7 +384,7 @@ export function onSandboxStopped(state: KubeletState, worker: PodWorker, respons
 function endSync(state: KubeletState, worker: PodWorker, ctx: Context, retryUs = 0): void {
   worker.busy = false;
   worker.kills = [];
-  enterPhase(worker, worker.syncError || retryUs > 0 ? 'waiting' : 'synced');
+  worker.phase = worker.syncError || retryUs > 0 ? 'waiting' : 'synced';
   if (worker.endRequested) {
     shutDownPod(state, worker, ctx, 'podDeleted');
     return;
@@ -412,8 +402,7 @@ function requeue(worker: PodWorker, retryUs: number, ctx: Context): void {
 }
 
 function requeueAfter(worker: PodWorker, delayUs: number, ctx: Context): void {
-  const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'requeue', view: 0 };
-  worker.requeueTimer = ctx.after(delayUs, timer);
+  worker.requeueTimer = ctx.after(delayUs, podTimer(worker.uid, 'requeue'));
 }
 
 // ---- pod termination ----
@@ -433,7 +422,7 @@ export function requestTermination(state: KubeletState, worker: PodWorker, ctx: 
 
 /** Stops the containers, then the sandbox and its network. */
 function shutDownPod(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDeleted' | 'podFinished'): void {
-  enterPhase(worker, 'terminating');
+  worker.phase = 'terminating';
   worker.busy = true;
   worker.start = undefined;
   worker.kills = [];
@@ -445,7 +434,7 @@ function shutDownPod(state: KubeletState, worker: PodWorker, ctx: Context, why: 
   refreshStatus(state, worker, ctx);
   recordDeadlineEvent(state, worker, ctx);
   stopProbes(state, worker, ctx, ['startup', 'liveness']);
-  explain(worker, ctx, worker.failure?.reason === 'Evicted' ? (worker.failure.isDisruption ? 'podEvicted' : 'podOverLimit') : why, {
+  explainAction(worker, ctx, worker.failure?.reason === 'Evicted' ? (worker.failure.isDisruption ? 'podEvicted' : 'podOverLimit') : why, {
     graceSeconds: worker.pod.metadata.deletionGracePeriodSeconds ?? worker.pod.spec?.terminationGracePeriodSeconds ?? 0,
   });
   killAll(state, worker, ctx);
@@ -458,14 +447,13 @@ function cleanUpStoppedPod(state: KubeletState, worker: PodWorker, ctx: Context)
   stopProbes(state, worker, ctx);
   // Unprepare first: once the API server sees the pod terminated, its devices may be reallocated.
   if (unprepareClaims(state, worker.uid, ctx)) return;
-  enterPhase(worker, 'unmounting');
+  worker.phase = 'unmounting';
   refreshStatus(state, worker, ctx, true);
   // The real kubelet generates this status twice: at the end of SyncTerminatingPod and at the start of SyncTerminatedPod.
   for (let i = 0; i < 2; i++) recordDeadlineEvent(state, worker, ctx);
   if (unpublishVolumes(state, worker, ctx)) return;
   if (worker.volumes.some((volume) => volume.phase !== 'pending' && volume.phase !== 'unmounted')) {
-    const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'unmounted', view: 0 };
-    ctx.after(untilRelistUs(state, ctx) + UNMOUNT_US + ctx.random.below(UNMOUNT_JITTER_US), timer);
+    ctx.after(untilRelistUs(state, ctx) + UNMOUNT_US + ctx.random.below(UNMOUNT_JITTER_US), podTimer(worker.uid, 'unmounted'));
     return;
   }
   unmountLocalVolumes(state, worker, ctx);
@@ -479,10 +467,10 @@ export function unmountLocalVolumes(state: KubeletState, worker: PodWorker, ctx:
 
 function onTerminated(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.phase !== 'unmounting') return;
-  enterPhase(worker, 'terminated');
+  worker.phase = 'terminated';
   worker.busy = false;
   worker.pending = false;
-  explain(worker, ctx, 'podTerminated');
+  explainAction(worker, ctx, 'podTerminated');
   if (worker.failure?.reason === 'Evicted') removeContainers(state, worker, ctx);
   if (worker.gone) return removePod(state, worker, ctx);
   terminateStatus(state, worker, ctx);

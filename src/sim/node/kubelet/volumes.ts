@@ -8,6 +8,7 @@ import { addonStorageOf, removedPluginOf } from '../../../base/storage-drivers.t
 import type {
   CSIDriver,
   ConfigMap,
+  ConfigMapProjection,
   HostPathVolumeSource,
   PersistentVolume,
   PersistentVolumeClaim,
@@ -25,8 +26,11 @@ import { podEvent } from './events.ts';
 import { findPath, hostPathProblem } from './host-path.ts';
 import { cachedObject, fetchObject, forgetObject } from './objects.ts';
 import type { FindPathResponse } from '../../wire/cri.ts';
-import type { Call, KubeletState, PodTimer, PodWorker, VolumeView } from './state.ts';
+import type { Call, KubeletState, PodWorker, VolumeView } from './state.ts';
 import { hasRule } from '../../../base/compat/rules.ts';
+import { podTimer } from './state.ts';
+import { allContainers } from './containers.ts';
+import { joinErrors } from './log.ts';
 
 /** Delay until the reconciler's next pass, plus the time to mount. */
 const MOUNT_US = 60_000;
@@ -70,8 +74,7 @@ export function areMounted(worker: Readonly<PodWorker>): boolean {
 /** Schedules a reconciler pass for the pod's volumes. */
 export function scheduleMount(worker: PodWorker, ctx: Context): void {
   if (worker.mountTimer !== 0) return;
-  const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'mount', view: 0 };
-  worker.mountTimer = ctx.after(MOUNT_US + ctx.random.below(MOUNT_JITTER_US), timer);
+  worker.mountTimer = ctx.after(MOUNT_US + ctx.random.below(MOUNT_JITTER_US), podTimer(worker.uid, 'mount'));
 }
 
 type Preparation =
@@ -157,8 +160,7 @@ function unmountedMessage(worker: Readonly<PodWorker>, problem: string): string 
 function retryMount(worker: PodWorker, ctx: Context): void {
   worker.mountBackoffUs = worker.mountBackoffUs === 0 ? RETRY_INITIAL_US : Math.min(worker.mountBackoffUs * 2, RETRY_MAX_US);
   if (worker.mountTimer !== 0) return;
-  const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'mount', view: 0 };
-  worker.mountTimer = ctx.after(worker.mountBackoffUs, timer);
+  worker.mountTimer = ctx.after(worker.mountBackoffUs, podTimer(worker.uid, 'mount'));
 }
 
 function prepare(state: KubeletState, worker: PodWorker, volume: Volume, ctx: Context): Preparation {
@@ -168,9 +170,8 @@ function prepare(state: KubeletState, worker: PodWorker, volume: Volume, ctx: Co
     return WAITING;
   }
   if (removedPluginOf(volume)) return noPlugin(volume.name);
-  if (configMap)
-    return prepareObjectVolume(state, worker, 'ConfigMap', configMap.name ?? '', configMap.optional === true, configMap.items, ctx);
-  if (secret) return prepareObjectVolume(state, worker, 'Secret', secret.secretName ?? '', secret.optional === true, secret.items, ctx);
+  if (configMap) return prepareObjectVolume(state, worker, 'ConfigMap', configMap, ctx);
+  if (secret) return prepareObjectVolume(state, worker, 'Secret', { ...secret, name: secret.secretName }, ctx);
   if (projected) return prepareProjectedVolume(state, worker, projected.sources ?? [], ctx);
   if (persistentVolumeClaim) return prepareClaimVolume(state, worker, volume, persistentVolumeClaim.claimName, ctx);
   if (ephemeral) return prepareClaimVolume(state, worker, volume, `${worker.pod.metadata.name}-${volume.name}`, ctx);
@@ -183,15 +184,11 @@ function prepareOtherType(state: KubeletState, { uid }: PodWorker, source: Volum
   return { kind: 'failed', message: unsimulated.get().mountFailure(source, uid, name), pvName: name };
 }
 
-type Items = readonly { readonly key: string }[] | undefined;
-
 function prepareObjectVolume(
   state: KubeletState,
   worker: PodWorker,
   kind: 'ConfigMap' | 'Secret',
-  name: string,
-  optional: boolean,
-  items: Items,
+  { name = '', optional, items }: ConfigMapProjection,
   ctx: Context,
 ): Preparation {
   const gvr = kind === 'Secret' ? SECRETS : CONFIG_MAPS;
@@ -218,20 +215,12 @@ function prepareProjectedVolume(state: KubeletState, worker: PodWorker, sources:
   for (const { configMap, secret } of sources) {
     const reference = configMap ?? secret;
     if (!reference || reference.name === ROOT_CA) continue;
-    const outcome = prepareObjectVolume(
-      state,
-      worker,
-      configMap ? 'ConfigMap' : 'Secret',
-      reference.name ?? '',
-      reference.optional === true,
-      reference.items,
-      ctx,
-    );
+    const outcome = prepareObjectVolume(state, worker, configMap ? 'ConfigMap' : 'Secret', reference, ctx);
     if (outcome.kind === 'failed') problems.push(outcome.message);
     else if (outcome.kind !== 'ready') return outcome;
   }
   if (problems.length === 0) return READY;
-  return { kind: 'failed', message: problems.length === 1 ? (problems[0] ?? '') : `[${problems.join(', ')}]` };
+  return { kind: 'failed', message: joinErrors(problems) };
 }
 
 function prepareClaimVolume(state: KubeletState, worker: PodWorker, inPod: Volume, claimName: string, ctx: Context): Preparation {
@@ -262,10 +251,9 @@ function prepareClaimVolume(state: KubeletState, worker: PodWorker, inPod: Volum
 }
 
 /** A block volume cannot be mounted, and a file system cannot be used as a device. */
-function modeMismatch({ spec }: Pod, name: string, { spec: { volumeMode } = {} }: PersistentVolume): Preparation | undefined {
+function modeMismatch(pod: Pod, name: string, { spec: { volumeMode } = {} }: PersistentVolume): Preparation | undefined {
   const list = volumeMode === 'Block' ? 'volumeMounts' : 'volumeDevices';
-  const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
-  if (!containers.some((container) => container[list]?.some((use) => use.name === name))) return undefined;
+  if (!allContainers(pod).some((container) => container[list]?.some((use) => use.name === name))) return undefined;
   return { kind: 'unprocessed', message: `volume ${name} has volumeMode ${volumeMode}, but is specified in ${list}` };
 }
 

@@ -45,6 +45,7 @@ import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 import { withEndpointCount } from './flows.ts';
 import { hasRule } from '../../../base/compat/rules.ts';
+import { dialResponse } from '../../wire/network.ts';
 
 const RESOLVE_US = 300;
 /** How many times the userspace proxy tries another endpoint after a refused connection. */
@@ -85,6 +86,8 @@ interface DialTimeout {
   readonly type: 'net-timeout';
   readonly id: number;
 }
+const timeoutOf = (id: number): DialTimeout => ({ type: 'net-timeout', id });
+
 export type NetworkMessage = NetDial | NetConnectResponse | DialTimeout | HealthCheck | ProxySync | ProxySuspend | ClientMessage;
 
 /** The route that a connection took, or why it failed. */
@@ -197,17 +200,7 @@ export class NetworkAgent {
 
   private listRules(requestId: number, listing: RulesListing, ctx: Context): void {
     const text = this.table ? deferredNetwork.get().listRules(listing, this.table, proxyNodeOf(this.args), ctx.nowUs) : '';
-    const outcome = this.table ? 'answered' : 'refused';
-    ctx.send(ctx.from, {
-      type: 'net-dial-response',
-      requestId,
-      outcome,
-      text,
-      name: '',
-      addresses: NO_ADDRESSES,
-      missing: '',
-      secure: false,
-    });
+    ctx.send(ctx.from, dialResponse(requestId, this.table ? 'answered' : 'refused', text));
   }
 
   /** Resumes the connections and health checks that were waiting for the informers to sync. */
@@ -234,8 +227,7 @@ export class NetworkAgent {
 
   private dial(request: NetDial, ctx: Context): void {
     const id = this.nextId++;
-    const timeout: DialTimeout = { type: 'net-timeout', id };
-    const timer = ctx.after(request.dial.timeoutUs, timeout);
+    const timer = ctx.after(request.dial.timeoutUs, timeoutOf(id));
     this.open.set(id, { request, cause: ctx.messageId, atUs: ctx.nowUs, sender: ctx.from, timer, route: undefined });
     this.startInformers(ctx);
     if (request.isUnrouted && !this.client.allSynced) this.route(id, ctx);
@@ -368,8 +360,7 @@ export class NetworkAgent {
     const route = deferredNetwork.get().routeOf(aim, originOf(request), this.source(ctx), (count) => ctx.random.below(count));
     const asking: Lookup = { ...lookup, way: [{ code: 'nameAsked', params: { server, name } }, ...route.steps] };
     ctx.cancel(timer);
-    const timeout: DialTimeout = { type: 'net-timeout', id };
-    this.open.set(id, { ...open, lookup: asking, timer: ctx.after(deferredNetwork.get().ATTEMPT_US, timeout) });
+    this.open.set(id, { ...open, lookup: asking, timer: ctx.after(deferredNetwork.get().ATTEMPT_US, timeoutOf(id)) });
     const outside = deferredNetwork.get().externalDnsAnswer(server, name, route);
     if (outside) return this.onDnsResponse(id, asking, outside, ctx);
     explain(request.dial, [...asking.steps, ...asking.way], ctx);
@@ -384,8 +375,7 @@ export class NetworkAgent {
     const next = deferredNetwork.get().afterAnswer(lookup, isHidden ? { ...answer, rcode: 'NXDOMAIN' } : answer);
     if ('names' in next) return this.queryDns(id, next, ctx);
     ctx.cancel(open.timer);
-    const timeout: DialTimeout = { type: 'net-timeout', id };
-    this.open.set(id, { ...open, lookup: undefined, known: next, timer: ctx.after(open.request.dial.timeoutUs, timeout) });
+    this.open.set(id, { ...open, lookup: undefined, known: next, timer: ctx.after(open.request.dial.timeoutUs, timeoutOf(id)) });
     this.route(id, ctx);
   }
 

@@ -3,7 +3,7 @@ import { CONTROLLERS } from '../../wire/kernel.ts';
 import { podCgroup } from '../../linux/namespaces.ts';
 import type { ContainerRecord, RuntimeState } from '../runtime/state.ts';
 import type { CgroupSettings, LinuxCgroup } from '../../linux/model.ts';
-import { LOGIN_CGROUP, containerCgroup } from './placement.ts';
+import { LOGIN_CGROUP, containerCgroup, scopeCgroup } from './placement.ts';
 import { SHARES_PER_WEIGHT } from '../../linux/names.ts';
 
 export type CgroupNode = CgroupSettings & Pick<LinuxCgroup, 'path' | 'kind' | 'label' | 'ownerId' | 'controllers'>;
@@ -59,7 +59,7 @@ export function cgroupTree(state: RuntimeState, records: readonly ContainerRecor
     const [path, ownerId] = [podCgroup(sandbox), sandbox.id];
     const members = records.filter(({ container }) => container.sandboxId === ownerId);
     add(path, 'pod', { label: `${sandbox.namespace}/${sandbox.name}`, ownerId, ...resourcesOf(path, members) });
-    add(`${path}/cri-containerd-${ownerId}.scope`, 'container', { label: 'pause', ownerId, weight: weightOf(state, 0) });
+    add(scopeCgroup(sandbox, ownerId), 'container', { label: 'pause', ownerId, weight: weightOf(state, 0) });
   }
   for (const record of records) {
     const { id: ownerId, name: label, podUid } = record.container;

@@ -16,6 +16,9 @@ export const LOGIN_CGROUP = '/user.slice';
 export const namespaceMadeBy = (pid: number, type: NamespaceType): number =>
   FIRST_PROCESS_NAMESPACE + pid * NAMESPACE_TYPES.length + NAMESPACE_TYPES.indexOf(type);
 
+/** Returns the cgroup of a pod's container, or of its pause process. */
+export const scopeCgroup = (pod: Parameters<typeof podCgroup>[0], id: string): string => `${podCgroup(pod)}/cri-containerd-${id}.scope`;
+
 const inCgroup = (path: string): Membership => ({ cpu: path, memory: path, pids: path });
 
 export function hostPlacement(cgroup: string): Placement {
@@ -42,7 +45,7 @@ export function pausePlacement(sandbox: RuntimeSandbox, records: readonly Contai
   const pid = records.some(({ config }) => config.seesProcessesOf === HOST) ? HOST_NAMESPACES.pid : own.pid;
   return {
     namespaces: { ...own, pid },
-    cgroups: inCgroup(`${podCgroup(sandbox)}/cri-containerd-${sandbox.id}.scope`),
+    cgroups: inCgroup(scopeCgroup(sandbox, sandbox.id)),
     containerId: '',
     sandboxId: sandbox.id,
     rootId: sandbox.id,
@@ -54,7 +57,7 @@ export function pausePlacement(sandbox: RuntimeSandbox, records: readonly Contai
 /** A container that belongs to no pod is one of Docker's. */
 export function containerCgroup({ sandboxes }: RuntimeState, { container: { id, sandboxId, podUid } }: ContainerRecord): string {
   const sandbox = sandboxes.get(sandboxId);
-  return sandbox && podUid !== '' ? `${podCgroup(sandbox)}/cri-containerd-${id}.scope` : `/system.slice/docker-${id}.scope`;
+  return sandbox && podUid !== '' ? scopeCgroup(sandbox, id) : `/system.slice/docker-${id}.scope`;
 }
 
 function pidNamespaceOf(state: RuntimeState, { container, config }: ContainerRecord, ofPod: number | undefined): number {

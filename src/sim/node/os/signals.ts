@@ -2,7 +2,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import { endProcess } from '../runtime/containers.ts';
 import { switchService } from '../runtime/services.ts';
-import type { RuntimeState, StreamDue } from '../runtime/state.ts';
+import type { RuntimeState } from '../runtime/state.ts';
 import { terminateFromInside } from '../runtime/stop.ts';
 import { sendPart } from '../runtime/stream-parts.ts';
 import { endStream } from '../runtime/streams.ts';
@@ -12,6 +12,7 @@ import { IDLE_PLAN } from '../../linux/state.ts';
 import type { Task } from '../../linux/state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { SwitchService } from '../../wire/machine.ts';
+import { setTimer } from '../runtime/state.ts';
 
 const SIGNAL_EXIT_CODE = 128;
 /** RestartSec of the kubelet's and containerd's units. */
@@ -36,8 +37,7 @@ function notifySession(state: RuntimeState, { pid, role, requestId }: Task, sign
   }
   const startedUnixUs = state.containers.get(stream.containerId)?.container.startedUnixUs ?? state.bootUnixUs;
   state.streams.set(requestId, { ...stream, kills: new Map(stream.kills).set(pid, { atUs: ctx.unixUs - startedUnixUs, signal }) });
-  const due: StreamDue = { type: 'stream-due', requestId };
-  ctx.after(0, due);
+  setTimer(ctx, 0, { type: 'stream-due', requestId });
 }
 
 /** Ends a task, normally or by a signal. `processes` is the process table from before the exit. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BEHAVIOR_KEYWORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
+import { behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
 import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { memoryAt } from '../../linux/memory.ts';
@@ -37,7 +37,18 @@ describe('the behavior annotation', () => {
   });
 
   it('accepts the example of every documented keyword', () => {
-    for (const { example } of BEHAVIOR_KEYWORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
+    const examples = [
+      'exit=1@5s',
+      'crash@2s',
+      'never-ready',
+      'ready-after=3s',
+      'unhealthy-after=20s',
+      'memory=+10Mi/s',
+      'cpu=250m',
+      'ignore-term',
+      'start-error',
+    ];
+    for (const example of examples) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
   });
 
   it('applies to all regular containers unless it names one', () => {

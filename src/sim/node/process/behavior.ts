@@ -3,6 +3,7 @@
 // words are ignored, like unknown annotations.
 import { milliValue, value } from '../../api/quantity.ts';
 import { parseDurationUs } from '../../linux/durations.ts';
+import { memoize } from '../../../base/memoize.ts';
 
 export const BEHAVIOR_ANNOTATION = 'wheelhouse.dev/behavior';
 
@@ -26,26 +27,6 @@ export interface Behavior {
   readonly startError: boolean;
 }
 
-export interface BehaviorKeyword {
-  readonly code: string;
-  readonly form: string;
-  readonly example: string;
-  readonly text: string;
-}
-
-/** The behaviour words, for the UI's help. `text` is an i18n key. */
-export const BEHAVIOR_KEYWORDS: readonly BehaviorKeyword[] = [
-  { code: 'exit', form: 'exit=CODE[@TIME]', example: 'exit=1@5s', text: 'behavior.exit' },
-  { code: 'crash', form: 'crash[@TIME]', example: 'crash@2s', text: 'behavior.crash' },
-  { code: 'never-ready', form: 'never-ready', example: 'never-ready', text: 'behavior.neverReady' },
-  { code: 'ready-after', form: 'ready-after=TIME', example: 'ready-after=3s', text: 'behavior.readyAfter' },
-  { code: 'unhealthy-after', form: 'unhealthy-after=TIME', example: 'unhealthy-after=20s', text: 'behavior.unhealthyAfter' },
-  { code: 'memory', form: 'memory=QUANTITY or memory=+QUANTITY/s', example: 'memory=+10Mi/s', text: 'behavior.memory' },
-  { code: 'cpu', form: 'cpu=QUANTITY', example: 'cpu=250m', text: 'behavior.cpu' },
-  { code: 'ignore-term', form: 'ignore-term', example: 'ignore-term', text: 'behavior.ignoreTerm' },
-  { code: 'start-error', form: 'start-error', example: 'start-error', text: 'behavior.startError' },
-];
-
 export const DEFAULT_BEHAVIOR: Behavior = {
   exit: undefined,
   readyAfterUs: undefined,
@@ -66,19 +47,8 @@ function quantityBytes(text: string): number | undefined {
   return /^\d+(?:\.\d+)?(?:[kKMGT]i?)?$/.test(text) ? value(text) : undefined;
 }
 
-const parsed = new Map<string, Behavior>();
-
-/** Parses an annotation's value into a behaviour. Memoised. */
-export function parseBehavior(text: string): Behavior {
-  if (text === '') return DEFAULT_BEHAVIOR;
-  let behavior = parsed.get(text);
-  if (!behavior) {
-    if (parsed.size > 1_000) parsed.clear();
-    behavior = text.split(/[\s,;|]+/).reduce(withKeyword, DEFAULT_BEHAVIOR);
-    parsed.set(text, behavior);
-  }
-  return behavior;
-}
+/** Parses an annotation's value into a behaviour. */
+export const parseBehavior = memoize((text: string): Behavior => text.split(/[\s,;|]+/).reduce(withKeyword, DEFAULT_BEHAVIOR), 1_000);
 
 function withKeyword(behavior: Behavior, word: string): Behavior {
   const [key = '', argument = ''] = word.split('=', 2);

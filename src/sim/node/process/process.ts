@@ -207,18 +207,13 @@ function planDefaultProgram(image: CatalogueImage, config: ContainerConfig, inpu
   // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
   const completesAsTask = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
   if (image.kind === 'once' || completesAsTask)
-    return planOf(image, config, {
-      exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' },
-      ...(image.isStandIn && { isStandInTask: true }),
-    });
+    return planOf(image, config, { exit: exitOf(image.startMs * 1000, 0), ...(image.isStandIn && { isStandInTask: true }) });
   if (image.kind === 'shell') {
     // Without stdin it reads EOF and exits.
-    return config.stdin
-      ? planOf(image, config, {})
-      : planOf(image, config, { exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' } });
+    return config.stdin ? planOf(image, config, {}) : planOf(image, config, { exit: exitOf(image.startMs * 1000, 0) });
   }
   if (lacksVariable(image, config)) {
-    return planOf(image, config, { exit: { atUs: MISSING_SETTING_EXIT_US, exitCode: 1, reason: 'Error' } });
+    return planOf(image, config, { exit: exitOf(MISSING_SETTING_EXIT_US, 1) });
   }
   return planDefaultServer(image, config, inputs);
 }
@@ -343,8 +338,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
         standInSockets(image, config, run.guessedArgs ?? [])),
     });
   }
-  if (run.end === undefined) return planOf(image, config, shared);
-  return planOf(image, config, { ...shared, exit: exitOf(run.end.atUs, run.end.exitCode) });
+  return planOf(image, config, { ...shared, exit: run.end && exitOf(run.end.atUs, run.end.exitCode) });
 }
 
 /** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
@@ -390,7 +384,7 @@ function withBehavior(plan: ProcessPlan, behavior: Behavior, program: string): P
   let next = plan;
   if (behavior.exit && (!next.exit || behavior.exit.afterUs <= next.exit.atUs)) {
     const { code, afterUs } = behavior.exit;
-    next = { ...next, exit: { atUs: afterUs, exitCode: code, reason: code === 0 ? 'Completed' : 'Error' } };
+    next = { ...next, exit: exitOf(afterUs, code) };
   }
   if (behavior.readyAfterUs !== undefined) next = { ...next, listensFromUs: behavior.readyAfterUs };
   if (behavior.neverReady) next = { ...next, neverReady: true };

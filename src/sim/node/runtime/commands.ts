@@ -13,7 +13,7 @@ import type { DialRecord } from '../../linux/history.ts';
 import { typeKeys } from '../../linux/terminal-line.ts';
 import type { PendingLine } from '../../linux/terminal-line.ts';
 import { dialFor } from './dials.ts';
-import { onExecDialResult } from './exec-sync.ts';
+import { onExecDialResult, EXEC_US } from './exec-sync.ts';
 import { recordAt, environmentAt, environmentOfRoot } from './host.ts';
 import { beginSession, endSession, updatePlans } from '../os/sessions.ts';
 import { followLog } from './logs.ts';
@@ -21,13 +21,14 @@ import { machineFrom, execError } from './processes.ts';
 import { outputOfProcess } from './process-output.ts';
 import { localCaller, receivedInputs } from './serving.ts';
 import { terminateFromInside } from './stop.ts';
-import type { AttachStream, CommandStream, ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
+import type { AttachStream, CommandStream, ContainerRecord, RuntimeState } from './state.ts';
 import { storeStream, runSinceUs, sendPart, sendOutput } from './stream-parts.ts';
 import { commandName, storeFileEvents, storeProcessFileEvents } from './volumes.ts';
 import { capabilitiesOf } from '../../linux/capabilities.ts';
 import { HOST } from '../../linux/files.ts';
+import { setTimer, runningContainer } from './state.ts';
+import { withExitIn } from './records.ts';
 
-const EXEC_US = 25_000;
 /** How far ahead to simulate when looking for the next output. */
 const LOOK_AHEAD_US = 60_000_000;
 
@@ -37,8 +38,8 @@ function findRunningContainer(
   { requestId, containerId, ifEnded }: ExecRequest | AttachRequest,
   ctx: Context,
 ): ContainerRecord | undefined {
-  const record = state.containers.get(containerId);
-  if (record?.container.state === 'CONTAINER_RUNNING') return record;
+  const record = runningContainer(state, containerId);
+  if (record) return record;
   sendPart(state, requestId, { status: 404, text: ifEnded, done: true }, ctx);
   return undefined;
 }
@@ -290,18 +291,17 @@ export function replanProcess(state: RuntimeState, record: ContainerRecord, ctx:
 
 /** Replans the main process when it has more file writes due, or when files that it reads have changed. */
 export function onProcessDue(state: RuntimeState, containerId: string, ctx: Context): void {
-  const record = state.containers.get(containerId);
-  if (record?.container.state === 'CONTAINER_RUNNING') replanProcess(state, record, ctx);
+  const record = runningContainer(state, containerId);
+  if (record) replanProcess(state, record, ctx);
 }
 
 /** Opens the main process's next connection when it is due. */
 export function dialAsProcess(state: RuntimeState, containerId: string, ctx: Context): void {
-  const record = state.containers.get(containerId);
-  if (record?.container.state !== 'CONTAINER_RUNNING') return;
+  const record = runningContainer(state, containerId);
+  if (!record) return;
   const { past, dueUs } = dialFor(state, { containerId, by: 'process', id: 0 }, record.past, record.plan.wanted, ctx);
   if (past !== record.past) state.containers.set(containerId, { ...record, past });
-  const timer: ProcessDial = { type: 'process-dial', containerId };
-  if (dueUs < Infinity) ctx.after(dueUs - runSinceUs(record, ctx), timer);
+  if (dueUs < Infinity) setTimer(ctx, dueUs - runSinceUs(record, ctx), { type: 'process-dial', containerId });
 }
 
 /** Handles the result of a connection opened by a process on this node. */
@@ -336,9 +336,7 @@ export function onDialled(
 
 function withExit(record: ContainerRecord, ctx: Context): ContainerRecord {
   const { exit } = record.plan;
+  if (exit) return withExitIn(record, Math.max(0, exit.atUs - runSinceUs(record, ctx)), exit, ctx);
   if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
-  if (!exit) return { ...record, exitTimer: 0, exitAtUs: 0 };
-  const inUs = Math.max(0, exit.atUs - runSinceUs(record, ctx));
-  const timer: ProcessExit = { type: 'process-exit', containerId: record.container.id, exitCode: exit.exitCode, reason: exit.reason };
-  return { ...record, exitTimer: ctx.after(inUs, timer), exitAtUs: ctx.nowUs + inUs };
+  return { ...record, exitTimer: 0, exitAtUs: 0 };
 }

@@ -16,13 +16,12 @@ import type {
   StartContainerResponse,
 } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { inputOf, NOT_STARTED, planProcess, hasKnownPorts } from '../process/process.ts';
-import { EMPTY_HISTORY } from '../../linux/history.ts';
+import { planProcess, hasKnownPorts } from '../process/process.ts';
 import { withFileVariables } from './env-files.ts';
 import { deferredSessions } from './lazy-sessions.ts';
 import { isTreatedAsMissing, storedImage } from './image-store.ts';
 import { onDriverStopped, variablesOf } from './device-drivers.ts';
-import { NO_REQUEST_LOAD, sendToKubelet } from './state.ts';
+import { sendToKubelet, setTimer, EXIT_CODE_SIGKILL, runningContainer } from './state.ts';
 import { readTerminationMessage } from './termination-message.ts';
 import { drainLogFile } from './log-tails.ts';
 import { recordAccess } from './logs.ts';
@@ -31,7 +30,7 @@ import type { RawHttpRequest } from '../../wire/http.ts';
 import { startProgram, stopProgram } from './programs.ts';
 import { LOCALHOST, respondToRequest, connectToPort, hasRequestEffects, listenerOf, receivedInputs, servesFiles } from './serving.ts';
 import { cpuUsedNs } from './stats.ts';
-import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
 import { isInPod } from './docker-state.ts';
 import { onContainerExit } from '../os/sessions.ts';
@@ -39,38 +38,26 @@ import { isLoopbackOnly } from '../../linux/listeners.ts';
 import { replanLaterBinders } from './ports.ts';
 import { localConnection, passToUpstream } from './proxies.ts';
 import { serveRequest } from './requests.ts';
+import { newContainerRecord, withExitIn } from './records.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
 const START_US = 50_000;
 const START_JITTER_US = 60_000;
 const CONNECT_US = 800;
-const EXIT_CODE_SIGKILL = 137;
 const PROBE_AGENT = 'kube-probe/1.36';
 
 export function createContainer(state: RuntimeState, { requestId, sandboxId, config: given }: CreateContainerRequest, ctx: Context): void {
+  const fail = (code: RpcError['code'], message: string): void =>
+    sendToKubelet(state, ctx, { type: 'cri-create-container-response', requestId, containerId: '', error: { code, message } });
   const config = given.fileVariables ? withFileVariables(state, given, ctx) : given;
-  if (typeof config === 'string') {
-    const error: RpcError = { code: 'FailedPrecondition', message: config };
-    sendToKubelet(state, ctx, { type: 'cri-create-container-response', requestId, containerId: '', error });
-    return;
-  }
+  if (typeof config === 'string') return fail('FailedPrecondition', config);
   const image = storedImage(state, config.image);
-  const sandbox = state.sandboxes.get(sandboxId);
+  if (!image) return fail('Unknown', `failed to resolve image "${config.image}": not found`);
   const profileProblem = missingProfile(state, config, ctx);
-  if (!image || sandbox?.state !== 'SANDBOX_READY' || profileProblem !== undefined) {
-    const message = !image
-      ? `failed to resolve image "${config.image}": not found`
-      : (profileProblem ?? `sandbox container "${sandboxId}" is not running`);
-    const failure: CreateContainerResponse = {
-      type: 'cri-create-container-response',
-      requestId,
-      containerId: '',
-      error: { code: 'Unknown', message },
-    };
-    sendToKubelet(state, ctx, failure);
-    return;
-  }
+  if (profileProblem !== undefined) return fail('Unknown', profileProblem);
+  const sandbox = state.sandboxes.get(sandboxId);
+  if (sandbox?.state !== 'SANDBOX_READY') return fail('Unknown', `sandbox container "${sandboxId}" is not running`);
   const id = newId(`container/${sandbox.podUid}/${config.name}`, ctx);
   const container: RuntimeContainer = {
     ...NEW_CONTAINER,
@@ -87,22 +74,6 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   state.containers.set(id, newContainerRecord(container, image.built ? state.dockerd.get().applyImage(plain, image.built) : plain));
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
   sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
-}
-
-export function newContainerRecord(container: RuntimeContainer, config: ContainerConfig): ContainerRecord {
-  return {
-    container,
-    config,
-    plan: NOT_STARTED,
-    input: inputOf(config),
-    past: EMPTY_HISTORY,
-    printed: [],
-    served: NO_REQUEST_LOAD,
-    farewell: [],
-    exitTimer: 0,
-    exitAtUs: 0,
-    stopWaiters: [],
-  };
 }
 
 /** Returns containerd's error for a security profile that the node lacks. AppArmor profiles cannot be loaded in the simulator. */
@@ -127,18 +98,10 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
   const plan = planProcess(image, record.config, receivedInputs(state, { ...record, container }, 0));
   if (plan.startError !== '') return startFailed(state, record, requestId, ctx, processingUs, plan.startError);
   state.nextPid++;
-  const { exit } = plan;
-  let exitTimer = 0;
-  if (exit) {
-    const timer: ProcessExit = { type: 'process-exit', containerId, exitCode: exit.exitCode, reason: exit.reason };
-    exitTimer = ctx.after(processingUs + exit.atUs, timer);
-  }
-  const started: ContainerRecord = { ...record, container, plan, exitTimer, exitAtUs: exit ? ctx.nowUs + processingUs + exit.atUs : 0 };
+  const running: ContainerRecord = { ...record, container, plan, exitTimer: 0, exitAtUs: 0 };
+  const started = plan.exit ? withExitIn(running, processingUs + plan.exit.atUs, plan.exit, ctx) : running;
   state.containers.set(containerId, started);
-  if (plan.wanted) {
-    const timer: ProcessDial = { type: 'process-dial', containerId };
-    ctx.after(processingUs + plan.wanted.atUs, timer);
-  }
+  if (plan.wanted) setTimer(ctx, processingUs + plan.wanted.atUs, { type: 'process-dial', containerId });
   replanLaterBinders(state, started, ctx);
   if (plan.files.length > 0) storeProcessFileEvents(state, started, ctx);
   startProgram(state, started, image, processingUs, ctx);
@@ -189,8 +152,8 @@ export const UNKNOWN_EXIT = { exitCode: 255, reason: 'Unknown' };
 
 /** Handles a process exit: notifies the waiting callers and sends the kubelet an event. */
 export function endProcess(state: RuntimeState, containerId: string, exitCode: number, reason: string, ctx: Context): void {
-  const record = state.containers.get(containerId);
-  if (record?.container.state !== 'CONTAINER_RUNNING') return;
+  const record = runningContainer(state, containerId);
+  if (!record) return;
   if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
   state.endedCpuNs += cpuUsedNs(record, ctx.unixUs);
   onContainerExit(state, record, reason, ctx);

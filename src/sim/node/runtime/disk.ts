@@ -5,16 +5,14 @@ import { DISK_BYTES, EVICTION_IMAGEFS_BYTES } from '../args.ts';
 import type { DiskLow } from '../../wire/machine.ts';
 import type { ImageFsInfoRequest, RemoveImageRequest } from '../../wire/cri.ts';
 import { sizeOf } from '../../wire/files.ts';
-import { sendToKubelet } from './state.ts';
-import type { DiskDue, RuntimeState } from './state.ts';
+import { sendToKubelet, setTimer, MONITORING_US } from './state.ts';
+import type { RuntimeState } from './state.ts';
 import { bytesAt, storageOf, volumesInMemory } from './storage.ts';
 
 /** Disk space used by the operating system. */
 const SYSTEM_BYTES = 4 * 2 ** 30;
 /** An image is stored both compressed and unpacked. */
 const COPIES = 2;
-/** The kubelet's evictionMonitoringPeriod. */
-const MONITORING_US = 10_000_000;
 
 /** Returns the volumes on this disk, excluding those in memory, on external storage or of terminated pods. */
 function volumesOnDisk(state: RuntimeState): readonly string[] {
@@ -47,8 +45,7 @@ export function watchDisk(state: RuntimeState, ctx: Context): void {
   const lowUnixUs = moments.sort((a, b) => a - b).find((unixUs) => isLow(usedDisk(state, unixUs)));
   if (lowUnixUs === undefined) return;
   const untilRoundUs = MONITORING_US - ((lowUnixUs - state.bootUnixUs) % MONITORING_US);
-  const due: DiskDue = { type: 'disk-due' };
-  state.diskTimer = ctx.after(lowUnixUs - ctx.unixUs + untilRoundUs, due);
+  state.diskTimer = setTimer(ctx, lowUnixUs - ctx.unixUs + untilRoundUs, { type: 'disk-due' });
 }
 
 export function onDiskDue(state: RuntimeState, ctx: Context): void {

@@ -8,30 +8,26 @@ import type { DialRecord } from '../../linux/history.ts';
 import { dialFor } from './dials.ts';
 import { machineFrom, execError } from './processes.ts';
 import { localCaller } from './serving.ts';
-import { sendToKubelet } from './state.ts';
-import type { ExecCall, ExecDone, ExecDue, RuntimeState } from './state.ts';
+import { sendToKubelet, setTimer } from './state.ts';
+import type { ExecCall, ExecDone, RuntimeState } from './state.ts';
 import { terminateFromInside } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { commandName, storeFileEvents } from './volumes.ts';
 
-const EXEC_US = 25_000;
+export const EXEC_US = 25_000;
+
+function failure(requestId: number, code: RpcError['code'], message: string): ExecSyncResponse {
+  return { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error: { code, message } };
+}
 
 export function execSync(state: RuntimeState, { requestId, containerId, command, timeoutSeconds }: ExecSyncRequest, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') {
-    const error: RpcError = {
-      code: 'Unknown',
-      message: `failed to exec in container: container is in ${record?.container.state ?? 'CONTAINER_UNKNOWN'} state`,
-    };
-    const response: ExecSyncResponse = { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error };
-    sendToKubelet(state, ctx, response);
-    return;
+    const message = `failed to exec in container: container is in ${record?.container.state ?? 'CONTAINER_UNKNOWN'} state`;
+    return sendToKubelet(state, ctx, failure(requestId, 'Unknown', message));
   }
   const problem = execError(state, record, command, ctx);
-  if (problem !== undefined) {
-    const error: RpcError = { code: 'Unknown', message: problem };
-    return sendToKubelet(state, ctx, { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error }, EXEC_US);
-  }
+  if (problem !== undefined) return sendToKubelet(state, ctx, failure(requestId, 'Unknown', problem), EXEC_US);
   const sinceUs = runSinceUs(record, ctx);
   resumeExec(
     state,
@@ -63,8 +59,7 @@ function resumeExec(state: RuntimeState, requestId: number, call: ExecCall, ctx:
   const isNew = !state.execs.has(requestId);
   state.execs.set(requestId, { ...call, past: dialled.past });
   const nowUs = runSinceUs(record, ctx);
-  const due: ExecDue = { type: 'exec-due', requestId };
-  if (dialled.dueUs < Infinity) ctx.after(dialled.dueUs - nowUs, due);
+  if (dialled.dueUs < Infinity) setTimer(ctx, dialled.dueUs - nowUs, { type: 'exec-due', requestId });
   const tooLate: ExecDone = { type: 'exec-done', requestId, exitCode: 0, output: run.output, errors: run.errors, timedOut: true };
   if (run.wanted) {
     if (isNew && limitUs < Infinity) ctx.after(EXEC_US + limitUs, tooLate);
@@ -92,13 +87,7 @@ export function onExecDialResult(state: RuntimeState, requestId: number, index: 
 export function onExecDone(state: RuntimeState, { requestId, exitCode, output, errors, timedOut }: ExecDone, ctx: Context): void {
   if (!state.execs.delete(requestId)) return;
   const response: ExecSyncResponse = timedOut
-    ? {
-        type: 'cri-exec-sync-response',
-        requestId,
-        exitCode: 0,
-        output: '',
-        error: { code: 'DeadlineExceeded', message: 'failed to exec in container: timeout exceeded' },
-      }
+    ? failure(requestId, 'DeadlineExceeded', 'failed to exec in container: timeout exceeded')
     : { type: 'cri-exec-sync-response', requestId, exitCode, output, ...(errors && { errors }) };
   sendToKubelet(state, ctx, response);
 }

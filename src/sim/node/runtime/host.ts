@@ -3,13 +3,11 @@
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
-import { NOT_STARTED, promptOf, containerEnvironment, userlandOf } from '../process/process.ts';
+import { promptOf, containerEnvironment, userlandOf } from '../process/process.ts';
 import { HOST } from '../../linux/files.ts';
 import type { ShellHost } from '../../linux/host.ts';
-import { NO_INPUT } from '../../linux/input.ts';
-import { EMPTY_HISTORY } from '../../linux/history.ts';
 import { NEW_CONTAINER, PLAIN_CONFIG } from './defaults.ts';
-import { NO_REQUEST_LOAD } from './state.ts';
+import { newContainerRecord } from './records.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
@@ -28,19 +26,7 @@ const CONTAINER: RuntimeContainer = { ...NEW_CONTAINER, id: HOST, image: CONFIG.
 /** Returns the record of a container, or of the node for HOST. Times are relative to its start. */
 export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id: string): ContainerRecord | undefined {
   if (id !== HOST) return containers.get(id);
-  return {
-    container: { ...CONTAINER, startedUnixUs: bootUnixUs },
-    config: { ...CONFIG, hostname: nodeName },
-    plan: NOT_STARTED,
-    input: NO_INPUT,
-    past: EMPTY_HISTORY,
-    printed: [],
-    served: NO_REQUEST_LOAD,
-    farewell: [],
-    exitTimer: 0,
-    exitAtUs: 0,
-    stopWaiters: [],
-  };
+  return newContainerRecord({ ...CONTAINER, startedUnixUs: bootUnixUs }, { ...CONFIG, hostname: nodeName });
 }
 
 /** Returns the shell environment for a command run in a container or on the node. */

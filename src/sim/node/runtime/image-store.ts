@@ -5,7 +5,7 @@ import { imageRefOf, notFound, resolveImage, unknownRepository } from '../../../
 import type { MissingImage } from '../../../catalog/images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
-import { sendToKubelet, installedDocker } from './state.ts';
+import { sendToKubelet, installedDocker, setTimer } from './state.ts';
 import type { PullDone, RuntimeState } from './state.ts';
 
 export type ImageStore = RuntimeState['images'];
@@ -67,8 +67,8 @@ export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ct
 
 export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: Context): void {
   const found = lookUpInRegistry(state, request.image);
-  const timer: PullDone = { type: 'pull-done', requestId: request.requestId, image: request.image };
-  ctx.after(REGISTRY_US + ctx.random.below(REGISTRY_JITTER_US) + ('code' in found ? 0 : downloadUs(state.images, found)), timer);
+  const durationUs = REGISTRY_US + ctx.random.below(REGISTRY_JITTER_US) + ('code' in found ? 0 : downloadUs(state.images, found));
+  setTimer(ctx, durationUs, { type: 'pull-done', requestId: request.requestId, image: request.image });
 }
 
 export function onPullDone(state: RuntimeState, { requestId, image }: PullDone, ctx: Context): void {

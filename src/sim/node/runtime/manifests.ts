@@ -5,8 +5,8 @@ import { STATIC_PODS } from '../machine/paths.ts';
 import { HOST } from '../../linux/files.ts';
 import { NO_FILES, collapseEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { sendToKubelet } from './state.ts';
-import type { ManifestsDue, RuntimeState } from './state.ts';
+import { sendToKubelet, setTimer } from './state.ts';
+import type { RuntimeState } from './state.ts';
 
 /** Whether a path is in the static pod directory. Dotfiles and subdirectories are ignored. */
 function isManifest({ staticPodPath = `/${STATIC_PODS}` }: RuntimeState, path: string): boolean {
@@ -16,8 +16,8 @@ function isManifest({ staticPodPath = `/${STATIC_PODS}` }: RuntimeState, path: s
 /** Schedules a kubelet notification for each current or future change in the static pod directory. */
 export function watchManifests(state: RuntimeState, events: readonly FileEvent[], fromUnixUs: number, ctx: Context): void {
   const changes = events.filter(({ path, unixUs }) => unixUs >= fromUnixUs && isManifest(state, path));
-  const due: ManifestsDue = { type: 'manifests-due' };
-  for (const delayUs of new Set(changes.map(({ unixUs }) => Math.max(0, unixUs - ctx.unixUs)))) ctx.after(delayUs, due);
+  for (const delayUs of new Set(changes.map(({ unixUs }) => Math.max(0, unixUs - ctx.unixUs))))
+    setTimer(ctx, delayUs, { type: 'manifests-due' });
 }
 
 /** Sends the manifests to the kubelet when it starts and whenever they change. */

@@ -4,13 +4,12 @@ import type { Context } from '../../kernel/actor.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
 import type { MemoryLow } from '../../wire/machine.ts';
 import { growthAt, memoryAt, nextStepUs } from '../../linux/memory.ts';
-import { sendToKubelet } from './state.ts';
-import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';
+import { sendToKubelet, setTimer, MONITORING_US } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 
 /** Memory used by the kubelet, the runtime and the rest of the system. */
 export const SYSTEM_MEMORY_BYTES = 420 * 1024 * 1024;
-/** evictionMonitoringPeriod, and the interval at which the kubelet checks whether an evicted pod is gone. */
-const MONITORING_US = 10_000_000;
+/** The interval at which the kubelet checks whether an evicted pod is gone. */
 const CLEANUP_POLL_US = 1_000_000;
 /** Delay after reaching the threshold, so that available memory is strictly below it. */
 const BELOW_US = 10_000;
@@ -50,8 +49,7 @@ function memoryUsage(state: RuntimeState, unixUs: number): MemoryUsage {
 
 function scheduleMemoryCheck(state: RuntimeState, delayUs: number, ctx: Context): void {
   if (state.memoryTimer !== 0) ctx.cancel(state.memoryTimer);
-  const timer: MemoryDue = { type: 'memory-due' };
-  state.memoryTimer = delayUs === Infinity ? 0 : ctx.after(delayUs, timer);
+  state.memoryTimer = delayUs === Infinity ? 0 : setTimer(ctx, delayUs, { type: 'memory-due' });
 }
 
 /** Schedules a memory check after a process starts. The process allocates before the check, so current usage need not be computed. */

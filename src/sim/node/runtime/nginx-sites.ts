@@ -6,8 +6,8 @@ import type { LogLine } from '../process/image-software.ts';
 import { containerEnvironment } from '../process/process.ts';
 import { Files } from '../../linux/files.ts';
 import { appendAccessLog } from './logs.ts';
-import { reply } from './state.ts';
-import type { ContainerRecord, ProcessDue, RuntimeState } from './state.ts';
+import { reply, setTimer } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 import { storeFileEvents } from './volumes.ts';
 
 export function writeLogLines(state: RuntimeState, record: ContainerRecord, lines: readonly LogLine[], ctx: Context): void {
@@ -29,6 +29,5 @@ export function reloadServer(state: RuntimeState, containerId: string, reloaded:
   const record = state.containers.get(containerId);
   if (!record || record.plan.listensFromUs === Infinity) return;
   state.containers.set(containerId, { ...record, reloaded });
-  const due: ProcessDue = { type: 'process-due', containerId };
-  ctx.after(0, due);
+  setTimer(ctx, 0, { type: 'process-due', containerId });
 }

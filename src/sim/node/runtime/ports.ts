@@ -2,7 +2,8 @@
 import type { Context } from '../../kernel/actor.ts';
 import { DEFAULT_CAPABILITIES, hasCapability } from '../../linux/capabilities.ts';
 import type { ShellHost } from '../../linux/host.ts';
-import type { ContainerRecord, ProcessDue, RuntimeState } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
+import { setTimer } from './state.ts';
 
 /** The kernel's default for net.ipv4.ip_unprivileged_port_start. containerd sets it to 0 in a pod's own namespace. */
 const UNPRIVILEGED_PORT_START = 1024;
@@ -49,7 +50,6 @@ export function replanLaterBinders(state: RuntimeState, record: ContainerRecord,
   for (const port of record.plan.bound ?? [])
     for (const { container, plan } of bindersOf(state, record, port)) {
       if (container.id === record.container.id || !holdsPortAt(record, container.startedUnixUs + plan.bindsAtUs)) continue;
-      const due: ProcessDue = { type: 'process-due', containerId: container.id };
-      ctx.after(0, due);
+      setTimer(ctx, 0, { type: 'process-due', containerId: container.id });
     }
 }

@@ -15,10 +15,11 @@ import type {
 } from '../../wire/programs.ts';
 import { appendAccessLog } from './logs.ts';
 import { filesOf } from './serving.ts';
-import type { ContainerRecord, RuntimeState, WriteBackDue } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 import { scheduleExit } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
 import { storeFileEvents } from './volumes.ts';
+import { setTimer, runningContainer } from './state.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 const FSYNC_US = 1000;
@@ -56,21 +57,15 @@ export function stopProgram(state: RuntimeState, { program = '', container }: Co
   state.nginx.delete(container.id);
 }
 
-/** Returns the container record of a program that is still running. */
-function recordOf(state: RuntimeState, containerId: string): ContainerRecord | undefined {
-  const record = state.containers.get(containerId);
-  return record?.container.state === 'CONTAINER_RUNNING' ? record : undefined;
-}
-
 export function readFile(state: RuntimeState, { containerId, path }: ReadFile, ctx: Context): void {
-  const record = recordOf(state, containerId);
+  const record = runningContainer(state, containerId);
   if (!record) return;
   const response: FileRead = { type: 'file-read', path, text: filesOf(state, record).contentOf(path, runSinceUs(record, ctx)) };
   ctx.send(ctx.from, response);
 }
 
 export function readDirectory(state: RuntimeState, { containerId, path }: ReadDirectory, ctx: Context): void {
-  const record = recordOf(state, containerId);
+  const record = runningContainer(state, containerId);
   if (!record) return;
   const [files, atUs] = [filesOf(state, record), runSinceUs(record, ctx)];
   const contents = files.list(path, atUs).map((name) => [name, files.contentOf(`${path}/${name}`, atUs) ?? ''] as const);
@@ -78,7 +73,7 @@ export function readDirectory(state: RuntimeState, { containerId, path }: ReadDi
 }
 
 export function onProgramWrites(state: RuntimeState, { containerId, directory, changes }: ProgramWrites, ctx: Context): void {
-  const record = recordOf(state, containerId);
+  const record = runningContainer(state, containerId);
   if (!record) return;
   const files = filesOf(state, record);
   // The extra microsecond puts the changes after a write-back that has just happened.
@@ -88,16 +83,16 @@ export function onProgramWrites(state: RuntimeState, { containerId, directory, c
     else files.write(`${directory}/${file}`, appended, atUs, true);
   const made = files.made.map((event) => ({ ...event, by: ctx.from, sizeBytes: sizeOf(event) }));
   storeFileEvents(state, record, ctx.from, Infinity, made, ctx);
-  const due: WriteBackDue = { type: 'write-back-due', volume: made[0]?.volume ?? '' };
-  ctx.after(FSYNC_US, due);
+  setTimer(ctx, FSYNC_US, { type: 'write-back-due', volume: made[0]?.volume ?? '' });
 }
 
 export function onProgramOutput(state: RuntimeState, { containerId, lines }: ProgramPrints, ctx: Context): void {
-  if (recordOf(state, containerId)) for (const line of lines) appendAccessLog(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
+  if (runningContainer(state, containerId))
+    for (const line of lines) appendAccessLog(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
 }
 
 export function onProgramListening(state: RuntimeState, { containerId, answers, bodies }: ProgramServes): void {
-  const record = recordOf(state, containerId);
+  const record = runningContainer(state, containerId);
   if (record) state.containers.set(containerId, { ...record, answers, ...(bodies && { bodies }) });
 }
 

@@ -6,7 +6,7 @@ import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { HeaderChanges, RawHttpRequest } from '../../wire/http.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
-import { CONNECTION_RESET } from '../../wire/network.ts';
+import { CONNECTION_RESET, dialResponse } from '../../wire/network.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import type { LocalClient, ProgramResponse, ResponseRoute } from '../../wire/programs.ts';
 import { isAddress } from '../../net/names.ts';
@@ -15,7 +15,7 @@ import type { LocalResponse, UpstreamResult, ProxyExplanation, ProxyProgram } fr
 import { readResolver } from '../../net/resolver.ts';
 import { appendAccessLog } from './logs.ts';
 import { withFlowSharedBy } from '../../net/flow.ts';
-import { sendToKubelet, activeDaemon } from './state.ts';
+import { sendToKubelet, activeDaemon, runningContainer } from './state.ts';
 import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { isLoopbackAddress } from '../../linux/listeners.ts';
@@ -38,8 +38,8 @@ const HIDDEN_HEADERS: HeaderChanges = { remove: ['Server'] };
 
 /** Applies an nginx configuration. A Gateway's nginx then listens on the configured ports. */
 export function configureNginx(state: RuntimeState, { containerId, configuration }: ConfigureNginx): void {
-  const record = state.containers.get(containerId);
-  if (record?.container.state !== 'CONTAINER_RUNNING') return;
+  const record = runningContainer(state, containerId);
+  if (!record) return;
   state.nginx.set(containerId, configuration);
   if (configuration.kind === 'ingress') return;
   const answers = Object.fromEntries(configuration.ports.map(({ port }) => [`${port}/`, 200]));
@@ -167,16 +167,7 @@ export function connectWithinPod(
 }
 
 function replyWithinPod(requestId: number, name: string, outcome: NetConnectResponse['outcome'], text: string, ctx: Context): void {
-  const response: NetDialResponse = {
-    type: 'net-dial-response',
-    requestId,
-    outcome,
-    name,
-    addresses: [LOCALHOST],
-    missing: '',
-    secure: false,
-    text,
-  };
+  const response: NetDialResponse = { ...dialResponse(requestId, outcome, text), name, addresses: [LOCALHOST] };
   ctx.after(LOOPBACK_US, response);
 }
 

@@ -15,7 +15,7 @@ import type {
 import type { CniAddRequest, CniConfigRequest, CniDelRequest, CniResponse, CniResult } from '../../wire/cni.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { endProcess } from './containers.ts';
-import { sendToKubelet } from './state.ts';
+import { sendToKubelet, EXIT_CODE_SIGKILL } from './state.ts';
 import type { CniCall, RuntimeState } from './state.ts';
 import { removePodVolumes } from './volumes.ts';
 
@@ -40,15 +40,7 @@ function sandboxError({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig,
 export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPodSandboxRequest, ctx: Context): void {
   const id = newId(`sandbox/${config.podUid}`, ctx);
   const problem = sandboxError(config, id);
-  if (problem !== undefined) {
-    sendToKubelet(state, ctx, {
-      type: 'cri-run-pod-sandbox-response',
-      requestId,
-      sandbox: undefined,
-      error: { code: 'Unknown', message: problem },
-    });
-    return;
-  }
+  if (problem !== undefined) return sandboxFailed(state, requestId, problem, ctx);
   const sandbox: RuntimeSandbox = {
     id,
     podUid: config.podUid,
@@ -132,13 +124,11 @@ function onNetworkAdded(
   }
   state.sandboxes.delete(sandbox.id);
   const message = `failed to setup network for sandbox "${sandbox.id}": plugin type="bridge" failed (add): ${error?.message ?? ''}`;
-  const response: RunPodSandboxResponse = {
-    type: 'cri-run-pod-sandbox-response',
-    requestId: call.requestId,
-    sandbox: undefined,
-    error: { code: 'Unknown', message },
-  };
-  sendToKubelet(state, ctx, response);
+  sandboxFailed(state, call.requestId, message, ctx);
+}
+
+function sandboxFailed(state: RuntimeState, requestId: number, message: string, ctx: Context): void {
+  sendToKubelet(state, ctx, { type: 'cri-run-pod-sandbox-response', requestId, sandbox: undefined, error: { code: 'Unknown', message } });
 }
 
 /** Kills any running containers, then tears down the network. Idempotent. */
@@ -146,7 +136,7 @@ export function stopPodSandbox(state: RuntimeState, { requestId, sandboxId }: St
   const sandbox = state.sandboxes.get(sandboxId);
   for (const record of state.containers.values()) {
     if (record.container.sandboxId === sandboxId && record.container.state === 'CONTAINER_RUNNING')
-      endProcess(state, record.container.id, 137, 'Error', ctx);
+      endProcess(state, record.container.id, EXIT_CODE_SIGKILL, 'Error', ctx);
   }
   if (sandbox?.state === 'SANDBOX_READY') state.sandboxes.set(sandboxId, { ...sandbox, state: 'SANDBOX_NOTREADY' });
   if (!sandbox || sandbox.namespaces.network === HOST_NETWORK_NAMESPACE || !state.networks.has(sandboxId)) {
@@ -182,7 +172,7 @@ export function removePodSandbox(state: RuntimeState, { requestId, sandboxId }: 
   state.sandboxes.delete(sandboxId);
   for (const [id, record] of state.containers) {
     if (record.container.sandboxId !== sandboxId) continue;
-    endProcess(state, id, 137, 'Error', ctx);
+    endProcess(state, id, EXIT_CODE_SIGKILL, 'Error', ctx);
     discardContainer(state, id);
   }
   if (podUid !== undefined) removePodVolumes(state, podUid);

@@ -10,10 +10,8 @@ import { cniId, kubeletId } from '../../wire/actors.ts';
 import type { CriRequest } from '../../wire/cri.ts';
 import { writeJournal } from './journal.ts';
 import { filteredLog } from './logs.ts';
-import { sendToKubelet, reply, activeDaemon } from './state.ts';
+import { sendToKubelet, reply, activeDaemon, setTimer } from './state.ts';
 import type { RuntimeState } from './state.ts';
-import type { DockerCalled } from './docker-state.ts';
-import type { SystemCallRequest } from '../../linux/state.ts';
 import type { SetupCalled } from '../../wire/setup.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */
@@ -100,20 +98,16 @@ function call(request: CriRequest, requestId: number, ctx: Context): void {
 /** Executes a program's request to a service. `requestId` identifies its connection. */
 export function executeServiceRequest(state: RuntimeState, requestId: number, order: NodeCommand, ctx: Context): void {
   switch (order.to) {
-    case 'kernel': {
-      const request: SystemCallRequest = { type: 'system-call', requestId, pid: order.pid, call: order.call };
-      return void ctx.after(0, request);
-    }
+    case 'kernel':
+      return void setTimer(ctx, 0, { type: 'system-call', requestId, pid: order.pid, call: order.call });
     case 'systemd': {
       const { verb, service } = order;
       if (verb === 'start' || verb === 'stop') switchService(state, { verb, service }, ctx);
       else state.services = { ...state.services, [service]: { ...state.services[service], isEnabled: verb === 'enable' } };
       return reply(requestId, '', ctx, SWITCH_US);
     }
-    case 'dockerd': {
-      const called: DockerCalled = { type: 'docker-called', requestId, request: order.request };
-      return void ctx.after(0, called);
-    }
+    case 'dockerd':
+      return void setTimer(ctx, 0, { type: 'docker-called', requestId, request: order.request });
     case 'setup': {
       const called: SetupCalled = { type: 'setup-called', requestId, call: order.call };
       return void ctx.after(0, called);

@@ -34,6 +34,7 @@ import type { ServerSetup } from '../../wire/servers.ts';
 import type { BareMachine } from '../../wire/setup.ts';
 import { Slot } from '../software.ts';
 import type { Dockerd } from './dockerd.ts';
+import { dialResponse } from '../../wire/network.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
@@ -297,63 +298,40 @@ export interface ExecDone {
   readonly errors?: string;
   readonly timedOut: boolean;
 }
-/** A stream has more output due. */
-export interface StreamDue {
-  readonly type: 'stream-due';
-  readonly requestId: number;
-}
-/** The machine's memory may be low by now. */
-export interface MemoryDue {
-  readonly type: 'memory-due';
-}
-/** The machine's disk may be too full by now. */
-export interface DiskDue {
-  readonly type: 'disk-due';
-}
-/** Time to measure the pods with local storage limits. */
-export interface StorageDue {
-  readonly type: 'storage-due';
-}
-/** A container's main process is due to open a connection. */
-export interface ProcessDial {
-  readonly type: 'process-dial';
-  readonly containerId: string;
-}
-/** A container's main process must be replanned: it has more file writes due, or files that it reads have changed. */
-export interface ProcessDue {
-  readonly type: 'process-due';
-  readonly containerId: string;
-}
-/** Time to flush a volume's writes to its storage. */
-export interface WriteBackDue {
-  readonly type: 'write-back-due';
-  readonly volume: string;
-}
-/** Files in the static pod directory have changed. */
-export interface ManifestsDue {
-  readonly type: 'manifests-due';
-}
-/** A command is due to open a connection. */
-export interface ExecDue {
-  readonly type: 'exec-due';
-  readonly requestId: number;
-}
 export type RuntimeTimer =
   | ProcessExit
   | PullDone
   | DockerTimer
   | ExecDone
-  | ExecDue
-  | StreamDue
-  | ProcessDial
-  | ProcessDue
-  | WriteBackDue
-  | ManifestsDue
-  | MemoryDue
-  | DiskDue
-  | StorageDue
   | KernelDue
-  | SystemCallRequest;
+  | SystemCallRequest
+  /** A stream has more output due, or a command of the kubelet is due to open a connection. */
+  | { readonly type: 'stream-due'; readonly requestId: number }
+  | { readonly type: 'exec-due'; readonly requestId: number }
+  /** A container's main process is due to open a connection. */
+  | { readonly type: 'process-dial'; readonly containerId: string }
+  /** A container's main process must be replanned: it has more file writes due, or files that it reads have changed. */
+  | { readonly type: 'process-due'; readonly containerId: string }
+  /** Time to flush a volume's writes to its storage. */
+  | { readonly type: 'write-back-due'; readonly volume: string }
+  /** Files in the static pod directory have changed. */
+  | { readonly type: 'manifests-due' }
+  /** The machine's memory may be low, or its disk too full, by now. */
+  | { readonly type: 'memory-due' }
+  | { readonly type: 'disk-due' }
+  /** Time to measure the pods with local storage limits. */
+  | { readonly type: 'storage-due' };
+
+export const setTimer = (ctx: Context, delayUs: number, timer: RuntimeTimer): TimerId => ctx.after(delayUs, timer);
+
+export const EXIT_CODE_SIGKILL = 137;
+/** The kubelet's evictionMonitoringPeriod. */
+export const MONITORING_US = 10_000_000;
+
+export function runningContainer({ containers }: RuntimeState, id: string): ContainerRecord | undefined {
+  const record = containers.get(id);
+  return record?.container.state === 'CONTAINER_RUNNING' ? record : undefined;
+}
 
 export function cloneRuntime(state: RuntimeState): RuntimeState {
   return {
@@ -406,17 +384,7 @@ const SOCKET_US = 300;
 
 /** Sends a service's response to a program on the same node. */
 export function reply(requestId: number, text: string, ctx: Context, afterUs = 0, outcome: NetDialResponse['outcome'] = 'answered'): void {
-  const response: NetDialResponse = {
-    type: 'net-dial-response',
-    requestId,
-    outcome,
-    name: '',
-    addresses: [],
-    missing: '',
-    secure: false,
-    text,
-  };
-  ctx.after(SOCKET_US + afterUs, response);
+  ctx.after(SOCKET_US + afterUs, dialResponse(requestId, outcome, text));
 }
 
 export const installedDocker = new Slot<Dockerd<RuntimeState>>();

@@ -1,9 +1,8 @@
 // Container resource usage, as cgroups account for it.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
-import { memoryAt } from '../../linux/memory.ts';
 import { cpuTimeNs } from '../process/process.ts';
-import { SYSTEM_MEMORY_BYTES } from './memory.ts';
+import { SYSTEM_MEMORY_BYTES, memoryUsedBy } from './memory.ts';
 import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { isInPod } from './docker-state.ts';
@@ -27,10 +26,10 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
   const unixUs = Math.floor(ctx.unixUs / PRECISION_US) * PRECISION_US;
   const containers: ContainerStats[] = [];
   for (const record of state.containers.values()) {
-    const { container, plan } = record;
+    const { container } = record;
     if (container.state !== 'CONTAINER_RUNNING' || container.startedUnixUs >= unixUs) continue;
     const ofTasks = state.linux.accounts.size > 0 ? taskCpuNs(state.linux, containerCgroup(state, record), unixUs) : 0;
-    const memoryBytes = memoryAt(plan, unixUs - container.startedUnixUs) + taskMemory(state.linux, unixUs, container.id);
+    const memoryBytes = memoryUsedBy(record, unixUs) + taskMemory(state.linux, unixUs, container.id);
     containers.push({ container, cpuNs: cpuUsedNs(record, unixUs) + Math.round(ofTasks), memoryBytes });
   }
   const response: ListContainerStatsResponse = {

@@ -5,12 +5,12 @@ import type { StopContainerRequest } from '../../wire/cri.ts';
 import { runTermTrap } from '../process/process.ts';
 import type { TermTrapResult } from '../../linux/host.ts';
 import { receivedInputs } from './serving.ts';
-import { sendToKubelet } from './state.ts';
-import type { ContainerRecord, ProcessExit, RuntimeState } from './state.ts';
+import { sendToKubelet, EXIT_CODE_SIGKILL, runningContainer } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
+import { withExitIn } from './records.ts';
 
 const SIGKILL_US = 10_000;
-const EXIT_CODE_SIGKILL = 137;
 
 /** Handles SIGTERM sent to the main process from inside the container. PID 1 ignores it unless it has a handler. */
 export function terminateFromInside(state: RuntimeState, containerId: string, ctx: Context): void {
@@ -52,9 +52,7 @@ export function stopContainer(state: RuntimeState, { requestId, containerId, tim
 
 /** Schedules the main process's exit, overriding its plan. */
 export function scheduleExit(state: RuntimeState, containerId: string, exitCode: number, inUs: number, ctx: Context): void {
-  const record = state.containers.get(containerId);
-  if (record?.container.state !== 'CONTAINER_RUNNING') return;
-  if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
-  const timer: ProcessExit = { type: 'process-exit', containerId, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' };
-  state.containers.set(containerId, { ...record, exitTimer: ctx.after(inUs, timer), exitAtUs: ctx.nowUs + inUs });
+  const record = runningContainer(state, containerId);
+  if (record)
+    state.containers.set(containerId, withExitIn(record, inUs, { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' }, ctx));
 }

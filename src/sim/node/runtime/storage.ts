@@ -5,11 +5,8 @@ import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
 import { collapseEvents, sizeOf } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { sendToKubelet } from './state.ts';
-import type { RuntimeState, StorageDue } from './state.ts';
-
-/** The kubelet's evictionMonitoringPeriod. */
-const MONITORING_US = 10_000_000;
+import { sendToKubelet, setTimer, MONITORING_US } from './state.ts';
+import type { RuntimeState } from './state.ts';
 
 /** Schedules a measurement for the next interval when files change in a volume whose pod has limits. */
 export function watchStorage(state: RuntimeState, volume: string, inUs: number, ctx: Context): void {
@@ -21,8 +18,7 @@ export function watchStorage(state: RuntimeState, volume: string, inUs: number, 
 }
 
 function scheduleMeasurement(state: RuntimeState, delayUs: number, ctx: Context): void {
-  const due: StorageDue = { type: 'storage-due' };
-  state.storageTimer = ctx.after(delayUs, due);
+  state.storageTimer = setTimer(ctx, delayUs, { type: 'storage-due' });
 }
 
 export function onStorageDue(state: RuntimeState, ctx: Context): void {

@@ -3,8 +3,8 @@ import type { Context } from '../../kernel/actor.ts';
 import type { ResponsePart, StreamChunk, StreamPart } from '../../wire/streams.ts';
 import type { PrintedPart } from '../../linux/host.ts';
 import { toCrlf } from '../../linux/terminal-line.ts';
-import { sendToKubelet } from './state.ts';
-import type { ContainerRecord, RuntimeState, RuntimeStream, StreamDue } from './state.ts';
+import { sendToKubelet, setTimer } from './state.ts';
+import type { ContainerRecord, RuntimeState, RuntimeStream } from './state.ts';
 
 const READ_US = 400;
 
@@ -56,6 +56,5 @@ export function storeStream(
 ): void {
   const before = state.streams.get(requestId);
   if (before && before.kind !== 'forward' && before.timer !== 0) ctx.cancel(before.timer);
-  const due: StreamDue = { type: 'stream-due', requestId };
-  state.streams.set(requestId, { ...stream, timer: dueUs === Infinity ? 0 : ctx.after(dueUs, due) });
+  state.streams.set(requestId, { ...stream, timer: dueUs === Infinity ? 0 : setTimer(ctx, dueUs, { type: 'stream-due', requestId }) });
 }

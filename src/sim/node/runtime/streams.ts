@@ -8,8 +8,7 @@ import { followLog } from './logs.ts';
 import type { RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
 import { endSession } from '../os/sessions.ts';
-
-const EXIT_CODE_SIGKILL = 137;
+import { EXIT_CODE_SIGKILL } from './state.ts';
 
 export function onStreamDue(state: RuntimeState, requestId: number, ctx: Context): void {
   const stream = state.streams.get(requestId);

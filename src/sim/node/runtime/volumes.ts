@@ -14,8 +14,8 @@ import type { FileEvent } from '../../wire/files.ts';
 import { watchManifests } from './manifests.ts';
 import { watchDisk } from './disk.ts';
 import { volumesInMemory, watchStorage } from './storage.ts';
-import { sendToKubelet } from './state.ts';
-import type { ContainerRecord, ProcessDue, RuntimeState, StreamDue, WriteBackDue } from './state.ts';
+import { sendToKubelet, setTimer } from './state.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
 
 /** Age at which Linux writes back dirty pages (vm.dirty_expire_centisecs). */
 const DIRTY_US = 30_000_000;
@@ -49,9 +49,8 @@ export function storeProcessFileEvents(state: RuntimeState, record: ContainerRec
     past,
   } = record;
   storeFileEvents(state, record, id, startedUnixUs + (past.point?.atUs ?? 0), plan.files, ctx);
-  const due: ProcessDue = { type: 'process-due', containerId: id };
   const leftUs = startedUnixUs + (plan.filesUntilUs ?? 0) - ctx.unixUs;
-  if (plan.filesUntilUs !== undefined && leftUs > 0) ctx.after(leftUs, due);
+  if (plan.filesUntilUs !== undefined && leftUs > 0) setTimer(ctx, leftUs, { type: 'process-due', containerId: id });
 }
 
 /** Discards the future file events of a container whose processes have exited. */
@@ -88,13 +87,12 @@ function put(state: RuntimeState, volume: string, events: readonly FileEvent[], 
     watchDisk(state, ctx);
   }
   for (const { container, plan } of state.containers.values()) {
-    const due: ProcessDue = { type: 'process-due', containerId: container.id };
-    if (container.id !== by && container.state === 'CONTAINER_RUNNING' && plan.reads.includes(volume)) ctx.after(inUs, due);
+    if (container.id !== by && container.state === 'CONTAINER_RUNNING' && plan.reads.includes(volume))
+      setTimer(ctx, inUs, { type: 'process-due', containerId: container.id });
   }
   for (const [requestId, stream] of state.streams) {
-    const due: StreamDue = { type: 'stream-due', requestId };
     if (stream.kind === 'command' && commandName(stream.containerId, requestId) !== by && stream.reads.includes(volume))
-      ctx.after(inUs, due);
+      setTimer(ctx, inUs, { type: 'stream-due', requestId });
   }
 }
 
@@ -208,8 +206,11 @@ function scheduleWriteBack(state: RuntimeState, volume: string, inUs: number, ct
   const delayUs = inUs + (device?.isShared ? SHARED_DIRTY_US : DIRTY_US);
   if (!device || device.dueUnixUs <= ctx.unixUs + delayUs) return;
   if (device.timer !== 0) ctx.cancel(device.timer);
-  const due: WriteBackDue = { type: 'write-back-due', volume };
-  state.devices.set(volume, { ...device, dueUnixUs: ctx.unixUs + delayUs, timer: ctx.after(delayUs, due) });
+  state.devices.set(volume, {
+    ...device,
+    dueUnixUs: ctx.unixUs + delayUs,
+    timer: setTimer(ctx, delayUs, { type: 'write-back-due', volume }),
+  });
 }
 
 export function writeBack(state: RuntimeState, volume: string, ctx: Context): void {

@@ -5,7 +5,7 @@ import type { AttachOptions, CatchableSignal, ContainerChange, ContainerSpec } f
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import { newNamespaces } from '../../linux/namespaces.ts';
 import { NOT_STARTED } from '../../node/process/process.ts';
-import { endProcess, newContainerRecord, startContainer } from '../../node/runtime/containers.ts';
+import { endProcess, startContainer } from '../../node/runtime/containers.ts';
 import { filteredLog } from '../../node/runtime/logs.ts';
 import { changeLimits } from '../../node/runtime/resources.ts';
 import { discardContainer } from '../../node/runtime/sandboxes.ts';
@@ -20,6 +20,7 @@ import { attachToMain, openExec } from './sessions.ts';
 import { DockerError, daemonError, updateDocker } from '../../node/runtime/docker-state.ts';
 import type { DockerResult } from '../../node/runtime/docker-state.ts';
 import { clearTmpfs, removeVolumes, usersOf } from './volumes.ts';
+import { newContainerRecord } from '../../node/runtime/records.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 const STOP_TIMEOUT_SECONDS = 10;

@@ -5,7 +5,6 @@ import { NEW_CONTAINER } from '../../node/runtime/defaults.ts';
 import type { BuiltImage } from '../../wire/built-image.ts';
 import type { ContainerConfig, RuntimeContainer, RuntimeImage } from '../../wire/cri.ts';
 import type { ContainerSpec, PortBinding, VolumeBinding } from '../../wire/docker.ts';
-import { newContainerRecord } from '../../node/runtime/containers.ts';
 import { newId } from '../../node/runtime/ids.ts';
 import type { RuntimeState } from '../../node/runtime/state.ts';
 import { HOST } from '../../linux/files.ts';
@@ -22,6 +21,7 @@ import { updateDocker } from '../../node/runtime/docker-state.ts';
 import type { DockerResult } from '../../node/runtime/docker-state.ts';
 import { hexOf, shortId } from './text.ts';
 import { createVolume, mountsOf, prepareVolumes, withSourceFolders } from './volumes.ts';
+import { newContainerRecord } from '../../node/runtime/records.ts';
 
 const CREATE_US = 40_000;
 /** The port that `-P` publishes for a stand-in that declares none. */
