@@ -52,7 +52,7 @@ test(
       await page.keyboard.press('?');
       const sheet = page.getByTestId('shortcut-sheet');
       for (const text of [
-        'Step back by request',
+        'Skip to the result',
         'Step back by request',
         'Step back by pod phase',
         'Back to the last quiet moment',
